@@ -108,7 +108,13 @@ fn source(path: &str, text: &str, complaints: &mut Vec<String>) {
 
 /// Keeps routing usable by other sources. Comments, tests and the list of sources may name Ingresses.
 fn ingress_words(path: &str, text: &str, complaints: &mut Vec<String>) {
-    let exempt = ["/routing/source/ingress/", "/routing/source/mod.rs", "/tests/", "/tests.rs"];
+    let exempt = [
+        "/routing/source/ingress/",
+        "/routing/source/mod.rs",
+        "/routing/model/sources.rs",
+        "/tests/",
+        "/tests.rs",
+    ];
     if !path.starts_with("crates/plan/src/") || exempt.iter().any(|part| path.contains(part)) {
         return;
     }

@@ -3,9 +3,9 @@
 use std::io;
 use std::process::ExitCode;
 
+use crate::cloudflare::calls::CloudflareUnreachable;
 use crate::cluster::ClusterError;
 use crate::output::terminal;
-use crate::plan::CloudflareUnreachable;
 
 /// The exit code of a command that failed.
 pub(crate) const FAILED: u8 = 1;

@@ -35,7 +35,7 @@ fn trial(path: PathBuf) -> Trial {
 }
 
 fn check(path: &Path) -> Result<(), String> {
-    let mode = Mode { planner: Some(cli::plan::for_scenario), ..Mode::default() };
+    let mode = Mode { planner: Some(cli::commands::plan::for_scenario), ..Mode::default() };
     let transcript = run(path, mode)?;
     let lines = transcript.lines().count();
     if lines > GOLDEN_LINES_MAX {

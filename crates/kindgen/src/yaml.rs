@@ -21,9 +21,9 @@ pub(crate) fn ordered(value: &Value, order: &[&str]) -> String {
     text
 }
 
-/// Indented JSON with sorted keys and a final newline.
+/// JSON with sorted keys and a final newline. It is on one line, because reviewers read the YAML of the same CRD.
 pub(crate) fn json(value: &Value) -> String {
-    format!("{:#}\n", sorted(value))
+    format!("{}\n", sorted(value))
 }
 
 fn sorted(value: &Value) -> Value {

@@ -1,4 +1,4 @@
-//! The input and the result of [`Hooks::export`](crate::table::Hooks::export), which turns a Cloudflare object into a spec.
+//! The input and the result of [`Conversion::export`](crate::table::hooks::Conversion::export), which turns a Cloudflare object into a spec.
 
 use serde_json::{Value, json};
 
@@ -29,7 +29,7 @@ impl Export<'_> {
     #[must_use]
     pub fn canonical(&self, wire: &Value) -> Value {
         let parents = self.kind.parent().map(|reference| (reference.field, self.parent));
-        (self.kind.hooks.canonical)(wire, &Parents::from_iter(parents))
+        (self.kind.hooks.conversion.canonical)(wire, &Parents::from_iter(parents))
     }
 
     /// Returns a reference to the resource that [`Self::find`] finds.

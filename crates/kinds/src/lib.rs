@@ -5,8 +5,11 @@
 pub mod cloudflared;
 pub mod duration;
 pub mod export;
+mod hash;
 pub mod hooks;
+pub mod json;
 pub mod limits;
+pub mod listing;
 pub mod names;
 pub mod reason;
 pub mod resource;

@@ -3,7 +3,7 @@
 use serde_json::Value;
 
 use crate::Resource;
-use crate::hooks::worker_script::short_hash;
+use crate::hash::short_hash;
 use crate::table::{Input, SpecError};
 use crate::upload::Inputs;
 

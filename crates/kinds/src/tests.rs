@@ -72,13 +72,13 @@ fn all_labels_are_ours_and_differ() {
 fn a_put_repeats_unknown_members_but_none_that_is_managed_or_read_only() {
     let mut body = json!({ "name": "new" });
     let live = json!({ "name": "old", "region": "china", "later": [1], "sitekey": "0x4", "secret": "0x5" });
-    (crate::kind("TurnstileWidget").unwrap().hooks.preserve)(&mut body, &live);
+    (crate::kind("TurnstileWidget").unwrap().hooks.conversion.preserve)(&mut body, &live);
     assert_eq!(body, json!({ "name": "new", "region": "china", "later": [1] }));
 }
 
 #[test]
 fn a_route_with_an_empty_script_has_no_worker() {
     let canonical =
-        |route| (crate::kind("WorkerRoute").unwrap().hooks.canonical)(&route, &Default::default());
+        |route| (crate::kind("WorkerRoute").unwrap().hooks.conversion.canonical)(&route, &Default::default());
     assert_eq!(canonical(json!({ "pattern": "a/*", "script": "" })), canonical(json!({ "pattern": "a/*" })));
 }

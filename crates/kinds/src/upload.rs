@@ -7,7 +7,7 @@ use std::sync::Arc;
 use serde_json::{Map, Value};
 
 use crate::Resource;
-use crate::hooks::worker_script::short_hash;
+use crate::hash::short_hash;
 use crate::table::Source;
 
 /// Placeholder in a request body for a secret value that is filled in when the request is sent.
@@ -17,7 +17,7 @@ pub const HIDDEN: &str = "(hidden)";
 /// an upload without them succeeds.
 pub const APPLIED_REFERENCES: &str = "appliedReferences";
 
-/// The status field with the [named entries](crate::table::Hooks::named_entries) that kflare manages.
+/// The status field with the [named entries](crate::table::hooks::Conversion::named_entries) that kflare manages.
 pub const APPLIED_ENTRIES: &str = "appliedEntries";
 
 /// The data of a ConfigMap or Secret.

@@ -5,116 +5,42 @@
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use std::time::Duration;
 
-use kinds::Kind;
 use kinds::names::ingress::OLD_LEASE;
 use kube::Client;
-use plan::model::settings::Settings;
-use plan::routing::source::Role;
+use plan::routing::index::Index;
+use plan::routing::model::watched::{Role, Watched};
 use tokio::sync::watch;
 use tokio::task::JoinSet;
 use tokio::time::Instant;
 
 use crate::cache::Cache;
-use crate::clock::Clock;
 use crate::cloudflare::Cloudflare;
-use crate::cloudflare::budgets::Budgets;
 use crate::cloudflare::transport::Transport;
+use crate::config::Config;
 use crate::credentials::Credentials;
-use crate::credentials::entropy::Entropy;
 use crate::credentials::first_seen::SeenTokens;
-use crate::ingress::observer::Observer;
-use crate::ingress::{ConnectorWatch, Index, RoutingConfig, Watched, predecessor};
+use crate::dispatcher::Dispatcher;
 use crate::leader::{self, Candidate, LeaderConfig, Leadership, Lease};
-use crate::limits::CONCURRENCY;
+use crate::preview::observer::Observer;
 use crate::queue::{Queue, RequeueCause};
-use crate::reconcile::dispatcher::Dispatcher;
+use crate::reconcile::Context;
 use crate::reconcile::drift::DriftWatch;
 use crate::reconcile::effects::Effects;
-use crate::reconcile::events::Publisher;
+use crate::reconcile::events::{self, Publisher};
+use crate::reconcile::registry::Registrar;
 use crate::reconcile::send::Sender;
 use crate::reconcile::status::StatusWriter;
-use crate::reconcile::{Context, Portions, events};
-use crate::registry::{Registrar, RegistryConfig};
+use crate::routing::predecessor;
 use crate::state::Shared;
+use crate::state::connector::ConnectorWatch;
 use crate::telemetry::metrics::Metrics;
-use crate::timings::Timings;
 use crate::timings::deadline::Parked;
-use crate::watch::scope::Scope;
 use crate::watch::timeout::bounded;
 use crate::watch::{gateways, informer};
 
 /// The reporting instance of Events when leader election is disabled.
 const INSTANCE: &str = "kflare";
-
-/// The operator's configuration.
-#[derive(Clone)]
-pub struct Config {
-    /// Timeouts, backoffs and intervals.
-    pub timings: Timings,
-    /// The seed for all jitter.
-    pub seed: u64,
-    /// The source of wall-clock time.
-    pub clock: Clock,
-    /// The interval at which Cloudflare is checked for changes made outside kflare. `None` disables drift checks.
-    pub drift_check_interval: Option<Duration>,
-    /// The default policy for a Cloudflare object when its Kubernetes resource is deleted.
-    pub default_deletion: plan::model::policy::Deletion,
-    /// The timeout of one reconcile, not counting time spent waiting for request budget.
-    pub reconcile_timeout: Duration,
-    /// Leader election settings. `None` disables leader election.
-    pub leader: Option<LeaderConfig>,
-    /// The kinds to reconcile. Empty when only Ingresses are served.
-    pub kinds: &'static [&'static Kind],
-    /// Installed kinds that may not be listed. A resource that they could reference is not deleted.
-    pub unlisted: Vec<&'static Kind>,
-    /// The maximum number of concurrent reconciles.
-    pub concurrency: usize,
-    /// The maximum number of concurrent reconciles of one kind.
-    pub concurrency_per_kind: usize,
-    /// The part of the cluster to reconcile.
-    pub scope: Scope,
-    /// The flags that apply to every resource.
-    pub settings: Arc<Settings>,
-    /// The Cloudflare request budgets.
-    pub budgets: Arc<Budgets>,
-    /// Limits on how many members of a large unit a reconcile loads at a time.
-    pub portions: Portions,
-    /// Settings of the Ingress controller. `None` disables it.
-    pub ingress: Option<RoutingConfig>,
-    /// The settings of the ownership registry. `None` disables it.
-    pub registry: Option<RegistryConfig>,
-    /// The source of randomness for the secrets that kflare generates.
-    pub entropy: Entropy,
-}
-
-impl Config {
-    /// Returns the default configuration, with leader election disabled.
-    #[must_use]
-    pub fn new(clock: Clock) -> Self {
-        Self {
-            timings: Timings::default(),
-            seed: 0,
-            clock,
-            drift_check_interval: None,
-            default_deletion: plan::model::policy::Deletion::default(),
-            reconcile_timeout: Duration::from_secs(300),
-            leader: None,
-            kinds: kinds::KINDS,
-            unlisted: Vec::new(),
-            concurrency: CONCURRENCY,
-            concurrency_per_kind: usize::MAX,
-            scope: Scope::default(),
-            settings: Arc::default(),
-            budgets: Arc::default(),
-            portions: Portions::default(),
-            ingress: None,
-            registry: None,
-            entropy: Entropy::default(),
-        }
-    }
-}
 
 /// A snapshot of the operator's workload, for the sandbox's live table and for tests that wait until it is idle.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -163,9 +89,9 @@ impl Operator {
     /// delays must be reproducible.
     #[must_use]
     pub fn start(kube: Client, cloudflare: Transport, mut config: Config) -> Self {
-        if let Some(ingress) = config.ingress.as_mut().filter(|_| config.settings.observes_only) {
+        if let Some(routing) = config.routing.as_mut().filter(|_| config.settings.observes_only) {
             // cloudflared would join the tunnel and take requests.
-            (ingress.observes_only, ingress.connector) = (true, None);
+            (routing.observes_only, routing.connector) = (true, None);
         }
         let timings = config.timings.clone();
         let metrics = initial_metrics(&config);
@@ -186,7 +112,7 @@ impl Operator {
             let watch = DriftWatch { shared, events, interval, pause, lease, stopping };
             dispatcher.spawn(watch.run());
         }
-        if config.ingress.is_some() {
+        if config.routing.is_some() {
             let observer = Observer {
                 shared: Arc::clone(&shared),
                 kubernetes: kube.clone(),
@@ -274,7 +200,7 @@ fn shared_state(config: &Config, metrics: Arc<Metrics>) -> Arc<Shared> {
     cache.unlisted.clone_from(&config.unlisted);
     (cache.scope, cache.settings) = (config.scope.clone(), Arc::clone(&config.settings));
     let queue = Queue::new(config.timings.clone(), config.seed, config.drift_check_interval);
-    let mut index = config.ingress.clone().map(Index::new);
+    let mut index = config.routing.clone().map(Index::new);
     if let Some(index) = &mut index {
         index.deletion_guards = !config.settings.skips_deletion_guards;
         index.rename_grace = config.settings.rename_grace;
@@ -300,7 +226,7 @@ fn initial_metrics(config: &Config) -> Arc<Metrics> {
         metrics.concurrency(kind.name, config.concurrency.min(config.concurrency_per_kind));
         metrics.expect_drift(kind.name);
     }
-    if let Some(routing) = &config.ingress {
+    if let Some(routing) = &config.routing {
         let owners = Watched::all().filter(|of| matches!(of.role, Role::Owner | Role::Parent));
         owners
             .filter(|of| !of.is_optional || routing.sources.gateway_controller.is_some())
@@ -315,7 +241,7 @@ fn watch_all(kube: &Client, config: &Config, shared: &Arc<Shared>, tasks: &mut J
     for kind in config.kinds {
         tasks.spawn(informer::watch_kind(kube.clone(), kind, Arc::clone(shared), timings.clone(), seed));
     }
-    watch_ingress_side(kube, config, shared, tasks);
+    watch_routing(kube, config, shared, tasks);
     if !config.kinds.is_empty() {
         tasks.spawn(informer::watch_secrets(kube.clone(), Arc::clone(shared), timings.clone(), seed));
         tasks.spawn(informer::watch_namespaces(kube.clone(), Arc::clone(shared), timings.clone(), seed));
@@ -325,19 +251,19 @@ fn watch_all(kube: &Client, config: &Config, shared: &Arc<Shared>, tasks: &mut J
 
 /// Starts the watches of the Ingress controller, including those for cloudflared's objects if kflare manages
 /// cloudflared.
-fn watch_ingress_side(kube: &Client, config: &Config, shared: &Arc<Shared>, tasks: &mut JoinSet<()>) {
-    let Some(ingress) = &config.ingress else { return };
+fn watch_routing(kube: &Client, config: &Config, shared: &Arc<Shared>, tasks: &mut JoinSet<()>) {
+    let Some(routing) = &config.routing else { return };
     let (timings, seed) = (&config.timings, config.seed);
-    if ingress.sources.gateway_controller.is_some() {
+    if routing.sources.gateway_controller.is_some() {
         tasks.spawn(gateways::watch(kube.clone(), config.clone(), Arc::clone(shared)));
     }
     for of in Watched::all().filter(|of| !of.is_optional) {
         let shared = Arc::clone(shared);
-        tasks.spawn(informer::watch_ingress_side(kube.clone(), of, shared, timings.clone(), seed));
+        tasks.spawn(informer::watch_routing(kube.clone(), of, shared, timings.clone(), seed));
     }
-    if ingress.connector.is_some() {
+    if routing.connector.is_some() {
         for of in ConnectorWatch::all(!config.kinds.is_empty()) {
-            let (shared, namespace) = (Arc::clone(shared), ingress.namespace.clone());
+            let (shared, namespace) = (Arc::clone(shared), routing.namespace.clone());
             tasks.spawn(informer::watch_connectors(
                 kube.clone(),
                 of,
@@ -368,7 +294,7 @@ fn campaign(
 /// Returns true if the default tunnel is configured. kflare then serves the same Ingresses that STRRL's ingress
 /// controller would, and must hold that controller's Lease.
 fn needs_predecessor_lease(config: &Config) -> bool {
-    config.ingress.as_ref().is_some_and(|ingress| ingress.flags.is_some() && !ingress.observes_only)
+    config.routing.as_ref().is_some_and(|routing| routing.flags.is_some() && !routing.observes_only)
 }
 
 /// Starts a task that holds the Lease of STRRL's ingress controller while kflare serves its Ingresses, so that the two

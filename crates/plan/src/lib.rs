@@ -34,27 +34,7 @@
 //! members at a time and drop those for which [`is_in_sync`] returns a report. In a dry run, the caller gets each
 //! outcome from [`predict()`] instead of sending the act.
 //!
-//! # Modules
-//!
-//! Each module uses only those above it.
-//!
-//! | Module | Purpose |
-//! |---|---|
-//! | [`limits`] | Limits, timeouts and retry intervals |
-//! | [`protective`] | Recognizes misspelled or misplaced annotations that were meant to protect an object |
-//! | [`unknown_annotation`] | Recognizes annotations that kflare does not know |
-//! | [`registry`] | Says which clusters hold an object, and plans this cluster's registry records |
-//! | [`model`] | Data types: snapshots, units, reads, acts and holds |
-//! | [`ownership`] | Determines which Cloudflare objects and Secrets belong to a resource, or to its successor |
-//! | [`shape`] | Reads, lists and writes plain objects, documents, rules and uploads |
-//! | [`decide`](mod@decide) | Chooses the writes for custom resources. Start here to follow a DNSRecord edit |
-//! | [`observe`] | Chooses reads, and applies read and write responses to the snapshot |
-//! | [`report`](mod@report) | Computes each resource's status, Event and next reconcile time |
-//! | [`predict`](mod@predict) | Predicts API responses for `kflare plan` |
-//! | [`audit`] | Describes each change in Cloudflare and its cause, for the change log |
-//! | [`connector`] | Plans the Kubernetes objects that run cloudflared |
-//! | [`routing`] | Turns Ingresses into tunnel rules and DNS records. Start here to follow an Ingress edit |
-//!
+//! Start in [`decide`](mod@decide) to follow a DNSRecord edit. ARCHITECTURE.md lists the modules in their order.
 //! [`routing`] and [`connector`] have their own entry points and do not use the loop above.
 
 pub mod audit;

@@ -9,7 +9,7 @@ use std::time::Duration;
 use cf_api::budget::Class;
 use cf_api::sanitize::one_line;
 use jiff::Timestamp;
-use kinds::hooks::put;
+use kinds::json::put;
 use kinds::table::Lifecycle;
 use kinds::{Reason, Resource, names};
 use serde_json::{Value, json};
@@ -232,7 +232,7 @@ fn record_conditions(
     now: Timestamp,
 ) -> (Reason, Option<Event>) {
     let old = &member.object;
-    let remark = (member.kind.hooks.remark)(&old.spec, &context::found_parents(member))
+    let remark = (member.kind.hooks.messages.remark)(&old.spec, &context::found_parents(member))
         .or_else(|| (shape::of(member.kind).remark)(snapshot, member))
         .or_else(|| registration::remark(member));
     let remark = remark.into_iter().chain(waits_for(member)).reduce(|one, other| format!("{one}; {other}"));
@@ -287,7 +287,7 @@ fn record_conditions(
 
 /// Returns what a person must do before the member's object works.
 fn waits_for(member: &Member) -> Option<String> {
-    (member.kind.hooks.waits_for)(member.live.seen()?, &context::found_parents(member))
+    (member.kind.hooks.messages.waits_for)(member.live.seen()?, &context::found_parents(member))
 }
 
 fn synced(member: &Member, remark: Option<&str>) -> String {
@@ -319,7 +319,7 @@ fn next(member: &Member, hold: Option<&Hold>, now: Timestamp) -> NextCheck {
             Some(_) if awaits_status => NextCheck::Now(member.class),
             Some(_) => NextCheck::After(limits::CREATE_INTENT_LIFETIME, Class::Drift),
             None => {
-                let recheck = member.live.seen().and_then(member.kind.hooks.recheck);
+                let recheck = member.live.seen().and_then(member.kind.hooks.messages.recheck);
                 let pending = recheck.or_else(|| waits_for(member).map(|_| limits::POLL_INTERVAL_MAX));
                 let timed =
                     shape::renewal::next_check(member, now).or(account::next_token_check(member, now));

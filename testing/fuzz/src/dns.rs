@@ -8,7 +8,7 @@ use http::{Method, Request, header};
 use http_body_util::Full;
 use kinds::table::{Hooks, Parents};
 use kinds::{Kind, Resource, kind};
-use plan::model::context::Desired;
+use plan::model::desired::Desired;
 use plan::model::difference::differences;
 use sandbox::clock::Clock;
 use sandbox::cloudflare::{Cloudflare, Plan, Switches, Token};
@@ -87,19 +87,19 @@ impl Witness {
 
     /// The canonical form, which is that of itself.
     fn canonical(&self, wire: &Value) -> Value {
-        let canonical = (self.hooks.canonical)(wire, &self.parents());
-        let again = (self.hooks.canonical)(&canonical, &self.parents());
+        let canonical = (self.hooks.conversion.canonical)(wire, &self.parents());
+        let again = (self.hooks.conversion.canonical)(&canonical, &self.parents());
         assert_eq!(again, canonical, "the canonical form of {wire} has another one");
         // Pure functions of any JSON, which have nothing to panic about.
-        let _ = (self.hooks.key)(&canonical);
-        let _ = (self.hooks.refused)(&canonical, &self.parents());
+        let _ = (self.hooks.conversion.key)(&canonical);
+        let _ = (self.hooks.checks.refused)(&canonical, &self.parents());
         canonical
     }
 
     /// The record, if both sides take it; what is stored of it is what was wanted.
     fn record(&self, spec: &Value) -> Option<Record> {
         self.canonical(spec);
-        let body = (self.hooks.body)(spec, &self.parents()).ok()?;
+        let body = (self.hooks.conversion.body)(spec, &self.parents()).ok()?;
         let canonical = self.canonical(&body);
         let stored = self.judged(&body).ok()?;
         assert_eq!(self.canonical(&stored), canonical, "{spec} is stored as {stored}");
@@ -145,11 +145,11 @@ impl Witness {
     /// A record that is stored as its spec says is not written again.
     fn is_at_rest(&self, spec: &Value, body: &Value, stored: &Value) {
         let canonical = self.canonical(body);
-        let key_parts = (self.hooks.key)(&canonical);
+        let key_parts = (self.hooks.conversion.key)(&canonical);
         let desired = Desired {
             upload: None,
             body: body.clone(),
-            rejects_duplicates: (self.hooks.rejects_duplicates)(&canonical),
+            rejects_duplicates: (self.hooks.adoption.rejects_duplicates)(&canonical),
             canonical,
             key: String::new(),
             key_parts,
@@ -170,10 +170,11 @@ impl Witness {
         let both_are = |name: &str| one.stored["type"] == name && other.stored["type"] == name;
         let exists = if both_are("CNAME") { &EXISTS[..] } else { &EXISTS[..2] };
         let is_twin = beside.is_err_and(|codes| codes.iter().any(|code| exists.contains(code)));
-        let same_key = (self.hooks.key)(&one.canonical) == (self.hooks.key)(&other.canonical);
+        let same_key =
+            (self.hooks.conversion.key)(&one.canonical) == (self.hooks.conversion.key)(&other.canonical);
         // To the API two ways to part a TXT into strings are two contents.
         let is_parted_otherwise = ours && one.stored["content"] != other.stored["content"];
-        if (self.hooks.rejects_duplicates)(&one.canonical) && !is_parted_otherwise {
+        if (self.hooks.adoption.rejects_duplicates)(&one.canonical) && !is_parted_otherwise {
             assert_eq!(
                 same_key, is_twin,
                 "{} and {}: one key, and refused as existing",

@@ -3,16 +3,16 @@
 
 use std::collections::BTreeMap;
 
-use cli::sandbox::objects_of;
+use cli::commands::sandbox::objects_of;
 use kinds::names::gateway::CONTROLLER;
 use kinds::{Resource, names};
 use plan::model::version::Source;
-use plan::routing::domain_filter::DomainFilter;
-use plan::routing::host_ownership::HostOwnership;
-use plan::routing::index::TunnelSource;
-use plan::routing::source::gateway::{HTTP_ROUTE, REFERENCE_GRANT};
-use plan::routing::source::{SourceSettings, Watched};
-use plan::routing::{DefaultTunnel, DefaultTunnelAccess, Index, RoutingConfig};
+use plan::routing::index::{Index, TunnelSource};
+use plan::routing::model::config::{DefaultTunnel, DefaultTunnelAccess, HostOwnership, RoutingConfig};
+use plan::routing::model::domain_filter::DomainFilter;
+use plan::routing::model::sources::SourceSettings;
+use plan::routing::model::watched::Watched;
+use plan::routing::source::gateway::objects::{HTTP_ROUTE, REFERENCE_GRANT};
 use serde_json::{Value, json};
 
 use crate::ingress::{CLUSTER_DOMAIN, check_literal_paths, valid_rules};

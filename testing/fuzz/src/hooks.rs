@@ -15,26 +15,34 @@ pub(crate) fn run(input: &[u8]) {
     let Some(kind) = kinds::kind(&String::from_utf8_lossy(name)) else { return };
     let Ok(value) = serde_json::from_slice::<Value>(json) else { return };
     check_object(kind, &value);
-    if let Ok(body) = (kind.hooks.body)(&value, &Parents::new()) {
+    if let Ok(body) = (kind.hooks.conversion.body)(&value, &Parents::new()) {
         check_object(kind, &body);
-        let _ = ((kind.hooks.compared)(&value, &body), (kind.hooks.unsafe_to_update)(&body, &value));
+        let _ = (
+            (kind.hooks.conversion.compared)(&value, &body),
+            (kind.hooks.checks.unsafe_to_update)(&body, &value),
+        );
     }
-    let _ = ((kind.hooks.remark)(&value, &Parents::new()), (kind.hooks.likely_refused)(&value));
+    let _ =
+        ((kind.hooks.messages.remark)(&value, &Parents::new()), (kind.hooks.messages.likely_refused)(&value));
     check_export(kind, &value);
 }
 
 fn check_object(kind: &Kind, wire: &Value) {
     let (hooks, parents) = (&kind.hooks, Parents::new());
-    let canonical = (hooks.canonical)(wire, &parents);
+    let canonical = (hooks.conversion.canonical)(wire, &parents);
     // A route's scheme in capitals is not recognised. Its CRD rejects one, and the manual lists the dashboard's as a limit.
     let scheme = wire["pattern"].as_str().and_then(|it| it.split_once("://")).unwrap_or_default().0;
     let has_capitals = kind.name == "WorkerRoute" && scheme != scheme.to_ascii_lowercase();
     // An application's private destinations are left out, and an empty list would then stand for its domain.
     if !has_capitals && canonical["destinations"].as_array().is_none_or(|all| !all.is_empty()) {
-        assert_eq!((hooks.canonical)(&canonical, &parents), canonical, "{} {wire}", kind.name);
+        assert_eq!((hooks.conversion.canonical)(&canonical, &parents), canonical, "{} {wire}", kind.name);
     }
-    let _ = ((hooks.key)(&canonical), (hooks.refused)(&canonical, &parents), (hooks.described)(wire));
-    let _ = ((hooks.hosts)(wire), (hooks.host)(wire, &Resource::default()));
+    let _ = (
+        (hooks.conversion.key)(&canonical),
+        (hooks.checks.refused)(&canonical, &parents),
+        (hooks.adoption.described)(wire),
+    );
+    let _ = ((hooks.tenancy.hosts)(wire), (hooks.tenancy.host)(wire, &Resource::default()));
 }
 
 /// An exported Worker has valid ConfigMap and Secret keys, and uploads only the code that was downloaded.
@@ -48,12 +56,12 @@ fn check_export(kind: &'static Kind, wire: &Value) {
         find: &|_, _| None,
         download: Some(&download),
     };
-    let Ok(Some(Exported { spec, inputs })) = (kind.hooks.export)(wire, &export) else { return };
+    let Ok(Some(Exported { spec, inputs })) = (kind.hooks.conversion.export)(wire, &export) else { return };
     for key in inputs.values().flat_map(|data| data.entries.keys()) {
         let is_plain = key.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-._".contains(&byte));
         assert!(is_plain && !key.is_empty() && !key.starts_with('.'), "{key:?} is not a valid key");
     }
-    let Ok(upload) = (kind.hooks.upload)(&spec, &Parents::new(), &inputs) else { return };
+    let Ok(upload) = (kind.upload_hooks().upload)(&spec, &Parents::new(), &inputs) else { return };
     for file in &upload.files {
         let mut namesakes = download.files.iter().filter(|it| it.name == file.name);
         assert!(namesakes.any(|it| *it.bytes == *file.bytes), "{:?} has changed", file.name);
@@ -82,7 +90,7 @@ mod tests {
     #[should_panic(expected = "AccessApplication")]
     fn public_destinations_must_survive_normalisation() {
         let mut kind = Kind { ..*kinds::kind("AccessApplication").unwrap() };
-        kind.hooks.canonical = |wire, _| json!({ "destinations": [wire] });
+        kind.hooks.conversion.canonical = |wire, _| json!({ "destinations": [wire] });
         super::check_object(&kind, &json!({}));
     }
 
@@ -90,7 +98,7 @@ mod tests {
     #[should_panic(expected = "WorkerRoute")]
     fn a_host_in_capitals_must_survive_normalisation() {
         let mut kind = Kind { ..*kinds::kind("WorkerRoute").unwrap() };
-        kind.hooks.canonical = |wire, _| json!([wire]);
+        kind.hooks.conversion.canonical = |wire, _| json!([wire]);
         super::check_object(&kind, &json!({ "pattern": "https://Example.com/*" }));
     }
 }

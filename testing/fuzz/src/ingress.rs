@@ -5,11 +5,12 @@ use std::sync::Arc;
 
 use kinds::cloudflared::{Configuration, PathExpression};
 use kinds::{Key, Resource};
-use plan::routing::backend::Services;
-use plan::routing::path::PathKind;
+use plan::routing::model::backend::Services;
+use plan::routing::model::exposure::{Exposed, ExposureContext};
+use plan::routing::model::path::PathKind;
 use plan::routing::source::ingress::expose;
 use plan::routing::tunnel::handover::RetainedRules;
-use plan::routing::{Exposed, ExposureContext, Rule, assemble};
+use plan::routing::tunnel::rules::{Rule, assemble};
 use plan::{Lookup, protective};
 use serde_json::{Value, json};
 

@@ -1,7 +1,7 @@
 //! Fuzzes the YAML and JSON manifest parser. It must return either one printable error, or objects that are unchanged
 //! after being serialised and parsed again.
 
-use cli::sandbox::objects_of;
+use cli::commands::sandbox::objects_of;
 use serde_json::{Value, json};
 
 use crate::wording::is_fit;

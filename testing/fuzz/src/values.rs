@@ -3,17 +3,17 @@
 
 use cf_api::sanitize::one_line;
 use cf_api::token::Secret;
+use cli::commands::sandbox::edge_host;
 use cli::flags::selector;
 use cli::output::terminal::{escaped, harmless};
-use cli::sandbox::edge_host;
 use kinds::hooks::domain_name;
 use kinds::{Resource, duration, names};
 use plan::connector::{Customization, quantity};
 use plan::model::access;
 use plan::model::create_intent::CreateIntent;
-use plan::routing::dns::comment::{Template, Variables};
 use plan::routing::dns::owner_record;
-use plan::routing::domain_filter::{Domain, DomainFilter};
+use plan::routing::model::comment::{Template, Variables};
+use plan::routing::model::domain_filter::{Domain, DomainFilter};
 use serde_json::json;
 
 use crate::wording::is_fit;

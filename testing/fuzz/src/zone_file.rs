@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 
-use cli::export::records_of;
+use cli::commands::export::records_of;
 use kinds::hooks::domain_name;
 use serde_json::Value;
 

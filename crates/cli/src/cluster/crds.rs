@@ -7,6 +7,7 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
+use kinds::listing::abridged;
 use kinds::names;
 use kube::Client;
 use serde::Deserialize;
@@ -47,12 +48,7 @@ impl OutdatedCrd {
 
 impl fmt::Display for OutdatedCrd {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let shown: Vec<&str> = self.missing.iter().take(PARTS_SHOWN).map(String::as_str).collect();
-        write!(f, "{} lacks {}", self.definition, shown.join(", "))?;
-        match self.missing.len() - shown.len() {
-            0 => Ok(()),
-            more => write!(f, " and {more} more"),
-        }
+        write!(f, "{} lacks {}", self.definition, abridged(self.missing.iter(), PARTS_SHOWN, ", "))
     }
 }
 

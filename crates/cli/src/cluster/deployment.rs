@@ -14,7 +14,7 @@ use kube::{Api, Client, ResourceExt};
 
 use super::{ClusterError, timed_request};
 use crate::flags::overrides::{Values, values};
-use crate::run::RunArguments;
+use crate::flags::run::RunArguments;
 
 /// The labels that the chart and the plain manifests give the operator's Deployment.
 const LABELS: &str = "app.kubernetes.io/part-of=kflare,app.kubernetes.io/component=controller";

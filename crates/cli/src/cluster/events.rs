@@ -7,7 +7,7 @@ use k8s_openapi::api::events::v1::Event;
 use kinds::{Key, Reason, Resource, names};
 use kube::{Api, Client, ResourceExt};
 use operator::limits::NEW_LEADER_PERIOD;
-use plan::routing::events::resolved;
+use plan::routing::model::events::resolved;
 
 use super::list::list;
 use super::{ClusterError, timed_request};

@@ -6,10 +6,11 @@ use kinds::Key;
 use kinds::names::gateway::GROUP;
 use kube::api::{ApiResource, GroupVersionKind};
 use kube::{Api, Client, ResourceExt};
-use operator::cache::object::Object;
-use operator::ingress::{RoutingConfig, Watched, watched_resource};
+use operator::cache::object::{Object, watched_resource};
 use operator::watch::gateways::may_serve_gateways;
-use plan::routing::source::gateway::GATEWAY;
+use plan::routing::model::config::RoutingConfig;
+use plan::routing::model::watched::Watched;
+use plan::routing::source::gateway::objects::GATEWAY;
 use serde_json::{Value, json};
 
 use super::preflight::REQUEST_TIMEOUT;

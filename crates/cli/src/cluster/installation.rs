@@ -10,15 +10,16 @@ use k8s_openapi::api::apps::v1::Deployment;
 use kinds::{Key, names};
 use kube::Client;
 use operator::Config;
-use operator::ingress::{DefaultTunnel, DefaultTunnelAccess, RoutingConfig};
 use plan::model::message::listed;
+use plan::routing::model::config::{DefaultTunnel, DefaultTunnelAccess, RoutingConfig};
 
 pub(crate) use super::deployment::Secrets;
 use super::deployment::{self, Environment, key};
+use crate::flags::controllers::Controller;
 use crate::flags::ingress::IngressArguments;
 use crate::flags::overrides::{Overrides, Values};
+use crate::flags::run::RunArguments;
 use crate::flags::scope::{ScopeArguments, namespace};
-use crate::run::{Controller, RunArguments};
 
 const DEFAULT_NAMESPACE: &str = "kflare-system";
 
@@ -212,7 +213,7 @@ impl OperatorSettings {
 
     pub(crate) fn config(&self, routing: RoutingConfig) -> Config {
         let mut config = Config::new(Arc::new(operator::clock::now));
-        config.ingress = Some(routing);
+        config.routing = Some(routing);
         config.default_deletion = self.flags.default_deletion_policy.into();
         config.settings = Arc::new(self.flags.ownership.settings());
         self.flags.scope.apply(&mut config, &self.namespace);

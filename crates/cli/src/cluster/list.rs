@@ -6,9 +6,9 @@ use kinds::Kind;
 use kube::Client;
 use kube::api::{Api, ListParams};
 use kube::core::ObjectList;
-use operator::cache::object::Object;
-use operator::ingress::{Watched, watched_resource};
-use operator::watch::scope;
+use operator::cache::object::{Object, watched_resource};
+use operator::cache::scope;
+use plan::routing::model::watched::Watched;
 use serde::de::DeserializeOwned;
 
 use super::{ClusterError, optional, timed_request};
@@ -67,5 +67,5 @@ pub(crate) async fn watched(
 ) -> Result<Vec<Object>, ClusterError> {
     let resource = watched_resource(of);
     let name = format!("{}.{}", resource.plural, resource.group);
-    list(&scope::ingress_apis(client, of, namespaces), server, name.trim_end_matches('.')).await
+    list(&scope::routing_apis(client, of, namespaces), server, name.trim_end_matches('.')).await
 }

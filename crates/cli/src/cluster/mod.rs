@@ -26,6 +26,7 @@ use kube::{Client, Config};
 use self::error::DEFAULT_KUBECONFIG;
 pub(crate) use self::error::{ClusterError, UPGRADE};
 pub(super) use self::preflight::{Installed, check, check_ingresses, check_namespace, timed_request};
+use crate::flags::cluster::ClusterArguments;
 
 /// Creates a client and returns it with the server's address in a form that is safe to print.
 ///
@@ -108,3 +109,16 @@ fn is_direct(server: &http::Uri, environment: &Matcher) -> bool {
 
 #[cfg(test)]
 mod tests;
+
+impl ClusterArguments {
+    /// Returns a client, and the server's address in a form that is safe to print.
+    pub(crate) async fn connect(&self) -> Result<(Client, String), ClusterError> {
+        connect(self.kubeconfig.as_deref(), self.context.as_deref()).await
+    }
+
+    /// The name of the context in use. There is none with a service account.
+    pub(crate) fn context_name(&self) -> Option<String> {
+        let kubeconfig = || self.kubeconfig.as_ref().map_or_else(Kubeconfig::read, Kubeconfig::read_from);
+        self.context.clone().or_else(|| kubeconfig().ok()?.current_context)
+    }
+}

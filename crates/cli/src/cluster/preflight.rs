@@ -10,9 +10,9 @@ use kube::Client;
 use kube::api::{Api, ApiResource, ListParams};
 use kube::core::Status;
 use operator::Config;
-use operator::cache::object::Object;
-use operator::ingress::{Watched, watched_resource};
-use operator::watch::scope;
+use operator::cache::object::{Object, watched_resource};
+use operator::cache::scope;
+use plan::routing::model::watched::Watched;
 
 use super::error::ClusterError;
 use super::{crds, optional};
@@ -85,7 +85,7 @@ pub(crate) async fn check_ingresses(
     config: &Config,
 ) -> Result<(), ClusterError> {
     for of in Watched::all().filter(|of| !of.is_optional) {
-        let apis = scope::ingress_apis(client, of, &config.scope.namespaces);
+        let apis = scope::routing_apis(client, of, &config.scope.namespaces);
         list_one(server, &watched_resource(of).plural, apis).await?;
     }
     Ok(())

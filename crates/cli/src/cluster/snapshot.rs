@@ -5,17 +5,19 @@ use std::collections::{BTreeMap, BTreeSet};
 use k8s_openapi::api::apps::v1::Deployment;
 use k8s_openapi::api::core::v1::Namespace;
 use k8s_openapi::api::discovery::v1::EndpointSlice;
+use kinds::json::as_items;
 use kinds::names::routing::PARAMETERS_KIND;
 use kinds::{Key, Kind, Reason, Resource};
 use kube::core::NamespaceResourceScope;
 use kube::{Api, Client, ResourceExt};
 use operator::cache::object::namespace_labels;
-use operator::preview::{IngressObjects, World, routing_view};
+use operator::preview::{RoutingObjects, World, routing_view};
 use plan::routing::index::view::RoutingView;
-use plan::routing::source::gateway::{GATEWAY, HTTP_ROUTE};
+use plan::routing::model::config::{DefaultTunnel, DefaultTunnelAccess, RoutingConfig};
+use plan::routing::model::watched::{Objects, Selection, Watched};
+use plan::routing::source::gateway::objects::{GATEWAY, HTTP_ROUTE};
 use plan::routing::source::ingress::INGRESS;
-use plan::routing::source::{Objects, RouteSource, Selection, Topology, Watched};
-use plan::routing::{DefaultTunnel, DefaultTunnelAccess, RoutingConfig};
+use plan::routing::source::{RouteSource, Topology};
 use serde_json::{Value, json};
 
 use super::events::Events;
@@ -23,7 +25,7 @@ use super::gateways::Gateways;
 use super::installation::Installation;
 use super::list::{self, list};
 use super::{ClusterError, timed_request};
-use crate::run::Controller;
+use crate::flags::controllers::Controller;
 
 pub(crate) const DEPLOYMENT: &str = "Deployment";
 pub(crate) const ENDPOINT_SLICE: &str = "EndpointSlice";
@@ -103,7 +105,7 @@ impl Snapshot {
             let found = noted(&mut unread, of.kind, list::watched(client, server, of, watched).await)?;
             objects.extend(found.into_iter().map(Resource::from).map(|it| ((of.kind, it.key()), it)));
         }
-        let gateways = Gateways::read(client, server, watched, installation.config.ingress.as_ref()).await;
+        let gateways = Gateways::read(client, server, watched, installation.config.routing.as_ref()).await;
         let gateways = noted(&mut unread, GATEWAY.kind, gateways)?;
         let is_off =
             installation.deployment.is_some() && !installation.controllers.contains(&Controller::Gateway);
@@ -161,7 +163,7 @@ impl Snapshot {
     /// Resolves the Ingresses and routes as the operator does. One that runs outside the cluster may have a default tunnel.
     pub(crate) fn view(&self) -> RoutingView {
         let mut config = self.installation.config.clone();
-        if let Some(routing) = config.ingress.as_mut().filter(|_| self.installation.deployment.is_none()) {
+        if let Some(routing) = config.routing.as_mut().filter(|_| self.installation.deployment.is_none()) {
             routing
                 .flags
                 .get_or_insert(DefaultTunnel { name: String::new(), access: DefaultTunnelAccess::Unsaid });
@@ -179,14 +181,14 @@ impl Snapshot {
                 .map(|it| (it.name_any(), namespace_labels(&it.metadata)))
                 .collect(),
             complete: true,
-            traffic: Some(IngressObjects { objects, ..IngressObjects::default() }),
+            traffic: Some(RoutingObjects { objects, ..RoutingObjects::default() }),
             ..World::default()
         };
         routing_view(world, &config).unwrap_or_default()
     }
 
     pub(crate) fn routing(&self) -> Option<&RoutingConfig> {
-        self.installation.config.ingress.as_ref()
+        self.installation.config.routing.as_ref()
     }
 
     pub(crate) fn get(&self, kind: &'static str, key: &Key) -> Option<&Resource> {
@@ -213,8 +215,10 @@ impl Snapshot {
     /// kflare's current conditions on an HTTPRoute.
     pub(crate) fn conditions<'r>(&self, route: &'r Resource) -> Vec<&'r Value> {
         let controller = self.routing().and_then(|it| it.sources.gateway_controller.as_deref());
-        let ours = items(&route.status["parents"]).filter(|it| it["controllerName"].as_str() == controller);
-        ours.flat_map(|it| items(&it["conditions"]))
+        let ours = as_items(&route.status["parents"])
+            .iter()
+            .filter(|it| it["controllerName"].as_str() == controller);
+        ours.flat_map(|it| as_items(&it["conditions"]).iter())
             .filter(|it| it["observedGeneration"] == route.metadata.generation)
             .collect()
     }
@@ -237,12 +241,4 @@ pub(crate) fn targets(kind: &str, resource: &Resource, wanted: &str) -> Vec<Key>
     let references =
         kinds::kind(kind).into_iter().flat_map(|it| it.references).filter(|it| it.kind == wanted);
     references.flat_map(|it| it.targets(resource)).map(|(_, key)| key).collect()
-}
-
-pub(crate) fn items(list: &Value) -> impl Iterator<Item = &Value> {
-    list.as_array().into_iter().flatten()
-}
-
-pub(crate) fn text(value: &Value) -> &str {
-    value.as_str().unwrap_or_default()
 }

@@ -7,8 +7,12 @@ use clap::builder::{Resettable, StyledStr};
 use clap::error::{ContextKind, ContextValue, ErrorKind};
 use clap::{Arg, CommandFactory, FromArgMatches, Parser, Subcommand};
 
+use crate::commands::{
+    check, clusters, completions, crds, export, plan, run, sandbox, selftest, status, uninstall,
+};
+use crate::export::arguments::ExportArguments;
 use crate::failure::{FAILED, failed};
-use crate::{check, clusters, completions, crds, export, plan, run, sandbox, selftest, status, uninstall};
+use crate::flags::run::RunArguments;
 
 /// The command line of `kflare`.
 #[derive(Parser, Debug)]
@@ -51,7 +55,7 @@ pub enum Command {
     ///
     /// On SIGTERM or Ctrl-C, kflare finishes the work in progress, releases its Lease and exits with 0. A second signal
     /// stops it immediately.
-    Run(Box<run::RunArguments>),
+    Run(Box<RunArguments>),
     /// Show what manifests would change, without changing anything
     Plan(Box<plan::PlanArguments>),
     /// Check an installation and its tokens, and show why resources fail
@@ -61,7 +65,7 @@ pub enum Command {
     /// Test kflare on your Cloudflare account, with temporary objects
     Selftest(Box<selftest::SelftestArguments>),
     /// Write manifests that adopt the objects of a Cloudflare account
-    Export(Box<export::ExportArguments>),
+    Export(Box<ExportArguments>),
     /// List the clusters in the ownership registry, or forget a lost one
     Clusters(Box<clusters::ClustersArguments>),
     /// Delete what kflare created for Ingresses and routes, or its finalizers

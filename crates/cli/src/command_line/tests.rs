@@ -15,7 +15,7 @@ fn read(line: &str) -> Result<Cli, String> {
     Cli::try_parse_from(line.split(' ')).map_err(|error| error.to_string())
 }
 
-fn run(line: &str) -> run::RunArguments {
+fn run(line: &str) -> RunArguments {
     match read(line).unwrap().command {
         Command::Run(arguments) => *arguments,
         other => panic!("{other:?}"),

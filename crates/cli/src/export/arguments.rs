@@ -73,14 +73,14 @@ pub struct ExportArguments {
 }
 
 impl ExportArguments {
-    pub(super) fn account_id(&self) -> anyhow::Result<&str> {
+    pub(crate) fn account_id(&self) -> anyhow::Result<&str> {
         let id = self.account_id.as_deref();
         let id = id.context("nothing to export: pass --account-id ID, or --from-zone-file FILE")?;
         account_id(id)
     }
 
     /// The zone of a zone file.
-    pub(super) fn only_zone(&self) -> anyhow::Result<Option<&str>> {
+    pub(crate) fn only_zone(&self) -> anyhow::Result<Option<&str>> {
         if self.zone.len() > 1 {
             bail!("a zone file holds one zone: pass --zone only once");
         }
@@ -88,7 +88,7 @@ impl ExportArguments {
     }
 
     /// Whether `--kinds` selects this kind, or one of its descendants.
-    pub(super) fn includes(&self, kind: &Kind) -> bool {
+    pub(crate) fn includes(&self, kind: &Kind) -> bool {
         self.kinds.is_empty() || self.kinds.iter().any(|it| needs(it, kind))
     }
 }

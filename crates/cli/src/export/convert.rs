@@ -4,12 +4,12 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use anyhow::anyhow;
 use base64::Engine as _;
+use kinds::Resource;
 use kinds::export::{Export, Exported};
-use kinds::hooks::put;
-use kinds::names::{SECRET_NAME, SECRET_NAMESPACE};
+use kinds::json::put;
+use kinds::names::{self, SECRET_NAME, SECRET_NAMESPACE};
 use kinds::table::{Scope, Source};
 use kinds::upload::Data;
-use kinds::{Resource, names};
 use serde_json::{Map, Value, json};
 
 use super::arguments::ExportArguments;
@@ -24,21 +24,21 @@ const PRIORITY_STEP: usize = 10;
 
 /// The manifest of one resource, preceded by that of its ConfigMap if it has one.
 #[derive(Debug)]
-pub(super) struct Document {
-    pub(super) kind: &'static kinds::Kind,
+pub(crate) struct Document {
+    pub(crate) kind: &'static kinds::Kind,
     /// The resource name of the zone that it belongs to.
-    pub(super) zone: Option<String>,
+    pub(crate) zone: Option<String>,
     /// The position of a rule, and the name. Documents are sorted by these.
-    pub(super) order: (usize, String),
-    pub(super) text: String,
+    pub(crate) order: (usize, String),
+    pub(crate) text: String,
     /// The name and the keys of each Secret that the user must create for it.
-    pub(super) secrets: Vec<(String, Vec<String>)>,
+    pub(crate) secrets: Vec<(String, Vec<String>)>,
     /// Whether it needs `kubectl apply --server-side`.
-    pub(super) is_large: bool,
+    pub(crate) is_large: bool,
 }
 
 /// Converts the selected objects. Those that cannot be exported become [`State::Skipped`].
-pub(super) fn all(
+pub(crate) fn all(
     inventory: &mut Inventory,
     arguments: &ExportArguments,
     progress: &ProgressHandle,
@@ -198,7 +198,9 @@ impl Converter<'_> {
             find: &find,
             download,
         };
-        let Some(mut exported) = (kind.hooks.export)(&object.wire, &export)? else { return Ok(None) };
+        let Some(mut exported) = (kind.hooks.conversion.export)(&object.wire, &export)? else {
+            return Ok(None);
+        };
         resource.ok_or_else(|| format!("its {} is not exported", reference.kind))?;
         exported.spec[reference.field] = json!({ "name": parent.name });
         for (field, value) in &object.list.fields {

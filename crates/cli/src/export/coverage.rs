@@ -3,17 +3,18 @@
 use futures::{StreamExt, stream};
 use kinds::names::routing::CONFIGURATION_KIND;
 use kinds::table::Paging;
-use operator::cloudflare::reader::Reader;
+use operator::reader::Reader;
 use plan::model::read::unexpected_response;
 use plan::model::snapshot::ReadFault;
 use plan::shape::inventory::ObjectList;
 use serde_json::{Value, json};
 
 use super::object::{Inventory, Object, RECORD, ZONE};
-use super::read::{CONCURRENT_READS, described};
+use super::read::CONCURRENT_READS;
+use crate::cloudflare::described;
 
 /// The products that the export does not read.
-pub(super) const PRODUCTS: [&str; 4] = [
+pub(crate) const PRODUCTS: [&str; 4] = [
     "In zones: certificates, Page Rules, Snippets, custom hostnames, Waiting Rooms, Spectrum",
     "In the account: Zero Trust other than Access, load balancers, Pages deployments, Hyperdrive, Vectorize, Logpush, internal zones, members",
     "In Workers, though uploads keep them: keys, unknown bindings, settings without a field, consumers if one queue is not exported",

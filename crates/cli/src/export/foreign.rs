@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use kinds::hooks::rule::REF_PREFIX;
+use kinds::json::text;
 use kinds::names::ingress::CONTROLLER;
 use plan::routing::dns::owner_record;
 use serde_json::Value;
@@ -29,7 +30,7 @@ fn commented_tunnel(record: &Value) -> Option<String> {
 }
 
 /// Gives each such object its obstacle.
-pub(super) fn mark(inventory: &mut Inventory) {
+pub(crate) fn mark(inventory: &mut Inventory) {
     let (mut zones, mut records, mut claims) = (BTreeMap::new(), Records::new(), Vec::new());
     let (mut owned, mut tunnels, mut hosts) = (Vec::new(), BTreeSet::new(), Vec::new());
     for (at, object) in inventory.objects.iter().enumerate().filter(|(_, it)| it.kind().name == RECORD) {
@@ -123,8 +124,4 @@ fn shared_phases(objects: &[Object]) -> Vec<(usize, &'static str)> {
         .enumerate()
         .filter(|(_, it)| it.kind().traits().has_ref && phases.contains(&phase(it)));
     rules.map(|(at, rule)| (at, why(rule))).collect()
-}
-
-fn text<'v>(object: &'v Value, member: &str) -> &'v str {
-    object[member].as_str().unwrap_or_default()
 }

@@ -77,7 +77,7 @@ fn of_account(account: &Object) -> String {
 /// Returns the names that an object could have, best first.
 fn candidates(object: &Object, parent: &Object) -> Vec<String> {
     let (kind, canonical, hash) = (object.kind(), object.canonical(), hash(object));
-    let (loose, short_hash) = ((kind.hooks.loose_key)(&canonical), &hash[..HASH_DIGITS]);
+    let (loose, short_hash) = ((kind.hooks.conversion.loose_key)(&canonical), &hash[..HASH_DIGITS]);
     let domain = parent.kind().title(&parent.wire);
     let prefix = if parent.parent.is_some() { parent.name.as_str() } else { "" };
     let words = match kind.has_key() {

@@ -11,16 +11,16 @@ use plan::shape::inventory::ObjectList;
 use serde_json::Value;
 
 use super::zone_file::Lines;
-use crate::plan::titles;
+use crate::output::title;
 
 /// The kinds that the flags and the ownership records of other tools refer to.
-pub(super) const ZONE: &str = "Zone";
+pub(crate) const ZONE: &str = "Zone";
 pub(super) const RECORD: &str = "DNSRecord";
 pub(super) const TUNNEL: &str = "Tunnel";
 
 /// What becomes of an object.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum State {
+pub(crate) enum State {
     /// It gets a manifest.
     Selected,
     /// It gets none, unless another exported object turns out to refer to it.
@@ -33,19 +33,19 @@ pub(super) enum State {
 
 /// One Cloudflare object.
 #[derive(Clone, Debug)]
-pub(super) struct Object {
+pub(crate) struct Object {
     /// The list that it came from.
     pub(super) list: Rc<ObjectList>,
     /// The index of its parent in [`Inventory::objects`].
-    pub(super) parent: Option<usize>,
+    pub(crate) parent: Option<usize>,
     /// Its position in the list or its line in a zone file, starting at 1.
-    pub(super) position: usize,
+    pub(crate) position: usize,
     /// The object as Cloudflare returns it.
-    pub(super) wire: Value,
+    pub(crate) wire: Value,
     pub(super) download: Option<Download>,
     /// The name of its resource.
-    pub(super) name: String,
-    pub(super) state: State,
+    pub(crate) name: String,
+    pub(crate) state: State,
     /// Why it cannot be exported. This counts only once it is selected.
     pub(super) obstacle: Option<String>,
 }
@@ -59,9 +59,9 @@ impl Object {
         state: State,
     ) -> Self {
         let hooks = &list.kind.hooks;
-        let other_type = (hooks.incompatible)(&wire)
+        let other_type = (hooks.checks.incompatible)(&wire)
             .map(|_| format!("it is of a type that {} does not cover", list.kind.name));
-        let obstacle = (hooks.unusable)(&wire).or(other_type);
+        let obstacle = (hooks.checks.unusable)(&wire).or(other_type);
         Self {
             list: Rc::clone(list),
             parent,
@@ -74,7 +74,7 @@ impl Object {
         }
     }
 
-    pub(super) fn kind(&self) -> &'static Kind {
+    pub(crate) fn kind(&self) -> &'static Kind {
         self.list.kind
     }
 
@@ -83,12 +83,12 @@ impl Object {
     }
 
     pub(super) fn canonical(&self) -> Value {
-        (self.kind().hooks.canonical)(&self.wire, &Parents::new())
+        (self.kind().hooks.conversion.canonical)(&self.wire, &Parents::new())
     }
 
     /// The values of its key, by which adoption finds it.
     pub(super) fn key(&self) -> BTreeMap<&'static str, String> {
-        (self.kind().hooks.key)(&self.canonical())
+        (self.kind().hooks.conversion.key)(&self.canonical())
     }
 
     /// The suffix that separates it from objects of the same name, such as a bucket's `/eu`.
@@ -96,32 +96,32 @@ impl Object {
         self.kind().partition(&Resource { spec: self.list.fields.clone().into(), ..Resource::default() })
     }
 
-    pub(super) fn is_exportable(&self) -> bool {
+    pub(crate) fn is_exportable(&self) -> bool {
         self.state == State::Selected && self.obstacle.is_none()
     }
 }
 
 /// A list that Cloudflare refused.
 #[derive(Debug)]
-pub(super) struct Unread {
-    pub(super) list: Rc<ObjectList>,
-    pub(super) parent: Option<usize>,
-    pub(super) why: String,
+pub(crate) struct Unread {
+    pub(crate) list: Rc<ObjectList>,
+    pub(crate) parent: Option<usize>,
+    pub(crate) why: String,
 }
 
 /// Everything that was read.
 #[derive(Debug, Default)]
-pub(super) struct Inventory {
+pub(crate) struct Inventory {
     /// The objects in the order of [`kinds::KINDS`], so that each comes after those that it can refer to.
-    pub(super) objects: Vec<Object>,
-    pub(super) unread: Vec<Unread>,
+    pub(crate) objects: Vec<Object>,
+    pub(crate) unread: Vec<Unread>,
     /// The kinds that are selected, or that an exported object asked for.
-    pub(super) relevant: RefCell<BTreeSet<&'static str>>,
+    pub(crate) relevant: RefCell<BTreeSet<&'static str>>,
     /// The lines of the zone file, if the objects come from one and so may not exist in Cloudflare.
-    pub(super) lines: Option<Lines>,
+    pub(crate) lines: Option<Lines>,
     /// The rules and settings that no manifest can hold, and where each was found.
-    pub(super) uncovered: BTreeMap<String, Vec<String>>,
-    pub(super) notes: Vec<String>,
+    pub(crate) uncovered: BTreeMap<String, Vec<String>>,
+    pub(crate) notes: Vec<String>,
 }
 
 impl Inventory {
@@ -156,15 +156,15 @@ impl Inventory {
     }
 
     /// Names an object in a message. A document, such as a tunnel's configuration, goes by its parent.
-    pub(super) fn title(&self, object: &Object) -> String {
+    pub(crate) fn title(&self, object: &Object) -> String {
         match object.parent.filter(|_| object.kind().traits().is_part_of_parent) {
             Some(parent) => self.title(&self.objects[parent]),
-            None => titles::of_object(object.kind(), &object.wire) + &object.partition(),
+            None => title::of_object(object.kind(), &object.wire) + &object.partition(),
         }
     }
 
     /// The zone that an object is, or belongs to.
-    pub(super) fn zone_of<'i>(&'i self, object: &'i Object) -> Option<&'i Object> {
+    pub(crate) fn zone_of<'i>(&'i self, object: &'i Object) -> Option<&'i Object> {
         [Some(object), object.parent.map(|at| &self.objects[at])]
             .into_iter()
             .flatten()

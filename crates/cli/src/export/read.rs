@@ -10,11 +10,11 @@ use cf_api::error::{ApiError, Class};
 use futures::{StreamExt, TryStreamExt, stream};
 use http::header::CONTENT_TYPE;
 use kinds::export::{Download, DownloadedFile, Export};
-use kinds::hooks::put;
+use kinds::json::put;
 use kinds::names::routing::CONFIGURATION_KIND;
-use kinds::table::{Lifecycle, Paging, Parents, UploadRoute};
+use kinds::table::{Lifecycle, Parents, UploadRoute};
 use kinds::{Kind, Resource};
-use operator::cloudflare::reader::{Reader, is_temporary};
+use operator::reader::{Reader, is_temporary};
 use plan::ReadResponse;
 use plan::model::read::unexpected_response;
 use plan::model::snapshot::ReadFault;
@@ -24,14 +24,11 @@ use serde_json::{Value, json};
 use super::arguments::ExportArguments;
 use super::object::{Inventory, Object, RECORD, State, Unread, ZONE};
 use super::{coverage, foreign, names, settings};
+use crate::cloudflare::{NO_ZERO_TRUST, NOT_ENABLED, TOKEN, described, is_in_zone, objects};
 use crate::output::progress::ProgressHandle;
-use crate::plan::TOKEN;
 
 /// The number of reads under way at once. The rate limit, not this number, decides how long a large export takes.
 pub(super) const CONCURRENT_READS: usize = 8;
-
-/// The page size for a kind that the operator never lists. It is the most that R2 allows.
-const PAGE_SIZE: u32 = 1_000;
 
 /// The response header that names a Worker's main module.
 const ENTRY_POINT: &str = "cf-entrypoint";
@@ -39,10 +36,6 @@ const ENTRY_POINT: &str = "cf-entrypoint";
 /// R2's error codes for a jurisdiction that the account lacks, and for an account without R2. Both come with HTTP 403,
 /// but no permission helps.
 const NO_JURISDICTION: i64 = 10_003;
-pub(crate) const NOT_ENABLED: i64 = 10_042;
-
-/// The error code, also with HTTP 403, for an account without Zero Trust. It has no Access objects.
-pub(crate) const NO_ZERO_TRUST: i64 = 9_999;
 
 struct Reading<'r> {
     reader: &'r Reader,
@@ -53,7 +46,7 @@ struct Reading<'r> {
 }
 
 /// Reads what the flags select. What Cloudflare refuses is recorded, and any other failure ends the export.
-pub(super) async fn account(
+pub(crate) async fn account(
     reader: &Reader,
     account: &str,
     arguments: &ExportArguments,
@@ -212,7 +205,10 @@ impl Reading<'_> {
     async fn children(&self, kind: &str, parent: &str) -> anyhow::Result<Option<Vec<(String, Value)>>> {
         let Some(kind) = kinds::kind(kind) else { return Ok(None) };
         let entry = |wire: &Value| {
-            (kind.id_of(wire).unwrap_or_default().to_owned(), (kind.hooks.canonical)(wire, &Parents::new()))
+            (
+                kind.id_of(wire).unwrap_or_default().to_owned(),
+                (kind.hooks.conversion.canonical)(wire, &Parents::new()),
+            )
         };
         let known = self
             .inventory
@@ -297,7 +293,7 @@ impl Reading<'_> {
             let export =
                 Export { kind, schema, name: "", parent, find: &find, download: object.download.as_ref() };
             // Only the lookups matter here. The conversion reports any error.
-            drop((kind.hooks.export)(&object.wire, &export));
+            drop((kind.hooks.conversion.export)(&object.wire, &export));
         }
         for at in referenced.into_inner() {
             self.inventory.objects[at].state = State::Selected;
@@ -327,13 +323,6 @@ fn refusal(kind: &Kind, fault: &ReadFault) -> anyhow::Result<String> {
     }
 }
 
-pub(crate) fn described(fault: &ReadFault) -> String {
-    match fault {
-        ReadFault::Api(error) => error.text(),
-        ReadFault::Cause(cause) => cause.to_string(),
-    }
-}
-
 fn rejected(error: &ApiError) -> anyhow::Error {
     anyhow!(
         "Cloudflare rejected the token in {TOKEN}: check that it is an active API token ({})",
@@ -350,25 +339,6 @@ async fn get(
     reader.one(&list.get(template, id).ok_or_else(unexpected_response)?).await
 }
 
-/// Whether a hostname is in the zone with this name.
-pub(crate) fn is_in_zone(host: &str, zone: &str) -> bool {
-    let zone = kinds::hooks::domain_name::parse(zone).unwrap_or_default();
-    host.strip_suffix(&zone).is_some_and(|rest| rest.is_empty() || rest.ends_with('.'))
-}
-
-/// Reads all objects of a list.
-pub(crate) async fn objects(reader: &Reader, list: &ObjectList) -> Result<Vec<Value>, ReadFault> {
-    let (request, paging) = list.request().ok_or_else(unexpected_response)?;
-    let unlisted = list.kind.routes.list.is_none().then_some(Paging::Cursor(PAGE_SIZE));
-    let response = match paging.or(unlisted) {
-        Some(paging) => {
-            reader.list(&request, paging).await.map(|items| ReadResponse::Many { items, one_page: true })
-        }
-        None => reader.one(&request).await.map(ReadResponse::One),
-    };
-    list.objects(response.unwrap_or_else(ReadResponse::Failed))
-}
-
 pub(super) async fn details(reader: &Reader, object: &mut Object) -> Result<(), ReadFault> {
     let (kind, list, id) = (object.kind(), Rc::clone(&object.list), object.id().to_owned());
     if kind.routes.list.is_none() || kind.fields.iter().any(|field| !field.listed) {
@@ -381,7 +351,9 @@ pub(super) async fn details(reader: &Reader, object: &mut Object) -> Result<(), 
             Some(paging) => match reader.list(&request, paging).await {
                 // A field of another product stays unmanaged if the token may not read that product.
                 Err(fault) if call.permission != kind.permissions.read && !is_temporary(&fault) => continue,
-                items => Some(items?.iter().flat_map(|item| (kind.hooks.entries)(item, &id)).collect()),
+                items => {
+                    Some(items?.iter().flat_map(|item| (kind.hooks.conversion.entries)(item, &id)).collect())
+                }
             },
             None => {
                 let result = reader.one(&request).await;

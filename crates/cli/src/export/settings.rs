@@ -1,6 +1,6 @@
 //! Reads the settings of a zone, which take one request each.
 
-use operator::cloudflare::reader::{Reader, is_temporary};
+use operator::reader::{Reader, is_temporary};
 use plan::model::read::unexpected_response;
 use plan::model::snapshot::ReadFault;
 

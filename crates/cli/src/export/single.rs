@@ -3,14 +3,15 @@
 use std::rc::Rc;
 
 use anyhow::{Context, anyhow, bail};
-use operator::cloudflare::reader::Reader;
+use operator::reader::Reader;
 use plan::shape::inventory::ObjectList;
 use serde_json::Value;
 
+use super::arguments::ExportArguments;
 use super::object::{Inventory, Object, State};
-use super::{ExportArguments, convert, read};
-use crate::manifest;
+use super::{convert, read};
 use crate::output::progress::ProgressHandle;
+use crate::{cloudflare, manifest};
 
 /// A Cloudflare object, and the list that it is in.
 pub(crate) type Listed = (ObjectList, Value);
@@ -31,7 +32,9 @@ pub(crate) async fn compare(
         let mut object = Object::new(&Rc::new(list.clone()), parent, 1, wire.clone(), State::Assumed);
         if list.kind.name == kind.name {
             object.state = State::Selected;
-            read::details(reader, &mut object).await.map_err(|fault| anyhow!(read::described(&fault)))?;
+            read::details(reader, &mut object)
+                .await
+                .map_err(|fault| anyhow!(cloudflare::described(&fault)))?;
         } else if let [field] = list.kind.identity.key
             && wire.get(field).is_none()
         {

@@ -5,10 +5,10 @@ use std::collections::BTreeMap;
 
 use jiff::Timestamp;
 use kinds::Resource;
-use kinds::hooks::put;
+use kinds::json::put;
 use kinds::table::Parents;
 use kinds::upload::Inputs;
-use plan::model::context::Desired;
+use plan::model::desired::Desired;
 use sandbox::kubernetes::Status;
 use serde_json::{Value, json};
 
@@ -53,7 +53,7 @@ impl Verifier {
         manifest: &Value,
         inputs: &Inputs,
     ) -> Result<Option<String>, String> {
-        let (kind, hooks) = (object.kind(), &object.kind().hooks);
+        let kind = object.kind();
         let resource = Resource { spec: self.admitted(manifest)?, ..Resource::default() };
         let targets =
             kind.references.iter().flat_map(|it| it.targets(&resource).map(move |target| (it.kind, target)));
@@ -69,7 +69,7 @@ impl Verifier {
         let modified =
             kind.content_routes().map(|route| object.wire.pointer(route.modified).and_then(Value::as_str));
         let hash = modified.map(|modified| {
-            let upload = (hooks.upload)(&resource.spec, &parents, inputs).map_err(invalid)?;
+            let upload = (kind.upload_hooks().upload)(&resource.spec, &parents, inputs).map_err(invalid)?;
             Ok::<_, String>(
                 upload.exported_hash(modified.ok_or("Cloudflare did not say when it was modified")?),
             )

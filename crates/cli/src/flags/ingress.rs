@@ -6,11 +6,11 @@ use anyhow::{Context, bail};
 use cf_api::token::Secret;
 use clap::Args;
 use kinds::names::{FINALIZER, TOKEN_PROTECTION_FINALIZER, gateway, ingress as names};
-use operator::ingress::{ConnectorConfig, DefaultTunnel, DefaultTunnelAccess, RoutingConfig};
-use plan::routing::dns::comment::Template;
-use plan::routing::domain_filter::{Domain, DomainFilter};
-use plan::routing::host_ownership::HostOwnership;
-use plan::routing::source::SourceSettings;
+use plan::connector::ConnectorConfig;
+use plan::routing::model::comment::Template;
+use plan::routing::model::config::{DefaultTunnel, DefaultTunnelAccess, HostOwnership, RoutingConfig};
+use plan::routing::model::domain_filter::{Domain, DomainFilter};
+use plan::routing::model::sources::SourceSettings;
 
 use crate::flags::text::trimmed;
 

@@ -3,7 +3,7 @@
 use clap::Args;
 use kinds::Key;
 use kinds::hooks::domain_name;
-use operator::registry::RegistryConfig;
+use operator::config::RegistryConfig;
 use plan::limits::REGISTRY_NAME_MAX;
 use plan::registry::{Identity, is_valid_name};
 

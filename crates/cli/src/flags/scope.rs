@@ -6,7 +6,7 @@ use std::sync::Arc;
 use clap::Args;
 use clap::builder::BoolishValueParser;
 use operator::Config;
-use operator::watch::scope::Scope;
+use operator::cache::scope::Scope;
 use serde_json::Value;
 
 use super::registry::RegistryArguments;
@@ -69,7 +69,7 @@ impl ScopeArguments {
         let settings = Arc::make_mut(&mut config.settings);
         (settings.observes_only, settings.secret_namespaces) =
             (self.observe_only, set(&self.secret_namespaces));
-        if let Some(ingress) = &mut config.ingress {
+        if let Some(ingress) = &mut config.routing {
             ingress.lease = self.leader_election_id;
         }
         let secrets = &settings.secret_namespaces;

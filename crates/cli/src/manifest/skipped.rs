@@ -1,5 +1,7 @@
 //! Builds the note about manifests of kinds that kflare does not read.
 
+use kinds::listing::abridged;
+
 use super::Manifest;
 use crate::output::terminal;
 
@@ -18,12 +20,10 @@ pub(crate) fn title(manifest: &Manifest) -> String {
 
 /// The note that lists skipped objects of unrelated kinds, if there are any.
 pub(crate) fn note(others: &[String]) -> Option<String> {
-    let shown = others.iter().take(OTHERS_SHOWN).map(String::as_str).collect::<Vec<_>>().join(", ");
-    let more = others.len().saturating_sub(OTHERS_SHOWN);
+    let shown = abridged(others.iter(), OTHERS_SHOWN, ", ");
     match others.len() {
         0 => None,
         1 => Some(format!("skipped 1 object of an unrelated kind: {shown}")),
-        count if more == 0 => Some(format!("skipped {count} objects of unrelated kinds: {shown}")),
-        count => Some(format!("skipped {count} objects of unrelated kinds: {shown} and {more} more")),
+        count => Some(format!("skipped {count} objects of unrelated kinds: {shown}")),
     }
 }

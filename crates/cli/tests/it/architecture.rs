@@ -44,7 +44,7 @@ fn sources(folder: &str) -> Vec<(String, String)> {
 const TESTS_BEGIN: &str = "#[cfg(test)]\nmod tests {";
 
 /// The code of a crate without comments and tests.
-fn code_of(name: &str) -> Vec<(String, String)> {
+pub(crate) fn code_of(name: &str) -> Vec<(String, String)> {
     let uncommented = |line: &str| line.split("//").next().unwrap_or_default().to_owned();
     sources(&format!("crates/{name}/src"))
         .into_iter()
@@ -73,61 +73,6 @@ fn send_knows_neither_reasons_nor_proofs_nor_decisions() {
         code_of("operator").into_iter().filter(|(path, _)| path.ends_with("/send.rs")).collect();
     assert_eq!(send.len(), 1);
     assert_eq!(lines_with(&send, &words), [""; 0]);
-}
-
-/// The modules of `plan`. Each may use only those before it.
-const LAYERS: &[&str] = &[
-    "limits",
-    "protective",
-    "unknown_annotation",
-    "registry",
-    "model",
-    "ownership",
-    "shape",
-    "decide",
-    "observe",
-    "report",
-    "predict",
-    "audit",
-    "connector",
-    "routing",
-];
-
-fn words(code: &str) -> impl Iterator<Item = &str> {
-    code.split(|c: char| !c.is_alphanumeric() && c != '_').filter(|word| !word.is_empty())
-}
-
-/// Returns the first name of each path that follows `prefix`.
-fn names_after<'c>(code: &'c str, prefix: &str) -> Vec<&'c str> {
-    let paths = code.split(prefix).skip(1).flat_map(|rest| match rest.strip_prefix('{') {
-        Some(list) => list.split("};").next().unwrap().split(',').collect(),
-        None => vec![rest],
-    });
-    paths.filter_map(|path| words(path).next()).collect()
-}
-
-#[test]
-fn the_modules_of_plan_import_one_way() {
-    let (lib, files): (Vec<_>, Vec<_>) =
-        code_of("plan").into_iter().partition(|(path, _)| path.ends_with("/lib.rs"));
-    let position = |name: &str| LAYERS.iter().position(|layer| *layer == name);
-    // A name that `lib.rs` exports counts as the module that it comes from.
-    let exporter = |name: &str| {
-        let export =
-            lib[0].1.split("pub use ").skip(1).find(|export| words(export).any(|word| word == name))?;
-        position(words(export).next()?)
-    };
-    let mut upward = Vec::new();
-    for (path, code) in &files {
-        let file = path.trim_start_matches("crates/plan/src/");
-        let own = words(file).next().and_then(position);
-        assert!(own.is_some(), "add the module of {file} to LAYERS");
-        let to_root = "super::".repeat(file.trim_end_matches("/mod.rs").split('/').count());
-        let names = ["crate::", &to_root].into_iter().flat_map(|prefix| names_after(code, prefix));
-        let later = names.filter(|name| position(name).or_else(|| exporter(name)) > own);
-        upward.extend(later.map(|name| format!("{file} uses {name}")));
-    }
-    assert!(upward.is_empty(), "move what these files need into an earlier module: {upward:#?}");
 }
 
 #[test]

@@ -9,7 +9,7 @@ use std::{env, fs};
 use clap::builder::PossibleValue;
 use clap::{Arg, ArgAction, Args, Command, CommandFactory};
 use cli::command_line::Cli;
-use cli::run::IgnoredFlags;
+use cli::flags::run::IgnoredFlags;
 
 const HEAD: &str = "\
 <!-- Generated from the command-line definitions by crates/cli/tests/it/flags.rs, do not edit. -->

@@ -16,6 +16,7 @@ mod election;
 mod faults;
 mod flags;
 mod hostile;
+mod imports;
 mod portions;
 mod records;
 mod repository;

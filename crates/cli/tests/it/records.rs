@@ -65,15 +65,16 @@ impl Witness {
     }
 
     fn body(&self, spec: &Value) -> Value {
-        (self.hooks.body)(spec, &self.parents()).unwrap_or_else(|invalid| panic!("{spec}: {invalid}"))
+        (self.hooks.conversion.body)(spec, &self.parents())
+            .unwrap_or_else(|invalid| panic!("{spec}: {invalid}"))
     }
 
     fn canonical(&self, wire: &Value) -> Value {
-        (self.hooks.canonical)(wire, &self.parents())
+        (self.hooks.conversion.canonical)(wire, &self.parents())
     }
 
     fn key(&self, spec: &Value) -> Vec<String> {
-        (self.hooks.key)(&self.canonical(&self.body(spec))).into_values().collect()
+        (self.hooks.conversion.key)(&self.canonical(&self.body(spec))).into_values().collect()
     }
 
     /// The record as the sandbox shows it, once kflare has made it.
@@ -190,7 +191,7 @@ fn what_others_spell_in_their_own_way_is_no_drift() {
 fn what_has_an_equal_key_is_refused_where_we_count_on_it() {
     for_every_sample(|witness, sample| {
         let wanted = witness.canonical(&witness.body(&sample.spec));
-        if !(witness.hooks.rejects_duplicates)(&wanted) {
+        if !(witness.hooks.adoption.rejects_duplicates)(&wanted) {
             return;
         }
         let (id, _) = witness.made(&witness.body(&sample.spec)).unwrap();

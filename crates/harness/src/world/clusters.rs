@@ -1,7 +1,7 @@
 //! Gives a world further clusters on its Cloudflare. Its fields and methods are those of the cluster that was entered last,
 //! but time passes for all.
 
-use operator::registry::RegistryConfig;
+use operator::config::RegistryConfig;
 use sandbox::kubernetes::{ApiServer, Status};
 use serde_json::Value;
 

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use operator::Config;
 use operator::cloudflare::budgets::Budgets;
-use operator::registry::RegistryConfig;
+use operator::config::RegistryConfig;
 use plan::model::settings::Settings;
 use serde_json::json;
 

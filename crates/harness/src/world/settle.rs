@@ -4,8 +4,7 @@
 use std::time::Duration;
 
 use operator::Leadership;
-
-use operator::watch::scope::Scope;
+use operator::cache::scope::Scope;
 
 use super::{Gate, Replica, World, Writes};
 

@@ -8,14 +8,13 @@ use http::{HeaderName, HeaderValue, Request, Response};
 use kinds::names::ingress as names;
 use operator::cloudflare::transport::{self, Transport};
 use operator::credentials::entropy::Entropy;
-use operator::ingress::{ConnectorConfig, DefaultTunnel, DefaultTunnelAccess, RoutingConfig};
 use operator::{Config, LeaderConfig};
-use plan::connector::{Pods, Replicas};
+use plan::connector::{ConnectorConfig, Pods, Replicas};
 use plan::model::policy::Deletion;
-use plan::routing::dns::comment::Template;
-use plan::routing::domain_filter::{Domain, DomainFilter};
-use plan::routing::host_ownership::HostOwnership;
-use plan::routing::source::SourceSettings;
+use plan::routing::model::comment::Template;
+use plan::routing::model::config::{DefaultTunnel, DefaultTunnelAccess, HostOwnership, RoutingConfig};
+use plan::routing::model::domain_filter::{Domain, DomainFilter};
+use plan::routing::model::sources::SourceSettings;
 use sandbox::clock::Clock;
 use sandbox::cloudflare::{CLIENT_HEADER, Cloudflare};
 use sandbox::kubernetes::ApiServer;
@@ -70,7 +69,7 @@ pub(crate) fn config(options: &Options, clock: &Clock, number: u32) -> Config {
     if options.retain {
         config.default_deletion = Deletion::Retain;
     }
-    config.ingress = options.ingress.as_deref().map(|template| ingress(template, options));
+    config.routing = options.ingress.as_deref().map(|template| ingress(template, options));
     if !options.resources {
         config.kinds = &[];
     }

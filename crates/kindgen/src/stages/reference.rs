@@ -283,7 +283,7 @@ fn ownership(text: &mut String, project: &Project, kind: &Kind) {
     if let Some(loses) = &kind.table.loses {
         let _ = writeln!(
             text,
-            "With [`--protect-data`](../ownership.md#protect-data), the deletion waits if it would destroy {loses}."
+            "With [`--protect-data`](../deletion.md#protect-data), the deletion waits if it would destroy {loses}."
         );
     }
     if let Some(secret) = &kind.table.secret {

@@ -137,6 +137,7 @@ pub(crate) static KIND: Kind = Kind {
         build: "/accounts/{parent}/workers/workers/{id}/versions/{version}",
         no_version: 10222,
         modified: "/modified_on",
+        hooks: &crate::hooks::worker_script::UPLOAD,
     }),
     routes: Routes {
         collection: "/accounts/{parent}/workers/scripts",

@@ -3,30 +3,28 @@
 
 use serde_json::{Value, json};
 
-use super::derived::{self, derived_hooks, put};
-use super::json_field::{invalid, items, text};
-use super::{domain_name, nested};
+use super::derived::{self, derived_hooks};
+use super::json_field::invalid;
+use super::{domain_name, hooks, nested};
 use crate::export::{Export, Exported};
 use crate::generated::access_application::KIND;
+use crate::json::{items, put, text};
 use crate::table::{Hooks, Parents, SpecError};
 
 const SELF_HOSTED: &str = "self_hosted";
 
 /// The hooks for AccessApplication.
-pub static HOOKS: Hooks = Hooks {
-    body,
-    canonical,
-    preserve,
-    hosts,
-    record,
-    export,
-    incompatible,
-    unsafe_to_update,
-    remark,
-    unmanaged: |it, wire| {
-        unlisted_policies(&it.spec, wire).map(|it| ("policy", it["name"].to_string())).collect()
-    },
-    ..derived_hooks!(KIND)
+pub static HOOKS: Hooks = hooks! {
+    derived_hooks!(KIND);
+    conversion { body, canonical, preserve, record, export }
+    checks { incompatible, unsafe_to_update }
+    deletion {
+        unmanaged: |it, wire| {
+            unlisted_policies(&it.spec, wire).map(|it| ("policy", it["name"].to_string())).collect()
+        },
+    }
+    tenancy { hosts }
+    messages { remark }
 };
 
 fn body(spec: &Value, parents: &Parents<'_>) -> Result<Value, SpecError> {

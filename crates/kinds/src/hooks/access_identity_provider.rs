@@ -4,24 +4,26 @@ use std::collections::BTreeMap;
 
 use serde_json::{Map, Value, json};
 
-use super::derived::{self, derived_hooks, put};
-use super::json_field::text;
-use super::{nested, rule};
+use super::derived::{self, derived_hooks};
+use super::{hooks, nested, rule};
 use crate::generated::access_identity_provider::KIND;
+use crate::json::{put, text};
 use crate::table::{Form, Hooks, SpecError};
 
 /// The nested members that Cloudflare sets or redacts, and that an update must therefore not repeat.
 const NOT_REPEATED: [(&str, [&str; 2]); 2] =
     [("config", ["client_secret", "redirect_url"]), ("scim_config", ["secret", "scim_base_url"])];
 
-pub(crate) const HOOKS: Hooks = Hooks {
-    body: |spec, _| body(spec),
-    canonical: |wire, _| canonical(wire),
-    key,
-    loose_key: key,
-    preserve,
-    export: rule::export,
-    ..derived_hooks!(KIND)
+pub(crate) const HOOKS: Hooks = hooks! {
+    derived_hooks!(KIND);
+    conversion {
+        body: |spec, _| body(spec),
+        canonical: |wire, _| canonical(wire),
+        key,
+        loose_key: key,
+        preserve,
+        export: rule::export,
+    }
 };
 
 fn body(spec: &Value) -> Result<Value, SpecError> {

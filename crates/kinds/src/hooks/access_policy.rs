@@ -2,8 +2,8 @@
 
 use serde_json::Value;
 
-use super::access_rules;
 use super::derived::derived_hooks;
+use super::{access_rules, hooks};
 use crate::export::{Export, Exported};
 use crate::generated::access_policy::KIND;
 use crate::table::{Hooks, Parents};
@@ -14,14 +14,16 @@ const DURATION: &str = "session_duration";
 const FILLED_IN: &str = "24h";
 
 /// The hooks for AccessPolicy.
-pub static HOOKS: Hooks = Hooks {
-    body: |spec, parents| access_rules::body(&KIND, spec, parents),
-    canonical,
-    compared: |wire, body| {
-        body.get(DURATION).map(|_| [wire, body].map(|it| access_rules::canonical(&KIND, it)))
-    },
-    export,
-    ..derived_hooks!(KIND)
+pub static HOOKS: Hooks = hooks! {
+    derived_hooks!(KIND);
+    conversion {
+        body: |spec, parents| access_rules::body(&KIND, spec, parents),
+        canonical,
+        compared: |wire, body| {
+            body.get(DURATION).map(|_| [wire, body].map(|it| access_rules::canonical(&KIND, it)))
+        },
+        export,
+    }
 };
 
 fn canonical(wire: &Value, _: &Parents<'_>) -> Value {

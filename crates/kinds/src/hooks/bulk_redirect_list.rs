@@ -6,20 +6,20 @@ use serde_json::{Value, json};
 
 use super::derived::derived_hooks;
 use super::domain_name::url_host;
+use super::hooks;
 use super::ip_list::other_type;
-use super::json_field::{invalid, items, present, text};
+use super::json_field::invalid;
 use super::nested::{ensure_only, exported_fields};
 use crate::export::{Export, Exported};
 use crate::generated::bulk_redirect_list::KIND;
+use crate::json::{items, present, text};
 use crate::table::{Hooks, Parents, SpecError};
 
-pub(crate) static HOOKS: Hooks = Hooks {
-    body,
-    canonical,
-    hosts,
-    export,
-    incompatible: |wire| other_type(wire, REDIRECT),
-    ..derived_hooks!(KIND)
+pub(crate) static HOOKS: Hooks = hooks! {
+    derived_hooks!(KIND);
+    conversion { body, canonical, export }
+    checks { incompatible: |wire| other_type(wire, REDIRECT) }
+    tenancy { hosts }
 };
 
 /// Cloudflare's `kind` of the list, which is also the member that holds an item's value.

@@ -2,14 +2,19 @@
 
 use serde_json::{Value, json};
 
-use super::json_field::text;
+use super::hooks;
 use super::nested::ensure_only;
 use super::rule::{self, rule_hooks};
 use crate::export::{Export, Exported};
 use crate::generated::bulk_redirect_rule::KIND;
+use crate::json::text;
 use crate::table::{Hooks, Parents, SpecError};
 
-pub(crate) static HOOKS: Hooks = Hooks { body, export, applied_list, ..rule_hooks!(KIND) };
+pub(crate) static HOOKS: Hooks = hooks! {
+    rule_hooks!(KIND);
+    conversion { body, export }
+    tenancy { applied_list }
+};
 
 fn body(spec: &Value, _parents: &Parents<'_>) -> Result<Value, SpecError> {
     ensure_only(

@@ -4,18 +4,22 @@ use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
 
-use super::json_field;
+use super::{hooks, json_field};
+use crate::json;
 use crate::table::{Hooks, Parents, SpecError};
 
 /// The hooks for CloudflareAccount.
-pub static HOOKS: Hooks = Hooks { body, canonical, key, loose_key: key, ..Hooks::NONE };
+pub static HOOKS: Hooks = hooks! {
+    Hooks::NONE;
+    conversion { body, canonical, key, loose_key: key }
+};
 
 /// The length of every Cloudflare account ID.
 const ID_DIGITS: usize = 32;
 
 // This body is never sent. It exists so that the key derived from the spec equals the account's key.
 fn body(spec: &Value, _parents: &Parents<'_>) -> Result<Value, SpecError> {
-    let id = json_field::text(spec, "accountID");
+    let id = json::text(spec, "accountID");
     if id.len() != ID_DIGITS || !id.bytes().all(|byte| matches!(byte, b'0'..=b'9' | b'a'..=b'f')) {
         let problem = format!(
             "must be {ID_DIGITS} lowercase hexadecimal digits; copy it from the account's overview page in the dashboard"
@@ -26,11 +30,11 @@ fn body(spec: &Value, _parents: &Parents<'_>) -> Result<Value, SpecError> {
 }
 
 fn canonical(wire: &Value, _parents: &Parents<'_>) -> Value {
-    json!({ "id": json_field::text(wire, "id"), "name": json_field::text(wire, "name") })
+    json!({ "id": json::text(wire, "id"), "name": json::text(wire, "name") })
 }
 
 fn key(canonical: &Value) -> BTreeMap<&'static str, String> {
-    BTreeMap::from([("id", json_field::text(canonical, "id").to_owned())])
+    BTreeMap::from([("id", json::text(canonical, "id").to_owned())])
 }
 
 #[cfg(test)]
@@ -41,10 +45,11 @@ mod tests {
     fn the_account_that_a_spec_names_is_the_one_with_that_id() {
         let parents = Parents::new();
         let id = "0123456789abcdef0123456789abcdef";
-        let wanted = (HOOKS.body)(&json!({ "accountID": id }), &parents)
-            .map(|body| (HOOKS.canonical)(&body, &parents));
-        let read = (HOOKS.canonical)(&json!({ "id": id, "name": "Main", "settings": {} }), &parents);
-        assert_eq!(wanted.map(|wanted| (HOOKS.key)(&wanted)), Ok((HOOKS.key)(&read)));
+        let wanted = (HOOKS.conversion.body)(&json!({ "accountID": id }), &parents)
+            .map(|body| (HOOKS.conversion.canonical)(&body, &parents));
+        let read =
+            (HOOKS.conversion.canonical)(&json!({ "id": id, "name": "Main", "settings": {} }), &parents);
+        assert_eq!(wanted.map(|wanted| (HOOKS.conversion.key)(&wanted)), Ok((HOOKS.conversion.key)(&read)));
         assert_eq!(read, json!({ "id": id, "name": "Main" }));
     }
 
@@ -52,10 +57,13 @@ mod tests {
     fn a_wrong_type_in_any_member_is_survived() {
         let parents = Parents::new();
         for hostile in [json!(null), json!(5), json!([]), json!({ "id": 5, "name": [], "accountID": {} })] {
-            let form = (HOOKS.canonical)(&hostile, &parents);
-            assert_eq!((HOOKS.canonical)(&form, &parents), form);
-            let _ =
-                ((HOOKS.body)(&hostile, &parents), (HOOKS.key)(&hostile), (HOOKS.refused)(&form, &parents));
+            let form = (HOOKS.conversion.canonical)(&hostile, &parents);
+            assert_eq!((HOOKS.conversion.canonical)(&form, &parents), form);
+            let _ = (
+                (HOOKS.conversion.body)(&hostile, &parents),
+                (HOOKS.conversion.key)(&hostile),
+                (HOOKS.checks.refused)(&form, &parents),
+            );
         }
     }
 }

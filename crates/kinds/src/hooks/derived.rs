@@ -5,23 +5,28 @@ use std::collections::BTreeMap;
 
 use serde_json::{Map, Value};
 
-use super::json_field::{present, rendered};
+use super::json_field::rendered;
 use crate::Kind;
 use crate::export::{Export, Exported};
+use crate::json::{present, put};
 use crate::table::{Field, Form, IdFormat, Parents, Sent, WhenUnset};
 
 /// Builds the [`Hooks`](crate::table::Hooks) that follow from the table in a `static` [`Kind`].
 macro_rules! derived_hooks {
     ($kind:path) => {
-        $crate::table::Hooks {
-            body: |spec, parents| Ok($crate::hooks::derived::body(&$kind, spec, parents)),
-            canonical: |wire, _| $crate::hooks::derived::canonical(&$kind, wire),
-            key: |canonical| $crate::hooks::derived::key(&$kind, canonical),
-            loose_key: |canonical| $crate::hooks::derived::key(&$kind, canonical),
-            described: |wire| $crate::hooks::derived::described(&$kind, wire),
-            rejects_duplicates: |_| $kind.identity.unique,
-            preserve: |body, wire| $crate::hooks::derived::preserve(&$kind, body, wire),
-            ..$crate::table::Hooks::NONE
+        $crate::hooks::hooks! {
+            $crate::table::Hooks::NONE;
+            conversion {
+                body: |spec, parents| Ok($crate::hooks::derived::body(&$kind, spec, parents)),
+                canonical: |wire, _| $crate::hooks::derived::canonical(&$kind, wire),
+                key: |canonical| $crate::hooks::derived::key(&$kind, canonical),
+                loose_key: |canonical| $crate::hooks::derived::key(&$kind, canonical),
+                preserve: |body, wire| $crate::hooks::derived::preserve(&$kind, body, wire),
+            }
+            adoption {
+                described: |wire| $crate::hooks::derived::described(&$kind, wire),
+                rejects_duplicates: |_| $kind.identity.unique,
+            }
         }
     };
 }
@@ -124,17 +129,4 @@ pub(crate) fn described(kind: &Kind, wire: &Value) -> Option<String> {
 pub(super) fn default(unset: WhenUnset) -> Option<Value> {
     let WhenUnset::Default(json) = unset else { return None };
     serde_json::from_str(json).ok()
-}
-
-/// Sets `value` at a JSON pointer, creating intermediate objects as needed.
-pub fn put(target: &mut Value, pointer: &str, value: Value) {
-    let mut place = target;
-    for name in pointer.split('/').skip(1) {
-        if !place.is_object() {
-            *place = Value::Object(Map::new());
-        }
-        let Value::Object(members) = place else { return };
-        place = members.entry(name).or_insert(Value::Null);
-    }
-    *place = value;
 }

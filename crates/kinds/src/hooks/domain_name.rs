@@ -99,7 +99,7 @@ pub fn in_zone(name: &str, zone: &str) -> Result<String, NameError> {
     if name == APEX {
         return Ok(zone.to_owned());
     }
-    let inside = |full: &str| full == zone || full.strip_suffix(zone).is_some_and(|rest| rest.ends_with('.'));
+    let inside = |full: &str| is_below(full, zone);
     if name.is_empty() {
         return Err(NameError::EmptyLabel(quoted(name)));
     }
@@ -112,6 +112,12 @@ pub fn in_zone(name: &str, zone: &str) -> Result<String, NameError> {
         };
     }
     if inside(&canonical(name)) { parse(name) } else { parse(&format!("{name}.{zone}")) }
+}
+
+/// Whether a normalized hostname is the apex of a zone, or a subdomain of it.
+#[must_use]
+pub fn is_below(host: &str, zone: &str) -> bool {
+    host.strip_suffix(zone).is_some_and(|rest| !zone.is_empty() && (rest.is_empty() || rest.ends_with('.')))
 }
 
 // Labels are converted one at a time. IDNA checks text direction across a whole name, which would reject `_dmarc` or

@@ -3,15 +3,20 @@
 use serde_json::{Value, json};
 
 use super::email_routing_rule::actions;
-use super::json_field::text;
+use super::hooks;
 use super::nested::ensure_only;
 use super::settings::{self, settings_hooks};
 use crate::export::{Export, Exported};
 use crate::generated::email_routing::KIND;
+use crate::json::text;
 use crate::table::{Hooks, Parents, SpecError};
 
-pub(crate) static HOOKS: Hooks =
-    Hooks { body, canonical, unsafe_to_update, incompatible, waits_for, export, ..settings_hooks!(KIND) };
+pub(crate) static HOOKS: Hooks = hooks! {
+    settings_hooks!(KIND);
+    conversion { body, canonical, export }
+    checks { unsafe_to_update, incompatible }
+    messages { waits_for }
+};
 
 fn body(spec: &Value, parents: &Parents<'_>) -> Result<Value, SpecError> {
     ensure_only(spec, "", &KIND.fields.iter().map(|field| field.name).chain(["zoneRef"]))?;

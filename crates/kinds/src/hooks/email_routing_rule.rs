@@ -5,11 +5,12 @@ use std::collections::BTreeMap;
 use serde_json::{Value, json};
 
 use super::derived::{self, derived_hooks};
-use super::json_field::{invalid, items, text};
-use super::{domain_name, nested};
+use super::json_field::invalid;
+use super::{domain_name, hooks, nested};
 use crate::Resource;
 use crate::export::{Export, Exported};
 use crate::generated::email_routing_rule::KIND;
+use crate::json::{items, text};
 use crate::table::{Hooks, Parents, SpecError};
 
 /// For each action with a destination: its type, its reference, the target's kind, and the target's spec field to send.
@@ -18,25 +19,23 @@ const DESTINATIONS: [[&str; 4]; 2] = [
     ["worker", "workerScriptRef", "WorkerScript", "name"],
 ];
 
-pub(crate) const HOOKS: Hooks = Hooks {
-    body,
-    canonical: |rule, _| canonical(rule),
-    key,
-    loose_key: key,
-    title: |rule| is_catch_all(rule).then(|| "catch-all".to_owned()),
-    described: |rule| Some(format!("{:?} with the actions {}", address(rule), rule["actions"])),
-    host: |it, _| domain(it),
-    ignores: |rule| is_catch_all(rule) && (rule["enabled"] == false || rule["actions"][0]["type"] == "drop"),
-    unsafe_to_adopt: |_, rule| {
-        is_catch_all(rule).then(|| "it is the catch-all; use spec.catchAll of an EmailRouting".to_owned())
-    },
-    incompatible,
-    withdraws: |spec| spec["enabled"] == false,
-    may_be_taken_over: true,
-    allows_no_gap: true,
-    binds,
-    export,
-    ..derived_hooks!(KIND)
+pub(crate) const HOOKS: Hooks = hooks! {
+    derived_hooks!(KIND);
+    conversion { body, canonical: |rule, _| canonical(rule), key, loose_key: key, export }
+    checks {
+        unsafe_to_adopt: |_, rule| {
+            is_catch_all(rule).then(|| "it is the catch-all; use spec.catchAll of an EmailRouting".to_owned())
+        },
+        incompatible,
+    }
+    adoption {
+        described: |rule| Some(format!("{:?} with the actions {}", address(rule), rule["actions"])),
+        ignores: |rule| is_catch_all(rule) && (rule["enabled"] == false || rule["actions"][0]["type"] == "drop"),
+        may_be_taken_over: true,
+    }
+    deletion { allows_no_gap: true, binds }
+    tenancy { host: |it, _| domain(it), withdraws: |spec| spec["enabled"] == false }
+    messages { title: |rule| is_catch_all(rule).then(|| "catch-all".to_owned()) }
 };
 
 /// The recipient in a spec or a rule.

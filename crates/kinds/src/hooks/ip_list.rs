@@ -6,13 +6,18 @@ use std::net::IpAddr;
 use serde_json::{Value, json};
 
 use super::derived::derived_hooks;
-use super::json_field::{invalid, items, text};
+use super::hooks;
+use super::json_field::invalid;
 use crate::generated::ip_list::KIND;
+use crate::json::{items, text};
 use crate::table::{Hooks, Parents, SpecError};
 
 /// The hooks for IPList.
-pub static HOOKS: Hooks =
-    Hooks { body, canonical, incompatible: |wire| other_type(wire, IP), ..derived_hooks!(KIND) };
+pub static HOOKS: Hooks = hooks! {
+    derived_hooks!(KIND);
+    conversion { body, canonical }
+    checks { incompatible: |wire| other_type(wire, IP) }
+};
 
 /// Cloudflare's `kind` of an IP list. Lists of hostnames, ASNs and redirects share its endpoints and names.
 const IP: &str = "ip";

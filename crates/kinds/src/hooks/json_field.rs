@@ -2,25 +2,11 @@
 
 use serde_json::Value;
 
+use crate::json::present;
 use crate::table::SpecError;
 
 /// Largest float accepted as an integer. Up to 2^53, a float represents every integer exactly.
 const WHOLE_FLOAT_MAX: f64 = 9_007_199_254_740_992.0;
-
-/// Returns a field unless it is absent or null.
-pub(super) fn present<'v>(object: &'v Value, member: &str) -> Option<&'v Value> {
-    object.get(member).filter(|value| !value.is_null())
-}
-
-/// Returns a string field, or `""` if it is absent or not a string.
-pub(super) fn text<'v>(object: &'v Value, member: &str) -> &'v str {
-    object.get(member).and_then(Value::as_str).unwrap_or_default()
-}
-
-/// Returns a list field, or an empty list if it is absent or not a list.
-pub(super) fn items<'v>(object: &'v Value, member: &str) -> &'v [Value] {
-    object.get(member).and_then(Value::as_array).map_or(&[], Vec::as_slice)
-}
 
 /// Parses a non-negative integer written as `10`, `10.0` or `"10"`. Cloudflare accepts CAA flags as strings and returns
 /// them as numbers, and JSON does not distinguish 10 from 10.0.

@@ -5,12 +5,18 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Value, json};
 
-use super::json_field::{items, text};
+use super::hooks;
 use crate::Resource;
+use crate::json::{items, text};
 use crate::table::{Hooks, Parents, SpecError};
 
 /// The hooks for ManagedTransform. A zone has exactly one set of managed transforms, so duplicates are impossible.
-pub static HOOKS: Hooks = Hooks { body, canonical, key, loose_key: key, described, unmanaged, ..Hooks::NONE };
+pub static HOOKS: Hooks = hooks! {
+    Hooks::NONE;
+    conversion { body, canonical, key, loose_key: key }
+    adoption { described }
+    deletion { unmanaged }
+};
 
 /// The two lists, as (name in the spec, name in Cloudflare).
 const LISTS: [(&str, &str); 2] = [

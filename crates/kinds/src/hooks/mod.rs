@@ -11,6 +11,7 @@ pub(crate) mod access_service_token;
 pub(crate) mod bulk_redirect_list;
 pub(crate) mod bulk_redirect_rule;
 pub mod cloudflare_account;
+mod defaults;
 pub(crate) mod derived;
 pub mod dns_record;
 pub mod domain_name;
@@ -35,4 +36,4 @@ pub mod worker_script;
 pub mod zone;
 pub(crate) mod zone_settings;
 
-pub use self::derived::put;
+pub(crate) use self::defaults::hooks;

@@ -3,15 +3,15 @@
 use serde_json::Value;
 
 use super::derived::derived_hooks;
-use super::domain_name;
-use super::json_field::text;
+use super::{domain_name, hooks};
 use crate::generated::pages_domain::KIND;
+use crate::json::text;
 use crate::table::{Hooks, Parents};
 
-pub(crate) const HOOKS: Hooks = Hooks {
-    hosts: |it| it["name"].as_str().map(domain_name::canonical).into_iter().collect(),
-    waits_for,
-    ..derived_hooks!(KIND)
+pub(crate) const HOOKS: Hooks = hooks! {
+    derived_hooks!(KIND);
+    tenancy { hosts: |it| it["name"].as_str().map(domain_name::canonical).into_iter().collect() }
+    messages { waits_for }
 };
 
 fn waits_for(domain: &Value, parents: &Parents<'_>) -> Option<String> {

@@ -3,11 +3,11 @@
 use jiff::Timestamp;
 use serde_json::{Value, json};
 
-use super::derived::{self, derived_hooks, put};
-use super::json_field::{items, text};
-use super::nested;
+use super::derived::{self, derived_hooks};
+use super::{hooks, nested};
 use crate::export::{Export, Exported};
 use crate::generated::r2_bucket::KIND;
+use crate::json::{items, put, text};
 use crate::table::{Form, Hooks, Parents, SpecError};
 
 const CORS: &str = "cors";
@@ -18,8 +18,12 @@ const DEFAULT_RULE: &str = "Default Multipart Abort Rule";
 const DELETION_SECONDS_MIN: u64 = 3_600;
 const DAY_SECONDS: u64 = 86_400;
 
-pub(crate) static HOOKS: Hooks =
-    Hooks { canonical: |it, _| canonical(it), compared, refused, expires, export, ..derived_hooks!(KIND) };
+pub(crate) static HOOKS: Hooks = hooks! {
+    derived_hooks!(KIND);
+    conversion { canonical: |it, _| canonical(it), compared, export }
+    checks { refused }
+    messages { expires }
+};
 
 fn rule_form(list: &str) -> Form {
     match KIND.field(list).map(|field| field.form) {

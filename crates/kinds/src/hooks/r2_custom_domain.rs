@@ -5,11 +5,11 @@ use std::time::Duration;
 use serde_json::Value;
 
 use super::derived::derived_hooks;
-use super::json_field::text;
-use super::nested;
 use super::worker_custom_domain::host_in_zone;
+use super::{hooks, nested};
 use crate::export::{Export, Exported};
 use crate::generated::r2_custom_domain::KIND;
+use crate::json::text;
 use crate::table::{Hooks, Parents};
 
 /// The response to a write has no status, so the domain is read soon afterwards.
@@ -17,16 +17,15 @@ const WRITTEN_RECHECK: Duration = Duration::from_secs(5);
 /// Verification and the certificate usually take a few minutes.
 const ACTIVATION_RECHECK: Duration = Duration::from_secs(120);
 
-pub(crate) static HOOKS: Hooks = Hooks {
-    refused: |it, parents| host_in_zone(it, "domain", parents).err(),
-    hosts: |it| it["domain"].as_str().map(str::to_owned).into_iter().collect(),
-    incomplete,
-    recheck,
-    waits_for,
-    publishes,
-    withdraws: |spec| spec["enabled"] == false,
-    export,
-    ..derived_hooks!(KIND)
+pub(crate) static HOOKS: Hooks = hooks! {
+    derived_hooks!(KIND);
+    conversion { export }
+    checks { refused: |it, parents| host_in_zone(it, "domain", parents).err(), incomplete }
+    tenancy {
+        hosts: |it| it["domain"].as_str().map(str::to_owned).into_iter().collect(),
+        withdraws: |spec| spec["enabled"] == false,
+    }
+    messages { recheck, waits_for, publishes }
 };
 
 fn states(domain: &Value) -> [&str; 2] {

@@ -4,24 +4,26 @@ use std::collections::BTreeMap;
 
 use serde_json::{Map, Value, json};
 
-use super::json_field::{present, text};
-use super::{put, rule};
+use super::rule;
 use crate::Kind;
 use crate::export::{Export, Exported};
+use crate::json::{present, put, text};
 use crate::table::{Field, Parents};
 
 /// Builds the [`Hooks`](crate::table::Hooks) of a `static` [`Kind`] with settings.
 macro_rules! settings_hooks {
     ($kind:path) => {
-        $crate::table::Hooks {
-            body: |spec, parents| Ok($crate::hooks::settings::body(&$kind, spec, parents)),
-            canonical: |wire, _| $crate::hooks::settings::canonical(&$kind, wire),
-            key: $crate::hooks::settings::key,
-            loose_key: $crate::hooks::settings::key,
-            export: |wire, export| {
-                Ok($crate::hooks::settings::export(wire, export, &serde_json::Value::Null))
-            },
-            ..$crate::table::Hooks::NONE
+        $crate::hooks::hooks! {
+            $crate::table::Hooks::NONE;
+            conversion {
+                body: |spec, parents| Ok($crate::hooks::settings::body(&$kind, spec, parents)),
+                canonical: |wire, _| $crate::hooks::settings::canonical(&$kind, wire),
+                key: $crate::hooks::settings::key,
+                loose_key: $crate::hooks::settings::key,
+                export: |wire, export| {
+                    Ok($crate::hooks::settings::export(wire, export, &serde_json::Value::Null))
+                },
+            }
         }
     };
 }

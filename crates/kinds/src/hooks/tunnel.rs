@@ -6,11 +6,17 @@ use std::time::Duration;
 
 use serde_json::{Value, json};
 
-use super::json_field::text;
+use super::hooks;
+use crate::json::text;
 use crate::table::{Hooks, Parents, SpecError};
 
 /// The hooks for Tunnel. Cloudflare rejects a second tunnel with the same name (error 1013), ignoring deleted ones.
-pub static HOOKS: Hooks = Hooks { body, canonical, key, loose_key: key, unusable, recheck, ..Hooks::NONE };
+pub static HOOKS: Hooks = hooks! {
+    Hooks::NONE;
+    conversion { body, canonical, key, loose_key: key }
+    checks { unusable }
+    messages { recheck }
+};
 
 /// `config_src` of a tunnel that is configured through the API.
 const REMOTE: &str = "cloudflare";
@@ -61,8 +67,10 @@ mod tests {
 
     #[test]
     fn a_tunnel_is_made_for_calls_and_one_that_reads_a_file_cannot_serve() {
-        let made =
-            (HOOKS.body)(&json!({ "name": "edge", "accountRef": { "name": "main" } }), &Parents::new());
+        let made = (HOOKS.conversion.body)(
+            &json!({ "name": "edge", "accountRef": { "name": "main" } }),
+            &Parents::new(),
+        );
         assert_eq!(made, Ok(json!({ "name": "edge", "config_src": "cloudflare" })));
         for (wire, serves) in [
             (json!({ "config_src": "cloudflare" }), true),
@@ -71,7 +79,7 @@ mod tests {
             (json!({ "remote_config": true }), true),
             (json!({}), true),
         ] {
-            assert_eq!((HOOKS.unusable)(&wire).is_none(), serves, "{wire}");
+            assert_eq!((HOOKS.checks.unusable)(&wire).is_none(), serves, "{wire}");
         }
     }
 
@@ -80,10 +88,13 @@ mod tests {
         for hostile in
             [json!(null), json!(5), json!([]), json!({ "name": 5, "config_src": [], "remote_config": {} })]
         {
-            let form = (HOOKS.canonical)(&hostile, &Parents::new());
-            assert_eq!((HOOKS.canonical)(&form, &Parents::new()), form);
-            let _ =
-                ((HOOKS.body)(&hostile, &Parents::new()), (HOOKS.key)(&hostile), (HOOKS.unusable)(&hostile));
+            let form = (HOOKS.conversion.canonical)(&hostile, &Parents::new());
+            assert_eq!((HOOKS.conversion.canonical)(&form, &Parents::new()), form);
+            let _ = (
+                (HOOKS.conversion.body)(&hostile, &Parents::new()),
+                (HOOKS.conversion.key)(&hostile),
+                (HOOKS.checks.unusable)(&hostile),
+            );
         }
     }
 }

@@ -3,19 +3,21 @@
 use serde_json::{Value, json};
 
 use super::derived::{self, derived_hooks};
-use super::domain_name;
-use super::json_field::text;
+use super::{domain_name, hooks};
 use crate::generated::worker_custom_domain::KIND;
+use crate::json::{self, text};
 use crate::table::{Hooks, Parents, SpecError};
 
 /// The hooks for WorkerCustomDomain.
-pub static HOOKS: Hooks = Hooks {
-    body,
-    canonical: |it, _| json!({ "hostname": domain_name::canonical(text(it, "hostname")), "service": it["service"] }),
-    described: |it| Some(format!("{} of the Worker {}", it["hostname"], it["service"])),
-    host: |it, _| domain_name::url_host(it["hostname"].as_str()?),
-    preserve,
-    ..derived_hooks!(KIND)
+pub static HOOKS: Hooks = hooks! {
+    derived_hooks!(KIND);
+    conversion {
+        body,
+        canonical: |it, _| json!({ "hostname": domain_name::canonical(text(it, "hostname")), "service": it["service"] }),
+        preserve,
+    }
+    adoption { described: |it| Some(format!("{} of the Worker {}", it["hostname"], it["service"])) }
+    tenancy { host: |it, _| domain_name::url_host(it["hostname"].as_str()?) }
 };
 
 /// Returns the normalized hostname in a field of the spec, unless it is outside the zone of `zoneRef`.
@@ -23,7 +25,7 @@ pub(super) fn host_in_zone(spec: &Value, field: &str, parents: &Parents<'_>) -> 
     let invalid = |problem| SpecError { field: field.to_owned(), problem };
     let hostname = domain_name::parse(text(spec, field)).map_err(|error| invalid(error.to_string()))?;
     let zone = parents.get("zoneRef").map(|zone| domain_name::canonical(text(&zone.spec, "name")));
-    if let Some(zone) = zone.filter(|zone| !format!(".{hostname}").ends_with(&format!(".{zone}"))) {
+    if let Some(zone) = zone.filter(|zone| !domain_name::is_below(&hostname, zone)) {
         return Err(invalid(format!(
             "{hostname:?} is outside the zone; recreate the resource with a full name such as app.{zone}, or with \
              another zoneRef"
@@ -42,5 +44,5 @@ fn body(spec: &Value, parents: &Parents<'_>) -> Result<Value, SpecError> {
 /// Only the update of a domain that kflare owns may take it from a Worker. A create is refused instead.
 fn preserve(body: &mut Value, domain: &Value) {
     derived::preserve(&KIND, body, domain);
-    derived::put(body, "/override_existing_origin", true.into());
+    json::put(body, "/override_existing_origin", true.into());
 }

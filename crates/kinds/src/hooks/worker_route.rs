@@ -3,14 +3,18 @@
 use serde_json::{Value, json};
 
 use super::derived::derived_hooks;
-use super::domain_name;
-use super::json_field::text;
+use super::{domain_name, hooks};
 use crate::Resource;
 use crate::generated::worker_route::KIND;
+use crate::json::text;
 use crate::table::{Hooks, Parents};
 
 /// The hooks for WorkerRoute.
-pub static HOOKS: Hooks = Hooks { canonical, host, preserve, ..derived_hooks!(KIND) };
+pub static HOOKS: Hooks = hooks! {
+    derived_hooks!(KIND);
+    conversion { canonical, preserve }
+    tenancy { host }
+};
 
 /// Splits a pattern into its scheme, host and path.
 fn parts(pattern: &str) -> [&str; 3] {

@@ -6,23 +6,18 @@ use std::time::Duration;
 
 use serde_json::{Value, json};
 
-use super::domain_name;
-use super::json_field::{self, invalid};
+use super::json_field::invalid;
+use super::{domain_name, hooks};
 use crate::export::{Export, Exported};
+use crate::json;
 use crate::table::{Hooks, Parents, SpecError};
 
 /// The hooks for Zone. Cloudflare rejects a second zone with the same name in any account (error 1061).
-pub static HOOKS: Hooks = Hooks {
-    body,
-    canonical,
-    key,
-    loose_key: key,
-    unusable,
-    waits_for,
-    recheck,
-    is_pending,
-    export,
-    ..Hooks::NONE
+pub static HOOKS: Hooks = hooks! {
+    Hooks::NONE;
+    conversion { body, canonical, key, loose_key: key, is_pending, export }
+    checks { unusable }
+    messages { waits_for, recheck }
 };
 
 /// Cloudflare's default zone type.
@@ -30,8 +25,8 @@ const TYPE_DEFAULT: &str = "full";
 
 // The body includes the plan only if the spec sets one, at the path where Cloudflare's zone object has it.
 fn body(spec: &Value, _parents: &Parents<'_>) -> Result<Value, SpecError> {
-    let name = domain_name::parse(json_field::text(spec, "name"))
-        .map_err(|error| invalid("name", error.to_string()))?;
+    let name =
+        domain_name::parse(json::text(spec, "name")).map_err(|error| invalid("name", error.to_string()))?;
     let mut body = json!({ "name": name, "type": zone_type(spec) });
     if let Some(plan) = spec.get("plan").and_then(Value::as_str) {
         body["plan"] = json!({ "legacy_id": plan });
@@ -43,7 +38,7 @@ fn body(spec: &Value, _parents: &Parents<'_>) -> Result<Value, SpecError> {
 fn canonical(wire: &Value, _parents: &Parents<'_>) -> Value {
     let text_or_null = |pointer| wire.pointer(pointer).filter(|value| value.is_string()).cloned();
     json!({
-        "name": domain_name::canonical(json_field::text(wire, "name")),
+        "name": domain_name::canonical(json::text(wire, "name")),
         "type": zone_type(wire),
         "plan": { "legacy_id": text_or_null("/plan/legacy_id") },
         "account": { "id": text_or_null("/account/id") },
@@ -57,7 +52,7 @@ fn export(wire: &Value, export: &Export<'_>) -> Result<Option<Exported>, String>
 }
 
 fn key(canonical: &Value) -> BTreeMap<&'static str, String> {
-    BTreeMap::from([("name", json_field::text(canonical, "name").to_owned())])
+    BTreeMap::from([("name", json::text(canonical, "name").to_owned())])
 }
 
 /// A paid plan starts when the zone becomes active, and a downgrade at the end of the billing period.
@@ -67,7 +62,7 @@ fn is_pending(field: &str, wanted: &Value, wire: &Value) -> bool {
 
 /// A zone is unusable if its domain has moved to other name servers or the zone is being removed.
 fn unusable(wire: &Value) -> Option<String> {
-    let status = json_field::text(wire, "status");
+    let status = json::text(wire, "status");
     matches!(status, "moved" | "deleted" | "deactivated").then(|| {
         format!("the zone is {status} in Cloudflare; point the domain to Cloudflare's name servers at the registrar")
     })
@@ -85,7 +80,7 @@ const INITIALIZING_RECHECK: Duration = Duration::from_secs(5);
 const PENDING_RECHECK: Duration = Duration::from_secs(600);
 
 fn recheck(wire: &Value) -> Option<Duration> {
-    match json_field::text(wire, "status") {
+    match json::text(wire, "status") {
         "initializing" => Some(INITIALIZING_RECHECK),
         "pending" => Some(PENDING_RECHECK),
         _ => None,
@@ -93,7 +88,7 @@ fn recheck(wire: &Value) -> Option<Duration> {
 }
 
 fn zone_type(zone: &Value) -> &str {
-    match json_field::text(zone, "type") {
+    match json::text(zone, "type") {
         "" => TYPE_DEFAULT,
         named => named,
     }
@@ -105,24 +100,24 @@ mod tests {
 
     #[test]
     fn a_zone_that_is_not_active_yet_is_looked_at_again() {
-        assert_eq!((HOOKS.recheck)(&json!({"status": "initializing"})), Some(INITIALIZING_RECHECK));
-        assert_eq!((HOOKS.recheck)(&json!({"status": "pending"})), Some(PENDING_RECHECK));
-        assert_eq!((HOOKS.recheck)(&json!({"status": "active"})), None);
+        assert_eq!((HOOKS.messages.recheck)(&json!({"status": "initializing"})), Some(INITIALIZING_RECHECK));
+        assert_eq!((HOOKS.messages.recheck)(&json!({"status": "pending"})), Some(PENDING_RECHECK));
+        assert_eq!((HOOKS.messages.recheck)(&json!({"status": "active"})), None);
     }
 
     #[test]
     fn a_moved_zone_cannot_serve_and_a_pending_one_can() {
-        assert!((HOOKS.unusable)(&json!({"name": "example.com", "status": "moved"})).is_some());
-        assert_eq!((HOOKS.unusable)(&json!({"name": "example.com", "status": "pending"})), None);
-        assert_eq!((HOOKS.unusable)(&json!({"status": 7})), None);
+        assert!((HOOKS.checks.unusable)(&json!({"name": "example.com", "status": "moved"})).is_some());
+        assert_eq!((HOOKS.checks.unusable)(&json!({"name": "example.com", "status": "pending"})), None);
+        assert_eq!((HOOKS.checks.unusable)(&json!({"status": 7})), None);
     }
 
     fn canonical(wire: &Value) -> Value {
-        (HOOKS.canonical)(wire, &Parents::new())
+        (HOOKS.conversion.canonical)(wire, &Parents::new())
     }
 
     fn body(spec: &Value) -> Result<Value, SpecError> {
-        (HOOKS.body)(spec, &Parents::new())
+        (HOOKS.conversion.body)(spec, &Parents::new())
     }
 
     #[test]
@@ -136,7 +131,7 @@ mod tests {
             let wanted = body(&json!({ "name": written })).map(|body| canonical(&body));
             let found = canonical(&json!({ "name": listed, "type": "full", "status": "active" }));
             assert_eq!(wanted.as_ref(), Ok(&found), "{written}");
-            let key = (HOOKS.key)(&found);
+            let key = (HOOKS.conversion.key)(&found);
             assert!(
                 key.get("name").is_some_and(|name| name.is_ascii()),
                 "look-ups use the ASCII form: {key:?}"
@@ -168,7 +163,7 @@ mod tests {
     fn zones_of_one_name_are_told_apart_by_their_account() {
         let zone = |account: &str| canonical(&json!({ "name": "example.com", "account": { "id": account } }));
         assert_ne!(zone("acc-1"), zone("acc-2"));
-        assert_eq!((HOOKS.key)(&zone("acc-1")), (HOOKS.key)(&zone("acc-2")));
+        assert_eq!((HOOKS.conversion.key)(&zone("acc-1")), (HOOKS.conversion.key)(&zone("acc-2")));
         assert_eq!(zone("acc-1")["account"]["id"], "acc-1");
     }
 
@@ -183,7 +178,11 @@ mod tests {
                 zone[member] = hostile.clone();
                 let form = canonical(&zone);
                 assert_eq!(canonical(&form), form, "{zone}");
-                let _ = (body(&zone), (HOOKS.key)(&zone), (HOOKS.refused)(&form, &Parents::new()));
+                let _ = (
+                    body(&zone),
+                    (HOOKS.conversion.key)(&zone),
+                    (HOOKS.checks.refused)(&form, &Parents::new()),
+                );
             }
             assert_eq!(canonical(&canonical(&hostile)), canonical(&hostile));
         }

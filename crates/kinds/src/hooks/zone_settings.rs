@@ -2,13 +2,18 @@
 
 use serde_json::{Value, json};
 
-use super::json_field::text;
+use super::hooks;
 use super::settings::{self, settings_hooks};
 use crate::export::{Export, Exported};
 use crate::generated::zone_settings::KIND;
+use crate::json::text;
 use crate::table::{Hooks, Parents};
 
-pub(crate) static HOOKS: Hooks = Hooks { canonical, waits_for, export, ..settings_hooks!(KIND) };
+pub(crate) static HOOKS: Hooks = hooks! {
+    settings_hooks!(KIND);
+    conversion { canonical, export }
+    messages { waits_for }
+};
 
 fn canonical(wire: &Value, _: &Parents<'_>) -> Value {
     let mut canonical = settings::canonical(&KIND, wire);

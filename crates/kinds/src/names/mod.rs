@@ -142,7 +142,7 @@ pub fn id_to_label(id: &str) -> String {
     if id.contains('~') || label.len() <= LABEL_BYTES_MAX && !id.starts_with('_') {
         return label;
     }
-    format!("{HASHED_LABEL}{}", crate::hooks::worker_script::short_hash([id.as_bytes()]))
+    format!("{HASHED_LABEL}{}", crate::hash::short_hash([id.as_bytes()]))
 }
 
 /// The inverse of [`id_to_label`], except for a hash.

@@ -23,3 +23,5 @@ pub const TUNNEL_DOMAIN: &str = "cfargotunnel.com";
 pub fn old_comment(tunnel: &str) -> String {
     format!("managed by {CONTROLLER}, tunnel [{tunnel}]")
 }
+/// The kind that routes attach to.
+pub const GATEWAY_KIND: &str = "Gateway";

@@ -30,8 +30,20 @@ impl fmt::Display for SpecError {
 pub type Parents<'a> = BTreeMap<&'a str, &'a Resource>;
 
 /// Kind-specific logic that a kind table cannot express. All hooks are pure functions.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, Debug)]
+#[expect(missing_docs, reason = "each group is described by its type")]
 pub struct Hooks {
+    pub conversion: Conversion,
+    pub checks: Checks,
+    pub adoption: Adoption,
+    pub deletion: Deletion,
+    pub tenancy: Tenancy,
+    pub messages: Messages,
+}
+
+/// Converts between a spec and Cloudflare's object, and compares the two.
+#[derive(Clone, Copy, Debug)]
+pub struct Conversion {
     /// Builds the body of a create request from a spec, with every field that the spec sets. The result is not
     /// normalized.
     pub body: fn(spec: &Value, parents: &Parents<'_>) -> Result<Value, SpecError>,
@@ -43,71 +55,77 @@ pub struct Hooks {
     pub key: fn(canonical: &Value) -> BTreeMap<&'static str, String>,
     /// Returns the key without the parts that adoption may change, such as a DNS record's content.
     pub loose_key: fn(canonical: &Value) -> BTreeMap<&'static str, String>,
-    /// Whether Cloudflare rejects a duplicate with the same key. If so, no lookup is needed before a create.
-    pub rejects_duplicates: fn(canonical: &Value) -> bool,
-    /// Returns a message if a Cloudflare object has the right key but cannot be used, such as a zone that has moved.
-    pub unusable: fn(wire: &Value) -> Option<String>,
-    /// Returns a message if Cloudflare answered with only a part of the object. That counts as a failed read.
-    pub incomplete: fn(wire: &Value) -> Option<&'static str>,
-    /// Summarizes an existing object that kflare did not create, to help the user decide whether to adopt it.
-    pub described: fn(wire: &Value) -> Option<String>,
-    /// Returns the longest requeue delay for an object that is in sync but still in a transitional state in Cloudflare.
-    /// The first checks come sooner.
-    pub recheck: fn(wire: &Value) -> Option<Duration>,
-    /// Says what a person must do before an object that is in sync works. The resource is Ready with this warning, and
-    /// is polled.
-    pub waits_for: fn(wire: &Value, parents: &Parents<'_>) -> Option<String>,
-    /// Describes a prerequisite that Cloudflare may require for this object. If there is one, a rejected create is
-    /// retried instead of being treated as terminal.
-    pub awaits: fn(canonical: &Value) -> Option<&'static str>,
+    /// Normalizes an object and a request body, in that order, if the meaning of the body depends on the object.
+    pub compared: fn(wire: &Value, body: &Value) -> Option<[Value; 2]>,
+    /// Adds to the body of a PUT or a merge patch what the existing object has and no spec can express.
+    pub preserve: fn(body: &mut Value, wire: &Value),
+    /// For [`super::Update::Merge`]: returns JSON pointers to the entries of a body that are removed when the spec drops them.
+    pub named_entries: fn(body: &Value) -> Vec<String>,
+    /// Returns the entries of the object `id` in one item of a separate list that has pages.
+    pub entries: fn(item: Value, id: &str) -> Vec<Value>,
+    /// Whether Cloudflare has accepted the wanted value of a field, but applies it later.
+    pub is_pending: fn(field: &str, wanted: &Value, wire: &Value) -> bool,
+    /// Writes the status fields that others rely on even while the resource is not Ready. `wire` is null if the object is
+    /// gone, and `parent` is null unless [`super::Kind::parent_read`] succeeded.
+    pub record: fn(status: &mut Value, wire: &Value, parent: &Value),
+    /// The inverse of `body`: builds the spec of an existing object, without the reference to its parent. Returns `None`
+    /// if there is nothing to manage, and an error if no spec can describe the object.
+    pub export: fn(wire: &Value, export: &Export<'_>) -> Result<Option<Exported>, String>,
+}
+
+/// Refuses a spec or an object. The last four judge an existing object:
+///
+/// | Hook | Runs | If it returns a message |
+/// | --- | --- | --- |
+/// | `incompatible` | On every object with the right key or ID | It is not adopted, updated, deleted or exported |
+/// | `unusable` | On the object that a resource has | The resource is not Ready. The object is not exported |
+/// | `unsafe_to_adopt` | Once, before an adoption | The object is not adopted |
+/// | `unsafe_to_update` | Before a managed object is compared | The object is not updated |
+#[derive(Clone, Copy, Debug)]
+pub struct Checks {
     /// Returns a validation error if Cloudflare or cloudflared would reject the object, so that no API call is made.
     pub refused: fn(canonical: &Value, parents: &Parents<'_>) -> Option<SpecError>,
     /// Returns a validation error if a create needs something that an existing object can do without.
     pub uncreatable: fn(body: &Value) -> Option<SpecError>,
+    /// Describes a prerequisite that Cloudflare may require for this object. If there is one, a rejected create is
+    /// retried instead of being treated as terminal.
+    pub awaits: fn(canonical: &Value) -> Option<&'static str>,
+    /// Returns a message if Cloudflare answered with only a part of the object. That counts as a failed read.
+    pub incomplete: fn(wire: &Value) -> Option<&'static str>,
+    /// Returns a message if a Cloudflare object has the right key but is of another type, so that it cannot be adopted.
+    pub incompatible: fn(wire: &Value) -> Option<String>,
+    /// Returns a message if a Cloudflare object has the right key but cannot be used, such as a zone that has moved.
+    pub unusable: fn(wire: &Value) -> Option<String>,
     /// Returns a message if the spec's defaults would harm this existing object, so that it must not be adopted.
     pub unsafe_to_adopt: fn(spec: &Value, wire: &Value) -> Option<String>,
-    /// Whether adoption may overwrite an object that has the same loose key but another key.
-    pub may_overwrite: fn(canonical: &Value, wire: &Value) -> bool,
-    /// Adds to the body of a PUT or a merge patch what the existing object has and no spec can express.
-    pub preserve: fn(body: &mut Value, wire: &Value),
-    /// Normalizes an object and a request body, in that order, if the meaning of the body depends on the object.
-    pub compared: fn(wire: &Value, body: &Value) -> Option<[Value; 2]>,
-    /// Whether Cloudflare has accepted the wanted value of a field, but applies it later.
-    pub is_pending: fn(field: &str, wanted: &Value, wire: &Value) -> bool,
-    /// For a kind with [`super::Reference::grants`]: returns the normalized hostname of a spec or a Cloudflare object.
-    pub host: fn(object: &Value, parent: &Resource) -> Option<String>,
-    /// For a kind with [`super::Kind::hosts`]: returns the normalized hostnames of a spec or a Cloudflare object. They may
-    /// contain `*` anywhere.
-    pub hosts: fn(object: &Value) -> Vec<String>,
-    /// For a DNS record: returns its full name, and whether its type gives that name an address, as a route's record does.
-    pub dns_name: fn(record: &Value) -> Option<(&str, bool)>,
-    /// For a rule kind with [`super::Kind::hosts`]: returns the name of the list that has the hostnames of a spec or a rule.
-    pub applied_list: fn(object: &Value) -> Option<&str>,
     /// Returns a message if an update with this body would destroy a part of the object that no spec can restore.
     /// For settings, `wire` is the list of [`super::Kind::parent_read`].
     pub unsafe_to_update: fn(body: &Value, wire: &Value) -> Option<String>,
-    /// Writes the status fields that others rely on even while the resource is not Ready. `wire` is null if the object is
-    /// gone, and `parent` is null unless [`super::Kind::parent_read`] succeeded.
-    pub record: fn(status: &mut Value, wire: &Value, parent: &Value),
-    /// Returns a warning about a spec that is valid and is still applied. The warning names the field.
-    pub remark: fn(spec: &Value, parents: &Parents<'_>) -> Option<String>,
-    /// Returns a note for `kflare plan` about a spec that Cloudflare accepts only in some accounts, so that it is still sent.
-    pub likely_refused: fn(spec: &Value) -> Option<&'static str>,
-    /// Returns a message if a Cloudflare object has the right key but is of another type, so that it cannot be adopted.
-    pub incompatible: fn(wire: &Value) -> Option<String>,
-    /// Whether another tool can make an object [`Self::incompatible`]. A deletion then reads it, and leaves it to that tool.
+}
+
+/// Decides about objects that kflare did not create.
+#[derive(Clone, Copy, Debug)]
+pub struct Adoption {
+    /// Whether Cloudflare rejects a duplicate with the same key. If so, no lookup is needed before a create.
+    pub rejects_duplicates: fn(canonical: &Value) -> bool,
+    /// Whether adoption may overwrite an object that has the same loose key but another key.
+    pub may_overwrite: fn(canonical: &Value, wire: &Value) -> bool,
+    /// Summarizes an existing object that kflare did not create, to help the user decide whether to adopt it.
+    pub described: fn(wire: &Value) -> Option<String>,
+    /// Whether another tool can make an object [`Checks::incompatible`]. A deletion then reads it, and leaves it to that tool.
     pub may_be_taken_over: bool,
     /// Whether an item of the kind's list only reflects a setting of its parent. It is not exported, and is no loss.
     pub ignores: fn(wire: &Value) -> bool,
-    /// For [`super::Update::Merge`]: returns JSON pointers to the entries of a body that are removed when the spec drops them.
-    pub named_entries: fn(body: &Value) -> Vec<String>,
+}
+
+/// Finds what a deletion would destroy or break.
+#[derive(Clone, Copy, Debug)]
+pub struct Deletion {
     /// The kind whose objects, in any zone of the account, hold up a deletion while they [use](Self::binds) this one.
     /// That costs a read for each zone, so it may depend on the object.
     pub used_in_zones_by: fn(wire: &Value) -> Option<&'static str>,
     /// Whether something is lost for good while the object is missing, so that a move must not delete and recreate it.
     pub allows_no_gap: bool,
-    /// Whether Cloudflare rejects two normalized objects with the same [`Self::host`] under this parent.
-    pub excludes: fn(one: &Value, other: &Value, parent: &Resource) -> bool,
     /// Returns the ID of another object that created this one, and whose deletion removes it.
     pub made_by: fn(wire: &Value) -> Option<&str>,
     /// Returns the objects that are not children of this one but are deleted with it, each with the name of its kind.
@@ -117,98 +135,66 @@ pub struct Hooks {
     pub unmanaged: fn(resource: &Resource, wire: &Value) -> Vec<(&'static str, String)>,
     /// Whether an object, or an upload's settings, use the object `id` of a resource of `kind`.
     pub binds: fn(settings: &Value, kind: &str, resource: &Resource, id: &str) -> bool,
+}
+
+/// Names the hostnames and bindings that a namespace must be allowed to use.
+#[derive(Clone, Copy, Debug)]
+pub struct Tenancy {
+    /// For a kind with [`super::Reference::grants`]: returns the normalized hostname of a spec or a Cloudflare object.
+    pub host: fn(object: &Value, parent: &Resource) -> Option<String>,
+    /// For a kind with [`super::Kind::hosts`]: returns the normalized hostnames of a spec or a Cloudflare object. They may
+    /// contain `*` anywhere.
+    pub hosts: fn(object: &Value) -> Vec<String>,
+    /// For a DNS record: returns its full name, and whether its type gives that name an address, as a route's record does.
+    pub dns_name: fn(record: &Value) -> Option<(&str, bool)>,
+    /// For a rule kind with [`super::Kind::hosts`]: returns the name of the list that has the hostnames of a spec or a rule.
+    pub applied_list: fn(object: &Value) -> Option<&str>,
+    /// Whether Cloudflare rejects two normalized objects with the same [`Self::host`] under this parent.
+    pub excludes: fn(one: &Value, other: &Value, parent: &Resource) -> bool,
+    /// Whether a spec or an object has public access turned off. That change does not wait for its references.
+    pub withdraws: fn(spec: &Value) -> bool,
+    /// Returns the name and type of each binding that a restricted account must allow before this upload replaces the settings.
+    pub privileged: for<'s> fn(spec: &'s Value, upload: &Upload, settings: &Value) -> Vec<[&'s str; 2]>,
+}
+
+/// Tells people about an object, and says when to look at it again.
+#[derive(Clone, Copy, Debug)]
+pub struct Messages {
     /// Names a normalized object for people, if the values of its key do not.
     pub title: fn(canonical: &Value) -> Option<String>,
-    /// The inverse of `body`: builds the spec of an existing object, without the reference to its parent. Returns `None`
-    /// if there is nothing to manage, and an error if no spec can describe the object.
-    pub export: fn(wire: &Value, export: &Export<'_>) -> Result<Option<Exported>, String>,
-    /// For a kind with [`super::Shape::Upload`]: builds the upload that creates the object.
-    pub upload: fn(spec: &Value, parents: &Parents<'_>, inputs: &Inputs) -> Result<Upload, SpecError>,
-    /// For a kind with [`super::Shape::Upload`]: adds what must be preserved of an existing object to the upload, and
-    /// returns what the upload changes. The result is never empty and contains no secret. Fails if something would be lost.
-    pub replace: fn(upload: &mut Upload, existing: &Existing<'_>) -> Result<Vec<Change>, String>,
-    /// For a kind with [`super::Shape::Upload`]: returns the most complete hash in a receipt that is the same in every cluster.
-    pub portable_hash: fn(receipt: &Map<String, Value>) -> Option<&str>,
-    /// For a kind with [`super::Shape::Upload`]: whether `replace` needs the object's latest version.
-    pub needs_version: fn(wire: &Value, settings: &Value) -> bool,
-    /// Returns the data that an update with this body destroys. Each has a word for its type, and its name.
-    pub destroys: fn(body: &Value) -> Vec<(&'static str, String)>,
+    /// Returns a warning about a spec that is valid and is still applied. The warning names the field.
+    pub remark: fn(spec: &Value, parents: &Parents<'_>) -> Option<String>,
+    /// Returns a note for `kflare plan` about a spec that Cloudflare accepts only in some accounts, so that it is still sent.
+    pub likely_refused: fn(spec: &Value) -> Option<&'static str>,
+    /// Says what a person must do before an object that is in sync works. The resource is Ready with this warning, and
+    /// is polled.
+    pub waits_for: fn(wire: &Value, parents: &Parents<'_>) -> Option<String>,
+    /// Returns the longest requeue delay for an object that is in sync but still in a transitional state in Cloudflare.
+    /// The first checks come sooner.
+    pub recheck: fn(wire: &Value) -> Option<Duration>,
     /// Describes the stored data that Cloudflare will delete over time once a field changes `from` one value `to` another.
     pub expires: fn(from: &Value, to: &Value) -> Vec<String>,
     /// Returns a warning if creating or updating the object with these fields makes data public.
     pub publishes: fn(spec: &Value, written: &Value) -> Option<String>,
-    /// Whether a spec or an object has public access turned off. That change does not wait for its references.
-    pub withdraws: fn(spec: &Value) -> bool,
-    /// Returns the IDs of the other objects of the kind whose data the spec would bind or move into this object.
-    pub takes_from: for<'s> fn(spec: &'s Value, wire: &Value) -> Vec<&'s str>,
-    /// Returns the name and type of each binding that a restricted account must allow before this upload replaces the settings.
-    pub privileged: for<'s> fn(spec: &'s Value, upload: &Upload, settings: &Value) -> Vec<[&'s str; 2]>,
-    /// Returns the entries of the object `id` in one item of a separate list that has pages.
-    pub entries: fn(item: Value, id: &str) -> Vec<Value>,
-    /// For a kind with [`super::Shape::Upload`]: returns the secrets that an earlier upload set and this one omits. If
+}
+
+/// Builds and compares the uploads of a kind with [`super::Shape::Upload`].
+#[derive(Clone, Copy, Debug)]
+pub struct UploadHooks {
+    /// Builds the upload that creates the object.
+    pub upload: fn(spec: &Value, parents: &Parents<'_>, inputs: &Inputs) -> Result<Upload, SpecError>,
+    /// Adds what must be preserved of an existing object to the upload, and
+    /// returns what the upload changes. The result is never empty and contains no secret. Fails if something would be lost.
+    pub replace: fn(upload: &mut Upload, existing: &Existing<'_>) -> Result<Vec<Change>, String>,
+    /// Returns the most complete hash in a receipt that is the same in every cluster.
+    pub portable_hash: fn(receipt: &Map<String, Value>) -> Option<&str>,
+    /// Whether `replace` needs the object's latest version.
+    pub needs_version: fn(wire: &Value, settings: &Value) -> bool,
+    /// Returns the secrets that an earlier upload set and this one omits. If
     /// `settings` are given, only those that the object still has.
     pub leftovers: fn(upload: &Upload, resource: &Resource, settings: Option<&Value>) -> Vec<String>,
-}
-
-impl Hooks {
-    /// Hooks that do nothing. A kind overrides at least `body`, `canonical` and the two keys.
-    pub const NONE: Self = Self {
-        body: |_, _| Ok(Value::Null),
-        canonical: |_, _| Value::Null,
-        key: |_| BTreeMap::new(),
-        loose_key: |_| BTreeMap::new(),
-        rejects_duplicates: |_| true,
-        unusable: |_| None,
-        incomplete: |_| None,
-        described: |_| None,
-        recheck: |_| None,
-        waits_for: |_, _| None,
-        awaits: |_| None,
-        refused: |_, _| None,
-        uncreatable: |_| None,
-        unsafe_to_adopt: |_, _| None,
-        may_overwrite: |_, _| true,
-        preserve: |_, _| (),
-        compared: |_, _| None,
-        is_pending: |_, _, _| false,
-        host: |_, _| None,
-        hosts: |_| Vec::new(),
-        dns_name: |_| None,
-        applied_list: |_| None,
-        unsafe_to_update: |_, _| None,
-        record: |_, _, _| (),
-        remark: |_, _| None,
-        likely_refused: |_| None,
-        incompatible: |_| None,
-        may_be_taken_over: false,
-        ignores: |_| false,
-        named_entries: |_| Vec::new(),
-        used_in_zones_by: |_| None,
-        allows_no_gap: false,
-        excludes: |_, _, _| false,
-        made_by: |_| None,
-        attached: |_| Vec::new(),
-        unmanaged: |_, _| Vec::new(),
-        binds: |_, _, _, _| false,
-        title: |_| None,
-        export: crate::hooks::derived::export,
-        upload: |_, _, _| Ok(Upload::default()),
-        replace: |_, _| Ok(Vec::new()),
-        portable_hash: |_| None,
-        needs_version: |_, _| false,
-        destroys: |_| Vec::new(),
-        expires: |_, _| Vec::new(),
-        publishes: |_, _| None,
-        withdraws: |_| false,
-        takes_from: |_, _| Vec::new(),
-        privileged: |_, _, _| Vec::new(),
-        entries: |item, _| vec![item],
-        leftovers: |_, _, _| Vec::new(),
-    };
-}
-
-impl fmt::Debug for Hooks {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("Hooks")
-    }
+    /// Returns the data that an update with this body destroys. Each has a word for its type, and its name.
+    pub destroys: fn(body: &Value) -> Vec<(&'static str, String)>,
+    /// Returns the IDs of the other objects of the kind whose data the spec would bind or move into this object.
+    pub takes_from: for<'s> fn(spec: &'s Value, wire: &Value) -> Vec<&'s str>,
 }

@@ -2,13 +2,12 @@
 //! are generated from the kind tables in `kinds/*.toml`. Logic that a table cannot express is in [`Hooks`].
 
 mod field;
-mod hooks;
+pub mod hooks;
+mod permission;
 mod references;
 mod routes;
 mod settings;
 mod shape;
-
-use std::fmt;
 
 use serde_json::Value;
 
@@ -17,21 +16,13 @@ pub use self::field::{
     WhenUnset,
 };
 pub use self::hooks::{Hooks, Parents, SpecError};
+pub use self::permission::{GrantedOn, Permission, Scope};
 pub use self::references::{Hosts, Input, IssuedSecret, Once, Reference, SecretReference, Source};
 pub use self::routes::{Batch, BeforeDelete, Call, ErrorRule, Paging, ParentRead, Routes, Update, Usage};
 pub use self::settings::{Endpoint, Settings};
 pub use self::shape::{Ruleset, Shape, Singleton, Traits, UploadRoute};
 use crate::upload::APPLIED_REFERENCES;
 use crate::{Key, Reason, Resource};
-
-/// Whether a kind is cluster-scoped or namespaced.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Scope {
-    /// Names are unique in the cluster.
-    Cluster,
-    /// Names are unique in a namespace.
-    Namespaced,
-}
 
 /// Whether kflare only reads the Cloudflare object or also writes it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -94,50 +85,6 @@ pub struct Identity {
     pub fixed_key: bool,
     /// Whether Cloudflare rejects a second object with the same key, unless a hook decides that.
     pub unique: bool,
-}
-
-/// A Cloudflare API token permission.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Permission {
-    /// The name shown in the dashboard, such as `DNS: Edit`.
-    pub name: &'static str,
-    /// The scope of the permission: a zone, or the account and all its zones.
-    pub on: GrantedOn,
-}
-
-impl Permission {
-    /// Returns the roles for reading and for writing with which Cloudflare is replacing this permission.
-    #[must_use]
-    pub fn roles(&self) -> Option<[&'static str; 2]> {
-        self.name
-            .starts_with("Workers Scripts:")
-            .then_some(["the Workers role Content Read-Only", "the Workers role Admin"])
-    }
-}
-
-impl fmt::Display for Permission {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{:?} on the {}", self.name, self.on)?;
-        self.roles().map_or(Ok(()), |[_, role]| write!(f, " or {role}"))
-    }
-}
-
-/// The scope of a token permission.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum GrantedOn {
-    /// The account.
-    Account,
-    /// A zone.
-    Zone,
-}
-
-impl fmt::Display for GrantedOn {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(match self {
-            Self::Account => "account",
-            Self::Zone => "zone",
-        })
-    }
 }
 
 /// The token permissions that a kind's API calls require. See also [`OwnCall::permission`].
@@ -272,7 +219,7 @@ impl Kind {
     pub fn lists(&self, resource: &Resource) -> Vec<String> {
         if self.traits().uses_lists {
             let mut names = std::collections::BTreeSet::from_iter(crate::hooks::rule::lists(&resource.spec));
-            names.extend((self.hooks.applied_list)(&resource.spec).map(str::to_owned));
+            names.extend((self.hooks.tenancy.applied_list)(&resource.spec).map(str::to_owned));
             return Vec::from_iter(names);
         }
         let name = self.list_name.and_then(|field| resource.spec.get(field)?.as_str());
@@ -353,9 +300,9 @@ impl Kind {
     /// Names a Cloudflare object for people, such as `A www.example.com 192.0.2.1`.
     #[must_use]
     pub fn title(&self, wire: &Value) -> String {
-        let canonical = (self.hooks.canonical)(wire, &Parents::new());
-        let of_key = || Vec::from_iter((self.hooks.key)(&canonical).into_values()).join(" ");
-        (self.hooks.title)(&canonical).unwrap_or_else(of_key)
+        let canonical = (self.hooks.conversion.canonical)(wire, &Parents::new());
+        let of_key = || Vec::from_iter((self.hooks.conversion.key)(&canonical).into_values()).join(" ");
+        (self.hooks.messages.title)(&canonical).unwrap_or_else(of_key)
     }
 
     /// Parses the OpenAPI schema of the spec from the kind's CRD.

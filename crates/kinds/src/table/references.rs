@@ -36,7 +36,7 @@ pub struct Reference {
     pub not_ready: Reason,
 }
 
-/// The kind whose resources admit the [hostnames](super::Hooks::hosts) of an object. They are found by their domain.
+/// The kind whose resources admit the [hostnames](super::hooks::Tenancy::hosts) of an object. They are found by their domain.
 #[derive(Clone, Copy, Debug)]
 pub struct Hosts {
     /// Its name.

@@ -13,7 +13,7 @@ pub struct BeforeDelete {
     pub doing: &'static str,
 }
 
-/// A document of the parent. A reconcile reads it once, and passes it to [`super::Hooks::record`].
+/// A document of the parent. A reconcile reads it once, and passes it to [`super::hooks::Conversion::record`].
 #[derive(Clone, Copy, Debug)]
 pub struct ParentRead {
     /// Path template; the method is GET.
@@ -84,7 +84,7 @@ pub struct Routes {
     /// Headers of every request, as (header, spec field). Objects with different values are unrelated, even if they
     /// have the same name.
     pub headers: &'static [(&'static str, &'static str)],
-    /// Query parameters that find objects by key, as (parameter, JSON pointer into the result of [`super::Hooks::key`]). The
+    /// Query parameters that find objects by key, as (parameter, JSON pointer into the result of [`super::hooks::Conversion::key`]). The
     /// pointer `{parent}` means the parent's Cloudflare ID.
     pub lookup: &'static [(&'static str, &'static str)],
     /// Fixed query parameters added to every list and lookup.

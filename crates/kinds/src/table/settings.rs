@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use super::{Field, Kind, Permission, Shape};
-use crate::hooks::put;
+use crate::json::put;
 
 /// Settings that always exist. Hooks and status fields see them as one document, which has the parent's ID.
 #[derive(Clone, Copy, Debug)]

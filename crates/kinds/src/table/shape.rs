@@ -1,5 +1,7 @@
 //! [`Shape`]: the way in which Cloudflare stores the objects of a kind, and the [`Traits`] that follow from it.
 
+use super::hooks::UploadHooks;
+
 /// The way in which Cloudflare stores the objects of a kind. Only this crate and `plan::shape` look at it. All other code
 /// asks for [`Traits`], so that a new shape does not change it.
 #[derive(Clone, Copy, Debug)]
@@ -33,7 +35,7 @@ pub struct Traits {
     pub is_partly_managed: bool,
     /// The object consists of independent settings: none is ever reset, and the failure of one leaves the others managed.
     pub has_settings: bool,
-    /// The object has content that a reconcile builds with [`super::Hooks::upload`] and never reads back.
+    /// The object has content that a reconcile builds with [`super::hooks::UploadHooks::upload`] and never reads back.
     pub has_opaque_content: bool,
     /// The object binds other objects, and uses them until its next write even if the spec has dropped them.
     pub has_bindings: bool,
@@ -73,6 +75,12 @@ impl Traits {
 }
 
 impl super::Kind {
+    /// Returns the hooks of the upload shape, which do nothing for a kind with another shape.
+    #[must_use]
+    pub fn upload_hooks(&self) -> &'static UploadHooks {
+        self.content_routes().map_or(&UploadHooks::NONE, |route| route.hooks)
+    }
+
     /// Returns what follows from the kind's shape.
     #[must_use]
     pub const fn traits(&self) -> Traits {
@@ -171,10 +179,10 @@ impl super::Kind {
     pub fn covers(&self, object: &serde_json::Value) -> bool {
         let mut sharing = crate::KINDS.iter().filter(|other| self.shares_list_with(other));
         if self.list_name.is_some() {
-            let fitting = sharing.find(|it| (it.hooks.incompatible)(object).is_none());
+            let fitting = sharing.find(|it| (it.hooks.checks.incompatible)(object).is_none());
             return fitting.map_or(self.collection_name(), |it| it.name) == self.name;
         }
-        let Some(own) = self.shape.ruleset() else { return !(self.hooks.ignores)(object) };
+        let Some(own) = self.shape.ruleset() else { return !(self.hooks.adoption.ignores)(object) };
         let mut rulesets = sharing.filter_map(|kind| kind.shape.ruleset());
         own.exempts == rulesets.any(|it| it.exempts && it.action == object["action"].as_str())
     }
@@ -244,4 +252,6 @@ pub struct UploadRoute {
     pub no_version: i64,
     /// JSON pointer to the modification time in Cloudflare's object. A status field must copy it.
     pub modified: &'static str,
+    /// Builds and compares uploads.
+    pub hooks: &'static UploadHooks,
 }

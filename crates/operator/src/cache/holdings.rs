@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use kinds::{Key, Kind, Resource};
 use plan::MemberId;
 use plan::registry::{Entry, Holdings, Registry, Role};
-use plan::routing::index::account_kind;
+use plan::routing::model::resources::account_kind;
 
 use super::Cache;
 use crate::limits::CHAIN_MAX;
@@ -72,6 +72,6 @@ fn upload(registry: &Registry, kind: &Kind, resource: &Resource, id: &str) -> Op
     registry.upload(
         id,
         kind.uploaded_at(resource)?,
-        (kind.hooks.portable_hash)(resource.status.as_object()?)?,
+        (kind.upload_hooks().portable_hash)(resource.status.as_object()?)?,
     )
 }

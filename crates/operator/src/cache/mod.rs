@@ -1,5 +1,5 @@
 //! The in-memory cache of watched objects. Each is stored as pruned JSON with index fields, and parsed on demand.
-//! Updates return a [`Change`], which [`crate::queue::routing`] maps to the members that must be reconciled.
+//! Updates return a [`Change`], which [`crate::queue::triggers`] maps to the members that must be reconciled.
 
 pub mod census;
 mod chain;
@@ -10,6 +10,7 @@ mod names;
 pub mod object;
 mod row;
 mod rules;
+pub mod scope;
 mod unwatched;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -21,11 +22,11 @@ use plan::MemberId;
 use plan::model::create_intent::CreateIntent;
 use plan::model::settings::Settings;
 use plan::model::snapshot::Lookup;
+pub use plan::model::version::{Source, is_newer};
 
 use self::inputs::InUse;
 use self::row::Row;
-use crate::watch::scope::Scope;
-pub use plan::model::version::{Source, is_newer};
+use self::scope::Scope;
 
 /// The properties of an object that affect other objects.
 #[derive(Clone, Debug, PartialEq, Eq)]

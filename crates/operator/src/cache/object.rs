@@ -12,8 +12,10 @@ use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
 use kinds::resource::Meta;
 use kinds::table::{Scope, SecretReference};
 use kinds::{Key, Kind, Reason, Resource, names};
-use kube::core::{ApiResource, DynamicResourceScope};
+use kube::core::{ApiResource, DynamicResourceScope, GroupVersionKind};
 use kube::{Api, Client};
+use plan::connector::Target;
+use plan::routing::model::watched::Watched;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
@@ -228,6 +230,34 @@ pub(super) fn digest(value: &impl Serialize) -> u64 {
     // Neither the sink nor the serialisation of these values can fail.
     let _ = serde_json::to_writer(&mut sink, value);
     sink.0.finish()
+}
+
+/// The group, version and plural name of a watched kind, for use with a dynamic `kube::Api`.
+#[must_use]
+pub fn watched_resource(of: Watched) -> ApiResource {
+    let (group, version) = of.api_version.split_once('/').unwrap_or(("", of.api_version));
+    ApiResource::from_gvk_with_plural(
+        &GroupVersionKind::gvk(group, version, of.kind),
+        &of.plural.to_lowercase(),
+    )
+}
+
+/// The group, version and plural name of a connector object, for use with a dynamic `kube::Api`.
+#[must_use]
+pub fn connector_resource(target: Target) -> ApiResource {
+    let (group, plural) = match target {
+        Target::Secret => ("", "secrets"),
+        Target::Deployment => ("apps", "deployments"),
+        Target::Budget => ("policy", "poddisruptionbudgets"),
+    };
+    let api_version = if group.is_empty() { "v1".to_owned() } else { format!("{group}/v1") };
+    ApiResource {
+        group: group.to_owned(),
+        version: "v1".to_owned(),
+        api_version,
+        kind: target.kind().to_owned(),
+        plural: plural.to_owned(),
+    }
 }
 
 #[cfg(test)]

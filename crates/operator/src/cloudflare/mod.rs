@@ -4,7 +4,6 @@
 //! retries; `plan` decides whether a request is safe to repeat.
 
 pub mod budgets;
-pub mod reader;
 pub mod transport;
 
 use std::borrow::Cow;
@@ -139,7 +138,7 @@ impl Cloudflare {
         self.exchange(secret, request, terms, envelope::parse_list).await
     }
 
-    async fn exchange<T>(
+    pub(crate) async fn exchange<T>(
         &self,
         secret: &Secret,
         request: &Request,

@@ -10,8 +10,9 @@
 //! Only reads are sent. [`Effects::DryRun`] simulates all writes, and both API clients also reject any request other
 //! than GET. The exception is [`World::validates_rules`], which allows requests that only validate a rule.
 
-mod ingress_objects;
+pub(crate) mod observer;
 mod read_only;
+mod routing_objects;
 #[cfg(test)]
 mod tests;
 pub mod uninstall;
@@ -23,29 +24,30 @@ use std::time::Duration;
 use kinds::{Key, Kind, Resource};
 use kube::Client;
 use plan::model::unit::Projection;
+use plan::routing::index::Index;
+use plan::routing::index::preview::Routes;
 use plan::routing::index::view::RoutingView;
 use plan::shape::Losses;
 use plan::{Act, MemberId, UnitKey};
 use tokio::time::Instant;
 
-pub use self::ingress_objects::{Extent, IngressObjects};
 pub use self::read_only::Secrets;
+pub use self::routing_objects::{Extent, RoutingObjects};
 use crate::cache::{Cache, Source};
 use crate::cloudflare::Cloudflare;
 use crate::cloudflare::transport::Transport;
+use crate::config::Config;
 use crate::credentials::{Credentials, Tokens};
-use crate::ingress::{Index, Routes};
+use crate::dispatcher::next_slice;
 use crate::leader::Lease;
 use crate::limits::PREVIEW_RECONCILES_MAX;
-use crate::operator::Config;
-use crate::queue::{Queue, Requeue, RequeueCause, Slice, routing};
-use crate::reconcile::dispatcher::next_slice;
+use crate::queue::{Queue, Requeue, RequeueCause, Slice, triggers};
+use crate::reconcile::Context;
 use crate::reconcile::effects::Effects;
 use crate::reconcile::overlay::Overlay;
 pub use crate::reconcile::overlay::PhaseOrder;
+use crate::reconcile::registry::Registrar;
 use crate::reconcile::send::Sender;
-use crate::reconcile::{self, Context};
-use crate::registry::Registrar;
 use crate::state::{Shared, State};
 use crate::telemetry::metrics::Metrics;
 use crate::timings::deadline::Parked;
@@ -63,7 +65,7 @@ pub struct World {
     /// True if `objects` contains every resource.
     pub complete: bool,
     /// The Ingresses, IngressClasses and Services, if the preview depends on them.
-    pub traffic: Option<IngressObjects>,
+    pub traffic: Option<RoutingObjects>,
     /// Whether Cloudflare validates each new or changed rule, which needs a token that may write rules.
     pub validates_rules: bool,
 }
@@ -122,7 +124,7 @@ pub async fn preview(
     let extent = world.traffic.as_ref().map(|traffic| traffic.extent).unwrap_or_default();
     let validates_rules = world.validates_rules;
     let shared = shared(world, config);
-    let is_used = shared.lock().ingress.as_ref().is_some_and(Index::is_used);
+    let is_used = shared.lock().routing.as_ref().is_some_and(Index::is_used);
     let run = Run {
         validates_rules,
         concurrency: config.concurrency.max(1),
@@ -140,7 +142,7 @@ pub async fn preview(
         if slices.is_empty() {
             break;
         }
-        let runs = slices.iter().map(|slice| reconcile::run(&context, slice));
+        let runs = slices.iter().map(|slice| crate::dispatcher::run(&context, slice));
         let ended = futures::future::join_all(runs).await;
         overlay.end_round();
         let mut state = shared.lock();
@@ -154,7 +156,7 @@ pub async fn preview(
     let looked_at = reconciles.counts.into_keys().filter(|member| kinds::kind(member.kind).is_some());
     let objects = looked_at.map(|member| (member.clone(), seen(&member))).collect();
     let tokens = overlay.predicted(|predicted| predicted.tokens.clone());
-    let routes = state.ingress.as_mut().filter(|_| extent != Extent::OwnershipOnly).map(|index| {
+    let routes = state.routing.as_mut().filter(|_| extent != Extent::OwnershipOnly).map(|index| {
         let mut routes = Routes::of(index, &reconciles.restless);
         routes.tokens.clone_from(&tokens);
         routes.assumed = overlay
@@ -173,7 +175,7 @@ pub async fn preview(
 /// Assigns the Ingresses and routes to their tunnels, without any request.
 #[must_use]
 pub fn routing_view(world: World, config: &Config) -> Option<RoutingView> {
-    shared(world, config).lock().ingress.as_ref()?.view()
+    shared(world, config).lock().routing.as_ref()?.view()
 }
 
 /// Counts how often each member was reconciled.
@@ -260,7 +262,7 @@ impl Run {
             (UnitKey::Object(_) | UnitKey::Children { .. } | UnitKey::Phase { .. }, _) => true,
             (UnitKey::Projection { .. }, Extent::OwnershipOnly) => false,
             (UnitKey::Projection { of: Projection::HostRecords, place }, Extent::Hosts) => {
-                let known = state.ingress.as_mut();
+                let known = state.routing.as_mut();
                 known.is_some_and(|known| known.needs_zone_records(&place.name))
             }
             (UnitKey::Projection { .. }, Extent::Hosts | Extent::Everywhere) => true,
@@ -292,9 +294,9 @@ fn shared(world: World, config: &Config) -> Arc<Shared> {
     }
     cache.namespaces_listed(&names);
     let queue = Queue::new(config.timings.clone(), config.seed, None);
-    let served = world.traffic.zip(config.ingress.clone());
+    let served = world.traffic.zip(config.routing.clone());
     let (traffic, mut known) =
-        served.map(|(traffic, ingress)| (traffic, Index::for_preview(ingress, world.complete))).unzip();
+        served.map(|(traffic, routing)| (traffic, Index::for_preview(routing, world.complete))).unzip();
     known.iter_mut().for_each(|index| index.has_registry = config.registry.is_some());
     let shared = Shared::new(cache, queue, known, Arc::new(Metrics::default()));
     if let Some(traffic) = traffic {
@@ -358,7 +360,7 @@ fn begin(shared: &Shared, scope: &Scope) {
     for member in
         all.into_iter().filter(|member| wanted.as_ref().is_none_or(|wanted| wanted.contains(member)))
     {
-        let unit = routing::unit_of(&state.cache, &member);
+        let unit = triggers::unit_of(&state.cache, &member);
         state.queue.add_as_joined(&unit, &member, now);
     }
 }

@@ -5,7 +5,6 @@
 //! caller plans the writes, including their proof of ownership. Connector objects are selected by label and deleted
 //! with a UID precondition.
 
-use crate::watch::scope;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -22,12 +21,12 @@ use plan::{Act, Outcome};
 use tokio::sync::watch;
 use tokio::task::JoinSet;
 
-use crate::cache::object::{self, Object};
+use crate::cache::object::{self, Object, connector_resource};
+use crate::cache::scope;
 use crate::cloudflare::transport::Transport;
+use crate::config::Config;
 use crate::credentials::Tokens;
-use crate::ingress::api_resource;
 use crate::leader::{self, Candidate, LeaderConfig, Leadership, Lease};
-use crate::operator::Config;
 use crate::preview::sender;
 use crate::reconcile::send::Sender;
 use crate::telemetry::metrics::Metrics;
@@ -150,7 +149,7 @@ impl Uninstaller {
     /// # Errors
     /// [`UninstallError::Failed`].
     pub async fn remove(&self, object: &ConnectorObject) -> Result<(), UninstallError> {
-        self.delete(&api_resource(object.target), &object.key, &object.uid).await
+        self.delete(&connector_resource(object.target), &object.key, &object.uid).await
     }
 
     /// Like [`Self::remove`], for the Tunnel resource of a Gateway.
@@ -234,7 +233,7 @@ pub async fn default_tunnel_connector(
     let selector = format!("{}={}", connector::CONNECTOR_LABEL, connector::DEPLOYMENT);
     let mut found = Vec::new();
     for (target, name) in [(Target::Deployment, None), (Target::Secret, secret)] {
-        let api = Api::namespaced_with(kube.clone(), namespace, &api_resource(target));
+        let api = Api::namespaced_with(kube.clone(), namespace, &connector_resource(target));
         found.extend(labelled(api, target, &selector, name).await?);
     }
     Ok(found)
@@ -255,7 +254,7 @@ pub async fn connectors_of_tunnels(
             Target::Secret => config.scope.for_secrets(&config.settings.secret_namespaces),
             _ => &config.scope.namespaces,
         };
-        for api in scope::apis(kube, &api_resource(target), namespaces) {
+        for api in scope::apis(kube, &connector_resource(target), namespaces) {
             let named =
                 labelled(api, target, names::TUNNEL_LABEL, None).await?.into_iter().filter_map(|object| {
                     let name = object.key.name.strip_suffix(connector::SUFFIX)?;

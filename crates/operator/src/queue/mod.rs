@@ -13,8 +13,8 @@
 mod detached;
 mod due;
 mod entries;
-pub mod routing;
 mod schedule;
+pub mod triggers;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;

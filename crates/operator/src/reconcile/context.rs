@@ -4,12 +4,12 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use super::effects::Effects;
-use super::portions::Portions;
+use super::registry::Registrar;
 use super::send::Sender;
 use crate::clock::Clock;
+use crate::config::Portions;
 use crate::credentials::Credentials;
 use crate::leader::Lease;
-use crate::registry::Registrar;
 use crate::state::Shared;
 use crate::timings::deadline::Parked;
 

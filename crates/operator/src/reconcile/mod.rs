@@ -9,13 +9,13 @@ mod audit;
 mod calls;
 mod context;
 mod detach;
-pub mod dispatcher;
 pub mod drift;
 pub mod effects;
 pub mod events;
 pub mod gather;
 pub(crate) mod overlay;
 mod portions;
+pub(crate) mod registry;
 pub mod send;
 pub mod status;
 mod token_verdict;
@@ -29,14 +29,12 @@ use futures::FutureExt;
 use jiff::Timestamp;
 use kinds::{Reason, Resource};
 use plan::model::snapshot::{Credential, Member, Snapshot};
-use plan::model::unit::Projection;
 use plan::{
     Act, Decision, Hold, MemberId, NextCheck, Outcome, Read, ReadResponse, Reply, Report, Request, UnitKey,
 };
 
 use self::calls::Call;
 pub use self::context::Context;
-pub use self::portions::Portions;
 use self::send::WriteError;
 use self::status::StatusUpdate;
 use crate::cache::object;
@@ -45,16 +43,12 @@ use crate::limits::SEND_CHUNK;
 use crate::queue::{Due, Requeue, Slice};
 use crate::state::State;
 use crate::timings::deadline::ReconcileTimer;
-use crate::{ingress, registry};
 
 /// Reconciles a slice (the due members of one unit) and returns when to requeue each member.
 ///
 /// A panic is caught and counted in the metrics, and the members are retried with backoff. Members that are kflare
 /// resources also report it in their status.
 pub async fn run(context: &Context, slice: &Slice) -> Vec<(MemberId, Requeue)> {
-    if matches!(slice.unit, UnitKey::Projection { .. }) {
-        return reconcile_projection(context, slice).await;
-    }
     let reconcile = AssertUnwindSafe(Reconcile::run(context, slice)).catch_unwind();
     if let Ok(again) = reconcile.await {
         return again;
@@ -63,18 +57,8 @@ pub async fn run(context: &Context, slice: &Slice) -> Vec<(MemberId, Requeue)> {
     AssertUnwindSafe(Reconcile::report_panic(context, slice)).catch_unwind().await.unwrap_or(retries)
 }
 
-/// Reconciles one of the units that are derived from many objects, and catches a panic.
-async fn reconcile_projection(context: &Context, slice: &Slice) -> Vec<(MemberId, Requeue)> {
-    let reconcile = match slice.unit {
-        UnitKey::Projection { of: Projection::Registry, .. } => registry::run(context, slice).left_future(),
-        _ => ingress::run(context, slice).right_future(),
-    };
-    let reconcile = AssertUnwindSafe(reconcile).catch_unwind();
-    reconcile.await.unwrap_or_else(|_| panicked(context, slice))
-}
-
 /// Logs and counts a panic, and returns a retry for each member.
-fn panicked(context: &Context, slice: &Slice) -> Vec<(MemberId, Requeue)> {
+pub(crate) fn panicked(context: &Context, slice: &Slice) -> Vec<(MemberId, Requeue)> {
     context.shared.metrics.reconcile_panicked(controller(&slice.unit));
     tracing::error!(unit = %slice.unit, "reconcile panicked: this is a bug in kflare");
     slice.members.keys().map(|member| (member.clone(), Requeue::Fault(None))).collect()
@@ -158,12 +142,12 @@ impl<'c> Reconcile<'c> {
     fn take_members<'d>(&mut self, due: impl IntoIterator<Item = (&'d MemberId, &'d Due)>) {
         let state = self.context.shared.lock();
         let unknown = gather::from_caches(&state.cache, &mut self.snapshot, due);
-        gather::route_hosts(state.ingress.as_ref(), &mut self.snapshot);
+        gather::route_hosts(state.routing.as_ref(), &mut self.snapshot);
         for (id, member) in &mut self.snapshot.members {
             if member.object.is_deleting() {
                 member.dependents.extend(state.dependents(id));
                 member.former_dependents +=
-                    state.ingress.as_ref().map_or(0, |it| it.former_dependents(member));
+                    state.routing.as_ref().map_or(0, |it| it.former_dependents(member));
                 member.connector = state.connector_of(id);
                 member.tenants = state.tenants(id);
                 let others = state.cache.unwatched_users(member.kind, &member.object);

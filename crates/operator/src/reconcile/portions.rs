@@ -14,24 +14,10 @@ use plan::{List, MemberId, Read, ReadResponse, UnitKey};
 use tokio::time::Instant;
 
 use super::{Reconcile, settle, token_verdict};
-use crate::limits::{BACKLOG_TURN, LIST_AGE_MAX, OUT_OF_SYNC_MAX, PORTION, PORTION_MIN};
-use crate::queue::{Due, Requeue, Slice, routing};
+use crate::config::Portions;
+use crate::limits::{BACKLOG_TURN, LIST_AGE_MAX, PORTION_MIN};
+use crate::queue::{Due, Requeue, Slice, triggers};
 use crate::reconcile::{age, gather};
-
-/// Limits on how many members of a large unit are loaded at a time.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Portions {
-    /// The number of members in one portion.
-    pub size: usize,
-    /// Once this many members need work, the remaining portions wait for the next pass.
-    pub open: usize,
-}
-
-impl Default for Portions {
-    fn default() -> Self {
-        Self { size: PORTION, open: OUT_OF_SYNC_MAX }
-    }
-}
 
 /// The list of Cloudflare objects that all members of a unit share. It is read once, for the first portion.
 pub(super) enum Shared {
@@ -124,7 +110,7 @@ impl Reconcile<'_> {
     /// Defers the members whose parent has got another object during an earlier pass, because the list is not theirs.
     fn without_moved<'s>(&mut self, portion: &Members<'s>) -> Vec<(&'s MemberId, &'s Due)> {
         let state = self.context.shared.lock();
-        let has_moved = |id| self.has_backlog && routing::unit_of(&state.cache, id) != self.slice.unit;
+        let has_moved = |id| self.has_backlog && triggers::unit_of(&state.cache, id) != self.slice.unit;
         let (moved, own): (Vec<_>, _) = portion.iter().partition(|(id, _)| has_moved(id));
         self.defer(&moved);
         own

@@ -21,13 +21,13 @@ use kube::{Api, Client};
 use plan::model::act::{HIDDEN, Target, Verb};
 use plan::model::read::ReadTarget;
 use plan::model::snapshot::ReadFault;
+use plan::routing::model::watched::Watched;
 use plan::{Act, Outcome, Patch, Read, ReadResponse, Reply, Request};
 use serde_json::{Value, json};
 
-use crate::cache::object::{self, Object};
+use crate::cache::object::{self, Object, watched_resource};
 use crate::cloudflare::{CallError, CallOptions, Cloudflare, pages};
 use crate::credentials::Tokens;
-use crate::ingress::{Watched, watched_resource};
 use crate::leader::Lease;
 use crate::timings::deadline::ReconcileTimer;
 

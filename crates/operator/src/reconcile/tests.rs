@@ -17,6 +17,7 @@ use crate::cache::Cache;
 use crate::clock::Clock;
 use crate::cloudflare::Cloudflare;
 use crate::cloudflare::transport::TransportError;
+use crate::config::Portions;
 use crate::credentials::Credentials;
 use crate::leader::Lease;
 use crate::queue::{Due, Queue};

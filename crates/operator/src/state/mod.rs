@@ -3,8 +3,9 @@
 //! One mutex guards all of it, so that applying a watch event and enqueueing the affected members is atomic. The mutex
 //! is never held across an `await`.
 
-mod ingresses;
+pub mod connector;
 pub mod memory;
+mod routing;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -16,16 +17,16 @@ use jiff::Timestamp;
 use kinds::{Key, Kind, Resource};
 use memory::Memories;
 use plan::model::unit::Projection;
-use plan::routing::index::account_kind;
+use plan::routing::model::resources::account_kind;
 use plan::{CredId, MemberId, Memory, UnitKey};
 use tokio::sync::Notify;
 use tokio::time::Instant;
 
+use self::connector::Fingerprints;
 use crate::cache::{Cache, Change, Source};
 use crate::cloudflare::budgets::Budgets;
 use crate::credentials::rejected::{RejectedTokens, TokenVerdict};
-use crate::ingress;
-use crate::queue::{Queue, Requeue, routing};
+use crate::queue::{Queue, Requeue, triggers};
 use crate::telemetry::metrics::{Metrics, Scrape};
 
 /// The state behind the mutex of [`Shared`].
@@ -36,9 +37,9 @@ pub struct State {
     /// The work queue.
     pub queue: Queue,
     /// The index of Ingresses, or `None` if the Ingress controller is disabled.
-    pub ingress: Option<ingress::Index>,
+    pub routing: Option<plan::routing::index::Index>,
     /// The fingerprints and the history of the connectors.
-    pub(crate) connectors: ingress::Fingerprints,
+    pub(crate) connectors: Fingerprints,
     /// The request budgets, whose limits follow the accounts.
     pub(crate) budgets: Arc<Budgets>,
     /// The number of running reconciles of each kind that count towards `--max-concurrent-reconciles`.
@@ -78,12 +79,17 @@ pub struct Shared {
 impl Shared {
     /// Creates the shared state.
     #[must_use]
-    pub fn new(cache: Cache, queue: Queue, ingress: Option<ingress::Index>, metrics: Arc<Metrics>) -> Self {
+    pub fn new(
+        cache: Cache,
+        queue: Queue,
+        routing: Option<plan::routing::index::Index>,
+        metrics: Arc<Metrics>,
+    ) -> Self {
         let state = State {
             cache,
             queue,
-            ingress,
-            connectors: ingress::Fingerprints::default(),
+            routing,
+            connectors: Fingerprints::default(),
             budgets: Arc::default(),
             running: BTreeMap::new(),
             has_registry: false,
@@ -163,12 +169,12 @@ impl State {
     /// Returns true once every watch has completed its initial list.
     #[must_use]
     pub fn is_synced(&self) -> bool {
-        self.cache.is_synced() && self.ingress.as_ref().is_none_or(ingress::Index::is_synced)
+        self.cache.is_synced() && self.routing.as_ref().is_none_or(plan::routing::index::Index::is_synced)
     }
 
     /// Enqueues resources with the priority of a user's change.
     pub fn wake_all(&mut self, members: BTreeSet<MemberId>) {
-        let woken = routing::wake(&self.cache, &mut self.queue, members, Instant::now());
+        let woken = triggers::wake(&self.cache, &mut self.queue, members, Instant::now());
         self.count(woken);
     }
 
@@ -219,7 +225,7 @@ impl State {
 
     /// Records a Secret's resourceVersion, or its deletion, and enqueues its users if it changed.
     pub fn apply_secret(&mut self, key: &Key, version: Option<&str>) {
-        self.update_ingress_index(|index, wakes| index.secret_changed(key, wakes));
+        self.update_routing_index(|index, wakes| index.secret_changed(key, wakes));
         if self.cache.secret(key, version) {
             self.secret_changed(key);
         }
@@ -233,9 +239,9 @@ impl State {
     }
 
     fn secret_changed(&mut self, key: &Key) {
-        let woken = routing::secret_changed(&self.cache, &mut self.queue, key, Instant::now());
+        let woken = triggers::secret_changed(&self.cache, &mut self.queue, key, Instant::now());
         self.count(woken);
-        self.ingress_token_changed(key);
+        self.routing_token_changed(key);
     }
 
     /// Enqueues the resources that upload a Secret's data, such as a Worker that reads a widget's keys.
@@ -262,15 +268,15 @@ impl State {
         for name in self.cache.namespaces_listed(held) {
             self.namespace_changed(&name);
         }
-        self.update_ingress_index(|index, wakes| index.namespaces_listed(wakes));
+        self.update_routing_index(|index, wakes| index.namespaces_listed(wakes));
         // Which tunnels may be used depends on namespace labels, so it is unknown until this point.
         self.survey();
     }
 
     fn namespace_changed(&mut self, name: &str) {
         let labels = self.cache.namespaces().get(name).cloned();
-        self.update_ingress_index(|index, wakes| index.take_namespace(name, labels.as_ref(), wakes));
-        let woken = routing::namespace_changed(&self.cache, &mut self.queue, name, Instant::now());
+        self.update_routing_index(|index, wakes| index.take_namespace(name, labels.as_ref(), wakes));
+        let woken = triggers::namespace_changed(&self.cache, &mut self.queue, name, Instant::now());
         self.count(woken);
         self.survey();
     }
@@ -375,7 +381,7 @@ impl State {
 
     /// Enqueues the member's account if it is still Ready, so that it verifies a token that was just rejected.
     fn recheck_account(&mut self, member: &MemberId) {
-        let account = routing::account_above(&self.cache, member);
+        let account = triggers::account_above(&self.cache, member);
         let doubted = account.filter(|account| self.cache.is_ready(account));
         self.retry(doubted.into_iter().collect());
     }
@@ -384,11 +390,11 @@ impl State {
     /// requeue for `member` itself.
     fn next_try(&mut self, member: &MemberId, cred: &CredId, pause: Duration, class: Class) -> Requeue {
         let Self { cache, queue, rejected_tokens, .. } = self;
-        let own = routing::unit_of(cache, member);
-        let may = |other: &MemberId| !queue.is_busy(other) && routing::unit_of(cache, other) != own;
+        let own = triggers::unit_of(cache, member);
+        let may = |other: &MemberId| !queue.is_busy(other) && triggers::unit_of(cache, other) != own;
         match rejected_tokens.rotate_probe(member, cred, may) {
             Some(other) => {
-                let unit = routing::unit_of(cache, &other);
+                let unit = triggers::unit_of(cache, &other);
                 queue.later(&unit, other, pause, class, Instant::now());
                 Requeue::Resync
             }
@@ -399,7 +405,7 @@ impl State {
     fn retry(&mut self, members: BTreeSet<MemberId>) {
         let now = Instant::now();
         for member in members {
-            let unit = routing::unit_of(&self.cache, &member);
+            let unit = triggers::unit_of(&self.cache, &member);
             self.queue.add(&unit, member, Class::Retry, now);
         }
     }
@@ -415,14 +421,14 @@ impl State {
         if change.member.kind == account_kind() {
             self.budgets.set_accounts(&self.cache.account_tokens());
         }
-        if ingress::names_tunnels(change.member.kind) {
+        if plan::routing::model::resources::names_tunnels(change.member.kind) {
             self.survey();
         }
-        let woken = routing::route(&self.cache, &mut self.queue, change, awaited, Instant::now());
+        let woken = triggers::route(&self.cache, &mut self.queue, change, awaited, Instant::now());
         self.count(woken);
         // Do this after enqueueing the resources that reference a zone, so that they get a hostname before an Ingress
         // does.
-        self.route_to_ingresses(change);
+        self.wake_routes(change);
         self.wake_registry();
     }
 

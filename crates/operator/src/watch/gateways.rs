@@ -8,12 +8,13 @@ use k8s_openapi::api::core::v1::Namespace;
 use kinds::names::gateway::SERVES_GATEWAYS;
 use kube::api::ListParams;
 use kube::{Api, Client, ResourceExt};
-use plan::routing::source::gateway::GATEWAY;
+use plan::routing::model::config::RoutingConfig;
+use plan::routing::model::watched::Watched;
+use plan::routing::source::gateway::objects::GATEWAY;
 
-use super::informer::{watch_ingress_side, watch_namespaces};
-use super::scope::ingress_apis;
+use super::informer::{watch_namespaces, watch_routing};
 use crate::Config;
-use crate::ingress::{RoutingConfig, Watched};
+use crate::cache::scope::routing_apis;
 use crate::limits::{GATEWAY_API_DENIED_INTERVAL, GATEWAY_API_POLL_INTERVAL};
 use crate::state::Shared;
 
@@ -37,7 +38,7 @@ impl From<kube::Error> for Obstacle {
 
 /// Runs until the future is dropped.
 pub async fn watch(client: Client, config: Config, shared: Arc<Shared>) {
-    let Config { ingress: Some(routing), timings, seed, .. } = &config else { return };
+    let Config { routing: Some(routing), timings, seed, .. } = &config else { return };
     let mut last = None;
     while let Err(obstacle) = probe(&client, &config.scope.namespaces).await {
         // No Gateway can appear while the CRDs stay absent.
@@ -48,7 +49,7 @@ pub async fn watch(client: Client, config: Config, shared: Arc<Shared>) {
             log(obstacle, may_be_served);
             shared
                 .lock()
-                .update_ingress_index(|index, wakes| index.gateways_are_unreadable(may_be_served, wakes));
+                .update_routing_index(|index, wakes| index.gateways_are_unreadable(may_be_served, wakes));
             shared.notify();
         }
         let pause = if obstacle == Obstacle::Forbidden {
@@ -61,7 +62,7 @@ pub async fn watch(client: Client, config: Config, shared: Arc<Shared>) {
     tracing::info!("watching Gateway API");
     let kinds = Watched::all().filter(|of| of.is_optional);
     let watches: Vec<_> = kinds
-        .map(|of| watch_ingress_side(client.clone(), of, Arc::clone(&shared), timings.clone(), *seed))
+        .map(|of| watch_routing(client.clone(), of, Arc::clone(&shared), timings.clone(), *seed))
         .collect();
     // Otherwise the resources controller watches them.
     let namespaces =
@@ -77,7 +78,7 @@ async fn probe(client: &Client, namespaces: &BTreeSet<String>) -> Result<(), Obs
     // Discovery comes first, because denied lists fill the cluster's audit log.
     client.list_api_group_resources(GATEWAY.api_version).await?;
     let kinds = Watched::all().filter(|of| of.is_optional);
-    let apis: Vec<_> = kinds.flat_map(|of| ingress_apis(client, of, namespaces)).collect();
+    let apis: Vec<_> = kinds.flat_map(|of| routing_apis(client, of, namespaces)).collect();
     let one = ListParams::default().limit(1);
     for api in apis {
         api.list_metadata(&one).await?;

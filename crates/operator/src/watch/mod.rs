@@ -3,5 +3,4 @@
 pub mod gateways;
 pub mod informer;
 pub mod missing_crd;
-pub mod scope;
 pub mod timeout;

@@ -2,6 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use kinds::json::as_items;
+use kinds::listing::abridged;
 use serde_json::Value;
 
 use crate::limits::{CHANGE_VALUE_BYTES_MAX, CHANGED_VALUES_MAX};
@@ -27,18 +29,14 @@ impl Fields {
             }
             names.push(name.to_owned());
             if has_objects(from) || has_objects(to) {
-                changes.extend(changed_entries(name, entries(from), entries(to)));
+                changes.extend(changed_entries(name, as_items(from), as_items(to)));
             } else {
                 changes.push((name.to_owned(), from, to));
             }
         }
         let line =
             |(name, from, to): &(String, &Value, &Value)| format!("{name}: {} -> {}", shown(from), shown(to));
-        let mut lines: Vec<String> = changes.iter().take(CHANGED_VALUES_MAX).map(line).collect();
-        if changes.len() > lines.len() {
-            lines.push(format!("and {} more", changes.len() - lines.len()));
-        }
-        Self { names, text: lines.join("; ") }
+        Self { names, text: abridged(changes.iter().map(line), CHANGED_VALUES_MAX, "; ") }
     }
 
     pub(crate) fn of_diffs(diffs: &[FieldDiff]) -> Self {
@@ -51,11 +49,7 @@ fn is_empty(value: &Value) -> bool {
 }
 
 fn has_objects(value: &Value) -> bool {
-    entries(value).iter().any(Value::is_object)
-}
-
-fn entries(value: &Value) -> &[Value] {
-    value.as_array().map_or(&[], Vec::as_slice)
+    as_items(value).iter().any(Value::is_object)
 }
 
 /// Returns the entries that only one of two lists has, by position. Showing whole lists would cut off the one rule that

@@ -21,7 +21,7 @@ pub fn changes(snapshot: &Snapshot, act: &Act, outcome: &Outcome) -> Vec<ChangeR
     let record = |(position, part): (usize, &Part)| {
         let member = snapshot.members.get(&part.member)?;
         let parents = parents(member);
-        let canonical = |wire: &Value| (member.kind.hooks.canonical)(wire, &parents);
+        let canonical = |wire: &Value| (member.kind.hooks.conversion.canonical)(wire, &parents);
         let known = |id: &str| last_known(member, id, &parents).map(|wire| canonical(&wire));
         let (id, before, after) = match &part.write {
             Write::Create(body) => {
@@ -106,7 +106,9 @@ fn last_known(member: &Member, id: &str, parents: &Parents<'_>) -> Option<Value>
     let mut read = read.chain(member.found.seen().into_iter().flatten());
     let read = read.find(|wire| member.kind.id_of(wire) == Some(id));
     read.cloned().or_else(|| {
-        is_applied(member).then(|| (member.kind.hooks.body)(&member.object.spec, parents).ok()).flatten()
+        is_applied(member)
+            .then(|| (member.kind.hooks.conversion.body)(&member.object.spec, parents).ok())
+            .flatten()
     })
 }
 
@@ -128,11 +130,15 @@ fn at<'v>(object: Option<&'v Value>, pointer: &str) -> &'v Value {
 fn describe(member: &Member, canonical: Option<&Value>, parents: &Parents<'_>) -> (String, String) {
     let (kind, object) = (member.kind, &member.object);
     let hooks = &kind.hooks;
-    let of_spec = || (hooks.body)(&object.spec, parents).ok().map(|body| (hooks.canonical)(&body, parents));
+    let of_spec = || {
+        (hooks.conversion.body)(&object.spec, parents)
+            .ok()
+            .map(|body| (hooks.conversion.canonical)(&body, parents))
+    };
     let key = canonical
         .cloned()
         .or_else(of_spec)
-        .map(|canonical| (hooks.loose_key)(&canonical))
+        .map(|canonical| (hooks.conversion.loose_key)(&canonical))
         .unwrap_or_default();
     let part = |name: &str| key.get(name).map(String::as_str).filter(|part| !part.is_empty());
     let parent = || parents.get(kind.parent()?.field)?.spec_str("/name").filter(|_| kind.has_key());

@@ -93,7 +93,7 @@ pub(crate) fn record_token(member: &Member, status: &mut Value) {
         [(TOKEN_STATUS, known.map(str::to_owned)), (TOKEN_EXPIRES_AT, expiry(member).map(at_seconds))]
     {
         match value {
-            Some(value) => kinds::hooks::put(status, pointer, json!(value)),
+            Some(value) => kinds::json::put(status, pointer, json!(value)),
             None => drop(remove(status, pointer)),
         }
     }

@@ -66,7 +66,7 @@ pub(crate) fn ensure_not_wanted(task: &DeleteTask<'_>) -> Result<(), Hold> {
             "{} asks for the same object, but cannot replace it until its {} is Ready; to go on without it, annotate \
              this resource with {deletion}: retain to keep the object, or with {deletion}: delete",
             listed(&member.wanted_by),
-            (member.kind.hooks.applied_list)(&member.object.spec).map_or(parent.kind, |_| "list")
+            (member.kind.hooks.tenancy.applied_list)(&member.object.spec).map_or(parent.kind, |_| "list")
         );
         return Err(Hold::new(Reason::InUse, message));
     }

@@ -67,7 +67,7 @@ fn apply(snapshot: &Snapshot, id: &MemberId, member: &Member, now: Timestamp) ->
     policy::ensure_valid_management(member)?;
     let context = context::for_apply(member)?;
     let driver = shape::of(member.kind);
-    (driver.ensure_may_manage)(snapshot, member, &context)?;
+    shape::ensure_may_manage(snapshot, member, &context)?;
     let desired = context::desired(member, &context)?;
     let task = ApplyTask { snapshot, id, member, context: &context, desired, now };
     let step = registration::guard(&task, (driver.apply)(&task))?;

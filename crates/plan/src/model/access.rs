@@ -4,6 +4,7 @@
 use std::collections::BTreeMap;
 
 use kinds::hooks::domain_name::canonical;
+use kinds::json::as_items;
 use kinds::table::Source;
 use kinds::{Reason, Resource};
 use serde_json::Value;
@@ -35,7 +36,7 @@ pub(crate) fn allowed(member: &Member, account: &Resource) -> Result<(), Hold> {
     let has_hosts = || {
         has_managed(kind, object)
             || applied_list::is_own(member)
-            || !(kind.hooks.hosts)(&object.spec).is_empty()
+            || !(kind.hooks.tenancy.hosts)(&object.spec).is_empty()
     };
     ensure_listed(member, account).or_else(|hold| match member.kind.hosts {
         // A Zone grants hostnames, but not the bucket or project behind them.
@@ -49,7 +50,9 @@ pub(crate) fn allowed(member: &Member, account: &Resource) -> Result<(), Hold> {
 
 /// Whether the member's right to its object depends on the object's hostnames or manager, which a deletion must therefore read.
 pub(crate) fn depends_on_object(member: &Member) -> bool {
-    parent_namespace(member).is_some() || member.kind.hosts.is_some() || member.kind.hooks.may_be_taken_over
+    parent_namespace(member).is_some()
+        || member.kind.hosts.is_some()
+        || member.kind.hooks.adoption.may_be_taken_over
 }
 
 /// Fails unless the account allows the member's namespace. If the parent is in another namespace, that one counts.
@@ -89,8 +92,9 @@ fn has_tenants(account: &Resource) -> bool {
 /// Fails if the member's kind is reserved for administrators, and the account does not list its namespace as theirs.
 fn ensure_administrator(member: &Member, account: &Resource) -> Result<(), Hold> {
     let namespace = &member.object.metadata.namespace;
-    let is_unlisted =
-        |field: &&str| has_tenants(account) && !items(&account.spec[field]).any(|it| it == namespace);
+    let is_unlisted = |field: &&str| {
+        has_tenants(account) && !as_items(&account.spec[field]).iter().any(|it| it == namespace)
+    };
     let Some(field) = member.kind.restricted_to.filter(is_unlisted) else { return Ok(()) };
     let message = format!(
         "this kind affects every tenant of CloudflareAccount {}; ask its owner to add {namespace:?} to its spec.{field}",
@@ -102,7 +106,7 @@ fn ensure_administrator(member: &Member, account: &Resource) -> Result<(), Hold>
 /// Whether an account's namespaces may add raw bindings of this type.
 pub(crate) fn allows_binding(account: &Resource, binding_type: &str) -> bool {
     !has_tenants(account)
-        || items(&account.spec["allowedRawBindings"]).any(|it| it == binding_type || it == "*")
+        || as_items(&account.spec["allowedRawBindings"]).iter().any(|it| it == binding_type || it == "*")
 }
 
 /// Fails if an account's selector is invalid. The CRD cannot check the syntax of labels.
@@ -176,7 +180,7 @@ pub(super) fn ensure_parent_grants(member: &Member, object: &Value) -> Result<()
     else {
         return Ok(());
     };
-    match (member.kind.hooks.host)(object, parent).as_deref() {
+    match (member.kind.hooks.tenancy.host)(object, parent).as_deref() {
         Some(host) if grants_host(member, &parent.spec[field], host)? => Ok(()),
         host => Err(host_refusal(
             member,
@@ -190,8 +194,11 @@ pub(super) fn ensure_parent_grants(member: &Member, object: &Value) -> Result<()
 
 /// Whether one of a Zone's grants has both the member's namespace and the host.
 pub(super) fn grants_host(member: &Member, grants: &Value, host: &str) -> Result<bool, Hold> {
-    for grant in items(grants) {
-        if items(&grant["hostnames"]).filter_map(Value::as_str).any(|name| covers(&canonical(name), host))
+    for grant in as_items(grants) {
+        if as_items(&grant["hostnames"])
+            .iter()
+            .filter_map(Value::as_str)
+            .any(|name| covers(&canonical(name), host))
             && includes(&grant["namespaces"], &member.object.metadata.namespace, &member.namespace)?
         {
             return Ok(true);
@@ -215,13 +222,9 @@ fn covers(name: &str, host: &str) -> bool {
         || name.strip_prefix('*').is_some_and(|suffix| suffix.starts_with('.') && host.ends_with(suffix))
 }
 
-fn items(list: &Value) -> impl Iterator<Item = &Value> {
-    list.as_array().into_iter().flatten()
-}
-
 /// Evaluates a selection of namespaces, which has `from`, `names` and `selector`.
 pub(super) fn includes(selection: &Value, namespace: &str, labels: &Lookup<Labels>) -> Result<bool, Hold> {
-    if selection["from"] == "All" || items(&selection["names"]).any(|name| name == namespace) {
+    if selection["from"] == "All" || as_items(&selection["names"]).iter().any(|name| name == namespace) {
         return Ok(true);
     }
     let selector = &selection["selector"];
@@ -242,12 +245,15 @@ pub fn selects(selector: &Value, labels: &Labels) -> bool {
     let mut wanted = selector["matchLabels"].as_object().into_iter().flatten();
     is_valid(selector)
         && wanted.all(|(key, value)| labels.get(key).map(String::as_str) == value.as_str())
-        && items(&selector["matchExpressions"]).all(|expression| matches_expression(expression, labels))
+        && as_items(&selector["matchExpressions"])
+            .iter()
+            .all(|expression| matches_expression(expression, labels))
 }
 
 fn matches_expression(expression: &Value, labels: &Labels) -> bool {
     let label = labels.get(expression["key"].as_str().unwrap_or_default());
-    let is_listed = label.is_some_and(|label| items(&expression["values"]).any(|value| value == label));
+    let is_listed =
+        label.is_some_and(|label| as_items(&expression["values"]).iter().any(|value| value == label));
     match expression["operator"].as_str() {
         Some("In") => is_listed,
         Some("NotIn") => !is_listed,
@@ -266,15 +272,15 @@ pub fn is_valid(selector: &Value) -> bool {
     let is_key = |key: &str| key.splitn(2, '/').all(|part| !part.is_empty() && is_word(part));
     let is_value = |value: &Value| value.as_str().is_some_and(is_word);
     let is_expression = |expression: &Value| {
-        let has_values = items(&expression["values"]).next().is_some();
+        let has_values = as_items(&expression["values"]).iter().next().is_some();
         let operators = if has_values { ["In", "NotIn"] } else { ["Exists", "DoesNotExist"] };
         operators.iter().any(|operator| expression["operator"] == *operator)
             && expression["key"].as_str().is_some_and(is_key)
-            && items(&expression["values"]).all(is_value)
+            && as_items(&expression["values"]).iter().all(is_value)
     };
     let mut labels = selector["matchLabels"].as_object().into_iter().flatten();
     labels.all(|(key, value)| is_key(key) && is_value(value))
-        && items(&selector["matchExpressions"]).all(is_expression)
+        && as_items(&selector["matchExpressions"]).iter().all(is_expression)
 }
 
 #[cfg(test)]

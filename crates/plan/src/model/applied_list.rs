@@ -12,7 +12,7 @@ use crate::model::{access, hosts, policy};
 use crate::{Hold, Member};
 
 fn name(rule: &Member) -> Option<&str> {
-    (rule.kind.hooks.applied_list)(&rule.object.spec)
+    (rule.kind.hooks.tenancy.applied_list)(&rule.object.spec)
 }
 
 fn account(member: &Member) -> Option<&str> {
@@ -102,5 +102,5 @@ fn not_ready(list: &Member) -> Hold {
 pub(crate) fn may_take(member: &Member, rule: &Value) -> bool {
     name(member).is_none()
         || member.recorded_id() == rule["id"].as_str() && has_managed(member.kind, &member.object)
-        || (member.kind.hooks.applied_list)(rule) == name(member) && ensure_admitted(member).is_ok()
+        || (member.kind.hooks.tenancy.applied_list)(rule) == name(member) && ensure_admitted(member).is_ok()
 }

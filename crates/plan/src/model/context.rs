@@ -5,19 +5,17 @@
 //! returned as a [`Hold`].
 
 use std::borrow::Cow;
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use jiff::Timestamp;
 use kinds::table::{Parents, Reference, SpecError};
-use kinds::upload::Upload;
 use kinds::{Key, Kind, Reason, Resource, names};
-use serde_json::Value;
 
+use super::desired::Desired;
 use crate::limits;
 use crate::model::access::{self, allowed};
 use crate::model::act::CredId;
-use crate::model::create_intent::{CreateIntent, render_key};
+use crate::model::create_intent::CreateIntent;
 use crate::model::hold::Hold;
 use crate::model::snapshot::{Credential, Lookup, Member, Snapshot, has_managed, holder};
 use crate::model::{applied_list, grants, hosts, inputs, namesakes, policy, secret_input};
@@ -43,39 +41,6 @@ impl<'m> Context<'m> {
         let inherited = member.named_parent().into_iter().flat_map(|(kind, parent)| kind.headers(parent));
         let headers = member.kind.headers(&member.object).chain(inherited).collect();
         Self { cred, account, parent, parents, headers }
-    }
-}
-
-/// The desired state of a Cloudflare object, derived from the resource's spec.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Desired {
-    /// The body of a create request.
-    pub body: Value,
-    /// The canonical form of the body, used for comparisons.
-    pub canonical: Value,
-    /// The rendered key.
-    pub key: String,
-    /// The parts of the key, used to look up the object.
-    pub key_parts: BTreeMap<&'static str, String>,
-    /// The rendered part of the key that an adoption must match.
-    pub loose_key: String,
-    /// Whether Cloudflare rejects a second object with this key.
-    pub rejects_duplicates: bool,
-    /// The content, for a kind that is uploaded. Deleting the object does not need it.
-    pub upload: Option<Box<Upload>>,
-}
-
-impl Desired {
-    /// Derives everything except an upload's content from a spec.
-    pub fn of(kind: &Kind, spec: &Value, parents: &Parents<'_>) -> Result<Self, SpecError> {
-        let hooks = &kind.hooks;
-        let body = (hooks.body)(spec, parents)?;
-        let canonical = (hooks.canonical)(&body, parents);
-        (hooks.refused)(&canonical, parents).map_or(Ok(()), Err)?;
-        let key_parts = (hooks.key)(&canonical);
-        let (key, loose_key) = (render_key(&key_parts), render_key(&(hooks.loose_key)(&canonical)));
-        let rejects_duplicates = (hooks.rejects_duplicates)(&canonical);
-        Ok(Self { body, canonical, key, key_parts, loose_key, rejects_duplicates, upload: None })
     }
 }
 
@@ -115,7 +80,8 @@ pub fn for_apply(member: &Member) -> Result<Context<'_>, Hold> {
         let serves = resource.ready() == Some("True")
             || waits_for_dependents(reference, resource)
             || lacks_only_its_secret(reference, resource)
-            || (member.kind.hooks.withdraws)(&member.object.spec) && has_managed(member.kind, &member.object)
+            || (member.kind.hooks.tenancy.withdraws)(&member.object.spec)
+                && has_managed(member.kind, &member.object)
             || policy::is_observed(member) && resource.has_reason(Reason::DriftDetected);
         if !serves || external_id(reference, resource).is_none() {
             let state = if resource.is_deleting() {
@@ -247,7 +213,7 @@ pub fn desired<'m>(member: &'m Member, context: &Context<'_>) -> Result<&'m Desi
         let (kind, spec) = (member.kind, &member.object.spec);
         let mut desired = Desired::of(kind, spec, &context.parents).map_err(invalid)?;
         if kind.traits().has_opaque_content && !member.object.is_deleting() {
-            let built = (kind.hooks.upload)(spec, &context.parents, &inputs::resolve(member)?);
+            let built = (kind.upload_hooks().upload)(spec, &context.parents, &inputs::resolve(member)?);
             desired.upload = Some(Box::new(built.map_err(invalid)?));
         }
         secret_input::values(member)?;

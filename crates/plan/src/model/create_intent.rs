@@ -12,8 +12,8 @@ use jiff::{SignedDuration, Timestamp};
 use kinds::{Resource, names};
 use serde_json::Value;
 
+use super::desired::Desired;
 use crate::limits;
-use crate::model::context::Desired;
 use crate::model::snapshot::Member;
 
 /// Separators between the key, the fingerprint and the expiry time in the annotation's value. The value is parsed from

@@ -6,13 +6,13 @@
 use std::borrow::Cow;
 use std::collections::BTreeSet;
 
-use kinds::hooks::put;
+use kinds::json::put;
 use kinds::table::{Field, Parents, Sent, Update, WhenUnset};
 use kinds::{Kind, Reason, Resource};
 use serde_json::{Map, Value};
 
+use super::desired::Desired;
 use crate::model::act::{FieldDiff, GENERATED};
-use crate::model::context::Desired;
 use crate::model::hold::Hold;
 use crate::model::snapshot::Member;
 
@@ -30,9 +30,9 @@ pub fn differences(
     if kind.routes.update == Update::Merge {
         return super::merge_patch::differences(kind, resource, &desired.body, live);
     }
-    let (canonical, wanted) = match (kind.hooks.compared)(live, &desired.body) {
+    let (canonical, wanted) = match (kind.hooks.conversion.compared)(live, &desired.body) {
         Some([live, wanted]) => (live, Cow::Owned(wanted)),
-        None => ((kind.hooks.canonical)(live, parents), Cow::Borrowed(&desired.canonical)),
+        None => ((kind.hooks.conversion.canonical)(live, parents), Cow::Borrowed(&desired.canonical)),
     };
     let mut applied = resource.applied_fields();
     applied.extend(just_applied);
@@ -48,7 +48,7 @@ pub fn differences(
             }
             _ => wanted.pointer(field.wire).cloned().unwrap_or_default(),
         };
-        if wants == has || (kind.hooks.is_pending)(field.name, &wants, live) {
+        if wants == has || (kind.hooks.conversion.is_pending)(field.name, &wants, live) {
             continue;
         }
         let entries = field.is_separate_set().then(|| (only(&has, &wants), only(&wants, &has)));
@@ -115,7 +115,7 @@ pub(crate) fn replacement_body(
             put(&mut body, field.wire, value);
         }
     }
-    (kind.hooks.preserve)(&mut body, live);
+    (kind.hooks.conversion.preserve)(&mut body, live);
     body
 }
 
@@ -195,7 +195,7 @@ pub(crate) fn is_set(resource: &Resource, field: &str) -> bool {
 fn cleared(kind: &Kind, wire: &str, clear: &str, parents: &Parents<'_>) -> Value {
     let mut object = Value::Object(Map::new());
     put(&mut object, wire, serde_json::from_str(clear).unwrap_or_default());
-    (kind.hooks.canonical)(&object, parents).pointer(wire).cloned().unwrap_or_default()
+    (kind.hooks.conversion.canonical)(&object, parents).pointer(wire).cloned().unwrap_or_default()
 }
 
 /// Removes and returns the object member at a JSON pointer.

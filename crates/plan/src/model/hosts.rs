@@ -2,43 +2,16 @@
 //! spec names no Zone, so the Zones are found by their domains.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::fmt::Debug;
-use std::sync::Arc;
 
+use kinds::Reason;
 use kinds::hooks::domain_name::canonical;
-use kinds::{Reason, Resource};
 use serde_json::Value;
 
+use super::host_owners::HostZone;
 use crate::model::context::{account_id, account_of};
 use crate::model::hold::Hold;
 use crate::model::snapshot::{Lookup, Member, has_managed};
 use crate::model::{access, policy};
-
-/// Knows which namespace's routes a host belongs to.
-pub trait RouteHosts: Debug + Send + Sync {
-    /// Returns a message if the host belongs to another namespace.
-    fn refusal(&self, namespace: &str, host: &str) -> Option<String>;
-}
-
-/// What decides which hostnames a member may use.
-#[derive(Clone, Debug, Default)]
-pub struct HostOwners {
-    /// The Zones of the cluster.
-    pub zones: Arc<[HostZone]>,
-    /// The hosts of routes, if this operator serves any.
-    pub routes: Lookup<Arc<dyn RouteHosts>>,
-}
-
-/// A Zone that holds its zone, or is about to find out whether it does.
-#[derive(Debug)]
-pub struct HostZone {
-    resource: Resource,
-    account: String,
-    /// The domain, after a dot.
-    suffix: String,
-    is_held: bool,
-    is_observed: bool,
-}
 
 impl HostZone {
     /// Returns `None` for a Zone that has no say. Any namespace can create a Zone resource with any domain.
@@ -77,7 +50,7 @@ pub(crate) fn outside_zones(member: &Member, object: &Value) -> Result<Option<St
     let account = member.account.found().and_then(|account| account_id(account));
     let zones = || member.host_owners.zones.iter().filter(|zone| Some(&*zone.account) == account);
     let mut outside = None;
-    for host in (member.kind.hooks.hosts)(object) {
+    for host in (member.kind.hooks.tenancy.hosts)(object) {
         for reached in zones().filter(|zone| zone.is_reached_by(&host)) {
             admit(member, &host, zones().filter(|zone| zone.suffix == reached.suffix).collect())?;
         }
@@ -149,7 +122,7 @@ pub(crate) fn ensure_may_take(member: &Member, live: &Value) -> Result<(), Hold>
         }
     })?;
     let (mut added, present) =
-        ((kind.hooks.hosts)(&object.spec), BTreeSet::from_iter((kind.hooks.hosts)(live)));
+        ((kind.hooks.tenancy.hosts)(&object.spec), BTreeSet::from_iter((kind.hooks.tenancy.hosts)(live)));
     if manages(member, live) {
         added.retain(|host| !present.contains(host));
     } else {
@@ -191,7 +164,7 @@ pub(crate) fn may_delete(member: &Member, live: &Value) -> Result<bool, Hold> {
 /// Whether the member turns off a hostname of its own bucket, which needs no grant.
 pub(crate) fn is_withdrawing(member: &Member) -> bool {
     let Member { kind, object, .. } = member;
-    (kind.hooks.withdraws)(&object.spec) && kind.named_parent().is_some() && has_managed(kind, object)
+    (kind.hooks.tenancy.withdraws)(&object.spec) && kind.named_parent().is_some() && has_managed(kind, object)
 }
 
 /// Whether `live` is a list that the member manages. It may remove any item, also one whose host it no longer has.

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use kinds::hooks::put;
+use kinds::json::put;
 use kinds::table::{Field, Update};
 use kinds::upload::{APPLIED_ENTRIES, APPLIED_REFERENCES};
 use kinds::{Kind, Reason, Resource};
@@ -65,7 +65,7 @@ pub(crate) fn body(member: &Member, body: &Value, live: &Value, diffs: &[FieldDi
         .as_object_mut()
         .into_iter()
         .for_each(|members| members.retain(|name, _| sent.contains(name.as_str())));
-    (kind.hooks.preserve)(&mut patch, live);
+    (kind.hooks.conversion.preserve)(&mut patch, live);
     patch
 }
 
@@ -87,7 +87,7 @@ pub(crate) fn record(member: &Member, hold: Option<&Hold>, status: &mut Value) {
     let references =
         references.flat_map(|it| it.targets(object).map(move |(_, key)| format!("{}/{}", it.kind, key.name)));
     for (field, current) in [
-        (APPLIED_ENTRIES, (kind.hooks.named_entries)(&desired.body)),
+        (APPLIED_ENTRIES, (kind.hooks.conversion.named_entries)(&desired.body)),
         (APPLIED_REFERENCES, references.collect()),
     ] {
         let earlier = recorded(object, field).filter(|_| hold.is_some());

@@ -2,6 +2,7 @@
 
 use jiff::Timestamp;
 use kinds::Reason;
+use kinds::listing::abridged;
 use kinds::table::GrantedOn;
 
 use crate::limits;
@@ -36,11 +37,7 @@ pub fn shortened(text: &str, bytes: usize) -> String {
 /// Joins names for a message, shortening a long list with "and N more".
 #[must_use]
 pub fn listed(names: &[String]) -> String {
-    let shown = names.iter().take(limits::NAMES_SHOWN).map(String::as_str).collect::<Vec<_>>().join(", ");
-    match names.len().saturating_sub(limits::NAMES_SHOWN) {
-        0 => shown,
-        more => format!("{shown} and {more} more"),
-    }
+    abridged(names.iter(), limits::NAMES_SHOWN, ", ")
 }
 
 /// Precedes the permission in the message of a refused request.

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use kinds::json::text;
 use serde_json::Value;
 
 use crate::model::hold::Hold;
@@ -92,9 +93,4 @@ impl Phase {
         };
         entry_point.into_iter().flat_map(|entry_point| &entry_point.rules).map(listed).collect()
     }
-}
-
-/// Returns a string member of an object, or an empty string.
-pub(crate) fn text<'v>(object: &'v Value, name: &str) -> &'v str {
-    object[name].as_str().unwrap_or_default()
 }

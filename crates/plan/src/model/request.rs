@@ -81,13 +81,13 @@ pub(crate) fn is_below(kind: &Kind, item: &Value, parent: &str) -> bool {
 /// Renders the part of a Cloudflare object's key that is used to find candidates for adoption.
 pub(crate) fn loose_key(member: &Member, item: &Value, parents: &Parents<'_>) -> String {
     let hooks = &member.kind.hooks;
-    render_key(&(hooks.loose_key)(&(hooks.canonical)(item, parents)))
+    render_key(&(hooks.conversion.loose_key)(&(hooks.conversion.canonical)(item, parents)))
 }
 
 /// Renders the full key of a Cloudflare object.
 pub(crate) fn full_key(member: &Member, item: &Value, parents: &Parents<'_>) -> String {
     let hooks = &member.kind.hooks;
-    render_key(&(hooks.key)(&(hooks.canonical)(item, parents)))
+    render_key(&(hooks.conversion.key)(&(hooks.conversion.canonical)(item, parents)))
 }
 
 /// Returns the context for a member's reads. A member that is being deleted has fewer prerequisites.

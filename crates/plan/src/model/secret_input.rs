@@ -3,7 +3,7 @@
 
 use cf_api::request::{Form, Request};
 use kinds::Reason;
-use kinds::hooks::put;
+use kinds::json::put;
 use kinds::secret_input::SecretValue;
 use serde_json::{Map, Value};
 

@@ -17,18 +17,17 @@ use kinds::upload::{Data, Upload};
 use kinds::{Key, Kind, Resource};
 use serde_json::Value;
 
+use super::desired::Desired;
+use super::host_owners::HostOwners;
 use crate::model::act::CredId;
-use crate::model::context::Desired;
 use crate::model::create_intent::CreateIntent;
 use crate::model::hold::Hold;
-use crate::model::hosts::HostOwners;
 use crate::model::phase::Phase;
+pub use crate::model::progress::{Memory, Progress};
 use crate::model::read::ReadResponse;
 use crate::model::settings::Settings;
 use crate::model::unit::{MemberId, UnitKey};
 use crate::registry::Registry;
-
-pub use crate::model::progress::{Memory, Progress};
 
 /// The result of looking up a Kubernetes object. An object that could not be read is never treated as missing.
 #[derive(Clone, Debug, PartialEq, Default)]

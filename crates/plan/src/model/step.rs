@@ -5,7 +5,8 @@ use cf_api::request::Request as Call;
 use jiff::Timestamp;
 
 use super::act::{CredId, FieldDiff, Patch, Proof, Write};
-use super::context::{Context, Desired};
+use super::context::Context;
+use super::desired::Desired;
 use super::hold::Hold;
 use super::snapshot::{Member, Snapshot};
 use super::unit::MemberId;

@@ -8,8 +8,9 @@ use kinds::table::Traits;
 use kinds::{Kind, Reason, names};
 use serde_json::Value;
 
-use crate::model::context::{self, Context, Desired};
+use crate::model::context::{self, Context};
 use crate::model::create_intent::CreateIntent;
+use crate::model::desired::Desired;
 use crate::model::policy;
 use crate::model::request::{is_below, is_id_of, loose_key, reading_context};
 use crate::model::snapshot::{Claim, Labelled, holder};

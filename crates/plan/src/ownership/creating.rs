@@ -42,7 +42,7 @@ pub(crate) fn duplicates<'f>(
         // A tenant can write the annotation, so it proves nothing outside the tenant's hostnames.
         let ours = free
             && is_new
-            && (member.kind.hooks.incompatible)(object).is_none()
+            && (member.kind.hooks.checks.incompatible)(object).is_none()
             && access::ensure_host_granted(member, object).is_ok()
             && full_key(member, object, &context.parents) == key
             && intent.makes(&fingerprint(member.kind, object, &context.parents), made_now.as_deref());

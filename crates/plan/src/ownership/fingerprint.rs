@@ -8,8 +8,9 @@ use kinds::table::Parents;
 use serde_json::Value;
 
 use crate::Member;
-use crate::model::context::{Context, Desired};
+use crate::model::context::Context;
 use crate::model::create_intent::FINGERPRINT_DIGITS;
+use crate::model::desired::Desired;
 use crate::model::difference::{create_body, is_set_later, without};
 
 /// Parameters of 64-bit FNV-1a. The hash must stay the same across versions, because it is stored in the creating
@@ -21,7 +22,7 @@ const PRIME: u64 = 0x0100_0000_01b3;
 /// Returns the fingerprint of an object or a request body. Fields that a create cannot set, or that a list
 /// does not show, are excluded.
 pub(crate) fn fingerprint(kind: &Kind, wire: &Value, parents: &Parents<'_>) -> String {
-    let canonical = (kind.hooks.canonical)(wire, parents);
+    let canonical = (kind.hooks.conversion.canonical)(wire, parents);
     digest(&without(kind, &canonical, |field| is_set_later(field) || !field.listed))
 }
 

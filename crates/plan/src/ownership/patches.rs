@@ -7,8 +7,8 @@ use kinds::names;
 use serde_json::{Value, json};
 
 use crate::model::act::Target;
-use crate::model::context::Desired;
 use crate::model::create_intent::CreateIntent;
+use crate::model::desired::Desired;
 use crate::model::policy;
 use crate::model::progress::Intent;
 use crate::model::step::Step;

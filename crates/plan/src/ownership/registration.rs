@@ -42,7 +42,7 @@ fn objects(
     external: Option<&str>,
 ) -> impl Iterator<Item = u64> + use<> {
     let desired = reading_context(member).and_then(|context| context::desired(member, &context)).ok();
-    let name = desired.and_then(|desired| (member.kind.hooks.dns_name)(&desired.canonical));
+    let name = desired.and_then(|desired| (member.kind.hooks.tenancy.dns_name)(&desired.canonical));
     let host = name.filter(|(_, is_address)| *is_address).map(|(name, _)| registry.host(name));
     external.map(|external| entry(registry, member, external).object).into_iter().chain(host)
 }
@@ -108,7 +108,9 @@ pub(crate) fn guard(task: &ApplyTask<'_>, step: Result<Step, Hold>) -> Result<St
     let ApplyTask { member, desired, .. } = *task;
     let is_due = !policy::is_observed(member) && step != Ok(Step::Reading);
     let Some(registry) = member.registry.as_deref().filter(|_| is_due) else { return step };
-    if (member.kind.hooks.dns_name)(&desired.canonical).is_some_and(|(name, _)| registry::is_reserved(name)) {
+    if (member.kind.hooks.tenancy.dns_name)(&desired.canonical)
+        .is_some_and(|(name, _)| registry::is_reserved(name))
+    {
         let message = format!(
             "spec.name: {} is reserved for the ownership registry; use another name",
             names::REGISTRY_LABEL

@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-use kinds::hooks::put;
+use kinds::json::put;
 use kinds::table::Parents;
 use kinds::{Key, Kind, Reason, Resource, names};
 use serde_json::{Value, json};
@@ -45,7 +45,7 @@ impl Successors {
             is_observed: policy::is_observed(member),
             is_creating: member.kind.hands_over() && CreateIntent::of(object).is_some(),
             is_barred: is_barred(member) == Ok(true)
-                || member.kind.hooks.allows_no_gap && access::is_refused(member),
+                || member.kind.hooks.deletion.allows_no_gap && access::is_refused(member),
             lacks_parent: parent_id(member).is_none() || applied_list::is_awaited(member),
             omitted_sets: sets.filter(|name| object.spec[name].is_null()).collect(),
             needs_the_place: needs_the_place(member),
@@ -105,7 +105,7 @@ pub(crate) const fn is_irreplaceable(kind: &Kind) -> bool {
         || kind.issued.is_some()
         || kind.hosts.is_some() && kind.has_key()
         || kind.restricted_to.is_some()
-        || kind.hooks.allows_no_gap
+        || kind.hooks.deletion.allows_no_gap
 }
 
 /// A managed ruleset can be deployed only once, and a rejected rule may have found its phase full.
@@ -154,16 +154,19 @@ fn described(member: &Member) -> Option<String> {
     // A mistake elsewhere in the spec must not turn a rename or a move into a deletion.
     let of_key = || {
         let key = kind.identity.key.iter().map(|field| (*field, object.spec[field].clone())).collect();
-        (kind.hooks.body)(&key, &parents).ok().filter(|_| kind.identity.key.len() == 1)
+        (kind.hooks.conversion.body)(&key, &parents).ok().filter(|_| kind.identity.key.len() == 1)
     };
-    let body = (kind.hooks.body)(&object.spec, &parents).ok().or_else(of_key)?;
-    let canonical = (kind.hooks.canonical)(&body, &parents);
+    let body = (kind.hooks.conversion.body)(&object.spec, &parents).ok().or_else(of_key)?;
+    let canonical = (kind.hooks.conversion.canonical)(&body, &parents);
     // The key of a CNAME lacks its content, which must be equal too.
     let fields = kind.identity.key.iter().filter_map(|name| canonical.pointer(kind.field(name)?.wire));
     let place = (account, parent_kind.shown_id(parent)?, member.partition());
     // A rule has no key, and switches that a successor does not list would stay on.
     let content = (!kind.hands_over() || kind.traits().is_partly_managed).then_some(&canonical);
-    Some(json!([place, (kind.hooks.key)(&canonical), fields.collect::<Vec<_>>(), content]).to_string())
+    Some(
+        json!([place, (kind.hooks.conversion.key)(&canonical), fields.collect::<Vec<_>>(), content])
+            .to_string(),
+    )
 }
 
 /// Whether someone else has replaced the member's object with another of the same name.
@@ -229,8 +232,9 @@ pub(crate) fn hand_over(snapshot: &Snapshot, id: &MemberId, member: &Member) -> 
 /// Fails if Cloudflare would go on deleting data by a rule that no spec shows any more. The successor has not set the
 /// field, so it would not clear it.
 fn ensure_no_expiry_is_forgotten(member: &Member, successor: &Successor) -> Result<(), Hold> {
-    let expires =
-        |field: &&&str| !(member.kind.hooks.expires)(&Value::Null, &member.object.spec[field]).is_empty();
+    let expires = |field: &&&str| {
+        !(member.kind.hooks.messages.expires)(&Value::Null, &member.object.spec[field]).is_empty()
+    };
     let Some(field) = successor.omitted_sets.iter().find(expires).filter(|_| !successor.is_observed) else {
         return Ok(());
     };

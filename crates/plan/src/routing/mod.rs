@@ -16,32 +16,9 @@
 //! plan_zone      live records + desired hosts   -> the DNS writes, each with its proof of ownership
 //! ```
 
-pub mod access;
-pub mod acts;
-pub mod backend;
-mod config;
 pub mod dns;
-pub mod domain_filter;
-pub mod events;
-pub mod exposure;
-pub mod host;
-pub mod host_ownership;
 pub mod index;
-mod mass_removal;
-pub mod notice;
-pub mod observation;
-pub mod options;
-mod overlap;
-pub(crate) mod parse;
-pub mod path;
-pub mod preview;
-mod protection;
+pub mod model;
 pub mod reconcile;
 pub mod source;
 pub mod tunnel;
-
-pub use self::config::{DefaultTunnel, DefaultTunnelAccess, RoutingConfig};
-pub use self::exposure::{Exposed, ExposureContext};
-pub use self::index::{ForeignHosts, Index};
-pub use self::notice::Notice;
-pub use self::tunnel::rules::{Change, Rule, assemble, change};

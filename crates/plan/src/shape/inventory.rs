@@ -5,14 +5,17 @@
 use cf_api::error::Class as ErrorClass;
 use cf_api::request::{Method, Request};
 use kinds::Kind;
-use kinds::table::Paging;
-use serde_json::{Map, Value};
+use kinds::json::put;
+use kinds::table::{Paging, Shape};
+use serde_json::{Map, Value, json};
 
+use crate::ReadResponse;
+use crate::model::phase::EntryPoint;
 use crate::model::read::unexpected_response;
 use crate::model::request::{fill, is_below};
 use crate::model::snapshot::ReadFault;
 use crate::shape::object::listing::{exists, of_parent};
-use crate::{ReadResponse, shape};
+use crate::shape::ruleset::request::level;
 
 /// The objects of one kind and parent that one list returns. A kind has one for each phase and each value of a header.
 #[derive(Clone, Debug)]
@@ -36,14 +39,20 @@ impl ObjectList {
     #[must_use]
     pub fn all(kind: &'static Kind, account: &str, parent: &str) -> Vec<Self> {
         let (account, parent) = (account.to_owned(), parent.to_owned());
-        (shape::of(kind).lists)(Self {
-            kind,
-            account,
-            parent,
-            fields: Map::new(),
-            inherited: Vec::new(),
-            document: None,
-        })
+        let all = Self { kind, account, parent, fields: Map::new(), inherited: Vec::new(), document: None };
+        match kind.shape {
+            Shape::Object | Shape::Upload(_) => all.per_header(),
+            Shape::Singleton(_) => vec![all.in_document(kind.routes.item, &all.parent)],
+            Shape::Settings(_) => vec![all.in_document(kind.routes.collection, "")],
+            Shape::Ruleset(ruleset) => {
+                let of_phase = |(value, phase): &(&str, &str)| {
+                    let mut list = all.in_document(level(kind).entry_point, phase);
+                    list.fields.extend(ruleset.phase_field.map(|field| (field.to_owned(), json!(value))));
+                    list
+                };
+                ruleset.phases.iter().map(of_phase).collect()
+            }
+        }
     }
 
     /// Adds the headers of the parent, such as a bucket's jurisdiction.
@@ -60,12 +69,12 @@ impl ObjectList {
     }
 
     /// Returns the list of the objects in one document.
-    pub(super) fn in_document(&self, template: &'static str, id: &str) -> Self {
+    fn in_document(&self, template: &'static str, id: &str) -> Self {
         Self { document: Some((template, id.to_owned())), ..self.clone() }
     }
 
     /// Returns one list for each value of the kind's headers.
-    pub(super) fn per_header(self) -> Vec<Self> {
+    fn per_header(self) -> Vec<Self> {
         let (kind, mut lists) = (self.kind, vec![self]);
         for (_, field) in kind.routes.headers {
             let schema = kind.spec_schema();
@@ -110,14 +119,28 @@ impl ObjectList {
                 Ok(Vec::new())
             }
             ReadResponse::Failed(fault) => Err(fault),
-            ReadResponse::One(document) => {
-                (shape::of(self.kind).objects_in)(self, document).ok_or_else(unexpected_response)
-            }
+            ReadResponse::One(document) => self.objects_in(document).ok_or_else(unexpected_response),
             ReadResponse::Many { items, .. } => Ok(items
                 .iter()
                 .filter(|item| exists(self.kind, item) && is_below(self.kind, item, &self.parent))
                 .collect()),
         }
+    }
+
+    /// Returns the objects in the list's document, or `None` if it is malformed.
+    fn objects_in(&self, response: Value) -> Option<Vec<Value>> {
+        let (kind, mut document) = (self.kind, Value::Null);
+        match kind.shape {
+            Shape::Object | Shape::Upload(_) => return None,
+            Shape::Ruleset(_) => return Some(EntryPoint::parse(response)?.rules),
+            Shape::Singleton(_) => document = Some(response).filter(Value::is_object)?,
+            Shape::Settings(_) => {
+                let endpoint = kind.settings().endpoints.iter().find(|it| it.path == kind.routes.collection);
+                endpoint.filter(|it| it.accepts(&response))?.read(&response, &mut document);
+            }
+        }
+        put(&mut document, kind.identity.wire, self.parent.as_str().into());
+        Some(vec![document])
     }
 }
 

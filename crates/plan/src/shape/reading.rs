@@ -3,12 +3,13 @@
 use cf_api::error::Class as ErrorClass;
 
 use crate::model::api_error::hold_from_fault;
+use crate::model::context::Context;
 use crate::model::policy;
 use crate::model::read::ReadTarget;
 use crate::model::request::reading_context;
 use crate::model::snapshot::ReadFault;
 use crate::ownership::successor;
-use crate::{Member, MemberId, Observed, Read, Snapshot, shape};
+use crate::{Member, MemberId, Observed, Read, Snapshot};
 
 /// Returns true if the member needs nothing more from Cloudflare in this reconcile.
 pub(crate) fn is_idle(snapshot: &Snapshot, member: &Member) -> bool {
@@ -31,7 +32,13 @@ fn stays(snapshot: &Snapshot, member: &Member) -> bool {
 /// Handles a failed read of the shared list or entry point. If Cloudflare rejected the token, only the members that use
 /// that token get a hold, and the read is retried with the next token. Any other failure puts a hold on all members
 /// that need the result. Members that are paused, waiting, or can be released without the result are unaffected.
-pub(crate) fn shared_read_failed(snapshot: &mut Snapshot, read: &Read, fault: &ReadFault, doing: &str) {
+pub(crate) fn shared_read_failed(
+    snapshot: &mut Snapshot,
+    read: &Read,
+    fault: &ReadFault,
+    doing: &str,
+    needs_read: impl Fn(&Snapshot, &Member, &Context<'_>) -> bool,
+) {
     let refused = matches!(fault, ReadFault::Api(error)
         if matches!(error.class(), ErrorClass::Unauthorized | ErrorClass::Forbidden) || error.doubts_identifier());
     if refused {
@@ -43,7 +50,7 @@ pub(crate) fn shared_read_failed(snapshot: &mut Snapshot, read: &Read, fault: &R
     }
     let needs = |member: &Member| {
         let context = reading_context(member).ok().filter(|context| !refused || *context.cred == read.cred);
-        context.is_some_and(|context| (shape::of(member.kind).needs_read)(snapshot, member, &context))
+        context.is_some_and(|context| needs_read(snapshot, member, &context))
     };
     let concerned: Vec<MemberId> =
         snapshot.members.iter().filter(|(_, member)| needs(member)).map(|(id, _)| id.clone()).collect();

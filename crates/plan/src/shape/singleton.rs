@@ -8,28 +8,18 @@ use std::borrow::Cow;
 
 use cf_api::request::Method;
 use kinds::Reason;
-use kinds::hooks::put;
+use kinds::json::put;
 use kinds::table::{Shape, Singleton};
 use serde_json::{Map, Value};
 
-use crate::model::context::{self, Context, Desired};
+use crate::model::context::{self, Context};
+use crate::model::desired::Desired;
 use crate::model::policy::{self, Adoption};
 use crate::model::request::request;
 use crate::model::step::{ApplyTask, Step};
 use crate::ownership::claim::ensure_no_conflict;
-use crate::shape::{Driver, object, switches};
+use crate::shape::switches;
 use crate::{Hold, Lookup, Member, Proof, Snapshot, Write};
-
-pub(super) const DRIVER: Driver = Driver {
-    ensure_may_manage,
-    lists: |all| vec![all.in_document(all.kind.routes.item, &all.parent)],
-    objects_in: |list, mut document| {
-        document.as_object()?;
-        put(&mut document, list.kind.identity.wire, list.parent.as_str().into());
-        Some(vec![document])
-    },
-    ..object::DRIVER
-};
 
 /// Returns the object ID that the resource records, unless it identifies the document of a previous parent.
 pub(crate) fn named_id<'m>(member: &'m Member, context: &Context<'_>) -> Option<&'m str> {
@@ -44,7 +34,11 @@ pub(crate) fn is_of(member: &Member, context: &Context<'_>, external: &str) -> b
 
 /// Checks that this member may manage the document: either it holds the claim, or the document is unclaimed and this is
 /// the oldest eligible member.
-fn ensure_may_manage(snapshot: &Snapshot, member: &Member, context: &Context<'_>) -> Result<(), Hold> {
+pub(super) fn ensure_may_manage(
+    snapshot: &Snapshot,
+    member: &Member,
+    context: &Context<'_>,
+) -> Result<(), Hold> {
     let id = &member.id();
     ensure_no_conflict(snapshot, id, context.parent)?;
     if policy::is_observed(member)
@@ -103,8 +97,9 @@ pub(crate) fn adoption_candidates<'f>(
     let adopts = || {
         policy::is_observed(member) || policy::adoption(&member.object).is_ok_and(|it| it != Adoption::Never)
     };
-    let is_in_sync =
-        |live: &Value| (member.kind.hooks.compared)(live, &desired.body).is_some_and(|[a, b]| a == b);
+    let is_in_sync = |live: &Value| {
+        (member.kind.hooks.conversion.compared)(live, &desired.body).is_some_and(|[a, b]| a == b)
+    };
     let is_configured = |shape: &Singleton, live: &Value| match shape {
         Singleton::List { entries, empty } => {
             length(live.pointer(entries)) > length(Some(&parsed(empty))) || adopts() && is_in_sync(live)
@@ -130,7 +125,7 @@ pub(crate) fn needs_no_write(task: &ApplyTask<'_>) -> Result<bool, Hold> {
     let ApplyTask { member, context, desired, .. } = *task;
     let Some(live) = seen(member).filter(|_| switches::is_switches(member.kind)) else { return Ok(false) };
     let compared = switches::compared(member.kind, desired, live)?;
-    Ok((member.kind.hooks.canonical)(&compared, &context.parents) == desired.canonical)
+    Ok((member.kind.hooks.conversion.canonical)(&compared, &context.parents) == desired.canonical)
 }
 
 /// Returns the method and the body of a write: the desired state plus what must be preserved. `None` for other shapes.
@@ -140,7 +135,7 @@ pub(crate) fn write(member: &Member, desired: &Desired) -> Option<(Method, Value
         Singleton::List { entries, .. } => {
             let wanted = desired.body.pointer(entries).cloned().unwrap_or_default();
             let mut body = with_entries(entries, seen(member), wanted);
-            (member.kind.hooks.preserve)(&mut body, seen(member).unwrap_or(&Value::Null));
+            (member.kind.hooks.conversion.preserve)(&mut body, seen(member).unwrap_or(&Value::Null));
             (Method::Put, body)
         }
         Singleton::Switches => (Method::Patch, switches::body(member.kind, desired, seen(member))),
@@ -175,7 +170,7 @@ pub(crate) fn reset(
     let (call, proof) = match shape {
         Singleton::List { entries, empty } => {
             let body = with_entries(entries, Some(live), parsed(empty));
-            let canonical = |whole: &Value| (member.kind.hooks.canonical)(whole, &context.parents);
+            let canonical = |whole: &Value| (member.kind.hooks.conversion.canonical)(whole, &context.parents);
             (call(Method::Put).filter(|_| canonical(live) != canonical(&body))?.body(body), proof)
         }
         Singleton::Switches => {

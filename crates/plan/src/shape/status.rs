@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 use cf_api::sanitize::one_line;
 use kinds::Reason;
-use kinds::hooks::put;
+use kinds::json::put;
 use kinds::table::{Call, JsonType, Lifecycle};
 use serde_json::{Value, json};
 
@@ -77,7 +77,7 @@ pub(crate) fn record_last_seen(snapshot: &Snapshot, member: &Member, status: &mu
         _ => return,
     };
     let parent = kind.parent_read.and_then(|read| member.detail(read.path).seen());
-    (kind.hooks.record)(status, live, parent.unwrap_or(&Value::Null));
+    (kind.hooks.conversion.record)(status, live, parent.unwrap_or(&Value::Null));
 }
 
 /// Writes the status fields that mirror the Cloudflare object.

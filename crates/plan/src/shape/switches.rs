@@ -5,12 +5,12 @@
 
 use std::borrow::Cow;
 
-use kinds::hooks::put;
+use kinds::json::put;
 use kinds::table::{Shape, Singleton};
 use kinds::{Kind, Reason};
 use serde_json::{Value, json};
 
-use crate::model::context::Desired;
+use crate::model::desired::Desired;
 use crate::model::hold::Hold;
 use crate::model::request::reading_context;
 use crate::model::snapshot::Member;

@@ -11,22 +11,19 @@ use kinds::upload::{APPLIED_REFERENCES, Existing, Upload};
 use kinds::{Reason, Resource, names};
 use serde_json::{Value, json};
 
+use super::object::need::Need;
 use crate::model::access::allows_binding;
 use crate::model::act::Part;
 use crate::model::api_error::hold_from_fault;
-use crate::model::context::Desired;
 use crate::model::create_intent::CreateIntent;
+use crate::model::desired::Desired;
 use crate::model::difference::{ensure_update_applied, set_fields};
 use crate::model::policy::{self, Adoption};
 use crate::model::request::{request, unusable_id};
 use crate::model::step::{ApplyTask, Step};
 use crate::ownership::claim::{is_newer_than_status, proof_of, time};
-use crate::shape::Driver;
-use crate::shape::object::read::Need;
-use crate::shape::object::{self, entries, update};
+use crate::shape::object::{entries, update};
 use crate::{FieldDiff, Hold, Member, Observed, Proof, Write};
-
-pub(super) const DRIVER: Driver = Driver { update, record: record_receipt, ..object::DRIVER };
 
 /// The field name under which the removal of a secret appears in plans and logs.
 const LEFTOVER: &str = "secret";
@@ -79,7 +76,7 @@ fn is_from_sibling(member: &Member, live: &Value) -> bool {
         let object = registry.upload(
             kind.id_of(live)?,
             modified,
-            (kind.hooks.portable_hash)(&member.upload()?.receipt)?,
+            (kind.upload_hooks().portable_hash)(&member.upload()?.receipt)?,
         )?;
         Some(registry.of_owner(object).any(|(cluster, _)| cluster.id != registry.identity.id))
     };
@@ -131,7 +128,10 @@ pub(crate) fn need(member: &Member, desired: &Desired, live: &Value, external: &
         return (!leftovers(member).is_empty()).then(|| detail(route.settings).unwrap_or(Need::Nothing));
     }
     let version = || {
-        member.detail(route.settings).seen().filter(|it| (member.kind.hooks.needs_version)(live, it))?;
+        member
+            .detail(route.settings)
+            .seen()
+            .filter(|it| (member.kind.upload_hooks().needs_version)(live, it))?;
         let latest =
             member.detail(route.versions).seen().and_then(latest).filter(|_| is_unread(route.version));
         detail(route.versions)
@@ -158,7 +158,7 @@ fn existing<'m>(
 ) -> Result<Option<Existing<'m>>, Hold> {
     let Some(settings) = detail(member, route.settings)? else { return Ok(None) };
     let mut version = Some(&Value::Null);
-    if (member.kind.hooks.needs_version)(wire, settings) {
+    if (member.kind.upload_hooks().needs_version)(wire, settings) {
         let Some(versions) = detail(member, route.versions)? else { return Ok(None) };
         latest(versions)
             .ok_or_else(|| Hold::new(Reason::APIError, "Cloudflare lists no version of the object"))?;
@@ -225,7 +225,7 @@ fn leftovers(member: &Member) -> Vec<String> {
         return Vec::new();
     };
     let mut names =
-        (member.kind.hooks.leftovers)(upload, &member.object, member.detail(route.settings).seen());
+        (member.kind.upload_hooks().leftovers)(upload, &member.object, member.detail(route.settings).seen());
     names.retain(|name| !member.progress.upload.removed_secrets.contains(name));
     names
 }
@@ -236,7 +236,7 @@ pub(crate) fn is_complete(member: &Member) -> bool {
 }
 
 /// Uploads an object that is outdated, removes the secrets that outlived the upload, then updates it like any other.
-fn update(task: &ApplyTask<'_>, live: &Value, external: &str) -> Result<Step, Hold> {
+pub(super) fn update(task: &ApplyTask<'_>, live: &Value, external: &str) -> Result<Step, Hold> {
     let ApplyTask { member, context, desired, .. } = *task;
     let proof = proof_of(member, external);
     if let Some((route, upload)) = outdated(member, desired, live) {
@@ -283,7 +283,7 @@ fn prepare(
 ) -> Result<(Call, Vec<FieldDiff>), Hold> {
     let (kind, mut upload) = (task.member.kind, upload.clone());
     ensure_nothing_is_taken(task, existing.wire)?;
-    let changes = (kind.hooks.replace)(&mut upload, existing).map_err(refusal)?;
+    let changes = (kind.upload_hooks().replace)(&mut upload, existing).map_err(refusal)?;
     ensure_may_bind(task.member, &upload, existing.settings)?;
     let why = changes.into_iter().map(|(field, from, to)| FieldDiff { field, from, to }).collect();
     let files = upload.files.into_iter();
@@ -304,7 +304,8 @@ pub(crate) fn ensure_may_create(task: &ApplyTask<'_>) -> Result<(), Hold> {
 }
 
 pub(super) fn ensure_may_bind(member: &Member, upload: &Upload, settings: &Value) -> Result<(), Hold> {
-    let mut bindings = (member.kind.hooks.privileged)(&member.object.spec, upload, settings).into_iter();
+    let mut bindings =
+        (member.kind.hooks.tenancy.privileged)(&member.object.spec, upload, settings).into_iter();
     let is_allowed = |of_type| member.account.found().is_some_and(|it| allows_binding(it, of_type));
     let Some([name, of_type]) = bindings.find(|[_, of_type]| !is_allowed(*of_type)) else { return Ok(()) };
     Err(refusal(format!(
@@ -319,7 +320,7 @@ fn ensure_nothing_is_taken(task: &ApplyTask<'_>, live: &Value) -> Result<(), Hol
     let is_foreign = |source: &&str| {
         snapshot.other_holder(id, source).is_some_and(|it| it.key.namespace != id.key.namespace)
     };
-    let sources = (member.kind.hooks.takes_from)(&member.object.spec, live);
+    let sources = (member.kind.upload_hooks().takes_from)(&member.object.spec, live);
     let Some(source) = sources.into_iter().find(is_foreign) else { return Ok(()) };
     Err(refusal(format!(
         "the spec transfers or binds a class of {source}, which a {} in another namespace manages; remove it, or move \
@@ -336,7 +337,7 @@ fn refusal(message: String) -> Hold {
 }
 
 /// Stores the receipt and the references of an upload in the status. Call it only if the object matches the upload.
-fn record_receipt(member: &Member, status: &mut Value) {
+pub(super) fn record_receipt(member: &Member, status: &mut Value) {
     let (Some(upload), Some(status)) = (member.upload(), status.as_object_mut()) else { return };
     let mut references = BTreeSet::new();
     for reference in member.kind.references.iter().filter(|reference| !reference.parent) {

@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 const RUN_SHOWN: usize = 20;
 
 #[derive(Debug, Default)]
-pub(in crate::export) struct Lines {
+pub(crate) struct Lines {
     /// The name of each file, by the position before its first line.
     files: BTreeMap<usize, String>,
     end: usize,
@@ -23,7 +23,7 @@ impl Lines {
         self.end - lines
     }
 
-    pub(in crate::export) fn name(&self, position: usize) -> String {
+    pub(crate) fn name(&self, position: usize) -> String {
         match self.files.range(..position).next_back() {
             Some((start @ 1.., file)) => format!("line {} of {file}", position - start),
             _ => format!("line {position}"),

@@ -10,7 +10,7 @@ use domain::base::scan::{Symbol, Symbols};
 use super::entries::{Entries, Entry, unquoted};
 use super::lines::Lines;
 use super::{TAGS, data, generate};
-use crate::export::read::is_in_zone;
+use crate::cloudflare::is_in_zone;
 use crate::manifest::{self, source};
 use crate::output::terminal::{cut, escaped};
 

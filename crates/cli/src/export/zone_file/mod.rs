@@ -20,8 +20,8 @@ use self::entries::Entries;
 pub(super) use self::lines::Lines;
 use self::load::Record;
 use super::object::{Inventory, Object, RECORD, State, ZONE};
-use super::read::is_in_zone;
 use super::{foreign, names};
+use crate::cloudflare::is_in_zone;
 use crate::manifest::source;
 use crate::output::terminal::escaped;
 
@@ -38,7 +38,7 @@ const FREE_RECORDS: usize = 200;
 const TAGS: &str = "cf_tags=";
 
 /// Reads the records of one zone. `zone` overrides the name that the file gives.
-pub(super) fn read(path: impl AsRef<Path>, text: &str, zone: Option<&str>) -> anyhow::Result<Inventory> {
+pub(crate) fn read(path: impl AsRef<Path>, text: &str, zone: Option<&str>) -> anyhow::Result<Inventory> {
     let file = escaped(&source::name(path.as_ref()));
     let zone = zone.map(str::to_owned).or_else(|| zone_name(text));
     let zone =

@@ -75,7 +75,7 @@ fn a_backlog_sees_the_writes_of_its_earlier_passes_until_the_list_is_old() {
     // Each twin comes passes after its record. Only the updated list shows who manages that.
     for (latency, lists) in [(Duration::ZERO, 1..=1), (Duration::from_secs(2), 2..=8)] {
         simulate(async {
-            let portions = operator::reconcile::Portions { size: 4, open: 4 };
+            let portions = operator::config::Portions { size: 4, open: 4 };
             let (mut world, zone) = with_zone(Options { portions, latency, ..Options::default() }).await;
             world.crash();
             for (prefix, n) in (0..100).map(|n| ("h", n)).chain((0..4).map(|n| ("twin", n))) {

@@ -29,7 +29,7 @@ pub(super) fn of(kind: &Kind) -> String {
         inputs: Code::Slice(table.inputs.iter().map(input).collect()),
         secret: Code::option(table.secret.as_ref().map(secret)),
         issued: Code::option(table.issued.as_ref().map(issued)),
-        shape: shape(table),
+        shape: shape(table, &kind.stem),
         routes: routes(&table.routes),
         identity: identity(table),
         errors: Code::Slice(table.errors.iter().map(error).collect()),
@@ -160,14 +160,18 @@ fn settings(table: &Table, settings: &Settings) -> Code {
     literal!(settings => Settings { endpoints: Code::Slice(endpoints.collect()), after, toggles })
 }
 
-fn shape(table: &Table) -> Code {
+fn shape(table: &Table, stem: &str) -> Code {
     match &table.routes {
         Routes { settings: Some(it), .. } => Code::Wrapped("Shape::Settings(", settings(table, it).into()),
         Routes { ruleset: Some(it), .. } => Code::Wrapped("Shape::Ruleset(", ruleset(it).into()),
         Routes { whole: Some(it), .. } => Code::Wrapped("Shape::Singleton(", singleton(it).into()),
         Routes { upload: Some(it), .. } => Code::Wrapped(
             "Shape::Upload(",
-            literal!(it => UploadRoute { settings, content, secret, versions, version, build, no_version, modified }).into(),
+            literal!(it => UploadRoute {
+                settings, content, secret, versions, version, build, no_version, modified,
+                hooks: Code::atom(format!("&crate::hooks::{stem}::UPLOAD")),
+            })
+            .into(),
         ),
         _ => Code::atom("Shape::Object"),
     }

@@ -4,7 +4,7 @@ use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
 
 use serde_json::Value;
 
-use crate::hooks::json_field::text;
+use crate::json::text;
 
 /// Normalizes an IPv4 address. Invalid input is returned unchanged.
 pub(super) fn canonical_v4(content: &str) -> String {

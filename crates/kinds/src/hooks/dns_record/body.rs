@@ -7,10 +7,11 @@ use std::ops::RangeInclusive;
 use serde_json::{Map, Value};
 
 use super::canonical::TTL_AUTOMATIC;
-use super::target::Naming;
-use super::{RecordType, TUNNEL, ZONE, address, encoding, settings, structured, target, text, zone_name};
+use super::target::{self, Naming};
+use super::{RecordType, TUNNEL, ZONE, address, encoding, settings, structured, text, zone_name};
 use crate::hooks::domain_name;
 use crate::hooks::json_field::{self, invalid};
+use crate::json;
 use crate::table::{Parents, SpecError};
 
 /// The TTL range across all plans (Cloudflare error 9021). Values below 60 require Enterprise.
@@ -23,17 +24,17 @@ pub(super) const TUNNEL_KIND: &str = "Tunnel";
 /// Suffix that turns a tunnel ID into the tunnel's hostname.
 pub(super) const TUNNEL_HOSTS: &str = ".cfargotunnel.com";
 
-/// See [`crate::table::Hooks::body`].
+/// See [`crate::table::hooks::Conversion::body`].
 pub(super) fn body(spec: &Value, parents: &Parents<'_>) -> Result<Value, SpecError> {
     let zone =
         zone_name(parents).ok_or_else(|| invalid(ZONE, "references a Zone whose spec.name is not known"))?;
     let record_type = record_type(spec)?;
-    let name = domain_name::in_zone(json_field::text(spec, "name"), &zone)
+    let name = domain_name::in_zone(json::text(spec, "name"), &zone)
         .map_err(|error| invalid("name", error.to_string()))?;
     let proxied = proxied(spec, record_type)?;
 
     let mut body = Map::new();
-    body.insert("type".to_owned(), json_field::text(spec, "type").into());
+    body.insert("type".to_owned(), json::text(spec, "type").into());
     body.insert("name".to_owned(), name.into());
     match record_type.layout() {
         Some(layout) => body.insert("data".to_owned(), structured::outgoing(layout, spec, &zone)?),
@@ -42,7 +43,7 @@ pub(super) fn body(spec: &Value, parents: &Parents<'_>) -> Result<Value, SpecErr
         }
         None => body.insert("content".to_owned(), content(spec, record_type, &zone)?.into()),
     };
-    if let Some(written) = json_field::present(spec, "priority").filter(|_| record_type.has_priority()) {
+    if let Some(written) = json::present(spec, "priority").filter(|_| record_type.has_priority()) {
         body.insert("priority".to_owned(), priority(written)?.into());
     }
     body.insert("ttl".to_owned(), if proxied { TTL_AUTOMATIC } else { ttl(spec)? }.into());
@@ -69,10 +70,10 @@ fn record_type(spec: &Value) -> Result<RecordType, SpecError> {
 }
 
 fn content(spec: &Value, record_type: RecordType, zone: &str) -> Result<String, SpecError> {
-    if json_field::present(spec, "data").is_some() {
+    if json::present(spec, "data").is_some() {
         return Err(invalid("data", "is not supported for this record type; use content instead"));
     }
-    let written = json_field::text(spec, "content");
+    let written = json::text(spec, "content");
     let problem = match record_type {
         _ if written.is_empty() => Some("is missing; this record type requires it".to_owned()),
         RecordType::A => address::problem_v4(written).map(str::to_owned),
@@ -94,7 +95,7 @@ fn content(spec: &Value, record_type: RecordType, zone: &str) -> Result<String, 
 }
 
 fn is_to_a_tunnel(spec: &Value) -> bool {
-    json_field::present(spec, TUNNEL).is_some()
+    json::present(spec, TUNNEL).is_some()
 }
 
 /// The CNAME target for the referenced Tunnel: `<tunnel ID>.cfargotunnel.com`.
@@ -102,9 +103,7 @@ fn tunnel_host(spec: &Value, record_type: RecordType, parents: &Parents<'_>) -> 
     if record_type != RecordType::Cname {
         return Err(invalid("type", "must be CNAME for a record that points to a tunnel"));
     }
-    if let Some(other) =
-        ["content", "data"].into_iter().find(|other| json_field::present(spec, other).is_some())
-    {
+    if let Some(other) = ["content", "data"].into_iter().find(|other| json::present(spec, other).is_some()) {
         return Err(invalid(other, "cannot be combined with tunnelRef; remove one of them"));
     }
     let tunnel = parents.get(TUNNEL).and_then(|tunnel| crate::kind(TUNNEL_KIND)?.shown_id(tunnel));
@@ -137,7 +136,7 @@ fn proxied(spec: &Value, record_type: RecordType) -> Result<bool, SpecError> {
 }
 
 fn ttl(spec: &Value) -> Result<u64, SpecError> {
-    let Some(written) = json_field::present(spec, "ttl") else { return Ok(TTL_AUTOMATIC) };
+    let Some(written) = json::present(spec, "ttl") else { return Ok(TTL_AUTOMATIC) };
     json_field::count(written).filter(|ttl| *ttl == TTL_AUTOMATIC || TTL_SECONDS.contains(ttl)).ok_or_else(
         || {
             let (least, most) = TTL_SECONDS.into_inner();
@@ -152,7 +151,7 @@ fn ttl(spec: &Value) -> Result<u64, SpecError> {
 }
 
 fn comment(spec: &Value) -> Result<Option<&str>, SpecError> {
-    match json_field::present(spec, "comment") {
+    match json::present(spec, "comment") {
         None => Ok(None),
         Some(Value::String(comment)) if !comment.contains(['\r', '\n']) => Ok(Some(comment)),
         Some(Value::String(_)) => {
@@ -163,7 +162,7 @@ fn comment(spec: &Value) -> Result<Option<&str>, SpecError> {
 }
 
 fn tags(spec: &Value) -> Result<Option<Vec<&str>>, SpecError> {
-    let Some(written) = json_field::present(spec, "tags") else { return Ok(None) };
+    let Some(written) = json::present(spec, "tags") else { return Ok(None) };
     let tags = written.as_array().ok_or_else(|| invalid("tags", "must be a list of name:value"))?;
     let mut tags: Vec<&str> = tags.iter().map(tag).collect::<Result<_, _>>()?;
     let mut seen = BTreeSet::new();

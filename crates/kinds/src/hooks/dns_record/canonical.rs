@@ -5,12 +5,13 @@ use serde_json::{Map, Value};
 
 use super::{RecordType, address, encoding, settings, structured, target, text};
 use crate::hooks::{domain_name, json_field};
+use crate::json;
 use crate::table::Parents;
 
 /// `ttl: 1` means automatic. It is Cloudflare's default, and the only TTL that it stores for proxied records.
 pub(super) const TTL_AUTOMATIC: u64 = 1;
 
-/// See [`crate::table::Hooks::canonical`].
+/// See [`crate::table::hooks::Conversion::canonical`].
 pub(super) fn canonical(wire: &Value, _parents: &Parents<'_>) -> Value {
     let record_type = RecordType::of(wire);
     let proxied = record_type.is_none_or(RecordType::can_be_proxied)
@@ -19,8 +20,8 @@ pub(super) fn canonical(wire: &Value, _parents: &Parents<'_>) -> Value {
         if proxied { Value::from(TTL_AUTOMATIC) } else { json_field::number(wire, "ttl", TTL_AUTOMATIC) };
 
     let mut record = Map::new();
-    record.insert("type".to_owned(), json_field::text(wire, "type").into());
-    record.insert("name".to_owned(), domain_name::canonical(json_field::text(wire, "name")).into());
+    record.insert("type".to_owned(), json::text(wire, "type").into());
+    record.insert("name".to_owned(), domain_name::canonical(json::text(wire, "name")).into());
     record.insert("ttl".to_owned(), ttl);
     record.insert("proxied".to_owned(), proxied.into());
     record.insert("comment".to_owned(), comment(wire));
@@ -42,7 +43,7 @@ pub(super) fn canonical(wire: &Value, _parents: &Parents<'_>) -> Value {
 // The field that holds the record's value: `data` for structured types, otherwise `content`. Fields of other record
 // types are ignored.
 fn value(record_type: Option<RecordType>, wire: &Value) -> Option<(String, Value)> {
-    let content = json_field::text(wire, "content");
+    let content = json::text(wire, "content");
     if let Some(layout) = record_type.and_then(RecordType::layout) {
         return Some(("data".to_owned(), structured::canonical(layout, wire)?));
     }
@@ -54,7 +55,7 @@ fn value(record_type: Option<RecordType>, wire: &Value) -> Option<(String, Value
         }
         Some(RecordType::Txt) => ("content", text::canonical(content).into()),
         Some(RecordType::Openpgpkey) => ("content", encoding::canonical_base64(content).into()),
-        None if content.is_empty() => ("data", json_field::present(wire, "data")?.clone()),
+        None if content.is_empty() => ("data", json::present(wire, "data")?.clone()),
         Some(_) | None => ("content", content.into()),
     };
     Some((name.to_owned(), value))
@@ -62,7 +63,7 @@ fn value(record_type: Option<RecordType>, wire: &Value) -> Option<(String, Value
 
 // An empty comment is stored as none.
 fn comment(wire: &Value) -> Value {
-    match json_field::text(wire, "comment") {
+    match json::text(wire, "comment") {
         "" => Value::Null,
         comment => comment.into(),
     }

@@ -6,15 +6,16 @@ use super::body::{TUNNEL_HOSTS, TUNNEL_KIND};
 use super::settings::SETTINGS;
 use super::{TUNNEL, text};
 use crate::export::{Export, Exported};
-use crate::hooks::{domain_name, json_field};
+use crate::hooks::domain_name;
+use crate::json;
 
 /// The fields that have the same name and form in a spec and in a normalized record.
 const COPIED: [&str; 8] = ["type", "content", "data", "priority", "ttl", "proxied", "comment", "tags"];
 
-/// See [`crate::table::Hooks::export`].
+/// See [`crate::table::hooks::Conversion::export`].
 pub(super) fn export(wire: &Value, export: &Export<'_>) -> Result<Option<Exported>, String> {
     let record = export.canonical(wire);
-    let (name, content) = (json_field::text(&record, "name"), json_field::text(&record, "content"));
+    let (name, content) = (json::text(&record, "name"), json::text(&record, "content"));
     let is_set = |(_, value): &(String, Value)| ![json!(null), json!(false), json!([])].contains(value);
     let copied = COPIED.into_iter().map(|field| (field.to_owned(), record[field].clone()));
     let mut spec: Map<String, Value> = copied.filter(is_set).collect();
@@ -29,7 +30,7 @@ pub(super) fn export(wire: &Value, export: &Export<'_>) -> Result<Option<Exporte
         spec.insert("settings".to_owned(), settings.into());
     }
     if record["type"] == "TXT" {
-        spec.insert("content".to_owned(), json!(text::exported(json_field::text(wire, "content"))));
+        spec.insert("content".to_owned(), json!(text::exported(json::text(wire, "content"))));
     }
     let tunnel =
         content.strip_suffix(TUNNEL_HOSTS).filter(|_| record["type"] == "CNAME" && record["proxied"] == true);

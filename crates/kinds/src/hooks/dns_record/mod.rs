@@ -28,40 +28,42 @@ use serde_json::Value;
 
 use self::record_type::RecordType;
 use super::json_field;
-use crate::Resource;
+use crate::hooks::hooks;
 use crate::table::{Hooks, Parents, SpecError};
+use crate::{Resource, json};
 
 /// The hooks for DNSRecord.
-pub static HOOKS: Hooks = Hooks {
-    body: body::body,
-    canonical: canonical::canonical,
-    key,
-    loose_key,
-    rejects_duplicates,
-    awaits,
-    refused: validation::refused,
-    uncreatable,
-    unsafe_to_adopt,
-    may_overwrite,
-    host,
-    dns_name: |record| {
-        Some((record["name"].as_str()?, ["A", "AAAA", "CNAME"].contains(&record["type"].as_str()?)))
-    },
-    remark: |spec, parents| {
-        unproxied_tunnel(spec).or_else(|| other_domain::remark(spec, &zone_name(parents)?))
-    },
-    likely_refused: address::likely_refused,
-    excludes,
-    made_by: |record| {
-        record["meta"]
-            .get("r2_bucket")
-            .map_or(&record["meta"]["origin_worker_id"], |_| &record["name"])
-            .as_str()
-    },
-    title,
-    export: export::export,
-    ignores: |record| is_of_email_routing(record) || is_of_registry(record),
-    ..Hooks::NONE
+pub static HOOKS: Hooks = hooks! {
+    Hooks::NONE;
+    conversion { body: body::body, canonical: canonical::canonical, key, loose_key, export: export::export }
+    checks { awaits, refused: validation::refused, uncreatable, unsafe_to_adopt }
+    adoption {
+        rejects_duplicates,
+        may_overwrite,
+        ignores: |record| is_of_email_routing(record) || is_of_registry(record),
+    }
+    deletion {
+        made_by: |record| {
+            record["meta"]
+                .get("r2_bucket")
+                .map_or(&record["meta"]["origin_worker_id"], |_| &record["name"])
+                .as_str()
+        },
+    }
+    tenancy {
+        host,
+        dns_name: |record| {
+            Some((record["name"].as_str()?, ["A", "AAAA", "CNAME"].contains(&record["type"].as_str()?)))
+        },
+        excludes,
+    }
+    messages {
+        remark: |spec, parents| {
+            unproxied_tunnel(spec).or_else(|| other_domain::remark(spec, &zone_name(parents)?))
+        },
+        likely_refused: address::likely_refused,
+        title,
+    }
 };
 
 /// Email Routing adds these records. Its SPF record has no mark, and is known by its unchanged content.
@@ -72,7 +74,7 @@ fn is_of_email_routing(record: &Value) -> bool {
 
 fn is_of_registry(record: &Value) -> bool {
     record["type"] == "TXT"
-        && json_field::text(record, "name").split('.').nth(2) == Some(crate::names::REGISTRY_LABEL)
+        && json::text(record, "name").split('.').nth(2) == Some(crate::names::REGISTRY_LABEL)
 }
 
 /// The spec field that names the record's zone.
@@ -100,7 +102,7 @@ fn key(canonical: &Value) -> BTreeMap<&'static str, String> {
     let content = match (data, record_type.and_then(RecordType::layout)) {
         (Some(data), Some(layout)) => structured::rendered(layout, data),
         (Some(data), None) => json_field::rendered(Some(data)),
-        (None, _) => json_field::text(canonical, "content").to_owned(),
+        (None, _) => json::text(canonical, "content").to_owned(),
     };
     key.insert("content", content);
     key
@@ -109,7 +111,7 @@ fn key(canonical: &Value) -> BTreeMap<&'static str, String> {
 /// A DS record requires the NS records that delegate its name (RFC 4035, section 2.4). If both are applied together,
 /// the DS record may be sent first, and Cloudflare rejects it until the NS record exists.
 fn awaits(canonical: &Value) -> Option<&'static str> {
-    (json_field::text(canonical, "type") == "DS").then_some("an NS record of the same name")
+    (json::text(canonical, "type") == "DS").then_some("an NS record of the same name")
 }
 
 fn uncreatable(body: &Value) -> Option<SpecError> {
@@ -120,7 +122,7 @@ fn uncreatable(body: &Value) -> Option<SpecError> {
 
 /// An unset `proxied` means false, which would publish the address of an origin that the proxy hides.
 fn unsafe_to_adopt(spec: &Value, wire: &Value) -> Option<String> {
-    let is_unset = |field| json_field::present(spec, field).is_none();
+    let is_unset = |field| json::present(spec, field).is_none();
     (wire["proxied"] == true && is_unset("proxied") && is_unset(TUNNEL)).then(|| {
         "the existing record is proxied, and adopting it without spec.proxied would turn the proxy off and expose the \
          origin; set spec.proxied to true to keep the proxy, or to false to turn it off"
@@ -131,10 +133,10 @@ fn unsafe_to_adopt(spec: &Value, wire: &Value) -> Option<String> {
 /// One name holds unrelated TXT records, such as SPF and site verifications, unless it is reserved for one purpose by a
 /// leading underscore (RFC 8552).
 fn may_overwrite(canonical: &Value, wire: &Value) -> bool {
-    let existing = || purpose(&text::canonical(json_field::text(wire, "content")));
+    let existing = || purpose(&text::canonical(json::text(wire, "content")));
     canonical["type"] != "TXT"
-        || json_field::text(canonical, "name").starts_with('_')
-        || purpose(json_field::text(canonical, "content")).is_some_and(|wanted| existing() == Some(wanted))
+        || json::text(canonical, "name").starts_with('_')
+        || purpose(json::text(canonical, "content")).is_some_and(|wanted| existing() == Some(wanted))
 }
 
 /// Returns the leading version tag of a TXT record, such as `v=spf1`, or else its leading key.
@@ -149,12 +151,12 @@ fn purpose(content: &str) -> Option<String> {
 
 fn host(record: &Value, zone: &Resource) -> Option<String> {
     let zone = super::domain_name::canonical(zone.spec_str("/name")?);
-    super::domain_name::in_zone(json_field::text(record, "name"), &zone).ok()
+    super::domain_name::in_zone(json::text(record, "name"), &zone).ok()
 }
 
 /// A tunnel's hostname resolves only inside Cloudflare's proxy.
 fn unproxied_tunnel(spec: &Value) -> Option<String> {
-    let is_to_tunnel = || target::canonical(json_field::text(spec, "content")).ends_with(body::TUNNEL_HOSTS);
+    let is_to_tunnel = || target::canonical(json::text(spec, "content")).ends_with(body::TUNNEL_HOSTS);
     (spec["type"] == "CNAME" && spec["proxied"] != true && is_to_tunnel()).then(|| {
         "spec.content is a tunnel's address, which answers only through Cloudflare's proxy; set spec.proxied to true, \
          or use spec.tunnelRef"
@@ -166,7 +168,7 @@ fn unproxied_tunnel(spec: &Value) -> Option<String> {
 fn excludes(one: &Value, other: &Value, zone: &Resource) -> bool {
     let is_apex =
         zone.spec_str("/name").is_some_and(|zone| one["name"] == super::domain_name::canonical(zone));
-    let [one, other] = [one, other].map(|record| json_field::text(record, "type"));
+    let [one, other] = [one, other].map(|record| json::text(record, "type"));
     [(one, other), (other, one)].into_iter().any(|types| match types {
         ("CNAME", "A" | "AAAA") => true,
         ("NS", other) => !is_apex && !matches!(other, "NS" | "DS"),
@@ -175,13 +177,13 @@ fn excludes(one: &Value, other: &Value, zone: &Resource) -> bool {
 }
 
 fn title(canonical: &Value) -> Option<String> {
-    let text = |field| json_field::text(canonical, field).to_owned();
+    let text = |field| json::text(canonical, field).to_owned();
     let content = key(canonical).remove("content").unwrap_or_else(|| text("content"));
     Some(format!("{} {} {content}", text("type"), text("name")))
 }
 
 fn loose_key(canonical: &Value) -> BTreeMap<&'static str, String> {
-    ["type", "name"].into_iter().map(|part| (part, json_field::text(canonical, part).to_owned())).collect()
+    ["type", "name"].into_iter().map(|part| (part, json::text(canonical, part).to_owned())).collect()
 }
 
 fn rejects_duplicates(canonical: &Value) -> bool {

@@ -3,7 +3,7 @@
 use serde_json::Value;
 
 use crate::hooks::domain_name::{canonical, in_zone};
-use crate::hooks::json_field::text;
+use crate::json::text;
 
 /// Top-level domains that are rarely the name of a subdomain. Most others often are, such as `dev`, `app` and `eu`.
 const TOP_LEVEL: [&str; 8] = ["com", "org", "net", "edu", "gov", "io", "biz", "xyz"];

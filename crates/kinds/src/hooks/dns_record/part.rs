@@ -6,6 +6,7 @@ use serde_json::Value;
 use super::target::{self, Naming};
 use super::{encoding, parameters, text};
 use crate::hooks::json_field;
+use crate::json;
 
 /// Largest scaled value that is rounded. Floats skip integers beyond 2^53, and no valid value comes close.
 const FRACTIONS_MAX: f64 = 9_007_199_254_740_992.0;
@@ -63,11 +64,11 @@ impl Part {
     /// Normalizes this part of `data` for comparison. An unparsable number is returned unchanged, so that it never
     /// equals a valid one.
     pub(super) fn canonical(&self, data: &Value) -> Value {
-        let text = || json_field::text(data, self.name);
+        let text = || json::text(data, self.name);
         match self.form {
             Form::Number(_) => json_field::number(data, self.name, 0),
             Form::Decimal { fractions, .. } => {
-                let written = json_field::present(data, self.name);
+                let written = json::present(data, self.name);
                 written.map_or_else(|| 0.into(), |value| rounded(value, fractions).unwrap_or(value.clone()))
             }
             Form::Direction(_) | Form::Flags => text::canonical(text()).to_ascii_uppercase().into(),
@@ -82,7 +83,7 @@ impl Part {
 
     /// Validates this part of the user's `data`. Returns the value to send, or an error message.
     pub(super) fn outgoing(&self, data: &Value, zone: &str) -> Result<Value, String> {
-        let Some(written) = json_field::present(data, self.name) else {
+        let Some(written) = json::present(data, self.name) else {
             return if self.is_required { Err(self.missing()) } else { Ok(self.canonical(data)) };
         };
         match self.form {
@@ -161,7 +162,7 @@ impl Part {
     /// A lower bound on the part's size in wire format. Parameters count as 0, because their size depends on their
     /// keys. Cloudflare reports oversized parameters itself (error 9015).
     pub(super) fn wire_bytes(&self, data: &Value) -> usize {
-        let length = json_field::text(data, self.name).len();
+        let length = json::text(data, self.name).len();
         match self.form {
             Form::Number(most) => {
                 if most > OCTET_MAX {
@@ -174,7 +175,7 @@ impl Part {
             Form::Text => length,
             Form::Host => length + 1,
             Form::Hex => encoding::hex_bytes(length),
-            Form::Base64 => encoding::base64_bytes(json_field::text(data, self.name)),
+            Form::Base64 => encoding::base64_bytes(json::text(data, self.name)),
             Form::Decimal { .. } | Form::Direction(_) | Form::Parameters => 0,
         }
     }

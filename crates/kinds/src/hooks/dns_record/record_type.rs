@@ -4,7 +4,7 @@
 use serde_json::Value;
 
 use super::layout::{self, Layout};
-use crate::hooks::json_field;
+use crate::json;
 
 /// The record types that kflare manages, which are all that Cloudflare supports.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -59,7 +59,7 @@ impl RecordType {
 
     /// Reads the type of a spec, a request body or a Cloudflare record.
     pub(super) fn of(record: &Value) -> Option<Self> {
-        let written = json_field::text(record, "type");
+        let written = json::text(record, "type");
         Self::NAMES.iter().find(|(name, _)| *name == written).map(|(_, found)| *found)
     }
 

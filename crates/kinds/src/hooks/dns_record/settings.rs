@@ -3,10 +3,10 @@
 
 use serde_json::{Map, Value};
 
-use crate::hooks::json_field::{self, invalid};
-use crate::table::SpecError;
-
 use super::RecordType;
+use crate::hooks::json_field::invalid;
+use crate::json;
+use crate::table::SpecError;
 
 /// Each setting's name in the spec and in the API.
 pub(super) const SETTINGS: [(&str, &str); 3] =
@@ -26,10 +26,10 @@ pub(super) fn outgoing(
     record_type: RecordType,
     proxied: bool,
 ) -> Result<Option<Map<String, Value>>, SpecError> {
-    let Some(written) = json_field::present(spec, "settings") else { return Ok(None) };
+    let Some(written) = json::present(spec, "settings") else { return Ok(None) };
     let mut settings = Map::new();
     for (name, wire) in SETTINGS {
-        let Some(value) = json_field::present(written, name) else { continue };
+        let Some(value) = json::present(written, name) else { continue };
         let on = value
             .as_bool()
             .ok_or_else(|| invalid(&format!("settings.{name}"), "must be true or false, without quotes"))?;

@@ -5,16 +5,16 @@ use serde_json::{Map, Value};
 
 use super::layout::{self, Layout, Line};
 use crate::hooks::json_field::{self, invalid};
+use crate::json;
 use crate::table::SpecError;
 
 /// Returns the record's normalized `data`. Unparsable content is returned as a string, so that it equals no valid
 /// record. Cloudflare sometimes returns `data` and `content` that disagree. In that case `data` wins.
 pub(super) fn canonical(layout: &Layout, wire: &Value) -> Option<Value> {
-    let content = json_field::text(wire, "content");
-    let data = json_field::present(wire, "data");
+    let content = json::text(wire, "content");
+    let data = json::present(wire, "data");
     // `data` may contain only parts of other record types, so use it only if this type's identifying part is set.
-    let is_own =
-        |data: &&Value| layout.mark().is_some_and(|mark| !json_field::text(data, mark.name).is_empty());
+    let is_own = |data: &&Value| layout.mark().is_some_and(|mark| !json::text(data, mark.name).is_empty());
     match (data.filter(is_own), data, content) {
         (Some(own), _, _) => Some(canonical_data(layout, own, wire)),
         (None, Some(data), "") if data.is_object() => Some(canonical_data(layout, data, wire)),
@@ -29,7 +29,7 @@ pub(super) fn canonical(layout: &Layout, wire: &Value) -> Option<Value> {
 fn canonical_data(layout: &Layout, data: &Value, wire: &Value) -> Value {
     let parts = layout.parts.iter().map(|part| {
         // Cloudflare also returns an SRV record's priority at the top level, and omits it from `content`.
-        let is_above = part.name == "priority" && json_field::present(data, part.name).is_none();
+        let is_above = part.name == "priority" && json::present(data, part.name).is_none();
         (part.name.to_owned(), part.canonical(if is_above { wire } else { data }))
     });
     Value::Object(parts.collect())
@@ -71,7 +71,7 @@ struct Written {
 impl Written {
     fn read(layout: &Layout, spec: &Value) -> Result<Self, SpecError> {
         let shape = || format!("an object with {}", layout.names());
-        let (data, field) = match (json_field::present(spec, "data"), json_field::text(spec, "content")) {
+        let (data, field) = match (json::present(spec, "data"), json::text(spec, "content")) {
             (Some(data), "") if data.is_object() => (data.clone(), "data"),
             (Some(_), "") => return Err(invalid("data", format!("must be {}", shape()))),
             (Some(_), _) => {
@@ -105,9 +105,8 @@ impl Written {
     // Falls back to the spec's top-level priority if `data` has none.
     fn with_priority(mut self, layout: &Layout, spec: &Value) -> Self {
         if layout.part("priority").is_some()
-            && json_field::present(&self.data, "priority").is_none()
-            && let (Some(data), Some(value)) =
-                (self.data.as_object_mut(), json_field::present(spec, "priority"))
+            && json::present(&self.data, "priority").is_none()
+            && let (Some(data), Some(value)) = (self.data.as_object_mut(), json::present(spec, "priority"))
         {
             data.insert("priority".to_owned(), value.clone());
         }

@@ -8,7 +8,8 @@ use serde_json::Value;
 
 use super::canonical::TTL_AUTOMATIC;
 use super::{RecordType, ZONE, encoding, structured, text};
-use crate::hooks::json_field::{self, invalid};
+use crate::hooks::json_field::invalid;
+use crate::json;
 use crate::table::{Parents, SpecError};
 
 /// The record limits of a plan, from Cloudflare's table of record attributes and, for the TTL, error 9021.
@@ -26,7 +27,7 @@ const PAID: Limits =
 const ENTERPRISE: Limits =
     Limits { plan: "Enterprise", comment_characters: 500, tags: 20, ttl_seconds_min: 30 };
 
-/// See [`crate::table::Hooks::refused`].
+/// See [`crate::table::hooks::Checks::refused`].
 pub(super) fn refused(canonical: &Value, parents: &Parents<'_>) -> Option<SpecError> {
     let plan =
         parents.get(ZONE).and_then(|zone| zone.status_str("/cloudflareMetadata/plan")).unwrap_or_default();
@@ -46,7 +47,7 @@ impl Limits {
 
     fn refused(&self, canonical: &Value) -> Option<SpecError> {
         let Self { plan, comment_characters, tags, ttl_seconds_min } = self;
-        let comment = json_field::text(canonical, "comment").chars().count();
+        let comment = json::text(canonical, "comment").chars().count();
         if comment > *comment_characters {
             let problem = format!(
                 "has {comment} characters, but the {plan} plan allows {comment_characters}; shorten it"
@@ -74,10 +75,10 @@ impl Limits {
 
 // Checks for values that are invalid on every plan.
 fn refused_value(canonical: &Value) -> Option<SpecError> {
-    let content = json_field::text(canonical, "content");
+    let content = json::text(canonical, "content");
     let is_address = |target: &str| target.parse::<IpAddr>().is_ok();
     match RecordType::of(canonical)? {
-        RecordType::Cname if content == json_field::text(canonical, "name") => {
+        RecordType::Cname if content == json::text(canonical, "name") => {
             Some(invalid("content", "is the record's own name; point it to another host (Cloudflare: 9039)"))
         }
         RecordType::Cname if is_address(content) => {
@@ -114,7 +115,7 @@ fn wrong_digest_length(record_type: RecordType, data: &Value) -> Option<SpecErro
     };
     let (number, (hash, digits)) =
         hashes.iter().find(|(number, _)| data[selector].as_u64() == Some(*number))?;
-    let length = json_field::text(data, field).len();
+    let length = json::text(data, field).len();
     (length != *digits).then(|| {
 let problem = format!("has {length} hexadecimal digits, but {selector} {number} ({hash}) needs {digits}; correct one of them");
 invalid(&format!("data.{field}"), problem)
@@ -130,7 +131,7 @@ fn too_long(record_type: RecordType, canonical: &Value) -> Option<SpecError> {
             (format!("data.{last}"), structured::wire_bytes(layout, data))
         }
         _ if record_type == RecordType::Openpgpkey => {
-            ("content".to_owned(), encoding::base64_bytes(json_field::text(canonical, "content")))
+            ("content".to_owned(), encoding::base64_bytes(json::text(canonical, "content")))
         }
         _ => return None,
     };

@@ -4,28 +4,30 @@ mod bindings;
 
 use serde_json::{Value, json};
 
-use super::derived::{derived_hooks, put};
-use super::json_field::present;
+use super::derived::derived_hooks;
 use super::{nested, rule};
 use crate::export::{Export, Exported};
 use crate::generated::pages_project::KIND;
+use crate::hooks::hooks;
+use crate::json::{present, put};
 use crate::table::{Hooks, Parents, SpecError};
 
 /// The deployment configurations, which have the same names in the spec and in Cloudflare.
 const ENVIRONMENTS: [&str; 2] = ["production", "preview"];
 const CONFIGS: &str = "deployment_configs";
 
-pub(crate) const HOOKS: Hooks = Hooks {
-    body,
-    // Only these come back from a create as they were sent, which recognizing an unanswered one depends on.
-    canonical: |it, _| json!({ "name": it["name"], "production_branch": it["production_branch"] }),
-    preserve,
-    named_entries: |it| bindings::all(it).map(|binding| binding.pointer()).collect(),
-    binds: bindings::binds,
-    unmanaged: bindings::unmanaged,
-    privileged: |spec, _, project| bindings::privileged(spec, project),
-    export,
-    ..derived_hooks!(KIND)
+pub(crate) const HOOKS: Hooks = hooks! {
+    derived_hooks!(KIND);
+    conversion {
+        body,
+        // Only these come back from a create as they were sent, which recognizing an unanswered one depends on.
+        canonical: |it, _| json!({ "name": it["name"], "production_branch": it["production_branch"] }),
+        preserve,
+        named_entries: |it| bindings::all(it).map(|binding| binding.pointer()).collect(),
+        export,
+    }
+    deletion { binds: bindings::binds, unmanaged: bindings::unmanaged }
+    tenancy { privileged: |spec, _, project| bindings::privileged(spec, project) }
 };
 
 fn body(spec: &Value, parents: &Parents<'_>) -> Result<Value, SpecError> {

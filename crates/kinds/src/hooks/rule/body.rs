@@ -4,8 +4,8 @@ use serde_json::{Map, Value};
 
 use super::canonical::{is_absent, prune, sort};
 use crate::Kind;
-use crate::hooks::derived::{default, put};
-use crate::hooks::json_field::{present, text};
+use crate::hooks::derived::default;
+use crate::json::{present, put, text};
 use crate::table::{Form, Member};
 
 /// Returns the whole rule, except for its `ref` and `position`.

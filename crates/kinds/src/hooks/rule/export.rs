@@ -3,7 +3,7 @@
 use serde_json::{Map, Value, json};
 
 use crate::export::{Export, Exported};
-use crate::hooks::json_field::text;
+use crate::json::text;
 use crate::table::{Form, Member};
 
 pub(crate) fn export(wire: &Value, export: &Export<'_>) -> Result<Option<Exported>, String> {

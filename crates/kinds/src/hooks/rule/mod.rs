@@ -19,12 +19,14 @@ use crate::Key;
 /// Builds the [`Hooks`](crate::table::Hooks) of the rule kind in a `static` [`Kind`](crate::Kind).
 macro_rules! rule_hooks {
     ($kind:path) => {
-        $crate::table::Hooks {
-            body: |spec, _| Ok($crate::hooks::rule::body(&$kind, spec)),
-            canonical: |wire, _| $crate::hooks::rule::canonical(&$kind, wire),
-            title: $crate::hooks::rule::title,
-            export: $crate::hooks::rule::export,
-            ..$crate::table::Hooks::NONE
+        $crate::hooks::hooks! {
+            $crate::table::Hooks::NONE;
+            conversion {
+                body: |spec, _| Ok($crate::hooks::rule::body(&$kind, spec)),
+                canonical: |wire, _| $crate::hooks::rule::canonical(&$kind, wire),
+                export: $crate::hooks::rule::export,
+            }
+            messages { title: $crate::hooks::rule::title }
         }
     };
 }

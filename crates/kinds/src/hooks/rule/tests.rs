@@ -13,7 +13,7 @@ fn kind(name: &str) -> &'static Kind {
 }
 
 fn body(name: &str, spec: &Value) -> Value {
-    (kind(name).hooks.body)(spec, &Parents::new()).expect("the CRD does all validation")
+    (kind(name).hooks.conversion.body)(spec, &Parents::new()).expect("the CRD does all validation")
 }
 
 fn parameters(name: &str, spec: &Value) -> Value {
@@ -21,7 +21,7 @@ fn parameters(name: &str, spec: &Value) -> Value {
 }
 
 fn canonical(name: &str, rule: &Value) -> Value {
-    let canonical = kind(name).hooks.canonical;
+    let canonical = kind(name).hooks.conversion.canonical;
     let once = canonical(rule, &Parents::new());
     assert_eq!(canonical(&once, &Parents::new()), once, "not idempotent for {rule}");
     once
@@ -31,7 +31,7 @@ fn canonical(name: &str, rule: &Value) -> Value {
 fn tolerates(name: &str, spec: &Value, pointer: &str, value: Value) -> bool {
     let sent = body(name, spec);
     let mut live = sent.clone();
-    crate::hooks::put(&mut live, pointer, value);
+    crate::json::put(&mut live, pointer, value);
     canonical(name, &sent) == canonical(name, &live)
 }
 
@@ -251,7 +251,7 @@ fn values_of_the_wrong_type_are_converted_and_normalized_without_a_panic() {
             for field in kind.fields {
                 let mut rule = body(kind.name, &json!({ field.name: value }));
                 assert!(canonical(kind.name, &rule).is_object());
-                crate::hooks::put(&mut rule, field.wire, value.clone());
+                crate::json::put(&mut rule, field.wire, value.clone());
                 assert!(canonical(kind.name, &rule).is_object());
             }
         }

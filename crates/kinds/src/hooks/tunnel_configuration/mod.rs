@@ -10,26 +10,23 @@ use serde_json::{Map, Value, json};
 
 use self::overrides::{compared, is_known, is_set, preserve};
 use super::domain_name;
-use super::json_field::{count, invalid, items, present, text};
+use super::json_field::{count, invalid};
 use crate::Resource;
 use crate::cloudflared::{Configuration, ValidationError, is_beside_connector};
 use crate::export::{Export, Exported};
+use crate::hooks::hooks;
+use crate::json::{items, present, text};
+use crate::listing::abridged;
 use crate::table::{Hooks, Parents, SpecError};
 
 /// The hooks for TunnelConfiguration. A tunnel has exactly one configuration, so duplicates are impossible.
-pub static HOOKS: Hooks = Hooks {
-    body,
-    canonical,
-    key,
-    loose_key: key,
-    described,
-    refused,
-    remark: |spec, _| remark(spec),
-    unmanaged,
-    export,
-    compared,
-    preserve,
-    ..Hooks::NONE
+pub static HOOKS: Hooks = hooks! {
+    Hooks::NONE;
+    conversion { body, canonical, key, loose_key: key, export, compared, preserve }
+    checks { refused }
+    adoption { described }
+    deletion { unmanaged }
+    messages { remark: |spec, _| remark(spec) }
 };
 
 /// The spec field that references the Tunnel.
@@ -192,12 +189,7 @@ fn described(wire: &Value) -> Option<String> {
         let (host, path, service) = (text(rule, "hostname"), text(rule, "path"), text(rule, "service"));
         format!("{host}{path} -> {service}")
     };
-    let first: Vec<String> = rules.iter().take(RULES_SHOWN).map(shown).collect();
-    let more = match rules.len().saturating_sub(RULES_SHOWN) {
-        0 => String::new(),
-        more => format!(" and {more} more"),
-    };
-    (!first.is_empty()).then(|| format!("{}{more}", first.join(", ")))
+    (!rules.is_empty()).then(|| abridged(rules.iter().map(shown), RULES_SHOWN, ", "))
 }
 
 /// Returns the hostnames that the tunnel serves although the spec does not name them.
@@ -263,12 +255,15 @@ mod tests {
     use super::*;
 
     fn of(spec: Value) -> Value {
-        (HOOKS.canonical)(&(HOOKS.body)(&spec, &Parents::new()).unwrap(), &Parents::new())
+        (HOOKS.conversion.canonical)(
+            &(HOOKS.conversion.body)(&spec, &Parents::new()).unwrap(),
+            &Parents::new(),
+        )
     }
 
     fn refusal(ingress: Value, default: &str) -> Option<String> {
         let form = of(json!({ "ingress": ingress, "defaultService": default }));
-        (HOOKS.refused)(&form, &Parents::new()).map(|invalid| invalid.to_string())
+        (HOOKS.checks.refused)(&form, &Parents::new()).map(|invalid| invalid.to_string())
     }
 
     #[test]
@@ -293,8 +288,8 @@ mod tests {
                 "warp-routing": { "enabled": false },
             },
         });
-        assert_eq!((HOOKS.canonical)(&shown, &Parents::new()), wanted);
-        assert_eq!((HOOKS.canonical)(&wanted, &Parents::new()), wanted, "idempotent");
+        assert_eq!((HOOKS.conversion.canonical)(&shown, &Parents::new()), wanted);
+        assert_eq!((HOOKS.conversion.canonical)(&wanted, &Parents::new()), wanted, "idempotent");
     }
 
     #[test]
@@ -394,7 +389,7 @@ mod tests {
         ] {
             let said = remark(&spec(service, last)).unwrap();
             assert!(said.starts_with(&format!("spec.ingress[1].service {service} is ")), "{said}");
-            assert_eq!((HOOKS.refused)(&of(spec(service, last)), &Parents::new()), None, "{service}");
+            assert_eq!((HOOKS.checks.refused)(&of(spec(service, last)), &Parents::new()), None, "{service}");
         }
         for service in ["http://localhost.example.com:80", "http://10.0.0.1:80", "hello_world", last] {
             assert_eq!(remark(&spec(service, last)), None, "{service}");
@@ -436,12 +431,12 @@ mod tests {
             for member in ["tunnel_id", "config", "ingress", "defaultService"] {
                 let mut wire = whole.clone();
                 wire[member] = hostile.clone();
-                let form = (HOOKS.canonical)(&wire, &Parents::new());
-                assert_eq!((HOOKS.canonical)(&form, &Parents::new()), form, "{wire}");
+                let form = (HOOKS.conversion.canonical)(&wire, &Parents::new());
+                assert_eq!((HOOKS.conversion.canonical)(&form, &Parents::new()), form, "{wire}");
                 let _ = (
-                    (HOOKS.body)(&wire, &Parents::new()),
-                    (HOOKS.key)(&form),
-                    (HOOKS.refused)(&form, &Parents::new()),
+                    (HOOKS.conversion.body)(&wire, &Parents::new()),
+                    (HOOKS.conversion.key)(&form),
+                    (HOOKS.checks.refused)(&form, &Parents::new()),
                     remark(&wire),
                 );
             }
@@ -452,9 +447,9 @@ mod tests {
             ] {
                 let mut wire = whole.clone();
                 *wire.pointer_mut(place).unwrap() = hostile.clone();
-                let form = (HOOKS.canonical)(&wire, &Parents::new());
-                assert_eq!((HOOKS.canonical)(&form, &Parents::new()), form, "{wire}");
-                let _ = (HOOKS.refused)(&form, &Parents::new());
+                let form = (HOOKS.conversion.canonical)(&wire, &Parents::new());
+                assert_eq!((HOOKS.conversion.canonical)(&form, &Parents::new()), form, "{wire}");
+                let _ = (HOOKS.checks.refused)(&form, &Parents::new());
             }
         }
     }

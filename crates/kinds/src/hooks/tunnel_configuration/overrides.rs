@@ -4,8 +4,7 @@
 use serde_json::{Map, Value, json};
 
 use super::{FLAGS, MATCHES, NUMBERS, OTHERS, TEXTS, origin, rule};
-use crate::hooks::json_field::{items, text};
-use crate::hooks::put;
+use crate::json::{items, put, text};
 
 const ORIGIN: &str = "originRequest";
 const ACCESS: &str = "access";

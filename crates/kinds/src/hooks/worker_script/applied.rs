@@ -5,8 +5,7 @@ use std::collections::BTreeSet;
 use serde_json::Value;
 
 use super::bindings::is_secret;
-use super::{APPLIED_SECRETS, without};
-use crate::hooks::json_field::{items, text};
+use crate::json::{items, text, without};
 use crate::upload::Existing;
 
 /// Every upload records this field. A status without it comes from a version that recorded none.
@@ -101,3 +100,9 @@ impl<'a> Applied<'a> {
         }
     }
 }
+
+/// The status field that describes the uploaded code.
+pub(super) const APPLIED_CODE: &str = "appliedCode";
+
+/// The status field with the uploaded secret bindings.
+pub(super) const APPLIED_SECRETS: &str = "appliedSecrets";

@@ -4,9 +4,12 @@ use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
 
-use super::{APPLIED_SECRETS, migrations, short_hash, without};
+use super::applied::APPLIED_SECRETS;
+use super::migrations;
 use crate::Resource;
-use crate::hooks::json_field::{invalid, items, present, text};
+use crate::hash::short_hash;
+use crate::hooks::json_field::invalid;
+use crate::json::{items, present, text, without};
 use crate::table::{Parents, Source, SpecError};
 use crate::upload::{HIDDEN, Inputs};
 

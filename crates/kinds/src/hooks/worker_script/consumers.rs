@@ -2,10 +2,10 @@
 
 use serde_json::{Value, json};
 
-use super::{overlay, without, without_nulls};
 use crate::export::Export;
 use crate::generated::queue;
-use crate::hooks::json_field::{invalid, items, text};
+use crate::hooks::json_field::invalid;
+use crate::json::{items, overlay, text, without, without_nulls};
 use crate::table::{Parents, SpecError};
 
 /// The names of the settings in the spec and in Cloudflare.

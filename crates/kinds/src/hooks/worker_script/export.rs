@@ -8,10 +8,10 @@ use std::sync::Arc;
 use serde_json::{Value, json};
 
 use super::bindings::{SECRET, writable};
+use super::consumers;
 use super::modules::{SINGLE_FILE, media_type, module_type};
-use super::{consumers, without, without_nulls};
 use crate::export::{Download, DownloadedFile, Export, Exported};
-use crate::hooks::json_field::{items, present, text};
+use crate::json::{items, present, text, without, without_nulls};
 use crate::table::Source;
 use crate::upload::{Data, Inputs};
 

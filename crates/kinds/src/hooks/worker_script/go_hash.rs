@@ -5,7 +5,7 @@ use std::fmt::Write as _;
 use serde_json::Value;
 use sha2::{Digest, Sha256};
 
-use crate::hooks::json_field::{items, present, text};
+use crate::json::{items, present, text};
 use crate::table::Source;
 use crate::upload::{File, Inputs};
 

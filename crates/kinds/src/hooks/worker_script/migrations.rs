@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 
 use serde_json::{Value, json};
 
-use super::without_nulls;
-use crate::hooks::json_field::{invalid, items, present, text};
+use crate::hooks::json_field::invalid;
+use crate::json::{items, present, text, without_nulls};
 use crate::table::SpecError;
 use crate::upload::Change;
 

@@ -18,51 +18,50 @@ mod tests;
 use std::collections::BTreeSet;
 
 use serde_json::{Map, Value, json};
-use sha2::{Digest, Sha256};
 
+use self::applied::{APPLIED_CODE, APPLIED_SECRETS};
 use self::bindings::{binds, unmanaged};
 use self::export::export;
 use self::replace::{leftovers, replace};
 use super::derived::derived_hooks;
-use super::json_field::{invalid, items, present, text};
+use super::json_field::invalid;
 use crate::generated::worker_route;
 use crate::generated::worker_script::KIND;
+use crate::hash::hash;
+use crate::hooks::hooks;
+use crate::json::{items, present, sorted_texts, text, without_nulls};
+use crate::table::hooks::UploadHooks;
 use crate::table::{Hooks, Parents, SpecError};
 use crate::upload::{Inputs, Upload};
 
 /// The hooks for WorkerScript.
-pub static HOOKS: Hooks = Hooks {
-    body,
-    canonical,
-    export,
+pub static HOOKS: Hooks = hooks! {
+    derived_hooks!(KIND);
+    conversion { body, canonical, export, compared, entries: consumers::entries }
+    checks { uncreatable }
+    deletion {
+        attached,
+        unmanaged,
+        binds,
+        used_in_zones_by: |it| items(it, "handlers").contains(&json!("email")).then_some("EmailRoutingRule"),
+    }
+    tenancy { privileged: privileged::privileged }
+    messages { remark: |spec, _| remark(spec) }
+};
+
+/// The hooks for uploading a Worker.
+pub(crate) static UPLOAD: UploadHooks = UploadHooks {
     upload,
     replace,
     portable_hash,
     leftovers,
-    attached,
-    unmanaged,
-    binds,
-    compared,
-    remark: |spec, _| remark(spec),
-    uncreatable,
     needs_version: settings::needs_version,
     destroys: migrations::destroys,
     takes_from: migrations::takes_from,
-    privileged: privileged::privileged,
-    entries: consumers::entries,
-    used_in_zones_by: |it| items(it, "handlers").contains(&json!("email")).then_some("EmailRoutingRule"),
-    ..derived_hooks!(KIND)
 };
 
 /// The status field with the hash of the whole upload.
 const APPLIED_HASH: &str = "appliedHash";
-/// The status field that describes the uploaded code.
-const APPLIED_CODE: &str = "appliedCode";
-/// The status field with the uploaded secret bindings.
-const APPLIED_SECRETS: &str = "appliedSecrets";
-
-/// The number of hexadecimal digits in a short hash. It is only compared with the previous one, so 64 bits suffice.
-const SHORT_DIGITS: usize = 16;
 
 fn body(spec: &Value, parents: &Parents<'_>) -> Result<Value, SpecError> {
     let schedules: Vec<Value> = items(spec, "crons").iter().map(|cron| json!({ "cron": cron })).collect();
@@ -156,47 +155,4 @@ fn upload(spec: &Value, parents: &Parents<'_>, inputs: &Inputs) -> Result<Upload
 fn portable_hash(receipt: &Map<String, Value>) -> Option<&str> {
     let has_secrets = receipt.get(APPLIED_SECRETS).is_some_and(|hashes| !hashes.is_null());
     receipt.get(if has_secrets { APPLIED_CODE } else { APPLIED_HASH })?.as_str()
-}
-
-/// Writes `over` into `base`. Objects are merged at every depth, and other values are replaced.
-fn overlay(base: &mut Value, over: &Value) {
-    match (base, over) {
-        (Value::Object(base), Value::Object(over)) => {
-            over.iter().for_each(|(name, value)| overlay(base.entry(name).or_insert(Value::Null), value));
-        }
-        (base, over) => *base = over.clone(),
-    }
-}
-
-/// Removes the null members of an object and of the objects in it.
-fn without_nulls(value: Value) -> Value {
-    let Value::Object(members) = value else { return value };
-    members.into_iter().filter(|(_, it)| !it.is_null()).map(|(name, it)| (name, without_nulls(it))).collect()
-}
-
-pub(super) fn without(object: &Value, names: &[&str]) -> Value {
-    let members =
-        object.as_object().into_iter().flatten().filter(|(name, _)| !names.contains(&name.as_str()));
-    members.map(|(name, value)| (name.clone(), value.clone())).collect()
-}
-
-fn sorted_texts(values: &[Value]) -> BTreeSet<&str> {
-    values.iter().filter_map(Value::as_str).collect()
-}
-
-/// Returns the SHA-256 of the pieces in hexadecimal. Each is prefixed with its length, so that moving bytes from one
-/// piece to the next changes the hash.
-fn hash<'p>(pieces: impl IntoIterator<Item = &'p [u8]>) -> String {
-    let mut hasher = Sha256::new();
-    for piece in pieces {
-        hasher.update((piece.len() as u64).to_be_bytes());
-        hasher.update(piece);
-    }
-    format!("{:x}", hasher.finalize())
-}
-
-pub(crate) fn short_hash<'p>(pieces: impl IntoIterator<Item = &'p [u8]>) -> String {
-    let mut hash = hash(pieces);
-    hash.truncate(SHORT_DIGITS);
-    hash
 }

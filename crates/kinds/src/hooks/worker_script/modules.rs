@@ -4,8 +4,9 @@ use std::sync::Arc;
 
 use serde_json::Value;
 
-use super::short_hash;
-use crate::hooks::json_field::{invalid, items, text};
+use crate::hash::short_hash;
+use crate::hooks::json_field::invalid;
+use crate::json::{items, text};
 use crate::table::{Source, SpecError};
 use crate::upload::{File, Inputs};
 

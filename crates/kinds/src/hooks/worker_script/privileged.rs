@@ -3,8 +3,7 @@
 use serde_json::Value;
 
 use super::bindings::writable;
-use super::without_nulls;
-use crate::hooks::json_field::{items, present, text};
+use crate::json::{items, present, text, without_nulls};
 use crate::upload::Upload;
 
 /// Returns the name and type of each such binding that the upload adds or changes.

@@ -2,13 +2,11 @@
 
 use serde_json::{Map, Value, json};
 
-use super::applied::Applied;
+use super::applied::{APPLIED_CODE, APPLIED_SECRETS, Applied};
 use super::bindings::{is_secret, writable};
-use super::{
-    APPLIED_CODE, APPLIED_SECRETS, migrations, overlay, settings, sorted_texts, source_maps, without,
-};
+use super::{migrations, settings, source_maps};
 use crate::Resource;
-use crate::hooks::json_field::{items, present, text};
+use crate::json::{items, overlay, present, sorted_texts, text, without};
 use crate::upload::{Change, Existing, HIDDEN, Upload};
 
 /// The members of a binding that are its value. Only the spec decides them.

@@ -3,8 +3,7 @@
 use serde_json::{Map, Value, json};
 
 use super::applied::{Applied, DATE, FLAGS, SAMPLING};
-use super::{sorted_texts, without, without_nulls};
-use crate::hooks::json_field::{items, present, text};
+use crate::json::{items, present, sorted_texts, text, without, without_nulls};
 use crate::upload::{Existing, Upload};
 
 /// The members of the settings that only describe the Worker, or that an upload keeps in another way. All others are

@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 
 use super::applied::Applied;
 use super::modules::SOURCE_MAP;
-use crate::hooks::json_field::{items, text};
+use crate::json::{items, text};
 use crate::upload::{Change, File, Upload};
 
 /// Returns the change that names the maps of replaced code. They are dropped, because they would falsify stack traces.

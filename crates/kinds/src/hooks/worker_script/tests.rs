@@ -5,6 +5,7 @@ use std::sync::Arc;
 use serde_json::{Value, json};
 
 use super::HOOKS;
+use super::UPLOAD;
 use crate::Resource;
 use crate::table::{Parents, Source};
 use crate::upload::{Change, Data, Existing, Inputs, Upload};
@@ -21,7 +22,7 @@ fn secret(name: &str) -> Value {
 fn upload_with(bindings: &[Value], uid: &str, value: &[u8]) -> Upload {
     let inputs = Inputs::from([((Source::Secret, "keys".to_owned()), data(uid, &[("a", value)]))]);
     let spec = json!({ "script": "export default {}", "bindings": bindings });
-    (HOOKS.upload)(&spec, &Parents::new(), &inputs).unwrap()
+    (UPLOAD.upload)(&spec, &Parents::new(), &inputs).unwrap()
 }
 
 fn replace(
@@ -30,7 +31,7 @@ fn replace(
     wire: &Value,
     settings: &Value,
 ) -> Result<Vec<Change>, String> {
-    (HOOKS.replace)(
+    (UPLOAD.replace)(
         upload,
         &Existing {
             resource,
@@ -44,7 +45,7 @@ fn replace(
 }
 
 fn upload_of(spec: &Value) -> Upload {
-    (HOOKS.upload)(spec, &Parents::new(), &Inputs::new()).unwrap()
+    (UPLOAD.upload)(spec, &Parents::new(), &Inputs::new()).unwrap()
 }
 
 #[test]
@@ -56,7 +57,7 @@ fn modules_get_their_media_type_from_the_spec_or_the_extension() {
         "scriptConfigMapRef": { "name": "code", "key": "main.js" },
         "modules": [{ "key": "c", "name": "lib/c.txt", "type": "esm" }, { "key": "b.html" }, { "key": "a.wasm" }],
     });
-    let upload = (HOOKS.upload)(&spec, &Parents::new(), &inputs).unwrap();
+    let upload = (UPLOAD.upload)(&spec, &Parents::new(), &inputs).unwrap();
     let files: Vec<_> = upload.files.iter().map(|file| (file.name.as_str(), file.content_type)).collect();
     let esm = "application/javascript+module";
     assert_eq!(
@@ -65,7 +66,7 @@ fn modules_get_their_media_type_from_the_spec_or_the_extension() {
     );
     assert_eq!(upload.metadata["main_module"], "main.js");
     spec["modules"][1] = json!({ "key": "main.js" });
-    assert_eq!((HOOKS.upload)(&spec, &Parents::new(), &inputs).unwrap_err().field, "modules[1]");
+    assert_eq!((UPLOAD.upload)(&spec, &Parents::new(), &inputs).unwrap_err().field, "modules[1]");
 }
 
 #[test]
@@ -168,7 +169,7 @@ fn a_raw_binding_takes_its_secret_only_from_a_secret() {
         json!({}),
     ] {
         let spec = json!({ "bindings": [{ "name": "A", "raw": raw }] });
-        let error = (HOOKS.upload)(&spec, &Parents::new(), &Inputs::new()).unwrap_err();
+        let error = (UPLOAD.upload)(&spec, &Parents::new(), &Inputs::new()).unwrap_err();
         assert!(error.field == "bindings[0].raw" && !error.problem.contains("hunter2"), "{error}");
     }
     let mut key = secret("A");
@@ -181,7 +182,8 @@ fn a_raw_binding_takes_its_secret_only_from_a_secret() {
 #[test]
 fn only_a_numeric_weekday_gets_a_warning() {
     for (day, warns) in [("1-5", true), ("MON,6L", true), ("0", true), ("MON#2", false), ("*/2", false)] {
-        let remark = (HOOKS.remark)(&json!({ "crons": [format!("0 9 1 * {day}")] }), &Parents::new());
+        let remark =
+            (HOOKS.messages.remark)(&json!({ "crons": [format!("0 9 1 * {day}")] }), &Parents::new());
         assert_eq!(remark.is_some_and(|it| it.contains("Sunday")), warns, "{day}");
     }
 }
@@ -208,6 +210,6 @@ fn a_source_map_that_the_spec_drops_is_removed() {
     let existing =
         Existing { resource, is_unmodified: true, wire: none, settings: none, version: none, build };
     let mut upload = upload_of(&json!({}));
-    (HOOKS.replace)(&mut upload, &existing).unwrap();
+    (UPLOAD.replace)(&mut upload, &existing).unwrap();
     assert_eq!(Vec::from_iter(upload.files.iter().map(|it| it.name.as_str())), ["worker.js", "other.map"]);
 }

@@ -17,7 +17,7 @@ use tokio::sync::watch;
 use crate::cache::{Cache, object};
 use crate::leader::Lease;
 use crate::limits::DRIFT_WARNING_HYSTERESIS;
-use crate::queue::routing;
+use crate::queue::triggers;
 use crate::reconcile::events::Publisher;
 use crate::state::{Shared, State};
 
@@ -158,7 +158,7 @@ fn costs(state: &State) -> BTreeMap<CredId, Cost> {
             cost.calls += own_reads(cache, kind, &member);
             // A further request verifies an account's token, or reads the token issued for the object.
             cost.calls += u64::from(kind.secret.is_some() || kind.issued.is_some());
-            match routing::unit_of(cache, &member) {
+            match triggers::unit_of(cache, &member) {
                 UnitKey::Object(_) => cost.calls += 1,
                 unit => *units.entry((unit, cred)).or_default() += 1,
             }

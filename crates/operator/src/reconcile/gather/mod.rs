@@ -39,7 +39,7 @@ use self::view::{CacheView, has_foreign_parent};
 use crate::cache::{Cache, object};
 use crate::credentials::{Credentials, SecretRead, Tokens, credential, kept as kept_as};
 use crate::limits::{CHAIN_MAX, MAX_CONCURRENT_SECRET_READS};
-use crate::queue::{Due, Slice, routing};
+use crate::queue::{Due, Slice, triggers};
 use crate::state::State;
 
 /// Returns the initial snapshot for a unit, without members.
@@ -80,7 +80,9 @@ pub fn next_pass(snapshot: &mut Snapshot, now: Timestamp) {
 fn unanswered(cache: &Cache, unit: &UnitKey) -> BTreeMap<String, (MemberId, CreateIntent)> {
     let UnitKey::Children { kind, .. } = unit else { return BTreeMap::new() };
     let is_of_unit = |member: &MemberId| {
-        member.kind == *kind && routing::unit_of(cache, member) == *unit && !has_foreign_parent(cache, member)
+        member.kind == *kind
+            && triggers::unit_of(cache, member) == *unit
+            && !has_foreign_parent(cache, member)
     };
     let mut marks: Vec<_> = cache.unanswered().filter(|(member, _)| is_of_unit(member)).collect();
     marks.sort_by_key(|(_, mark)| mark.until);
@@ -168,7 +170,7 @@ fn named_ids(member: &Member) -> impl Iterator<Item = &str> {
     let label = kind.identity.label.and_then(|label| object.label(label));
     let status = object.status_str(kind.identity.status);
     let adopted = object.annotation(names::ADOPT_ID);
-    let sources = (kind.hooks.takes_from)(&object.spec, &Value::Null);
+    let sources = (kind.upload_hooks().takes_from)(&object.spec, &Value::Null);
     [kind.external_id(object), kind.name_id(object), label, status, adopted]
         .into_iter()
         .flatten()

@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
-use plan::model::hosts::RouteHosts;
+use plan::model::host_owners::RouteHosts;
 use plan::model::snapshot::{Lookup, Snapshot};
-use plan::routing::{ForeignHosts, Index};
+use plan::routing::index::{ForeignHosts, Index};
 
 #[derive(Debug)]
 struct OfIndex(ForeignHosts);

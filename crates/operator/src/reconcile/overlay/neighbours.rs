@@ -111,7 +111,9 @@ impl Inner {
     /// Remembers a simulated create of an object that has a hostname.
     pub(super) fn note_create(&mut self, member: &plan::Member, id: &str, object: &Value) {
         let parent = member.kind.parent().and_then(|it| member.references.get(it.field)?.found());
-        if let Some(parent) = parent.filter(|parent| (member.kind.hooks.host)(object, parent).is_some()) {
+        if let Some(parent) =
+            parent.filter(|parent| (member.kind.hooks.tenancy.host)(object, parent).is_some())
+        {
             let (parent, id) = (Arc::clone(parent), id.to_owned());
             let create = Create { member: MemberId::new(member.kind, member.object.key()), parent, id };
             self.neighbours.creates.entry(place(member)).or_default().push(create);
@@ -124,7 +126,9 @@ impl Inner {
             return Vec::new();
         };
         let (hooks, parent) = (&kind.hooks, &first.parent);
-        let hosted = |it: &Value| Some(((hooks.host)(it, parent)?, (hooks.canonical)(it, &Parents::new())));
+        let hosted = |it: &Value| {
+            Some(((hooks.tenancy.host)(it, parent)?, (hooks.conversion.canonical)(it, &Parents::new())))
+        };
         let is_new: BTreeSet<&str> = creates.iter().map(|create| create.id.as_str()).collect();
         let listed = self.neighbours.lists.get(place).into_iter().flat_map(Items::iter);
         let listed = listed.filter(|object| !written.contains_key(kind.id_of(object).unwrap_or_default()));
@@ -140,7 +144,7 @@ impl Inner {
                 continue;
             };
             let beside = by_host.entry(host).or_default();
-            match beside.iter().find(|other| (hooks.excludes)(&new, other, parent)) {
+            match beside.iter().find(|other| (hooks.tenancy.excludes)(&new, other, parent)) {
                 Some(other) => clashes.push((create.member.clone(), kind.title(other))),
                 None => beside.push(new),
             }

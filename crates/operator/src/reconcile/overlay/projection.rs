@@ -8,12 +8,12 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use plan::model::act::{Part, Patch, Target};
 use plan::predict::{self, placeholder_id};
+use plan::routing::model::watched::Watched;
 use plan::routing::source::unit_of;
 use plan::{Act, MemberId, Outcome, Read, ReadResponse, Reply, Request, UnitKey, Write};
 use serde_json::Value;
 
 use super::{Collection, Inner, Overlay, wire};
-use crate::ingress::Watched;
 use crate::state::Shared;
 
 impl Overlay {
@@ -59,7 +59,7 @@ impl Overlay {
         let base = match patch.target {
             Target::Kind(kind) => state.cache.get(kind, &patch.key).found().cloned(),
             Target::Owner(kind) | Target::OwnerStatus(kind) => {
-                state.ingress.as_ref().and_then(|known| known.object(kind, &patch.key))
+                state.routing.as_ref().and_then(|known| known.object(kind, &patch.key))
             }
             Target::Secret => None,
             // The annotation is internal bookkeeping, so plans do not show it.
@@ -77,7 +77,7 @@ impl Overlay {
         match predict::patched(&base, &patch.body) {
             Ok(object) if object.is_deleting() && object.metadata.finalizers.is_empty() => {
                 if let Some(of) = Watched::of(patch.target.name()) {
-                    shared.lock().update_ingress_index(|known, wakes| {
+                    shared.lock().update_routing_index(|known, wakes| {
                         known.take_deletion(of, &patch.key, None, wakes)
                     });
                 }

@@ -5,9 +5,9 @@
 //! only as long as the CloudflareAccount does.
 
 mod calls;
-mod ingress;
 mod rate_limit;
 mod reconciles;
+mod routing;
 mod scrape;
 mod state;
 
@@ -20,10 +20,10 @@ use prometheus_client::metrics::histogram::Histogram;
 use prometheus_client::registry::Registry;
 
 use self::calls::CallMetrics;
-pub use self::ingress::{IngressMetrics, Operation};
 pub use self::rate_limit::{Deferral, RateLimitMetrics};
 use self::reconciles::ReconcileMetrics;
 pub use self::reconciles::{Ended, RunningReconcile};
+pub use self::routing::{Operation, RoutingMetrics};
 pub use self::scrape::Scrape;
 use self::state::StateMetrics;
 use crate::limits::METRICS_BYTES;
@@ -74,7 +74,7 @@ pub struct Metrics {
     /// The rate limit metrics of each API token.
     pub rate_limit: RateLimitMetrics,
     /// The metrics of the Ingress controller.
-    pub ingress: IngressMetrics,
+    pub routing: RoutingMetrics,
 }
 
 impl Default for Metrics {
@@ -85,12 +85,12 @@ impl Default for Metrics {
             api: CallMetrics::default(),
             state: StateMetrics::default(),
             rate_limit: RateLimitMetrics::default(),
-            ingress: IngressMetrics::default(),
+            routing: RoutingMetrics::default(),
         };
         metrics.work.register(&mut metrics.registry);
         metrics.api.register(&mut metrics.registry);
         metrics.state.register(&mut metrics.registry);
-        metrics.ingress.register(&mut metrics.registry);
+        metrics.routing.register(&mut metrics.registry);
         metrics
     }
 }

@@ -15,17 +15,18 @@ use k8s_openapi::api::core::v1::{ConfigMap, Namespace, Secret};
 use kinds::{Key, Kind};
 use kube::runtime::watcher;
 use kube::{Api, Client, ResourceExt};
+use plan::routing::model::watched::Watched;
 use tokio::time::Instant;
 
-use self::sinks::{ConfigMaps, Connectors, IngressSide, Namespaces, Objects, Secrets};
+use self::sinks::{ConfigMaps, Connectors, Namespaces, Objects, RoutingSink, Secrets};
 use crate::cache::Source;
-use crate::ingress::{ConnectorWatch, Watched};
+use crate::cache::scope::{EVERYWHERE, kind_apis, metadata_apis, routing_apis};
 use crate::limits::KUBERNETES_PAGE;
 use crate::state::Shared;
+use crate::state::connector::ConnectorWatch;
 use crate::telemetry::error_chain::ErrorChain;
 use crate::timings::{Timings, doubled, jitter};
 use crate::watch::missing_crd::{MissingCrd, is_absent_from_discovery, is_not_found_error};
-use crate::watch::scope::{EVERYWHERE, ingress_apis, kind_apis, metadata_apis};
 
 /// Jitter of the retry delay, so that watches that shared a broken connection do not all reconnect at once.
 const SPREAD: f64 = 0.2;
@@ -61,15 +62,9 @@ pub async fn watch_kind(
 }
 
 /// Watches all Ingresses, IngressClasses or Services for the Ingress controller.
-pub async fn watch_ingress_side(
-    client: Client,
-    of: Watched,
-    shared: Arc<Shared>,
-    timings: Timings,
-    seed: u64,
-) {
-    let apis = ingress_apis(&client, of, &shared.lock().cache.scope.namespaces);
-    let sink = IngressSide { of, shared: Arc::clone(&shared) };
+pub async fn watch_routing(client: Client, of: Watched, shared: Arc<Shared>, timings: Timings, seed: u64) {
+    let apis = routing_apis(&client, of, &shared.lock().cache.scope.namespaces);
+    let sink = RoutingSink { of, shared: Arc::clone(&shared) };
     watch(apis, of.kind, watcher::Config::default(), sink, &shared, &timings, seed).await;
 }
 

@@ -6,13 +6,14 @@ use std::sync::Arc;
 use kinds::{Key, Kind, Resource, names};
 use kube::ResourceExt;
 use kube::core::PartialObjectMeta;
+use plan::routing::model::watched::Watched;
 
 use super::{Sink, key_of};
 use crate::cache::Source;
 use crate::cache::object::{self, Object};
-use crate::ingress::{ConnectorWatch, Watched};
 use crate::limits::CONFIG_MAP_PAGE;
 use crate::state::Shared;
+use crate::state::connector::ConnectorWatch;
 
 pub(super) struct Objects {
     pub(super) kind: &'static Kind,
@@ -47,31 +48,31 @@ impl Sink<Object> for Objects {
     }
 }
 
-pub(super) struct IngressSide {
+pub(super) struct RoutingSink {
     pub(super) of: Watched,
     pub(super) shared: Arc<Shared>,
 }
 
-impl Sink<Object> for IngressSide {
+impl Sink<Object> for RoutingSink {
     fn list_begins(&mut self) {
-        self.shared.lock().update_ingress_index(|known, _| known.list_begins(self.of));
+        self.shared.lock().update_routing_index(|known, _| known.list_begins(self.of));
     }
 
     fn applied(&mut self, object: Object, source: Source) {
-        self.shared.lock().update_ingress_index(|known, wakes| {
+        self.shared.lock().update_routing_index(|known, wakes| {
             known.take(self.of, Resource::from(object), source, wakes);
         });
     }
 
     fn deleted(&mut self, object: Object) {
         let uid = object.metadata.uid.clone();
-        self.shared.lock().update_ingress_index(|known, wakes| {
+        self.shared.lock().update_routing_index(|known, wakes| {
             known.take_deletion(self.of, &key_of(&object), uid.as_deref(), wakes);
         });
     }
 
     fn listed(&mut self, held: &BTreeSet<Key>) {
-        self.shared.lock().update_ingress_index(|known, wakes| known.take_list(self.of, held, wakes));
+        self.shared.lock().update_routing_index(|known, wakes| known.take_list(self.of, held, wakes));
     }
 }
 

@@ -8,13 +8,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde_json::{Value, json};
 
 use super::desired::{DesiredHost, DesiredHosts};
-use super::record::{LiveRecord, RecordWrite};
 use super::{HostOutcome, HostPlan};
 use crate::OwnerKey;
 use crate::audit::fields::bounded;
 use crate::audit::{Action, Cause, ChangeRecord, Fields, confirmation, created_id};
 use crate::model::act::Outcome;
 use crate::model::host_proof::Proof;
+use crate::routing::model::record::{LiveRecord, RecordWrite};
 use crate::routing::source::subject;
 
 /// The fields that kflare sets in the records of a host.

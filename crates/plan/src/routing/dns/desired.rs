@@ -6,10 +6,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::record::RecordAttributes;
 use crate::OwnerKey;
-use crate::routing::exposure::{Exposed, OwnerState};
-use crate::routing::notice::Notice;
+use crate::routing::model::exposure::{Exposed, OwnerState};
+use crate::routing::model::notice::Notice;
+use crate::routing::model::record::RecordAttributes;
 
 /// The ID and name of a tunnel, as used in DNS records.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]

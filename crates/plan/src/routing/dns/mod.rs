@@ -4,10 +4,8 @@
 //! carries a [`Proof`] that it is allowed. Unused hosts are not cleaned up while any Ingress is unreadable.
 
 pub(crate) mod audit;
-pub mod comment;
 pub mod desired;
 pub mod owner_record;
-pub mod record;
 pub mod zone;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -16,13 +14,14 @@ use std::fmt;
 use kinds::names::routing as names;
 use serde_json::{Map, Value};
 
-use self::comment::{Template, Variables, truncated};
 use self::desired::{DesiredHost, DesiredHosts, TunnelName};
 use self::owner_record::OwnerRecord;
-use self::record::{DesiredRecord, LiveRecord, RecordAttributes, RecordWrite, tunnel_target};
 use self::zone::{Zone, is_deeper_than_certificate, zone_of};
-use super::notice::Notice;
-use super::source::{OWNER, Watched};
+use super::model::comment::{Template, Variables, truncated};
+use super::model::notice::Notice;
+use super::model::record::{DesiredRecord, LiveRecord, RecordAttributes, RecordWrite, tunnel_target};
+use super::model::sources::OWNER;
+use super::model::watched::Watched;
 use crate::OwnerKey;
 use crate::model::host_proof::{CnameTarget, Ownership, Proof};
 

@@ -1,5 +1,7 @@
 //! Finds the Cloudflare zone of a hostname: the zone whose name is its longest suffix on a label boundary.
 
+use kinds::hooks::domain_name::is_below;
+
 /// A zone that the API token can access.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Zone {
@@ -12,26 +14,14 @@ pub struct Zone {
 /// The zone that a host's records belong to. Of several zones with one name, the last is used.
 #[must_use]
 pub fn zone_of<'z>(host: &str, zones: &'z [Zone]) -> Option<&'z Zone> {
-    let holds = |zone: &&Zone| below(host, &zone.name).is_some();
+    let holds = |zone: &&Zone| is_below(host, &zone.name);
     zones.iter().filter(holds).max_by_key(|zone| zone.name.len())
-}
-
-/// Whether a host is the zone's apex or a subdomain of it.
-#[must_use]
-pub fn is_below(host: &str, zone: &str) -> bool {
-    below(host, zone).is_some()
 }
 
 /// Whether the host is too deep for the zone's universal certificate, which covers the apex and one subdomain level.
 #[must_use]
 pub fn is_deeper_than_certificate(host: &str, zone: &Zone) -> bool {
-    below(host, &zone.name).is_some_and(|rest| rest.trim_end_matches('.').contains('.'))
-}
-
-/// The part of `host` before the zone name, including the dot. Returns `None` if the host is not in the zone.
-fn below<'h>(host: &'h str, zone: &str) -> Option<&'h str> {
-    let rest = host.strip_suffix(zone)?;
-    (!zone.is_empty() && (rest.is_empty() || rest.ends_with('.'))).then_some(rest)
+    is_below(host, &zone.name) && host.matches('.').count() > zone.name.matches('.').count() + 1
 }
 
 #[cfg(test)]

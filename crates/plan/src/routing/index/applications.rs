@@ -8,16 +8,19 @@ use kinds::names::{ACCESS, ALLOWED_NAMESPACES};
 use kinds::{Key, Reason};
 use serde_json::Value;
 
-use super::{Index, Resources, TunnelSource, Wakes, account_kind};
-use crate::routing::Rule;
-use crate::routing::access::Application;
-use crate::routing::exposure::{Owner, OwnerState};
-use crate::routing::host::matches_pattern;
-use crate::routing::host_ownership::{HostOwnership, covering};
-use crate::routing::notice::{Notice, Severity};
+use super::{Index, TunnelSource};
+use crate::routing::model::access::Application;
+use crate::routing::model::config::HostOwnership;
+use crate::routing::model::exposure::{Owner, OwnerState};
+use crate::routing::model::host::{covering, matches_pattern};
+use crate::routing::model::notice::{Notice, Severity};
+use crate::routing::model::resources::{Resources, account_kind};
+use crate::routing::model::wakes::Wakes;
+use crate::routing::model::watched::Role;
 use crate::routing::source::gateway::GATEWAYS;
-use crate::routing::source::{Role, member_of};
+use crate::routing::source::member_of;
 use crate::routing::tunnel::opened::{Opened, checked, opened, protected};
+use crate::routing::tunnel::rules::Rule;
 use crate::{MemberId, OwnerKey};
 
 /// With `--host-ownership=namespace`: each host of a route, with its oldest route and the namespaces that may use it.

@@ -4,18 +4,20 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use kinds::Key;
+use kinds::hooks::domain_name::{canonical, is_below};
+use kinds::names::routing::PARAMETERS_KIND;
+
+use super::Index;
 use super::last_sync::ZoneInfo;
 use super::tunnels::{ManagedTunnel, TunnelSource};
 use super::view::{Routed, RoutingView};
-use super::{Index, Resources, account_kind, zone_kind};
 use crate::Member;
 use crate::model::unit::MemberId;
-use crate::routing::DefaultTunnelAccess;
-use crate::routing::dns::zone::{Zone, is_below, zone_of};
-use crate::routing::source::OWNERS;
-use kinds::Key;
-use kinds::hooks::domain_name::canonical;
-use kinds::names::routing::PARAMETERS_KIND;
+use crate::routing::dns::zone::{Zone, zone_of};
+use crate::routing::model::config::DefaultTunnelAccess;
+use crate::routing::model::resources::{Resources, account_kind, zone_kind};
+use crate::routing::model::sources::OWNERS;
 
 /// The placeholder dependent that blocks a deletion until the Ingresses have been listed.
 fn unlisted() -> Vec<String> {

@@ -5,16 +5,20 @@
 use std::collections::BTreeSet;
 use std::hash::{DefaultHasher, Hash, Hasher};
 
+use kinds::Key;
+use kinds::hooks::domain_name::is_below;
+
+use super::Index;
 use super::last_sync::{TunnelOwnership, ZoneInfo};
 use super::tunnels::TunnelSource;
 use super::view::{Routed, RoutingView};
-use super::{Index, Wakes};
 use crate::OwnerKey;
 use crate::model::unit::Projection;
 use crate::routing::dns::desired::{DesiredHost, DesiredHosts, TunnelName, desired_hosts};
-use crate::routing::dns::zone::{Zone, is_below, zone_of};
-use crate::routing::{Exposed, Notice};
-use kinds::Key;
+use crate::routing::dns::zone::{Zone, zone_of};
+use crate::routing::model::exposure::Exposed;
+use crate::routing::model::notice::Notice;
+use crate::routing::model::wakes::Wakes;
 
 impl Index {
     /// Changes the ownership of a tunnel's rules, and queues the reconciles that depend on it.

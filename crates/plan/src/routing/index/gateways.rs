@@ -6,14 +6,18 @@ use kinds::{Key, Resource};
 
 use super::store::Row;
 use super::view::{Destination, RoutingView};
-use super::{Index, TunnelSource, Wakes};
+use super::{Index, TunnelSource};
 use crate::MemberId;
 use crate::limits::ROUTES_WITHOUT_DELAY_MAX;
 use crate::model::unit::Projection;
-use crate::routing::host_ownership::HostOwnership;
+use crate::routing::model::config::HostOwnership;
+use crate::routing::model::wakes::Wakes;
+use crate::routing::model::watched::{Role, Watched};
+use crate::routing::source::RouteSource;
 use crate::routing::source::access::declared;
-use crate::routing::source::gateway::{self, Effect, GATEWAY, GATEWAYS, HTTP_ROUTE, ROUTES};
-use crate::routing::source::{Children, Role, RouteSource, Watched};
+use crate::routing::source::gateway::objects::{GATEWAY, HTTP_ROUTE};
+use crate::routing::source::gateway::{self, Effect, GATEWAYS, ROUTES};
+use crate::routing::source::interface::Children;
 
 /// Whether the kinds of Gateway API can be read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -5,9 +5,11 @@ use std::time::Duration;
 use jiff::Timestamp;
 use kinds::Resource;
 
-use super::{Index, Moment, Wakes};
+use super::Index;
 use crate::OwnerKey;
-use crate::routing::source::{Role, RouteSource};
+use crate::routing::model::wakes::{Moment, Wakes};
+use crate::routing::model::watched::Role;
+use crate::routing::source::RouteSource;
 
 /// How far the grace period of a deleted route has got. It begins again after a restart.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

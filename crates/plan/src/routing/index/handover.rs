@@ -7,16 +7,19 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
+use kinds::Key;
+
+use super::Index;
 use super::tunnels::{ManagedTunnel, TunnelSource};
 use super::view::RoutingView;
-use super::{Index, Moment, Wakes};
 use crate::limits::HANDOVER_MAX;
 use crate::model::unit::Projection;
 use crate::routing::dns::desired::DesiredHosts;
 use crate::routing::dns::zone::zone_of;
+use crate::routing::model::exposure::Exposed;
+use crate::routing::model::wakes::{Moment, Wakes};
 use crate::routing::tunnel::handover::{Handover, PendingHost, RetainedRules, Tunnels, has_route};
-use crate::routing::{Exposed, Rule};
-use kinds::Key;
+use crate::routing::tunnel::rules::Rule;
 
 impl Index {
     fn handover(&self, view: &RoutingView, account: &str, declared: &DesiredHosts) -> Handover {

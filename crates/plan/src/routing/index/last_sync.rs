@@ -5,16 +5,17 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use super::Moment;
-use crate::routing::acts::OwnedTunnel;
 use crate::routing::dns::audit::SyncedHosts;
 use crate::routing::dns::desired::{DesiredHost, DesiredHosts, TunnelName};
-use crate::routing::dns::record::RecordWrite;
 use crate::routing::dns::zone::Zone;
 use crate::routing::dns::{HostOutcome, HostPlan};
-use crate::routing::host_ownership::Served;
-use crate::routing::tunnel::handover::{LeavingHost, PendingHost, Routes, Url};
-use crate::routing::{Notice, Rule};
+use crate::routing::model::notice::Notice;
+use crate::routing::model::record::RecordWrite;
+use crate::routing::model::wakes::Moment;
+use crate::routing::tunnel::handover::{LeavingHost, PendingHost, Routes};
+use crate::routing::tunnel::host_ownership::Served;
+use crate::routing::tunnel::live::Url;
+use crate::routing::tunnel::rules::Rule;
 use crate::{MemberId, OwnerKey};
 
 /// A Cloudflare zone and its plan.
@@ -289,4 +290,20 @@ pub(crate) struct AddressWrites {
     pub(crate) last: Moment,
     /// The warning about the other writer, once there is one.
     pub(crate) notice: Option<Box<Notice>>,
+}
+
+/// The proof that kflare owns all rules of the tunnel with this ID.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct OwnedTunnel(String);
+
+impl OwnedTunnel {
+    /// Returns the proof if `annotation`, the stored value of `kflare.dev/tunnel-taken`, names the tunnel.
+    #[must_use]
+    pub fn recorded(annotation: Option<&str>, id: &str) -> Option<Self> {
+        (annotation == Some(id)).then(|| Self(id.to_owned()))
+    }
+
+    pub(crate) fn id(&self) -> &str {
+        &self.0
+    }
 }

@@ -5,6 +5,7 @@
 //! started from, so comparing two values shows whether its result covers a given edit.
 
 mod applications;
+pub(crate) mod attribution;
 mod connector;
 mod dependents;
 mod desired;
@@ -12,7 +13,10 @@ mod gateways;
 mod grace;
 mod handover;
 pub(crate) mod last_sync;
-mod resources;
+pub(crate) mod mass_removal;
+pub mod observation;
+mod predicted;
+pub mod preview;
 pub(crate) mod store;
 pub(crate) mod tunnels;
 pub mod view;
@@ -28,26 +32,22 @@ pub use self::applications::ForeignHosts;
 pub use self::connector::{CachedToken, ConnectorNeed, TunnelToken};
 pub use self::gateways::GatewayApi;
 use self::last_sync::{AccountZones, LastRecordsSync, Reported, TunnelOwnership};
-pub use self::resources::{Resources, account_kind, names_tunnels, zone_kind};
+use self::mass_removal::PendingRemovals;
+use self::predicted::Predicted;
 use self::store::{Row, Store, StoreChange};
 use self::tunnels::ManagedTunnel;
-use super::mass_removal::PendingRemovals;
-use super::preview::Predicted;
-use super::source::{Objects, Role, RouteSource, SOURCES, Topology, Watched, member_of};
-use super::tunnel::attribution::KnownRules;
-use super::{Notice, RoutingConfig};
+pub use self::tunnels::TunnelSource;
+use super::model::config::RoutingConfig;
+use super::model::exposure::KnownRules;
+use super::model::notice::Notice;
+use super::model::resources::Resources;
+use super::model::wakes::{Moment, Wakes};
+use super::model::watched::{Objects, Role, Watched};
+use super::source::{RouteSource, SOURCES, Topology, member_of};
 use crate::model::unit::Projection;
 use crate::model::version::Source;
 use crate::protective::{Attempt, on_namespace};
 use crate::{MemberId, OwnerKey};
-
-pub use self::tunnels::TunnelSource;
-
-/// A point in time, as the time since the process started. Unlike the wall clock, it never goes back.
-pub type Moment = Duration;
-
-/// The units and resources to reconcile because of a change, in order.
-pub type Wakes = Vec<MemberId>;
 
 /// The state shared by all reconciles of the Ingress controller.
 #[derive(Debug)]

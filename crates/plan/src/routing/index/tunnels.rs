@@ -5,17 +5,20 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::last_sync::{LastRulesSync, TunnelOwnership};
-use super::{CachedToken, GatewayApi, Index, Moment, Resources, Wakes, account_kind};
+use kinds::names::routing::PARAMETERS_KIND;
+use kinds::{Key, Resource, names};
+
+use super::last_sync::{LastRulesSync, OwnedTunnel, TunnelOwnership};
+use super::{CachedToken, GatewayApi, Index};
 use crate::MemberId;
 use crate::model::snapshot::{Claim, Lookup};
 use crate::model::unit::Projection;
-use crate::routing::acts::OwnedTunnel;
 use crate::routing::dns::desired::TunnelName;
-use crate::routing::source::{CLASS, CLASSES, OWNERS};
-use crate::routing::{DefaultTunnel, DefaultTunnelAccess, Notice};
-use kinds::names::routing::PARAMETERS_KIND;
-use kinds::{Key, Resource, names};
+use crate::routing::model::config::{DefaultTunnel, DefaultTunnelAccess};
+use crate::routing::model::notice::Notice;
+use crate::routing::model::resources::{Resources, account_kind};
+use crate::routing::model::sources::{CLASS, CLASSES, OWNERS};
+use crate::routing::model::wakes::{Moment, Wakes};
 
 /// Identifies a tunnel by how it is configured.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]

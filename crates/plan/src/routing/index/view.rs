@@ -6,24 +6,30 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use kinds::cloudflared::PathExpression;
+use kinds::names::ALLOWED_NAMESPACES;
+use kinds::{Key, Resource};
+
 use super::Index;
 use super::store::Row;
 use super::tunnels::{ManagedTunnel, TunnelSource};
 use crate::OwnerKey;
 use crate::model::snapshot::Lookup;
 use crate::protective::on_class;
-use crate::routing::backend::{SERVICE, Services};
-use crate::routing::exposure::{HoldReason, OwnerState};
-use crate::routing::host::covers;
-use crate::routing::host_ownership::{self, HostOwnership};
-use crate::routing::observation::{is_frozen, is_observed};
+use crate::routing::model::backend::{SERVICE, Services};
+use crate::routing::model::config::HostOwnership;
+use crate::routing::model::exposure::{Exposed, ExposureContext, HoldReason, OwnerState};
+use crate::routing::model::host::covers;
+use crate::routing::model::notice::Notice;
+use crate::routing::model::parse;
+use crate::routing::model::protection::{self, is_frozen, is_observed};
+use crate::routing::model::watched::{Assignment, Selection};
+use crate::routing::source::RouteSource;
 use crate::routing::source::access::declared;
-use crate::routing::source::gateway::{GATEWAY, GATEWAYS, HTTP_ROUTE};
-use crate::routing::source::{Assignment, Inputs, RouteSource, Selection};
-use crate::routing::{Exposed, ExposureContext, Notice, parse, protection};
-use kinds::cloudflared::PathExpression;
-use kinds::names::ALLOWED_NAMESPACES;
-use kinds::{Key, Resource};
+use crate::routing::source::gateway::GATEWAYS;
+use crate::routing::source::gateway::objects::{GATEWAY, HTTP_ROUTE};
+use crate::routing::source::interface::Inputs;
+use crate::routing::tunnel::host_ownership;
 
 /// An Ingress that is served or held, with its tunnel.
 #[derive(Clone, Debug, PartialEq)]

@@ -11,9 +11,9 @@ use cf_api::error::Class as ErrorClass;
 use super::ReconcileError;
 use crate::Outcome;
 use crate::model::batch;
-use crate::routing::dns::record::RecordWrite;
 use crate::routing::dns::{HostOutcome, HostPlan};
 use crate::routing::index::last_sync::HostRejection;
+use crate::routing::model::record::RecordWrite;
 
 /// The writes of one zone: those still to send, and the results so far.
 #[derive(Default)]

@@ -13,21 +13,24 @@ use kinds::{Key, Reason, Resource};
 use serde_json::Value;
 
 use super::status::{Status, back_off, owner_of, source_of};
-use super::{Answers, ClusterQuery, Flow, ReconcileError, Unit, UnitContext, end, send};
+use super::step::{Flow, end, send};
+use super::unit::{Unit, UnitContext};
+use super::{Answers, ClusterQuery, ReconcileError, acts};
 use crate::limits::{
     CATCH_UP_DELAY, OWN_TUNNEL_WATCH_DELAY, POLL_INTERVAL_MAX, POLL_INTERVAL_MIN, ROUTES_WITHOUT_DELAY_MAX,
     STATUS_DELAY_MAX,
 };
-use crate::routing::dns::record::tunnel_target;
-use crate::routing::exposure::OwnerState;
 use crate::routing::index::tunnels::ManagedTunnel;
 use crate::routing::index::view::{Destination, Routed, RoutingView};
 use crate::routing::index::{Index, TunnelSource};
-use crate::routing::notice::Severity;
-use crate::routing::observation::{is_frozen, is_observed};
+use crate::routing::model::exposure::OwnerState;
+use crate::routing::model::notice::{Notice, Severity};
+use crate::routing::model::protection::{is_frozen, is_observed};
+use crate::routing::model::record::tunnel_target;
+use crate::routing::model::watched::{Role, Selection};
+use crate::routing::source::RouteSource;
 use crate::routing::source::gateway::{self, GATEWAYS};
-use crate::routing::source::{Progress, Report, Reporter, Results, Role, RouteSource, Selection};
-use crate::routing::{Notice, acts};
+use crate::routing::source::interface::{Progress, Report, Reporter, Results};
 use crate::{NextCheck, Outcome};
 
 pub(super) struct Conditions {
@@ -52,7 +55,9 @@ impl Unit for Conditions {
         // Only the finalizer shows that the status of a released Gateway is kflare's, so it goes last.
         let status = report.status.filter(|_| !cx.index.is_preview() && cx.index.rival.is_none());
         let finalizer = self.status.finalizer.filter(|wanted| *wanted || status.is_none());
-        if let Some(act) = finalizer.and_then(|wanted| acts::finalizer(from, &object, wanted, cx.index)) {
+        if let Some(act) =
+            finalizer.and_then(|wanted| acts::finalizer(from, &object, wanted, &cx.index.config.sources))
+        {
             self.status.is_released = finalizer == Some(false) && !object.is_deleting();
             return send(act);
         }

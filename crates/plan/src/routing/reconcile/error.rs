@@ -8,7 +8,7 @@ use cf_api::request::PathError;
 use kinds::reason::Retry;
 
 use crate::limits::REJECTED_TOKEN_RECHECK;
-use crate::routing::Notice;
+use crate::routing::model::notice::Notice;
 use crate::{Hold, NextCheck, Outcome};
 
 const PERMISSIONS: &str =

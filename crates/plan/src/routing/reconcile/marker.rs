@@ -5,9 +5,10 @@
 use kinds::Key;
 use kinds::names::gateway::SERVES_GATEWAYS;
 
-use super::{Answers, ClusterQuery, Flow, Unit, UnitContext, end, send};
-use crate::routing::acts;
-use crate::routing::source::gateway::GATEWAY;
+use super::step::{Flow, end, send};
+use super::unit::{Unit, UnitContext};
+use super::{Answers, ClusterQuery, acts};
+use crate::routing::source::gateway::objects::GATEWAY;
 use crate::{NextCheck, Outcome};
 
 pub(super) struct Marker;

@@ -17,6 +17,7 @@
 //! A unit asks [`Answers`] for what it needs. If that has not been read yet, `?` returns the read as the next step, and
 //! the unit runs again with the answer.
 
+pub mod acts;
 mod batches;
 mod conditions;
 mod error;
@@ -28,115 +29,33 @@ mod registration;
 mod remains;
 mod rules;
 mod status;
+mod step;
 mod takeover;
 mod tunnel;
+mod unit;
 mod zones;
 
 use std::time::Duration;
 
 use cf_api::budget::Class;
 use jiff::Timestamp;
-use kinds::names::routing::PARAMETERS_KIND;
-use kinds::{Key, Resource};
+use kinds::Key;
 
 pub use self::error::ReconcileError;
 pub use self::observed::{
     Access, Answer, Answers, ClusterQuery, Endpoint, NO_CONFIGURATION, Query, RegistryStage,
 };
+pub use self::step::{Flow, NextStep};
+use self::step::{end, may_land};
+use self::unit::Unit;
+pub use self::unit::{Effects, UnitContext};
 use super::index::tunnels::ManagedTunnel;
-use super::index::view::RoutingView;
-use super::index::{Index, Moment, Resources, TunnelSource, Wakes};
-use super::mass_removal::Removal;
-use super::source::{RouteSource, StatusForm};
-use crate::audit::ChangeRecord;
-use crate::limits::{CATCH_UP_DELAY, CREATE_COMPLETES_WITHIN, PREDECESSOR_RECHECK, READS_MAY_LAG};
+use super::model::wakes::Moment;
+use super::source::RouteSource;
+use super::source::interface::StatusForm;
+use crate::limits::{CREATE_COMPLETES_WITHIN, PREDECESSOR_RECHECK, READS_MAY_LAG};
 use crate::model::unit::Projection;
-use crate::{Act, Event, MemberId, NextCheck, Outcome, Request};
-
-/// The next step of a reconcile.
-#[derive(Debug)]
-pub enum NextStep {
-    /// Read this.
-    Read(Query),
-    /// Send this write.
-    Send(Box<Act>),
-    /// The reconcile has ended.
-    Done(Result<NextCheck, ReconcileError>),
-}
-
-impl<E: Into<ReconcileError>> From<E> for NextStep {
-    fn from(error: E) -> Self {
-        Self::Done(Err(error.into()))
-    }
-}
-
-/// A value, or the step that must be performed instead of going on.
-pub type Flow<T> = Result<T, NextStep>;
-
-/// Ends the reconcile from within a function that returns a value.
-const fn end<T>(next: NextCheck) -> Flow<T> {
-    Err(NextStep::Done(Ok(next)))
-}
-
-fn send<T>(act: Act) -> Flow<T> {
-    Err(NextStep::Send(Box::new(act)))
-}
-
-/// The state that a reconcile decides from, other than its own reads.
-pub struct UnitContext<'a> {
-    /// The state of the Ingress controller.
-    pub index: &'a mut Index,
-    /// The cached resources.
-    pub resources: &'a dyn Resources,
-    /// Whether a resource is being reconciled right now.
-    pub is_running: &'a dyn Fn(&MemberId) -> bool,
-    /// Whether this process holds the Lease of STRRL's ingress controller, or does not need it.
-    pub holds_old_lease: bool,
-    /// The current time.
-    pub now: Moment,
-    /// The units and resources to queue.
-    pub wakes: &'a mut Wakes,
-    /// The output for the operator to publish.
-    pub effects: &'a mut Effects,
-}
-
-/// The output of a reconcile, other than its writes.
-#[derive(Debug, Default)]
-pub struct Effects {
-    /// The entries for the change log.
-    pub changes: Vec<ChangeRecord>,
-    /// The Events for the owner being reconciled, each with its object.
-    pub events: Vec<(Resource, Event)>,
-    /// Whether they are news even if equal Events exist, as when a problem ends or returns.
-    pub may_repeat_events: bool,
-    /// The warnings to log.
-    pub warnings: Vec<String>,
-    /// The number of paths being served, once a tunnel's rules are in sync.
-    pub served_paths: Option<usize>,
-    /// Whether another writer has replaced a tunnel's rules once more.
-    pub is_overwritten: bool,
-    /// The ID of a zone in which kflare has deleted records, so that DNSRecords may get their names.
-    pub freed_zone: Option<String>,
-}
-
-/// The decisions of one kind of unit.
-trait Unit: Send {
-    /// Returns when to reconcile again, or the step to perform first.
-    fn decide(&mut self, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<NextCheck>;
-
-    /// Applies the outcome of the last write.
-    fn absorb(&mut self, _: Outcome, _: &Answers, _: &mut UnitContext<'_>) -> Flow<()> {
-        Ok(())
-    }
-
-    /// See [`Reconcile::detach`].
-    fn detach(&mut self, _: &mut UnitContext<'_>) -> Option<MemberId> {
-        None
-    }
-
-    /// Stores the result for the reconciles of Ingresses. May replace it.
-    fn report(&mut self, _: &mut Result<NextCheck, ReconcileError>, _: &mut UnitContext<'_>) {}
-}
+use crate::{Act, MemberId, NextCheck, Outcome, Request};
 
 /// One reconcile of a unit of the Ingress controller, other than a connector.
 pub struct Reconcile {
@@ -262,72 +181,4 @@ impl Reconcile {
             (next, _) => next,
         }
     }
-}
-
-impl UnitContext<'_> {
-    /// Ends the reconcile while STRRL's ingress controller may still be writing.
-    fn wait_for_predecessor(&mut self, seen: &Answers) -> Flow<()> {
-        if self.index.config.flags.is_none() {
-            // Without a default tunnel, STRRL's ingress controller serves other Ingresses and shares no tunnel with kflare.
-            return Ok(());
-        }
-        if self.index.config.observes_only {
-            // Observing is meant to run beside the other controller.
-            return Ok(());
-        }
-        if !self.holds_old_lease {
-            return end(NextCheck::Fault(None));
-        }
-        let rival = seen.cluster(ClusterQuery::Predecessor)?.as_str().map(str::to_owned);
-        if self.index.rival != rival {
-            self.effects.warnings.extend(rival.iter().map(|name| {
-                format!("STRRL's ingress controller is still running; routing changes are paused until Deployment {name} is scaled to 0")
-            }));
-            self.index.rival.clone_from(&rival);
-            self.index.wake_owners([], self.wakes);
-            self.index.wake_tunnels(self.wakes);
-        }
-        rival.map_or(Ok(()), |_| end(NextCheck::After(PREDECESSOR_RECHECK, Class::Retry)))
-    }
-
-    /// See [`Index::awaits_finalizers`].
-    fn wait_for_finalizers(&mut self, of: Projection, id: &str, view: &RoutingView) -> Flow<()> {
-        let waits = self.index.awaits_finalizers(of.member(Key::new("", id)), view);
-        if waits { end(NextCheck::After(CATCH_UP_DELAY, Class::User)) } else { Ok(()) }
-    }
-
-    /// Ends the reconcile unless a removal that no Ingress asked for may proceed. `at` is the change counter of the
-    /// snapshot.
-    fn confirm(&mut self, removal: Option<&Removal>, at: u64, seen: &Answers) -> Flow<()> {
-        // A preview works only from the objects that it was given, and a delay would not change its result.
-        let removal = removal.filter(|_| !self.index.is_preview());
-        if removal.is_some() && seen.cluster(ClusterQuery::IsCacheCurrent(at))? != true {
-            return end(NextCheck::After(CATCH_UP_DELAY, Class::Retry));
-        }
-        let Some(delay) = self.index.pending_removals.delay(&seen.member, removal, self.now) else {
-            return Ok(());
-        };
-        self.effects.warnings.extend(delay.warning);
-        end(NextCheck::After(delay.left, Class::Retry))
-    }
-
-    /// Whether this tunnel is no longer managed, or a running reconcile of its Tunnel may be deleting it. That
-    /// reconcile may have checked for Ingresses before the current ones appeared. Any later one sees them and waits.
-    fn may_be_deleting(&self, tunnel: &str) -> bool {
-        match self.index.source_of(tunnel) {
-            // In a preview, all Ingresses are known from the start.
-            _ if self.index.is_preview() => false,
-            Some(TunnelSource::Tunnel(key)) => {
-                let member = MemberId { kind: PARAMETERS_KIND, key: key.clone() };
-                self.resources.is_going(&member) && (self.is_running)(&member)
-            }
-            source => source.is_none(),
-        }
-    }
-}
-
-/// Whether a write that did not report success may still take effect.
-fn may_land(outcome: &Outcome) -> bool {
-    matches!(outcome, Outcome::Unknown(_))
-        || matches!(outcome, Outcome::Refused(error) if error.may_have_happened())
 }

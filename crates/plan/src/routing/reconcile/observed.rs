@@ -13,11 +13,12 @@ use cf_api::request::{Method, Request};
 use kinds::table::Paging;
 use serde_json::Value;
 
-use super::{Flow, NextStep, ReconcileError};
+use super::ReconcileError;
+use super::acts::{self, Writer};
+use super::step::{Flow, NextStep};
 use crate::model::read::ReadTarget;
 use crate::model::snapshot::ReadFault;
 use crate::registry::{self, Registry};
-use crate::routing::acts::{self, Writer};
 use crate::routing::index::TunnelSource;
 use crate::{CredId, MemberId, Outcome, Read, ReadResponse};
 

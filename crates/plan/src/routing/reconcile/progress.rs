@@ -3,14 +3,16 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use kinds::hooks::domain_name::is_below;
+
 use crate::routing::dns::host_notices;
-use crate::routing::dns::zone::{Zone, is_below, zone_of};
-use crate::routing::exposure::OwnerState;
+use crate::routing::dns::zone::{Zone, zone_of};
 use crate::routing::index::last_sync::AccountZones;
 use crate::routing::index::tunnels::ManagedTunnel;
 use crate::routing::index::view::RoutingView;
 use crate::routing::index::{Index, TunnelSource};
-use crate::routing::{Exposed, Notice};
+use crate::routing::model::exposure::{Exposed, OwnerState};
+use crate::routing::model::notice::Notice;
 
 /// The keys whose values differ between two maps.
 pub(super) fn changed<K: Ord + Clone, V: PartialEq>(

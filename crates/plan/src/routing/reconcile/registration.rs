@@ -10,21 +10,27 @@ use kinds::names::routing::{CONFIGURATION_KIND, PARAMETERS_KIND, RECORD_KIND};
 use serde_json::Value;
 
 use super::observed::RegistryStage;
-use super::{Answers, Flow, ReconcileError, UnitContext, end};
+use super::step::{Flow, end};
+use super::unit::UnitContext;
+use super::{Answers, ReconcileError};
 use crate::limits::POLL_INTERVAL_MAX;
 use crate::model::access;
 use crate::ownership::registration::kept_for;
 use crate::registry::{Cluster, Entry, Registry, Request, Role};
 use crate::routing::dns::desired::{DesiredHost, DesiredHosts, TunnelName};
-use crate::routing::dns::record::RecordWrite;
 use crate::routing::dns::{HostOutcome, HostPlan};
 use crate::routing::index::last_sync::{LeftRules, TunnelOwnership};
 use crate::routing::index::tunnels::ManagedTunnel;
-use crate::routing::index::{Index, Resources, TunnelSource, Wakes, account_kind, zone_kind};
+use crate::routing::index::{Index, TunnelSource};
+use crate::routing::model::backend::NOT_FOUND;
+use crate::routing::model::exposure::Exposed;
+use crate::routing::model::notice::Notice;
+use crate::routing::model::record::RecordWrite;
+use crate::routing::model::resources::{Resources, account_kind, zone_kind};
+use crate::routing::model::wakes::Wakes;
 use crate::routing::tunnel::attribution;
-use crate::routing::tunnel::retained::LiveRule;
-use crate::routing::tunnel::rules::NOT_FOUND;
-use crate::routing::{Exposed, Notice, Rule};
+use crate::routing::tunnel::live::LiveRule;
+use crate::routing::tunnel::rules::Rule;
 use crate::{Lookup, MemberId, NextCheck};
 
 /// Returns the [`Entry::holder`] of the routes in a tunnel or a zone.

@@ -3,21 +3,24 @@
 //! No other reconcile tracks such a tunnel's rules and records, so they are read here, and only for a leaving Ingress.
 
 use kinds::Resource;
+use kinds::hooks::domain_name::is_below;
 use kinds::names::DELETION_POLICY;
 use kinds::names::connector::PREDECESSOR;
 use kinds::names::routing::TUNNEL_DOMAIN;
 
-use super::{Answers, Endpoint, Flow, UnitContext, records};
-use crate::routing::Notice;
+use super::step::Flow;
+use super::unit::UnitContext;
+use super::{Answers, Endpoint, records};
 use crate::routing::dns::desired::TunnelName;
-use crate::routing::dns::record::{LiveRecord, tunnel_target};
-use crate::routing::dns::zone::is_below;
-use crate::routing::events::RECORDS_OF_ZONE;
 use crate::routing::index::last_sync::TunnelOwnership;
 use crate::routing::index::tunnels::ManagedTunnel;
 use crate::routing::index::view::RoutingView;
-use crate::routing::source::{RouteSource, disables_dns};
-use crate::routing::tunnel::retained::{LiveRule, namespace_of};
+use crate::routing::model::events::RECORDS_OF_ZONE;
+use crate::routing::model::notice::Notice;
+use crate::routing::model::record::{LiveRecord, tunnel_target};
+use crate::routing::model::sources::key::disables_dns;
+use crate::routing::source::RouteSource;
+use crate::routing::tunnel::live::{LiveRule, namespace_of};
 use crate::routing::tunnel::rules::{live_rules, summary};
 
 /// The ways to remove a rule or record of a tunnel that kflare has not taken.

@@ -8,19 +8,22 @@ use cf_api::error::Class as ErrorClass;
 use cf_api::sanitize::one_line;
 use kinds::Resource;
 
-use super::{Answers, ClusterQuery, Flow, NextStep, Unit, UnitContext, end, remains, send};
+use super::acts::{address, finalizer};
+use super::step::{Flow, NextStep, end, send};
+use super::unit::{Unit, UnitContext};
+use super::{Answers, ClusterQuery, remains};
 use crate::limits::{CATCH_UP_DELAY, CONTESTED_RETRY_FIRST, NOTE_BYTES_MAX, POLL_INTERVAL_MAX};
 use crate::model::gitops;
 use crate::model::version::Source;
-use crate::routing::acts::{address, finalizer};
-use crate::routing::events::{replaces, resolved};
-use crate::routing::exposure::OwnerState;
+use crate::routing::index::Index;
 use crate::routing::index::last_sync::{AddressWrites, Reported};
 use crate::routing::index::view::{Routed, RoutingView};
-use crate::routing::index::{Index, Moment};
-use crate::routing::observation::is_observed;
+use crate::routing::model::events::{replaces, resolved};
+use crate::routing::model::exposure::{Exposed, OwnerState};
+use crate::routing::model::notice::Notice;
+use crate::routing::model::protection::is_observed;
+use crate::routing::model::wakes::Moment;
 use crate::routing::source::RouteSource;
-use crate::routing::{Exposed, Notice};
 use crate::{Event, NextCheck, Outcome, OwnerKey, Reply};
 
 /// The desired state of an Ingress, and the notices that apply to it.
@@ -46,7 +49,8 @@ impl Unit for Status {
         let Some(view) = cx.index.view_of_one(from, &member.key) else { return Ok(NextCheck::Wait) };
         *self = Self::of(cx.index, &view, key, &object);
         let mut next = self.wait_for_remains(from, &object, &view, seen, cx)?;
-        let finalizer = self.finalizer.and_then(|wanted| finalizer(from, &object, wanted, cx.index));
+        let finalizer =
+            self.finalizer.and_then(|wanted| finalizer(from, &object, wanted, &cx.index.config.sources));
         let reported = cx.index.reported.entry(key.clone()).or_default();
         reported.is_ours = if view.exposed.is_empty() { reported.is_ours } else { Some(true) };
         if let Some(act) = finalizer {

@@ -9,13 +9,14 @@ use kinds::names::TUNNEL_TAKEN;
 use kinds::names::routing::{CONFIGURATION_KIND, PARAMETERS_KIND};
 use serde_json::Value;
 
-use super::{Answers, ClusterQuery, Endpoint, Flow, ReconcileError, UnitContext, end, send};
+use super::step::{Flow, end, send};
+use super::unit::UnitContext;
+use super::{Answers, ClusterQuery, Endpoint, ReconcileError, acts};
 use crate::model::snapshot::holder;
-use crate::routing::Notice;
-use crate::routing::acts::{self, OwnedTunnel};
 use crate::routing::index::TunnelSource;
-use crate::routing::index::last_sync::TunnelOwnership;
+use crate::routing::index::last_sync::{OwnedTunnel, TunnelOwnership};
 use crate::routing::index::view::RoutingView;
+use crate::routing::model::notice::Notice;
 use crate::routing::tunnel::rules::summary;
 use crate::{Act, Lookup, NextCheck};
 

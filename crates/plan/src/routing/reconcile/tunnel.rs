@@ -10,7 +10,9 @@ use cf_api::items::Items;
 use kinds::Key;
 use kinds::names::routing::PARAMETERS_KIND;
 
-use super::{Answers, Endpoint, Flow, ReconcileError, Unit, UnitContext, end, send, takeover};
+use super::step::{Flow, end, send};
+use super::unit::{Unit, UnitContext};
+use super::{Answers, Endpoint, ReconcileError, takeover};
 use crate::limits::{POLL_INTERVAL_MAX, READS_MAY_LAG};
 use crate::routing::dns::desired::TunnelName;
 use crate::routing::index::TunnelSource;
@@ -156,7 +158,7 @@ fn of_name(listed: &Items, name: &str) -> (Option<(TunnelName, Option<String>)>,
     for item in listed.iter().filter(|item| item["name"] == name) {
         let Some(id) = item["id"].as_str() else { continue };
         if item["deleted_at"].is_null() {
-            let unusable = kinds::kind(PARAMETERS_KIND).and_then(|kind| (kind.hooks.unusable)(&item));
+            let unusable = kinds::kind(PARAMETERS_KIND).and_then(|kind| (kind.hooks.checks.unusable)(&item));
             live.push((TunnelName { id: id.to_owned(), name: name.to_owned() }, unusable));
         } else {
             deleted.insert(id.to_ascii_lowercase());

@@ -4,7 +4,9 @@ use cf_api::budget::Class;
 use kinds::hooks::domain_name::canonical;
 use serde_json::Value;
 
-use super::{Answers, Endpoint, Flow, ReconcileError, Unit, UnitContext, end};
+use super::step::{Flow, end};
+use super::unit::{Unit, UnitContext};
+use super::{Answers, Endpoint, ReconcileError};
 use crate::NextCheck;
 use crate::limits::POLL_INTERVAL_MAX;
 use crate::routing::dns::zone::{Zone, zone_of};

@@ -6,10 +6,16 @@ use kinds::names::{ACCESS, REQUIRE_ACCESS};
 use kinds::resource::Meta;
 use kinds::{Key, Resource};
 
-use super::{Topology, Watched};
+use super::Topology;
+use super::interface::Inputs;
 use crate::protective::{entries, letters, name_of, resembles};
-use crate::routing::access::Requirement;
-use crate::routing::host::is_dns_name;
+use crate::routing::model::access::{Access, Application, Requirement, TokenCheck, warning};
+use crate::routing::model::backend::UNAVAILABLE;
+use crate::routing::model::exposure::{DefaultBackend, Exposed, OwnerState};
+use crate::routing::model::host::is_dns_name;
+use crate::routing::model::options::OriginSettings;
+use crate::routing::model::path::Path;
+use crate::routing::model::watched::Watched;
 
 /// Holds the description of a misspelled annotation in kflare's copy of an owner. No real key can contain a space.
 pub(super) const MISTAKE: &str = "access mistake";
@@ -68,6 +74,68 @@ pub(super) fn of_classes(
         "{} {} requires Access; set annotation {ACCESS} to the name of an {APPLICATION_KIND}, or use another class",
         of.kind, class.metadata.name
     )))
+}
+
+fn application<'i>(key: &Key, inputs: &Inputs<'i>) -> Option<&'i Application> {
+    inputs.topology.applications.as_ref()?.get(key)
+}
+
+/// Returns the check for a host and path, or the reason why they are closed.
+pub(crate) fn resolve(
+    requirement: &Requirement,
+    host: Option<&str>,
+    path: &Path,
+    inputs: &Inputs<'_>,
+) -> Result<TokenCheck, String> {
+    let key = requirement.as_ref()?;
+    let host = host.ok_or("Access cannot protect a rule without a host; give it one")?;
+    let why = match application(key, inputs) {
+        None if inputs.topology.applications.is_none() => {
+            "cannot be read; install the current CRDs and roles, include resources in --controllers, and restart kflare".to_owned()
+        }
+        None => format!("does not exist; create it, or correct annotation {ACCESS}"),
+        Some(Application { check: Err(why), .. }) => (*why).to_owned(),
+        Some(one) if one.account.as_deref().zip(inputs.account).is_some_and(|(its, ours)| its != ours) => {
+            "is not in the tunnel's Cloudflare account; name one that is".to_owned()
+        }
+        Some(one @ Application { check: Ok(check), .. }) if one.covers(host, path) => return Ok(check.clone()),
+        Some(_) => format!(
+            "does not cover {:?}; add that to its spec.destinations, and see its Ready condition",
+            format!("{host}{}", path.literal_start())
+        ),
+    };
+    Err(format!("{APPLICATION_KIND} {key} {why}"))
+}
+
+/// Whether the required application is about to be created or updated.
+pub(crate) fn is_pending(requirement: &Requirement, inputs: &Inputs<'_>) -> bool {
+    requirement.iter().filter_map(|key| application(key, inputs)).any(|one| one.is_pending)
+}
+
+impl Exposed {
+    /// Protects all paths of an owner, whatever else is wrong with it.
+    pub(crate) fn protected(mut self, requirement: Option<Requirement>, inputs: &Inputs<'_>) -> Self {
+        let Some(requirement) = requirement else { return self };
+        let current = requirement.iter().find_map(|key| application(key, inputs)?.check.clone().ok());
+        let mut reasons = Vec::new();
+        for exposure in &mut self.exposures {
+            let check = resolve(&requirement, exposure.host.as_deref(), &exposure.path, inputs);
+            exposure.protect(check.map_err(|why| reasons.push(why)).ok());
+        }
+        if let Some(last) = &mut self.catch_all {
+            *last = DefaultBackend { service: UNAVAILABLE.to_owned(), origin: OriginSettings::default() };
+            reasons.extend(resolve(&requirement, None, &Path::of_expression(None), inputs).err());
+        }
+        reasons.dedup();
+        let is_awaited = !reasons.is_empty() && is_pending(&requirement, inputs);
+        if !is_awaited && !self.is_paused() && self.standing != OwnerState::Going {
+            self.notices
+                .extend(reasons.iter().map(|why| warning(format!("requests return 503, because {why}"))));
+        }
+        let (checks, namespace) =
+            ([(None, current)].into(), requirement.ok().map(|key| key.namespace.to_string()));
+        Self { access: Some(Box::new(Access { checks, namespace, is_awaited, ..Access::default() })), ..self }
+    }
 }
 
 #[cfg(test)]

@@ -8,15 +8,15 @@ use kinds::names::{self, MANAGEMENT_POLICY, PAUSED};
 use kinds::resource::Meta;
 use kinds::{Reason, Resource, duration};
 
-use super::{RouteSource, access, key};
+use super::{RouteSource, access};
 use crate::protective::on_class;
-use crate::routing::dns::record::RecordAttributes;
-use crate::routing::exposure::{Exposed, ExposureContext, ExternalTargets, HoldReason, OwnerState};
-use crate::routing::host::is_dns_name;
-use crate::routing::notice::{Notice, Severity};
-use crate::routing::observation::is_frozen;
-use crate::routing::options::{Options, OriginSettings};
-use crate::routing::protection;
+use crate::routing::model::exposure::{Exposed, ExposureContext, ExternalTargets, HoldReason, OwnerState};
+use crate::routing::model::host::is_dns_name;
+use crate::routing::model::notice::{Notice, Severity};
+use crate::routing::model::options::{Options, OriginSettings};
+use crate::routing::model::protection::{self, is_frozen};
+use crate::routing::model::record::RecordAttributes;
+use crate::routing::model::sources::key;
 use crate::unknown_annotation::{self, UnknownAnnotation};
 
 /// One second, in nanoseconds.

@@ -1,22 +1,19 @@
 //! Defines a source of routes: the kinds that it watches, and how its objects become exposures and get their status.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use jiff::Timestamp;
 use kinds::resource::Meta;
-use kinds::table::Scope;
 use kinds::{Key, Resource};
 use serde_json::Value;
 
-use super::{DEFAULT_SOURCE, SOURCES, SourceSettings, Topology};
+use super::Topology;
 use crate::model::unit::Projection;
-use crate::routing::backend::SERVICE;
-use crate::routing::exposure::Owner;
-use crate::routing::{Exposed, ExposureContext, Notice};
-use crate::{MemberId, OwnerKey, UnitKey};
-
-/// Watched objects, by kind and key.
-pub type Objects = BTreeMap<(&'static str, Key), Resource>;
+use crate::routing::model::exposure::{Exposed, ExposureContext, Owner};
+use crate::routing::model::notice::Notice;
+use crate::routing::model::sources::SourceSettings;
+use crate::routing::model::watched::{Assignment, Selection, Watched};
+use crate::{MemberId, OwnerKey};
 
 /// A Kubernetes API through which users ask for routes.
 #[derive(Debug)]
@@ -112,18 +109,6 @@ pub(crate) struct Report {
 }
 
 impl RouteSource {
-    /// The source whose owners have this kind.
-    #[must_use]
-    pub fn of(kind: &str) -> Option<&'static Self> {
-        SOURCES.iter().copied().find(|source| source.owner.kind == kind)
-    }
-
-    /// The source of the owner that this member of the work queue stands for.
-    #[must_use]
-    pub fn of_member(member: &MemberId) -> Option<&'static Self> {
-        SOURCES.iter().copied().find(|source| source.unit == member.kind)
-    }
-
     /// Whether an owner has kflare's finalizer.
     #[must_use]
     pub fn is_prepared(&self, owner: &Resource, settings: &SourceSettings) -> bool {
@@ -145,107 +130,5 @@ impl RouteSource {
     /// The member that stands for an owner in the work queue.
     pub(crate) fn member(&self, key: &Key) -> MemberId {
         Projection::Owner(self.unit).member(key.clone())
-    }
-}
-
-/// The member that stands for an owner of any source in the work queue.
-pub(crate) fn member_of(owner: &OwnerKey) -> Option<MemberId> {
-    Some(RouteSource::of(owner.kind)?.member(&owner.key()))
-}
-
-/// The subject of an entry in the change log. Its key is empty if no single owner is responsible.
-pub(crate) fn subject(owner: Option<&OwnerKey>) -> MemberId {
-    owner.map_or_else(|| DEFAULT_SOURCE.key(Key::default()).member(), OwnerKey::member)
-}
-
-/// Returns the unit of a projection's member, or `None` if the member does not belong to a projection.
-#[must_use]
-pub fn unit_of(member: &MemberId) -> Option<UnitKey> {
-    let mut all = SOURCES.iter().map(|source| Projection::Owner(source.unit)).chain(Projection::SHARED);
-    Some(all.find(|of| of.name() == member.kind)?.unit(member.key.clone()))
-}
-
-/// A kind that is watched for routing.
-#[derive(Clone, Copy, Debug)]
-pub struct Watched {
-    /// The kind, as written in `kind:`.
-    pub kind: &'static str,
-    /// Its plural. In lower case, this is the name of its API resource.
-    pub plural: &'static str,
-    /// Its `apiVersion`.
-    pub api_version: &'static str,
-    /// Whether its objects have a namespace.
-    pub scope: Scope,
-    /// The effect of a change to one of its objects.
-    pub role: Role,
-    /// Whether a CRD defines it, so that a cluster may lack it.
-    pub is_optional: bool,
-    /// Drops the fields that are never read.
-    pub(crate) prune: fn(&mut Resource),
-}
-
-/// The part that a watched kind has in routing.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Role {
-    /// It declares hosts, and gets a finalizer, a status and Events.
-    Owner,
-    /// It is an owner that others attach to.
-    Parent,
-    /// It can affect every owner.
-    Class,
-    /// It affects the owners that reference it.
-    Backend,
-}
-
-impl Watched {
-    /// The kinds of all sources, then Services.
-    pub fn all() -> impl Iterator<Item = Self> {
-        SOURCES.iter().copied().flat_map(|source| source.watched).copied().chain([SERVICE])
-    }
-
-    /// Whether its objects affect many owners, and so are part of the [`Topology`].
-    #[must_use]
-    pub const fn is_shared(self) -> bool {
-        matches!(self.role, Role::Parent | Role::Class)
-    }
-
-    /// The watched kind with this name.
-    #[must_use]
-    pub fn of(kind: &str) -> Option<Self> {
-        Self::all().find(|of| of.kind == kind)
-    }
-}
-
-/// Whether kflare serves an owner, and through which tunnel.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Selection {
-    /// It is served through the default tunnel.
-    DefaultTunnel,
-    /// It is served through the tunnel of this Tunnel resource.
-    Tunnel(Key),
-    /// It is not served by kflare. If it was before, its rules and records are removed.
-    Foreign,
-    /// Like [`Self::Foreign`], because its class does not exist.
-    ClassMissing,
-    /// The parameters of its class are not a valid reference to a Tunnel.
-    NoTunnel(String),
-    /// kflare is about to create its Tunnel.
-    Pending,
-    /// Its class cannot be parsed for this reason. Without a reason, the owner itself cannot be parsed.
-    Unknown(Option<String>),
-}
-
-/// The part of an owner that one tunnel serves.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Assignment {
-    /// The tunnel.
-    pub selection: Selection,
-    /// The parents through which the owner reaches it, oldest first.
-    pub parents: Vec<Key>,
-}
-
-impl From<Selection> for Assignment {
-    fn from(selection: Selection) -> Self {
-        Self { selection, parents: Vec::new() }
     }
 }

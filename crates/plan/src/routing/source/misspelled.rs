@@ -3,9 +3,10 @@
 use kinds::names::DELETION_POLICY;
 use kinds::resource::Meta;
 
-use super::{access, key};
+use super::access;
 use crate::protective::{self, Attempt, YES, entries, letters, name_of, resembles};
-use crate::routing::protection::{apply, warn};
+use crate::routing::model::protection::{apply, warn};
+use crate::routing::model::sources::key;
 
 /// The protective annotations that only owners have, each with its protective value and the names that users give it.
 /// Any file protects as a CA.

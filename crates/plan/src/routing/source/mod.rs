@@ -4,47 +4,97 @@ pub(super) mod access;
 mod annotations;
 pub mod gateway;
 pub mod ingress;
-mod interface;
+pub(super) mod interface;
 mod misspelled;
 mod topology;
 
-// Every source reads the annotations that Ingresses have.
-use kinds::names::ingress as key;
+use std::collections::BTreeSet;
 
-pub use self::interface::*;
-pub(crate) use self::key::{disables_dns, forms};
+use kinds::Key;
+
+pub use self::interface::RouteSource;
 pub use self::topology::Topology;
+use super::model::backend::SERVICE;
+use super::model::config::RoutingConfig;
+use super::model::watched::{Objects, Selection, Watched};
+use crate::model::unit::Projection;
+use crate::{MemberId, OwnerKey, UnitKey};
 
 /// All sources.
 pub const SOURCES: &[&RouteSource] =
     &[&ingress::SOURCE, &gateway::CLASSES, &gateway::GATEWAYS, &gateway::ROUTES];
 
-pub(crate) const OWNER: &str = "Ingress or HTTPRoute";
-pub(crate) const OWNERS: &str = "HTTPRoutes or Ingresses";
-/// Names a class in a message that is about no particular object.
-pub const CLASS: &str = "IngressClass or GatewayClass";
-pub(crate) const CLASSES: &str = "IngressClasses or GatewayClasses";
-
 /// The source that a rule or a change is attributed to if its owner is unknown.
 pub(crate) const DEFAULT_SOURCE: &RouteSource = &ingress::SOURCE;
 
-/// The flags that select the objects to serve.
-#[derive(Clone, Debug, Default)]
-pub struct SourceSettings {
-    /// The value of the legacy `kubernetes.io/ingress.class` annotation that selects this controller.
-    pub ingress_class: String,
-    /// The value of `--controller-class`. Test a class with [`Self::is_ingress_controller`].
-    pub controller_class: String,
-    /// The value of a GatewayClass's `spec.controllerName` that selects this controller. `None` turns Gateway API off.
-    pub gateway_controller: Option<String>,
+impl RouteSource {
+    /// The source whose owners have this kind.
+    #[must_use]
+    pub fn of(kind: &str) -> Option<&'static Self> {
+        SOURCES.iter().copied().find(|source| source.owner.kind == kind)
+    }
+
+    /// The source of the owner that this member of the work queue stands for.
+    #[must_use]
+    pub fn of_member(member: &MemberId) -> Option<&'static Self> {
+        SOURCES.iter().copied().find(|source| source.unit == member.kind)
+    }
 }
 
-impl SourceSettings {
-    /// Whether an IngressClass with this `spec.controller` selects this controller. `kflare.dev/ingress` counts only
-    /// with the default controller class, so that a second installation does not also serve the first one's classes.
+/// The member that stands for an owner of any source in the work queue.
+pub(crate) fn member_of(owner: &OwnerKey) -> Option<MemberId> {
+    Some(RouteSource::of(owner.kind)?.member(&owner.key()))
+}
+
+/// The subject of an entry in the change log. Its key is empty if no single owner is responsible.
+pub(crate) fn subject(owner: Option<&OwnerKey>) -> MemberId {
+    owner.map_or_else(|| DEFAULT_SOURCE.key(Key::default()).member(), OwnerKey::member)
+}
+
+/// Returns the unit of a projection's member, or `None` if the member does not belong to a projection.
+#[must_use]
+pub fn unit_of(member: &MemberId) -> Option<UnitKey> {
+    let mut all = SOURCES.iter().map(|source| Projection::Owner(source.unit)).chain(Projection::SHARED);
+    Some(all.find(|of| of.name() == member.kind)?.unit(member.key.clone()))
+}
+
+impl Watched {
+    /// The kinds of all sources, then Services.
+    pub fn all() -> impl Iterator<Item = Self> {
+        SOURCES.iter().copied().flat_map(|source| source.watched).copied().chain([SERVICE])
+    }
+
+    /// The watched kind with this name.
     #[must_use]
-    pub fn is_ingress_controller(&self, controller: &str) -> bool {
-        controller == self.controller_class
-            || controller == key::CONTROLLER_ALIAS && self.controller_class == key::CONTROLLER
+    pub fn of(kind: &str) -> Option<Self> {
+        Self::all().find(|of| of.kind == kind)
+    }
+}
+
+impl Topology {
+    /// Builds the topology of a preview.
+    #[must_use]
+    pub fn of(config: &RoutingConfig, objects: &Objects) -> Self {
+        let shared =
+            objects.iter().filter(|((kind, _), _)| Watched::of(kind).is_some_and(Watched::is_shared));
+        Self {
+            settings: config.sources.clone(),
+            has_default_tunnel: config.flags.is_some(),
+            is_incomplete: true,
+            objects: shared.map(|(name, object)| (name.clone(), object.clone())).collect(),
+            ..Self::default()
+        }
+    }
+
+    /// The selections of this controller's classes, and with `any_controller` also of those that another may serve.
+    pub(crate) fn selections(&self, any_controller: bool) -> impl Iterator<Item = Selection> {
+        SOURCES.iter().flat_map(move |source| (source.tunnels)(self, any_controller))
+    }
+
+    /// The Tunnels that this controller's classes and Gateways use.
+    #[must_use]
+    pub fn tunnels(&self) -> BTreeSet<Key> {
+        let tunnel = |selection| if let Selection::Tunnel(key) = selection { Some(key) } else { None };
+        self.selections(false).filter_map(tunnel).collect()
     }
 }

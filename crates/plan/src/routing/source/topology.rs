@@ -1,14 +1,13 @@
 //! Holds the few objects that decide which tunnel serves an owner, parsed once for all owners.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use kinds::resource::Meta;
 use kinds::{Key, Resource};
 
-use super::{Objects, SOURCES, Selection, SourceSettings, Watched};
-use crate::routing::RoutingConfig;
-use crate::routing::access::Application;
-use crate::routing::tunnel::attribution::WatchScope;
+use crate::routing::model::access::Application;
+use crate::routing::model::sources::SourceSettings;
+use crate::routing::model::watched::{Objects, WatchScope, Watched};
 
 /// The classes, Gateways, grants and Namespaces of the cluster.
 #[derive(Debug, Default)]
@@ -31,20 +30,6 @@ pub struct Topology {
 }
 
 impl Topology {
-    /// Builds the topology of a preview.
-    #[must_use]
-    pub fn of(config: &RoutingConfig, objects: &Objects) -> Self {
-        let shared =
-            objects.iter().filter(|((kind, _), _)| Watched::of(kind).is_some_and(Watched::is_shared));
-        Self {
-            settings: config.sources.clone(),
-            has_default_tunnel: config.flags.is_some(),
-            is_incomplete: true,
-            objects: shared.map(|(name, object)| (name.clone(), object.clone())).collect(),
-            ..Self::default()
-        }
-    }
-
     /// Stores all Tunnels and CloudflareAccounts, and returns whether a class or Gateway may be affected.
     pub fn set_parameters(&mut self, all: impl Iterator<Item = (&'static str, Resource)>) -> bool {
         let pruned = all.map(|(kind, one)| {
@@ -61,17 +46,5 @@ impl Topology {
     pub(crate) fn all(&self, of: Watched) -> impl Iterator<Item = &Resource> {
         let from = self.objects.range((of.kind, Key::default())..);
         from.take_while(move |((kind, _), _)| *kind == of.kind).map(|(_, object)| object)
-    }
-
-    /// The selections of this controller's classes, and with `any_controller` also of those that another may serve.
-    pub(crate) fn selections(&self, any_controller: bool) -> impl Iterator<Item = Selection> {
-        SOURCES.iter().flat_map(move |source| (source.tunnels)(self, any_controller))
-    }
-
-    /// The Tunnels that this controller's classes and Gateways use.
-    #[must_use]
-    pub fn tunnels(&self) -> BTreeSet<Key> {
-        let tunnel = |selection| if let Selection::Tunnel(key) = selection { Some(key) } else { None };
-        self.selections(false).filter_map(tunnel).collect()
     }
 }

@@ -8,18 +8,18 @@ use kinds::names::ACCESS;
 use serde_json::{Value, json};
 
 use super::dot_segments::BAD_REQUEST;
+use super::live::LiveRule;
 use super::order::{Candidate, Shadowed, SortKey, settle};
-use super::retained::{LastRule, LiveRule};
+use super::retained::LastRule;
 use super::rules::{Assembled, Rule, Source};
 use crate::OwnerKey;
-use crate::routing::Notice;
-use crate::routing::access::{forwards, warning};
-use crate::routing::backend::{FAILED, UNAVAILABLE};
-use crate::routing::exposure::{Exposed, ExternalTargets, HoldReason, OwnerState, Precedence};
-use crate::routing::host::covers;
-use crate::routing::host_ownership::covering;
-use crate::routing::path::{self, Path, matches_all};
-use crate::routing::source::gateway::GATEWAY;
+use crate::routing::model::access::{forwards, warning};
+use crate::routing::model::backend::{FAILED, UNAVAILABLE};
+use crate::routing::model::exposure::{Exposed, ExternalTargets, HoldReason, OwnerState, Precedence};
+use crate::routing::model::host::{covering, covers};
+use crate::routing::model::notice::Notice;
+use crate::routing::model::path::{self, Path, matches_all};
+use crate::routing::source::gateway::objects::GATEWAY;
 
 /// The owners of a tunnel, of which at least one is protected.
 pub(super) struct Protection<'a> {

@@ -4,10 +4,10 @@
 
 use serde_json::Value;
 
+use super::live::LiveRule;
 use super::order::Candidate;
-use super::retained::LiveRule;
-use crate::routing::backend::FAILED;
-use crate::routing::exposure::{Exposed, Precedence};
+use crate::routing::model::backend::FAILED;
+use crate::routing::model::exposure::{Exposed, Precedence};
 
 /// Adds an owner's paths that answer 500 to the `kept` rules, for the hosts that it already has rules for.
 ///

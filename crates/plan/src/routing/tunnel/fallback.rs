@@ -8,14 +8,13 @@ use std::sync::Arc;
 
 use serde_json::Value;
 
+use super::live::LiveRule;
 use super::order::Candidate;
-use super::retained::LiveRule;
-use super::rules::NOT_FOUND;
 use crate::OwnerKey;
-use crate::routing::exposure::{Exposed, OwnerState};
-use crate::routing::host::parents;
-use crate::routing::host_ownership::covering;
-use crate::routing::path::matches_all;
+use crate::routing::model::backend::NOT_FOUND;
+use crate::routing::model::exposure::{Exposed, OwnerState};
+use crate::routing::model::host::{covering, parents};
+use crate::routing::model::path::matches_all;
 
 /// The destination of a guard rule.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

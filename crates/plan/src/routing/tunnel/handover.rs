@@ -9,17 +9,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde_json::Value;
 
 use super::dot_segments;
-use super::retained::LiveRule;
+use super::live::{LiveRule, Url};
 use super::rules::{Rule, Source};
 use crate::OwnerKey;
 use crate::routing::dns::HostPlan;
 use crate::routing::dns::desired::{DesiredHost, DesiredHosts, TunnelName};
-use crate::routing::dns::record::{LiveRecord, tunnel_target};
-use crate::routing::exposure::{Exposed, Exposure, Owner};
-use crate::routing::path::{covers, is_incomparable};
-
-/// The host and path expression that a rule matches.
-pub type Url = (String, Option<String>);
+use crate::routing::model::exposure::{Exposed, Exposure, Owner};
+use crate::routing::model::path::{covers, is_incomparable};
+use crate::routing::model::record::{LiveRecord, tunnel_target};
 
 /// The rules of one tunnel that have a host, keyed by host and path.
 pub type Routes = BTreeMap<Url, Route>;

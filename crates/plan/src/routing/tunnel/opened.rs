@@ -5,13 +5,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde_json::Value;
 
 use super::dot_segments::{BAD_REQUEST, is_guard};
-use super::retained::LiveRule;
+use super::live::LiveRule;
 use super::rules::Rule;
 use crate::OwnerKey;
-use crate::routing::access::forwards;
-use crate::routing::host;
-use crate::routing::host_ownership::covering;
-use crate::routing::path::{Path, covers, is_incomparable};
+use crate::routing::model::access::forwards;
+use crate::routing::model::host::{self, covering};
+use crate::routing::model::path::{Path, covers, is_incomparable};
 
 /// The host, path expression and service of a rule that is protected.
 pub(crate) type Protected = (String, Option<String>, String);

@@ -6,25 +6,25 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::sync::Arc;
 
+use kinds::listing::abridged;
 use serde_json::{Map, Value, json};
 
 use super::access::{Protection, close_in_place, close_last, without_additions};
 use super::dot_segments;
 use super::fallback::{Guard, guards, whole_hosts};
 use super::handover::{RetainReason, RetainedRules, Routes};
+use super::live::LiveRule;
 use super::order::{Candidate, Shadowed, SortKey, settle};
-use super::retained::{LastRule, LiveRule, Retained, kept, kept_for_rejected};
+use super::retained::{LastRule, Retained, kept, kept_for_rejected};
 use crate::OwnerKey;
 use crate::limits::NAMES_SHOWN;
 use crate::model::snapshot::Lookup;
-use crate::routing::exposure::{Exposed, Owner, Precedence};
-use crate::routing::notice::Notice;
-use crate::routing::options::OriginSettings;
-use crate::routing::path::{Path, matches_all};
-use crate::routing::source::gateway::HTTP_ROUTE;
-
-/// The service of the catch-all rule if no Ingress has a default backend.
-pub const NOT_FOUND: &str = "http_status:404";
+use crate::routing::model::backend::NOT_FOUND;
+use crate::routing::model::exposure::{Exposed, Owner, Precedence};
+use crate::routing::model::notice::Notice;
+use crate::routing::model::options::OriginSettings;
+use crate::routing::model::path::{Path, matches_all};
+use crate::routing::source::gateway::objects::HTTP_ROUTE;
 
 /// One ingress rule of a tunnel configuration.
 #[derive(Clone, Debug, PartialEq)]
@@ -441,12 +441,7 @@ pub fn summary(rules: &[&Value]) -> String {
         let text = |name| rule.get(name).and_then(Value::as_str).unwrap_or_default();
         format!("{}{} -> {}", text("hostname"), text("path"), text("service"))
     };
-    let more = match rules.len().saturating_sub(NAMES_SHOWN) {
-        0 => String::new(),
-        more => format!(" and {more} more"),
-    };
-    let first: Vec<String> = rules.iter().take(NAMES_SHOWN).map(shown).collect();
-    format!("{}{more}", first.join(", "))
+    abridged(rules.iter().map(shown), NAMES_SHOWN, ", ")
 }
 
 impl fmt::Display for Rule {

@@ -62,7 +62,9 @@ pub(crate) fn take_over(task: &ApplyTask<'_>, candidates: &[Value]) -> Result<Op
     if let Some(other) = snapshot.memory.made.get(&desired.key).filter(|other| *other != id && !has_key) {
         return Err(conflict(snapshot, id, other));
     }
-    if let Some(why) = candidates.iter().chain(member.live.seen()).find_map(member.kind.hooks.incompatible) {
+    if let Some(why) =
+        candidates.iter().chain(member.live.seen()).find_map(member.kind.hooks.checks.incompatible)
+    {
         return Err(Hold::new(member.kind.identity.conflict, why));
     }
     let adoption = policy::adoption(&member.object)?;
@@ -232,7 +234,7 @@ fn adopt_by_key(task: &ApplyTask<'_>, free: &[&Value], adoption: Adoption) -> Re
         };
     }
     if exact.is_empty()
-        && !free.iter().any(|object| (member.kind.hooks.may_overwrite)(&desired.canonical, object))
+        && !free.iter().any(|object| (member.kind.hooks.adoption.may_overwrite)(&desired.canonical, object))
     {
         return Ok(None);
     }
@@ -254,7 +256,7 @@ fn adopt_by_key(task: &ApplyTask<'_>, free: &[&Value], adoption: Adoption) -> Re
 fn adopt_safely(member: &Member, object: &Value, external: &str) -> Result<Option<Step>, Hold> {
     let Some(object) = &sub_resource::with_hosts(member, object)? else { return Ok(Some(Step::Reading)) };
     hosts::ensure_may_take(member, object)?;
-    match (member.kind.hooks.unsafe_to_adopt)(&member.object.spec, object) {
+    match (member.kind.hooks.checks.unsafe_to_adopt)(&member.object.spec, object) {
         Some(why) => Err(Hold::new(Reason::AlreadyExists, why)),
         None => Ok(Some(adopt(member, external))),
     }
@@ -265,7 +267,7 @@ fn described(member: &Member, object: &Value) -> Option<String> {
     let kind = member.kind;
     let has_title = kind.identity.format != IdFormat::Name && !kind.traits().is_part_of_parent;
     let title = || has_title.then(|| shortened(&kind.title(object), LOST_NAME_BYTES_MAX));
-    (kind.hooks.described)(object).or_else(title)
+    (kind.hooks.adoption.described)(object).or_else(title)
 }
 
 fn already_exists(member: &Member, external: &str, holds: Option<String>) -> Hold {

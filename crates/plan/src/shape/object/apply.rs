@@ -11,26 +11,18 @@ use super::fold::ensure_complete;
 use super::rename::check_rename;
 use super::{parent_read, sub_resource};
 use crate::model::api_error::hold_from_fault;
-use crate::model::context::Context;
 use crate::model::create_intent::CreateIntent;
 use crate::model::lag::recently_written;
 use crate::model::step::{ApplyTask, Step};
 use crate::model::{access, hosts, policy};
-use crate::ownership::claim;
-use crate::ownership::claim::{ensure_no_conflict, ensure_owned, named};
+use crate::ownership::claim::{self, ensure_no_conflict, ensure_owned, named};
 use crate::ownership::creating::{duplicates, renew_after_clock_change};
 use crate::ownership::patches::{
     claim, clear_create_intent, lacks_parent_finalizer, observe, renew_create_intent,
 };
-use crate::shape::{self, singleton, upload};
-use crate::{Hold, Member, Observed, Proof, Snapshot};
-
-/// Fails if another resource claims the member's name. That claim also holds while its object is missing, or the member
-/// could take the name over.
-pub(crate) fn ensure_name_is_free(snapshot: &Snapshot, member: &Member, _: &Context<'_>) -> Result<(), Hold> {
-    let Some(name) = member.kind.name_id(&member.object) else { return Ok(()) };
-    ensure_no_conflict(snapshot, &member.id(), name)
-}
+use crate::shape::object::update;
+use crate::shape::{singleton, upload};
+use crate::{Hold, Observed, Proof};
 
 /// Returns the step that brings the member's object closer to its spec.
 pub(crate) fn step(task: &ApplyTask<'_>) -> Result<Step, Hold> {
@@ -77,24 +69,25 @@ fn owned(task: &ApplyTask<'_>, live: &Value, external: &str) -> Result<Step, Hol
         return Ok(step);
     }
     // Public access ends even while the other settings cannot be compared.
-    if !hosts::is_withdrawing(member) || (member.kind.hooks.withdraws)(live) {
+    if !hosts::is_withdrawing(member) || (member.kind.hooks.tenancy.withdraws)(live) {
         ensure_complete(member, live)?;
     }
-    if let Some(why) = (member.kind.hooks.unusable)(live) {
+    if let Some(why) = (member.kind.hooks.checks.unusable)(live) {
         return Err(Hold::new(Reason::TerminalError, why));
     }
-    if let Some(why) = (member.kind.hooks.incompatible)(live) {
+    if let Some(why) = (member.kind.hooks.checks.incompatible)(live) {
         return Err(Hold::new(member.kind.identity.conflict, why));
     }
     if let Some(step) = check_rename(task, live)? {
         return Ok(step);
     }
-    if let Some(why) =
-        (member.kind.hooks.unsafe_to_update)(&desired.body, live).filter(|_| !policy::is_observed(member))
+    if let Some(why) = (member.kind.hooks.checks.unsafe_to_update)(&desired.body, live)
+        .filter(|_| !policy::is_observed(member))
     {
         return Err(Hold::new(Reason::UpdateBlocked, why));
     }
-    match (shape::of(member.kind).update)(task, live, external)? {
+    let update = if member.kind.content_routes().is_some() { upload::update } else { update::step };
+    match update(task, live, external)? {
         Step::Done => parent_read::finish(member),
         step => Ok(step),
     }

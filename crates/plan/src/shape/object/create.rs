@@ -93,7 +93,7 @@ fn create(
     if member.progress.create.has_begun() {
         return send_create(task);
     }
-    if let Some(missing) = (member.kind.hooks.uncreatable)(&desired.body) {
+    if let Some(missing) = (member.kind.hooks.checks.uncreatable)(&desired.body) {
         return Err(Hold::new(Reason::InvalidSpec, missing.to_string()));
     }
     issued_secret::is_free(member)?;

@@ -63,7 +63,7 @@ fn leaves_grant(member: &Member, external: &str) -> Result<Option<Step>, Hold> {
         Observed::Failed(fault) => Err(hold_from_fault(member, fault, "read the object before deleting it")),
         Observed::Absent(_) => Ok(None),
         Observed::Seen(live, _) if hosts::is_own_list(member, live) => Ok(None),
-        Observed::Seen(live, _) if (member.kind.hooks.incompatible)(live).is_some() => {
+        Observed::Seen(live, _) if (member.kind.hooks.checks.incompatible)(live).is_some() => {
             Ok(Some(release(member)))
         }
         Observed::Seen(live, _) if member.kind.hosts.is_some() => {
@@ -196,7 +196,8 @@ fn delete_owned(task: &DeleteTask<'_>, context: &Context<'_>, external: &str) ->
     }
     let is_foreign = |live: &Value| {
         upload::is_replaced(member, live)
-            || member.kind.id_of(live) == Some(external) && (member.kind.hooks.incompatible)(live).is_some()
+            || member.kind.id_of(live) == Some(external)
+                && (member.kind.hooks.checks.incompatible)(live).is_some()
     };
     if member.live.seen().or(member.recorded.seen()).is_some_and(is_foreign) {
         return Ok(release(member));

@@ -4,10 +4,11 @@ use cf_api::request::{Method, Request};
 use kinds::table::Field;
 use serde_json::{Value, json};
 
-use super::read::Need;
+use super::need::Need;
 use super::sub_resource;
 use super::update::method_of;
-use crate::model::context::{Context, Desired};
+use crate::model::context::Context;
+use crate::model::desired::Desired;
 use crate::model::difference::{differences, ensure_update_applied};
 use crate::model::step::{Planned, Step};
 use crate::ownership::claim::proof_of;

@@ -6,7 +6,7 @@ use jiff::Timestamp;
 use kinds::{Reason, names};
 use serde_json::Value;
 
-use super::listing::{self, exists};
+use super::listing::exists;
 use super::sub_resource;
 use crate::model::create_intent::CreateIntent;
 use crate::model::read::{ReadTarget, unexpected_response};
@@ -14,6 +14,8 @@ use crate::model::request::{full_key, is_below, loose_key, reading_context};
 use crate::model::snapshot::ReadFault;
 use crate::model::{context, lag};
 use crate::ownership::issued_secret;
+use crate::shape::object::listing::List;
+use crate::shape::reading::shared_read_failed;
 use crate::shape::switches;
 use crate::{Hold, Member, Observed, Read, ReadResponse, Snapshot};
 
@@ -28,7 +30,7 @@ pub(crate) fn fold(snapshot: &mut Snapshot, read: &Read, mut answer: ReadRespons
         }
     }
     match read.what {
-        ReadTarget::List => listing::fold_list(snapshot, read, answer, began),
+        ReadTarget::List => fold_list(snapshot, read, answer, began),
         ReadTarget::Item => {
             each(snapshot, read, |member| {
                 let asked = member.external_id().or(member.object.annotation(names::ADOPT_ID));
@@ -70,7 +72,7 @@ pub(crate) fn fold(snapshot: &mut Snapshot, read: &Read, mut answer: ReadRespons
 
 /// Fails for an object that Cloudflare returned only in part. It exists, but cannot be compared.
 pub(super) fn ensure_complete(member: &Member, object: &Value) -> Result<(), Hold> {
-    let Some(why) = (member.kind.hooks.incomplete)(object) else { return Ok(()) };
+    let Some(why) = (member.kind.hooks.checks.incomplete)(object) else { return Ok(()) };
     Err(Hold::new(Reason::APIError, format!("{why}; kflare will retry")))
 }
 
@@ -90,7 +92,7 @@ fn own_detail(member: &Member, path: &str, answer: &ReadResponse, began: Timesta
             Observed::Seen(Value::Array(Vec::new()), began)
         }
         ReadResponse::Many { items, .. } => Observed::Seen(
-            items.iter().flat_map(|item| (kind.hooks.entries)(item, external)).collect(),
+            items.iter().flat_map(|item| (kind.hooks.conversion.entries)(item, external)).collect(),
             began,
         ),
         ReadResponse::Failed(ReadFault::Api(error))
@@ -179,4 +181,18 @@ fn lookup_seen(member: &Member, answer: &ReadResponse, began: Timestamp) -> Obse
         ReadResponse::One(_) => Observed::Failed(unexpected_response()),
         ReadResponse::Failed(fault) => Observed::Failed(fault.clone()),
     }
+}
+
+/// Applies the response for the shared list to the snapshot.
+pub(crate) fn fold_list(snapshot: &mut Snapshot, read: &Read, answer: ReadResponse, began: Timestamp) {
+    let fault = match answer {
+        ReadResponse::Many { items, one_page } => {
+            return List::of(snapshot, items, one_page, began).show(snapshot);
+        }
+        ReadResponse::One(_) => unexpected_response(),
+        ReadResponse::Failed(fault) => fault,
+    };
+    shared_read_failed(snapshot, read, &fault, "list the existing objects", |all, member, context| {
+        super::read::need(all, member, context) != super::need::Need::Nothing
+    });
 }

@@ -3,10 +3,11 @@
 use kinds::Reason;
 use serde_json::Value;
 
-use super::read::Need;
+use super::need::Need;
 use super::sub_resource;
 use crate::model::api_error::hold_from_fault;
-use crate::model::context::{Context, Desired};
+use crate::model::context::Context;
+use crate::model::desired::Desired;
 use crate::model::difference::differences;
 use crate::model::policy::{self, Adoption};
 use crate::model::request::full_key;

@@ -17,11 +17,9 @@ use serde_json::Value;
 use super::rename::{changes_key, is_renaming};
 use crate::model::context;
 use crate::model::create_intent::CreateIntent;
-use crate::model::read::unexpected_response;
 use crate::model::request::{full_key, loose_key, reading_context};
 use crate::ownership::registration;
-use crate::shape::reading::shared_read_failed;
-use crate::{Act, Member, Observed, Outcome, Read, ReadResponse, Snapshot, Write};
+use crate::{Act, Member, Observed, Outcome, Snapshot, Write};
 
 /// Adds the kind's fixed query filter, which excludes deleted objects, to a list or lookup request.
 pub(crate) fn filtered(call: Request, kind: &Kind) -> Request {
@@ -37,16 +35,6 @@ pub(crate) fn of_parent(call: Request, kind: &Kind, parent: &str) -> Request {
 /// Returns false for a deleted object that Cloudflare still returns.
 pub(crate) fn exists(kind: &Kind, object: &Value) -> bool {
     kind.routes.tombstone.and_then(|pointer| object.pointer(pointer)).is_none_or(Value::is_null)
-}
-
-/// Applies the response for the shared list to the snapshot.
-pub(crate) fn fold_list(snapshot: &mut Snapshot, read: &Read, answer: ReadResponse, began: Timestamp) {
-    const DOING: &str = "list the existing objects";
-    match answer {
-        ReadResponse::Many { items, one_page } => List::of(snapshot, items, one_page, began).show(snapshot),
-        ReadResponse::One(_) => shared_read_failed(snapshot, read, &unexpected_response(), DOING),
-        ReadResponse::Failed(fault) => shared_read_failed(snapshot, read, &fault, DOING),
-    }
 }
 
 /// The list that a unit's members share, indexed by Cloudflare ID and by the part of the key that adoption matches. It

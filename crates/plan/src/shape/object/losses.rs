@@ -58,7 +58,10 @@ impl Losses {
     /// Returns the data that an update with this body destroys.
     #[must_use]
     pub fn of_update(kind: &Kind, body: &Value) -> Self {
-        Self { objects: (kind.hooks.destroys)(body).into_iter().map(Lost::part).collect(), ..Self::default() }
+        Self {
+            objects: (kind.upload_hooks().destroys)(body).into_iter().map(Lost::part).collect(),
+            ..Self::default()
+        }
     }
 }
 
@@ -140,13 +143,13 @@ impl Search<'_> {
         let id = kind.id_of(object).unwrap_or_default().to_owned();
         // A document always exists, and has no description while it is empty.
         let name = if kind.traits().is_part_of_parent {
-            (kind.hooks.described)(object)
+            (kind.hooks.adoption.described)(object)
         } else {
             Some(kind.title(object))
         };
         let is_written =
             |id: &str| self.state.simulated.as_ref().is_some_and(|simulated| simulated.contains(id));
-        if !is_written(&id) && !(kind.hooks.made_by)(object).is_some_and(is_written) {
+        if !is_written(&id) && !(kind.hooks.deletion.made_by)(object).is_some_and(is_written) {
             self.losses.objects.extend(name.map(|name| Lost { kind: kind.name, name, id }));
         }
     }
@@ -158,8 +161,8 @@ impl Search<'_> {
                 for object in self.list(&list.inheriting(context.headers.iter().copied())) {
                     if kind.covers(&object) {
                         self.add(kind, &object);
-                    } else if (kind.hooks.ignores)(&object)
-                        && !(kind.hooks.dns_name)(&object)
+                    } else if (kind.hooks.adoption.ignores)(&object)
+                        && !(kind.hooks.tenancy.dns_name)(&object)
                             .is_some_and(|(name, _)| registry::is_reserved(name))
                     {
                         implied.push((kind, object));
@@ -173,7 +176,7 @@ impl Search<'_> {
             .unread
             .iter()
             .filter_map(|(name, _)| kinds::kind(name))
-            .any(|kind| kind.hooks.allows_no_gap)
+            .any(|kind| kind.hooks.deletion.allows_no_gap)
         {
             implied.iter().for_each(|(kind, object)| self.add(kind, object));
         }
@@ -181,12 +184,12 @@ impl Search<'_> {
 
     fn add_parts(&mut self, live: &Value) {
         let Member { kind, object: resource, .. } = self.member;
-        for (attached, object) in (kind.hooks.attached)(live) {
+        for (attached, object) in (kind.hooks.deletion.attached)(live) {
             kinds::kind(attached).into_iter().for_each(|attached| self.add(attached, &object));
         }
         let mut whole = live.clone();
         super::predict::replace(&mut whole, &self.settings(kind, self.external).unwrap_or_default());
-        let parts = (kind.hooks.unmanaged)(resource, &whole);
+        let parts = (kind.hooks.deletion.unmanaged)(resource, &whole);
         self.losses.objects.extend(parts.into_iter().map(Lost::part));
     }
 
@@ -223,7 +226,7 @@ impl Search<'_> {
             for other in self.list(&list) {
                 let id = list.kind.id_of(&other).unwrap_or_default();
                 if !self.is_written(id)
-                    && (list.kind.hooks.canonical)(&other, &Parents::new())
+                    && (list.kind.hooks.conversion.canonical)(&other, &Parents::new())
                         .to_string()
                         .contains(self.external)
                 {
@@ -242,14 +245,15 @@ impl Search<'_> {
     /// Adds the objects that use this one from any zone of the account.
     fn add_users_in_zones(&mut self, live: &Value) {
         let (Member { kind, object: resource, .. }, account) = (self.member, self.context.account);
-        let Some(user) = (kind.hooks.used_in_zones_by)(live).and_then(kinds::kind) else { return };
+        let Some(user) = (kind.hooks.deletion.used_in_zones_by)(live).and_then(kinds::kind) else { return };
         let Some(zones) = user.parent().and_then(|it| kinds::kind(it.kind)) else { return };
         let lists = ObjectList::all(zones, account, account);
         for zone in Vec::from_iter(lists.iter().flat_map(|list| self.list(list))) {
             for list in ObjectList::all(user, account, zones.id_of(&zone).unwrap_or_default()) {
                 for object in self.list(&list) {
                     let is_written = user.id_of(&object).is_some_and(|id| self.is_written(id));
-                    if !is_written && (user.hooks.binds)(&object, kind.name, resource, self.external) {
+                    if !is_written && (user.hooks.deletion.binds)(&object, kind.name, resource, self.external)
+                    {
                         let name = format!("{} in {}", user.title(&object), zones.title(&zone));
                         self.losses.referrers.push(shortened(&name, limits::LOST_NAME_BYTES_MAX));
                     }
@@ -276,8 +280,9 @@ impl Search<'_> {
                     Some(_) => ("Worker", self.settings(list.kind, id).filter(|_| is_other)),
                     None => (list.kind.name, (!self.is_written(id)).then(|| user.clone())),
                 };
-                if settings.is_some_and(|it| (list.kind.hooks.binds)(&it, kind.name, resource, self.external))
-                {
+                if settings.is_some_and(|it| {
+                    (list.kind.hooks.deletion.binds)(&it, kind.name, resource, self.external)
+                }) {
                     self.losses.users.push(format!("{word} {id}"));
                 }
             }
@@ -386,7 +391,7 @@ fn objection(deleted: &Kind, losses: &Losses) -> Option<Hold> {
             // only to be used by zones is likely to be.
             ReadFault::Api(error) if error.may_lack_permission() => {
                 let is_needed = |kind: &&Kind| {
-                    kind.must_be_read || (deleted.hooks.used_in_zones_by)(&Value::Null).is_some()
+                    kind.must_be_read || (deleted.hooks.deletion.used_in_zones_by)(&Value::Null).is_some()
                 };
                 let permission = kinds::kind(name).filter(is_needed)?.permissions.read;
                 in_use(format!("cannot {doing}{NEEDS_PERMISSION}{permission}: {}", error.text()))

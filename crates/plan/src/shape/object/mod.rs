@@ -6,32 +6,30 @@ mod apply;
 mod create;
 mod delete;
 pub(super) mod entries;
-mod fold;
+pub(super) mod fold;
 mod identical;
 pub(super) mod listing;
 pub(super) mod losses;
+pub(super) mod need;
 pub(super) mod parent_read;
 mod predict;
 pub(super) mod read;
 pub(super) mod rejection;
 mod rename;
 pub(crate) mod renewal;
+pub(super) mod reservation;
 mod rotation;
 pub(super) mod sub_resource;
 pub(super) mod update;
 
+use super::driver::Driver;
 use crate::model::difference::differences;
-use crate::shape::Driver;
-use crate::shape::inventory::ObjectList;
 
 pub(super) const DRIVER: Driver = Driver {
     reads: read::reads,
-    needs_read: |snapshot, member, context| read::need(snapshot, member, context) != read::Need::Nothing,
     is_readable: read::is_readable,
     fold: fold::fold,
-    ensure_may_manage: apply::ensure_name_is_free,
     apply: apply::step,
-    update: update::step,
     delete: delete::step,
     arrange: |_, _| (),
     concurrent: sub_resource::one_operation,
@@ -47,6 +45,4 @@ pub(super) const DRIVER: Driver = Driver {
     differences: |kind, resource, desired, live, parents| {
         differences(kind, resource, &[], desired, live, parents)
     },
-    lists: ObjectList::per_header,
-    objects_in: |_, _| None,
 };

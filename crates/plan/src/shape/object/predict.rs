@@ -1,7 +1,7 @@
 //! Predicts a plain object after a write, for `kflare plan`.
 
 use cf_api::request::Request as Call;
-use kinds::hooks::put;
+use kinds::json::put;
 use kinds::table::{IdFormat, Update};
 use serde_json::{Map, Value};
 

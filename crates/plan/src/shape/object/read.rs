@@ -9,10 +9,12 @@ use serde_json::Value;
 
 use super::adoption::replaces_own;
 use super::listing::{filtered, of_parent};
+use super::need::Need;
 use super::rename::is_renaming;
 use super::{delete, entries, identical, losses, parent_read, sub_resource};
-use crate::model::context::{self, Context, Desired};
+use crate::model::context::{self, Context};
 use crate::model::create_intent::CreateIntent;
+use crate::model::desired::Desired;
 use crate::model::policy::{self, Adoption};
 use crate::model::progress::Intent;
 use crate::model::read::ReadTarget;
@@ -21,26 +23,8 @@ use crate::model::{access, hosts};
 use crate::ownership::claim::{self, ensure_no_conflict};
 use crate::ownership::issued_secret;
 use crate::shape::reading::is_idle;
-use crate::shape::{self, singleton, upload};
+use crate::shape::{singleton, upload};
 use crate::{Member, Observed, Read, Snapshot, UnitKey, limits};
-
-/// The next read that a member needs.
-#[derive(Clone, Debug, PartialEq)]
-pub(crate) enum Need {
-    Nothing,
-    Item(String),
-    Recorded(String),
-    ToAdopt(String),
-    Lookup,
-    Verify,
-    Issued(String),
-    /// The path template, the value of its `{id}`, and the paging if it is a list.
-    Detail(&'static str, String, Option<Paging>),
-    /// A path template whose placeholders are the parent and these two IDs.
-    Nested(&'static str, [String; 2]),
-    /// The path template of an upload's latest build, and the value of its `{id}`.
-    Build(&'static str, String),
-}
 
 pub(crate) fn reads(snapshot: &Snapshot) -> Vec<Read> {
     let mut single = Vec::new();
@@ -188,7 +172,7 @@ pub(crate) fn need(snapshot: &Snapshot, member: &Member, context: &Context<'_>) 
     if member.object.is_deleting() {
         return deletion_need(snapshot, member);
     }
-    if (shape::of(member.kind).ensure_may_manage)(snapshot, member, context).is_err() {
+    if super::reservation::ensure_may_manage(snapshot, member, context).is_err() {
         return Need::Nothing;
     }
     if member.kind.secret.is_some() && context::desired(member, context).is_err() {

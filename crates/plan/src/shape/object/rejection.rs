@@ -133,7 +133,7 @@ fn poll_interval_for(part: &Part, error: &ApiError) -> Option<Duration> {
 /// Describes the prerequisite that a rejected create may be missing, such as the NS record for a DS record.
 fn awaited(member: &Member, write: &Write) -> Option<&'static str> {
     let desired = member.desired.get()?.as_ref().ok().filter(|_| matches!(write, Write::Create(_)))?;
-    (member.kind.hooks.awaits)(&desired.canonical)
+    (member.kind.hooks.checks.awaits)(&desired.canonical)
 }
 
 /// Records the deletion of an object, which is either the member's own or a duplicate from a delayed create.

@@ -4,7 +4,7 @@
 use cf_api::request::Method;
 use cf_api::token::Secret;
 use kinds::Reason;
-use kinds::hooks::put;
+use kinds::json::put;
 use serde_json::{Value, json};
 
 use super::{predict, renewal};

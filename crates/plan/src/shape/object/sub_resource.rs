@@ -11,11 +11,11 @@ use cf_api::error::Class as ErrorClass;
 use cf_api::sanitize::one_line;
 use jiff::Timestamp;
 use kinds::Reason;
-use kinds::hooks::put;
+use kinds::json::put;
 use kinds::table::{Field, Operation, OwnCall, OwnRead, WhenUnset};
 use serde_json::{Value, json};
 
-use super::read::Need;
+use super::need::Need;
 use crate::model::act::Part;
 use crate::model::api_error::{hold_from_fault, hold_from_own_read};
 use crate::model::difference::{is_set, remove};

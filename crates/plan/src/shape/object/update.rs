@@ -3,7 +3,7 @@
 
 use cf_api::request::Method;
 use kinds::Reason;
-use kinds::hooks::put;
+use kinds::json::put;
 use kinds::table::{OwnCall, OwnMethod, Sent, Update};
 use kinds::upload::Upload;
 use serde_json::{Value, json};
@@ -127,7 +127,7 @@ fn separately(
     }
     // The difference of a set holds only some of its entries.
     let set = member.kind.field(diff.field).filter(|field| field.is_separate_set());
-    let compared = (member.kind.hooks.compared)(live, &desired.body);
+    let compared = (member.kind.hooks.conversion.compared)(live, &desired.body);
     let wanted = compared.as_ref().map_or(&desired.canonical, |[_, wanted]| wanted);
     let value = set.map_or(Some(&diff.to), |field| wanted.pointer(field.wire))?;
     // The endpoint's other settings are repeated, so that they are not reset.

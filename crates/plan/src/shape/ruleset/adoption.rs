@@ -5,11 +5,12 @@
 use std::collections::BTreeMap;
 
 use kinds::hooks::rule::REF_PREFIX;
+use kinds::json::text;
 use kinds::{Reason, names};
 use serde_json::Value;
 
 use super::request::level;
-use crate::model::phase::{Phase, text};
+use crate::model::phase::Phase;
 use crate::model::policy::{self, Adoption};
 use crate::model::step::Step;
 use crate::model::{applied_list, context};

@@ -6,13 +6,13 @@ use std::time::Duration;
 use cf_api::request::Method;
 use kinds::Reason;
 use kinds::hooks::rule::REF_PREFIX;
+use kinds::json::text;
 use serde_json::{Value, json};
 
 use super::exception::is_exception;
 use super::lifecycle::{ensure_due, proof};
 use super::order::{self, Position, Rule, State};
 use super::request::{POSITION, Target, level};
-use crate::model::phase::text;
 use crate::model::step::{MemberCall, MemberStep, Step};
 use crate::model::{context, policy};
 use crate::{FieldDiff, Hold, Member, MemberId, Snapshot, Write, limits};

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use kinds::Kind;
-use kinds::hooks::put;
+use kinds::json::put;
 use serde_json::Value;
 
 use crate::FieldDiff;

@@ -2,9 +2,9 @@
 
 use kinds::Reason;
 use kinds::hooks::rule::REF_PREFIX;
+use kinds::json::text;
 use serde_json::Value;
 
-use crate::model::phase::text;
 use crate::model::step::ApplyTask;
 use crate::{Hold, Member, Snapshot};
 

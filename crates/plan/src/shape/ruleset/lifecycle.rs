@@ -2,6 +2,7 @@
 
 use cf_api::request::Method;
 use kinds::hooks::rule::refs;
+use kinds::json::text;
 use kinds::{Reason, names};
 use serde_json::{Value, json};
 
@@ -12,11 +13,11 @@ use super::exception::ensure_default_stays;
 use super::lists::ensure_filled;
 use super::request::{Target, reading};
 use crate::model::api_error::hold_from_fault;
-use crate::model::context::{Context, Desired};
+use crate::model::context::Context;
 use crate::model::create_intent::CreateIntent;
+use crate::model::desired::Desired;
 use crate::model::difference::ensure_update_applied;
 use crate::model::lag::recently_written;
-use crate::model::phase::text;
 use crate::model::progress::Intent;
 use crate::model::step::{ApplyTask, DeleteTask, Step};
 use crate::model::{applied_list, policy};
@@ -51,7 +52,7 @@ pub(super) fn apply(task: &ApplyTask<'_>) -> Result<Step, Hold> {
         ensure_exclusive(task)?;
         return create(task, target);
     };
-    let canonical = (member.kind.hooks.canonical)(live, &context.parents);
+    let canonical = (member.kind.hooks.conversion.canonical)(live, &context.parents);
     let why = differences(member.kind, &canonical, &desired.canonical);
     if why.is_empty() {
         return anchored.and_then(|()| ensure_default_stays(task)).map(|()| Step::Done);

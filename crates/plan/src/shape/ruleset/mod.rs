@@ -21,17 +21,15 @@ mod lists;
 mod observe;
 mod order;
 mod predict;
-mod request;
-
-use crate::model::phase::EntryPoint;
-use crate::shape::{Driver, object};
+pub(super) mod request;
 
 pub use self::lists::lacks_first_items;
 pub use self::request::{POSITION, validation_request};
+use super::driver::Driver;
+use crate::shape::object;
 
 pub(super) const DRIVER: Driver = Driver {
     reads: |snapshot| observe::read(snapshot).into_iter().collect(),
-    needs_read: |snapshot, member, _| observe::needs_entry_point(snapshot, member),
     is_readable: |_, _| true,
     fold: observe::fold,
     apply: lifecycle::apply,
@@ -47,9 +45,7 @@ pub(super) const DRIVER: Driver = Driver {
     predict: predict::predict,
     created: |entry_point, rule| entry_point["rules"].as_array()?.iter().find(|it| it["ref"] == rule["ref"]),
     differences: |kind, _, desired, live, parents| {
-        difference::differences(kind, &(kind.hooks.canonical)(live, parents), &desired.canonical)
+        difference::differences(kind, &(kind.hooks.conversion.canonical)(live, parents), &desired.canonical)
     },
-    lists: request::per_phase,
-    objects_in: |_, entry_point| Some(EntryPoint::parse(entry_point)?.rules),
     ..object::DRIVER
 };

@@ -6,13 +6,14 @@ use cf_api::error::{ApiError, Class as ErrorClass};
 use jiff::Timestamp;
 use kinds::Reason;
 use kinds::hooks::rule::refs;
+use kinds::json::text;
 use serde_json::{Value, json};
 
 use super::adoption;
 use super::request::{POSITION, Target, reading};
 use crate::model::act::Part;
 use crate::model::api_error::{call_of, hold_from_rejected_write};
-use crate::model::phase::{EntryPoint, text};
+use crate::model::phase::EntryPoint;
 use crate::model::read::{ReadTarget, unexpected_response};
 use crate::model::request::reading_context;
 use crate::model::snapshot::ReadFault;
@@ -46,7 +47,7 @@ pub(super) fn read(snapshot: &Snapshot) -> Option<Read> {
 }
 
 /// Returns true if the member's next step depends on the entry point.
-pub(super) fn needs_entry_point(snapshot: &Snapshot, member: &Member) -> bool {
+fn needs_entry_point(snapshot: &Snapshot, member: &Member) -> bool {
     let is_released = member.object.is_deleting() && !member.object.has_finalizer();
     !is_idle(snapshot, member) && !is_released
 }
@@ -62,7 +63,12 @@ pub(super) fn fold(snapshot: &mut Snapshot, read: &Read, answer: ReadResponse, b
     let doubted = snapshot.phase.doubted.take();
     let entry_point = match entry_point {
         Ok(entry_point) => entry_point,
-        Err(fault) => return shared_read_failed(snapshot, read, &fault, &reading(snapshot)),
+        Err(fault) => {
+            let doing = reading(snapshot);
+            return shared_read_failed(snapshot, read, &fault, &doing, |all, it, _| {
+                needs_entry_point(all, it)
+            });
+        }
     };
     let revision = entry_point.as_ref().map(EntryPoint::revision);
     if let (Some((id, version)), Some((written, newest))) = (&revision, &snapshot.memory.revision)

@@ -1,22 +1,21 @@
 //! Builds the requests of Cloudflare's Rulesets API.
 
 use cf_api::request::{Method, Request as Call};
+use kinds::json::text;
 use serde_json::{Value, json};
 
-use crate::model::phase::text;
 use crate::model::request::{is_placeholder_id, unusable_id};
-use crate::shape::inventory::ObjectList;
 use crate::{Act, Hold, Member, Request, Snapshot, UnitKey, Write};
 
 /// What differs between the entry points of a zone and those of an account.
 #[derive(Debug)]
-pub(super) struct Level {
+pub(crate) struct Level {
     pub(super) noun: &'static str,
     /// Cloudflare's `kind` of an entry point.
     kind: &'static str,
     rulesets: &'static str,
     ruleset: &'static str,
-    entry_point: &'static str,
+    pub(crate) entry_point: &'static str,
 }
 
 const ZONE: Level = Level {
@@ -34,7 +33,7 @@ const ACCOUNT: Level = Level {
     entry_point: "/accounts/{parent}/rulesets/phases/{phase}/entrypoint",
 };
 
-pub(super) fn level(kind: &kinds::Kind) -> &'static Level {
+pub(crate) fn level(kind: &kinds::Kind) -> &'static Level {
     if kind.routes.collection.starts_with(ACCOUNT.rulesets) { &ACCOUNT } else { &ZONE }
 }
 
@@ -118,15 +117,4 @@ pub fn validation_request(snapshot: &Snapshot, act: &Act) -> Option<Act> {
     };
     let request = Request::Cloudflare { cred: cred.clone(), call: call.query("dry_run", "true") };
     Some(Act { request, parts: act.parts.clone(), send_by: None })
-}
-
-/// Returns the list of the rules in each phase of a kind.
-pub(super) fn per_phase(all: ObjectList) -> Vec<ObjectList> {
-    let Some(ruleset) = all.kind.shape.ruleset() else { return Vec::new() };
-    let of_phase = |(value, phase): &(&str, &str)| {
-        let mut list = all.in_document(level(all.kind).entry_point, phase);
-        list.fields.extend(ruleset.phase_field.map(|field| (field.to_owned(), json!(value))));
-        list
-    };
-    ruleset.phases.iter().map(of_phase).collect()
 }

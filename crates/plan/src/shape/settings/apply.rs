@@ -1,15 +1,15 @@
 //! Plans one write for each endpoint whose settings differ from the spec, and reports those that cannot be written.
 
 use cf_api::request::Method;
-use kinds::hooks::put;
 use kinds::hooks::settings::{overlaid, satisfies};
+use kinds::json::put;
 use kinds::table::{Call, Endpoint, Field, Parents};
 use kinds::{Kind, Reason, Resource};
 use serde_json::{Value, json};
 
 use super::guard;
 use crate::model::api_error::hold_from_setting;
-use crate::model::context::Desired;
+use crate::model::desired::Desired;
 use crate::model::difference::{ensure_update_applied, is_set};
 use crate::model::policy;
 use crate::model::request::request;
@@ -81,7 +81,7 @@ pub(super) fn differences(
     live: &Value,
     parents: &Parents<'_>,
 ) -> Vec<FieldDiff> {
-    let live = (kind.hooks.canonical)(live, parents);
+    let live = (kind.hooks.conversion.canonical)(live, parents);
     let difference = |field: &Field| {
         let (from, wanted) = (live.pointer(field.wire)?, desired.canonical.pointer(field.wire)?);
         (!satisfies(from, wanted)).then(|| FieldDiff {
@@ -102,7 +102,9 @@ fn ensure_writable(member: &Member, response: &Value, diff: &FieldDiff) -> Resul
         );
         return Err(Hold::new(Reason::TerminalError, message));
     }
-    if let Some(why) = (member.kind.hooks.incompatible)(response).filter(|_| !policy::is_observed(member)) {
+    if let Some(why) =
+        (member.kind.hooks.checks.incompatible)(response).filter(|_| !policy::is_observed(member))
+    {
         return Err(Hold::new(Reason::UpdateBlocked, why));
     }
     guard::ensure_safe(member, diff.field)?;

@@ -6,11 +6,10 @@ mod apply;
 mod guard;
 mod observe;
 
-use kinds::hooks::put;
-
 pub(super) use self::observe::{detail_after, initial_detail, is_unread};
+use super::driver::Driver;
 use crate::ownership::patches::release;
-use crate::shape::{Driver, singleton};
+use crate::shape::object;
 
 pub(super) const DRIVER: Driver = Driver {
     reads: observe::reads,
@@ -24,13 +23,5 @@ pub(super) const DRIVER: Driver = Driver {
         snapshot.members.get(&part.member).and_then(|member| detail_after(member, part)).unwrap_or_default().1
     },
     differences: apply::differences,
-    lists: |all| vec![all.in_document(all.kind.routes.collection, "")],
-    objects_in: |list, response| {
-        let (kind, mut document) = (list.kind, serde_json::Value::Null);
-        let endpoint = kind.settings().endpoints.iter().find(|it| it.path == kind.routes.collection);
-        endpoint.filter(|it| it.accepts(&response))?.read(&response, &mut document);
-        put(&mut document, kind.identity.wire, list.parent.as_str().into());
-        Some(vec![document])
-    },
-    ..singleton::DRIVER
+    ..object::DRIVER
 };

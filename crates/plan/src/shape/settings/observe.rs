@@ -3,8 +3,8 @@
 use cf_api::error::Class as ErrorClass;
 use cf_api::request::Method;
 use jiff::Timestamp;
-use kinds::hooks::put;
 use kinds::hooks::settings::{initial, overlaid};
+use kinds::json::put;
 use kinds::table::{Call, Endpoint};
 use kinds::{Kind, Reason};
 use serde_json::{Value, json};
@@ -24,7 +24,7 @@ pub(super) fn reads(snapshot: &Snapshot) -> Vec<Read> {
     let mut reads = Vec::new();
     for (id, member) in snapshot.members.iter().filter(|(_, member)| !is_idle(snapshot, member)) {
         let Ok(context) = context::for_apply(member) else { continue };
-        if (super::DRIVER.ensure_may_manage)(snapshot, member, &context).is_err() {
+        if crate::shape::singleton::ensure_may_manage(snapshot, member, &context).is_err() {
             continue;
         }
         reads.extend(guard::read(member, &context));
@@ -52,7 +52,7 @@ pub(super) fn fold(snapshot: &mut Snapshot, read: &Read, answer: ReadResponse, b
     let Some(member) = read.members.first().and_then(|id| snapshot.members.get_mut(id)) else { return };
     let mut endpoints = member.kind.settings().endpoints.iter();
     let Some(endpoint) = endpoints.find(|it| read.what == ReadTarget::Detail(it.path)) else {
-        return (object::DRIVER.fold)(snapshot, read, answer, began);
+        return object::fold::fold(snapshot, read, answer, began);
     };
     let seen = match answer {
         ReadResponse::One(response) if endpoint.accepts(&response) => Observed::Seen(response, began),

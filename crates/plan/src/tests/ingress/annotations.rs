@@ -6,10 +6,9 @@ use expect_test::expect;
 use serde_json::Value;
 
 use super::harness::World;
-use crate::routing::assemble;
-use crate::routing::notice::Notice;
+use crate::routing::model::notice::Notice;
 use crate::routing::tunnel::handover::RetainedRules;
-use crate::routing::tunnel::rules;
+use crate::routing::tunnel::rules::{self, assemble};
 
 /// Renders the rule that these annotations produce, or their validation error.
 fn outcome(annotations: &str) -> String {

@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 
 use super::harness::World;
 use crate::routing::tunnel::handover::RetainedRules;
-use crate::routing::{Rule, assemble};
+use crate::routing::tunnel::rules::{Rule, assemble};
 
 /// Routes URLs through an Ingress with these rules. Each must reach the named Service or return the given status.
 #[track_caller]

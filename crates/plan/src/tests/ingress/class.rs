@@ -4,7 +4,8 @@ use kinds::{Key, names};
 use serde_json::{Value, json};
 
 use super::harness::select;
-use crate::routing::source::{Selection, SourceSettings};
+use crate::routing::model::sources::SourceSettings;
+use crate::routing::model::watched::Selection;
 
 fn class(controller: &str, parameters: &Value) -> Value {
     json!({"controller": controller, "parameters": parameters})

@@ -3,9 +3,9 @@
 use expect_test::expect;
 
 use super::harness::{World, check, key, told};
-use crate::routing::assemble;
 use crate::routing::source::ingress::SOURCE;
 use crate::routing::tunnel::handover::RetainedRules;
+use crate::routing::tunnel::rules::assemble;
 
 #[test]
 fn each_host_gets_its_own_default_backend_or_404() {

@@ -3,7 +3,7 @@
 use expect_test::expect;
 
 use super::harness::{World, check};
-use crate::routing::Notice;
+use crate::routing::model::notice::Notice;
 use crate::routing::source::ingress::INGRESS;
 
 #[test]

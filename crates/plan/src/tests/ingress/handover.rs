@@ -7,8 +7,9 @@ use expect_test::{Expect, expect};
 
 use super::harness::World;
 use crate::routing::dns::desired::{TunnelName, desired_hosts};
+use crate::routing::model::exposure::Exposed;
 use crate::routing::tunnel::handover::{Handover, RetainedRules, Routes, Tunnels, routes};
-use crate::routing::{Exposed, assemble};
+use crate::routing::tunnel::rules::assemble;
 
 const BEFORE: &str = "{name: apps/web, rules: [{host: a.example.com, paths: [Prefix /api web-a:80]}]}";
 

@@ -13,12 +13,14 @@ use serde::Deserialize;
 use serde_json::{Value, json};
 
 use crate::model::snapshot::Lookup;
-use crate::routing::backend::{ServiceSpec, Services};
+use crate::routing::model::backend::{ServiceSpec, Services};
+use crate::routing::model::exposure::{Exposed, ExposureContext};
+use crate::routing::model::parse;
+use crate::routing::model::sources::SourceSettings;
+use crate::routing::model::watched::Selection;
 use crate::routing::source::ingress::{self, SOURCE};
-use crate::routing::source::{Selection, SourceSettings};
 use crate::routing::tunnel::handover::RetainedRules;
-use crate::routing::tunnel::rules::{self, Assembled};
-use crate::routing::{Exposed, ExposureContext, assemble, change, parse};
+use crate::routing::tunnel::rules::{self, Assembled, assemble, change};
 
 #[derive(Deserialize, Default)]
 #[serde(default, deny_unknown_fields)]

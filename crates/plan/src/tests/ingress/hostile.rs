@@ -6,10 +6,10 @@ use proptest::prelude::*;
 use serde_json::{Value, json};
 
 use super::harness::{compiles, expose, service, told};
-use crate::routing::backend::Services;
-use crate::routing::exposure::{HoldReason, OwnerState, PathOutcome};
+use crate::routing::model::backend::Services;
+use crate::routing::model::exposure::{Exposed, ExposureContext, HoldReason, OwnerState, PathOutcome};
 use crate::routing::tunnel::handover::RetainedRules;
-use crate::routing::{Exposed, ExposureContext, assemble};
+use crate::routing::tunnel::rules::assemble;
 
 fn exposed(object: &Value) -> Arc<Exposed> {
     let services = Services::new();

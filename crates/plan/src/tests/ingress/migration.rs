@@ -4,9 +4,9 @@ use expect_test::{Expect, expect};
 use serde_json::Value;
 
 use super::harness::World;
-use crate::routing::source::ingress::migration::routing_changes;
 use crate::routing::tunnel::handover::RetainedRules;
-use crate::routing::{Rule, assemble};
+use crate::routing::tunnel::migration::routing_changes;
+use crate::routing::tunnel::rules::{Rule, assemble};
 
 /// Compares the explanations with `expected`, and checks that there are none once the rules are applied.
 fn check(yaml: &str, expected: &Expect) {

@@ -15,14 +15,14 @@ use serde_json::{Value, json};
 use super::harness::{compiles, expose, service};
 use super::zone::{apply, assert_proven, id_of, tunnel};
 use crate::model::snapshot::Lookup;
-use crate::routing::backend::Services;
 use crate::routing::dns::desired::desired_hosts;
-use crate::routing::dns::record::{LiveRecord, RecordWrite, tunnel_target};
 use crate::routing::dns::zone::Zone;
 use crate::routing::dns::{ZoneScope, owner_record, plan_zone};
+use crate::routing::model::backend::{NOT_FOUND, Services};
+use crate::routing::model::exposure::{Exposed, ExposureContext};
+use crate::routing::model::record::{LiveRecord, RecordWrite, tunnel_target};
 use crate::routing::tunnel::handover::RetainedRules;
-use crate::routing::tunnel::rules::{NOT_FOUND, Rule};
-use crate::routing::{Exposed, ExposureContext, assemble};
+use crate::routing::tunnel::rules::{Rule, assemble};
 
 const HOSTS: &[&str] = &["", "a.example.com", "b.a.example.com", "*.example.com", "*.a.example.com"];
 const PATHS: &[&str] = &["/", "/foo", "/foo/", "/foo/bar", "/Foo", "/foo.x", "/f+", "/*", "/foo/bar/"];

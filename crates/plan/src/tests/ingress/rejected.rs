@@ -5,9 +5,9 @@ use expect_test::{Expect, expect};
 use serde_json::Value;
 
 use super::harness::{World, told};
+use crate::routing::model::notice::Notice;
 use crate::routing::tunnel::handover::{RetainedRules, Routes, routes};
-use crate::routing::tunnel::rules::assemble_without_suspects;
-use crate::routing::{Notice, Rule, assemble};
+use crate::routing::tunnel::rules::{Rule, assemble, assemble_without_suspects};
 
 const DOMAIN: &str = "cluster.local";
 const BIG: &str = "{name: apps/big, rules: [{host: a.example.com, paths: [Prefix / web-a:80]}]}";

@@ -7,8 +7,7 @@ use serde_json::{Value, json};
 use super::harness::{World, check};
 use crate::model::snapshot::Lookup;
 use crate::routing::tunnel::handover::RetainedRules;
-use crate::routing::tunnel::rules::{Change, derived};
-use crate::routing::{assemble, change};
+use crate::routing::tunnel::rules::{Change, assemble, change, derived};
 
 #[test]
 fn exact_stands_before_prefix_and_longer_before_shorter() {
@@ -200,7 +199,7 @@ fn what_goes_leaves_its_rules_to_whoever_stays() {
     );
 }
 
-fn rules_of(yaml: &str) -> Vec<crate::routing::Rule> {
+fn rules_of(yaml: &str) -> Vec<crate::routing::tunnel::rules::Rule> {
     let world = World::read(yaml);
     assemble(&world.exposed(), &world.live, &RetainedRules::new(), "cluster.local").rules
 }
@@ -261,7 +260,7 @@ fn five_thousand_rules_are_one_list_in_one_order() {
     let backwards: Vec<String> = paths.iter().rev().cloned().collect();
     assert_eq!(rules.len(), 5_002);
     assert_eq!(rules, rules_of(&world(&backwards)));
-    let live: Vec<Value> = rules.iter().map(crate::routing::Rule::to_json).collect();
+    let live: Vec<Value> = rules.iter().map(crate::routing::tunnel::rules::Rule::to_json).collect();
     let live = Lookup::Found(json!({ "ingress": live }));
     assert_eq!(change(&live, &rules), Change::Nothing);
     let more: Vec<String> = paths.into_iter().chain(["Prefix /more web-b:80".to_owned()]).collect();

@@ -13,16 +13,16 @@ use serde_json::{Value, json};
 use super::harness::{compiles, expose, resource, select, service};
 use super::zone::{apply, assert_proven};
 use crate::model::snapshot::Lookup;
-use crate::routing::backend::Services;
-use crate::routing::dns::comment::Template;
 use crate::routing::dns::desired::{TunnelName, desired_hosts};
-use crate::routing::dns::record::LiveRecord;
 use crate::routing::dns::zone::Zone;
 use crate::routing::dns::{HostPlan, ZoneScope, plan_zone};
-use crate::routing::source::Selection;
+use crate::routing::model::backend::Services;
+use crate::routing::model::comment::Template;
+use crate::routing::model::exposure::{Exposed, ExposureContext};
+use crate::routing::model::record::LiveRecord;
+use crate::routing::model::watched::Selection;
 use crate::routing::tunnel::handover::RetainedRules;
-use crate::routing::tunnel::rules::{Change, Rule, live_rules};
-use crate::routing::{Exposed, ExposureContext, assemble, change};
+use crate::routing::tunnel::rules::{Change, Rule, assemble, change, live_rules};
 
 /// The state of the cluster and of Cloudflare after STRRL's ingress controller had settled.
 #[derive(Deserialize)]

@@ -11,13 +11,13 @@ use serde::Deserialize;
 
 use super::harness::World;
 use crate::model::host_proof::Proof;
-use crate::routing::assemble;
-use crate::routing::dns::comment::Template;
 use crate::routing::dns::desired::{DesiredHosts, TunnelName, desired_hosts};
-use crate::routing::dns::record::{LiveRecord, RecordWrite, tunnel_target};
 use crate::routing::dns::zone::Zone;
 use crate::routing::dns::{HostPlan, ZoneScope, host_notices, owner_record, plan_zone, unknown_tunnels};
+use crate::routing::model::comment::Template;
+use crate::routing::model::record::{LiveRecord, RecordWrite, tunnel_target};
 use crate::routing::tunnel::handover::RetainedRules;
+use crate::routing::tunnel::rules::assemble;
 
 const TUNNELS: [(&str, &str); 4] = [
     ("edge", "11111111-1111-4111-8111-111111111111"),

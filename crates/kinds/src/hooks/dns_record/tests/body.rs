@@ -68,7 +68,7 @@ fn an_absolute_name_of_another_zone_is_refused_and_a_relative_one_is_shown_in_fu
 fn a_record_without_its_zone_is_refused() {
     let spec = json!({ "type": "A", "name": "www", "content": "192.0.2.10" });
     assert_eq!(
-        (HOOKS.body)(&spec, &Parents::new()).map_err(|invalid| invalid.field),
+        (HOOKS.conversion.body)(&spec, &Parents::new()).map_err(|invalid| invalid.field),
         Err("zoneRef".to_owned())
     );
     assert_eq!(body_in(&spec, &zone("", "free")).map_err(|invalid| invalid.field), Err("zoneRef".to_owned()));

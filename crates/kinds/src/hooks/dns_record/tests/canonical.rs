@@ -165,12 +165,12 @@ fn unicode_and_punycode_records_are_one() {
         ["bücher", "BÜCHER.müller.example", "xn--bcher-kva", "xn--bcher-kva.xn--mller-kva.example."]
             .into_iter()
             .map(|name| body_in(&json!({ "type": "A", "name": name, "content": "192.0.2.10" }), &umlaut))
-            .map(|body| body.map(|body| (HOOKS.key)(&canonical(&body))))
+            .map(|body| body.map(|body| (HOOKS.conversion.key)(&canonical(&body))))
             .collect();
     let listed =
         json!({ "type": "A", "name": "xn--bcher-kva.xn--mller-kva.example", "content": "192.0.2.10" });
     for key in keys {
-        assert_eq!(key, Ok((HOOKS.key)(&canonical(&listed))));
+        assert_eq!(key, Ok((HOOKS.conversion.key)(&canonical(&listed))));
     }
 }
 
@@ -232,9 +232,9 @@ fn a_key_is_name_type_and_what_tells_a_set_apart() {
         (json!({ "type": "SPF", "data": { "any": 51 } }), Some("{\"any\":51}")),
     ] {
         let record = canonical(&with(&record, &json!({ "name": "WWW.example.com." })));
-        let key = (HOOKS.key)(&record);
+        let key = (HOOKS.conversion.key)(&record);
         assert_eq!(key.get("content").map(String::as_str), content, "{record}");
-        let loose = (HOOKS.loose_key)(&record);
+        let loose = (HOOKS.conversion.loose_key)(&record);
         assert_eq!(loose.get("name").map(String::as_str), Some("www.example.com"), "{record}");
         assert_eq!(loose.get("type").map(String::as_str), record["type"].as_str(), "{record}");
         assert_eq!(loose.len(), 2);
@@ -247,9 +247,15 @@ fn only_types_seen_to_refuse_a_second_need_no_look() {
     let refusing = ["A", "AAAA", "CAA", "CNAME", "MX", "TXT"];
     for (record_type, _) in RecordType::NAMES {
         let record = canonical(&json!({ "type": record_type, "name": "x.example.com" }));
-        assert_eq!((HOOKS.rejects_duplicates)(&record), refusing.contains(record_type), "{record_type}");
+        assert_eq!(
+            (HOOKS.adoption.rejects_duplicates)(&record),
+            refusing.contains(record_type),
+            "{record_type}"
+        );
     }
-    assert!(!(HOOKS.rejects_duplicates)(&canonical(&json!({ "type": "SPF", "name": "x.example.com" }))));
+    assert!(!(HOOKS.adoption.rejects_duplicates)(&canonical(
+        &json!({ "type": "SPF", "name": "x.example.com" })
+    )));
 }
 
 #[test]

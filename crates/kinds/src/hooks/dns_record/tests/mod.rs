@@ -24,7 +24,7 @@ fn zone(name: &str, plan: &str) -> Resource {
 }
 
 fn body_in(spec: &Value, zone: &Resource) -> Result<Value, SpecError> {
-    (HOOKS.body)(spec, &Parents::from([("zoneRef", zone)]))
+    (HOOKS.conversion.body)(spec, &Parents::from([("zoneRef", zone)]))
 }
 
 /// The body of a spec in example.com.
@@ -33,7 +33,7 @@ fn body(spec: &Value) -> Result<Value, SpecError> {
 }
 
 fn canonical(wire: &Value) -> Value {
-    (HOOKS.canonical)(wire, &Parents::new())
+    (HOOKS.conversion.canonical)(wire, &Parents::new())
 }
 
 /// The normalized record for a spec in example.com, or the name of the invalid field.
@@ -46,7 +46,7 @@ fn refused(spec: &Value, plan: &str) -> Option<SpecError> {
     let zone = zone("example.com", plan);
     let parents = Parents::from([("zoneRef", &zone)]);
     let body = body(spec).unwrap_or_else(|invalid| panic!("{spec}: {invalid}"));
-    (HOOKS.refused)(&(HOOKS.canonical)(&body, &parents), &parents)
+    (HOOKS.checks.refused)(&(HOOKS.conversion.canonical)(&body, &parents), &parents)
 }
 
 /// `members` laid over `base`.

@@ -11,7 +11,7 @@ const ROUNDS: usize = 60;
 
 fn key(spec: &Value) -> Vec<String> {
     let form = body(spec).map(|body| canonical(&body)).unwrap_or_else(|invalid| panic!("{spec}: {invalid}"));
-    (HOOKS.key)(&form).into_values().collect()
+    (HOOKS.conversion.key)(&form).into_values().collect()
 }
 
 /// Converts a spec to a plausible Cloudflare response, with the full name and the usual extra fields.

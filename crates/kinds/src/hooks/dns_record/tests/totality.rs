@@ -169,13 +169,17 @@ impl Random {
 fn through_all_hooks(record: &Value) -> Value {
     let zone = zone("example.com", "free");
     let parents = Parents::from([("zoneRef", &zone)]);
-    let _ = (HOOKS.body)(record, &parents);
-    let form = (HOOKS.canonical)(record, &parents);
-    let _ = (HOOKS.key)(&form);
-    let _ = (HOOKS.loose_key)(&form);
-    let _ = (HOOKS.rejects_duplicates)(&form);
-    let _ = (HOOKS.refused)(&form, &parents);
-    let _ = ((HOOKS.key)(record), (HOOKS.loose_key)(record), (HOOKS.refused)(record, &parents));
+    let _ = (HOOKS.conversion.body)(record, &parents);
+    let form = (HOOKS.conversion.canonical)(record, &parents);
+    let _ = (HOOKS.conversion.key)(&form);
+    let _ = (HOOKS.conversion.loose_key)(&form);
+    let _ = (HOOKS.adoption.rejects_duplicates)(&form);
+    let _ = (HOOKS.checks.refused)(&form, &parents);
+    let _ = (
+        (HOOKS.conversion.key)(record),
+        (HOOKS.conversion.loose_key)(record),
+        (HOOKS.checks.refused)(record, &parents),
+    );
     form
 }
 

@@ -13,8 +13,9 @@ use super::{Records, UnitContext, deletes};
 use crate::MemberId;
 use crate::model::unit::Projection;
 use crate::routing::dns::HostPlan;
-use crate::routing::dns::record::RecordWrite;
-use crate::routing::index::{Index, Resources};
+use crate::routing::index::Index;
+use crate::routing::model::record::RecordWrite;
+use crate::routing::model::resources::Resources;
 
 impl Records {
     /// Restricts this reconcile to the hosts that are being written. Returns its new name in the work queue.

@@ -12,32 +12,35 @@ use std::sync::Arc;
 use cf_api::budget::Class;
 use cf_api::error::Class as ErrorClass;
 use cf_api::items::Items;
-use kinds::hooks::domain_name::canonical;
+use kinds::hooks::domain_name::{canonical, is_below};
 use kinds::limits::{dns_batch, dns_comment};
 use kinds::names::routing::RECORD_KIND;
 
 use super::batches::{Batches, deletes};
 use super::registration::ZoneHosts;
+use super::step::{Flow, NextStep, end, send};
 use super::takeover::is_connected;
-use super::{Answers, Endpoint, Flow, NextStep, ReconcileError, Unit, UnitContext, end, send};
+use super::unit::{Unit, UnitContext};
+use super::{Answers, Endpoint, ReconcileError};
 use crate::limits::{
     CATCH_UP_DELAY, HOST_BATCH_MAX, READS_MAY_LAG, REJECTED_HOST_RETRY, UNKNOWN_TUNNELS_MAX,
 };
 use crate::model::unit::Projection;
 use crate::routing::dns::audit::{self, ZoneState};
 use crate::routing::dns::desired::{DesiredHost, DesiredHosts, TunnelName};
-use crate::routing::dns::record::{LiveRecord, reflected_in};
-use crate::routing::dns::zone::{Zone, is_below, zone_of};
+use crate::routing::dns::zone::{Zone, zone_of};
 use crate::routing::dns::{
     HostOutcome, HostPlan, ZoneScope, orphans, plan_zone, proves_ownership, unknown_tunnels,
 };
-use crate::routing::events::RECORDS_OF_ZONE;
 use crate::routing::index::last_sync::{LastRecordsSync, TunnelOwnership, ZoneInfo};
+use crate::routing::index::mass_removal::Removal;
 use crate::routing::index::tunnels::ManagedTunnel;
 use crate::routing::index::view::{Routed, RoutingView};
-use crate::routing::index::{Index, Moment, TunnelSource};
-use crate::routing::mass_removal::Removal;
-use crate::routing::source::OWNER;
+use crate::routing::index::{Index, TunnelSource};
+use crate::routing::model::events::RECORDS_OF_ZONE;
+use crate::routing::model::record::{LiveRecord, reflected_in};
+use crate::routing::model::sources::OWNER;
+use crate::routing::model::wakes::Moment;
 use crate::routing::tunnel::handover::{LeavingHost, departures};
 use crate::{MemberId, NextCheck, Outcome};
 

@@ -15,24 +15,27 @@ use kinds::names::TUNNEL_TAKEN;
 use serde_json::{Value, json};
 
 use super::registration::{TunnelRegistry, restore_order};
-use super::{Answers, Endpoint, Flow, ReconcileError, Unit, UnitContext, end, may_land, send, takeover};
+use super::step::{Flow, end, may_land, send};
+use super::unit::{Unit, UnitContext};
+use super::{Answers, Endpoint, ReconcileError, takeover};
 use crate::limits::{CATCH_UP_DELAY, OVERWRITES_REPORTED, READS_MAY_LAG};
 use crate::model::unit::Projection;
-use crate::routing::acts::OwnedTunnel;
-use crate::routing::backend::UNAVAILABLE;
 use crate::routing::dns::desired::TunnelName;
-use crate::routing::exposure::{HoldReason, OwnerState};
-use crate::routing::host_ownership;
-use crate::routing::index::last_sync::{LastRulesSync, LeftRules, TunnelOwnership};
+use crate::routing::index::attribution::{of_served, unwatched, warning};
+use crate::routing::index::last_sync::{LastRulesSync, LeftRules, OwnedTunnel, TunnelOwnership};
+use crate::routing::index::mass_removal::Removal;
 use crate::routing::index::tunnels::ManagedTunnel;
 use crate::routing::index::view::{Routed, RoutingView};
 use crate::routing::index::{Index, TunnelSource};
-use crate::routing::mass_removal::Removal;
-use crate::routing::tunnel::attribution;
+use crate::routing::model::backend::{NOT_FOUND, UNAVAILABLE};
+use crate::routing::model::exposure::{Exposed, HoldReason, OwnerState};
+use crate::routing::model::notice::Notice;
 use crate::routing::tunnel::audit::{TunnelState, rule_changes};
 use crate::routing::tunnel::handover::{RetainedRules, Routes, live_routes, routes};
-use crate::routing::tunnel::rules::{Assembled, NOT_FOUND, assemble_without_suspects, derived, live_rules};
-use crate::routing::{Change, Exposed, Notice, assemble, change};
+use crate::routing::tunnel::rules::{
+    Assembled, Change, assemble, assemble_without_suspects, change, derived, live_rules,
+};
+use crate::routing::tunnel::{attribution, host_ownership};
 use crate::{Lookup, NextCheck, Outcome, OwnerKey, Reply};
 
 pub(super) struct Rules {
@@ -339,15 +342,15 @@ impl Rules {
         let Some(ManagedTunnel { rules: last, .. }) = cx.index.of(&self.source).filter(|_| may_keep) else {
             return;
         };
-        let served = Arc::new(attribution::of_served(last, &self.view));
+        let served = Arc::new(of_served(last, &self.view));
         for held in self.exposed.iter_mut().filter(|one| one.is_held()) {
             Arc::make_mut(held).known_rules.get_or_insert_with(|| Arc::clone(&served));
         }
-        let unwatched = attribution::unwatched(self.live_rules(), &served, &self.view, cx.index);
+        let unwatched = unwatched(self.live_rules(), &served, &self.view, cx.index);
         let new = unwatched.iter().filter(|one| {
             !last.held.contains(&one.owner.key) && !cx.index.topology.scope.namespaces.is_empty()
         });
-        cx.effects.warnings.extend(new.map(|one| attribution::warning(one)));
+        cx.effects.warnings.extend(new.map(|one| warning(one)));
         self.exposed.extend(unwatched);
     }
 

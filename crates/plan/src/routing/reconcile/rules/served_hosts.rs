@@ -2,10 +2,12 @@
 
 use super::Rules;
 use crate::NextCheck;
-use crate::routing::host_ownership::{self, HostOwnership, Served};
 use crate::routing::index::Index;
 use crate::routing::index::tunnels::ManagedTunnel;
-use crate::routing::reconcile::{Flow, UnitContext, end};
+use crate::routing::model::config::HostOwnership;
+use crate::routing::reconcile::step::{Flow, end};
+use crate::routing::reconcile::unit::UnitContext;
+use crate::routing::tunnel::host_ownership::{self, Served};
 
 impl Rules {
     /// With `--host-ownership=namespace`, the snapshot is valid only once it is known which hosts every tunnel serves.

@@ -6,17 +6,20 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use kinds::Resource;
+use kinds::json::as_items;
 use kinds::names::ACCESS;
 use serde_json::Value;
 
 use super::attach::{Listener, attachments};
-use super::{GATEWAY_CLASS, ROUTES, items, publish, rules, text};
-use crate::routing::access::{Access, Requirement, is_pending, resolve, warning};
-use crate::routing::exposure::{Exposed, Exposure, Owner};
-use crate::routing::host_ownership::covering;
-use crate::routing::path::{Path, PathKind, covers};
-use crate::routing::source::access::{declared, of_classes};
-use crate::routing::source::{Inputs, Topology};
+use super::objects::{GATEWAY_CLASS, text};
+use super::{ROUTES, publish, rules};
+use crate::routing::model::access::{Access, Requirement, warning};
+use crate::routing::model::exposure::{Exposed, Exposure, Owner};
+use crate::routing::model::host::covering;
+use crate::routing::model::path::{Path, PathKind, covers};
+use crate::routing::source::Topology;
+use crate::routing::source::access::{declared, is_pending, of_classes, resolve};
+use crate::routing::source::interface::Inputs;
 
 /// A route's own application wins over its Gateway's, and a class only requires that there is one.
 pub(super) fn of_route(route: &Resource, gateways: &[&Resource], topology: &Topology) -> Option<Requirement> {
@@ -40,8 +43,8 @@ struct Route<'g> {
 fn routes<'g>(gateway: &'g Resource, inputs: &Inputs<'_>) -> BTreeMap<Option<String>, Vec<Route<'g>>> {
     let mut all: BTreeMap<_, Vec<_>> = BTreeMap::new();
     for route in inputs.children.of(gateway.key()) {
-        let rules = items(&route.spec["rules"]);
-        let has_backends = rules.iter().any(|rule| !items(&rule["backendRefs"]).is_empty());
+        let rules = as_items(&route.spec["rules"]);
+        let has_backends = rules.iter().any(|rule| !as_items(&rule["backendRefs"]).is_empty());
         let requirement = declared(&route).or_else(|| declared(gateway).filter(|_| has_backends));
         let is_accepted =
             !route.is_deleting() && !publish::verdicts(&route, gateway, "True", inputs.topology).is_empty();
@@ -55,7 +58,7 @@ fn routes<'g>(gateway: &'g Resource, inputs: &Inputs<'_>) -> BTreeMap<Option<Str
                 path.is_ok() && ["headers", "queryParams", "method"].iter().all(|field| one[field].is_null());
             (path.unwrap_or_else(|_| Path::new(PathKind::Prefix, "/")), is_plain)
         };
-        let matches = rules.iter().map(|rule| items(&rule["matches"]));
+        let matches = rules.iter().map(|rule| as_items(&rule["matches"]));
         let paths: Vec<_> = matches
             .flat_map(|all| all.iter().chain(all.is_empty().then_some(&Value::Null)))
             .map(path)

@@ -2,14 +2,15 @@
 
 use std::collections::BTreeSet;
 
+use kinds::json::as_items;
 use kinds::names::gateway::GROUP;
 use kinds::{Key, Resource};
 use serde_json::Value;
 
 use super::conditions::Problem;
-use super::{GATEWAY, HTTP_ROUTE, items, text};
+use super::objects::{GATEWAY, HTTP_ROUTE, text};
 use crate::model::access::selects;
-use crate::routing::host::{self, covers};
+use crate::routing::model::host::{self, covers};
 use crate::routing::source::Topology;
 
 /// One entry of a Gateway's `spec.listeners`.
@@ -24,7 +25,7 @@ pub(super) struct Attachment<'g> {
 
 impl<'g> Listener<'g> {
     pub(super) fn all(gateway: &'g Resource) -> impl Iterator<Item = Self> + Clone {
-        items(&gateway.spec["listeners"]).iter().map(Self)
+        as_items(&gateway.spec["listeners"]).iter().map(Self)
     }
 
     pub(super) fn name(self) -> &'g str {
@@ -45,7 +46,7 @@ impl<'g> Listener<'g> {
 
     /// For each entry of `allowedRoutes.kinds`, whether it is HTTPRoute.
     pub(super) fn kinds(self) -> impl Iterator<Item = bool> {
-        let kinds = items(&self.0["allowedRoutes"]["kinds"]).iter();
+        let kinds = as_items(&self.0["allowedRoutes"]["kinds"]).iter();
         kinds.map(|one| text(one, "group", GROUP) == GROUP && one["kind"] == HTTP_ROUTE.kind)
     }
 
@@ -100,15 +101,15 @@ pub(super) fn gateway_of(route: &Resource, reference: &Value) -> Option<Key> {
 
 /// A route's references to Gateways.
 pub(super) fn parents(route: &Resource) -> impl Iterator<Item = (Key, &Value)> {
-    items(&route.spec["parentRefs"]).iter().filter_map(|one| Some((gateway_of(route, one)?, one)))
+    as_items(&route.spec["parentRefs"]).iter().filter_map(|one| Some((gateway_of(route, one)?, one)))
 }
 
 pub(super) fn hostnames(route: &Resource) -> impl Iterator<Item = String> {
-    items(&route.spec["hostnames"]).iter().filter_map(|one| host::read(one.as_str()?))
+    as_items(&route.spec["hostnames"]).iter().filter_map(|one| host::read(one.as_str()?))
 }
 
 pub(super) fn has_hostnames(route: &Resource) -> bool {
-    !items(&route.spec["hostnames"]).is_empty()
+    !as_items(&route.spec["hostnames"]).is_empty()
 }
 
 fn intersection(route: &Resource, listener: Listener<'_>) -> Vec<Option<String>> {

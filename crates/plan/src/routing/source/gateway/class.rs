@@ -1,15 +1,17 @@
 //! Determines whether kflare serves a Gateway, and through which tunnel.
 
+use kinds::json::as_items;
 use kinds::names::gateway::{CONTROLLER_PREFIX, PUBLISH_THROUGH, TUNNEL_LABEL};
 use kinds::names::routing::{PARAMETERS_KIND, TUNNEL_DOMAIN};
 use kinds::{Key, Resource, names};
 use serde_json::{Value, json};
 
 use super::conditions::Problem;
-use super::{GATEWAY, GATEWAY_CLASS, items, text};
-use crate::routing::index::account_kind;
-use crate::routing::observation::is_frozen;
-use crate::routing::source::{Selection, Topology};
+use super::objects::{GATEWAY, GATEWAY_CLASS, text};
+use crate::routing::model::protection::is_frozen;
+use crate::routing::model::resources::account_kind;
+use crate::routing::model::watched::Selection;
+use crate::routing::source::Topology;
 
 /// What kflare does for a Gateway.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -119,7 +121,7 @@ pub(super) fn gateway_problem(gateway: &Resource, topology: &Topology) -> Option
             format!("spec.infrastructure.parametersRef of Gateway {} {why}", gateway.key()),
         ));
     }
-    if !items(&gateway.spec["addresses"]).is_empty() {
+    if !as_items(&gateway.spec["addresses"]).is_empty() {
         let why = "is not supported, because Cloudflare assigns a tunnel's address; remove it";
         return Some(Problem(
             "UnsupportedAddress",

@@ -3,10 +3,11 @@
 use cf_api::sanitize::one_line;
 use jiff::Timestamp;
 use kinds::Resource;
+use kinds::json::as_items;
 use kinds::names::gateway::SYNCED;
 use serde_json::{Value, json};
 
-use super::{items, text};
+use super::objects::text;
 use crate::limits::NOTE_BYTES_MAX;
 
 /// The reason and message of a condition that reports a problem.
@@ -24,7 +25,7 @@ impl<'o> Conditions<'o> {
     /// Starts the conditions of `part`, which is the object's status or an entry of it.
     pub(super) fn new(object: &Resource, part: &'o Value, time: Timestamp) -> Self {
         Self {
-            before: items(&part["conditions"]),
+            before: as_items(&part["conditions"]),
             generation: object.metadata.generation,
             time,
             list: Vec::new(),

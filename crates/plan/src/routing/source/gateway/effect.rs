@@ -8,9 +8,12 @@ use kinds::{Key, Resource};
 
 use super::attach::Listener;
 use super::class::{self, Mode};
-use super::{GATEWAY, GATEWAY_CLASS, GATEWAYS, HTTP_ROUTE, native, publish};
+use super::objects::{GATEWAY, GATEWAY_CLASS, HTTP_ROUTE};
+use super::{GATEWAYS, native, publish};
+use crate::routing::model::watched::Watched;
+use crate::routing::source::Topology;
 use crate::routing::source::access::declared;
-use crate::routing::source::{Children, Topology, Watched};
+use crate::routing::source::interface::Children;
 
 /// The effect of a change on other objects.
 #[derive(Debug, Default)]

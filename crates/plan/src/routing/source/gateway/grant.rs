@@ -1,12 +1,14 @@
 //! Resolves references to Services and Secrets, which need a ReferenceGrant to leave their namespace.
 
+use kinds::json::as_items;
 use kinds::names::gateway::GROUP;
 use kinds::{Key, Resource};
 use serde_json::Value;
 
 use super::conditions::Problem;
-use super::{REFERENCE_GRANT, items, text};
-use crate::routing::source::{Topology, Watched};
+use super::objects::{REFERENCE_GRANT, text};
+use crate::routing::model::watched::Watched;
+use crate::routing::source::Topology;
 
 /// The object that a reference names, if it is of this core kind.
 pub(super) fn target(from: &Resource, reference: &Value, kind: &str) -> Option<Key> {
@@ -26,9 +28,10 @@ pub(super) fn granted(
     };
     let grants = topology
         .all(REFERENCE_GRANT)
-        .filter(move |grant| !grant.is_deleting() && items(&grant.spec["from"]).iter().any(is_from));
+        .filter(move |grant| !grant.is_deleting() && as_items(&grant.spec["from"]).iter().any(is_from));
     grants.flat_map(move |grant| {
-        let to = items(&grant.spec["to"]).iter().filter(move |one| one["group"] == "" && one["kind"] == kind);
+        let to =
+            as_items(&grant.spec["to"]).iter().filter(move |one| one["group"] == "" && one["kind"] == kind);
         to.map(|one| Key::new(&grant.metadata.namespace, text(one, "name", "")))
     })
 }

@@ -21,56 +21,21 @@ mod conditions;
 mod effect;
 mod grant;
 mod native;
+pub mod objects;
 pub mod preview;
 mod publish;
 mod rules;
 mod status;
 
-use kinds::Resource;
 use kinds::names::gateway::CONTROLLER;
-use kinds::table::Scope;
-use serde_json::Value;
 
 pub(crate) use self::class::restored_tunnel;
 pub use self::class::tunnel_manifest;
 pub(crate) use self::effect::{Effect, effect, selects_namespaces};
+use self::objects::{GATEWAY, GATEWAY_CLASS, HTTP_ROUTE, REFERENCE_GRANT};
 pub(crate) use self::status::certificates;
-use super::{Role, RouteSource, StatusForm, Watched, annotations, misspelled};
-use crate::model::gitops;
-
-/// The kind HTTPRoute.
-pub const HTTP_ROUTE: Watched = Watched {
-    kind: "HTTPRoute",
-    plural: "HTTPRoutes",
-    api_version: "gateway.networking.k8s.io/v1",
-    scope: Scope::Namespaced,
-    role: Role::Owner,
-    is_optional: true,
-    prune,
-};
-
-/// The kind Gateway.
-pub const GATEWAY: Watched =
-    Watched { kind: "Gateway", plural: "Gateways", role: Role::Parent, ..HTTP_ROUTE };
-
-/// The kind GatewayClass.
-pub const GATEWAY_CLASS: Watched = Watched {
-    kind: "GatewayClass",
-    plural: "GatewayClasses",
-    scope: Scope::Cluster,
-    role: Role::Class,
-    prune: |class| annotations::keep_protective("GatewayClass", &mut class.metadata),
-    ..HTTP_ROUTE
-};
-
-/// The kind ReferenceGrant, in the version that every release of Gateway API v1 serves.
-pub const REFERENCE_GRANT: Watched = Watched {
-    kind: "ReferenceGrant",
-    plural: "ReferenceGrants",
-    api_version: "gateway.networking.k8s.io/v1beta1",
-    role: Role::Class,
-    ..HTTP_ROUTE
-};
+use super::interface::StatusForm;
+use super::{RouteSource, misspelled};
 
 pub(crate) const ROUTES: RouteSource = RouteSource {
     watched: &[HTTP_ROUTE, REFERENCE_GRANT],
@@ -114,16 +79,3 @@ pub(crate) const CLASSES: RouteSource = RouteSource {
     status: StatusForm::Conditions(status::of_class),
     ..ROUTES
 };
-
-fn prune(object: &mut Resource) {
-    gitops::prune(&mut object.metadata, annotations::is_relevant);
-}
-
-fn items(list: &Value) -> &[Value] {
-    list.as_array().map_or(&[], Vec::as_slice)
-}
-
-/// A string field, or its default in the CRD. Manifests in a preview have not been given their defaults.
-fn text<'v>(object: &'v Value, field: &str, default: &'v str) -> &'v str {
-    object[field].as_str().unwrap_or(default)
-}

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::Timestamp;
+use kinds::json::as_items;
 use kinds::names::gateway::ADOPT_HOSTS;
 use kinds::names::{ACCESS, MANAGEMENT_POLICY, PAUSED};
 use kinds::resource::Meta;
@@ -11,22 +12,26 @@ use kinds::{Key, Reason, Resource};
 use super::attach::{Listener, attachments, parents, possible_hosts};
 use super::class::{self, Mode};
 use super::conditions::Problem;
+use super::objects::{GATEWAY, HTTP_ROUTE};
 use super::rules::{self, Rule, RulePath};
-use super::{GATEWAY, GATEWAYS, HTTP_ROUTE, ROUTES, access, grant, items};
-use crate::routing::backend::{FAILED, SERVICE};
-use crate::routing::exposure::{
+use super::{GATEWAYS, ROUTES, access, grant};
+use crate::routing::model::backend::{FAILED, SERVICE};
+use crate::routing::model::exposure::{
     Exposed, Exposure, HoldReason, OwnerState, PathOutcome, PathReport, Precedence, Reach,
 };
-use crate::routing::host::covers;
-use crate::routing::notice::Notice;
-use crate::routing::notice::Severity::{Advisory, Blocking};
-use crate::routing::observation::{is_frozen, is_observed};
-use crate::routing::options::{Options, OriginSettings};
-use crate::routing::source::{Assignment, Inputs, Role, Selection, Topology, Watched, annotations, forms};
+use crate::routing::model::host::covers;
+use crate::routing::model::notice::Notice;
+use crate::routing::model::notice::Severity::{Advisory, Blocking};
+use crate::routing::model::options::{Options, OriginSettings};
+use crate::routing::model::protection::{is_frozen, is_observed};
+use crate::routing::model::sources::key::forms;
+use crate::routing::model::watched::{Assignment, Role, Selection, Watched};
+use crate::routing::source::interface::Inputs;
+use crate::routing::source::{Topology, annotations};
 
 /// The Gateways or the Services of a route.
 pub(super) fn references(route: &Resource, of: Watched) -> BTreeSet<Key> {
-    let backends = items(&route.spec["rules"]).iter().flat_map(|rule| items(&rule["backendRefs"]));
+    let backends = as_items(&route.spec["rules"]).iter().flat_map(|rule| as_items(&rule["backendRefs"]));
     match of.role {
         Role::Parent => parents(route).map(|(key, _)| key).collect(),
         Role::Backend => backends.filter_map(|one| grant::target(route, one, SERVICE.kind)).collect(),

@@ -2,15 +2,18 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use kinds::json::as_items;
 use kinds::names::gateway::{CONTROLLER_PREFIX, TUNNEL_LABEL};
 use kinds::{Key, Resource};
 use serde_json::{Value, json};
 
 use super::attach::{attach, parents};
 use super::class::{self, Mode};
-use super::{GATEWAY, GATEWAY_CLASS, GATEWAYS, items, publish, text};
-use crate::routing::observation::is_frozen;
-use crate::routing::source::{Selection, Topology};
+use super::objects::{GATEWAY, GATEWAY_CLASS, text};
+use super::{GATEWAYS, publish};
+use crate::routing::model::protection::is_frozen;
+use crate::routing::model::watched::Selection;
+use crate::routing::source::Topology;
 
 impl Topology {
     /// Adds the labels of the Namespaces.
@@ -81,7 +84,7 @@ pub fn assume_accepted(
             "conditions": [{ "type": "Accepted", "status": "True" }],
         });
         route.status =
-            json!({ "parents": Vec::from_iter(items(&route.status["parents"]).iter().chain([&entry])) });
+            json!({ "parents": Vec::from_iter(as_items(&route.status["parents"]).iter().chain([&entry])) });
         assumed.extend((!publish::hosts(route, gateway, topology).is_empty()).then_some(key));
     }
     assumed

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::{IpAddr, Ipv6Addr};
 
+use kinds::json::as_items;
 use kinds::names::gateway::{ADOPT_HOSTS, ANNOTATIONS, CONTROLLER_PREFIX, ORIGIN_SERVICE, PUBLISH_THROUGH};
 use kinds::{Key, Reason, Resource};
 use serde_json::Value;
@@ -11,17 +12,23 @@ use super::attach::{
     Attachment, Listener, attach, attachments, gateway_of, has_hostnames, parents, possible_hosts,
 };
 use super::class::{self, Mode};
-use super::{GATEWAY, GATEWAY_CLASS, GATEWAYS, ROUTES, access, items, native, rules, text};
-use crate::routing::backend::{BackendPort, Origin, Resolved, SERVICE, UNAVAILABLE, Unavailable, resolve};
-use crate::routing::exposure::{
-    Exposed, Exposure, ExternalTargets, HoldReason, OwnerState, PathOutcome, PathReport, Reach,
+use super::objects::{GATEWAY, GATEWAY_CLASS, text};
+use super::{GATEWAYS, ROUTES, access, native, rules};
+use crate::routing::model::backend::{
+    BackendPort, Origin, Resolved, SERVICE, UNAVAILABLE, Unavailable, resolve,
 };
-use crate::routing::host::covers;
-use crate::routing::notice::Severity::{Advisory, Blocking};
-use crate::routing::options::OriginSettings;
-use crate::routing::path::{Path, PathKind};
-use crate::routing::source::{Assignment, Inputs, Selection, Topology, Watched, annotations};
-use crate::routing::{ExposureContext, Notice, host};
+use crate::routing::model::exposure::{
+    Exposed, Exposure, ExposureContext, ExternalTargets, HoldReason, OwnerState, PathOutcome, PathReport,
+    Reach,
+};
+use crate::routing::model::host::{self, covers};
+use crate::routing::model::notice::Notice;
+use crate::routing::model::notice::Severity::{Advisory, Blocking};
+use crate::routing::model::options::OriginSettings;
+use crate::routing::model::path::{Path, PathKind};
+use crate::routing::model::watched::{Assignment, Selection, Watched};
+use crate::routing::source::interface::Inputs;
+use crate::routing::source::{Topology, annotations};
 
 /// Replaces the `*` of a host in the TLS server name. `matchSNItoHost` would reuse one host's connection for others.
 const WILDCARD_LABEL: &str = "wildcard";
@@ -61,11 +68,11 @@ pub(super) fn verdicts<'r>(
         // The class is missing while its controller is being reinstalled.
         controller.map_or(!by.starts_with(CONTROLLER_PREFIX), |controller| controller == by)
             && gateway_of(route, &entry["parentRef"]) == Some(gateway.key())
-            && items(&entry["conditions"])
+            && as_items(&entry["conditions"])
                 .iter()
                 .any(|one| one["type"] == "Accepted" && one["status"] == status)
     };
-    items(&route.status["parents"]).iter().filter(is_it).map(|entry| &entry["parentRef"]).collect()
+    as_items(&route.status["parents"]).iter().filter(is_it).map(|entry| &entry["parentRef"]).collect()
 }
 
 /// The attachments of a route that the Gateway's controller has accepted.
@@ -221,8 +228,8 @@ fn origin(
 /// Warns of routes on unpublished Gateways that the same proxy may serve for a published host.
 pub(super) fn leaks(gateway: &Resource, Inputs { topology, children, .. }: &Inputs<'_>) -> Vec<Notice> {
     let is_own =
-        |one: &Value| items(&gateway.status["addresses"]).iter().any(|own| own["value"] == one["value"]);
-    let shares_address = |other: &Resource| items(&other.status["addresses"]).iter().any(is_own);
+        |one: &Value| as_items(&gateway.status["addresses"]).iter().any(|own| own["value"] == one["value"]);
+    let shares_address = |other: &Resource| as_items(&other.status["addresses"]).iter().any(is_own);
     let mut notices = Vec::new();
     for other in topology
         .all(GATEWAY)
@@ -234,9 +241,9 @@ pub(super) fn leaks(gateway: &Resource, Inputs { topology, children, .. }: &Inpu
             .map(|(host, _)| host)
             .collect();
         for route in children.of(other.key()).filter(|route| accepted(route, gateway, topology).is_empty()) {
-            let only_redirects = items(&route.spec["rules"])
+            let only_redirects = as_items(&route.spec["rules"])
                 .iter()
-                .all(|rule| rules::redirects_to_https(items(&rule["filters"])));
+                .all(|rule| rules::redirects_to_https(as_items(&rule["filters"])));
             let its = accepted(&route, other, topology);
             let overlaps = |host: &&String| {
                 its.iter().any(|one| {

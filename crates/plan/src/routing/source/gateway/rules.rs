@@ -4,18 +4,20 @@
 //! because its requests would otherwise reach a backend without the filter or match that was meant to protect it.
 
 use kinds::Resource;
+use kinds::json::as_items;
 use kinds::names::gateway::PUBLISH_THROUGH;
 use serde::Deserialize;
 use serde::de::IgnoredAny;
 use serde_json::Value;
 
 use super::conditions::Problem;
-use super::{HTTP_ROUTE, grant, items, text};
-use crate::routing::backend::{BackendPort, Origin, Resolved, SERVICE, Unavailable, resolve};
-use crate::routing::exposure::Precedence;
-use crate::routing::parse;
-use crate::routing::path::{Compiles, Matching, Path, PathKind, SPECIAL, decoded};
-use crate::routing::source::Inputs;
+use super::grant;
+use super::objects::{HTTP_ROUTE, text};
+use crate::routing::model::backend::{BackendPort, Origin, Resolved, SERVICE, Unavailable, resolve};
+use crate::routing::model::exposure::Precedence;
+use crate::routing::model::parse;
+use crate::routing::model::path::{Compiles, Matching, Path, PathKind, SPECIAL, decoded};
+use crate::routing::source::interface::Inputs;
 
 /// Regular expressions that match the whole of every path.
 const EVERY_PATH: [&str; 6] = [".*", "/.*", "/(.*)", "^/.*", "^/.*$", "^.*$"];
@@ -130,7 +132,7 @@ impl Rule {
     }
 
     fn read_matches(&mut self, at: &str, spec: &RuleSpec, compiles: Compiles<'_>) {
-        let has_filters = |backend: &Value| !items(&backend["filters"]).is_empty();
+        let has_filters = |backend: &Value| !as_items(&backend["filters"]).is_empty();
         let is_canary = spec.backend_refs.iter().any(has_weight)
             && spec.filters.is_empty()
             && !spec.backend_refs.iter().any(has_filters);
@@ -194,7 +196,7 @@ impl Rule {
         }
         for (number, reference) in spec.backend_refs.iter().enumerate() {
             let at = format!("{at}.backendRefs[{number}]");
-            if !items(&reference["filters"]).is_empty() {
+            if !as_items(&reference["filters"]).is_empty() {
                 self.drop_for(format!("{at}.filters"), "apply filters");
             }
             let Problem(reason, why) = match backend(route, reference, inputs)? {

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use kinds::json::as_items;
 use kinds::names::gateway::{ANNOTATIONS, GROUP, ORIGIN_SERVICE, PUBLISH_THROUGH, SYNCED};
 use kinds::{Key, Reason, Resource};
 use serde_json::{Value, json};
@@ -9,11 +10,13 @@ use serde_json::{Value, json};
 use super::attach::{self, Listener, attachments, parents};
 use super::class::{self, Mode};
 use super::conditions::{Conditions, Problem};
-use super::{GATEWAY, GATEWAYS, HTTP_ROUTE, ROUTES, grant, items, native, publish, rules};
-use crate::routing::Notice;
-use crate::routing::notice::Severity::{Advisory, Blocking};
-use crate::routing::observation::is_frozen;
-use crate::routing::source::{Progress, Report, Results, Topology, annotations};
+use super::objects::{GATEWAY, HTTP_ROUTE};
+use super::{GATEWAYS, ROUTES, grant, native, publish, rules};
+use crate::routing::model::notice::Notice;
+use crate::routing::model::notice::Severity::{Advisory, Blocking};
+use crate::routing::model::protection::is_frozen;
+use crate::routing::source::interface::{Progress, Report, Results};
+use crate::routing::source::{Topology, annotations};
 
 /// The features that a class advertises, in alphabetical order.
 const FEATURES: [&str; 6] = [
@@ -58,7 +61,7 @@ fn certificate(gateway: &Resource, reference: &Value, topology: &Topology) -> Re
 /// The Secrets that the status of a native Gateway depends on.
 pub(crate) fn certificates(gateway: &Resource, topology: &Topology) -> BTreeSet<Key> {
     let listeners = Listener::all(gateway).filter(|_| class::mode(gateway, topology) == Mode::Native);
-    let references = listeners.flat_map(|listener| items(&listener.0["tls"]["certificateRefs"]));
+    let references = listeners.flat_map(|listener| as_items(&listener.0["tls"]["certificateRefs"]));
     references.filter_map(|one| certificate(gateway, one, topology).ok()).collect()
 }
 
@@ -172,7 +175,7 @@ fn listener_conditions(
     refusal: Option<&Problem>,
     results: &Results<'_>,
 ) -> Value {
-    let before = items(&gateway.status["listeners"]).iter().find(|one| one["name"] == listener.name());
+    let before = as_items(&gateway.status["listeners"]).iter().find(|one| one["name"] == listener.name());
     let mut conditions = Conditions::new(gateway, before.unwrap_or(&Value::Null), results.time);
     let protocol = (!listener.is_supported())
         .then(|| Problem("UnsupportedProtocol", "the protocol must be HTTP or HTTPS".to_owned()));
@@ -180,7 +183,7 @@ fn listener_conditions(
         .kinds()
         .any(|is_valid| !is_valid)
         .then(|| Problem("InvalidRouteKinds", "allowedRoutes.kinds may list only HTTPRoute".to_owned()));
-    let tls = items(&listener.0["tls"]["certificateRefs"]).iter().find_map(|reference| {
+    let tls = as_items(&listener.0["tls"]["certificateRefs"]).iter().find_map(|reference| {
         let Problem(reason, why) = match certificate(gateway, reference, results.inputs.topology) {
             Ok(key) if !results.invalid_certificates.contains(&key) => return None,
             Ok(key) => Problem("InvalidCertificateRef", format!("Secret {key} does not exist or holds no certificate and key")),
@@ -199,7 +202,7 @@ fn listener_conditions(
 pub(super) fn of_route(route: &Resource, results: &Results<'_>) -> Report {
     let (topology, mut report) = (results.inputs.topology, Report::default());
     let controller = topology.settings.gateway_controller.as_deref();
-    let (before, others): (Vec<&Value>, Vec<&Value>) = items(&route.status["parents"])
+    let (before, others): (Vec<&Value>, Vec<&Value>) = as_items(&route.status["parents"])
         .iter()
         .partition(|entry| entry["controllerName"].as_str() == controller);
     let mut ours = Vec::new();

@@ -9,9 +9,11 @@ use serde_json::Value;
 
 use super::INGRESS_CLASS;
 use super::objects::{Spec, references};
-use crate::routing::access::Requirement;
-use crate::routing::parse;
-use crate::routing::source::{Objects, Selection, SourceSettings, Topology, access, annotations};
+use crate::routing::model::access::Requirement;
+use crate::routing::model::parse;
+use crate::routing::model::sources::SourceSettings;
+use crate::routing::model::watched::{Objects, Selection};
+use crate::routing::source::{Topology, access, annotations};
 
 #[derive(Default, Deserialize)]
 #[serde(default)]

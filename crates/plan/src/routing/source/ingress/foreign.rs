@@ -9,7 +9,7 @@ use std::fmt;
 use kinds::names::ingress as key;
 use kinds::resource::Meta;
 
-use crate::routing::options::Options;
+use crate::routing::model::options::Options;
 
 /// The annotation prefixes of ingress-nginx. Old versions used the second, as do Traefik 1 and HAProxy.
 const NGINX: [&str; 2] = ["nginx.ingress.kubernetes.io/", "ingress.kubernetes.io/"];

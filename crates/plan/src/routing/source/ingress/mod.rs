@@ -3,7 +3,6 @@
 mod builder;
 mod class;
 mod foreign;
-pub mod migration;
 mod objects;
 mod paths;
 mod status;
@@ -14,8 +13,10 @@ use kinds::table::Scope;
 
 pub use self::builder::expose;
 pub(crate) use self::class::select;
-use super::{Role, RouteSource, StatusForm, Watched, annotations, misspelled};
+use super::interface::StatusForm;
+use super::{RouteSource, annotations, misspelled};
 use crate::model::gitops;
+use crate::routing::model::watched::{Role, Watched};
 
 /// The kind Ingress.
 pub const INGRESS: Watched = Watched {

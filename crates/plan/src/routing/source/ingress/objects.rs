@@ -6,8 +6,8 @@ use kinds::{Key, Resource};
 use serde::Deserialize;
 use serde::de::IgnoredAny;
 
-use crate::routing::backend::BackendPort;
-use crate::routing::source::{Role, Watched};
+use crate::routing::model::backend::BackendPort;
+use crate::routing::model::watched::{Role, Watched};
 
 #[derive(Default, Deserialize)]
 #[serde(rename_all = "camelCase", default)]

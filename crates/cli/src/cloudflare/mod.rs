@@ -1,0 +1,49 @@
+//! Reads Cloudflare for the commands: the token, the lists, and the errors of an unreachable API.
+
+pub(crate) mod calls;
+
+use kinds::hooks::domain_name;
+use kinds::table::Paging;
+use operator::reader::Reader;
+use plan::ReadResponse;
+use plan::model::read::unexpected_response;
+use plan::model::snapshot::ReadFault;
+use plan::shape::inventory::ObjectList;
+use serde_json::Value;
+
+/// The environment variable with the API token for `--no-cluster`. There is no flag for it, because other users of the
+/// machine can read a process's command line.
+pub(crate) const TOKEN: &str = "CLOUDFLARE_API_TOKEN";
+
+/// The page size for a kind that the operator never lists. It is the most that R2 allows.
+const PAGE_SIZE: u32 = 1_000;
+
+pub(crate) const NOT_ENABLED: i64 = 10_042;
+
+/// The error code, also with HTTP 403, for an account without Zero Trust. It has no Access objects.
+pub(crate) const NO_ZERO_TRUST: i64 = 9_999;
+
+pub(crate) fn described(fault: &ReadFault) -> String {
+    match fault {
+        ReadFault::Api(error) => error.text(),
+        ReadFault::Cause(cause) => cause.to_string(),
+    }
+}
+
+/// Whether a hostname is in the zone with this name.
+pub(crate) fn is_in_zone(host: &str, zone: &str) -> bool {
+    domain_name::is_below(host, &domain_name::parse(zone).unwrap_or_default())
+}
+
+/// Reads all objects of a list.
+pub(crate) async fn objects(reader: &Reader, list: &ObjectList) -> Result<Vec<Value>, ReadFault> {
+    let (request, paging) = list.request().ok_or_else(unexpected_response)?;
+    let unlisted = list.kind.routes.list.is_none().then_some(Paging::Cursor(PAGE_SIZE));
+    let response = match paging.or(unlisted) {
+        Some(paging) => {
+            reader.list(&request, paging).await.map(|items| ReadResponse::Many { items, one_page: true })
+        }
+        None => reader.one(&request).await.map(ReadResponse::One),
+    };
+    list.objects(response.unwrap_or_else(ReadResponse::Failed))
+}

@@ -1,0 +1,225 @@
+//! Finds each token and what it is used for, and runs its checks.
+
+use std::collections::BTreeSet;
+
+use cf_api::token::Secret;
+use kinds::json::as_text;
+use kinds::names::routing::{PARAMETERS_KIND, RECORD_KIND};
+use kinds::{Key, Resource};
+use operator::cache::object::token_place;
+use operator::credentials::{Credentials, SecretRead};
+use operator::reader::is_temporary;
+use plan::routing::model::config::DefaultTunnelAccess;
+use plan::routing::model::watched::Selection;
+use plan::shape::inventory::children;
+
+use super::report::{Report, Verdict};
+use super::token::{TokenCheck, Uses, why};
+use super::{Check, Resources, ZONE, ancestors, traffic};
+use crate::cloudflare::is_in_zone;
+
+const DEFAULT_TUNNEL: &str = "Default tunnel";
+
+/// What a read cannot prove.
+const WRITES: &str = "a read does not prove an Edit permission; `kflare selftest` tests writes";
+
+/// What one token serves.
+struct Served<'r> {
+    /// The name of its account resource.
+    account: Option<&'r str>,
+    /// The name of the default tunnel, if that uses this token.
+    default_tunnel: Option<&'r str>,
+    resources: &'r Resources,
+    routes: &'r [(Selection, Resource)],
+    /// The sandbox serves its zones although they stay pending.
+    is_sandbox: bool,
+}
+
+impl Check {
+    pub(super) async fn accounts(
+        &self,
+        report: &mut Report,
+        resources: &Resources,
+        routes: &[(Selection, Resource)],
+        is_sandbox: bool,
+    ) {
+        let (config, before) = (&self.operator().config, report.0.len());
+        let default = config.routing.as_ref().and_then(|it| it.flags.as_ref());
+        let default_tunnel = default.map(|it| it.name.as_str());
+        let mut default_account = None;
+        self.operator().problems.iter().for_each(|it| report.add(Verdict::Failed, DEFAULT_TUNNEL, it));
+        match default.map(|it| &it.access) {
+            Some(DefaultTunnelAccess::Given { account, token }) => {
+                let check = TokenCheck::new(DEFAULT_TUNNEL, account, token.clone(), &self.cloudflare, config);
+                if check.is_active(report).await && check.has_account(report, None).await {
+                    Served { account: None, default_tunnel, resources, routes, is_sandbox }
+                        .check(report, &check)
+                        .await;
+                }
+            }
+            Some(DefaultTunnelAccess::Account(name)) => default_account = Some(name),
+            Some(DefaultTunnelAccess::Unsaid) | None => {}
+        }
+        for (kind, account) in resources.values() {
+            let Some((secret, key)) = kind.secret.and_then(|it| token_place(&it, account)) else { continue };
+            let name = &account.metadata.name;
+            let (subject, id) =
+                (format!("{} {name}", kind.name), kind.external_id(account).unwrap_or_default());
+            let default_tunnel = default_account.take_if(|it| *it == name).and(default_tunnel);
+            let token =
+                self.token(&secret, &key).await.map_err(|why| report.add(Verdict::Failed, &subject, why));
+            let Ok(token) = token else { continue };
+            let check = TokenCheck::new(&subject, id, token, &self.cloudflare, config);
+            if check.is_active(report).await && check.has_account(report, Some(kind)).await {
+                Served { account: Some(name), default_tunnel, resources, routes, is_sandbox }
+                    .check(report, &check)
+                    .await;
+            }
+        }
+        if let Some(name) = default_account {
+            let problem =
+                format!("CloudflareAccount {name} is not found; create it, or correct cloudflare.accountRef");
+            report.add(Verdict::Failed, DEFAULT_TUNNEL, problem);
+        }
+        if report.0.len() == before {
+            report.add(
+                Verdict::Warning,
+                "Tokens",
+                "none found; create a CloudflareAccount, or configure the default tunnel",
+            );
+        } else {
+            report.add(Verdict::Skipped, "Writes", WRITES);
+        }
+    }
+
+    async fn token(&self, secret: &Key, key: &str) -> Result<Secret, String> {
+        let secrets =
+            Credentials::new(self.client.clone(), self.operator().config.timings.kubernetes_request, None);
+        match secrets.read(secret, tokio::time::Instant::now()).await {
+            SecretRead::Missing => {
+                Err(format!("Secret {secret} does not exist; create it, or correct the spec"))
+            }
+            SecretRead::Unknown(why) => Err(format!("not checked: cannot read Secret {secret}: {why}")),
+            SecretRead::Found(content) => match content.entries.get(key) {
+                Some(token) => token.clone().map_err(|error| format!("Secret {secret}: {error}")),
+                None => {
+                    Err(format!("Secret {secret} has no key {key}; add it, or name another key in the spec"))
+                }
+            },
+        }
+    }
+}
+
+impl Served<'_> {
+    async fn check(&self, report: &mut Report, token: &TokenCheck) {
+        let (mut uses, mut zone_ids, mut tunnels) = (Uses::new(), BTreeSet::new(), Vec::new());
+        tunnels.extend(self.default_tunnel.map(|name| (Selection::DefaultTunnel, "name", name)));
+        for entry @ (kind, resource) in self.resources.values() {
+            let chain = Vec::from_iter(ancestors(self.resources, entry).skip(1));
+            let root = chain
+                .last()
+                .filter(|(kind, it)| kind.secret.is_some() && Some(&*it.metadata.name) == self.account);
+            let Some((of, parent)) = root.and(chain.first()) else { continue };
+            // A parent that is not in Cloudflare yet has nothing to read.
+            let Some(id) = of.shown_id(parent) else { continue };
+            let headers = of.headers(parent).map(|(name, value)| (name, value.to_owned())).collect();
+            uses.insert((kind.name, id.to_owned()), (format!("{} {}", of.name, parent.key()), headers));
+            match (kind.name, kind.shown_id(resource)) {
+                (ZONE, Some(id)) => drop(zone_ids.insert(id)),
+                (PARAMETERS_KIND, Some(id)) => tunnels.push((Selection::Tunnel(resource.key()), "id", id)),
+                _ => {}
+            }
+        }
+        let routes = self.routes.iter().filter(|(via, _)| tunnels.iter().any(|(tunnel, ..)| tunnel == via));
+        let hosts = Vec::from_iter(routes.flat_map(|(_, route)| {
+            let manages_dns = !kinds::names::ingress::disables_dns(&route.metadata);
+            traffic::hosts(route).map(move |host| (host, manages_dns))
+        }));
+        if self.default_tunnel.is_some() || !hosts.is_empty() {
+            let account = ("the account".to_owned(), Vec::new());
+            uses.extend([ZONE, PARAMETERS_KIND].map(|it| ((it, token.account.clone()), account.clone())));
+        }
+        let mut zones = Vec::new();
+        for zone in token.objects_in_use(report, ZONE, &uses).await.unwrap_or_default() {
+            let (id, name) = (as_text(&zone["id"]), as_text(&zone["name"]));
+            let is_routed = hosts.iter().any(|(host, _)| is_in_zone(host, name));
+            let has_records = hosts.iter().any(|(host, manages_dns)| *manages_dns && is_in_zone(host, name));
+            uses.extend(has_records.then(|| ((RECORD_KIND, id.to_owned()), (name.to_owned(), Vec::new()))));
+            zones.extend(
+                (is_routed || zone_ids.contains(id)).then(|| (zone.clone(), is_routed && !self.is_sandbox)),
+            );
+        }
+        token.products(report, &uses).await;
+        traffic::zones(report, &token.subject, &zones);
+        let Some(live) = token.objects_in_use(report, PARAMETERS_KIND, &uses).await else { return };
+        for (tunnel, member, value) in tunnels {
+            let subject = match &tunnel {
+                Selection::Tunnel(key) => format!("{PARAMETERS_KIND} {key}"),
+                _ => DEFAULT_TUNNEL.to_owned(),
+            };
+            let has_routes = self.routes.iter().any(|(via, _)| *via == tunnel);
+            traffic::tunnel(report, &subject, live.iter().find(|it| it[member] == value), has_routes);
+        }
+    }
+}
+
+/// Checks a token without a cluster. No product is in use, so it lists those that the token may read.
+pub(super) async fn alone(report: &mut Report, mut token: TokenCheck) {
+    let seen = if token.account.is_empty() { token.accounts_of_zones().await } else { Vec::new() };
+    if let [only] = seen.as_slice() {
+        token.account.clone_from(only);
+    }
+    let is_active = token.is_active(report).await;
+    if token.account.is_empty() {
+        let advice =
+            "set CLOUDFLARE_ACCOUNT_ID to check the products, or to verify a token that an account owns";
+        return report.add(Verdict::Skipped, "Account", advice);
+    }
+    if !is_active || !token.has_account(report, None).await {
+        return;
+    }
+    let zones = token.objects(ZONE).await.unwrap_or_default();
+    let account = kinds::KINDS.iter().copied().find(|it| it.secret.is_some());
+    let zone = zones.first().map(|it| (kinds::kind(ZONE), as_text(&it["id"]), as_text(&it["name"])));
+    let mut reads_any = !zones.is_empty();
+    for (parent, id, place) in [(account, token.account.as_str(), "the account")].into_iter().chain(zone) {
+        let (mut readable, mut refused) = (Vec::new(), Vec::new());
+        // A token that may read no zone still gets an empty list of them.
+        for kind in parent.into_iter().flat_map(children).filter(|it| it.name != ZONE) {
+            match token.read(kind, id, &[]).await {
+                Ok(()) => readable.push(kind.name),
+                Err(fault) if is_temporary(&fault) => {
+                    return report.add(
+                        Verdict::Failed,
+                        &token.subject,
+                        format!("cannot read {}: {}", kind.name, why(&fault)),
+                    );
+                }
+                Err(_) => refused.push(kind.name),
+            }
+        }
+        reads_any |= !readable.is_empty();
+        for (verdict, may, kinds) in
+            [(Verdict::Passed, "may", readable), (Verdict::Skipped, "may not", refused)]
+        {
+            if !kinds.is_empty() {
+                report.add(
+                    verdict,
+                    &token.subject,
+                    format!("in {place}, it {may} read {}", kinds.join(", ")),
+                );
+            }
+        }
+    }
+    if !reads_any {
+        report.add(
+            Verdict::Failed,
+            &token.subject,
+            "it can read nothing; check the account ID, and the token's permissions",
+        );
+    } else if zones.is_empty() {
+        report.add(Verdict::Warning, &token.subject, "it sees no zone; DNS and Ingresses need Zone: Read");
+    }
+    traffic::zones(report, &token.subject, &Vec::from_iter(zones.into_iter().map(|it| (it, false))));
+    report.add(Verdict::Skipped, "Writes", WRITES);
+}

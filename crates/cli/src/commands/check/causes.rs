@@ -1,0 +1,115 @@
+//! Reduces the resources and Ingresses that do not work to their root causes.
+
+use std::collections::BTreeMap;
+
+use kinds::table::GrantedOn;
+use kinds::{Key, Kind, Reason, Resource, names};
+use plan::model::message::missing_permission;
+use plan::model::policy::is_paused;
+use plan::routing::model::events::host_of;
+use plan::routing::model::watched::Watched;
+
+use super::groups::Groups;
+use super::report::{Report, Verdict};
+use super::{Resources, ancestors, zone_of};
+use crate::cluster::events::{Events, is_sync};
+use crate::cluster::snapshot::{Snapshot, is_in_sync};
+
+/// The Warnings that mean that a host is down, or that its changes are not applied.
+const FAILURES: [Reason; 10] = [
+    Reason::AccessNotReady,
+    Reason::BackendUnavailable,
+    Reason::CloudflareSyncFailed,
+    Reason::DNSRecordConflict,
+    Reason::DeletionBlocked,
+    Reason::HostNotAllowed,
+    Reason::TransformFailed,
+    Reason::TunnelAlreadyConfigured,
+    Reason::TunnelConfigurationConflict,
+    Reason::ZoneNotFound,
+];
+
+/// The Warnings about what this command reads itself, and so knows better.
+const CHECKED: [Reason; 2] = [Reason::ConnectorUnavailable, Reason::ZoneNotActive];
+
+/// Reports each cause once, with its resources and the number of others that only wait for those.
+pub(super) fn of_resources(report: &mut Report, snapshot: &Snapshot, resources: &Resources) {
+    let (mut failing, mut doubtful) = (Groups::default(), Groups::default());
+    let mut roots: BTreeMap<(&str, Key), usize> = BTreeMap::new();
+    for (id, (kind, resource)) in resources {
+        let root = snapshot.root_cause(kind.name, resource).filter(|_| !is_paused(resource));
+        *roots.entry(root.map_or(id.clone(), |(kind, it)| (kind, it.key()))).or_default() +=
+            usize::from(root.is_some());
+    }
+    for ((kind, key), blocks) in roots {
+        let entry @ (_, resource) = &resources[&(kind, key.clone())];
+        if is_paused(resource) {
+            let problem = format!("paused; remove the annotation {} to resume", names::PAUSED);
+            if blocks > 0 { &mut failing } else { &mut doubtful }.add(kind, key, problem, blocks);
+        } else if let Some(problem) = problem(resource) {
+            failing.add(kind, key, lacked_permission(resources, entry, &problem).unwrap_or(problem), blocks);
+        } else if let Some(warning) = plan::report::warning(resource) {
+            doubtful.add(kind, key, warning.to_owned(), 0);
+        }
+    }
+    if failing.is_empty() {
+        report.add(Verdict::Passed, "Resources", format!("none of {} is failing", resources.len()));
+    }
+    doubtful.report(report, Verdict::Warning);
+    failing.report(report, Verdict::Failed);
+}
+
+/// Words a refused read, create, update and delete alike, because they have one fix. For an account, a wrong ID is as likely.
+fn lacked_permission(
+    resources: &Resources,
+    entry: &(&'static Kind, Resource),
+    problem: &str,
+) -> Option<String> {
+    let (permission, on) = missing_permission(problem)?;
+    let (kind, account) = ancestors(resources, entry).skip(1).last()?;
+    let place = if on == GrantedOn::Zone { zone_of(resources, entry)? } else { "the account" };
+    let (kind, name) = (kind.name, account.key());
+    Some(format!(
+        "the token lacks {permission} on {place}; add it to the token of {kind} {name}, and kflare retries within ten minutes"
+    ))
+}
+
+fn problem(resource: &Resource) -> Option<String> {
+    let text = |member| resource.condition().and_then(|it| it.get(member)?.as_str()).unwrap_or_default();
+    match resource.ready() {
+        _ if is_in_sync(resource) => None,
+        Some("True") | None => {
+            Some("the last change is not reconciled yet; check that an operator watches it".to_owned())
+        }
+        Some(_) => Some(format!("{}: {}", text("reason"), text("message"))),
+    }
+}
+
+/// Reports the Ingresses or published Gateways that are not served, or that have Warnings since their last sync.
+pub(super) fn of_owners(report: &mut Report, of: Watched, owners: &[Resource], events: &Events) {
+    let (mut failing, mut doubtful) = (Groups::default(), Groups::default());
+    for owner in owners {
+        let mut warnings = BTreeMap::new();
+        for (reason, note) in events.of(owner).take_while(|(reason, _)| !is_sync(reason)) {
+            warnings.entry((reason, host_of(note))).or_insert(note);
+        }
+        warnings.retain(|(reason, _), _| CHECKED.iter().all(|it| it.name() != *reason));
+        let (is_served, sign) = match of.is_optional {
+            true => (
+                owner.metadata.finalizers.iter().any(|it| it.starts_with(names::gateway::CONTROLLER_PREFIX)),
+                "finalizer of kflare",
+            ),
+            false => (owner.status.pointer("/loadBalancer/ingress/0").is_some(), "address"),
+        };
+        if !is_served && warnings.is_empty() {
+            doubtful.add(of.kind, owner.key(), format!("it has no {sign}; run `kflare status HOST`"), 0);
+        }
+        for ((reason, _), note) in warnings {
+            let groups =
+                if FAILURES.iter().any(|it| it.name() == reason) { &mut failing } else { &mut doubtful };
+            groups.add(of.kind, owner.key(), format!("{reason}: {note}"), 0);
+        }
+    }
+    doubtful.report(report, Verdict::Warning);
+    failing.report(report, Verdict::Failed);
+}

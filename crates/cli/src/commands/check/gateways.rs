@@ -1,0 +1,99 @@
+//! Checks that Gateway API can be read, and that kflare's classes, Gateways and routes are accepted and synced.
+
+use std::collections::BTreeSet;
+
+use kinds::Resource;
+use plan::model::policy::{forbids_writes, is_paused};
+use plan::routing::model::config::RoutingConfig;
+use plan::routing::model::watched::Selection;
+use plan::routing::source::gateway::objects::{GATEWAY, GATEWAY_CLASS, HTTP_ROUTE};
+use plan::routing::source::{RouteSource, Topology};
+use serde_json::Value;
+
+use super::groups::Groups;
+use super::report::{Report, Verdict};
+use crate::cluster::ClusterError;
+use crate::cluster::gateways::RIGHTS;
+use crate::cluster::snapshot::Snapshot;
+
+const SUBJECT: &str = "Gateway API";
+
+/// The objects that further checks need.
+#[derive(Default)]
+pub(super) struct Served {
+    /// The published Gateways, which show their problems only in Events.
+    pub(super) published: Vec<Resource>,
+    /// The routes, each with a tunnel that serves it.
+    pub(super) routes: Vec<(Selection, Resource)>,
+}
+
+/// Reports each problem once, with its objects. Reports nothing if kflare has no part in Gateway API.
+pub(super) fn check(
+    report: &mut Report,
+    snapshot: &Snapshot,
+    routing: &RoutingConfig,
+    tunnels: &[Selection],
+) -> Served {
+    let (found, objects) = (&snapshot.gateways, &snapshot.objects);
+    let (topology, mut served) = (Topology::of(routing, objects), Served::default());
+    if !found.are_served && !topology.has_gateways() {
+        return served;
+    }
+    if let Some(error) = &found.obstacle {
+        let fix = if matches!(error, ClusterError::MissingCrds(_)) { "install its CRDs" } else { RIGHTS };
+        report.add(Verdict::Failed, SUBJECT, format!("{error}; {fix}"));
+        return served;
+    }
+    let (native, published): (Vec<_>, Vec<_>) = topology.gateways().partition(|it| topology.is_native(it));
+    served.published = published.into_iter().cloned().collect();
+    let active: BTreeSet<_> = native.iter().filter(|it| !is_frozen(it)).map(|it| it.key()).collect();
+    let through =
+        Vec::from_iter(tunnels.iter().map(|tunnel| (tunnel, topology.gateways_through(|it| it == tunnel))));
+    let mut checked: Vec<_> = topology.gateway_classes().map(|it| (GATEWAY_CLASS.kind, it)).collect();
+    checked.extend(native.into_iter().map(|it| (GATEWAY.kind, it)));
+    for ((kind, _), route) in objects.iter().filter(|((kind, _), _)| *kind == HTTP_ROUTE.kind) {
+        let parents = RouteSource::of(kind).map(|it| (it.references)(route, GATEWAY)).unwrap_or_default();
+        checked.extend((!parents.is_disjoint(&active)).then_some((*kind, route)));
+        let tunnels = through.iter().filter(|(_, gateways)| !parents.is_disjoint(gateways));
+        served.routes.extend(tunnels.map(|(tunnel, _)| ((*tunnel).clone(), route.clone())));
+    }
+    let (mut causes, mut frozen) = (Groups::default(), Groups::default());
+    for (kind, object) in &checked {
+        if snapshot.installation.config.settings.observes_only || is_frozen(object) {
+            frozen.add(kind, object.key(), "paused or observed".to_owned(), 0);
+        } else if let Some(problem) = problem(object, routing) {
+            causes.add(kind, object.key(), problem, 0);
+        }
+    }
+    if causes.is_empty() {
+        report.add(Verdict::Passed, SUBJECT, format!("none of {} objects is failing", checked.len()));
+    }
+    frozen.report(report, Verdict::Warning);
+    causes.report(report, Verdict::Failed);
+    served
+}
+
+fn is_frozen(object: &Resource) -> bool {
+    is_paused(object) || forbids_writes(object.annotation(kinds::names::MANAGEMENT_POLICY))
+}
+
+/// The first condition of kflare that reports a problem. An operator that lacks its rights leaves none that is current.
+fn problem(object: &Resource, routing: &RoutingConfig) -> Option<String> {
+    if object.is_deleting() {
+        return Some("its deletion has not finished; see its Events".to_owned());
+    }
+    let parents = object.status["parents"].as_array().into_iter().flatten();
+    let ours =
+        parents.filter(|it| it["controllerName"].as_str() == routing.sources.gateway_controller.as_deref());
+    let conditions = ours.chain([&object.status]).filter_map(|it| it["conditions"].as_array()).flatten();
+    let current: Vec<&Value> =
+        conditions.filter(|it| it["observedGeneration"] == object.metadata.generation).collect();
+    if current.is_empty() {
+        return Some(format!(
+            "not reconciled; check that the operator has gateway in --controllers, and its roles: {RIGHTS}"
+        ));
+    }
+    let failing =
+        current.into_iter().find(|it| (it["status"] == "True") == (it["type"] == "PartiallyInvalid"))?;
+    Some(["reason", "message"].map(|field| failing[field].as_str().unwrap_or_default()).join(": "))
+}

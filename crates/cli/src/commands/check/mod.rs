@@ -1,0 +1,277 @@
+//! The `kflare check` command: finds out why an installation does not work. It changes nothing.
+//!
+//! `setup`, `roles` and `workloads` check the cluster, `accounts` and `registry` check Cloudflare, and `causes` and
+//! `gateways` explain the objects that fail.
+
+mod accounts;
+mod arguments;
+mod causes;
+mod gateways;
+mod groups;
+mod permissions;
+mod registry;
+mod report;
+mod roles;
+mod setup;
+#[cfg(test)]
+mod tests;
+mod token;
+mod traffic;
+mod workloads;
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::io::{self, Write};
+use std::process::ExitCode;
+use std::sync::Arc;
+
+use anyhow::{Context, bail};
+use cf_api::token::Secret;
+use kinds::names::routing::PARAMETERS_KIND;
+use kinds::{Key, Kind, Resource};
+use kube::Client;
+use operator::telemetry::log;
+use operator::{Config, Transport};
+use plan::model::message::listed;
+use plan::model::policy::{Deletion, would_be_protected};
+use plan::routing::model::watched::Selection;
+use plan::routing::source::gateway::objects::GATEWAY;
+use plan::routing::source::ingress::{INGRESS, INGRESS_CLASS};
+
+pub use self::arguments::CheckArguments;
+use self::groups::Groups;
+use self::report::{Report, Verdict};
+use self::token::TokenCheck;
+use crate::cluster::ClusterError;
+use crate::cluster::events::JUST_STARTED;
+use crate::cluster::installation::{Installation, Secrets};
+use crate::cluster::snapshot::{EVENT, Snapshot};
+use crate::flags::cloudflare_url;
+use crate::manifest;
+use crate::output::format::{self, Format};
+use crate::output::page::Page;
+use crate::output::progress::Progress;
+use crate::output::terminal;
+
+const ZONE: &str = "Zone";
+
+/// The custom resources, by kind and key.
+type Resources = BTreeMap<(&'static str, Key), (&'static Kind, Resource)>;
+
+/// Runs the checks and prints their results.
+///
+/// # Errors
+/// Fails if the flags or manifests are invalid, or the cluster cannot be reached.
+pub fn execute(arguments: &CheckArguments) -> anyhow::Result<ExitCode> {
+    log::begin(log::Level::Error, log::Format::Text);
+    cloudflare_url::check(&arguments.cloudflare_api_url)?;
+    if arguments.permissions == (arguments.filename.is_empty() && arguments.manifests.kustomize.is_none()) {
+        bail!(
+            "--permissions and -f or -k go together: run `kflare check --permissions -f DIR`, or leave out both"
+        );
+    }
+    let colour = terminal::wants_colour(&io::stdout());
+    let (text, json, failures) = if arguments.permissions {
+        let manifests = manifest::read(&arguments.filename, &arguments.manifests)?;
+        let needs = permissions::Needs::of(&manifests, &arguments.operator)?;
+        (needs.render(colour), needs.json(), 0)
+    } else {
+        let runtime = tokio::runtime::Runtime::new().context("cannot start the runtime")?;
+        let progress = Progress::begin("checking");
+        let report = runtime.block_on(Box::pin(checked(arguments)));
+        drop(progress);
+        // A lookup in the system's DNS resolver cannot be cancelled, so do not wait for it.
+        runtime.shutdown_background();
+        report.map(|it| (it.render(Page::of_stdout()), it.json(), it.failures()))?
+    };
+    let text = if arguments.output == Format::Json { format::json(&json) } else { text };
+    io::stdout().lock().write_all(text.as_bytes()).context("cannot write to standard output")?;
+    Ok(if failures == 0 { ExitCode::SUCCESS } else { ExitCode::FAILURE })
+}
+
+async fn checked(arguments: &CheckArguments) -> anyhow::Result<Report> {
+    let cloudflare = cloudflare_url::transport(&arguments.cloudflare_api_url)?;
+    let given = &arguments.operator.ingress;
+    let connected = if arguments.no_cluster { None } else { Some(arguments.cluster.connect().await) };
+    let mut report = Report::default();
+    match connected {
+        None => {}
+        Some(Err(error @ (ClusterError::NoCluster | ClusterError::NoContext { .. }))) => {
+            if given.cloudflare_api_token.is_none() {
+                return Err(error).context("CLOUDFLARE_API_TOKEN is not set, so there is nothing to check");
+            }
+            report.add(Verdict::Skipped, "Cluster", error);
+        }
+        Some(connected) => {
+            let (client, server) = connected?;
+            let operator = Installation::find(&client, &server, &arguments.operator, Secrets::Read).await?;
+            let is_used = given.cloudflare_tunnel_name.is_some()
+                || operator.deployment.is_some()
+                    && arguments.operator.overrides.command_line.contains_key("cloudflare_api_token");
+            let has_url = arguments.overrides.has("cloudflare_api_url");
+            report = Check::run(client, server, (cloudflare, has_url), operator).await?;
+            if given.cloudflare_api_token.is_some() && !is_used {
+                report.add(
+                    Verdict::Skipped,
+                    "CLOUDFLARE_API_TOKEN",
+                    "to check your own token, use --no-cluster",
+                );
+            }
+            return Ok(report);
+        }
+    }
+    let token =
+        given.cloudflare_api_token.as_ref().context("set CLOUDFLARE_API_TOKEN to the token to check")?;
+    let token = Secret::parse(token.as_bytes()).context("CLOUDFLARE_API_TOKEN")?;
+    let account = given.cloudflare_account_id.as_deref().unwrap_or_default();
+    let config = Config::new(Arc::new(operator::clock::now));
+    accounts::alone(&mut report, TokenCheck::new("Token", account, token, &cloudflare, &config)).await;
+    Ok(report)
+}
+
+struct Check {
+    client: Client,
+    server: String,
+    cloudflare: Transport,
+    /// Whether the user named the URL of the Cloudflare API.
+    has_url: bool,
+    snapshot: Snapshot,
+}
+
+impl Check {
+    async fn run(
+        client: Client,
+        server: String,
+        (cloudflare, has_url): (Transport, bool),
+        operator: Box<Installation>,
+    ) -> Result<Report, ClusterError> {
+        let mut report = Report::default();
+        setup::version(&mut report, &client, &server).await?;
+        let snapshot =
+            Snapshot::read(&client, &server, operator).await?.with_health(&client, &server).await?;
+        Self { client, server, cloudflare, has_url, snapshot }.all(&mut report).await;
+        Ok(report)
+    }
+
+    fn operator(&self) -> &Installation {
+        &self.snapshot.installation
+    }
+
+    async fn all(&self, report: &mut Report) {
+        let snapshot = &self.snapshot;
+        let (resources, installed) = self.crds(report).await;
+        self.operator_pods(report).await;
+        self.roles(report, &installed, &resources).await;
+        self.leader(report).await;
+        let mut routes = self.ingresses(report);
+        let ingresses = Vec::from_iter(routes.iter().map(|(_, it)| it.clone()));
+        let tunnels = resources.keys().filter(|(kind, _)| *kind == PARAMETERS_KIND);
+        let tunnels = tunnels.map(|(_, key)| Selection::Tunnel(key.clone()));
+        let tunnels = Vec::from_iter(tunnels.chain([Selection::DefaultTunnel]));
+        let routing = snapshot.routing().filter(|_| self.was_read(report, "Gateway API", &[GATEWAY.kind]));
+        let served =
+            routing.map(|routing| gateways::check(report, snapshot, routing, &tunnels)).unwrap_or_default();
+        routes.extend(served.routes);
+        if snapshot.is_sandbox && !self.has_url {
+            // The real Cloudflare would reject the sandbox's token.
+            report.add(
+                Verdict::Skipped,
+                "Cloudflare",
+                "this is the sandbox; set CLOUDFLARE_API_URL as it shows to check the tokens",
+            );
+        } else {
+            self.accounts(report, &resources, &routes, snapshot.is_sandbox).await;
+            let has_object =
+                |(kind, it): &(&Kind, Resource)| kind.parent().is_some() && kind.shown_id(it).is_some();
+            let is_served =
+                |(_, it): &(Selection, Resource)| it.status.pointer("/loadBalancer/ingress/0").is_some();
+            self.registry(report, resources.values().any(has_object) || routes.iter().any(is_served)).await;
+        }
+        self.connectors(report).await;
+        self.data_protection(report, &resources);
+        causes::of_resources(report, snapshot, &resources);
+        if !(ingresses.is_empty() && served.published.is_empty())
+            && self.was_read(report, "Events", &[EVENT])
+            && snapshot.events.is_leader_new
+        {
+            report.add(Verdict::Warning, "Events", JUST_STARTED);
+        }
+        for (of, owners) in [(INGRESS, ingresses), (GATEWAY, served.published)] {
+            causes::of_owners(report, of, &owners, &snapshot.events);
+        }
+    }
+
+    /// Recommends `--protect-data` if a prune would destroy something for good.
+    fn data_protection(&self, report: &mut Report, resources: &Resources) {
+        let Installation { config, deployment, .. } = self.operator();
+        let is_at_risk = |(kind, it): &&(&Kind, Resource)| would_be_protected(kind, it);
+        let kinds =
+            BTreeSet::from_iter(resources.values().filter(is_at_risk).map(|(kind, _)| kind.name.to_owned()));
+        let deletes = config.default_deletion == Deletion::Delete && !config.settings.observes_only;
+        if deletes && !config.settings.protects_data && !kinds.is_empty() {
+            let advice = format!(
+                "set --protect-data (chart: protectData), so that deleting a resource by mistake destroys no data or keys ({})",
+                listed(&Vec::from_iter(kinds))
+            );
+            report.add(
+                if deployment.is_some() { Verdict::Warning } else { Verdict::Skipped },
+                "Data protection",
+                advice,
+            );
+        }
+    }
+
+    /// Adds a failure if one of these kinds could not be listed.
+    fn was_read(&self, report: &mut Report, subject: &str, kinds: &[&str]) -> bool {
+        let error = kinds.iter().find_map(|kind| self.snapshot.unread.get(kind));
+        report.read(subject, error.cloned().map_or(Ok(()), Err)).is_some()
+    }
+
+    /// Returns the Ingresses that kflare serves or should serve, each with its tunnel.
+    fn ingresses(&self, report: &mut Report) -> Vec<(Selection, Resource)> {
+        let (mut served, mut stray) = (Vec::new(), Groups::default());
+        if self.snapshot.routing().is_none()
+            || !self.was_read(report, "Ingresses", &[INGRESS_CLASS.kind, INGRESS.kind])
+        {
+            return served;
+        }
+        for (selection, ingress) in self.snapshot.ingresses() {
+            match selection {
+                Selection::Foreign => {}
+                Selection::ClassMissing => {
+                    let name = ingress.spec_str("/ingressClassName").unwrap_or_default();
+                    let problem = format!(
+                        "IngressClass {name} does not exist; create it, or correct spec.ingressClassName"
+                    );
+                    stray.add(INGRESS.kind, ingress.key(), problem, 0);
+                }
+                selection => served.push((selection, ingress.clone())),
+            }
+        }
+        stray.report(report, Verdict::Warning);
+        served
+    }
+}
+
+/// Returns the resource that the parameters of an IngressClass or a GatewayClass name.
+fn parameters(reference: &serde_json::Value) -> Option<(&'static str, Key)> {
+    let text = |member| kinds::json::as_text(&reference[member]);
+    Some((kinds::kind(text("kind"))?.name, Key::new(text("namespace"), text("name"))))
+}
+
+/// Returns a resource, its parent and so on, as far as they exist.
+fn ancestors<'r>(
+    resources: &'r Resources,
+    entry: &'r (&'static Kind, Resource),
+) -> impl Iterator<Item = &'r (&'static Kind, Resource)> {
+    std::iter::successors(Some(entry), |it| resources.get(&parent(it)?))
+}
+
+fn parent((kind, resource): &(&Kind, Resource)) -> Option<(&'static str, Key)> {
+    let reference = kind.parent()?;
+    Some((reference.kind, reference.targets(resource).next()?.1))
+}
+
+/// Returns the domain of the zone that a resource is, or is in.
+fn zone_of<'r>(resources: &'r Resources, entry: &'r (&'static Kind, Resource)) -> Option<&'r str> {
+    ancestors(resources, entry).find(|(kind, _)| kind.name == ZONE)?.1.spec_str("/name")
+}

@@ -1,0 +1,294 @@
+//! Derives from the kind tables the least token permissions that manifests need.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use kinds::names::routing::{PARAMETERS_KIND, RECORD_KIND};
+use kinds::table::{GrantedOn, Permission, Permissions, Scope};
+use kinds::{Key, Kind, Resource, names};
+use plan::model::policy::{Adoption, adoption, forbids_writes};
+use plan::routing::model::watched::Selection;
+use plan::routing::source::gateway::objects::{GATEWAY, GATEWAY_CLASS, HTTP_ROUTE};
+use plan::routing::source::ingress::{INGRESS, INGRESS_CLASS};
+use plan::routing::source::{RouteSource, Topology};
+use plan::shape::inventory::children;
+use serde_json::{Value, json};
+
+use super::report::FORMAT_VERSION;
+use super::{Resources, ZONE, ancestors, parameters, parent, traffic, zone_of};
+use crate::cloudflare::is_in_zone;
+use crate::cluster::installation::OperatorArguments;
+use crate::cluster::snapshot::selection;
+use crate::manifest::admission::Admission;
+use crate::manifest::{Manifest, validation};
+use crate::output::table::{self, Cell, TableStyle};
+use crate::output::terminal::harmless;
+
+const DEFAULT_CLASS: &str = "ingressclass.kubernetes.io/is-default-class";
+const ACCOUNT: &str = "the account";
+const ALL_ZONES: &str = "all zones";
+const DEFAULT_TUNNEL: &str = "the default tunnel";
+
+/// The classes, Ingresses, Gateways and routes.
+type Routing = BTreeMap<(&'static str, Key), Resource>;
+
+#[derive(Default)]
+pub(super) struct Needs {
+    /// The kinds that need each permission, by token, permission and place.
+    needs: BTreeMap<(String, String, String), BTreeSet<&'static str>>,
+    notes: BTreeSet<String>,
+}
+
+impl Needs {
+    pub(super) fn of(manifests: &[Manifest], operator: &OperatorArguments) -> anyhow::Result<Self> {
+        let ((resources, routing), mut needs) = (read(manifests)?, Self::default());
+        let is_observed = |it: &Resource| {
+            operator.scope.observe_only || forbids_writes(it.annotation(names::MANAGEMENT_POLICY))
+        };
+        for (id, entry @ (kind, resource)) in &resources {
+            let token = token_of(&resources, id);
+            let unknown =
+                || parent(entry).filter(|it| it.0 == ZONE).map(|(_, key)| format!("the zone of Zone {key}"));
+            let zone = zone_of(&resources, entry).map(str::to_owned).or_else(unknown);
+            for (permission, writes) in of_resource(kind, resource, is_observed(resource)) {
+                needs.add(&token, permission, writes, zone.as_deref().unwrap_or(ALL_ZONES), kind.name);
+            }
+            let absent = ancestors(&resources, entry).last().and_then(parent);
+            for above in std::iter::successors(absent.and_then(|it| kinds::kind(it.0)), |it| {
+                kinds::kind(it.parent()?.kind)
+            }) {
+                needs.add(
+                    &token,
+                    above.permissions.read,
+                    false,
+                    zone.as_deref().unwrap_or(ALL_ZONES),
+                    above.name,
+                );
+            }
+        }
+        let zones = resources
+            .values()
+            .filter(|(kind, _)| kind.name == ZONE)
+            .filter_map(|(_, it)| it.spec_str("/name"));
+        let zones = Vec::from_iter(zones);
+        let topology = Topology::of(&operator.ingress.dry_run_config("", false)?, &routing);
+        for (id, owner) in &routing {
+            for token in needs.tokens_of_route(&resources, &routing, id, &topology) {
+                let writes = !is_observed(owner);
+                needs.add_kind(&token, PARAMETERS_KIND, writes, ACCOUNT, id.0);
+                for host in traffic::hosts(owner) {
+                    let zone =
+                        zones.iter().filter(|zone| is_in_zone(host, zone)).max_by_key(|zone| zone.len());
+                    let zone = zone.map_or_else(|| format!("the zone of {host}"), |it| (*it).to_owned());
+                    needs.add_kind(&token, ZONE, false, &zone, id.0);
+                    if !names::ingress::disables_dns(&owner.metadata) {
+                        needs.add_kind(&token, RECORD_KIND, writes, &zone, id.0);
+                    }
+                }
+            }
+        }
+        Ok(needs)
+    }
+
+    fn add_kind(&mut self, token: &str, kind: &str, writes: bool, zone: &str, user: &'static str) {
+        if let Some(permission) = kinds::kind(kind).and_then(|it| it.permissions.change) {
+            self.add(token, permission, writes, zone, user);
+        }
+    }
+
+    fn add(&mut self, token: &str, permission: Permission, writes: bool, zone: &str, user: &'static str) {
+        let place = match permission.on {
+            GrantedOn::Zone => zone,
+            // The dashboard lists the permission to create zones among those for zones.
+            GrantedOn::Account
+                if kinds::kind(ZONE).and_then(|it| it.permissions.create) == Some(permission) =>
+            {
+                ALL_ZONES
+            }
+            GrantedOn::Account => ACCOUNT,
+        };
+        let name =
+            if writes { permission.name.to_owned() } else { permission.name.replace(": Edit", ": Read") };
+        self.needs.entry((token.to_owned(), name, place.to_owned())).or_default().insert(user);
+    }
+
+    /// Returns the tokens that serve an Ingress, a Gateway or a route.
+    fn tokens_of_route(
+        &mut self,
+        resources: &Resources,
+        routing: &Routing,
+        id: &(&'static str, Key),
+        topology: &Topology,
+    ) -> Vec<String> {
+        let Some(owner) = routing.get(id) else {
+            self.notes
+                .insert(format!("{} {} is not in the manifests, and is assumed to be kflare's", id.0, id.1));
+            return vec![format!("{} {}", id.0, id.1)];
+        };
+        if id.0 == INGRESS.kind {
+            return self.token_of_ingress(resources, routing, owner.clone(), topology).into_iter().collect();
+        }
+        if id.0 != GATEWAY.kind {
+            let parents = RouteSource::of(id.0).map(|it| (it.references)(owner, GATEWAY)).unwrap_or_default();
+            let tokens = |key| self.tokens_of_route(resources, routing, &(GATEWAY.kind, key), topology);
+            return parents.into_iter().flat_map(tokens).collect();
+        }
+        let name = owner.annotation(names::gateway::PUBLISH_THROUGH).or(owner.spec_str("/gatewayClassName"));
+        let class = (GATEWAY_CLASS.kind, Key::new("", name.unwrap_or_default()));
+        match routing.get(&class) {
+            Some(class)
+                if class.spec_str("/controllerName") != topology.settings.gateway_controller.as_deref() =>
+            {
+                Vec::new()
+            }
+            Some(class) => vec![
+                parameters(&class.spec["parametersRef"])
+                    .map_or(DEFAULT_TUNNEL.to_owned(), |it| token_of(resources, &it)),
+            ],
+            None => self.tokens_of_route(resources, routing, &class, topology),
+        }
+    }
+
+    fn token_of_ingress(
+        &mut self,
+        resources: &Resources,
+        routing: &Routing,
+        mut ingress: Resource,
+        topology: &Topology,
+    ) -> Option<String> {
+        let named =
+            ingress.spec_str("/ingressClassName").or(ingress.annotation(names::ingress::LEGACY_CLASS));
+        let (is_named, mut name) = (named.is_some(), named.unwrap_or_default().to_owned());
+        // The API server gives the default class to an Ingress that names none.
+        if let Some(class) =
+            routing.values().find(|it| !is_named && it.annotation(DEFAULT_CLASS) == Some("true"))
+        {
+            name.clone_from(&class.metadata.name);
+            ingress.spec["ingressClassName"] = json!(name);
+        }
+        match selection(&ingress, topology) {
+            Selection::Tunnel(key) => Some(token_of(resources, &(PARAMETERS_KIND, key))),
+            Selection::DefaultTunnel => Some(DEFAULT_TUNNEL.to_owned()),
+            _ if routing.contains_key(&(INGRESS_CLASS.kind, Key::new("", &name))) => None,
+            _ if name == topology.settings.ingress_class => Some(DEFAULT_TUNNEL.to_owned()),
+            _ => {
+                self.notes.insert(format!("Ingresses of the class {name:?} are left out; if kflare serves them, add their IngressClass"));
+                None
+            }
+        }
+    }
+
+    /// Returns the places and kinds of each token's permissions. Edit includes Read, and all zones include each.
+    fn rows(&self) -> BTreeMap<(&str, &str), [BTreeSet<&str>; 2]> {
+        let mut rows: BTreeMap<_, [BTreeSet<&str>; 2]> = BTreeMap::new();
+        for (own @ (token, name, place), kinds) in &self.needs {
+            let edit = name.replace(": Read", ": Edit");
+            let wider = [(&edit, ALL_ZONES), (name, ALL_ZONES), (&edit, place)].into_iter().find_map(
+                |(name, place)| self.needs.get_key_value(&(token.clone(), name.clone(), place.to_owned())),
+            );
+            let (_, name, place) = wider.map_or(own, |(key, _)| key);
+            let [places, users] = rows.entry((token.as_str(), name.as_str())).or_default();
+            places.insert(place);
+            users.extend(kinds);
+        }
+        rows
+    }
+
+    pub(super) fn json(&self) -> Value {
+        let rows = self.rows().into_iter().map(
+            |((token, name), [on, kinds])| json!({ "token": token, "name": name, "on": on, "kinds": kinds }),
+        );
+        json!({ "version": FORMAT_VERSION, "permissions": Vec::from_iter(rows), "notes": self.notes })
+    }
+
+    pub(super) fn render(&self, colour: bool) -> String {
+        let (rows, mut parts) = (Vec::from_iter(self.rows()), Vec::new());
+        for rows in rows.chunk_by(|a, b| a.0.0 == b.0.0) {
+            let cells = rows.iter().map(|((_, name), lists)| {
+                let [places, kinds] = lists.clone().map(|it| Vec::from_iter(it).join(", "));
+                [*name, &places, &kinds].map(Cell::from)
+            });
+            let lines = table::lines(
+                ["PERMISSION", "ON", "FOR"],
+                &Vec::from_iter(cells),
+                TableStyle { columns: None, colour },
+            );
+            parts.push(format!("The token of {} needs:\n  {}\n", harmless(rows[0].0.0), lines.join("\n  ")));
+        }
+        parts.extend(rows.is_empty().then(|| "These manifests need no permission.\n".to_owned()));
+        parts.extend(self.notes.iter().map(|it| format!("note: {}\n", harmless(it))));
+        parts.join("\n")
+    }
+}
+
+/// Validates kflare's resources, because a misspelled kind or field would hide its permission.
+fn read(manifests: &[Manifest]) -> anyhow::Result<(Resources, Routing)> {
+    let admission =
+        Admission::new(operator::clock::now()).map_err(|status| anyhow::anyhow!(status.message))?;
+    let (mut resources, mut routing) = (Resources::new(), Routing::new());
+    for mut manifest in manifests.iter().cloned() {
+        let [name, version] =
+            ["kind", "apiVersion"].map(|it| kinds::json::as_text(&manifest.object[it]).to_owned());
+        let is_global =
+            name.ends_with("Class") || kinds::kind(&name).is_some_and(|it| it.scope == Scope::Cluster);
+        let namespace = manifest.object["metadata"]["namespace"].as_str().unwrap_or("default").to_owned();
+        manifest.object["metadata"]["namespace"] = json!(if is_global { "" } else { &namespace });
+        let resource = || {
+            serde_json::from_value::<Resource>(manifest.object.clone())
+                .map_err(|error| validation::ValidationError::of(&manifest, &error.to_string()))
+        };
+        let routed = [INGRESS, INGRESS_CLASS, GATEWAY, GATEWAY_CLASS, HTTP_ROUTE]
+            .into_iter()
+            .find(|it| it.kind == name);
+        if validation::looks_like_kflare_resource(&manifest)
+            || validation::misspelled_builtin(&manifest).is_some()
+        {
+            admission.namespace(&namespace);
+            admission.check(&manifest)?;
+            let resource = resource()?;
+            resources.extend(kinds::kind(&name).map(|kind| ((kind.name, resource.key()), (kind, resource))));
+        } else if let Some(of) = routed.filter(|_| version.contains("networking.k8s.io/")) {
+            routing.extend([resource().map(|it| ((of.kind, it.key()), it))?]);
+        }
+    }
+    Ok((resources, routing))
+}
+
+/// Names a token by its account resource, or by the highest parent that the manifests name.
+fn token_of(resources: &Resources, id: &(&'static str, Key)) -> String {
+    match resources.get(id).and_then(parent) {
+        Some(parent) => token_of(resources, &parent),
+        None => format!("{} {}", id.0, id.1),
+    }
+}
+
+/// Returns the permissions of one resource, each with whether it is used for writes.
+fn of_resource(kind: &'static Kind, resource: &Resource, is_observed: bool) -> Vec<(Permission, bool)> {
+    let Permissions { read, create, change } = kind.permissions;
+    let named = || kind.fields.iter().filter(|it| !resource.spec[it.name].is_null());
+    let is_adopted = matches!(adoption(resource), Ok(Adoption::Adopt));
+    let deletes =
+        !is_observed && resource.annotation(names::DELETION_POLICY).map_or(!is_adopted, |it| it == "delete");
+    let mut needs = vec![(read, false)];
+    needs.extend(kind.parent_read.map(|it| (it.permission, false)));
+    needs.extend(kind.named_settings(&resource.spec).iter().map(|(it, _)| (it.permission, !is_observed)));
+    for (field, call) in named().filter_map(|it| Some((it, it.own_call?))) {
+        let is_initial =
+            serde_json::from_str::<Value>(call.initial).is_ok_and(|it| it == resource.spec[field.name]);
+        needs.extend(
+            (call.read.is_some() || !(is_observed || is_initial)).then_some((call.permission, !is_observed)),
+        );
+    }
+    if !is_observed {
+        // A zone is often adopted only to be referred to.
+        let is_only_named = kind.name == ZONE && !deletes && named().all(|it| it.immutable);
+        let writes = [create.filter(|_| !is_adopted), change.filter(|_| !is_only_named)];
+        needs.extend(writes.into_iter().flatten().map(|it| (it, true)));
+    }
+    if deletes {
+        let users =
+            (kind.hooks.deletion.used_in_zones_by)(&Value::Null).into_iter().flat_map(|it| [it, ZONE]);
+        let guarded = children(kind).filter(|it| it.must_be_read).chain(users.filter_map(kinds::kind));
+        needs.extend(guarded.map(|it| (it.permissions.read, false)));
+    }
+    needs
+}

@@ -1,0 +1,55 @@
+//! Checks the ownership registry of each account, or recommends one.
+
+use kinds::json::{as_items, as_text};
+use operator::registry::Opened;
+use plan::registry::UNWRITTEN;
+
+use super::Check;
+use super::report::{Report, Verdict};
+
+const SUBJECT: &str = "Ownership registry";
+
+const ADVICE: &str = "set --owner-id and --registry-zone (chart: ownerID and registryZone), so that a rebuilt cluster gets \
+                      its objects back and no second cluster deletes them";
+
+impl Check {
+    /// `has_objects` says whether the operator serves anything, and so must have records.
+    pub(super) async fn registry(&self, report: &mut Report, has_objects: bool) {
+        let (config, is_known) = (&self.operator().config, self.operator().deployment.is_some());
+        let Some(flags) = &config.registry else {
+            return report.add(if is_known { Verdict::Warning } else { Verdict::Skipped }, SUBJECT, ADVICE);
+        };
+        let all = Opened::all(&self.client, &self.cloudflare, config, flags).await;
+        let all = all.map_err(|why| report.add(Verdict::Failed, SUBJECT, why)).unwrap_or_default();
+        let writes = !config.settings.observes_only;
+        let is_unwritten = writes && has_objects && all.iter().all(|it| it.registry.own().is_none());
+        for Opened { registry, accounts, .. } in &all {
+            // Only the operator knows whether its writes succeed, and it says so on the account.
+            let mut messages = accounts
+                .iter()
+                .flat_map(|it| as_items(&it.status["conditions"]).iter())
+                .map(|it| as_text(&it["message"]));
+            let reported = messages.find_map(|message| Some(message[message.find(UNWRITTEN)?..].to_owned()));
+            let (zone, own) = (&registry.zone, registry.own());
+            let name = own.map_or(&registry.identity.name, |own| &own.name);
+            let other_owner = own.filter(|own| own.owner != flags.owner);
+            let other_owner =
+                other_owner.map(|own| format!("this is {own}, but --owner-id is {}", flags.owner));
+            let missing = is_unwritten.then(|| {
+                format!("zone {zone} has no record of this cluster; restart the operator, and check that the token has \"DNS: Edit\" on that zone")
+            });
+            match (
+                registry.doubt().or(reported).or(missing),
+                other_owner.or_else(|| registry.sibling_warning()),
+            ) {
+                (Some(why), _) => report.add(Verdict::Failed, SUBJECT, why),
+                (None, Some(warning)) if writes => report.add(Verdict::Warning, SUBJECT, warning),
+                (None, _) => report.add(
+                    Verdict::Passed,
+                    SUBJECT,
+                    format!("zone {zone}; this is cluster {name} of owner {}", flags.owner),
+                ),
+            }
+        }
+    }
+}

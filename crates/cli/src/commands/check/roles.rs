@@ -1,0 +1,175 @@
+//! Asks the API server whether the operator's service account may do what its controllers need.
+//!
+//! A SubjectAccessReview stores nothing, and unlike a reading of the roles it covers every authorizer.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use futures::{StreamExt, TryStreamExt};
+use k8s_openapi::api::authorization::v1::{ResourceAttributes, SubjectAccessReview, SubjectAccessReviewSpec};
+use kinds::table::Scope;
+use kinds::{Kind, names};
+use kube::Api;
+use kube::api::PostParams;
+use plan::model::message::listed;
+
+use super::report::{Report, Verdict};
+use super::{Check, Resources};
+use crate::cluster::installation::Installation;
+use crate::cluster::{ClusterError, optional, timed_request};
+use crate::flags::controllers::Controller;
+
+/// Enough to finish a few hundred reviews in seconds on a distant cluster.
+const CONCURRENT_REVIEWS: usize = 16;
+
+const GATEWAYS: &str = names::gateway::GROUP;
+const NETWORKING: &str = "networking.k8s.io";
+
+impl Check {
+    pub(super) async fn roles(&self, report: &mut Report, installed: &[&Kind], resources: &Resources) {
+        let pod = self.operator().deployment.as_ref().and_then(|it| it.spec.as_ref()?.template.spec.as_ref());
+        let Some(name) = pod.map(|it| it.service_account_name.as_deref().unwrap_or("default")) else {
+            return;
+        };
+        let subject = format!("ServiceAccount {}/{name}", self.operator().lease.namespace);
+        let needed = needed(self.operator(), installed, resources);
+        let reviews = futures::stream::iter(&needed).map(|right| self.is_allowed(name, right));
+        let allowed: Vec<bool> = match reviews.buffered(CONCURRENT_REVIEWS).try_collect().await {
+            Ok(allowed) => allowed,
+            Err(error) => {
+                return report.add(
+                    Verdict::Skipped,
+                    "Roles",
+                    format!("cannot ask what {subject} may do: {error}"),
+                );
+            }
+        };
+        let mut denied: BTreeMap<String, BTreeSet<&str>> = BTreeMap::new();
+        for (right, _) in needed.iter().zip(allowed).filter(|(_, is_allowed)| !is_allowed) {
+            let place = if right.namespace.is_empty() { "" } else { " in " };
+            denied
+                .entry(format!("{}{place}{}", right.resource, right.namespace))
+                .or_default()
+                .insert(right.verb);
+        }
+        if denied.is_empty() {
+            return report.add(Verdict::Passed, "Roles", format!("{subject} has the rights that it needs"));
+        }
+        let denied =
+            denied.into_iter().map(|(what, verbs)| format!("{} {what}", Vec::from_iter(verbs).join("/")));
+        let fix = "upgrade the chart with rbac.create=true, or apply this version's roles in deploy/";
+        report.add(
+            Verdict::Failed,
+            "Roles",
+            format!("{subject} may not {}; {fix}", listed(&Vec::from_iter(denied))),
+        );
+    }
+
+    async fn is_allowed(&self, account: &str, right: &Right) -> Result<bool, ClusterError> {
+        let namespace = &self.operator().lease.namespace;
+        let groups = ["authenticated", "serviceaccounts", &format!("serviceaccounts:{namespace}")];
+        let mut path = right.resource.split('/').map(str::to_owned);
+        let spec = SubjectAccessReviewSpec {
+            user: Some(format!("system:serviceaccount:{namespace}:{account}")),
+            groups: Some(groups.map(|it| format!("system:{it}")).into()),
+            resource_attributes: Some(ResourceAttributes {
+                group: Some(right.group.to_owned()),
+                resource: path.next(),
+                subresource: path.next(),
+                verb: Some(right.verb.to_owned()),
+                namespace: Some(right.namespace.clone()),
+                name: Some(right.name.clone()),
+                ..Default::default()
+            }),
+            ..Default::default()
+        };
+        let (api, review) =
+            (Api::all(self.client.clone()), SubjectAccessReview { spec, ..Default::default() });
+        let review = timed_request(
+            &self.server,
+            "subjectaccessreviews".to_owned(),
+            api.create(&PostParams::default(), &review),
+        )
+        .await?;
+        Ok(review.status.is_some_and(|it| it.allowed))
+    }
+}
+
+/// An empty namespace or name stands for all.
+struct Right {
+    group: &'static str,
+    resource: String,
+    name: String,
+    verb: &'static str,
+    namespace: String,
+}
+
+fn needed(operator: &Installation, installed: &[&Kind], resources: &Resources) -> Vec<Right> {
+    let Installation { config, lease, controllers, .. } = operator;
+    let (cluster, own) = (&BTreeSet::from([String::new()]), &BTreeSet::from([lease.namespace.to_string()]));
+    let [watched, secrets] =
+        [&config.scope.namespaces, config.scope.for_secrets(&config.settings.secret_namespaces)]
+            .map(|it| if it.is_empty() { cluster } else { it });
+    let mut rights = Vec::new();
+    let mut add = |group, resource: &str, name: &str, verbs: &'static str, namespaces: &BTreeSet<String>| {
+        for verb in verbs.split_whitespace() {
+            let right = |namespace| Right {
+                group,
+                resource: resource.to_owned(),
+                name: name.to_owned(),
+                verb,
+                namespace,
+            };
+            rights.extend(namespaces.iter().cloned().map(right));
+        }
+    };
+    let unless_observing = |verbs| if config.settings.observes_only { "" } else { verbs };
+    add("coordination.k8s.io", "leases", &lease.name, "get update", own);
+    add("coordination.k8s.io", "leases", "", "create", own);
+    add("events.k8s.io", "events", "", "create", watched);
+    for kind in installed {
+        let place = if kind.scope == Scope::Cluster { cluster } else { watched };
+        add(names::GROUP, kind.plural, "", "list", place);
+        if optional::is_core(kind.name) || resources.keys().any(|(name, _)| *name == kind.name) {
+            add(names::GROUP, kind.plural, "", "watch patch", place);
+            add(names::GROUP, &format!("{}/status", kind.plural), "", "patch", place);
+        }
+    }
+    if controllers.contains(&Controller::Resources) {
+        add("", "secrets", "", "get list watch create patch", secrets);
+        add("", "configmaps", "", "get list watch", watched);
+        add("", "namespaces", "", "list watch", cluster);
+        add(
+            "apiextensions.k8s.io",
+            "customresourcedefinitions",
+            &optional::crd_name(kinds::KINDS[0]),
+            "get",
+            cluster,
+        );
+    }
+    let tunnels = resources.keys().filter(|(kind, _)| *kind == names::routing::PARAMETERS_KIND);
+    // cloudflared needs a Secret, so it runs nowhere else.
+    let tunnels = tunnels.filter(|(_, key)| config.settings.allows_secrets_in(&key.namespace));
+    let tunnels = &BTreeSet::from_iter(tunnels.map(|(_, key)| key.namespace.to_string()));
+    let routing = [
+        (Controller::Ingress, NETWORKING, "ingressclasses", cluster, "list watch", ""),
+        (Controller::Ingress, NETWORKING, "ingresses", watched, "list watch", "patch"),
+        (Controller::Ingress, NETWORKING, "ingresses/status", watched, "", "patch"),
+        (Controller::Ingress, "", "services", watched, "list watch", ""),
+        (Controller::Connector, "apps", "deployments", own, "list watch", "create patch"),
+        (Controller::Connector, "", "secrets", own, "", "create"),
+        (Controller::Connector, "apps", "deployments", tunnels, "list watch", "create patch"),
+        (Controller::Gateway, GATEWAYS, "gatewayclasses", cluster, "list watch", ""),
+        (Controller::Gateway, GATEWAYS, "gatewayclasses/status", cluster, "", "patch"),
+        (Controller::Gateway, GATEWAYS, "gateways", watched, "list watch", "patch"),
+        (Controller::Gateway, GATEWAYS, "gateways/status", watched, "", "patch"),
+        (Controller::Gateway, GATEWAYS, "httproutes", watched, "list watch", "patch"),
+        (Controller::Gateway, GATEWAYS, "httproutes/status", watched, "", "patch"),
+        (Controller::Gateway, GATEWAYS, "referencegrants", watched, "list watch", ""),
+    ];
+    for (_, group, resource, place, reads, writes) in routing.iter().filter(|it| controllers.contains(&it.0))
+    {
+        add(group, resource, "", reads, place);
+        add(group, resource, "", unless_observing(writes), place);
+    }
+    rights
+}

@@ -1,0 +1,104 @@
+//! The `kflare export` command: writes manifests that adopt the objects of a Cloudflare account, or the records of a
+//! zone file.
+//!
+//! It lists the objects (`read`, or `zone_file`), names them (`names`), sets aside those that another tool owns
+//! (`foreign`), turns each into a resource and checks that applying it would write nothing (`convert`), and prints the
+//! result (`files`, `summary`) with what no kind covers (`coverage`). Nearly all of this follows the kind tables.
+//! It sends only reads.
+
+mod files;
+mod summary;
+#[cfg(test)]
+pub(crate) mod tests;
+
+use std::io::{self, Write};
+use std::sync::Arc;
+
+use anyhow::{Context, bail};
+use cf_api::token::Secret;
+use operator::Config;
+use operator::reader::Reader;
+use operator::telemetry::log;
+
+use crate::cloudflare::TOKEN;
+use crate::cloudflare::calls::Calls;
+use crate::export::arguments::ExportArguments;
+use crate::export::object::Inventory;
+use crate::export::{convert, read, zone_file};
+use crate::flags::cloudflare_url;
+use crate::manifest::{self, source};
+use crate::output::progress::{Progress, ProgressHandle};
+use crate::output::terminal::escaped;
+
+/// Writes the manifests, and a summary to standard error.
+///
+/// # Errors
+/// Fails, without writing anything, if the input cannot be read, nothing can be exported or a file already exists.
+pub fn execute(arguments: &ExportArguments) -> anyhow::Result<()> {
+    log::begin(log::Level::Error, log::Format::Text);
+    if let Some(directory) = arguments.output.as_ref().filter(|_| !arguments.force) {
+        files::ensure_new(directory, [files::KUSTOMIZATION])?;
+    }
+    let progress = Progress::begin("reading");
+    let mut inventory = match &arguments.from_zone_file {
+        Some(path) if path.as_os_str() != "-" && (path.is_dir() || !path.exists()) => {
+            bail!("{} is not a file: pass a zone file, or - for standard input", escaped(&source::name(path)))
+        }
+        Some(path) => zone_file::read(path, &manifest::read_text(path)?, arguments.only_zone()?)?,
+        None => read_account(arguments, &progress.handle())?,
+    };
+    let documents = convert::all(&mut inventory, arguments, &progress.handle())?;
+    drop(progress);
+    if documents.is_empty() {
+        eprint!("{}", summary::problems(&inventory, arguments) + &summary::notes(&inventory.notes));
+        let is_account_unread = inventory.unread.iter().any(|it| it.parent.is_none());
+        let hint = ": check that --account-id is the ID of an account that the token may read, not of a zone";
+        bail!("found nothing to export{}", if is_account_unread { hint } else { "" });
+    }
+    let mut summary = summary::render(&inventory, &documents, arguments);
+    match &arguments.output {
+        Some(directory) => summary.insert_str(0, &files::write(directory, &documents, arguments.force)?),
+        None => {
+            let mut out = io::stdout().lock();
+            let written = documents.iter().try_for_each(|document| out.write_all(document.text.as_bytes()));
+            written.context("cannot write to standard output")?;
+        }
+    }
+    eprint!("{summary}");
+    Ok(())
+}
+
+/// Parses the text of a zone file into the records that can be exported, in the form in which Cloudflare returns them.
+/// `$INCLUDE` reads from the directory of `path`, and nothing if that is no file.
+///
+/// # Errors
+/// Returns the message that a user would see for an invalid zone file.
+pub fn records_of(
+    path: &std::path::Path,
+    text: &str,
+    zone: Option<&str>,
+) -> Result<Vec<serde_json::Value>, String> {
+    let inventory = zone_file::read(path, text, zone).map_err(|error| format!("{error:#}"))?;
+    Ok(inventory.objects.into_iter().filter(|it| it.is_exportable()).map(|it| it.wire).collect())
+}
+
+fn read_account(arguments: &ExportArguments, progress: &ProgressHandle) -> anyhow::Result<Inventory> {
+    let account = arguments.account_id()?;
+    let Some(token) = std::env::var_os(TOKEN).filter(|token| !token.is_empty()) else {
+        bail!("{TOKEN} is not set: put an API token that may read the account into this variable");
+    };
+    let secret = Secret::parse(token.as_encoded_bytes()).with_context(|| format!("{TOKEN} is invalid"))?;
+    cloudflare_url::check(&arguments.cloudflare_api_url)?;
+    let calls = Arc::new(Calls::default());
+    let transport =
+        calls.watch(cloudflare_url::transport(&arguments.cloudflare_api_url)?, ProgressHandle::default());
+    let runtime = tokio::runtime::Runtime::new().context("cannot start the runtime")?;
+    let inventory = runtime.block_on(async {
+        let reader = Reader::new(transport, secret, &Config::new(Arc::new(operator::clock::now)));
+        read::account(&reader, account, arguments, progress).await
+    });
+    // A lookup in the system's DNS resolver cannot be cancelled, so do not wait for it.
+    runtime.shutdown_background();
+    calls.check(&arguments.cloudflare_api_url)?;
+    inventory
+}

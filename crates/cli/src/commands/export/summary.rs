@@ -1,0 +1,157 @@
+//! Tells the user what was exported, what was not, and what to do before applying it.
+
+use std::collections::BTreeMap;
+use std::fmt::Write as _;
+
+use kinds::names::{SECRET_NAME, SECRET_NAMESPACE};
+
+use crate::export::arguments::ExportArguments;
+use crate::export::convert::Document;
+use crate::export::coverage;
+use crate::export::object::{Inventory, State, Unread, ZONE};
+use crate::output::terminal::{cut, harmless};
+
+/// The maximum length of a reason, which may quote a whole setting.
+const REASON_CHARACTERS: usize = 300;
+
+pub(super) fn render(inventory: &Inventory, documents: &[Document], arguments: &ExportArguments) -> String {
+    let mut out = format!(
+        "Exported {}:\n",
+        if documents.len() == 1 { "1 resource".to_owned() } else { format!("{} resources", documents.len()) }
+    );
+    for kind in kinds::KINDS {
+        let count = documents.iter().filter(|document| document.kind.name == kind.name).count();
+        if count > 0 {
+            let _ = writeln!(out, "{count:>7}  {}", kind.name);
+        }
+    }
+    out.push_str(&problems(inventory, arguments));
+    out.push_str(&secrets(documents, arguments));
+    let mut notes = inventory.notes.clone();
+    for zone in inventory.objects.iter().filter(|it| it.kind().name == ZONE && it.state == State::Assumed) {
+        let (name, domain) = (&zone.name, inventory.title(zone));
+        notes.push(format!("the records need a Zone named {name} for {domain} in their namespace"));
+    }
+    if documents.iter().any(|document| document.kind.secret.is_some()) {
+        let admitted = match &arguments.namespace {
+            Some(namespace) => format!("only the namespace {namespace}"),
+            None => "all namespaces, unless you pass -n".to_owned(),
+        };
+        notes.push(format!(
+            "the CloudflareAccount admits {admitted}; if you already have one, pass --account-ref"
+        ));
+    }
+    if documents.iter().any(|document| document.is_large) {
+        notes.push(
+            "some manifests are too large for a client-side apply; use `kubectl apply --server-side`"
+                .to_owned(),
+        );
+    }
+    out.push_str(&self::notes(&notes));
+    let source = match arguments.output.as_ref().map(|directory| directory.display().to_string()) {
+        Some(path) if path.chars().all(|c| c.is_ascii_alphanumeric() || "-_./".contains(c)) => {
+            format!("-k {path}")
+        }
+        Some(path) => format!("-k '{}'", harmless(&path).replace('\'', r"'\''")),
+        None => "-f FILE".to_owned(),
+    };
+    let _ = writeln!(out, "\nNext, check what applying would do: kflare plan {source}");
+    out
+}
+
+pub(super) fn notes(notes: &[String]) -> String {
+    let body: String = notes.iter().map(|note| format!("Note: {}.\n", harmless(note))).collect();
+    if body.is_empty() { body } else { format!("\n{body}") }
+}
+
+/// Lists everything that has no manifest.
+pub(super) fn problems(inventory: &Inventory, arguments: &ExportArguments) -> String {
+    let mut skipped = Vec::new();
+    for object in &inventory.objects {
+        let State::Skipped(why) = &object.state else { continue };
+        let place = match inventory.zone_of(object).filter(|_| !object.kind().has_key()) {
+            Some(zone) => format!(" in {}", inventory.title(zone)),
+            None if object.kind().name == ZONE => " and everything in it".to_owned(),
+            None => {
+                inventory.lines.iter().map(|lines| format!(" ({})", lines.name(object.position))).collect()
+            }
+        };
+        skipped.push(format!(
+            "{} {}{place}: {}",
+            object.kind().name,
+            inventory.title(object),
+            cut(why, REASON_CHARACTERS)
+        ));
+    }
+    let mut unread: BTreeMap<(&str, &str), Vec<String>> = BTreeMap::new();
+    let relevant = inventory.relevant.borrow();
+    for Unread { list, parent, why } in
+        inventory.unread.iter().filter(|it| relevant.contains(it.list.kind.name))
+    {
+        let parent = parent.map(|at| &inventory.objects[at]).filter(|parent| parent.parent.is_some());
+        let variant = || Some(list.fields.values().next()?.as_str()?.to_owned());
+        let places = unread.entry((list.kind.name, why)).or_default();
+        places.extend(parent.map(|parent| inventory.title(parent)).or_else(variant));
+        places.dedup();
+    }
+    let unread = unread.into_iter().map(|((kind, why), places)| match places.is_empty() {
+        true => format!("{kind}: {why}"),
+        false => format!("{kind} in {}: {why}", places.join(", ")),
+    });
+    section("Skipped:", skipped)
+        + &section("Could not be read:", unread.collect())
+        + &left_out(inventory, arguments)
+}
+
+/// Lists what the flags exclude from an account, and what no kind covers.
+fn left_out(inventory: &Inventory, arguments: &ExportArguments) -> String {
+    if inventory.lines.is_some() {
+        return String::new();
+    }
+    let mut unselected: BTreeMap<&str, Vec<String>> = BTreeMap::new();
+    for object in inventory
+        .objects
+        .iter()
+        .filter(|it| it.state == State::Unselected && !it.kind().traits().is_part_of_parent)
+    {
+        unselected.entry(object.kind().name).or_default().push(inventory.title(object));
+    }
+    let unselected = unselected.iter().map(|(kind, titles)| format!("{kind} {}", titles.join(", ")));
+    let kinds = Vec::from_iter(kinds::KINDS.iter().filter(|it| !arguments.includes(it)).map(|it| it.name));
+    let kinds =
+        (!arguments.kinds.is_empty()).then(|| [kinds, vec!["rules in other phases"]].concat().join(", "));
+    let found = inventory.uncovered.iter().map(|(what, places)| format!("In {}: {what}", places.join(", ")));
+    section("Left out by --zone:", unselected.collect())
+        + &section("Left out by --kinds:", Vec::from_iter(kinds))
+        + &section("Not exported, because no kind or field covers it:", found.collect())
+        + &section("Not covered by kflare, and not read:", coverage::PRODUCTS.map(str::to_owned).into())
+}
+
+/// Prints the commands that create the missing Secrets. Each fails while its variables are not set.
+fn secrets(documents: &[Document], arguments: &ExportArguments) -> String {
+    let namespace = arguments.namespace.as_ref().map(|name| format!(" -n {name}")).unwrap_or_default();
+    let command = |(name, keys): &(String, Vec<String>)| {
+        let literal = |key: &String| {
+            format!(" --from-literal={key}=\"${{SECRET_{}:?}}\"", key.replace(['-', '.'], "_"))
+        };
+        format!(
+            "kubectl{namespace} create secret generic {name}{}",
+            keys.iter().map(literal).collect::<String>()
+        )
+    };
+    let token = documents.iter().filter_map(|document| document.kind.secret).map(|secret| {
+        let key = secret.default_key;
+        format!("kubectl -n {SECRET_NAMESPACE} create secret generic {SECRET_NAME} --from-literal={key}=\"${{CLOUDFLARE_API_TOKEN:?}}\"")
+    });
+    let workers = "Cloudflare does not reveal the secrets of Workers. Create these Secrets with their current values, \
+                   which kflare cannot check and will send with its next upload:";
+    section(
+        "The CloudflareAccount needs a token in this Secret, unless you have created it already:",
+        token.collect(),
+    ) + &section(workers, documents.iter().flat_map(|document| &document.secrets).map(command).collect())
+}
+
+fn section(heading: &str, lines: Vec<String>) -> String {
+    let body: String = lines.iter().map(|line| format!("  {}\n", harmless(line))).collect();
+    if body.is_empty() { body } else { format!("\n{heading}\n{body}") }
+}

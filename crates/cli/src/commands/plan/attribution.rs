@@ -1,0 +1,87 @@
+//! Separates the effects of the manifests from problems and drift that exist without them.
+//!
+//! For example, another team's blocked record in the same zone should not fail your plan. Such resources are found by
+//! comparing with a second plan of the unmodified cluster.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use kinds::listing::abridged;
+use plan::MemberId;
+
+use super::finding::{Finding, Findings};
+use super::overlay::Overlay;
+use super::phases;
+
+/// The maximum number of resources that the note lists.
+const SHOWN: usize = 5;
+
+/// The selected resources and all resources that they refer to, directly or indirectly.
+pub(super) fn concerned(overlay: &Overlay, wanted: &BTreeSet<MemberId>) -> BTreeSet<MemberId> {
+    let objects: BTreeMap<MemberId, _> = overlay
+        .world
+        .objects
+        .iter()
+        .map(|(kind, resource)| (MemberId::new(kind, resource.key()), (kind, resource)))
+        .collect();
+    let mut reached = wanted.clone();
+    let mut open: Vec<MemberId> = reached.iter().cloned().collect();
+    while let Some(member) = open.pop() {
+        let Some((kind, resource)) = objects.get(&member) else { continue };
+        let targets =
+            kind.references.iter().flat_map(|it| it.targets(resource).map(move |(_, key)| (it, key)));
+        for (reference, key) in targets {
+            let above = MemberId { kind: reference.kind, key };
+            if reached.insert(above.clone()) {
+                open.push(above);
+            }
+        }
+    }
+    reached
+}
+
+/// The resources outside `concerned` that have changes, are blocked or are paused.
+pub(super) fn others(findings: &Findings, concerned: &BTreeSet<MemberId>) -> BTreeSet<MemberId> {
+    let restless = findings.objects.iter().filter(|object| !object.is_at_rest());
+    restless.map(|object| object.member.clone()).filter(|member| !concerned.contains(member)).collect()
+}
+
+/// Moves those of `others` that have the same result in `before`, the plan without the manifests, to `findings.apart`.
+/// Drops the writes that are only for them.
+pub(super) fn set_apart(findings: &mut Findings, others: &BTreeSet<MemberId>, before: Findings) {
+    let before: BTreeMap<MemberId, Finding> = {
+        findings.reads += before.reads;
+        before.objects.into_iter().map(|object| (object.member.clone(), object)).collect()
+    };
+    let is_apart = |object: &Finding| {
+        others.contains(&object.member)
+            && before.get(&object.member).is_some_and(|then| is_same(object, then))
+    };
+    let (apart, objects) = std::mem::take(&mut findings.objects).into_iter().partition(is_apart);
+    (findings.objects, findings.apart) = (objects, apart);
+    let apart: BTreeSet<&MemberId> = findings.apart.iter().map(|object| &object.member).collect();
+    findings.acts.retain(|act| !act.parts.iter().all(|part| apart.contains(&part.member)));
+    findings.phases.retain(|phase| phases::is_written(phase, &findings.acts));
+    findings.notes.extend(note(&findings.apart));
+}
+
+/// Whether both have the same actions, blocking reason and paused state. Messages are not compared, because they may
+/// contain counts.
+fn is_same(now: &Finding, then: &Finding) -> bool {
+    let reason = |object: &Finding| object.blocker.as_ref().map(|blocker| blocker.reason.clone());
+    now.actions == then.actions
+        && reason(now) == reason(then)
+        && now.paused.is_some() == then.paused.is_some()
+}
+
+fn note(apart: &[Finding]) -> Option<String> {
+    let shown = abridged(apart.iter().map(|object| &object.member), SHOWN, ", ");
+    let (are, them) = match apart.len() {
+        0 => return None,
+        1 => ("is left out, because it is blocked, paused or out of sync even without these manifests", "it"),
+        _ => (
+            "are left out, because they are blocked, paused or out of sync even without these manifests",
+            "them",
+        ),
+    };
+    Some(format!("{shown} {are}; kflare plan --all shows {them}"))
+}

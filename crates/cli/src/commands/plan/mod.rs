@@ -1,0 +1,299 @@
+//! The `kflare plan` command: shows what the operator would change if the given manifests were applied or deleted.
+//!
+//! It reads the cluster (`inventory`), merges the manifests over it (`overlay`), runs the operator's reconcile logic as
+//! a dry run (`operator::preview`), groups the result by resource (`finding`) and prints it (`text`, `json`,
+//! `markdown`). It sends no request that changes Kubernetes or Cloudflare.
+
+mod action;
+mod annotations;
+mod arguments;
+mod attribution;
+mod exported;
+mod fields;
+mod finding;
+mod json;
+mod losses;
+mod markdown;
+mod notes;
+mod overlay;
+mod phase_table;
+mod phases;
+mod risks;
+pub(crate) mod routing_inputs;
+mod settings;
+#[cfg(test)]
+pub(crate) mod tests;
+mod text;
+pub(crate) mod titles;
+
+use std::collections::BTreeSet;
+use std::io::{self, Write};
+use std::process::ExitCode;
+use std::sync::Arc;
+
+use anyhow::Context;
+use futures::future::LocalBoxFuture;
+use harness::scenario::ObjectName;
+use jiff::Timestamp;
+use kinds::Key;
+use operator::cache::scope::EVERYWHERE;
+use operator::preview::{Extent, RoutingObjects, Scope, World, preview};
+use operator::telemetry::log;
+use operator::{Config, Transport};
+use plan::MemberId;
+use plan::routing::source::gateway::objects::GATEWAY;
+use serde_json::Value;
+
+pub use self::arguments::{Output, PlanArguments};
+use self::finding::Findings;
+use self::overlay::{Intent, Layer, OverlayError};
+use self::routing_inputs::IngressInputs;
+use self::settings::Settings;
+use crate::cloudflare::TOKEN;
+use crate::cloudflare::calls::Calls;
+use crate::cluster;
+use crate::flags::cloudflare_url;
+use crate::manifest::{self, Manifest};
+use crate::output::progress::{Progress, ProgressHandle};
+use crate::output::style::Style;
+use crate::output::{format, terminal};
+use crate::preview::inventory::Inventory;
+use crate::preview::routes::IngressPlan;
+use crate::preview::routing_objects::{self, Live, Overlaid};
+
+/// The exit code when there are, or may be, changes and no resource is blocked.
+const CHANGES: u8 = 2;
+
+/// The exit code when a resource is blocked.
+const BLOCKED: u8 = 1;
+
+/// Computes the plan, prints it and returns the exit code.
+///
+/// # Errors
+/// Fails if the arguments or manifests are invalid, or if the cluster or Cloudflare cannot be read.
+pub fn execute(arguments: &PlanArguments) -> anyhow::Result<ExitCode> {
+    arguments.check()?;
+    log::begin(log::Level::Error, log::Format::Text);
+    let runtime = tokio::runtime::Runtime::new().context("cannot start the runtime")?;
+    let progress = Progress::begin("reading manifests");
+    let findings = runtime.block_on(plan(arguments, &progress));
+    drop(progress);
+    // A lookup in the system's DNS resolver cannot be cancelled, so do not wait for it.
+    runtime.shutdown_background();
+    let mut findings = findings?;
+    if arguments.fail_on_data_loss {
+        findings.refuse_data_loss();
+    }
+    let text = match arguments.output {
+        Output::Text => {
+            let colour = terminal::wants_colour(&io::stdout());
+            let columns = terminal::size().map(|(columns, _)| columns);
+            text::render(&findings, Style { colour, verbose: arguments.verbose, columns })
+        }
+        Output::Markdown => markdown::render(&findings, arguments.verbose),
+        Output::Json => format::json(&json::render(&findings)),
+        Output::Yaml => format::yaml(&json::render(&findings))?,
+    };
+    io::stdout().lock().write_all(text.as_bytes()).context("cannot write to standard output")?;
+    Ok(exit_code(&findings))
+}
+
+fn exit_code(findings: &Findings) -> ExitCode {
+    if findings.is_blocked() || findings.is_refused {
+        ExitCode::from(BLOCKED)
+    } else if findings.is_at_rest() {
+        ExitCode::SUCCESS
+    } else {
+        ExitCode::from(CHANGES)
+    }
+}
+
+async fn plan(arguments: &PlanArguments, progress: &Progress) -> anyhow::Result<Findings> {
+    let manifests = manifest::read(&arguments.filename, &arguments.manifests)?;
+    let cloudflare = cloudflare_url::transport(&arguments.cloudflare_api_url)?;
+    let inventory = if arguments.no_cluster {
+        None
+    } else {
+        let (kubeconfig, context) = (arguments.kubeconfig.as_deref(), arguments.context.as_deref());
+        let (client, server) = cluster::connect(kubeconfig, context).await?;
+        progress.set_message(|| format!("connecting to the API server {server}"));
+        Some(inventory(&manifests, client, server, &progress.handle()).await?)
+    };
+    progress.set_message(|| format!("validating and merging {} manifests", manifests.len()));
+    let calls = Arc::new(Calls::default());
+    let watched = calls.watch(cloudflare, progress.handle());
+    let findings = planned_with(arguments, manifests, inventory.as_ref(), watched).await?;
+    calls.check(&arguments.cloudflare_api_url)?;
+    Ok(findings)
+}
+
+/// Plans with the operator's settings.
+async fn planned_with(
+    arguments: &PlanArguments,
+    manifests: Vec<Manifest>,
+    inventory: Option<&Inventory>,
+    cloudflare: Transport,
+) -> anyhow::Result<Findings> {
+    let is_about_ingresses =
+        routing_objects::is_asked_for(&manifests) || !arguments.url.is_empty() || arguments.prune;
+    let Settings { config, notes, has_deployment } =
+        Settings::read(arguments, inventory, is_about_ingresses).await?;
+    let token = std::env::var(TOKEN).ok().filter(|token| !token.is_empty());
+    let question = PlanRequest {
+        manifests,
+        intent: if arguments.delete { Intent::Delete } else { Intent::Apply },
+        prune: arguments.selector.as_ref().filter(|_| arguments.prune),
+        all: arguments.all,
+        namespace: arguments.namespace.as_deref(),
+        token: token.as_deref(),
+        urls: &arguments.url,
+        validates_rules: arguments.validate_rules,
+        has_deployment,
+    };
+    let findings = find(question, inventory, cloudflare, &config, operator::clock::now()).await;
+    let mut findings = findings.map_err(|error| match error {
+        // Unwrap the error, so that the code that prints it can downcast it and show its hint.
+        OverlayError::Cluster(error) => anyhow::Error::new(error),
+        error => anyhow::Error::new(error),
+    })?;
+    findings.notes.extend(notes);
+    Ok(findings)
+}
+
+/// Reads the cluster. The CRDs of the core kinds and of the manifests' kinds must be installed, unless the manifests
+/// have none of kflare's kinds and there are Ingresses or Gateways to plan.
+async fn inventory(
+    manifests: &[Manifest],
+    client: kube::Client,
+    server: String,
+    handle: &ProgressHandle,
+) -> Result<Inventory, cluster::ClusterError> {
+    let is_ours = |manifest: &Manifest| manifest.object["apiVersion"] == kinds::names::API_VERSION;
+    let ours = manifests.iter().filter(|manifest| is_ours(manifest));
+    let kinds: BTreeSet<&str> = ours.filter_map(|manifest| manifest.object["kind"].as_str()).collect();
+    if !(routing_objects::is_asked_for(manifests) && kinds.is_empty()) {
+        match Inventory::read(client.clone(), server.clone(), handle).await {
+            Err(error @ cluster::ClusterError::MissingCrds(_)) if kinds.is_empty() => {
+                let live = Live::read(&client, &server, &EVERYWHERE, handle).await;
+                let gateways = cluster::list::watched(&client, &server, GATEWAY, &EVERYWHERE);
+                if !live.is_ok_and(|live| Overlaid::over(live).has_ingresses())
+                    && gateways.await.unwrap_or_default().is_empty()
+                {
+                    return Err(error);
+                }
+            }
+            read => return read?.covering(&kinds),
+        }
+    }
+    Inventory::read_for_ingresses(client, server, &EVERYWHERE, handle).await
+}
+
+/// Runs the `plan` step of a scenario. Returns the text that `kflare plan` would print for one resource and the
+/// resources related to it.
+pub fn for_scenario(
+    clients: (kube::Client, Transport, Config),
+    now: Timestamp,
+    object: &ObjectName,
+) -> LocalBoxFuture<'_, anyhow::Result<String>> {
+    Box::pin(within(clients, now, object))
+}
+
+async fn within(
+    (client, cloudflare, config): (kube::Client, Transport, Config),
+    now: Timestamp,
+    object: &ObjectName,
+) -> anyhow::Result<String> {
+    let inventory = Inventory::read(client, "the sandbox".to_owned(), &ProgressHandle::default()).await?;
+    let mut overlay = Layer::new(Some(&inventory), now)?.over(Vec::new(), Intent::Apply, None).await?;
+    let kind = kinds::kind(&object.resource.kind)
+        .with_context(|| format!("cannot plan resources of kind {}", object.resource.kind))?;
+    let member = MemberId::new(kind, Key::new(object.namespace.clone(), object.name.clone()));
+    let scope = Scope::Around([member].into());
+    let before = std::mem::take(&mut overlay.world);
+    let preview = preview(Some(inventory.client.clone()), cloudflare, before, &scope, &config).await;
+    Ok(text::changes(&Findings::of(preview, &overlay), Style::default()))
+}
+
+/// The inputs of a plan.
+struct PlanRequest<'q> {
+    manifests: Vec<Manifest>,
+    intent: Intent,
+    /// The label selector of the objects that are deleted unless a manifest defines them (`--prune`).
+    prune: Option<&'q Value>,
+    /// Whether to plan every resource in the cluster (`--all`).
+    all: bool,
+    /// The namespace for the manifests (`--namespace`).
+    namespace: Option<&'q str>,
+    /// The API token to use for accounts whose Secret is not among the manifests.
+    token: Option<&'q str>,
+    /// The URLs to match against the tunnel rules (`--url`).
+    urls: &'q [String],
+    /// Whether Cloudflare validates new and changed rules (`--validate-rules`).
+    validates_rules: bool,
+    /// Whether the settings are all those of the operator, so that a missing default tunnel is no missing flag.
+    has_deployment: bool,
+}
+
+/// Merges the manifests over the cluster's objects and runs the dry run.
+async fn find(
+    question: PlanRequest<'_>,
+    inventory: Option<&Inventory>,
+    cloudflare: Transport,
+    config: &Config,
+    now: Timestamp,
+) -> Result<Findings, OverlayError> {
+    let IngressInputs { live, extent, unread, is_lacking, unread_gateways } =
+        IngressInputs::read(&question, inventory, config).await?;
+    let layer = Layer::new(inventory, now)?
+        .within(question.namespace)
+        .pruning(question.prune)
+        .with_traffic(live, config.routing.as_ref());
+    let mut overlay = layer.over(question.manifests, question.intent, question.token).await?;
+    let config = &settings::covering(config, &mut overlay);
+    let mut laid = overlay.traffic.take();
+    // Also plan the Ingresses that are deleted with their namespace or whose Service changes, as if the manifests
+    // contained them.
+    let names_ingresses = laid.as_ref().is_some_and(|laid| !laid.named.is_empty());
+    let extent = if extent == Extent::OwnershipOnly && names_ingresses { Extent::Hosts } else { extent };
+    let mut wanted: BTreeSet<MemberId> = overlay.named.keys().chain(&overlay.readers).cloned().collect();
+    if let (Some(laid), Some(ingress)) = (&mut laid, &config.routing) {
+        if inventory.is_none() {
+            overlay.notes.extend(laid.assume_class(ingress));
+        }
+        if extent != Extent::OwnershipOnly {
+            wanted.extend(laid.pending_tunnels(ingress, &overlay.world.objects));
+        }
+    }
+    // Ingresses that could not be read are unknown, which differs from there being none.
+    let unknown = unread.as_ref().map(|_| RoutingObjects::default());
+    overlay.world.traffic = laid.as_ref().map(|laid| laid.traffic(extent)).or(unknown);
+    overlay.notes.extend(unread.into_iter().chain(unread_gateways));
+    let concerned = attribution::concerned(&overlay, &wanted);
+    let scope = if question.all { Scope::Everything } else { Scope::Around(wanted) };
+    let world = World { validates_rules: question.validates_rules, ..std::mem::take(&mut overlay.world) };
+    let client = inventory.map(|inventory| inventory.client.clone());
+    let mut found = preview(client.clone(), cloudflare.clone(), world, &scope, config).await;
+    let routes = found.routes.take();
+    let mut findings = Findings { lacks_ingresses: is_lacking, ..Findings::of(found, &overlay) };
+    if let Some((laid, ingress)) =
+        laid.as_ref().zip(config.routing.as_ref()).filter(|_| !question.has_deployment)
+    {
+        let note = laid.omitted(ingress).filter(|_| question.all);
+        findings.omits_ingresses = note.is_some() || laid.affects_unnamed_tunnel(ingress);
+        findings.notes.extend(note);
+    }
+    let others = attribution::others(&findings, &concerned);
+    if !question.all && inventory.is_some() && !others.is_empty() {
+        let mut before = Layer::new(inventory, now)?.over(Vec::new(), Intent::Apply, None).await?;
+        before.world.traffic = laid.as_ref().map(Overlaid::before);
+        let world = World { validates_rules: question.validates_rules, ..std::mem::take(&mut before.world) };
+        let found = preview(client, cloudflare, world, &Scope::Around(others.clone()), config).await;
+        attribution::set_apart(&mut findings, &others, Findings::of(found, &before));
+    }
+    findings.note_doubts();
+    if let (Some(routes), Some(laid)) = (routes, laid) {
+        let (all, urls, named) = (question.all, question.urls.to_vec(), laid.named);
+        findings.add_ingress_plan(IngressPlan { routes, named, all, urls, has_cluster: inventory.is_some() });
+    }
+    Ok(findings)
+}

@@ -1,0 +1,83 @@
+//! Builds the notes that a plan prints about repeated, oversized and risky manifests, and about unread kinds.
+
+use kinds::{Kind, Resource, names};
+use plan::MemberId;
+
+use crate::manifest::{Location, Manifest, apply, validation};
+use crate::preview::inventory::Unlisted;
+use crate::preview::routing_objects::kind_of;
+
+/// The note for a resource that several manifests define.
+pub(super) fn repeated(title: &str, places: &[Location]) -> Option<String> {
+    let (last, others) = places.split_last().filter(|(_, others)| !others.is_empty())?;
+    let others: Vec<String> = others.iter().map(Location::short).collect();
+    Some(format!(
+        "{title} is defined in {} and {}; the last definition is used",
+        others.join(", "),
+        last.short()
+    ))
+}
+
+/// The note for a manifest that a plain `kubectl apply` would reject because of its size.
+pub(super) fn too_large(manifest: &Manifest) -> Option<String> {
+    apply::is_too_large(&manifest.object).then(|| {
+        format!(
+            "{} is too large for a client-side apply; use `kubectl apply --server-side`",
+            manifest.title()
+        )
+    })
+}
+
+/// The note for the first manifest with an unrendered variable, which the plan takes literally. Other kinds, such as
+/// ConfigMaps, often contain scripts with the same syntax.
+pub(super) fn unrendered(manifests: &[Manifest]) -> Option<String> {
+    let planned = manifests.iter().filter(|it| validation::is_ours(it) || kind_of(it).is_some());
+    planned
+        .filter_map(Manifest::unrendered)
+        .map(|(location, hint)| format!("{}: {hint}", location.short()))
+        .next()
+}
+
+/// The note for a manifest that removes the protection from deletion, which is not a change in Cloudflare yet.
+pub(super) fn no_longer_retained(member: &MemberId, before: &Resource, after: &Resource) -> Option<String> {
+    let is_retained = |it: &Resource| it.annotation(names::DELETION_POLICY) == Some("retain");
+    (is_retained(before) && !is_retained(after)).then(|| {
+        format!(
+            "{member} loses {}: retain, which keeps its object if the resource is deleted",
+            names::DELETION_POLICY
+        )
+    })
+}
+
+/// The reason why Cloudflare may refuse a write that the dry run assumes to succeed.
+pub(super) fn doubt(kind: &Kind, before: Option<&Resource>, after: &Resource) -> Option<String> {
+    let failure = before.and_then(|before| current_failure(kind, before, after));
+    failure.or_else(|| (kind.hooks.messages.likely_refused)(&after.spec).map(str::to_owned))
+}
+
+/// The failure of a resource whose spec and way of adoption stay the same. The dry run checks references itself.
+fn current_failure(kind: &Kind, before: &Resource, after: &Resource) -> Option<String> {
+    let is_unchanged = before.spec == after.spec
+        && before.observed_generation() == Some(before.metadata.generation)
+        && [names::ADOPTION_POLICY, names::ADOPT_ID, names::MANAGEMENT_POLICY, names::PAUSED]
+            .iter()
+            .all(|key| before.annotation(key) == after.annotation(key));
+    let references = kind.references.iter().flat_map(|it| [it.not_found, it.not_ready]);
+    let mut checked = references.chain(kind.inputs.iter().flat_map(|it| [it.not_found, it.key_missing]));
+    let is_failing = before.ready() == Some("False") && !checked.any(|reason| before.has_reason(reason));
+    let condition = before.condition().filter(|_| is_unchanged && is_failing)?;
+    let (reason, message) = (condition["reason"].as_str()?, condition["message"].as_str()?);
+    Some(format!("currently fails with {reason}, and may fail again: {}", message.trim_end_matches('.')))
+}
+
+/// The note for installed kinds that the user may not list, if there are any.
+pub(super) fn forbidden(unlisted: &[Unlisted]) -> Option<String> {
+    let names: Vec<&str> = unlisted.iter().filter(|it| it.is_installed).map(|it| it.kind.name).collect();
+    (!names.is_empty()).then(|| {
+        format!(
+            "no permission to list {}, so the plan leaves out those resources, and cannot show a deletion that waits \
+             for them; apply deploy/rbac/view.yaml of this version",
+            names.join(", ")
+        )
+    })
+}

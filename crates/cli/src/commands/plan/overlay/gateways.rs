@@ -1,0 +1,118 @@
+//! Adds what follows from Gateway API manifests outside the dry run: other controllers accept routes, kflare creates a
+//! Gateway's Tunnel, and the garbage collector deletes it.
+
+use kinds::names::gateway::PUBLISH_THROUGH;
+use kinds::names::routing::PARAMETERS_KIND;
+use kinds::{Key, Resource};
+use plan::MemberId;
+use plan::routing::model::config::RoutingConfig;
+use plan::routing::model::watched::Watched;
+use plan::routing::source::Topology;
+use plan::routing::source::gateway::objects::{GATEWAY, GATEWAY_CLASS, HTTP_ROUTE};
+use plan::routing::source::gateway::{preview, tunnel_manifest};
+use serde_json::json;
+
+use super::{Layer, OverlayError};
+use crate::cluster::gateways::crd;
+use crate::commands::plan::routing_inputs::CHART_CLASS;
+use crate::manifest::Manifest;
+use crate::preview::routing_objects::{Overlaid, kind_of, owner_key};
+
+impl Layer<'_> {
+    /// Prepares the admission of Gateway API manifests. Only the cluster's own CRDs can validate and default them.
+    pub(super) async fn install_gateway_crds(&mut self, manifests: &[Manifest]) -> Result<(), OverlayError> {
+        if !self.overlay.traffic.as_ref().is_some_and(|laid| laid.covers(GATEWAY)) {
+            return Ok(());
+        }
+        self.admission.install(&harness::world::gateway::CRDS).map_err(OverlayError::Crds)?;
+        let Some(cluster) = self.cluster else { return Ok(()) };
+        let is_given = |of: &Watched| manifests.iter().filter_map(kind_of).any(|it| it.kind == of.kind);
+        for of in Watched::all().filter(|of| of.is_optional).filter(is_given) {
+            let found = crd(&cluster.client, &cluster.server, of).await;
+            if found.is_none_or(|found| self.admission.install(&[found]).is_err()) {
+                self.overlay
+                    .notes
+                    .push(format!("{} are not validated, because their CRD could not be read", of.plural));
+            }
+        }
+        Ok(())
+    }
+
+    /// Runs once all manifests are merged.
+    pub(super) fn complete_gateways(&mut self) {
+        let Some(routing) = self.routing else { return };
+        let Some(mut laid) = self.overlay.traffic.take_if(|laid| laid.covers(GATEWAY)) else { return };
+        if self.cluster.is_none() {
+            self.overlay.notes.extend(assume_class(&mut laid, routing));
+        }
+        let mut topology =
+            Topology::of(routing, &laid.objects).with_namespaces(self.overlay.world.namespaces.clone());
+        let bare = |it: &Resource| Resource { metadata: it.metadata.clone(), ..Resource::default() };
+        topology.set_parameters(self.objects.values().map(|(kind, it)| (kind.name, bare(it))));
+        for owner in laid.named.keys() {
+            let name = (owner.kind, owner.key());
+            let Some(object) = laid.objects.get_mut(&name).filter(|it| !it.is_deleting()) else { continue };
+            if owner.kind == GATEWAY.kind {
+                self.overlay.notes.extend(preview::gateway_note(object, &topology));
+            } else if owner.kind == HTTP_ROUTE.kind {
+                let is_changed = |key: &Key| {
+                    laid.changed.contains(&name) || laid.changed.contains(&(GATEWAY.kind, key.clone()))
+                };
+                for gateway in preview::assume_accepted(object, &topology, is_changed) {
+                    self.overlay.notes.push(format!(
+                        "assuming that the controller of Gateway {gateway} accepts HTTPRoute {owner}"
+                    ));
+                }
+                self.overlay.notes.extend(preview::route_notes(object, &topology));
+            }
+        }
+        self.own_tunnels(&laid, &topology);
+        self.overlay.traffic = Some(laid);
+    }
+
+    fn own_tunnels(&mut self, laid: &Overlaid, topology: &Topology) {
+        let Some(kind) = kinds::kind(PARAMETERS_KIND) else { return };
+        for manifest in topology.gateways().filter_map(|gateway| tunnel_manifest(gateway, topology)) {
+            let Ok(tunnel) = serde_json::from_value::<Resource>(manifest) else { continue };
+            let member = MemberId::new(kind, tunnel.key());
+            let mut tunnel = self.merge_into_existing(&member, tunnel);
+            tunnel.metadata.generation = 1;
+            if self.cluster.is_none() {
+                self.assume(&member, &mut tunnel);
+                self.overlay.world.namespaces.entry(member.key.namespace.to_string()).or_default();
+            }
+            let location = laid.named.get(&owner_key(GATEWAY, tunnel.key()));
+            self.overlay.named.extend(location.map(|it| (member.clone(), it.clone())));
+            self.objects.insert(member, (kind, tunnel));
+        }
+        for (owner, location) in laid.named.iter().filter(|(owner, _)| owner.kind == GATEWAY.kind) {
+            let member = MemberId::new(kind, owner.key());
+            if laid.objects.get(&(owner.kind, owner.key())).is_none_or(Resource::is_deleting)
+                && let Some(gateway) = laid.in_cluster(GATEWAY, &member.key)
+                && self
+                    .objects
+                    .get(&member)
+                    .is_some_and(|(_, tunnel)| preview::is_deleted_with(tunnel, &gateway))
+            {
+                self.end(&member, location.clone());
+            }
+        }
+    }
+}
+
+/// For `--no-cluster`: adds the chart's class if a Gateway uses it and no manifest defines it. Returns a note if it did.
+fn assume_class(laid: &mut Overlaid, routing: &RoutingConfig) -> Option<String> {
+    let name = (GATEWAY_CLASS.kind, Key::new("", CHART_CLASS));
+    let uses = |it: &Resource| {
+        it.spec["gatewayClassName"] == CHART_CLASS || it.annotation(PUBLISH_THROUGH) == Some(CHART_CLASS)
+    };
+    if laid.objects.contains_key(&name) || !laid.objects.values().any(uses) {
+        return None;
+    }
+    let class = laid.objects.entry(name).or_default();
+    class.spec = json!({ "controllerName": routing.sources.gateway_controller });
+    CHART_CLASS.clone_into(&mut class.metadata.name);
+    Some(format!(
+        "GatewayClass {CHART_CLASS} is not among the manifests; assuming that it uses the default tunnel"
+    ))
+}

@@ -1,0 +1,72 @@
+//! Deletes the cluster's objects that match the selector of `--prune` and that no manifest defines.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use kinds::Key;
+use kinds::table::Scope;
+use plan::MemberId;
+use plan::model::access::selects;
+use serde_json::Value;
+
+use super::Layer;
+use crate::manifest::{Location, Manifest, validation};
+use crate::preview::routing_objects::{key_of, kind_of};
+
+/// The kind and key of each object that the manifests define.
+pub(super) type Defined = BTreeSet<(String, Key)>;
+
+const NAMESPACE: &str = "Namespace";
+
+/// Returns a manifest's entry in [`Defined`]. Another project's kind of the same name gets one that matches nothing.
+pub(super) fn name_of(manifest: &Manifest) -> (String, Key) {
+    let (kind, key) = (manifest.object["kind"].as_str().unwrap_or_default(), key_of(manifest));
+    let scope = match kind_of(manifest) {
+        Some(of) => of.scope,
+        None if super::is(manifest, "v1", NAMESPACE) => Scope::Cluster,
+        None => match kinds::kind(kind).filter(|_| validation::is_ours(manifest)) {
+            Some(kind) => kind.scope,
+            None => return Default::default(),
+        },
+    };
+    // kustomize gives a namespace to every kind that it does not know to be cluster-scoped.
+    (kind.to_owned(), if scope == Scope::Cluster { Key::new("", key.name) } else { key })
+}
+
+impl<'c> Layer<'c> {
+    /// Sets the label selector of the objects to prune.
+    pub(in crate::commands::plan) fn pruning(self, selector: Option<&'c Value>) -> Self {
+        Self { prune: selector, ..self }
+    }
+
+    pub(super) fn prune(&mut self, defined: &Defined) {
+        let Some(selector) = self.prune else { return };
+        let (only, mut has_match) = (self.namespace.clone(), false);
+        let mut is_pruned = |kind: &str, key: &Key, labels: &BTreeMap<String, String>| {
+            let is_in_scope =
+                key.namespace.is_empty() || only.as_ref().is_none_or(|only| *only == key.namespace);
+            let is_selected = is_in_scope && selects(selector, labels);
+            has_match |= is_selected;
+            is_selected && !defined.contains(&(kind.to_owned(), key.clone()))
+        };
+        let resources =
+            self.overlay.before.iter().filter(|(id, it)| is_pruned(id.kind, &id.key, &it.metadata.labels));
+        let resources: Vec<MemberId> = resources.map(|(id, _)| id.clone()).collect();
+        for member in resources {
+            self.end(&member, Location::PRUNED);
+        }
+        if let Some(laid) = &mut self.overlay.traffic {
+            laid.prune(&mut is_pruned, self.now);
+        }
+        for (name, labels) in self.cluster.iter().flat_map(|cluster| &cluster.namespaces).collect::<Vec<_>>()
+        {
+            if is_pruned(NAMESPACE, &Key::new("", name), labels) {
+                self.overlay.notes.push(format!("Namespace {name} is pruned, with everything in it"));
+                self.delete_namespace(name, &Location::PRUNED);
+            }
+        }
+        if !has_match {
+            let note = "no object in the cluster matches --selector, so nothing is pruned; check its labels";
+            self.overlay.notes.push(note.to_owned());
+        }
+    }
+}

@@ -1,0 +1,38 @@
+//! Finds the planned writes that publish stored data, or that make Cloudflare delete it later.
+
+use kinds::{Kind, Resource};
+use serde_json::Value;
+
+use super::action::Action;
+
+/// The warnings about the create or update of one object.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(super) struct Risks {
+    pub(super) published: Option<String>,
+    pub(super) expiring: Vec<String>,
+}
+
+impl Risks {
+    pub(super) fn of(kind: &Kind, resource: &Resource, actions: &[Action]) -> Self {
+        let mut risks = Self::default();
+        for action in actions {
+            let (written, diffs) = match action {
+                Action::Create(body, more) => (body, more),
+                Action::Change(diffs) => {
+                    (&Value::from_iter(diffs.iter().map(|it| (it.field, it.to.clone()))), diffs)
+                }
+                _ => continue,
+            };
+            risks.published = risks.published.or((kind.hooks.messages.publishes)(&resource.spec, written));
+            risks
+                .expiring
+                .extend(diffs.iter().flat_map(|diff| (kind.hooks.messages.expires)(&diff.from, &diff.to)));
+        }
+        risks
+    }
+
+    pub(super) fn lines(&self) -> Vec<String> {
+        let expiring = self.expiring.iter().map(|what| format!("Cloudflare will delete {what}."));
+        self.published.iter().cloned().chain(expiring).collect()
+    }
+}

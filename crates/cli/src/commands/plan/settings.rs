@@ -1,0 +1,105 @@
+//! Builds the configuration of a plan's dry run from the operator's settings.
+
+use std::sync::Arc;
+
+use clap::ValueEnum;
+use operator::Config;
+use operator::cache::scope::Scope;
+use plan::model::message::listed;
+
+use super::PlanArguments;
+use super::overlay::Overlay;
+use crate::cluster::ClusterError;
+use crate::cluster::installation::{OperatorSettings, Search, Secrets};
+use crate::flags::controllers::Controller;
+use crate::preview::inventory::Inventory;
+
+pub(super) struct Settings {
+    pub(super) config: Box<Config>,
+    /// They say which operator was found, and where the plan differs from it.
+    pub(super) notes: Vec<String>,
+    /// Whether the operator's Deployment was found, and its default tunnel is known.
+    pub(super) has_deployment: bool,
+}
+
+impl Settings {
+    pub(super) async fn read(
+        arguments: &PlanArguments,
+        cluster: Option<&Inventory>,
+        is_about_ingresses: bool,
+    ) -> anyhow::Result<Self> {
+        let (namespace, overrides) = (arguments.operator_namespace.as_str(), &arguments.overrides);
+        let search = Search::Nearest(overrides.has("operator_namespace").then_some(namespace));
+        let found = match cluster {
+            None => OperatorSettings::of_flags(namespace, overrides, "")?,
+            Some(it) => {
+                match OperatorSettings::find((&it.client, &it.server), search, overrides, Secrets::Read).await
+                {
+                    // A plan is still useful beside several operators, or beside one of another version.
+                    Err(error) if !error.is::<ClusterError>() => {
+                        OperatorSettings::of_flags(namespace, overrides, &format!("{error:#}"))?
+                    }
+                    found => found?,
+                }
+            }
+        };
+        let has_deployment = found.deployment.is_some() && found.unread_tunnel.is_none();
+        let routing =
+            found.flags.ingress.dry_run_config(&found.namespace, is_about_ingresses && !has_deployment)?;
+        let mut notes =
+            Vec::from_iter(cluster.map(|_| found.summary.replace("--namespace", "--operator-namespace")));
+        notes.extend(
+            found
+                .problems
+                .iter()
+                .chain(&found.unread)
+                .map(|it| format!("the plan lacks some of its settings: {it}")),
+        );
+        if is_about_ingresses && routing.flags.is_none() {
+            notes.push(
+                "it has no default tunnel, so it serves only the classes that name a Tunnel".to_owned(),
+            );
+        }
+        let lacked = [Controller::Resources, Controller::Ingress].into_iter().filter(|it| found.lacks(*it));
+        notes.extend(lacked.filter_map(|it| it.to_possible_value()).map(|it| {
+            format!("its --controllers lack {}, so it does not make those changes", it.get_name())
+        }));
+        let mut config = Box::new(found.config(routing));
+        // Users preview the end of observing this way, and the operator's log sends them here for its writes.
+        if config.settings.observes_only && !arguments.scope.observe_only {
+            Arc::make_mut(&mut config.settings).observes_only = false;
+            notes.push(
+                "it only observes, so the plan shows what it would do without --observe-only".to_owned(),
+            );
+        }
+        Ok(Self { config, notes, has_deployment })
+    }
+}
+
+/// Drops the operator's scope, with a note, if the manifests reach beyond it. Another operator may apply those, so they
+/// must not seem to change nothing.
+pub(super) fn covering(config: &Config, overlay: &mut Overlay) -> Box<Config> {
+    let mut config = Box::new(config.clone());
+    let excluded = overlay.world.objects.iter().filter(|(kind, it)| {
+        !(config.scope.has_namespace(&it.metadata.namespace) && config.scope.includes(kind, it))
+    });
+    let resources = excluded
+        .map(|(kind, it)| plan::MemberId::new(kind, it.key()))
+        .filter(|it| overlay.named.contains_key(it));
+    let routes = overlay
+        .traffic
+        .iter()
+        .flat_map(|it| it.named.keys())
+        .filter(|it| !config.scope.has_namespace(&it.namespace));
+    let outside =
+        Vec::from_iter(resources.chain(routes.map(plan::OwnerKey::member)).map(|it| it.to_string()));
+    if !outside.is_empty() {
+        config.scope = Scope::default();
+        Arc::make_mut(&mut config.settings).secret_namespaces.clear();
+        overlay.notes.push(format!(
+            "the operator does not watch {}, so the plan assumes one that watches everything; select another with --operator-namespace and --leader-election-id",
+            listed(&outside)
+        ));
+    }
+    config
+}

@@ -1,0 +1,221 @@
+//! Tests plans of native and published Gateways. The tests of other commands share the manifests.
+
+use expect_test::expect;
+use harness::world::GatewayApi;
+use serde_json::json;
+
+use super::ingresses::{SHOP, furnish, shows};
+use super::*;
+
+/// The parameters of a class that gives each Gateway a Tunnel.
+pub(crate) const PER_GATEWAY: &str =
+    ", parametersRef: {group: kflare.dev, kind: CloudflareAccount, name: main}";
+
+const SERVICE: &str =
+    "---\napiVersion: v1\nkind: Service\nmetadata: {name: origin}\nspec: {ports: [{port: 80}]}\n";
+
+pub(crate) fn options() -> Options {
+    Options { ingress: Some(String::new()), gateway: GatewayApi::On, ..Options::default() }
+}
+
+pub(crate) fn denying_gateways(world: &World) -> kube::Client {
+    cluster::optional::tests::denying(world, |path| path.contains("gateway.networking.k8s.io/v1/"))
+}
+
+fn object(kind: &str, name: &str, spec: &str) -> String {
+    format!(
+        "---\napiVersion: gateway.networking.k8s.io/v1\nkind: {kind}\nmetadata: {{name: {name}}}\nspec: {{{spec}}}\n"
+    )
+}
+
+fn class(parameters: &str) -> String {
+    object("GatewayClass", "cloudflare-tunnel", &format!("controllerName: kflare.dev/gateway{parameters}"))
+}
+
+fn gateway(name: &str, class: &str) -> String {
+    object(
+        "Gateway",
+        name,
+        &format!("gatewayClassName: {class}, listeners: [{{name: http, port: 80, protocol: HTTP}}]"),
+    )
+}
+
+pub(crate) fn route(name: &str, parent: &str) -> String {
+    let rules = "[{backendRefs: [{name: origin, port: 80}]}]";
+    object(
+        "HTTPRoute",
+        name,
+        &format!("parentRefs: [{{name: {parent}}}], hostnames: [{name}.example.com], rules: {rules}"),
+    )
+}
+
+/// Serves the route `web` of the native Gateway `edge`, and the route `shop` of the published Gateway `proxy`.
+pub(crate) async fn serve_both(world: &mut World, parameters: &str) {
+    furnish(world);
+    let proxy = "proxy, annotations: {kflare.dev/publish-through: cloudflare-tunnel, kflare.dev/origin-service: origin}";
+    let gateways = gateway("edge", "cloudflare-tunnel") + &gateway(proxy, "envoy");
+    apply(
+        world,
+        &(class(parameters) + SERVICE + &gateways + &route("web", "edge") + &route("shop", "proxy")),
+    );
+    let conditions = json!([{ "type": "Accepted", "status": "True" }]);
+    let parent = json!({ "parentRef": { "name": "proxy" }, "controllerName": "example.com/envoy", "conditions": conditions });
+    let routes =
+        operator::cache::object::watched_resource(plan::routing::source::gateway::objects::HTTP_ROUTE);
+    let routes = kube::Api::<kube::api::DynamicObject>::namespaced_with(world.ways().0, "default", &routes);
+    let patch = kube::api::Patch::Merge(json!({ "status": { "parents": [parent] } }));
+    routes.patch_status("shop", &Default::default(), &patch).await.unwrap();
+    run(world).await;
+    assert_eq!(world.cloudflare.records_anywhere().len(), 4);
+}
+
+#[test]
+fn new_routes_show_their_hosts_and_warnings() {
+    in_world(options(), async |world| {
+        serve_both(world, "").await;
+        let all = ask(world, Ask { all: true, urls: &["https://shop.example.com"], ..Ask::apply("") })
+            .await
+            .unwrap();
+        assert!(all.is_at_rest());
+        assert_eq!(json::render(&all)["ingresses"]["urls"][0]["rule"], 1);
+        let routes = [
+            route("native", "edge").replace("/v1\n", "/v1beta1\n"),
+            route("published", "proxy"),
+            route("refused", "edge, port: 81"),
+            route("orphan", "egde"),
+            route("web", "edge").replace("backendRefs", "matches: [{method: GET}], backendRefs"),
+        ];
+        shows(
+            &ask(world, Ask::apply(&routes.concat())).await.unwrap(),
+            &expect![[r#"
+                Rules of tunnel edge, in match order
+                     #  HOST                   PATH  OWNER                     SERVICE
+                  +  1  native.example.com     /     HTTPRoute default/native  http://origin.default.svc.cluster.local:80
+                  +  2  published.example.com  /     Gateway default/proxy     http://origin.default.svc.cluster.local:80
+                     3  shop.example.com       /     Gateway default/proxy     http://origin.default.svc.cluster.local:80
+                  +  4  web.example.com        /     HTTPRoute default/web     http_status:500
+                     5  *                            (catch-all)               http_status:404
+                  -     web.example.com        /                               http://origin.default.svc.cluster.local:80
+
+                DNS records
+                     NAME                                 TYPE   ZONE         DETAILS
+                  +  native.example.com                   CNAME  example.com  -> adf21c03-41a4-4fca-8200-c2668f4b0412.cfargotunnel.com
+                  +  _ctic_managed.native.example.com     TXT    example.com  -> {"controller":"strrl.dev/cloudflare-tunnel-ingress-controller","tunnel":"e…
+                  +  published.example.com                CNAME  example.com  -> adf21c03-41a4-4fca-8200-c2668f4b0412.cfargotunnel.com
+                  +  _ctic_managed.published.example.com  TXT    example.com  -> {"controller":"strrl.dev/cloudflare-tunnel-ingress-controller","tunnel":"e…
+
+                Request routing
+                  URL                             TUNNEL  RULE  BACKEND
+                  https://published.example.com/  edge    2     Service default/origin port 80
+                  https://shop.example.com/       edge    3     Service default/origin port 80
+                  https://native.example.com/     edge    1     Service default/origin port 80
+                  https://web.example.com/        edge    4     http_status:500
+
+                HTTPRoute default/refused  a.yaml:12
+                  ! NotAccepted: no listener of Gateway default/edge has the sectionName and port in spec.parentRefs; remove them, or use one of http (port 80)
+
+                HTTPRoute default/web  a.yaml:22
+                  ! RuleSkipped: spec.rules[0].matches[0].method: cloudflared cannot match more than the host and path, so the rule is not served; remove it, or use another controller's Gateway and publish that with annotation kflare.dev/publish-through
+
+                Note: HTTPRoute default/orphan references Gateway default/egde, which was not found.
+                Note: assuming that the controller of Gateway default/proxy accepts HTTPRoute default/published.
+                Plan: 4 to create, 1 to change, 0 to delete, 1 to update in Kubernetes only, 2 blocked.
+                kflare would send 2 writes to Cloudflare and 1 patch to Kubernetes. Planning took 4 reads.
+            "#]],
+        );
+    });
+}
+
+#[test]
+fn a_change_names_the_owners_that_depend_on_it() {
+    in_world(options(), async |world| {
+        serve_both(world, "").await;
+        apply(world, &route("far", "edge").replace("origin,", "origin, namespace: kflare-system,"));
+        for (manifest, expected) in [
+            (class(""), "cloudflare-tunnel edge far proxy shop web"),
+            (gateway("edge", "cloudflare-tunnel"), "edge far web"),
+            (route("shop", "edge"), "proxy shop"),
+            (SERVICE.to_owned(), "proxy shop web"),
+            (object("ReferenceGrant", "all, namespace: kflare-system", ""), "far"),
+        ] {
+            let named = ask(world, Ask::apply(&manifest)).await.unwrap().served.unwrap().named;
+            assert_eq!(Vec::from_iter(named.into_keys().map(|it| it.name)).join(" "), expected);
+        }
+    });
+}
+
+#[test]
+fn the_tunnel_of_a_gateway_is_created_and_deleted_with_it() {
+    in_world(options(), async |world| {
+        serve_both(world, PER_GATEWAY).await;
+        let new = gateway("team", "cloudflare-tunnel") + &route("team", "team");
+        shows(
+            &ask(world, Ask::apply(&new)).await.unwrap(),
+            &expect![[r#"
+            + Tunnel default/team  a.yaml:2
+                  will be created in Cloudflare
+                    config_src: "cloudflare"
+                    name: "default.team"
+                    tunnel_secret: "(generated)"
+                  will write its credentials to Secret default/team-tunnel-token
+
+            Rules of Tunnel default/team, in match order (new tunnel)
+                 #  HOST              PATH  OWNER                   SERVICE
+              +  1  team.example.com  /     HTTPRoute default/team  http://origin.default.svc.cluster.local:80
+              +  2  *                       (catch-all)             http_status:404
+
+            DNS records
+                 NAME                            TYPE   ZONE         DETAILS
+              +  team.example.com                CNAME  example.com  -> (known after apply).cfargotunnel.com
+              +  _ctic_managed.team.example.com  TXT    example.com  -> {"controller":"strrl.dev/cloudflare-tunnel-ingress-controller","tunnel":"defaul…
+
+            Request routing
+              URL                        TUNNEL        RULE  BACKEND
+              https://team.example.com/  default/team  1     Service default/origin port 80
+
+            Plan: 3 to create, 1 to change, 0 to delete, 3 to update in Kubernetes only.
+            kflare would send 3 writes to Cloudflare and 7 patches to Kubernetes. Planning took 9 reads.
+        "#]],
+        );
+        shows(
+            &ask(world, Ask::delete(&gateway("edge", "cloudflare-tunnel"))).await.unwrap(),
+            &expect![[r#"
+                - Tunnel default/edge  a.yaml:2
+                      will delete default.edge from Cloudflare
+                      will delete Secret default/edge-tunnel-token, which it no longer needs
+
+                DNS records
+                     NAME                           TYPE   ZONE         DETAILS
+                  -  web.example.com                CNAME  example.com  will be deleted (owned through TXT record 591aa31cec30cc6701846d677da04f1c, points …
+                  -  _ctic_managed.web.example.com  TXT    example.com  will be deleted (names a managed tunnel)
+
+                Plan: 0 to create, 1 to change, 3 to delete.
+                kflare would send 4 writes to Cloudflare and 4 patches to Kubernetes. Planning took 9 reads.
+            "#]],
+        );
+    });
+}
+
+#[test]
+fn without_a_cluster_the_class_of_the_chart_is_assumed() {
+    in_world(options(), async |world| {
+        furnish(world);
+        let manifests = gateway("edge", "cloudflare-tunnel") + SERVICE + &route("web", "edge");
+        let found = ask(world, Ask { no_cluster: true, ..Ask::apply(&manifests) }).await.unwrap();
+        assert_eq!(json::render(&found)["ingresses"]["tunnels"][0]["rules"][0]["kind"], "HTTPRoute");
+    });
+}
+
+#[test]
+fn a_forbidden_list_matters_only_if_gateways_are_served() {
+    in_world(options(), async |world| {
+        let unrelated = route("other", "proxy");
+        let found = ask_as(denying_gateways(world), world, Ask::apply(&unrelated)).await.unwrap();
+        assert!(found.is_at_rest() && found.notes[0].starts_with("skipped"), "{found:?}");
+        serve_both(world, "").await;
+        assert!(ask_as(denying_gateways(world), world, Ask::apply(&unrelated)).await.unwrap().is_blocked());
+        let found = ask_as(denying_gateways(world), world, Ask::apply(SHOP)).await.unwrap();
+        assert_eq!(json::render(&found)["ingresses"]["tunnels"][0]["removed"], json!([]));
+        assert_eq!((found.counts().delete, found.is_blocked()), (Some(0), false));
+    });
+}

@@ -1,0 +1,162 @@
+//! Tests of `kflare plan` against the in-memory Kubernetes and Cloudflare APIs, and their shared helpers.
+
+mod access_routes;
+mod attribution;
+mod buckets;
+mod doubts;
+mod exported;
+pub(crate) mod gateways;
+mod hostile;
+mod ingresses;
+mod limits;
+mod output;
+mod pull_request;
+mod rejected;
+mod requests;
+mod routing;
+mod rules;
+mod same;
+mod service_tokens;
+pub(crate) mod settings;
+mod tunnels;
+mod unknowable;
+mod upgrade;
+mod workers;
+
+use harness::world::{Options, World};
+use plan::routing::model::config::{DefaultTunnel, DefaultTunnelAccess, RoutingConfig};
+use plan::routing::model::sources::SourceSettings;
+
+use super::action::Action;
+use super::*;
+
+/// The inputs of a test plan.
+#[derive(Clone, Copy, Debug)]
+struct Ask<'a> {
+    manifests: &'a str,
+    intent: Intent,
+    prune: Option<&'a str>,
+    all: bool,
+    no_cluster: bool,
+    namespace: Option<&'a str>,
+    urls: &'a [&'a str],
+    validates_rules: bool,
+}
+
+impl<'a> Ask<'a> {
+    const fn apply(manifests: &'a str) -> Self {
+        Self {
+            manifests,
+            intent: Intent::Apply,
+            prune: None,
+            all: false,
+            no_cluster: false,
+            namespace: None,
+            urls: &[],
+            validates_rules: false,
+        }
+    }
+
+    const fn delete(manifests: &'a str) -> Self {
+        Self { intent: Intent::Delete, ..Self::apply(manifests) }
+    }
+}
+
+/// Runs a plan against the test world, which it must leave unchanged.
+async fn ask(world: &World, ask: Ask<'_>) -> anyhow::Result<Findings> {
+    ask_as(world.ways().0, world, ask).await
+}
+
+async fn ask_as(client: kube::Client, world: &World, ask: Ask<'_>) -> anyhow::Result<Findings> {
+    let manifests = manifest::parse("a.yaml", ask.manifests)?;
+    // A validation counts as a write request, so only Cloudflare's state shows that it changed nothing.
+    let requests = || (!ask.validates_rules).then(|| world.cloudflare.log().writes());
+    let state = || ask.validates_rules.then(|| world.cloudflare.objects());
+    let writes = || (requests(), state(), world.kubernetes.log().writes());
+    let before = writes();
+    let (_, cloudflare, config) = world.ways();
+    let inventory = match ask.no_cluster {
+        true => None,
+        false => Some(
+            inventory(&manifests, client, "http://sandbox".to_owned(), &ProgressHandle::default()).await?,
+        ),
+    };
+    let token = ask.no_cluster.then_some(harness::world::TOKEN);
+    let config = with_ingresses(
+        config,
+        routing_objects::is_asked_for(&manifests) || !ask.urls.is_empty() || ask.prune.is_some(),
+    );
+    let prune = ask.prune.map(|selector| crate::flags::selector::parse(selector).unwrap());
+    let urls: Vec<String> = ask.urls.iter().map(|url| (*url).to_owned()).collect();
+    let question = PlanRequest {
+        manifests,
+        intent: ask.intent,
+        prune: prune.as_ref(),
+        all: ask.all,
+        namespace: ask.namespace,
+        token,
+        urls: &urls,
+        validates_rules: ask.validates_rules,
+        has_deployment: false,
+    };
+    let found = find(question, inventory.as_ref(), cloudflare, &config, world.clock.now()).await;
+    assert_eq!(writes(), before, "a plan writes");
+    Ok(found?)
+}
+
+/// Returns the JSON output of a plan for applying manifests.
+pub(crate) async fn planned(world: &World, manifests: &str) -> Value {
+    json::render(&ask(world, Ask::apply(manifests)).await.unwrap())
+}
+
+/// The configuration that the command would use, also when no default tunnel is set.
+fn with_ingresses(config: Config, is_asked_for: bool) -> Config {
+    let unsaid = || DefaultTunnel { name: String::new(), access: DefaultTunnelAccess::Unsaid };
+    let mut ingress = config.routing.unwrap_or_else(|| RoutingConfig {
+        sources: SourceSettings {
+            ingress_class: "cloudflare-tunnel".to_owned(),
+            controller_class: kinds::names::ingress::CONTROLLER.to_owned(),
+            gateway_controller: None,
+        },
+        flags: None,
+        namespace: harness::world::SECRET_NAMESPACE.to_owned(),
+        lease: kinds::names::LEASE,
+        observes_only: false,
+        cluster_domain: "cluster.local".to_owned(),
+        comments: None,
+        adopts_configuration: false,
+        domains: Default::default(),
+        host_ownership: Default::default(),
+        connector: None,
+    });
+    ingress.flags = ingress.flags.or_else(|| is_asked_for.then(unsaid));
+    Config { routing: Some(ingress), ..config }
+}
+
+/// Runs `test` in a world of its own, in virtual time.
+pub(crate) fn in_world<F: AsyncFnOnce(&mut World)>(options: Options, test: F) {
+    harness::scenario::simulate(async {
+        let mut world = World::new(options).unwrap();
+        test(&mut world).await;
+    })
+    .unwrap();
+}
+
+/// Applies documents as kubectl would.
+pub(crate) fn apply(world: &World, manifests: &str) {
+    for manifest in manifest::parse("a.yaml", manifests).unwrap() {
+        world.kubernetes.apply(manifest.object).unwrap();
+    }
+}
+
+/// Runs the operator until it has settled, then stops it.
+pub(crate) async fn run(world: &mut World) {
+    world.start();
+    world.settle().await;
+    world.crash();
+}
+
+/// Whether the slow tests run at their full size, as in `.ci/full tests`.
+pub(crate) fn is_full() -> bool {
+    std::env::var("FULL").is_ok_and(|value| value == "1")
+}

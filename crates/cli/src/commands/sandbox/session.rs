@@ -1,0 +1,447 @@
+//! Runs `kflare sandbox`: applies the manifests, serves the simulated APIs and reports progress until Ctrl-C.
+
+use std::path::Path;
+use std::process::ExitCode;
+use std::time::Duration;
+
+use anyhow::{Context, bail};
+use harness::world::{
+    ClusterSpec, DefaultTunnelFlags, GatewayApi, Options, SECRET_NAMESPACE, World, gateway,
+};
+use kinds::names::ingress::COMMENT_TEMPLATE;
+use sandbox::serve::{self, Served};
+use serde_json::Value;
+use tokio::time::{Instant, MissedTickBehavior};
+
+use super::arguments::ServeArguments;
+use super::connectors::Connectors;
+use super::edge::Edge;
+use super::inventory::Calls;
+use super::kubeconfig::KubeconfigFile;
+use super::reporter::{Outcome, Reporter};
+use super::row::{self, Row};
+use super::setup;
+use super::welcome::{self, Welcome};
+use crate::manifest::{self, Manifest};
+use crate::output::progress::Progress;
+use crate::output::terminal;
+use crate::process::signals::ShutdownSignals;
+
+/// The polling interval: short enough to appear live, long enough to use almost no CPU.
+const POLL_INTERVAL: Duration = Duration::from_millis(100);
+
+/// Consecutive idle polls before the sandbox counts as settled. A single poll can fall between two reconciles.
+const IDLE_POLLS: u32 = 3;
+
+/// After this long without a change, the result is reported even though reconciles are still being retried. Otherwise
+/// one failing object would hide the result for all others.
+const UNCHANGED_MAX: Duration = Duration::from_secs(10);
+
+/// The error for a closed or full standard output.
+const WRITE_FAILED: &str = "cannot write to standard output";
+
+/// The listeners and the kubeconfig file. Dropping this closes and removes them.
+struct Serving {
+    _kubernetes: Served,
+    _cloudflare: Served,
+    _edge: Served,
+    _kubeconfig: KubeconfigFile,
+}
+
+/// Runs the sandbox until it is interrupted or, with `--once`, until it settles or times out.
+pub(crate) async fn run(arguments: &ServeArguments) -> anyhow::Result<ExitCode> {
+    let mut signals = ShutdownSignals::listen().context("cannot listen for signals")?;
+    let mut manifests = manifest::read(&arguments.filename, &arguments.manifests)?;
+    let is_demo = manifests.is_empty() && !arguments.no_operator;
+    if manifests.is_empty() {
+        manifests = setup::samples(is_demo)?;
+    }
+    let mut options = options(arguments.seed);
+    options.switches.zone_status_active = is_demo;
+    let registry = arguments.registry.config(kinds::Key::new(SECRET_NAMESPACE, kinds::names::LEASE));
+    options.operator.registry = registry.filter(|it| !it.owner.is_empty());
+    let mut world = {
+        let progress = Progress::begin("starting the simulated APIs");
+        let world = World::starting_at(operator::clock::now(), options)
+            .context("cannot set up the simulated cluster")?;
+        for note in setup::load(&world, &mut manifests, arguments.plan.into(), &progress)? {
+            progress.suspend(|| eprintln!("Note: {}.", terminal::harmless(&note)));
+        }
+        if arguments.no_operator {
+            // An operator that is started separately keeps its Lease in this namespace.
+            setup::create_namespace(&world, SECRET_NAMESPACE);
+        }
+        world
+    };
+    let mut reporter = Reporter::new(arguments.output);
+    let serving =
+        if arguments.once { None } else { Some(serve(arguments, &world, &manifests, &mut reporter).await?) };
+    let _second = match &arguments.second_kubeconfig {
+        Some(path) => Some(second_cluster(&mut world, path, arguments.no_operator).await?),
+        None => None,
+    };
+    if !arguments.no_operator {
+        world.start();
+    }
+    let code = follow(arguments, &world, &mut reporter, &mut signals).await?;
+    drop(serving);
+    Ok(code)
+}
+
+/// Returns the settings of `kflare run` without flags: there is no default tunnel, so each IngressClass names a Tunnel.
+fn options(seed: u64) -> Options {
+    Options {
+        seed,
+        empty: true,
+        owners: true,
+        ingress: Some(COMMENT_TEMPLATE.to_owned()),
+        flags: DefaultTunnelFlags::None,
+        gateway: GatewayApi::Later,
+        connector: true,
+        ..Options::default()
+    }
+}
+
+async fn serve(
+    arguments: &ServeArguments,
+    world: &World,
+    manifests: &[Manifest],
+    reporter: &mut Reporter,
+) -> anyhow::Result<Serving> {
+    let kubernetes = serve::on_loopback(arguments.kubernetes_port, world.kubernetes.service())
+        .await
+        .context("--kubernetes-port: choose another port, or 0 for any")?;
+    let cloudflare = serve::on_loopback(arguments.cloudflare_port, world.cloudflare.service())
+        .await
+        .context("--cloudflare-port: choose another port, or 0 for any")?;
+    let edge = serve::on_loopback(arguments.edge_port, Edge::new(&world.kubernetes, &world.cloudflare))
+        .await
+        .context("--edge-port: choose another port, or 0 for any")?;
+    let kubeconfig = world.kubernetes.kubeconfig(kubernetes.address);
+    let kubeconfig = KubeconfigFile::write(&arguments.kubeconfig, &kubeconfig)?;
+    let welcome = Welcome {
+        kubernetes: kubernetes.address,
+        cloudflare: cloudflare.address,
+        edge: edge.address,
+        // The user's other terminal may be in another directory.
+        kubeconfig: std::path::absolute(kubeconfig.path()).unwrap_or_else(|_| kubeconfig.path().to_owned()),
+        token: welcome::token_line(manifests),
+        program: welcome::program(),
+        has_operator: !arguments.no_operator,
+    };
+    reporter.welcome(&welcome)?;
+    Ok(Serving { _kubernetes: kubernetes, _cloudflare: cloudflare, _edge: edge, _kubeconfig: kubeconfig })
+}
+
+/// Serves a second cluster, which has only the CRDs, the operator's namespace and a copy of the Secrets in it.
+async fn second_cluster(
+    world: &mut World,
+    path: &Path,
+    is_stopped: bool,
+) -> anyhow::Result<(Served, KubeconfigFile)> {
+    let first = ClusterSpec::named(&world.name);
+    let secrets = world.kubernetes.list("Secret").into_iter();
+    let is_given = |it: &Value| it["metadata"]["namespace"] == SECRET_NAMESPACE;
+    let secrets = Vec::from_iter(secrets.filter(is_given));
+    world.enter(&ClusterSpec { is_stopped, ..ClusterSpec::named("second") })?;
+    world.kubernetes.install_crds(&gateway::CRDS)?;
+    world.restore(secrets)?;
+    let served =
+        serve::on_loopback(0, world.kubernetes.service()).await.context("cannot serve the second cluster")?;
+    let kubeconfig = KubeconfigFile::write(path, &world.kubernetes.kubeconfig(served.address))?;
+    world.enter(&first)?;
+    Ok((served, kubeconfig))
+}
+
+/// The state that is kept from one poll to the next.
+struct Watch {
+    rows: Vec<Row>,
+    version: u64,
+    /// The number of Cloudflare writes, since an updated record does not always change a row.
+    writes: u64,
+    idle_polls: u32,
+    /// When the current round of changes began.
+    busy_since: Instant,
+    changed_at: Instant,
+    /// Whether the last poll found a change.
+    changed: bool,
+    /// Whether the result for the current state has been reported.
+    reported: bool,
+}
+
+impl Watch {
+    fn new() -> Self {
+        let now = Instant::now();
+        Self {
+            rows: Vec::new(),
+            version: 0,
+            writes: 0,
+            idle_polls: 0,
+            busy_since: now,
+            changed_at: now,
+            changed: false,
+            reported: false,
+        }
+    }
+
+    /// Polls both APIs. Rows are rebuilt only after a Kubernetes write, because there may be ten thousand.
+    fn poll(&mut self, world: &World) {
+        let version = world.kubernetes.resource_version();
+        let mut changed = false;
+        if version != self.version {
+            self.version = version;
+            let rows = row::all(world);
+            changed = rows != self.rows;
+            self.rows = rows;
+        }
+        let writes = world.cloudflare.log().writes();
+        changed |= writes != self.writes;
+        self.writes = writes;
+        self.changed = changed;
+        if changed {
+            self.changed_at = Instant::now();
+        }
+        if changed && self.reported {
+            self.busy_since = self.changed_at;
+            self.reported = false;
+        }
+        let is_idle = world.is_quiet() && !self.rows.iter().any(Row::awaits_operation);
+        self.idle_polls = if is_idle { self.idle_polls + 1 } else { 0 };
+    }
+
+    fn outcome(&self) -> Option<Outcome> {
+        if self.idle_polls >= IDLE_POLLS {
+            Some(Outcome::Settled)
+        } else if self.changed_at.elapsed() >= UNCHANGED_MAX {
+            Some(Outcome::Retrying)
+        } else {
+            None
+        }
+    }
+}
+
+async fn follow(
+    arguments: &ServeArguments,
+    world: &World,
+    reporter: &mut Reporter,
+    signals: &mut ShutdownSignals,
+) -> anyhow::Result<ExitCode> {
+    let mut watch = Watch::new();
+    let mut connectors = Connectors::default();
+    let mut polls = tokio::time::interval(POLL_INTERVAL);
+    polls.set_missed_tick_behavior(MissedTickBehavior::Delay);
+    loop {
+        tokio::select! {
+            signal = signals.next() => {
+                reporter.remark(&format!("{signal} received: the sandbox has stopped and its state is discarded")).context(WRITE_FAILED)?;
+                let unfinished = arguments.once;
+                return Ok(if unfinished { ExitCode::FAILURE } else { ExitCode::SUCCESS });
+            }
+            _ = polls.tick() => {}
+        }
+        let version = watch.version;
+        watch.poll(world);
+        // After the poll, so that no write is counted as seen before the connectors have seen it.
+        if watch.version != version {
+            connectors.follow(world);
+        }
+        watch.reported &= !reporter.is_resized();
+        if !watch.reported && (watch.changed || reporter.is_live()) {
+            let calls = Calls::of(&world.cloudflare);
+            reporter.progress(&watch.rows, calls, watch.busy_since.elapsed()).context(WRITE_FAILED)?;
+        }
+        if arguments.once {
+            let is_late = watch.busy_since.elapsed() >= arguments.timeout;
+            let settled = watch.outcome() == Some(Outcome::Settled);
+            if settled || is_late {
+                let outcome = if settled { Outcome::Settled } else { Outcome::Retrying };
+                reporter.finished(outcome, &watch.rows, &world.cloudflare).context(WRITE_FAILED)?;
+                return verdict(&watch.rows);
+            }
+        } else if let Some(outcome) = watch.outcome().filter(|_| !watch.reported && !arguments.no_operator) {
+            reporter.finished(outcome, &watch.rows, &world.cloudflare).context(WRITE_FAILED)?;
+            watch.reported = true;
+        }
+    }
+}
+
+/// Succeeds if every object is Ready; otherwise the error lists those that are not.
+fn verdict(rows: &[Row]) -> anyhow::Result<ExitCode> {
+    let unready: Vec<String> = rows.iter().filter(|row| !row.is_ready()).map(Row::sentence).collect();
+    if unready.is_empty() {
+        return Ok(ExitCode::SUCCESS);
+    }
+    bail!("{} of {} objects are not Ready:\n{}", unready.len(), rows.len(), unready.join("\n"))
+}
+
+#[cfg(test)]
+mod tests {
+    use harness::scenario::simulate;
+    use sandbox::cloudflare::Plan;
+    use serde_json::json;
+
+    use super::setup::apply;
+    use super::*;
+    use crate::commands::sandbox::{inventory, registration};
+    use crate::output::table::TableStyle;
+
+    fn world() -> World {
+        World::new(Options { empty: true, ..Options::default() }).unwrap()
+    }
+
+    /// A user's own account and token, in a namespace that the manifests do not create.
+    const OWN: &str = "
+apiVersion: v1
+kind: Secret
+metadata: {name: token, namespace: app}
+stringData: {TOKEN: a-token-of-my-own}
+---
+apiVersion: kflare.dev/v1alpha1
+kind: CloudflareAccount
+metadata: {name: prod}
+spec:
+  accountID: fedcba9876543210fedcba9876543210
+  tokenSecretRef: {name: token, namespace: app, key: TOKEN}
+---
+apiVersion: kflare.dev/v1alpha1
+kind: Zone
+metadata: {name: org, namespace: app}
+spec: {name: example.org, accountRef: {name: prod}}
+---
+apiVersion: kflare.dev/v1alpha1
+kind: DNSRecord
+metadata: {name: www, namespace: app}
+spec: {zoneRef: {name: org}, name: www, type: A, content: 192.0.2.1}
+";
+
+    #[test]
+    fn any_manifest_works_as_it_is() {
+        let rows = simulate(async {
+            let mut world = world();
+            let manifests = manifest::parse("own.yaml", OWN).unwrap();
+            registration::register(&world.cloudflare, &manifests, Plan::Pro);
+            apply(&world, &manifests, &Progress::default()).unwrap();
+            world.start();
+            world.settle().await;
+            assert_eq!(world.cloudflare.zones()[0]["plan"]["legacy_id"], "pro");
+            row::all(&world)
+        });
+        let rows = rows.unwrap();
+        assert_eq!(rows.len(), 3);
+        assert!(verdict(&rows).is_ok(), "{rows:#?}");
+    }
+
+    #[test]
+    fn resources_copied_from_a_cluster_become_ready_and_unknown_kinds_are_skipped() {
+        let run = async |text: &str| {
+            let mut world = world();
+            let mut manifests = manifest::parse("own.yaml", text).unwrap();
+            let notes = setup::load(&world, &mut manifests, Plan::Free, &Progress::default()).unwrap();
+            world.start();
+            world.settle().await;
+            assert_eq!((row::all(&world).len(), verdict(&row::all(&world)).is_ok()), (3, true), "{text}");
+            (notes, Vec::from_iter(world.resources().into_iter().map(|(_, object)| object)))
+        };
+        simulate(async {
+            let autoscaler =
+                "---\napiVersion: autoscaling/v2\nkind: HorizontalPodAutoscaler\nmetadata: {name: h}\n";
+            let (notes, items) = run(&format!("{OWN}{autoscaler}")).await;
+            assert_eq!(notes, ["skipped 1 object of an unrelated kind: HorizontalPodAutoscaler h"]);
+            let (notes, _) =
+                run(&json!({ "apiVersion": "v1", "kind": "List", "items": items }).to_string()).await;
+            assert!(notes[0].starts_with("3 objects were copied from a cluster"), "{notes:?}");
+        })
+        .unwrap();
+    }
+
+    #[test]
+    fn the_token_of_the_samples_is_not_to_blame_for_an_account_that_does_not_exist() {
+        let condition = simulate(async {
+            let mut world = world();
+            let mut manifests = manifest::samples().unwrap();
+            registration::register(&world.cloudflare, &manifests, Plan::Free);
+            registration::replace_placeholder(&mut manifests);
+            apply(&world, &manifests, &Progress::default()).unwrap();
+            let account = manifests.iter().find(|manifest| manifest.object["kind"] == "CloudflareAccount");
+            let mut wrong = account.unwrap().object.clone();
+            wrong["metadata"]["name"] = json!("wrong");
+            wrong["spec"]["accountID"] = json!("11111111111111111111111111111111");
+            world.kubernetes.apply(wrong).unwrap();
+            world.start();
+            world.settle().await;
+            let of =
+                |name: &str| world.kubernetes.get("CloudflareAccount", None, name).unwrap()["status"].clone();
+            (of("main")["conditions"][0].clone(), of("wrong")["conditions"][0].clone())
+        });
+        let (right, wrong) = condition.unwrap();
+        assert_eq!(right["status"], "True", "{right}");
+        assert_eq!(wrong["status"], "False", "{wrong}");
+        assert!(!wrong["message"].as_str().unwrap().contains("placeholder"), "{wrong}");
+    }
+
+    #[test]
+    fn all_samples_become_ready_and_the_inventory_shows_no_secret() {
+        simulate(async {
+            let mut world = World::new(options(1)).unwrap();
+            let manifests = setup::samples(true).unwrap();
+            registration::register(&world.cloudflare, &manifests, Plan::Free);
+            apply(&world, &manifests, &Progress::default()).unwrap();
+            world.start();
+            let mut watch = Watch::new();
+            while watch.outcome().is_none() {
+                tokio::time::sleep(POLL_INTERVAL).await;
+                watch.poll(&world);
+            }
+            let kinds = kinds::KINDS.iter().map(|kind| kind.name).chain(gateway::KINDS);
+            let absent: Vec<_> =
+                kinds.filter(|kind| watch.rows.iter().all(|row| row.kind != *kind)).collect();
+            assert_eq!(absent, ["CustomErrorRule", "LogFieldsRule"], "only these need a paid plan");
+            verdict(&watch.rows).unwrap();
+            let secret = "replace-with-a-random-key";
+            assert!(world.cloudflare.objects().iter().any(|it| it.json.to_string().contains(secret)));
+            let tables = inventory::tables(&world.cloudflare, TableStyle::default()).join("\n");
+            for shown in [tables, inventory::facts(&world.cloudflare).to_string()] {
+                assert!(shown.contains("bindings: API_KEY") && !shown.contains(secret), "{shown}");
+            }
+        })
+        .unwrap();
+    }
+
+    #[test]
+    fn what_is_refused_is_named_with_its_place() {
+        let text = format!("{OWN}---\napiVersion: v1\nkind: Sekret\nmetadata: {{name: x}}\n");
+        let text = text.replace("content: 192.0.2.1", "content: 192.0.2.1, tll: 300");
+        let refused = simulate(async {
+            apply(&world(), &manifest::parse("own.yaml", &text).unwrap(), &Progress::default())
+        });
+        let refused = refused.unwrap().unwrap_err().to_string();
+        let lines: Vec<_> = refused.lines().collect();
+        assert_eq!(lines.len(), 2, "{refused}");
+        assert_eq!(
+            lines[0],
+            "own.yaml: document 4 (line 22): DNSRecord app/www: unknown field spec.tll; did you mean ttl?"
+        );
+        assert_eq!(
+            lines[1],
+            "own.yaml: document 5 (line 25): unknown kind Sekret in v1; did you mean Secret?"
+        );
+    }
+
+    #[test]
+    fn what_is_not_ready_is_listed_with_its_reason() {
+        let rows = simulate(async {
+            let mut world = world();
+            let orphan = OWN.split("---").last().unwrap_or_default();
+            apply(&world, &manifest::parse("own.yaml", orphan).unwrap(), &Progress::default()).unwrap();
+            world.start();
+            world.settle().await;
+            row::all(&world)
+        });
+        let error = verdict(&rows.unwrap()).unwrap_err().to_string();
+        assert_eq!(
+            error,
+            "1 of 1 objects are not Ready:\nDNSRecord app/www: Ready=False ZoneNotFound: Zone app/org does not exist: \
+             create it, or correct spec.zoneRef"
+        );
+    }
+}

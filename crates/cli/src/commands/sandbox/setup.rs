@@ -1,0 +1,95 @@
+//! Applies the user's manifests to a new sandbox.
+
+use anyhow::anyhow;
+use harness::world::{World, gateway};
+use kinds::listing::abridged;
+use sandbox::cloudflare::Plan;
+use sandbox::kubernetes::ApiServer;
+use serde_json::json;
+
+use super::{copied, registration};
+use crate::manifest::validation::{self, ValidationError};
+use crate::manifest::{self, Manifest, skipped};
+use crate::output::progress::Progress;
+
+/// The most validation errors to print. More would scroll the first one off the screen.
+const ERRORS_SHOWN: usize = 10;
+
+/// It has its own directory, so that the other samples can be applied to a cluster without Gateway API.
+const GATEWAY_SAMPLE: &str = include_str!("../../../../../deploy/samples/gateway/gateway.yaml");
+
+/// What the samples lack for each of their hosts to work.
+const DEMO: &str = include_str!("demo.yaml");
+
+/// Returns the samples and, for the demo, what completes them. The stand-in CRDs are applied like a manifest, so
+/// that kubectl can replace them without a conflict.
+pub(super) fn samples(is_demo: bool) -> anyhow::Result<Vec<Manifest>> {
+    let mut manifests = manifest::samples()?;
+    if is_demo {
+        manifests.extend(manifest::parse("gateway-crds.yaml", gateway::CRDS_YAML)?);
+        manifests.extend(manifest::parse("gateway.yaml", GATEWAY_SAMPLE)?);
+        manifests.extend(manifest::parse("demo.yaml", DEMO)?);
+    }
+    Ok(manifests)
+}
+
+/// Registers the manifests' accounts in the simulated Cloudflare and applies the manifests. Returns notes about them.
+pub(super) fn load(
+    world: &World,
+    manifests: &mut Vec<Manifest>,
+    plan: Plan,
+    progress: &Progress,
+) -> anyhow::Result<Vec<String>> {
+    let ours = manifests.iter().filter(|manifest| validation::is_ours(manifest));
+    let mut notes: Vec<String> = ours.flat_map(Manifest::notes).collect();
+    notes.extend(copied::reset(manifests));
+    registration::register(&world.cloudflare, manifests, plan);
+    registration::replace_placeholder(manifests);
+    notes.extend(skipped::note(&apply(world, manifests, progress)?));
+    Ok(notes)
+}
+
+/// Applies namespaces first, then the other manifests in order. Returns the titles of those that are skipped because
+/// neither kflare nor the sandbox knows their kind. The error lists all rejected manifests.
+pub(super) fn apply(
+    world: &World,
+    manifests: &[Manifest],
+    progress: &Progress,
+) -> anyhow::Result<Vec<String>> {
+    let (mut errors, mut unknown) = (Vec::new(), Vec::new());
+    let (namespaces, others): (Vec<_>, Vec<_>) =
+        manifests.iter().partition(|manifest| manifest.object["kind"] == "Namespace");
+    for (done, manifest) in namespaces.into_iter().chain(others).enumerate() {
+        progress.set_message(|| format!("applying manifests: {done} of {}", manifests.len()));
+        if let Some(namespace) = manifest.object["metadata"]["namespace"].as_str() {
+            create_namespace(world, namespace);
+        }
+        let is_unrelated = || {
+            !validation::looks_like_kflare_resource(manifest)
+                && validation::misspelled_builtin(manifest).is_none()
+        };
+        match manifest::apply::of_any_size(
+            &world.kubernetes,
+            manifest.object.clone(),
+            ApiServer::apply_strictly,
+        ) {
+            Ok(_) => {}
+            Err(status) if validation::is_unserved(&status) && is_unrelated() => {
+                unknown.push(skipped::title(manifest))
+            }
+            Err(status) => {
+                errors.extend(ValidationError::read(manifest, &status).to_string().lines().map(str::to_owned))
+            }
+        }
+    }
+    if errors.is_empty() { Ok(unknown) } else { Err(anyhow!(abridged(errors.iter(), ERRORS_SHOWN, "\n"))) }
+}
+
+/// Creates a missing namespace, since manifests often assume that theirs exists.
+pub(super) fn create_namespace(world: &World, name: &str) {
+    if world.kubernetes.get("Namespace", None, name).is_none() {
+        let namespace = json!({ "apiVersion": "v1", "kind": "Namespace", "metadata": { "name": name } });
+        // An invalid name is reported for the manifest that uses it, with its file and line.
+        let _ = world.kubernetes.apply(namespace);
+    }
+}

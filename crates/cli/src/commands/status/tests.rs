@@ -1,0 +1,326 @@
+//! Tests `kflare status` on clusters that the operator has reconciled.
+
+use expect_test::expect;
+use harness::world::{Options, SECRET_NAMESPACE, World};
+use kinds::{Key, names};
+use serde_json::json;
+
+use super::report::{Access, State};
+use super::*;
+use crate::cluster::optional::tests::denying;
+use crate::commands::plan::tests::gateways::{options, route, serve_both};
+use crate::commands::plan::tests::{apply, in_world, run};
+
+async fn read(world: &World, client: kube::Client) -> Snapshot {
+    let installation = Installation::new(Key::new(SECRET_NAMESPACE, names::LEASE), world.ways().2);
+    Snapshot::read(&client, "http://sandbox", installation)
+        .await
+        .unwrap()
+        .with_health(&client, "")
+        .await
+        .unwrap()
+}
+
+fn traced(snapshot: &Snapshot, url: &str) -> anyhow::Result<String> {
+    Ok(text::render(&report(snapshot, Some(&Request::parse(url)?))?, true, Page::plain(usize::MAX)))
+}
+
+fn ingress(name: &str, service: &str, port: u16) -> String {
+    let path = json!({"path": "/", "pathType": "Prefix", "backend": {"service": {"name": service, "port": {"number": port}}}});
+    let rule = json!({"host": format!("{name}.example.com"), "http": {"paths": [path]}});
+    format!(
+        "---\napiVersion: networking.k8s.io/v1\nkind: Ingress\nmetadata: {{name: {name}}}\nspec: {{ingressClassName: cloudflare-tunnel, rules: [{rule}]}}\n"
+    )
+}
+
+fn resource(kind: &str, name: &str, spec: &str) -> String {
+    format!(
+        "---\napiVersion: kflare.dev/v1alpha1\nkind: {kind}\nmetadata: {{name: {name}}}\nspec: {{{spec}}}\n"
+    )
+}
+
+async fn serve_with_mistakes(world: &mut World) {
+    serve_both(world, "").await;
+    let zone = world.cloudflare.zones()[0]["id"].clone();
+    let foreign = json!({"type": "A", "name": "taken.example.com", "content": "192.0.2.1"});
+    world.cloudflare.put_record(zone.as_str().unwrap(), foreign).unwrap();
+    let manifests = [
+        ingress("gone", "gone", 80),
+        ingress("port", "origin", 81),
+        ingress("taken", "origin", 80),
+        ingress("typo", "origin", 80).replace("-tunnel", "-tunel"),
+        ingress("far", "origin", 80).replace(".com", ".net"),
+        ingress("any", "origin", 80).replace("any.", "*.").replace("\"/\"", "\"/api\""),
+        ingress("paused", "origin", 80)
+            .replace("paused}", "paused, annotations: {kflare.dev/paused: 'true'}}"),
+        ingress("login", "origin", 80).replace("login}", "login, annotations: {kflare.dev/access: gone}}"),
+        route("listener", "edge, sectionName: htp"),
+        route("parent", "egde"),
+    ];
+    apply(world, &manifests.concat());
+    run(world).await;
+}
+
+#[test]
+fn each_broken_route_is_named_with_its_fix() {
+    in_world(Options { connector: true, ..options() }, async |world| {
+        serve_with_mistakes(world).await;
+        let snapshot = read(world, denying(world, |path| path.contains("secrets"))).await;
+        let all = report(&snapshot, None).unwrap();
+        assert_eq!(all.exit_code(), 2);
+        expect![[r#"
+            ok    CloudflareAccount main
+            -     Tunnel edge (default tunnel): 9 hosts
+            ok    └─ Connector kflare-system/controlled-cloudflared-connector: 1 of 1 Pods available
+
+            Hosts: 11 public, 1 protection unknown
+            FAIL  taken.example.com
+                  └─ DNS (CNAME to the tunnel): DNSRecordConflict: cannot create the DNS record for host
+                       "taken.example.com": it has a record of type A that kflare did not create; use another
+                       host, or, if the record is no longer needed, set annotation kflare.dev/adoption-policy to
+                       "adopt", which replaces it for good
+            FAIL  parent.example.com
+                  └─ Route (HTTPRoute default/parent): Gateway default/egde does not exist; create it, or
+                       correct spec.parentRefs
+            FAIL  typo.example.com
+                  └─ Route (Ingress default/typo): IngressClass cloudflare-tunel does not exist; set
+                       spec.ingressClassName to cloudflare-tunnel
+            FAIL  listener.example.com
+                  └─ Route (HTTPRoute default/listener): NoMatchingParent: no listener of Gateway default/edge
+                       has the sectionName and port in spec.parentRefs; remove them, or use one of http (port
+                       80)
+            FAIL  gone.example.com
+                  └─ Service (HTTP 503): Service default/gone does not exist; correct the Ingress or the
+                       Service
+            FAIL  port.example.com
+                  └─ Service (HTTP 503): Service default/origin has no port 81; correct the Ingress or the
+                       Service
+            FAIL  far.example.net
+                  └─ Zone (no Zone resource): ZoneNotFound: host "far.example.net" is not in any zone that the
+                       API token can access, so no DNS record is created; correct the host, or add the zone to
+                       the account and the token
+            FAIL  paused.example.com
+                  └─ Route (Ingress default/paused): paused or observed, so changes are not applied; remove
+                       annotation kflare.dev/paused or kflare.dev/management-policy
+            FAIL  login.example.com
+                  └─ Access (no application): requests return 503, because AccessApplication default/gone does
+                       not exist; create it, or correct annotation kflare.dev/access
+
+            9 of 12 hosts broken. Trace one with `kflare status HOST`.
+        "#]].assert_eq(&text::render(&all, false, Page::plain(100)));
+        assert!(
+            traced(&snapshot, "far.exampel.net").unwrap_err().to_string().ends_with("mean far.example.net?")
+        );
+        assert!(
+            traced(&snapshot, "a.b.example.com/apis").unwrap().contains("no route of the tunnel matches")
+        );
+    });
+}
+
+#[test]
+fn a_trace_shows_the_first_broken_link_and_what_could_not_be_read() {
+    in_world(Options { connector: true, ..options() }, async |world| {
+        serve_with_mistakes(world).await;
+        let mut snapshot = read(world, world.ways().0).await;
+        // On a real cluster, Pending Pods serve nothing.
+        snapshot.is_sandbox = false;
+        let urls = ["https://me:secret@A.example.com:443/%61pi/v1?secret", "shop.example.com"];
+        expect![[r#"
+            a.example.com/api/v1 (public)
+            -     Zone       no Zone resource
+            ok    DNS        *.example.com, CNAME to the tunnel
+            -     Tunnel     edge (default tunnel)
+            FAIL  Connector  kflare-system/controlled-cloudflared-connector: cloudflared has no available Pod: MinimumReplicasUnavailable: Deployment does not have minimum availability; check the Events and logs of its Pods
+                  ^ first broken link
+            ok    Route      Ingress default/any
+            FAIL  Service    default/origin:80: no ready endpoints; start its Pods, or correct its spec.selector
+            shop.example.com/ (public)
+            -     Zone       no Zone resource
+            ok    DNS        CNAME to the tunnel
+            -     Tunnel     edge (default tunnel)
+            FAIL  Connector  kflare-system/controlled-cloudflared-connector: cloudflared has no available Pod: MinimumReplicasUnavailable: Deployment does not have minimum availability; check the Events and logs of its Pods
+                  ^ first broken link
+            ok    Route      Gateway default/proxy
+            FAIL  Service    default/origin:80: no ready endpoints; start its Pods, or correct its spec.selector
+            ok    Route      HTTPRoute default/shop
+            FAIL  Service    default/origin: no ready endpoints; start its Pods, or correct its spec.selector
+        "#]].assert_eq(&urls.map(|it| traced(&snapshot, it).unwrap()).concat());
+
+        let snapshot = read(
+            world,
+            denying(world, |path| ["services", "events", "deployments"].iter().any(|it| path.ends_with(it))),
+        )
+        .await;
+        for host in ["web", "shop", "gone", "taken"] {
+            let one =
+                report(&snapshot, Request::parse(&format!("{host}.example.com")).ok().as_ref()).unwrap();
+            assert_eq!((one.hosts[0].state, one.exit_code()), (State::Unknown, 1), "{one:#?}");
+        }
+    });
+}
+
+#[test]
+fn each_host_of_a_gateway_is_judged_by_its_own_state() {
+    in_world(options(), async |world| {
+        serve_both(world, "").await;
+        let zone = world.cloudflare.zones()[0]["id"].as_str().unwrap().to_owned();
+        let hosts = Vec::from_iter((0..8).map(|at| format!("h{at}.example.com")));
+        for host in &hosts {
+            world
+                .cloudflare
+                .put_record(&zone, json!({"type": "A", "name": host, "content": "192.0.2.1"}))
+                .unwrap();
+        }
+        world.kubernetes.patch("HTTPRoute", None, "shop", json!({"spec": {"hostnames": hosts}})).unwrap();
+        world.start();
+        world.settle().await;
+        let adopt = json!({"metadata": {"annotations": {names::gateway::ADOPT_HOSTS: hosts[0]}}});
+        world.kubernetes.patch("Gateway", None, "proxy", adopt).unwrap();
+        world.settle().await;
+        let snapshot = read(world, world.ways().0).await;
+        let is_broken = |host: &str| traced(&snapshot, host).unwrap().contains("DNSRecordConflict");
+        assert!(!is_broken(&hosts[0]) && hosts[1..].iter().all(|it| is_broken(it)));
+        let text = text::render(&report(&snapshot, None).unwrap(), false, Page::plain(usize::MAX));
+        assert!(text.matches("DNSRecordConflict").count() == 1 && text.contains("and 2 more"), "{text}");
+    });
+}
+
+#[test]
+fn a_custom_domain_that_is_not_attached_does_not_break_the_host() {
+    in_world(options(), async |world| {
+        serve_both(world, "").await;
+        let spec = "zoneRef: {name: site}, hostname: web.example.com, workerScriptRef: {name: gone}";
+        apply(world, &resource("WorkerCustomDomain", "web", spec));
+        run(world).await;
+        let snapshot = read(world, world.ways().0).await;
+        assert_eq!(trace::host(&Hosts::of(&snapshot), "web.example.com", None).state, State::Warning);
+    });
+}
+
+/// The path and the policy of an application.
+type Application = (&'static str, &'static str);
+
+const CASES: [(&str, &[Application], Access); 8] = [
+    ("whole", &[("", "staff")], Access::Protected),
+    ("admin", &[("/admin", "staff")], Access::Partial),
+    ("hook", &[("/*", "staff"), ("/hook", "all")], Access::Partial),
+    ("*.dev", &[("", "staff")], Access::Partial),
+    ("open.dev", &[("", "all")], Access::Public),
+    ("a.b.dev", &[], Access::Public),
+    ("direct", &[("", "staff")], Access::Public),
+    ("typo", &[("", "stuff")], Access::Unknown),
+];
+
+#[test]
+fn a_host_is_behind_access_only_if_every_request_needs_a_login() {
+    in_world(Options::default(), async |world| {
+        let (account, zone) = ("accountRef: {name: main}", "zoneRef: {name: site}");
+        let mut manifests = resource("Zone", "site", &format!("{account}, name: example.com"));
+        for (name, decision, rule) in
+            [("staff", "allow", "emailDomain: {domain: example.com}"), ("all", "bypass", "everyone: {}")]
+        {
+            manifests += &resource(
+                "AccessPolicy",
+                name,
+                &format!("{account}, name: {name}, decision: {decision}, include: [{{{rule}}}]"),
+            );
+        }
+        for (at, (host, applications, _)) in CASES.iter().enumerate() {
+            let spec = format!(
+                "{zone}, name: '{host}', type: CNAME, content: example.net, proxied: {}",
+                *host != "direct"
+            );
+            manifests += &resource("DNSRecord", &format!("r{at}"), &spec);
+            for (path, policy) in *applications {
+                let spec = format!(
+                    "{account}, domain: '{host}.example.com{path}', policies: [{{policyRef: {{name: {policy}}}}}]"
+                );
+                manifests += &resource("AccessApplication", &format!("{policy}{at}"), &spec);
+            }
+        }
+        manifests += &resource(
+            "WorkerRoute",
+            "api",
+            &format!("{zone}, pattern: whole.example.com/api/*, workerScriptRef: {{name: gone}}"),
+        );
+        apply(world, &manifests);
+        run(world).await;
+        let mut snapshot = read(world, world.ways().0).await;
+        for (host, _, access) in CASES {
+            assert_eq!(
+                trace::host(&Hosts::of(&snapshot), &format!("{host}.example.com"), None).access,
+                access,
+                "{host}"
+            );
+        }
+        expect![[r#"
+            ok    CloudflareAccount main
+            FAIL  ├─ AccessApplication default/stuff7: AccessPolicyNotFound: AccessPolicy default/stuff does
+                  │    not exist: create it, or correct spec.policies[0].policyRef
+            warn  ├─ Zone default/site: initializing, which the sandbox ignores; for a real zone, set its name
+                  │    servers at the registrar to dan.ns.cloudflare.com, iris.ns.cloudflare.com
+            FAIL  │  ├─ WorkerRoute default/api: WorkerScriptNotFound: WorkerScript default/gone does not
+                  │  │    exist: create it, or correct spec.workerScriptRef
+            ok    │  └─ 8 DNSRecord
+            ok    └─ 7 AccessApplication, 2 AccessPolicy
+
+            Hosts: 3 public, 3 partly public, 1 behind Access, 1 protection unknown
+            warn  *.dev.example.com, a.b.dev.example.com, admin.example.com, direct.example.com,
+                    hook.example.com and 2 more
+                  └─ Zone (example.com): initializing, which the sandbox ignores; for a real zone, set its
+                       name servers at the registrar to dan.ns.cloudflare.com, iris.ns.cloudflare.com
+            warn  direct.example.com
+                  └─ Access (AccessApplication default/staff6): it has no effect, because the DNSRecord is not
+                       proxied; set its spec.proxied to true
+            FAIL  typo.example.com
+                  └─ Access (AccessApplication default/stuff7): AccessPolicyNotFound: AccessPolicy
+                       default/stuff does not exist: create it, or correct spec.policies[0].policyRef
+            FAIL  whole.example.com
+                  └─ Worker (WorkerRoute default/api): WorkerScriptNotFound: WorkerScript default/gone does
+                       not exist: create it, or correct spec.workerScriptRef
+
+            2 of 8 hosts broken. Trace one with `kflare status HOST`.
+        "#]]
+        .assert_eq(&text::render(&report(&snapshot, None).unwrap(), false, Page::plain(100)));
+        let admin = trace::host(&Hosts::of(&snapshot), "admin.example.com", Some("/admin"));
+        assert_eq!((admin.access, admin.paths[0].access), (Access::Partial, Access::Protected));
+        // The zone is still pending, which only the sandbox ignores.
+        snapshot.is_sandbox = false;
+        assert!(traced(&snapshot, "whole.example.com").unwrap().contains("(protection unknown)\nFAIL  Zone"));
+        let snapshot = read(world, denying(world, |path| path.ends_with("accesspolicies"))).await;
+        assert!(!traced(&snapshot, "whole.example.com").unwrap().contains("behind Access"));
+        expressions_are_partly_public(world).await;
+        a_paused_zone_protects_nothing(world).await;
+    });
+}
+
+/// The first expression serves more than its application covers, and the second a part of the bypassed path.
+async fn expressions_are_partly_public(world: &mut World) {
+    let rules = "[{hostname: admin.example.com, path: ^/admin, service: hello_world}, {hostname: hook.example.com, path: '[.]php$', service: hello_world}]";
+    apply(world, &resource("Tunnel", "edge", "accountRef: {name: main}, name: edge"));
+    apply(
+        world,
+        &resource("TunnelConfiguration", "edge", &format!("tunnelRef: {{name: edge}}, ingress: {rules}")),
+    );
+    for name in ["r1", "r2"] {
+        let patch = json!({"spec": {"content": null, "tunnelRef": {"name": "edge"}}});
+        world.kubernetes.patch("DNSRecord", Some("default"), name, patch).unwrap();
+    }
+    run(world).await;
+    let snapshot = read(world, world.ways().0).await;
+    for host in ["admin.example.com", "hook.example.com"] {
+        assert_eq!(trace::host(&Hosts::of(&snapshot), host, None).access, Access::Partial, "{host}");
+    }
+}
+
+async fn a_paused_zone_protects_nothing(world: &mut World) {
+    use tower::ServiceExt;
+    let path = format!("/zones/{}", world.cloudflare.zones()[0]["id"].as_str().unwrap());
+    let pause =
+        http::Request::patch(path).header("authorization", format!("Bearer {}", harness::world::TOKEN));
+    let pause = pause.header("content-type", "application/json").body(r#"{"paused": true}"#.into());
+    world.ways().1.oneshot(pause.unwrap()).await.unwrap();
+    run(world).await;
+    let text = traced(&read(world, world.ways().0).await, "whole.example.com").unwrap();
+    assert!(text.contains("(protection unknown)\nFAIL  Zone") && text.contains("is paused"), "{text}");
+}

@@ -1,0 +1,168 @@
+//! Takes a snapshot of a cluster for `kflare plan`: all kflare resources and all namespaces. Secrets and ConfigMaps are
+//! never listed. They are read by name when needed.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use k8s_openapi::api::core::v1;
+use kinds::table::Source;
+use kinds::{Key, Kind, Resource};
+use kube::Client;
+use kube::api::{Api, ApiResource, DynamicObject};
+use operator::cache::object::{self, Object};
+use operator::cache::scope::EVERYWHERE;
+use plan::MemberId;
+use serde_json::{Value, json};
+
+use crate::cluster::crds::{self, OutdatedCrd};
+use crate::cluster::list::{self, list};
+use crate::cluster::{ClusterError, optional, timed_request};
+use crate::output::progress::ProgressHandle;
+
+/// An optional kind that could not be listed.
+pub(crate) struct Unlisted {
+    pub(crate) kind: &'static Kind,
+    /// Whether its CRD is installed, so that it may have objects.
+    pub(crate) is_installed: bool,
+    error: ClusterError,
+}
+
+/// A snapshot of a cluster.
+pub(crate) struct Inventory {
+    pub(crate) client: Client,
+    pub(crate) server: String,
+    /// All kflare resources, including the annotations that kubectl stores on them.
+    pub(crate) objects: BTreeMap<MemberId, Object>,
+    /// The optional kinds that are missing from `objects`. So are the kinds that reference them.
+    pub(crate) unlisted: Vec<Unlisted>,
+    /// Installed CRDs that lack parts of this version's schema.
+    pub(crate) older: Vec<OutdatedCrd>,
+    /// The labels of every namespace.
+    pub(crate) namespaces: BTreeMap<String, BTreeMap<String, String>>,
+    /// The metadata of every namespace, as the base for merging a Namespace manifest.
+    pub(crate) bases: BTreeMap<String, Value>,
+    /// Namespaces that are being deleted, and so accept no new objects.
+    pub(crate) terminating: BTreeSet<String>,
+}
+
+impl Inventory {
+    /// Reads the snapshot. The CRDs of the core kinds must be installed.
+    ///
+    /// # Errors
+    /// Returns a [`ClusterError`] that names the missing CRD or permission, or the failed request.
+    pub(crate) async fn read(
+        client: Client,
+        server: String,
+        handle: &ProgressHandle,
+    ) -> Result<Self, ClusterError> {
+        Self::read_with(client, server, &EVERYWHERE, handle, false).await
+    }
+
+    /// Like [`Self::read`], but accepts a cluster without kflare's CRDs, because Ingresses work without them. Reads
+    /// only the `watched` namespaces, or all if there are none.
+    ///
+    /// # Errors
+    /// Returns a [`ClusterError`] if the cluster cannot be read.
+    pub(crate) async fn read_for_ingresses(
+        client: Client,
+        server: String,
+        watched: &BTreeSet<String>,
+        handle: &ProgressHandle,
+    ) -> Result<Self, ClusterError> {
+        Self::read_with(client, server, watched, handle, true).await
+    }
+
+    async fn read_with(
+        client: Client,
+        server: String,
+        watched: &BTreeSet<String>,
+        handle: &ProgressHandle,
+        may_lack: bool,
+    ) -> Result<Self, ClusterError> {
+        let (mut objects, mut missing, mut unlisted) = (BTreeMap::new(), Vec::new(), Vec::new());
+        for kind in kinds::KINDS {
+            let name = optional::crd_name(kind);
+            let found = match list::resources(&client, &server, kind, watched).await {
+                Ok(Some(found)) => found,
+                Ok(None) if optional::is_core(kind.name) => {
+                    missing.push(name);
+                    continue;
+                }
+                Ok(None) => {
+                    let error = ClusterError::MissingCrds(vec![name]);
+                    unlisted.push(Unlisted { kind, is_installed: false, error });
+                    continue;
+                }
+                Err(error @ ClusterError::ReadOnlyForbidden { .. }) if !optional::is_core(kind.name) => {
+                    unlisted.push(Unlisted { kind, is_installed: true, error });
+                    continue;
+                }
+                Err(ClusterError::MissingCrds(names)) => {
+                    missing.extend(names);
+                    continue;
+                }
+                Err(error) => return Err(error),
+            };
+            for object in found {
+                let key = Resource::from(object.clone()).key();
+                objects.insert(MemberId::new(kind, key), object);
+            }
+            handle.set_message(|| format!("reading the cluster: {} objects", objects.len()));
+        }
+        if !missing.is_empty() {
+            match crds::absent(&client, &server, missing).await {
+                // Treat the CRDs as not installed only if the DNSRecord CRD is missing too. Otherwise a missing kind is
+                // more likely to be unavailable than to have no objects.
+                ClusterError::MissingCrds(names)
+                    if may_lack && names.iter().any(|name| name.starts_with("dnsrecords.")) => {}
+                error => return Err(error),
+            }
+        }
+        // Their references would wrongly appear to be missing.
+        objects.retain(|member, _| !unlisted.iter().any(|it| optional::needs(member.kind, it.kind)));
+        let older = crds::outdated(&client, &server).await;
+        let api: Api<v1::Namespace> = Api::all(client.clone());
+        let namespaces = list(&[api], &server, "namespaces").await?;
+        let terminating =
+            namespaces.iter().filter(|namespace| namespace.metadata.deletion_timestamp.is_some());
+        let terminating = terminating.filter_map(|namespace| namespace.metadata.name.clone()).collect();
+        let base = |namespace: &v1::Namespace| {
+            let name = namespace.metadata.name.clone().unwrap_or_default();
+            (name, json!({ "apiVersion": "v1", "kind": "Namespace", "metadata": namespace.metadata }))
+        };
+        let bases = namespaces.iter().map(base).collect();
+        let named = |namespace: v1::Namespace| {
+            let labels = object::namespace_labels(&namespace.metadata);
+            (namespace.metadata.name.unwrap_or_default(), labels)
+        };
+        let namespaces = namespaces.into_iter().map(named).collect();
+        Ok(Self { client, server, objects, unlisted, older, namespaces, bases, terminating })
+    }
+
+    /// Checks that everything needed to plan resources of these kinds was listed.
+    ///
+    /// # Errors
+    /// Returns the [`ClusterError`] of the first list that is needed and failed.
+    pub(crate) fn covering(mut self, kinds: &BTreeSet<&str>) -> Result<Self, ClusterError> {
+        let is_needed = |it: &Unlisted| kinds.iter().any(|kind| optional::needs(kind, it.kind));
+        match self.unlisted.iter().position(is_needed) {
+            Some(at) => Err(self.unlisted.swap_remove(at).error),
+            None => Ok(self),
+        }
+    }
+
+    /// Reads a Secret or ConfigMap, or returns `None` if it does not exist.
+    ///
+    /// # Errors
+    /// Returns a [`ClusterError`] if the request fails.
+    pub(crate) async fn input(&self, source: Source, key: &Key) -> Result<Option<Value>, ClusterError> {
+        let resource = match source {
+            Source::ConfigMap => ApiResource::erase::<v1::ConfigMap>(&()),
+            Source::Secret => ApiResource::erase::<v1::Secret>(&()),
+        };
+        // Untyped, because an error from decoding the data could quote it.
+        let api: Api<DynamicObject> = Api::namespaced_with(self.client.clone(), &key.namespace, &resource);
+        let found =
+            timed_request(&self.server, format!("{} {key}", source.name()), api.get_opt(&key.name)).await;
+        Ok(found.map_err(ClusterError::for_read_only)?.map(|object| json!(object)))
+    }
+}

@@ -1,0 +1,108 @@
+//! Renders the Ingress part of a plan as JSON. The format is described in docs/reference/plan-json.md.
+
+use plan::predict::{shown, shown_value};
+use plan::routing::dns::{HostOutcome, HostPlan};
+use plan::routing::index::preview::TunnelRoutes;
+use plan::routing::model::record::RecordWrite;
+use plan::routing::tunnel::opened::Opened;
+use plan::routing::tunnel::rules::{Rule, Source};
+use serde_json::{Value, json};
+
+use super::{Difference, IngressPlan, MatchedRule, UrlMatch, difference, refusal, rerouted};
+
+/// Renders the value of the plan's `ingresses` key.
+pub(crate) fn render(served: &IngressPlan) -> Value {
+    let opened = served.routes.opened.iter().map(|Opened { url, owner }| {
+        json!({ "url": url, "kind": owner.kind, "namespace": owner.namespace, "name": owner.name })
+    });
+    json!({
+        "becomesPublic": opened.collect::<Vec<_>>(),
+        "tunnels": served.tunnels().map(|one| tunnel(one, served)).collect::<Vec<_>>(),
+        "unread": served.unread(),
+        "hosts": hosts(served),
+        "urls": served.reached().iter().map(reached).collect::<Vec<_>>(),
+        "told": told(served),
+    })
+}
+
+fn tunnel(tunnel: &TunnelRoutes, served: &IngressPlan) -> Value {
+    let object = tunnel.object.as_ref().map(|key| json!({ "namespace": key.namespace, "name": key.name }));
+    let rerouted = rerouted(tunnel).into_iter().map(|(key, change)| {
+        json!({ "namespace": key.namespace, "name": key.name, "message": change.to_string() })
+    });
+    json!({
+        "name": tunnel.tunnel.name,
+        "id": shown(&tunnel.tunnel.id),
+        "object": object,
+        "others": tunnel.is_others,
+        "rules": tunnel.rules.iter().map(|one| rule(one, tunnel)).collect::<Vec<_>>(),
+        "removed": served.removed(tunnel),
+        "refused": refusal(tunnel),
+        "rerouted": rerouted.collect::<Vec<_>>(),
+    })
+}
+
+fn rule(rule: &Rule, tunnel: &TunnelRoutes) -> Value {
+    let (why, ingress) = match &rule.source {
+        Source::Declared(key) => ("ingress", Some(key)),
+        Source::Kept(key) => ("kept", Some(key)),
+        Source::Guard => ("guard", None),
+        Source::Last(key) => ("last", key.as_ref()),
+    };
+    let stands = match difference(tunnel, rule) {
+        Difference::Unchanged => Some(true),
+        Difference::New => Some(false),
+        Difference::Unknown => None,
+    };
+    let kind = ingress.filter(|key| !key.namespace.is_empty()).map(|key| key.kind);
+    let ingress = ingress.map(|key| json!({ "namespace": key.namespace, "name": key.name }));
+    json!({ "rule": shown_value(&rule.to_json()), "why": why, "kind": kind, "ingress": ingress, "stands": stands })
+}
+
+fn hosts(served: &IngressPlan) -> Vec<Value> {
+    let zones = served.routes.zones.iter();
+    zones.flat_map(|(zone, plans)| plans.iter().map(|plan| host(zone, plan))).collect()
+}
+
+fn host(zone: &str, plan: &HostPlan) -> Value {
+    let (outcome, why) = match &plan.outcome {
+        HostOutcome::Served => ("served", None),
+        HostOutcome::Conflict(why) | HostOutcome::Rejected(why) => ("conflict", Some(why)),
+        HostOutcome::Claimed { .. } => ("claimed", None),
+        HostOutcome::Frozen => ("frozen", None),
+        HostOutcome::LetGo { .. } => ("let-go", None),
+        HostOutcome::Waiting => ("waiting", None),
+    };
+    let write = |write: &RecordWrite| match write {
+        RecordWrite::Create(wanted) => {
+            json!({ "action": "create", "record": shown_value(&wanted.to_json()) })
+        }
+        RecordWrite::Update { id, kind, name, fields, proof } => json!({
+            "action": "change", "id": id, "type": kind, "name": name,
+            "fields": shown_value(&Value::Object(fields.clone())), "proof": proof.to_string(),
+        }),
+        RecordWrite::Delete { id, kind, name, proof } => {
+            json!({ "action": "delete", "id": id, "type": kind, "name": name, "proof": proof.to_string() })
+        }
+    };
+    let writes: Vec<Value> = plan.writes.iter().map(write).collect();
+    json!({ "host": plan.host, "zone": zone, "outcome": outcome, "why": why, "writes": writes })
+}
+
+fn reached(reached: &UrlMatch) -> Value {
+    match &reached.rule {
+        Ok(MatchedRule { tunnel: (id, _), number, service, is_protected }) => {
+            json!({ "url": reached.url, "tunnel": shown(id), "rule": number, "service": service, "protected": is_protected })
+        }
+        Err(why) => json!({ "url": reached.url, "unknown": why }),
+    }
+}
+
+fn told(served: &IngressPlan) -> Vec<Value> {
+    let one = |notice: &plan::routing::model::notice::Notice| json!({ "reason": notice.reason().name(), "message": notice.to_string(), "held": notice.blocks_sync() });
+    let ingress = |(key, notices): (&plan::OwnerKey, &Vec<plan::routing::model::notice::Notice>)| {
+        let told: Vec<Value> = notices.iter().map(one).collect();
+        json!({ "kind": key.kind, "namespace": key.namespace, "name": key.name, "notices": told })
+    };
+    served.told().map(ingress).collect()
+}

@@ -1,0 +1,306 @@
+//! The Ingress part of a plan: selects the tunnels, rules, URLs and Events to show, and decides whether an Ingress is
+//! blocked. The `text` and `json` submodules render it.
+
+pub(crate) mod json;
+pub(crate) mod text;
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use plan::model::request::is_placeholder_id;
+use plan::routing::index::preview::{LiveState, Routes, TunnelRoutes};
+use plan::routing::model::backend::UNAVAILABLE;
+use plan::routing::model::exposure::{Exposed, PathOutcome};
+use plan::routing::model::notice::Notice;
+use plan::routing::source::ingress::INGRESS;
+use plan::routing::tunnel::migration::{RoutingChange, routing_changes};
+use plan::routing::tunnel::rules::Rule;
+use plan::{Act, OwnerKey, Write};
+use serde_json::{Value, json};
+
+use super::counts::Counts;
+use crate::manifest::Location;
+
+/// Punctuation that is literal both in a URL path and in a regular expression.
+const PLAIN: &str = "/-_~";
+
+/// Replaces the `*` of a wildcard host in an example URL.
+const ANY_LABEL: &str = "any";
+
+/// The dry-run result for Ingresses, and the selection of it to show.
+#[derive(Debug)]
+pub(crate) struct IngressPlan {
+    pub(crate) routes: Routes,
+    /// The Ingresses that the manifests affect, each with the location of the manifest.
+    pub(crate) named: BTreeMap<OwnerKey, Location>,
+    /// Whether to show all Ingresses.
+    pub(crate) all: bool,
+    /// The URLs given with `--url`.
+    pub(crate) urls: Vec<String>,
+    /// Whether a cluster was read, so that all Ingresses are known.
+    pub(crate) has_cluster: bool,
+}
+
+/// The result of comparing a desired rule with the tunnel's current rules.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Difference {
+    /// The tunnel already has the rule.
+    Unchanged,
+    /// The rule would be added.
+    New,
+    /// The current rules were not read, or kflare does not manage them.
+    Unknown,
+}
+
+/// The result of matching a URL against the tunnel rules.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct UrlMatch {
+    pub(crate) url: String,
+    /// The matching rule, or the reason why there is none.
+    pub(crate) rule: Result<MatchedRule, String>,
+}
+
+/// The tunnel rule that matches a URL.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct MatchedRule {
+    /// The tunnel's ID and display name.
+    pub(crate) tunnel: (String, String),
+    /// The rule's position, starting at 1.
+    pub(crate) number: usize,
+    pub(crate) service: String,
+    pub(crate) is_protected: bool,
+}
+
+impl IngressPlan {
+    /// Whether there is nothing to show.
+    pub(crate) fn is_empty(&self) -> bool {
+        self.tunnels().next().is_none()
+            && self.routes.zones.values().flatten().all(|host| host.writes.is_empty())
+            && self.told().next().is_none()
+            && self.unread().is_empty()
+            && self.urls.is_empty()
+    }
+
+    /// Whether an object of Gateway API is selected or served.
+    pub(crate) fn has_gateways(&self) -> bool {
+        let exposed = self.routes.tunnels.iter().flat_map(|tunnel| &tunnel.exposed).map(|one| &one.owner.key);
+        exposed.chain(self.named.keys()).any(|key| key.kind != INGRESS.kind)
+    }
+
+    pub(crate) fn is_shown(&self, key: &OwnerKey) -> bool {
+        self.all || self.named.contains_key(key)
+    }
+
+    /// The tunnels to show: those that serve a selected Ingress or URL, and those whose rules change. With `all`, this
+    /// includes a tunnel that would be created although no Ingress uses it yet.
+    pub(crate) fn tunnels(&self) -> impl Iterator<Item = &TunnelRoutes> {
+        let is_open = self.named.is_empty() && self.urls.is_empty();
+        let reached: BTreeSet<&str> = self
+            .urls
+            .iter()
+            .filter_map(|url| Some(self.routes.reached(url).ok()?.tunnel.tunnel.id.as_str()))
+            .collect();
+        self.routes.tunnels.iter().filter(move |tunnel| {
+            let is_shown = |one: &Exposed| is_open || self.is_shown(&one.owner.key);
+            let is_asked_for =
+                tunnel.exposed.iter().any(|one| is_shown(one)) || reached.contains(tunnel.tunnel.id.as_str());
+            let is_made = self.all
+                && is_placeholder_id(&tunnel.tunnel.id)
+                && matches!(tunnel.live, LiveState::Known(_));
+            is_asked_for || is_made || self.changes(tunnel)
+        })
+    }
+
+    /// The Events that each selected Ingress would get, and those of any that a change to its application closes.
+    pub(crate) fn told(&self) -> impl Iterator<Item = (&OwnerKey, &Vec<Notice>)> {
+        let closed = self.routes.tunnels.iter().flat_map(|tunnel| {
+            tunnel.rules.iter().filter(|rule| {
+                rule.is_protected
+                    && rule.service == UNAVAILABLE
+                    && difference(tunnel, rule) == Difference::New
+            })
+        });
+        let closed: BTreeSet<&OwnerKey> = closed.filter_map(Rule::owner).collect();
+        self.routes
+            .notices
+            .iter()
+            .filter(move |(key, told)| (self.is_shown(key) || closed.contains(key)) && !told.is_empty())
+    }
+
+    /// Notes for the selected Ingresses whose class kflare does not serve.
+    pub(crate) fn skipped_notes(&self) -> impl Iterator<Item = String> {
+        let named = self.routes.foreign.iter().filter(|key| self.named.contains_key(key));
+        named.map(|key| format!("kflare does not serve the class of Ingress {key}: it gets no rules, and any that kflare created are removed"))
+    }
+
+    /// Whether a selected Ingress is blocked, a tunnel's rules are invalid, or Cloudflare could not be read.
+    pub(crate) fn is_blocked(&self) -> bool {
+        let is_refused = self.tunnels().any(|tunnel| refusal(tunnel).is_some());
+        self.held() > 0 || is_refused || !self.unread().is_empty()
+    }
+
+    /// The errors from reading tunnels and zones in Cloudflare.
+    pub(crate) fn unread(&self) -> BTreeSet<&String> {
+        let live = self.routes.tunnels.iter().filter_map(|tunnel| match &tunnel.live {
+            LiveState::Unread(why) => Some(why),
+            LiveState::Unasked | LiveState::Known(_) => None,
+        });
+        live.chain(&self.routes.unread).collect()
+    }
+
+    /// The number of selected Ingresses that are wholly or partly blocked.
+    pub(crate) fn held(&self) -> usize {
+        self.told().filter(|(_, told)| told.iter().any(Notice::blocks_sync)).count()
+    }
+
+    /// Adds the writes for Ingresses, and the blocked Ingresses, to the summary.
+    pub(crate) fn count(&self, acts: &[Act], counts: &mut Counts) {
+        counts.held += self.held();
+        for part in acts.iter().filter(|act| is_for_ingresses(act)).flat_map(|act| &act.parts) {
+            match &part.write {
+                Write::Create(_) => counts.create += 1,
+                Write::Update(..) => counts.change += 1,
+                Write::Delete(_) => counts.delete = counts.delete.map(|count| count + 1),
+                Write::Prepare | Write::Claim | Write::UpdateAnnotations if self.has_cluster => {
+                    counts.mark += 1
+                }
+                _ => {}
+            }
+        }
+    }
+
+    /// The current rules that would be removed. Empty without a cluster, because not all Ingresses are known then.
+    pub(crate) fn removed<'t>(&self, tunnel: &'t TunnelRoutes) -> Vec<&'t Value> {
+        let LiveState::Known(live) = &tunnel.live else { return Vec::new() };
+        let wanted: Vec<Value> = tunnel.rules.iter().map(Rule::to_json).collect();
+        let stays = |rule: &&Value| !wanted.iter().any(|other| is_same(other, rule));
+        live.iter().filter(|_| self.has_cluster && !tunnel.is_others).filter(stays).collect()
+    }
+
+    /// Whether rules would be added to the tunnel, removed from it or reordered.
+    pub(crate) fn changes(&self, tunnel: &TunnelRoutes) -> bool {
+        let is_new = |rule: &Rule| difference(tunnel, rule) == Difference::New;
+        tunnel.rules.len() > 1 && tunnel.rules.iter().any(is_new)
+            || !self.removed(tunnel).is_empty()
+            || is_reordered(tunnel)
+    }
+
+    /// Whether the rules of any tunnel change.
+    pub(crate) fn changes_rules(&self) -> bool {
+        self.routes.tunnels.iter().any(|tunnel| self.changes(tunnel))
+    }
+
+    /// Matches the `--url` values, and an example URL for each literal path of the selected Ingresses.
+    pub(crate) fn reached(&self) -> Vec<UrlMatch> {
+        let exposed = self.routes.tunnels.iter().flat_map(|tunnel| &tunnel.exposed);
+        let shown = exposed.filter(|one| self.is_shown(&one.owner.key));
+        let mut urls: Vec<String> = self.urls.clone();
+        for url in shown.flat_map(|one| urls_of(one)) {
+            if !urls.contains(&url) {
+                urls.push(url);
+            }
+        }
+        urls.into_iter().map(|url| UrlMatch { rule: self.reach(&url), url }).collect()
+    }
+
+    fn reach(&self, url: &str) -> Result<MatchedRule, String> {
+        let found = self.routes.reached(url)?;
+        let tunnel = (found.tunnel.tunnel.id.clone(), called(found.tunnel));
+        Ok(MatchedRule {
+            tunnel,
+            number: found.number,
+            service: found.rule.service.clone(),
+            is_protected: found.rule.is_protected,
+        })
+    }
+}
+
+/// An owner's name, after its kind unless it is an Ingress.
+pub(crate) fn label(key: &OwnerKey) -> String {
+    if key.kind == INGRESS.kind { key.to_string() } else { key.member().to_string() }
+}
+
+/// A tunnel's display name: that of its Tunnel resource, or else its name in Cloudflare.
+pub(crate) fn called(tunnel: &TunnelRoutes) -> String {
+    tunnel.object.as_ref().map_or_else(|| tunnel.tunnel.name.clone(), ToString::to_string)
+}
+
+/// The reason why cloudflared would reject the tunnel's rules, if it would.
+pub(crate) fn refusal(tunnel: &TunnelRoutes) -> Option<String> {
+    tunnel.refusal().filter(|_| !tunnel.exposed.is_empty())
+}
+
+/// Compares a desired rule with the tunnel's current rules.
+pub(crate) fn difference(tunnel: &TunnelRoutes, rule: &Rule) -> Difference {
+    match &tunnel.live {
+        _ if tunnel.is_others => Difference::Unknown,
+        LiveState::Known(live) if live.iter().any(|other| is_same(&rule.to_json(), other)) => {
+            Difference::Unchanged
+        }
+        LiveState::Known(_) => Difference::New,
+        LiveState::Unasked | LiveState::Unread(_) => Difference::Unknown,
+    }
+}
+
+/// Whether the tunnel has exactly the desired rules, but in another order.
+pub(crate) fn is_reordered(tunnel: &TunnelRoutes) -> bool {
+    let LiveState::Known(live) = &tunnel.live else { return false };
+    let wanted: Vec<Value> = tunnel.rules.iter().map(Rule::to_json).collect();
+    let has_all =
+        |rules: &[Value], of: &[Value]| of.iter().all(|one| rules.iter().any(|other| is_same(one, other)));
+    !tunnel.is_others
+        && live.iter().zip(&wanted).any(|(one, other)| !is_same(one, other))
+        && has_all(live, &wanted)
+        && has_all(&wanted, live)
+}
+
+/// The changes in routing that the tunnel's Ingresses get without an edit, each with the Ingress that it concerns.
+pub(crate) fn rerouted(tunnel: &TunnelRoutes) -> Vec<(OwnerKey, RoutingChange)> {
+    match &tunnel.live {
+        LiveState::Known(live) if !tunnel.is_others => routing_changes(&tunnel.exposed, live, &tunnel.rules),
+        _ => Vec::new(),
+    }
+}
+
+/// Whether a planned write is for Ingresses rather than for one of kflare's custom resources.
+pub(crate) fn is_for_ingresses(act: &Act) -> bool {
+    act.parts.iter().any(|part| kinds::kind(part.member.kind).is_none())
+}
+
+/// An example URL for each path that gets a rule, has a host and is not a regular expression.
+fn urls_of(exposed: &Exposed) -> impl Iterator<Item = String> {
+    let is_plain = |path: &str| {
+        path.starts_with('/') && path.chars().all(|c| c.is_ascii_alphanumeric() || PLAIN.contains(c))
+    };
+    let paths = exposed.paths.iter().filter(|path| !matches!(path.outcome, PathOutcome::Refused(_)));
+    let named =
+        paths.filter(move |path| !path.host.is_empty() && (path.path.is_empty() || is_plain(&path.path)));
+    named.map(|path| {
+        let host = path
+            .host
+            .strip_prefix('*')
+            .map_or_else(|| path.host.clone(), |rest| format!("{ANY_LABEL}{rest}"));
+        let path = if path.path.is_empty() { "/" } else { &path.path };
+        format!("https://{}{path}", host.to_ascii_lowercase())
+    })
+}
+
+/// Whether two rules are equal, treating missing and empty fields alike.
+fn is_same(one: &Value, other: &Value) -> bool {
+    let text = |rule: &Value, name: &str| rule[name].as_str().unwrap_or_default().to_owned();
+    let origin = |rule: &Value| match &rule["originRequest"] {
+        Value::Null => json!({}),
+        origin => origin.clone(),
+    };
+    let said = |rule: &Value| (["hostname", "path", "service"].map(|name| text(rule, name)), origin(rule));
+    said(one) == said(other)
+}
+
+/// Names the Kubernetes Service in a rule's URL, such as `http://web.shop.svc.cluster.local:80`.
+pub(crate) fn service_in(url: &str) -> Option<String> {
+    let (_, rest) = url.split_once("://")?;
+    let (host, port) = rest.rsplit_once(':')?;
+    match host.split('.').collect::<Vec<_>>().as_slice() {
+        [name, namespace, "svc", ..] => Some(format!("Service {namespace}/{name} port {port}")),
+        _ => None,
+    }
+}

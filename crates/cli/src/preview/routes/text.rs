@@ -1,0 +1,249 @@
+//! Renders the Ingress part of a plan as text: each tunnel's rules, the DNS records, the rule that each URL matches,
+//! and the Events that each Ingress would get.
+
+use std::fmt::Write as _;
+
+use plan::model::request::is_placeholder_id;
+use plan::predict::{shown, shown_value};
+use plan::routing::dns::{HostOutcome, HostPlan};
+use plan::routing::index::preview::{LiveState, TunnelRoutes};
+use plan::routing::model::record::RecordWrite;
+use plan::routing::tunnel::attribution::OF_OTHER_CLUSTERS;
+use plan::routing::tunnel::opened::Opened;
+use plan::routing::tunnel::rules::Source;
+use serde_json::Value;
+
+use super::{
+    Difference, IngressPlan, MatchedRule, difference, is_reordered, label, refusal, rerouted, service_in,
+};
+use crate::output::style::{Style, is_in_context};
+use crate::output::table::{Cell, TableStyle, lines};
+use crate::output::terminal::{Tone, harmless};
+
+/// Indentation of table rows.
+const INDENT: &str = "  ";
+
+/// Renders all sections. Those without changes are left out, unless the style is verbose.
+pub(crate) fn render(served: &IngressPlan, style: Style) -> String {
+    let mut out = String::new();
+    if served.is_empty() {
+        return out;
+    }
+    for Opened { url, owner } in &served.routes.opened {
+        let text = format!("{url} becomes public: {} serves it without Access", owner.member());
+        let _ = writeln!(out, "{}", Tone::Bad.paint(&harmless(&text), style.colour));
+    }
+    for tunnel in served.tunnels().filter(|tunnel| style.verbose || !is_unchanged(served, tunnel)) {
+        rules(&mut out, served, tunnel, style);
+    }
+    let has_rules = !out.is_empty();
+    records(&mut out, served, style);
+    urls(&mut out, served, has_rules, style);
+    told(&mut out, served, style);
+    out
+}
+
+fn is_unchanged(served: &IngressPlan, tunnel: &TunnelRoutes) -> bool {
+    let is_compared = matches!(tunnel.live, LiveState::Known(_)) && !tunnel.is_others;
+    is_compared
+        && !is_placeholder_id(&tunnel.tunnel.id)
+        && !served.changes(tunnel)
+        && refusal(tunnel).is_none()
+}
+
+fn title(out: &mut String, text: &str, style: Style) {
+    if !out.is_empty() {
+        out.push('\n');
+    }
+    let _ = writeln!(out, "{}", Tone::Strong.paint(&harmless(text), style.colour));
+}
+
+fn table<const N: usize>(out: &mut String, heading: [&str; N], rows: &[[Cell; N]], style: Style) {
+    let columns = style.columns.map(|columns| columns.saturating_sub(INDENT.len()));
+    for line in lines(heading, rows, TableStyle { columns, colour: style.colour }) {
+        let _ = writeln!(out, "{}", format!("{INDENT}{line}").trim_end());
+    }
+}
+
+fn sign(sign: &str, tone: Tone) -> Cell {
+    Cell::new(sign, tone)
+}
+
+fn rules(out: &mut String, served: &IngressPlan, tunnel: &TunnelRoutes, style: Style) {
+    let name = match (&tunnel.object, tunnel.tunnel.name.as_str()) {
+        (Some(object), _) => format!("Rules of Tunnel {object}"),
+        (None, "") => "Rules of the default tunnel".to_owned(),
+        (None, name) => format!("Rules of tunnel {name}"),
+    };
+    let state = match &tunnel.live {
+        _ if tunnel.is_others => " (not applied: the tunnel has rules that kflare does not manage)",
+        LiveState::Unasked => " (not compared with Cloudflare)",
+        LiveState::Unread(_) => " (current rules could not be read)",
+        LiveState::Known(_) if is_placeholder_id(&tunnel.tunnel.id) => " (new tunnel)",
+        LiveState::Known(_) if is_reordered(tunnel) => " (the order changes)",
+        LiveState::Known(_) if served.changes(tunnel) => "",
+        LiveState::Known(_) => " (no changes)",
+    };
+    title(out, &format!("{name}, in match order{state}"), style);
+    let row = |index: usize, rule: &plan::routing::tunnel::rules::Rule| {
+        let sign = match difference(tunnel, rule) {
+            Difference::New => sign("+", Tone::Good),
+            Difference::Unchanged | Difference::Unknown => sign("", Tone::Plain),
+        };
+        let from = match &rule.source {
+            Source::Declared(key) => label(key),
+            Source::Kept(key) if key.name == OF_OTHER_CLUSTERS => "(kept for another cluster)".to_owned(),
+            Source::Kept(key) if key.namespace.is_empty() => "(kept)".to_owned(),
+            Source::Kept(key) => format!("kept for {}", label(key)),
+            Source::Guard if rule.path.is_some() => "(path guard)".to_owned(),
+            Source::Guard => "(host catch-all)".to_owned(),
+            Source::Last(Some(key)) => format!("default backend of {}", label(key)),
+            Source::Last(None) => "(catch-all)".to_owned(),
+        };
+        let service = match &rule.origin {
+            Some(origin) => format!("{} {}", rule.service, shown_value(origin)),
+            None => rule.service.clone(),
+        };
+        let (host, path) = (rule.host.as_deref().unwrap_or("*"), rule.path.as_deref().unwrap_or(""));
+        [sign, (index + 1).to_string().into(), host.into(), path.into(), from.into(), service.into()]
+    };
+    let differences: Vec<Difference> = tunnel.rules.iter().map(|rule| difference(tunnel, rule)).collect();
+    let shows_all = style.verbose || is_reordered(tunnel) || !rerouted(tunnel).is_empty();
+    let is_shown =
+        |at: usize| shows_all || is_in_context(at, &differences, |it| *it != Difference::Unchanged);
+    let shown = tunnel.rules.iter().enumerate().filter(|(at, _)| is_shown(*at));
+    let mut rows: Vec<[Cell; 6]> = shown.map(|(index, rule)| row(index, rule)).collect();
+    let hidden = tunnel.rules.len() - rows.len();
+    for rule in served.removed(tunnel) {
+        let text = |name: &str, other: &str| {
+            rule[name].as_str().filter(|text| !text.is_empty()).unwrap_or(other).to_owned()
+        };
+        let (host, path, service) = (text("hostname", "*"), text("path", ""), text("service", ""));
+        let service = if rule["originRequest"]["access"]["required"] == true {
+            format!("{service}, behind Access")
+        } else {
+            service
+        };
+        rows.push([sign("-", Tone::Bad), "".into(), host.into(), path.into(), "".into(), service.into()]);
+    }
+    let owner = if served.has_gateways() { "OWNER" } else { "INGRESS" };
+    table(out, ["", "#", "HOST", "PATH", owner, "SERVICE"], &rows, style);
+    if hidden > 0 {
+        let _ = writeln!(out, "{INDENT}({hidden} more without changes; --verbose shows all)");
+    }
+    for (key, change) in rerouted(tunnel) {
+        let text = harmless(&format!("Routing changes for {}: {change}", key.member())).to_string();
+        let _ = writeln!(out, "{INDENT}{}", Tone::Unsure.paint(&text, style.colour));
+    }
+    if let Some(why) = refusal(tunnel) {
+        let text =
+            format!("cloudflared would reject these rules, so they will not be applied: {}", harmless(&why));
+        let _ = writeln!(out, "{INDENT}{}", Tone::Bad.paint(&text, style.colour));
+    }
+}
+
+fn records(out: &mut String, served: &IngressPlan, style: Style) {
+    let mut rows: Vec<[Cell; 5]> = Vec::new();
+    for (zone, hosts) in &served.routes.zones {
+        zone_rows(&mut rows, zone, hosts, style);
+    }
+    let unasked = served.tunnels().filter(|tunnel| tunnel.live == LiveState::Unasked && !tunnel.is_others);
+    for host in unasked.flat_map(TunnelRoutes::hosts) {
+        let what = "points to the tunnel, with an ownership TXT record";
+        rows.push(["".into(), host.into(), "CNAME".into(), "".into(), what.into()]);
+    }
+    if !rows.is_empty() {
+        title(out, "DNS records", style);
+        table(out, ["", "NAME", "TYPE", "ZONE", "DETAILS"], &rows, style);
+    }
+    for why in served.unread() {
+        let text = format!("! {}; no changes are planned for it", harmless(why));
+        let _ = writeln!(out, "{INDENT}{}", Tone::Bad.paint(&text, style.colour));
+    }
+}
+
+fn zone_rows(rows: &mut Vec<[Cell; 5]>, zone: &str, hosts: &[HostPlan], style: Style) {
+    for host in hosts {
+        let cells = |sign, name: &str, kind: &str, what: &str| {
+            [sign, shown(name).into_owned().into(), kind.into(), zone.into(), shown(what).into_owned().into()]
+        };
+        let is_unchanged =
+            matches!(host.outcome, HostOutcome::Served | HostOutcome::Claimed { is_elsewhere: false });
+        if let Some((tone, what)) = outcome(host).filter(|_| style.verbose || !is_unchanged) {
+            let mark = if matches!(host.outcome, HostOutcome::Conflict(_) | HostOutcome::Rejected(_)) {
+                "!"
+            } else {
+                ""
+            };
+            rows.push(cells(sign(mark, tone), &host.host, "", &what));
+        }
+        for write in &host.writes {
+            rows.push(match write {
+                RecordWrite::Create(wanted) => {
+                    cells(sign("+", Tone::Good), &wanted.name, wanted.kind, &format!("-> {}", wanted.content))
+                }
+                RecordWrite::Update { name, kind, fields, proof, .. } => {
+                    let fields: Vec<String> =
+                        fields.iter().map(|(name, value)| format!("{name}: {}", plain(value))).collect();
+                    let what = format!("{} ({proof})", fields.join(", "));
+                    cells(sign("~", Tone::Unsure), name, kind, &what)
+                }
+                RecordWrite::Delete { name, kind, proof, .. } => {
+                    cells(sign("-", Tone::Bad), name, kind, &format!("will be deleted ({proof})"))
+                }
+            });
+        }
+    }
+}
+
+/// The status to show for a host in addition to its writes, if any.
+fn outcome(host: &HostPlan) -> Option<(Tone, String)> {
+    let said = match &host.outcome {
+        HostOutcome::Conflict(why) => (Tone::Unsure, why.clone()),
+        HostOutcome::Rejected(why) => (Tone::Unsure, format!("Cloudflare rejected the request: {why}")),
+        HostOutcome::Served if host.writes.is_empty() => (Tone::Faint, "in sync".to_owned()),
+        HostOutcome::Claimed { is_elsewhere: false } => (Tone::Faint, "managed by a DNSRecord".to_owned()),
+        HostOutcome::Claimed { is_elsewhere: true } => {
+            (Tone::Unsure, "managed by a DNSRecord that points elsewhere".to_owned())
+        }
+        HostOutcome::Frozen => (Tone::Faint, "left unchanged".to_owned()),
+        HostOutcome::Waiting => (Tone::Faint, "deletion postponed: some state could not be read".to_owned()),
+        HostOutcome::Served | HostOutcome::LetGo { .. } => return None,
+    };
+    Some(said)
+}
+
+fn plain(value: &Value) -> String {
+    value.as_str().map_or_else(|| value.to_string(), str::to_owned)
+}
+
+/// Shows the `--url` values and, with `has_examples`, a URL for each path.
+fn urls(out: &mut String, served: &IngressPlan, has_examples: bool, style: Style) {
+    let mut reached = served.reached();
+    reached.retain(|reached| has_examples || served.urls.contains(&reached.url));
+    if reached.is_empty() {
+        return;
+    }
+    let row = |reached: &super::UrlMatch| match &reached.rule {
+        Ok(MatchedRule { tunnel: (_, tunnel), number, service, is_protected }) => {
+            let to = service_in(service).unwrap_or_else(|| service.clone());
+            let to = if *is_protected { format!("{to}, behind Access") } else { to };
+            [reached.url.clone().into(), tunnel.clone().into(), number.to_string().into(), to.into()]
+        }
+        Err(why) => [reached.url.clone().into(), "".into(), "".into(), Cell::new(why, Tone::Unsure)],
+    };
+    title(out, "Request routing", style);
+    table(out, ["URL", "TUNNEL", "RULE", "BACKEND"], &reached.iter().map(row).collect::<Vec<_>>(), style);
+}
+
+fn told(out: &mut String, served: &IngressPlan, style: Style) {
+    for (key, told) in served.told() {
+        let location = served.named.get(key).map(|location| format!("  {}", location.short()));
+        title(out, &format!("{}{}", key.member(), location.unwrap_or_default()), style);
+        for notice in told {
+            let (sign, tone) = if notice.blocks_sync() { ('!', Tone::Unsure) } else { (' ', Tone::Plain) };
+            let text = format!("{sign} {}: {}", notice.reason().name(), harmless(&notice.to_string()));
+            let _ = writeln!(out, "{INDENT}{}", tone.paint(&text, style.colour));
+        }
+    }
+}

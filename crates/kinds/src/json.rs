@@ -1,0 +1,73 @@
+//! Reads and writes the members of JSON values that may have any shape.
+
+use std::collections::BTreeSet;
+
+use serde_json::{Map, Value};
+
+/// Returns a field unless it is absent or null.
+pub(crate) fn present<'v>(object: &'v Value, member: &str) -> Option<&'v Value> {
+    object.get(member).filter(|value| !value.is_null())
+}
+
+/// Returns a string field, or `""` if it is absent or not a string.
+#[must_use]
+pub fn text<'v>(object: &'v Value, member: &str) -> &'v str {
+    as_text(&object[member])
+}
+
+/// Returns a string, or `""` for any other value.
+#[must_use]
+pub fn as_text(value: &Value) -> &str {
+    value.as_str().unwrap_or_default()
+}
+
+/// Returns a list field, or an empty list if it is absent or not a list.
+#[must_use]
+pub fn items<'v>(object: &'v Value, member: &str) -> &'v [Value] {
+    as_items(&object[member])
+}
+
+/// Returns the items of a list, or none for any other value.
+#[must_use]
+pub fn as_items(value: &Value) -> &[Value] {
+    value.as_array().map_or(&[], Vec::as_slice)
+}
+
+/// Sets `value` at a JSON pointer, creating intermediate objects as needed.
+pub fn put(target: &mut Value, pointer: &str, value: Value) {
+    let mut place = target;
+    for name in pointer.split('/').skip(1) {
+        if !place.is_object() {
+            *place = Value::Object(Map::new());
+        }
+        let Value::Object(members) = place else { return };
+        place = members.entry(name).or_insert(Value::Null);
+    }
+    *place = value;
+}
+
+/// Writes `over` into `base`. Objects are merged at every depth, and other values are replaced.
+pub(crate) fn overlay(base: &mut Value, over: &Value) {
+    match (base, over) {
+        (Value::Object(base), Value::Object(over)) => {
+            over.iter().for_each(|(name, value)| overlay(base.entry(name).or_insert(Value::Null), value));
+        }
+        (base, over) => *base = over.clone(),
+    }
+}
+
+/// Removes the null members of an object and of the objects in it.
+pub(crate) fn without_nulls(value: Value) -> Value {
+    let Value::Object(members) = value else { return value };
+    members.into_iter().filter(|(_, it)| !it.is_null()).map(|(name, it)| (name, without_nulls(it))).collect()
+}
+
+pub(crate) fn without(object: &Value, names: &[&str]) -> Value {
+    let members =
+        object.as_object().into_iter().flatten().filter(|(name, _)| !names.contains(&name.as_str()));
+    members.map(|(name, value)| (name.clone(), value.clone())).collect()
+}
+
+pub(crate) fn sorted_texts(values: &[Value]) -> BTreeSet<&str> {
+    values.iter().filter_map(Value::as_str).collect()
+}

@@ -1,0 +1,56 @@
+//! Defines a kind's scope, and the token permissions that its routes need.
+
+use std::fmt;
+
+/// Whether a kind is cluster-scoped or namespaced.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Scope {
+    /// Names are unique in the cluster.
+    Cluster,
+    /// Names are unique in a namespace.
+    Namespaced,
+}
+
+/// A Cloudflare API token permission.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Permission {
+    /// The name shown in the dashboard, such as `DNS: Edit`.
+    pub name: &'static str,
+    /// The scope of the permission: a zone, or the account and all its zones.
+    pub on: GrantedOn,
+}
+
+impl Permission {
+    /// Returns the roles for reading and for writing with which Cloudflare is replacing this permission.
+    #[must_use]
+    pub fn roles(&self) -> Option<[&'static str; 2]> {
+        self.name
+            .starts_with("Workers Scripts:")
+            .then_some(["the Workers role Content Read-Only", "the Workers role Admin"])
+    }
+}
+
+impl fmt::Display for Permission {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{:?} on the {}", self.name, self.on)?;
+        self.roles().map_or(Ok(()), |[_, role]| write!(f, " or {role}"))
+    }
+}
+
+/// The scope of a token permission.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum GrantedOn {
+    /// The account.
+    Account,
+    /// A zone.
+    Zone,
+}
+
+impl fmt::Display for GrantedOn {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(match self {
+            Self::Account => "account",
+            Self::Zone => "zone",
+        })
+    }
+}

@@ -1,0 +1,112 @@
+//! Defines the operator's configuration.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use kinds::{Key, Kind};
+use plan::model::settings::Settings;
+use plan::routing::model::config::RoutingConfig;
+
+use crate::cache::scope::Scope;
+use crate::clock::Clock;
+use crate::cloudflare::budgets::Budgets;
+use crate::credentials::entropy::Entropy;
+use crate::leader::LeaderConfig;
+use crate::limits::{CONCURRENCY, OUT_OF_SYNC_MAX, PORTION};
+use crate::timings::Timings;
+
+/// The operator's configuration.
+#[derive(Clone)]
+pub struct Config {
+    /// Timeouts, backoffs and intervals.
+    pub timings: Timings,
+    /// The seed for all jitter.
+    pub seed: u64,
+    /// The source of wall-clock time.
+    pub clock: Clock,
+    /// The interval at which Cloudflare is checked for changes made outside kflare. `None` disables drift checks.
+    pub drift_check_interval: Option<Duration>,
+    /// The default policy for a Cloudflare object when its Kubernetes resource is deleted.
+    pub default_deletion: plan::model::policy::Deletion,
+    /// The timeout of one reconcile, not counting time spent waiting for request budget.
+    pub reconcile_timeout: Duration,
+    /// Leader election settings. `None` disables leader election.
+    pub leader: Option<LeaderConfig>,
+    /// The kinds to reconcile. Empty when only Ingresses are served.
+    pub kinds: &'static [&'static Kind],
+    /// Installed kinds that may not be listed. A resource that they could reference is not deleted.
+    pub unlisted: Vec<&'static Kind>,
+    /// The maximum number of concurrent reconciles.
+    pub concurrency: usize,
+    /// The maximum number of concurrent reconciles of one kind.
+    pub concurrency_per_kind: usize,
+    /// The part of the cluster to reconcile.
+    pub scope: Scope,
+    /// The flags that apply to every resource.
+    pub settings: Arc<Settings>,
+    /// The Cloudflare request budgets.
+    pub budgets: Arc<Budgets>,
+    /// Limits on how many members of a large unit a reconcile loads at a time.
+    pub portions: Portions,
+    /// Settings of the Ingress controller. `None` disables it.
+    pub routing: Option<RoutingConfig>,
+    /// The settings of the ownership registry. `None` disables it.
+    pub registry: Option<RegistryConfig>,
+    /// The source of randomness for the secrets that kflare generates.
+    pub entropy: Entropy,
+}
+
+impl Config {
+    /// Returns the default configuration, with leader election disabled.
+    #[must_use]
+    pub fn new(clock: Clock) -> Self {
+        Self {
+            timings: Timings::default(),
+            seed: 0,
+            clock,
+            drift_check_interval: None,
+            default_deletion: plan::model::policy::Deletion::default(),
+            reconcile_timeout: Duration::from_secs(300),
+            leader: None,
+            kinds: kinds::KINDS,
+            unlisted: Vec::new(),
+            concurrency: CONCURRENCY,
+            concurrency_per_kind: usize::MAX,
+            scope: Scope::default(),
+            settings: Arc::default(),
+            budgets: Arc::default(),
+            portions: Portions::default(),
+            routing: None,
+            registry: None,
+            entropy: Entropy::default(),
+        }
+    }
+}
+
+/// Limits on how many members of a large unit are loaded at a time.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Portions {
+    /// The number of members in one portion.
+    pub size: usize,
+    /// Once this many members need work, the remaining portions wait for the next pass.
+    pub open: usize,
+}
+
+impl Default for Portions {
+    fn default() -> Self {
+        Self { size: PORTION, open: OUT_OF_SYNC_MAX }
+    }
+}
+
+/// The flags of the registry.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct RegistryConfig {
+    /// The value of `--owner-id`.
+    pub owner: String,
+    /// The value of `--registry-zone`.
+    pub zone: String,
+    /// The value of `--cluster-name`.
+    pub name: Option<String>,
+    /// The operator's Lease, which identifies the cluster together with its namespace.
+    pub lease: Key,
+}

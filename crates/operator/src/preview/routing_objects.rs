@@ -1,0 +1,65 @@
+//! Supplies a dry run with the Ingresses, IngressClasses and Services that the operator would get from its watches.
+
+use std::collections::BTreeSet;
+
+use kinds::{Key, Resource};
+use plan::routing::model::watched::{Objects, Watched};
+
+use crate::cache::Source;
+use crate::state::Shared;
+
+/// The Ingress-related input of a preview.
+#[derive(Clone, Debug, Default)]
+pub struct RoutingObjects {
+    /// The objects with their kinds. `None` means that they could not be read, which must not be treated as an empty
+    /// list.
+    pub objects: Option<Objects>,
+    /// The cluster's versions of the Ingresses that the manifests affect.
+    pub replaced: Objects,
+    /// How much of the Ingress configuration to preview.
+    pub extent: Extent,
+    /// Whether Gateways may be served although they could not be read.
+    pub hides_gateways: bool,
+}
+
+/// Selects how much of the Ingress configuration a preview reconciles.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Extent {
+    /// None of it. Ingresses are used only to determine tunnel ownership and which resources must wait for them.
+    #[default]
+    OwnershipOnly,
+    /// The tunnel rules, and the DNS records of the zones that contain a current or former host.
+    Hosts,
+    /// Also the DNS records of all other zones, which may contain leftovers of deleted Ingresses.
+    Everywhere,
+}
+
+impl RoutingObjects {
+    /// Fills the caches as if every Ingress-related kind had been listed.
+    pub(crate) fn fill(self, shared: &Shared) {
+        let Some(mut objects) = self.objects else { return };
+        let mut state = shared.lock();
+        let scope = state.cache.scope.clone();
+        objects.retain(|(_, key), _| scope.has_namespace(&key.namespace));
+        let (namespaces, guards) =
+            (state.cache.namespaces().clone(), !state.cache.settings.skips_deletion_guards);
+        state.update_routing_index(|known, wakes| {
+            (known.deletion_guards, known.topology.scope) = (guards, scope.for_routing());
+            namespaces.iter().for_each(|(name, labels)| known.take_namespace(name, Some(labels), wakes));
+            known.namespaces_listed(wakes);
+            if self.hides_gateways {
+                known.gateways_are_unreadable(true, wakes);
+            }
+        });
+        for of in Watched::all().filter(|of| !(of.is_optional && self.hides_gateways)) {
+            let of_kind =
+                || objects.iter().filter(|((kind, _), _)| *kind == of.kind).map(|(_, object)| object);
+            let held: BTreeSet<Key> = of_kind().map(Resource::key).collect();
+            state.update_routing_index(|known, wakes| {
+                of_kind().for_each(|object| known.take(of, object.clone(), Source::List, wakes));
+                known.take_list(of, &held, wakes);
+            });
+        }
+        state.update_routing_index(|known, _| known.take_replaced(self.replaced));
+    }
+}

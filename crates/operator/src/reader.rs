@@ -1,0 +1,133 @@
+//! A read-only Cloudflare client for commands that run without a cluster, such as `kflare export`.
+//!
+//! Unlike a reconcile, such a command has no later attempt, so this client repeats reads that fail temporarily.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use cf_api::budget::Class;
+use cf_api::envelope;
+use cf_api::error::{ApiError, Class as ErrorClass};
+use cf_api::items::Items;
+use cf_api::request::Request;
+use cf_api::token::Secret;
+use http::HeaderMap;
+use jiff::Timestamp;
+use kinds::Key;
+use kinds::table::Paging;
+use plan::CredId;
+use plan::model::read::unexpected_response;
+use plan::model::snapshot::ReadFault;
+use serde_json::Value;
+
+use crate::cloudflare::transport::Transport;
+use crate::cloudflare::{CallError, CallOptions, Cloudflare, pages};
+use crate::config::Config;
+use crate::leader::Lease;
+use crate::timings::deadline::{Parked, ReconcileTimer};
+
+/// The waits before each repetition of a read. They outlast a brief outage without making a wrong URL slow to report.
+/// After a 429, the request budget also waits for as long as Cloudflare asks.
+const RETRY_DELAYS: [Duration; 3] =
+    [Duration::from_millis(500), Duration::from_secs(1), Duration::from_secs(4)];
+
+/// How often a list is read before giving up, if it keeps changing between its pages.
+const LIST_ATTEMPTS: usize = 3;
+
+/// Reads Cloudflare with one token, within its rate limit.
+pub struct Reader {
+    cloudflare: Cloudflare,
+    secret: Secret,
+    cred: CredId,
+    timeout: Duration,
+}
+
+impl Reader {
+    /// Creates a client that refuses every write.
+    #[must_use]
+    pub fn new(transport: Transport, secret: Secret, config: &Config) -> Self {
+        let (clock, timeout) = (Arc::clone(&config.clock), config.timings.cloudflare_request);
+        let cloudflare = Cloudflare::new(transport, clock, Arc::default(), timeout, Lease::unneeded());
+        let cred = CredId::new(&Key::default(), "");
+        Self { cloudflare: cloudflare.read_only(true), secret, cred, timeout: config.reconcile_timeout }
+    }
+
+    /// Returns the `result` of a response.
+    ///
+    /// # Errors
+    /// Returns the last failure.
+    pub async fn one(&self, request: &Request) -> Result<Value, ReadFault> {
+        Ok(self.send(request, envelope::parse).await?.result)
+    }
+
+    /// Returns the headers and the body of a response that is not JSON.
+    ///
+    /// # Errors
+    /// Returns the last failure.
+    pub async fn download(&self, request: &Request) -> Result<(HeaderMap, Vec<u8>), ReadFault> {
+        let parse = |status, headers: &HeaderMap, body: &[u8], now| match status {
+            200 | 204 => Ok((headers.clone(), body.to_vec())),
+            _ => Err(envelope::parse(status, headers, body, now)
+                .err()
+                .unwrap_or(ApiError::new(status, Vec::new()))),
+        };
+        self.send(request, parse).await
+    }
+
+    /// Returns the items of all pages of a list.
+    ///
+    /// # Errors
+    /// Fails if a page cannot be read, or if items may be missing.
+    pub async fn list(&self, request: &Request, paging: Paging) -> Result<Items, ReadFault> {
+        for _ in 0..LIST_ATTEMPTS {
+            let mut pages = pages(request.clone(), paging);
+            let mut next = Some(pages.first());
+            while let Some(request) = next {
+                next = pages
+                    .next(self.send(&request, envelope::parse_list).await?)
+                    .map_err(|_| unexpected_response())?;
+            }
+            let listed = pages.finish();
+            if listed.complete {
+                return Ok(listed.items);
+            }
+        }
+        Err(unexpected_response())
+    }
+
+    async fn send<T>(
+        &self,
+        request: &Request,
+        parse: impl Fn(u16, &HeaderMap, &[u8], Timestamp) -> Result<T, ApiError>,
+    ) -> Result<T, ReadFault> {
+        let mut delays = RETRY_DELAYS.into_iter();
+        loop {
+            let time = &ReconcileTimer::start(self.timeout, Parked::default());
+            let (class, cred) = (Class::User, &self.cred);
+            let terms =
+                CallOptions { class, time, send_by: None, is_outdated: &|| false, controller: "", cred };
+            let fault = match self.cloudflare.exchange(&self.secret, request, terms, &parse).await {
+                Ok(response) => return Ok(response),
+                Err(CallError::Api(error)) => ReadFault::Api(error),
+                Err(CallError::NoAnswer(cause)) => ReadFault::Cause(cause),
+            };
+            match delays.next().filter(|_| is_temporary(&fault)) {
+                Some(delay) => {
+                    // The budget does not wait for a product's own limit.
+                    let asked = if let ReadFault::Api(error) = &fault { error.retry_after } else { None };
+                    tokio::time::sleep(delay.max(asked.unwrap_or_default())).await;
+                }
+                None => return Err(fault),
+            }
+        }
+    }
+}
+
+/// Whether a read may succeed if it is repeated.
+#[must_use]
+pub fn is_temporary(fault: &ReadFault) -> bool {
+    match fault {
+        ReadFault::Api(error) => matches!(error.class(), ErrorClass::Transient | ErrorClass::RateLimited),
+        ReadFault::Cause(_) => true,
+    }
+}

@@ -1,0 +1,107 @@
+//! Reads and writes the records of one ownership registry with one token.
+
+use cf_api::budget::Class;
+use cf_api::request::{Method, Request};
+use cf_api::token::Secret;
+use kinds::names::REGISTRY_LABEL;
+use kinds::table::Paging;
+use plan::CredId;
+use plan::model::unit::Projection;
+use plan::registry::{Change, Registry};
+use plan::routing::reconcile::acts::{BATCH, RECORDS};
+use serde_json::{Value, json};
+
+use crate::cloudflare::{CallError, CallOptions, Cloudflare, pages};
+use crate::timings::deadline::ReconcileTimer;
+
+/// The page size for the records. Only a single page is a consistent view, and this one holds 360,000 entries.
+const RECORDS_PAGE: u32 = 5_000;
+
+/// The page size for the zones with one name, which is the API's maximum.
+const ZONES_PAGE: u32 = 50;
+
+/// Access to a registry. Its errors follow "cannot read the registry:" in a message.
+pub(crate) struct Client<'c> {
+    pub(crate) cloudflare: &'c Cloudflare,
+    pub(crate) token: &'c Secret,
+    pub(crate) cred: &'c CredId,
+    pub(crate) time: &'c ReconcileTimer,
+}
+
+impl Client<'_> {
+    /// Reconciles wait for these calls, so they never yield to others in the budget.
+    fn options(&self) -> CallOptions<'_> {
+        let (time, cred, controller) = (self.time, self.cred, Projection::Registry.name());
+        CallOptions { class: Class::User, time, send_by: None, is_outdated: &|| false, controller, cred }
+    }
+
+    async fn list(&self, request: Request, size: u32) -> Result<cf_api::items::Items, String> {
+        let mut pages = pages(request, Paging::Pages(size));
+        let answer =
+            self.cloudflare.list(self.token, &pages.first(), self.options()).await.map_err(described)?;
+        let (is_last, listed) = (pages.next(answer) == Ok(None), pages.finish());
+        if is_last && listed.complete {
+            Ok(listed.items)
+        } else {
+            Err("Cloudflare's list is incomplete".to_owned())
+        }
+    }
+
+    async fn zone_id(&self, registry: &Registry) -> Result<String, String> {
+        let request = Request::new(Method::Get, "/zones", &[]).map_err(|error| error.to_string())?;
+        let request = request.query("name", &registry.zone).query("account.id", &registry.account);
+        let zones = self.list(request, ZONES_PAGE).await?;
+        let id = zones.iter().filter_map(|zone| zone["id"].as_str().map(str::to_owned)).min();
+        id.ok_or_else(|| {
+            "the account has no such zone, or the token cannot see it; create it, or correct --registry-zone or \
+             spec.registryZone of the CloudflareAccount"
+                .to_owned()
+        })
+    }
+
+    /// Reads the records. See [`Registry::fold`] for `keeps_own`.
+    pub(crate) async fn read(&self, registry: &mut Registry, keeps_own: bool) -> Result<(), String> {
+        // After a failure the zone is looked up again, because it may have been replaced.
+        let (zone, keeps_own) = match registry.zone_id.take() {
+            Some(zone) => (zone, keeps_own),
+            None => (self.zone_id(registry).await?, false),
+        };
+        let request = Request::new(Method::Get, RECORDS, &[&zone]).map_err(|error| error.to_string())?;
+        let request = request.query("type", "TXT").query("name.contains", format!(".{REGISTRY_LABEL}."));
+        registry.fold(self.list(request, RECORDS_PAGE).await?.iter(), keeps_own);
+        registry.zone_id = Some(zone);
+        Ok(())
+    }
+
+    /// Writes changes to a registry that has been read.
+    pub(crate) async fn write(&self, registry: &mut Registry, changes: &[Change]) -> Result<(), String> {
+        for changes in changes.chunks(cf_api::limits::BATCH_MAX_FREE) {
+            let (zone, body) = (registry.zone_id.as_deref().unwrap_or_default(), batch(changes));
+            let request = Request::new(Method::Post, BATCH, &[zone]).map_err(|error| error.to_string())?;
+            let answer = self.cloudflare.call(self.token, &request.body(body.clone()), self.options()).await;
+            registry.absorb(&body, &answer.map_err(described)?.result);
+        }
+        Ok(())
+    }
+}
+
+pub(super) fn batch(changes: &[Change]) -> Value {
+    let mut body = json!({});
+    for (list, item) in changes {
+        match body[list].as_array_mut() {
+            Some(items) => items.push(item.clone()),
+            None => body[list] = json!([item]),
+        }
+    }
+    body
+}
+
+fn described(error: CallError) -> String {
+    match error {
+        CallError::Api(error) if error.may_lack_permission() => {
+            format!("the token needs \"Zone: Read\" and \"DNS: Edit\" on that zone: {}", error.text())
+        }
+        CallError::Api(error) => error.text(),
+        CallError::NoAnswer(cause) => cause.to_string(),
+    }
+}

@@ -1,0 +1,136 @@
+//! Opens the registries for a command such as `kflare clusters`, which has no caches and no reconciles.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use std::time::Duration;
+
+use cf_api::token::Secret;
+use kinds::Resource;
+use kube::Api;
+use kube::api::ListParams;
+use plan::registry::{Cluster, Identity, Registry, UNWRITTEN};
+use plan::routing::model::config::DefaultTunnelAccess;
+use plan::routing::model::resources::account_kind;
+use tokio::time::Instant;
+
+use crate::cache::object::{self, Object};
+use crate::cloudflare::Cloudflare;
+use crate::cloudflare::transport::Transport;
+use crate::config::{Config, RegistryConfig};
+use crate::credentials::{Credentials, SecretRead, flag_token};
+use crate::leader::Lease;
+use crate::reconcile::registry::client::Client;
+use crate::reconcile::registry::sources;
+use crate::timings::deadline::{Parked, ReconcileTimer};
+
+/// The registry of one account, as a command has read it.
+pub struct Opened {
+    /// [`Registry::doubt`] says whether the read failed.
+    pub registry: Registry,
+    /// The account's CloudflareAccounts.
+    pub accounts: Vec<Resource>,
+    cloudflare: Cloudflare,
+    tokens: Vec<Secret>,
+    timeout: Duration,
+}
+
+impl Opened {
+    /// Reads the registries of the operator's accounts.
+    ///
+    /// # Errors
+    /// Fails if the cluster cannot be read.
+    pub async fn all(
+        kube: &kube::Client,
+        transport: &Transport,
+        config: &Config,
+        flags: &RegistryConfig,
+    ) -> Result<Vec<Self>, String> {
+        let identity = sources::identity(kube, flags).await?;
+        let mut found: BTreeMap<String, (Vec<Resource>, Vec<Secret>)> = BTreeMap::new();
+        let default = config.routing.as_ref().and_then(|it| it.flags.as_ref());
+        if let Some(DefaultTunnelAccess::Given { account, token }) = default.map(|it| &it.access) {
+            found.entry(account.clone()).or_default().1.push(token.clone());
+        }
+        let secrets = Credentials::new(kube.clone(), config.timings.kubernetes_request, None);
+        for kind in config.kinds.iter().filter(|kind| kind.name == account_kind()) {
+            let listed = match Api::<Object>::all_with(kube.clone(), &object::api_resource(kind))
+                .list(&ListParams::default())
+                .await
+            {
+                Ok(listed) => listed.items,
+                // An operator that serves only Ingresses needs neither the CRDs nor rights for them.
+                Err(kube::Error::Api(status))
+                    if status.code == 404 || status.code == 403 && !found.is_empty() =>
+                {
+                    continue;
+                }
+                Err(error) => return Err(format!("cannot list each {}: {error}", kind.name)),
+            };
+            for account in listed.into_iter().map(Resource::from).filter(|it| config.scope.includes(kind, it))
+            {
+                let (accounts, tokens) =
+                    found.entry(kind.external_id(&account).unwrap_or_default().to_owned()).or_default();
+                if let Some((secret, key)) = kind.secret.and_then(|it| object::token_place(&it, &account))
+                    && let SecretRead::Found(content) = secrets.read(&secret, Instant::now()).await
+                {
+                    tokens.extend(content.entries.get(&key).cloned().and_then(Result::ok));
+                }
+                accounts.push(account);
+            }
+        }
+        let mut all = Vec::new();
+        for (account, (accounts, tokens)) in found {
+            let zone = sources::zone_of(&accounts).unwrap_or_else(|| flags.zone.clone());
+            all.push(Self {
+                accounts,
+                ..Self::read(transport, config, identity.clone(), (account, zone), tokens).await
+            });
+        }
+        Ok(all)
+    }
+
+    /// Reads the registry in an account's zone with the first token that can.
+    pub async fn read(
+        transport: &Transport,
+        config: &Config,
+        identity: Identity,
+        (account, zone): (String, String),
+        tokens: Vec<Secret>,
+    ) -> Self {
+        let (clock, timeout) = (Arc::clone(&config.clock), config.timings.cloudflare_request);
+        let cloudflare =
+            Cloudflare::new(transport.clone(), clock, Arc::default(), timeout, Lease::unneeded());
+        let registry = Registry { account, zone, identity, now: (config.clock)(), ..Registry::default() };
+        let mut opened =
+            Self { registry, accounts: Vec::new(), cloudflare, tokens, timeout: config.reconcile_timeout };
+        opened.registry.unread = opened.with_any_token(None).await.err();
+        opened
+    }
+
+    /// Deletes a cluster's records.
+    ///
+    /// # Errors
+    /// Fails if no token can do that.
+    pub async fn forget(&mut self, cluster: &str) -> Result<(), String> {
+        let done = self.with_any_token(Some(cluster)).await;
+        done.map_err(|why| format!("{UNWRITTEN} {}: {why}", self.registry.zone))
+    }
+
+    /// Reads the registry, and then deletes the records of the cluster with this ID.
+    async fn with_any_token(&mut self, forgotten: Option<&str>) -> Result<(), String> {
+        let mut result = Err(crate::reconcile::registry::NO_TOKEN.to_owned());
+        for token in &self.tokens {
+            let time = &ReconcileTimer::start(self.timeout, Parked::default());
+            let client = Client { cloudflare: &self.cloudflare, token, cred: &flag_token(), time };
+            result = client.read(&mut self.registry, false).await;
+            let cluster = self.registry.clusters.iter().find(|it| Some(&*it.id) == forgotten);
+            if let (Ok(()), Some(changes)) = (&result, cluster.map(Cluster::removal)) {
+                result = client.write(&mut self.registry, &changes).await;
+            }
+            if result.is_ok() {
+                break;
+            }
+        }
+        result
+    }
+}

@@ -1,0 +1,126 @@
+//! Connects the Ingress index to the cache and the work queue.
+
+use std::collections::BTreeSet;
+
+use cf_api::budget::Class;
+use kinds::Key;
+use kinds::names::routing::{APPLICATION_KIND, CONFIGURATION_KIND, RECORD_KIND};
+use plan::routing::index::Index;
+use plan::routing::model::resources::zone_kind;
+use plan::routing::model::wakes::Wakes;
+use plan::routing::reconcile::{Effects, UnitContext};
+use plan::routing::source::unit_of;
+use plan::{Lookup, MemberId, UnitKey};
+use tokio::time::Instant;
+
+use super::State;
+use crate::cache::{Change, ObjectSummary};
+
+impl State {
+    /// Runs a step of the Ingress controller and enqueues what it wakes. Returns `None` if the controller is disabled.
+    pub(crate) fn routing_step<T>(
+        &mut self,
+        holds_old_lease: bool,
+        effects: &mut Effects,
+        step: impl FnOnce(&mut UnitContext<'_>) -> T,
+    ) -> Option<T> {
+        let Self { routing, queue, cache, started, .. } = self;
+        let (now, is_running) =
+            (queue.timings().age(started.elapsed()), &|member: &MemberId| queue.is_running(member));
+        let mut wakes = Wakes::new();
+        let result = routing.as_mut()?.update(cache, &mut wakes, |index, wakes| {
+            step(&mut UnitContext {
+                index,
+                resources: cache,
+                is_running,
+                holds_old_lease,
+                now,
+                wakes,
+                effects,
+            })
+        });
+        let zones = cache.claims(zone_kind(), effects.freed_zone.as_deref());
+        let waiting =
+            zones.values().flatten().flat_map(|zone| cache.unready_children(zone_kind(), &zone.member.key));
+        wakes.extend(waiting.filter(|child| child.kind == RECORD_KIND).cloned());
+        let mut resources = BTreeSet::new();
+        for member in wakes {
+            match unit_of(&member) {
+                Some(unit) => queue.add(&unit, member, Class::User, Instant::now()),
+                None => resources.insert(member),
+            };
+        }
+        self.wake_all(resources);
+        Some(result)
+    }
+
+    /// Updates the Ingress index outside a reconcile.
+    pub fn update_routing_index(&mut self, change: impl FnOnce(&mut Index, &mut Wakes)) {
+        self.routing_step(false, &mut Effects::default(), |cx| change(cx.index, cx.wakes));
+    }
+
+    /// Recomputes which tunnels the Ingress controller serves.
+    pub(super) fn survey(&mut self) {
+        self.routing_step(false, &mut Effects::default(), |cx| cx.index.survey(cx.resources, cx.wakes));
+    }
+
+    pub(super) fn routing_token_changed(&mut self, secret: &Key) {
+        for account in self.cache.users_of_secret(secret).cloned().collect::<Vec<_>>() {
+            self.routing_step(false, &mut Effects::default(), |cx| {
+                cx.index.token_changed(&account, cx.resources, cx.wakes)
+            });
+        }
+    }
+
+    /// Enqueues the tunnels and zones that are affected by a resource's claim on a Cloudflare object.
+    pub(super) fn wake_routes(&mut self, change: &Change) {
+        if change.member.kind == APPLICATION_KIND {
+            self.routing_step(false, &mut Effects::default(), |cx| {
+                cx.index.application_changed(&change.member, cx.resources, cx.wakes)
+            });
+        }
+        let state = |seen: &ObjectSummary| Some((seen.claim.clone()?, seen.ready_generation));
+        let (before, after) = (change.before.as_ref().and_then(state), change.after.as_ref().and_then(state));
+        if before == after || self.routing.is_none() {
+            return;
+        }
+        let is_same_claim = before.as_ref().map(|(id, _)| id) == after.as_ref().map(|(id, _)| id);
+        let was_ready = is_same_claim && before.as_ref().is_some_and(|(_, ready)| ready.is_some());
+        self.update_routing_index(|index, wakes| match (change.member.kind, &after) {
+            (CONFIGURATION_KIND, _) if !is_same_claim => index.wake_rules(wakes),
+            (RECORD_KIND, _) => {
+                before.iter().chain(&after).for_each(|(id, _)| index.record_changed(id, wakes))
+            }
+            (kind, Some((id, Some(_)))) if kind == zone_kind() && !was_ready => index.zone_appears(id, wakes),
+            _ => {}
+        });
+    }
+
+    pub(crate) fn active_index(&self) -> Option<&Index> {
+        self.routing.as_ref().filter(|index| !index.is_passive())
+    }
+
+    /// Describes the Ingresses that block a resource's deletion. Child resources are not included.
+    #[must_use]
+    pub fn dependents(&self, member: &MemberId) -> Vec<String> {
+        self.active_index().map_or_else(Vec::new, |index| index.dependents(member, &self.cache))
+    }
+
+    /// Describes the Ingresses or connectors that would break if the resource's Cloudflare object were deleted.
+    #[must_use]
+    pub fn tenants(&self, member: &MemberId) -> Vec<String> {
+        self.active_index().map_or_else(Vec::new, |index| index.tenants(member, &self.cache))
+    }
+
+    /// Checks whether Ingresses already manage the tunnel configuration that this unit would write. If so, returns a
+    /// description of them for the status message.
+    #[must_use]
+    pub fn rival(&self, unit: &UnitKey) -> Lookup<String> {
+        match (unit, self.active_index()) {
+            (UnitKey::Children { kind: CONFIGURATION_KIND, parent }, Some(index)) => {
+                index.owner(parent, &self.cache)
+            }
+            _ => Lookup::Missing,
+        }
+    }
+}

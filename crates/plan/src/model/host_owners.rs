@@ -1,0 +1,34 @@
+//! Describes the Zones and routes that have a say about a hostname.
+
+use std::fmt::Debug;
+use std::sync::Arc;
+
+use kinds::Resource;
+
+use crate::model::snapshot::Lookup;
+
+/// Knows which namespace's routes a host belongs to.
+pub trait RouteHosts: Debug + Send + Sync {
+    /// Returns a message if the host belongs to another namespace.
+    fn refusal(&self, namespace: &str, host: &str) -> Option<String>;
+}
+
+/// What decides which hostnames a member may use.
+#[derive(Clone, Debug, Default)]
+pub struct HostOwners {
+    /// The Zones of the cluster.
+    pub zones: Arc<[HostZone]>,
+    /// The hosts of routes, if this operator serves any.
+    pub routes: Lookup<Arc<dyn RouteHosts>>,
+}
+
+/// A Zone that holds its zone, or is about to find out whether it does.
+#[derive(Debug)]
+pub struct HostZone {
+    pub(super) resource: Resource,
+    pub(super) account: String,
+    /// The domain, after a dot.
+    pub(super) suffix: String,
+    pub(super) is_held: bool,
+    pub(super) is_observed: bool,
+}

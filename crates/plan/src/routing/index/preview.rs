@@ -1,0 +1,373 @@
+//! Builds the Ingress part of `kflare plan`: each tunnel's desired and live rules, the DNS changes, and each Ingress's
+//! notices.
+//!
+//! It summarizes the state that the dry-run reconciles left in the index, and does not affect them.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use cf_api::token::Secret;
+use kinds::Key;
+use kinds::cloudflared::Configuration;
+use serde_json::{Value, json};
+
+use super::Index;
+use super::attribution::unwatched;
+use super::last_sync::TunnelOwnership;
+use super::predicted::Predicted;
+use super::tunnels::{ManagedTunnel, TunnelSource};
+use super::view::RoutingView;
+use crate::model::snapshot::Lookup;
+use crate::model::unit::Projection;
+use crate::predict::placeholder_id;
+use crate::routing::dns::desired::{DesiredHost, TunnelName, desired_hosts};
+use crate::routing::dns::zone::zone_of;
+use crate::routing::dns::{HostOutcome, HostPlan};
+use crate::routing::model::backend::NOT_FOUND;
+use crate::routing::model::config::DefaultTunnelAccess;
+use crate::routing::model::exposure::Exposed;
+use crate::routing::model::host;
+use crate::routing::model::notice::Notice;
+use crate::routing::model::sources::{OWNER, OWNERS};
+use crate::routing::model::watched::Selection;
+use crate::routing::source::gateway::GATEWAYS;
+use crate::routing::source::member_of;
+use crate::routing::tunnel::handover::RetainedRules;
+use crate::routing::tunnel::host_ownership;
+use crate::routing::tunnel::opened::{Opened, Protected, checked, opened, protected};
+use crate::routing::tunnel::rules::{Change, Rule, assemble, change, live_rules};
+use crate::{Act, CredId, MemberId, OwnerKey};
+
+/// The result of reading something from Cloudflare for a preview.
+#[derive(Clone, Debug, PartialEq)]
+pub enum LiveState<T> {
+    /// No read was attempted.
+    Unasked,
+    /// The read failed for this reason, so nothing would be written there.
+    Unread(String),
+    /// The live value.
+    Known(T),
+}
+
+/// The predicted state of one tunnel.
+#[derive(Clone, Debug, PartialEq)]
+pub struct TunnelRoutes {
+    /// The Tunnel resource, or `None` for the default tunnel.
+    pub object: Option<Key>,
+    /// The tunnel. Its ID is a placeholder if it does not exist yet, and its name is empty if none was given.
+    pub tunnel: TunnelName,
+    /// The IDs of deleted tunnels that had the same name, or that kflare's DNS records still point to.
+    pub deleted: BTreeSet<String>,
+    /// The Ingresses routed through the tunnel, each with the result for its paths.
+    pub exposed: Vec<Arc<Exposed>>,
+    /// The desired rules, in order.
+    pub rules: Vec<Rule>,
+    /// The current rules in Cloudflare.
+    pub live: LiveState<Vec<Value>>,
+    /// Whether the live rules belong to another owner. They are then kept, and the Ingresses get a warning.
+    pub is_others: bool,
+    /// The TunnelConfiguration that manages the rules, if any.
+    pub holder: Option<MemberId>,
+    /// The full predicted configuration, used to match URLs and to check that cloudflared would accept it.
+    config: Value,
+}
+
+/// The predicted result of reconciling all Ingresses.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Routes {
+    /// The predicted state of each tunnel, with the default tunnel first.
+    pub tunnels: Vec<TunnelRoutes>,
+    /// The DNS plan for each host, by zone name.
+    pub zones: BTreeMap<String, Vec<HostPlan>>,
+    /// The Events that each Ingress would get.
+    pub notices: BTreeMap<OwnerKey, Vec<Notice>>,
+    /// The paths that need an Access token now, but would not afterwards.
+    pub opened: BTreeSet<Opened>,
+    /// The Ingresses whose class kflare does not serve.
+    pub foreign: BTreeSet<OwnerKey>,
+    /// Errors from the dry-run reconciles, such as failed Cloudflare reads. Nothing would be written where they occur.
+    pub unread: Vec<String>,
+    /// Errors from reading Kubernetes objects, which the preview then assumed to be absent.
+    pub assumed: Vec<String>,
+    /// The API tokens that the planned writes would be sent with.
+    pub tokens: BTreeMap<CredId, Secret>,
+    /// The Deployment that runs STRRL's ingress controller. Nothing is written while it runs.
+    pub rival: Option<String>,
+    /// The ID of the tunnel that each host's record would point to.
+    leads: BTreeMap<String, String>,
+    /// The Ingresses that would use the default tunnel, if none was configured.
+    unsaid: BTreeSet<MemberId>,
+}
+
+/// The tunnel and rule that would serve a URL.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct UrlMatch<'r> {
+    /// The tunnel that receives the request.
+    pub tunnel: &'r TunnelRoutes,
+    /// The first rule that matches.
+    pub rule: &'r Rule,
+    /// The rule's position in the list, starting at 1.
+    pub number: usize,
+}
+
+impl Routes {
+    /// Collects the results of the dry-run reconciles. Members in `restless` did not settle, and are reported as
+    /// errors.
+    pub fn of(index: &mut Index, restless: &BTreeSet<MemberId>) -> Self {
+        let mut predicted = index.predicted.as_mut().map(std::mem::take).unwrap_or_default();
+        let Some(view) = index.view() else { return Self::default() };
+        let mut routes = Self::default();
+        for (key, tunnel) in std::mem::take(&mut predicted.left) {
+            index
+                .served
+                .entry(TunnelSource::Tunnel(key))
+                .or_insert_with(|| ManagedTunnel { tunnel: Some(tunnel), ..ManagedTunnel::default() });
+        }
+        for (source, served) in &index.served {
+            let (tunnel, notices) = TunnelRoutes::of((source, served), &view, &mut predicted, index);
+            for (key, notice) in notices {
+                predicted.notices.entry(key).or_default().push(notice);
+            }
+            routes.tunnels.push(tunnel);
+        }
+        routes.opened = opened_in(&routes.tunnels, predicted.protected, index.is_partial);
+        routes.leads = leads(&routes.tunnels);
+        routes.zones =
+            predicted.hosts.into_iter().map(|(zone, hosts)| (zone, hosts.into_values().collect())).collect();
+        if index.is_unsaid() {
+            let default_tunnel = view.exposed.iter().filter(|one| one.source == Some(TunnelSource::Default));
+            routes.unsaid = default_tunnel.filter_map(|one| member_of(&one.exposed.owner.key)).collect();
+        }
+        if index.config.flags.is_none() {
+            for gateway in index.topology.gateways_through(|one| *one == Selection::DefaultTunnel) {
+                routes.unsaid.insert(GATEWAYS.member(&gateway));
+                routes.unsaid.extend(index.children(gateway).map(|(from, key, _)| from.member(key)));
+            }
+        }
+        let is_there = |key: &OwnerKey| index.row(key.kind, &key.key()).is_some();
+        routes.notices = predicted.notices.into_iter().filter(|(key, _)| is_there(key)).collect();
+        let served = view.exposed.iter().map(|one| &one.exposed.owner.key);
+        let ours: BTreeSet<&OwnerKey> = served.chain(view.apart.iter().map(|(key, _)| key)).collect();
+        let all = index
+            .owners()
+            .filter(|(from, ..)| !from.owner.is_optional)
+            .map(|(from, key, _)| from.key(key.clone()));
+        routes.foreign = all.filter(|key| !ours.contains(key)).collect();
+        routes.rival = index.rival.clone();
+        let restless = restless.iter().filter(|member| kinds::kind(member.kind).is_none());
+        let restless =
+            restless.map(|member| format!("{member} does not settle; please report this as a bug"));
+        routes.unread =
+            predicted.errors.into_values().chain(restless).collect::<BTreeSet<_>>().into_iter().collect();
+        routes
+    }
+
+    /// Whether an `Act` is for an Ingress that needs a default tunnel when none was configured. It is then unknown
+    /// whether `kflare run` would serve that Ingress.
+    #[must_use]
+    pub fn is_unsaid(&self, act: &Act) -> bool {
+        act.parts.iter().any(|part| self.unsaid.contains(&part.member))
+    }
+
+    /// Finds the rule that would serve a URL.
+    ///
+    /// # Errors
+    /// Returns a message if the URL is invalid or no rule managed by kflare would serve it.
+    pub fn reached(&self, url: &str) -> Result<UrlMatch<'_>, String> {
+        let host = Configuration::host_of_url(url).map_err(|error| error.to_string())?;
+        let tunnel = self.tunnel_of(&host).ok_or_else(|| format!("no {OWNER} serves this host"))?;
+        if tunnel.is_others {
+            return Err(format!(
+                "the rules of tunnel {} are not managed for {OWNERS} and will not change",
+                tunnel.tunnel.name
+            ));
+        }
+        if let Some(why) = self.dns_obstacle(&host) {
+            return Err(why.to_owned());
+        }
+        let configuration = Configuration::read(&tunnel.config).map_err(|refusal| refusal.to_string())?;
+        // A client requests `/` for an empty path, which no rule with a path would match.
+        let url = url.split(['?', '#']).next().unwrap_or(url);
+        let root = if url.matches('/').count() == "//".len() { "/" } else { "" };
+        let index = configuration.rule_for_url(&format!("{url}{root}")).map_err(|error| error.to_string())?;
+        let rule = tunnel.rules.get(index).ok_or("the URL matches a rule that kflare did not plan")?;
+        Ok(UrlMatch { tunnel, rule, number: index + 1 })
+    }
+
+    /// The reason that a host's desired DNS record would not be written, in which case requests never reach its rule.
+    fn dns_obstacle(&self, host: &str) -> Option<&'static str> {
+        let name = host::covering(host).find(|name| self.leads.contains_key(name))?;
+        if self
+            .notices
+            .values()
+            .flatten()
+            .any(|notice| matches!(notice, Notice::NoZone { host } if *host == name))
+        {
+            return Some("the host is in no zone that the token can access");
+        }
+        match self.zones.values().flatten().find(|plan| plan.host == name)?.outcome {
+            HostOutcome::Conflict(_) => Some("the host has a conflicting DNS record"),
+            HostOutcome::Claimed { is_elsewhere: true } => Some("a DNSRecord points the host elsewhere"),
+            _ => None,
+        }
+    }
+
+    /// The tunnel for a host: the one its record points to, else one with a rule for it, else the only tunnel if it
+    /// serves unknown hosts.
+    fn tunnel_of(&self, host: &str) -> Option<&TunnelRoutes> {
+        let names: Vec<String> = host::covering(host).collect();
+        let led = names.iter().find_map(|name| self.leads.get(name));
+        let is_led = |one: &&TunnelRoutes| led == Some(&one.tunnel.id);
+        let names_it = |one: &&TunnelRoutes| {
+            one.rules.iter().filter_map(|rule| rule.host.as_ref()).any(|host| names.contains(host))
+        };
+        let serves_any = |rule: &Rule| rule.host.is_none() && rule.service != NOT_FOUND;
+        let only =
+            || self.tunnels.first().filter(|one| self.tunnels.len() == 1 && one.rules.iter().any(serves_any));
+        let tunnels = || self.tunnels.iter();
+        tunnels().find(is_led).or_else(|| tunnels().find(names_it)).or_else(only)
+    }
+}
+
+impl Index {
+    /// Whether the default tunnel is only a placeholder, because the preview was not given one.
+    pub(crate) fn is_unsaid(&self) -> bool {
+        self.config.flags.as_ref().is_some_and(|flags| matches!(flags.access, DefaultTunnelAccess::Unsaid))
+    }
+
+    /// Whether any Ingress is served, is being released, or is waiting for a tunnel. Any Gateway counts, because its
+    /// refused routes get Warnings too.
+    #[must_use]
+    pub fn is_used(&self) -> bool {
+        let view = self.view();
+        self.topology.has_gateways()
+            || view.is_some_and(|view| {
+                !(view.exposed.is_empty() && view.released.is_empty() && view.apart.is_empty())
+            })
+    }
+
+    /// Whether a preview must read a zone's records. It must if an Ingress or a live rule has a host there, or if the
+    /// records are needed to prove ownership of a tunnel or to release one. A skipped zone is queued again if that
+    /// changes.
+    pub fn needs_zone_records(&mut self, zone: &str) -> bool {
+        let Some((account, _)) = self.zone(zone) else { return true };
+        let zones = self.zone_names(account);
+        let is_here = |host: &str| zone_of(host, &zones).is_some_and(|one| one.id == zone);
+        let is_open = |served: &ManagedTunnel| {
+            matches!(served.taken, TunnelOwnership::Asked { .. }) || !served.is_named
+        };
+        let view = self.view();
+        let exposed = view.iter().flat_map(|view| &view.exposed).filter_map(|one| one.exposed.hosts.as_ref());
+        let released = view.iter().flat_map(|view| view.released.values());
+        let speaks = self.within(account).any(|(_, served)| is_open(served))
+            || exposed.chain(released).flatten().any(|host| is_here(host))
+            || self.predicted.as_ref().is_some_and(|predicted| predicted.has_live_host(is_here));
+        if let Some(seen) = self.records.get_mut(zone).filter(|_| !speaks) {
+            seen.due_for = None;
+        }
+        speaks
+    }
+}
+
+/// The paths that become public in any tunnel. Without all Ingresses, only the rules that replace a live one count.
+fn opened_in(
+    tunnels: &[TunnelRoutes],
+    mut lifted: BTreeSet<Protected>,
+    is_partial: bool,
+) -> BTreeSet<Opened> {
+    let ours = tunnels.iter().filter(|one| !one.is_others);
+    let all =
+        ours.map(|one| (if let LiveState::Known(live) = &one.live { &live[..] } else { &[] }, &one.rules));
+    lifted.extend(all.clone().filter(|_| !is_partial).flat_map(|(live, _)| checked(live)));
+    all.clone().flat_map(|(_, rules)| protected(rules)).for_each(|rule| _ = lifted.remove(&rule));
+    all.flat_map(|(live, rules)| opened(live, rules, &lifted)).collect()
+}
+
+/// The ID of the tunnel that each host's record points to once it is written.
+fn leads(tunnels: &[TunnelRoutes]) -> BTreeMap<String, String> {
+    let all = tunnels.iter().flat_map(|one| one.exposed.iter().map(|exposed| (&**exposed, &one.tunnel)));
+    let desired_hosts = desired_hosts(&all.collect::<Vec<_>>(), &BTreeSet::new());
+    let led = |(host, desired_host)| match desired_host {
+        DesiredHost::Serve { tunnel, .. } => Some((host, tunnel.id)),
+        DesiredHost::LetGo | DesiredHost::Retain | DesiredHost::Freeze => None,
+    };
+    desired_hosts.hosts.into_iter().filter_map(led).collect()
+}
+
+impl TunnelRoutes {
+    /// Builds the prediction for a tunnel. Also returns the conflicts between its Ingresses, if no reconcile ran to
+    /// report them.
+    fn of(
+        (source, served): (&TunnelSource, &ManagedTunnel),
+        view: &RoutingView,
+        predicted: &mut Predicted,
+        index: &Index,
+    ) -> (Self, Vec<(OwnerKey, Notice)>) {
+        let (object, place) = match (source, &index.config.flags) {
+            (TunnelSource::Tunnel(key), _) => (Some(key.clone()), key.clone()),
+            (TunnelSource::Default, flags) => {
+                (None, Key::new("", flags.as_ref().map(|flags| flags.name.clone()).unwrap_or_default()))
+            }
+        };
+        let to_come = || TunnelName {
+            id: placeholder_id(&Projection::Tunnel.member(place.clone())),
+            name: place.name.to_string(),
+        };
+        let tunnel = served.tunnel.clone().unwrap_or_else(to_come);
+        let rules_reconcile = Projection::TunnelRules.member(Key::new("", tunnel.id.clone()));
+        let looked_for = Projection::Tunnel.member(place);
+        let failure =
+            predicted.errors.remove(&rules_reconcile).or_else(|| predicted.errors.remove(&looked_for));
+        let failure = failure.or_else(|| served.failure.as_ref().map(ToString::to_string));
+        let found = predicted.configurations.remove(&tunnel.id);
+        let mut exposed = view.through(source);
+        let standing = found.as_ref().and_then(Lookup::found).map(live_rules).unwrap_or_default();
+        let known = exposed.len();
+        exposed.extend(unwatched(standing, &BTreeMap::new(), view, index));
+        let assembled = assemble(&exposed, standing, &RetainedRules::new(), &index.config.cluster_domain);
+        exposed.truncate(known);
+        exposed.retain(|one| !one.is_elsewhere);
+        let config = match (change(found.as_ref().unwrap_or(&Lookup::Missing), &assembled.rules), &found) {
+            (Change::Put { config, .. }, _) => config,
+            (_, Some(Lookup::Found(config))) => config.clone(),
+            _ => json!({ "ingress": assembled.rules.iter().map(Rule::to_json).collect::<Vec<_>>() }),
+        };
+        let live = match (&found, failure) {
+            (Some(_), failure) => {
+                // A configuration that cloudflared would reject is reported with the rules instead.
+                let other = failure.filter(|_| Configuration::read(&config).is_ok());
+                predicted.errors.extend(other.map(|failure| (rules_reconcile, failure)));
+                LiveState::Known(standing.to_vec())
+            }
+            (None, Some(failure)) => LiveState::Unread(failure),
+            (None, None) => LiveState::Unasked,
+        };
+        let is_alone = *source == TunnelSource::Default && index.is_unsaid();
+        let notices = assembled
+            .notices
+            .into_iter()
+            .chain(host_ownership::notices(&exposed))
+            .filter(|_| is_alone)
+            .collect();
+        let (is_others, holder) = match &served.taken {
+            TunnelOwnership::Held(holder) => (true, Some(holder.clone())),
+            taken => (matches!(taken, TunnelOwnership::No(_)), None),
+        };
+        let (rules, deleted) = (assembled.rules, &served.deleted_tunnels | &predicted.deleted_tunnels);
+        (Self { object, tunnel, deleted, exposed, rules, live, is_others, holder, config }, notices)
+    }
+
+    /// The reason that cloudflared would reject the configuration, in which case it is not written.
+    #[must_use]
+    pub fn refusal(&self) -> Option<String> {
+        Configuration::read(&self.config).err().map(|refusal| refusal.to_string())
+    }
+
+    /// The hosts for which the tunnel's Ingresses need DNS records.
+    #[must_use]
+    pub fn hosts(&self) -> Vec<String> {
+        let all: Vec<(&Exposed, &TunnelName)> =
+            self.exposed.iter().map(|one| (&**one, &self.tunnel)).collect();
+        desired_hosts(&all, &BTreeSet::new()).hosts.into_keys().collect()
+    }
+}

@@ -1,0 +1,114 @@
+//! Puts cloudflared's check of the Access token on the exposures of a protected route, or makes them return 503.
+//!
+//! Cloudflare's edge shows the login only while an application covers the host. The check keeps the backend closed when
+//! that application is missing, shadowed or not yet in effect.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use kinds::names::PAUSED;
+use kinds::{Key, Reason, Resource};
+use serde::Serialize;
+
+use super::backend::UNAVAILABLE;
+use super::exposure::Exposure;
+use super::host::matches_pattern;
+use super::notice::{Notice, Severity};
+use super::options::OriginSettings;
+use super::path::Path;
+use crate::OwnerKey;
+
+/// The `originRequest.access` setting of a tunnel rule.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct TokenCheck {
+    required: bool,
+    team_name: String,
+    aud_tag: [String; 1],
+}
+
+/// The application that must protect a route, or the reason why the route is closed without one.
+pub(crate) type Requirement = Result<Key, String>;
+
+/// What routing reads of an application. Its Ready condition does not count, so that an outage of Cloudflare's API or a
+/// refused edit locks nobody out.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Application {
+    pub(crate) account: Option<String>,
+    pub(crate) check: Result<TokenCheck, &'static str>,
+    domains: Vec<String>,
+    /// Whether its spec is about to be reconciled for the first time.
+    pub(crate) is_pending: bool,
+}
+
+/// What the assembly of rules needs to know about an owner that is protected, or publishes a protected route.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Access {
+    /// The check that a forwarding rule must have, by host. The key `None` stands for all others, and the value `None`
+    /// forbids forwarding.
+    pub(crate) checks: BTreeMap<Option<String>, Option<TokenCheck>>,
+    /// The namespace of the owner's application. For a route, that can be its Gateway's.
+    pub(crate) namespace: Option<String>,
+    /// Whether the application is about to become usable, so that closing a new host would only waste a write.
+    pub(crate) is_awaited: bool,
+    /// The protected paths of a published Gateway by host, including hosts that it does not publish.
+    pub(crate) paths: BTreeMap<String, BTreeSet<Path>>,
+    /// The Warnings for the routes of a published Gateway.
+    pub(crate) notices: Vec<(OwnerKey, Notice)>,
+}
+
+impl Application {
+    pub(crate) fn of(object: &Resource, account: Option<&str>) -> Self {
+        let check = match (object.status_str("/teamName"), object.status_str("/aud")) {
+            // An application whose deletion waits still shows its login.
+            _ if object.is_deleting() && !object.has_finalizer() => {
+                Err("is being deleted; recreate it, or name another")
+            }
+            (Some(team), Some(aud)) => {
+                Ok(TokenCheck { required: true, team_name: team.to_owned(), aud_tag: [aud.to_owned()] })
+            }
+            _ => Err("is not ready; see its Ready condition"),
+        };
+        let domains = object.status["cloudflareMetadata"]["domains"].as_array().into_iter().flatten();
+        let reported = object.condition().and_then(|ready| ready["observedGeneration"].as_i64());
+        Self {
+            account: account.map(str::to_owned),
+            check,
+            domains: domains.filter_map(|one| Some(one.as_str()?.to_ascii_lowercase())).collect(),
+            is_pending: reported < Some(object.metadata.generation)
+                && !object.is_deleting()
+                && object.annotation(PAUSED) != Some("true"),
+        }
+    }
+
+    pub(crate) fn covers(&self, host: &str, path: &Path) -> bool {
+        let start = path.literal_start().to_ascii_lowercase();
+        self.domains.iter().any(|domain| {
+            let (name, own) = domain.split_at(domain.find('/').unwrap_or(domain.len()));
+            let mut parents = start.match_indices('/').map(|(end, _)| &start[..end]).chain([&*start]);
+            let own = own.trim_end_matches("/*").trim_end_matches('/');
+            matches_pattern(name, host, '.')
+                && (own.is_empty() || parents.any(|parent| matches_pattern(own, parent, '/')))
+        })
+    }
+}
+
+pub(crate) fn warning(text: String) -> Notice {
+    Notice::OfSource(Severity::Blocking, Reason::AccessNotReady, text)
+}
+
+/// Whether a rule with this service passes requests on.
+pub(crate) fn forwards(service: &str) -> bool {
+    !service.starts_with("http_status:")
+}
+
+impl Exposure {
+    /// Adds the check, or closes the path without one. It keeps its place, so that it cannot fall to a broader rule.
+    pub(crate) fn protect(&mut self, check: Option<TokenCheck>) {
+        self.is_protected = true;
+        match check {
+            _ if !forwards(&self.service) => {}
+            Some(check) => self.origin.access = Some(Box::new(check)),
+            None => (self.service, self.origin) = (UNAVAILABLE.to_owned(), OriginSettings::default()),
+        }
+    }
+}

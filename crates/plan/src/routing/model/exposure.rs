@@ -1,0 +1,454 @@
+//! Defines what a source resolves an owner into: the hosts and paths that it exposes, and the origin URL of each.
+//!
+//! An invalid path or a missing Service affects only that path. If the desired state cannot be determined, for example
+//! because an annotation is invalid or a Service lookup failed, the Ingress is held: its existing rules are kept.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::fmt;
+use std::sync::Arc;
+
+use jiff::Timestamp;
+use kinds::{Key, Reason, names};
+
+use super::access::Access;
+use super::backend::{Origin, Services, Unavailable};
+use super::host::covers;
+use super::notice::{Notice, Severity};
+use super::options::{Options, OriginSettings};
+use super::path::{Compiles, Path};
+use super::record::tunnel_target;
+use crate::OwnerKey;
+use crate::connector::ConnectorConfig;
+
+/// The inputs for resolving an owner, other than the owner itself.
+#[derive(Clone, Copy)]
+pub struct ExposureContext<'a> {
+    /// The Services that Ingresses reference.
+    pub services: &'a Services,
+    /// The cluster's DNS domain, usually `cluster.local`.
+    pub cluster_domain: &'a str,
+    /// Checks whether cloudflared accepts a regular expression.
+    pub compiles: Compiles<'a>,
+    /// The settings of cloudflared, if kflare runs it.
+    pub connector: Option<&'a ConnectorConfig>,
+}
+
+/// The Ingress that owns a rule or host. Sorts in the order in which Ingresses win a conflict: oldest first, with
+/// canaries after all others.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Owner {
+    /// Whether the Ingress is annotated as a canary.
+    pub is_canary: bool,
+    /// The creation time of the Ingress.
+    pub created: Timestamp,
+    /// The kind, namespace and name.
+    pub key: OwnerKey,
+}
+
+/// Determines whether the rules and DNS records of an Ingress are applied, deleted or left unchanged.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum OwnerState {
+    /// Its rules and records are applied.
+    Served,
+    /// It is being deleted or has left this tunnel, so its rules and records are removed.
+    Going,
+    /// Its existing rules and records are left unchanged.
+    Held(HoldReason),
+}
+
+/// The reason why the rules and records of an Ingress are left unchanged.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum HoldReason {
+    /// It is annotated with `kflare.dev/paused: "true"`, or is only observed.
+    Paused,
+    /// It has an invalid annotation.
+    BadAnnotation,
+    /// It cannot be parsed, so even its hosts are unknown.
+    Unreadable,
+    /// Its IngressClass or one of its Services could not be read, or its tunnel or application is not usable yet.
+    LookupFailed,
+    /// It does not have kflare's finalizer yet, so its deletion could be missed.
+    MissingFinalizer,
+    /// It stands for the Ingresses of a namespace that is not watched.
+    Unwatched,
+}
+
+/// One host and path of an Ingress, with the origin that serves it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Exposure {
+    /// The host. `None` matches every host.
+    pub host: Option<String>,
+    /// The path as declared in the Ingress.
+    pub path: Path,
+    /// The regular expression for the tunnel rule's `path`. `None` matches every path.
+    pub expression: Option<String>,
+    /// The origin URL, or [`UNAVAILABLE`](super::backend::UNAVAILABLE).
+    pub service: String,
+    /// The rule's `originRequest` settings.
+    pub origin: OriginSettings,
+    /// Whether this is the Ingress's default backend, which serves the host's unmatched paths.
+    pub(crate) is_default: bool,
+    /// The different expressions that earlier controllers wrote for this path.
+    pub(crate) former: Vec<String>,
+    pub(crate) precedence: Precedence,
+    /// Whether it stands for a rule that cloudflared cannot serve, and whose requests must reach no other.
+    pub(crate) is_dropped: bool,
+    /// Whether its requests must not be served without an Access token.
+    pub(crate) is_protected: bool,
+}
+
+impl Exposure {
+    pub(crate) fn new(host: Option<String>, path: Path, service: String, origin: OriginSettings) -> Self {
+        let (expression, former, precedence) = (path.expression(), Vec::new(), Precedence::Normal);
+        Self {
+            host,
+            path,
+            expression,
+            service,
+            origin,
+            is_default: false,
+            former,
+            precedence,
+            is_dropped: false,
+            is_protected: false,
+        }
+    }
+}
+
+/// Decides between rules with the same host and path, before their age does.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Precedence {
+    /// It denies some of the path's requests. cloudflared cannot tell them from the others, so it denies all.
+    Closing,
+    /// It is on an HTTPS listener, and so wins over one that is only on an HTTP listener.
+    Https,
+    Normal,
+    Http,
+    /// It only diverts some of the path's requests, as a canary does, so any other rule wins.
+    Yielding,
+}
+
+/// Where the live rules of a held owner can lead, besides its [`ExternalTargets`].
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Reach {
+    /// The Services of its namespace.
+    Namespace,
+    /// Also these Services. An empty name stands for all of a namespace.
+    Granted(Vec<Key>),
+    /// One address, which may have changed.
+    Address,
+}
+
+/// The origin for requests that match no other rule.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct DefaultBackend {
+    /// The origin URL, or [`UNAVAILABLE`](super::backend::UNAVAILABLE).
+    pub service: String,
+    /// The rule's `originRequest` settings.
+    pub origin: OriginSettings,
+}
+
+/// The result of resolving one path of an Ingress.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum PathOutcome {
+    /// The path is routed to this URL.
+    Leads(String),
+    /// The path returns 503.
+    Unavailable(Unavailable),
+    /// The path returns 500.
+    Failed(String),
+    /// The path is invalid and reaches no backend.
+    Refused(String),
+    /// The Service lookup failed, so the existing rule is kept.
+    Unknown(String),
+}
+
+/// One path of an Ingress and its outcome.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct PathReport {
+    /// The host as written in the manifest.
+    pub host: String,
+    /// The path as written in the manifest.
+    pub path: String,
+    /// The result of resolving the path.
+    pub outcome: PathOutcome,
+}
+
+/// The origin hostnames of an Ingress. Used to attribute a live rule that points outside the cluster to that Ingress.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum ExternalTargets {
+    /// The hostnames that its Services resolve to, including the targets of ExternalName Services.
+    Names(BTreeSet<String>),
+    /// Not all of its Services could be read.
+    Unknown,
+}
+
+/// The result of resolving one Ingress: its state, hosts, paths and notices.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Exposed {
+    /// The identity and age of the Ingress.
+    pub owner: Owner,
+    /// Whether its rules and records are applied, deleted or left unchanged.
+    pub standing: OwnerState,
+    /// The hosts that it has paths or a default backend for. `None` if the Ingress cannot be parsed.
+    pub hosts: Option<BTreeSet<String>>,
+    /// The options from its annotations. `None` if they are invalid or the Ingress cannot be parsed.
+    pub options: Option<Options>,
+    /// Whether its CNAME records are kept when it is deleted.
+    pub retains: bool,
+    /// The hostnames of its origins.
+    pub outside: ExternalTargets,
+    /// The outcome of each path, in manifest order.
+    pub paths: Vec<PathReport>,
+    /// The notices to publish as Events on the Ingress.
+    pub notices: Vec<Notice>,
+    /// Whether it uses a different tunnel from the one being planned.
+    pub is_elsewhere: bool,
+    pub(crate) exposures: Vec<Exposure>,
+    /// The hosts that it names without paths or a default backend.
+    pub(crate) skipped_hosts: BTreeSet<String>,
+    /// The hosts that it names but may not use.
+    pub(crate) denied_hosts: BTreeSet<String>,
+    /// The hosts that it may have had until it was detached. They are removed without delay or handover.
+    pub(crate) withdrawn_hosts: BTreeSet<String>,
+    /// The hosts of routes whose new Gateway has not appeared, or not accepted them, yet. Their removal waits briefly.
+    pub(crate) awaited_hosts: BTreeSet<String>,
+    /// While it is held, it keeps only the rules that these hosts cover. `None` keeps all.
+    pub(crate) allowed_hosts: Option<Vec<Option<String>>>,
+    /// For a published Gateway, the oldest route of each host.
+    pub(crate) claimants: BTreeMap<String, Owner>,
+    /// The hosts of other listeners, whose requests must not reach its wildcards.
+    pub(crate) isolated_hosts: BTreeSet<String>,
+    /// The hosts whose existing DNS records it may replace, even without an adoption policy.
+    pub(crate) adopted_hosts: BTreeSet<String>,
+    pub(crate) reach: Reach,
+    pub(crate) access: Option<Box<Access>>,
+    /// Its candidate for the tunnel's last rule: a rule that matches every request, or its default backend if it names
+    /// no host.
+    pub(crate) catch_all: Option<DefaultBackend>,
+    /// The service of its default backend if it names hosts. Earlier versions made that the tunnel's last rule.
+    pub(crate) host_default: Option<String>,
+    /// The address in its status.
+    pub address: Option<String>,
+    /// While it is held, the live rules that are known to be its own or another's.
+    pub(crate) known_rules: Option<Arc<KnownRules>>,
+}
+
+impl Exposed {
+    /// An Ingress of which only the metadata is known.
+    pub(crate) fn unknown(owner: Owner, standing: OwnerState) -> Self {
+        Self {
+            owner,
+            standing,
+            hosts: None,
+            options: None,
+            retains: false,
+            outside: ExternalTargets::Unknown,
+            paths: Vec::new(),
+            notices: Vec::new(),
+            is_elsewhere: false,
+            exposures: Vec::new(),
+            skipped_hosts: BTreeSet::new(),
+            denied_hosts: BTreeSet::new(),
+            withdrawn_hosts: BTreeSet::new(),
+            awaited_hosts: BTreeSet::new(),
+            allowed_hosts: None,
+            claimants: BTreeMap::new(),
+            isolated_hosts: BTreeSet::new(),
+            adopted_hosts: BTreeSet::new(),
+            reach: Reach::Namespace,
+            access: None,
+            catch_all: None,
+            host_default: None,
+            address: None,
+            known_rules: None,
+        }
+    }
+
+    /// Adds a notice unless it is a duplicate. Notices about rules and paths apply only while the owner is served.
+    pub(crate) fn notice(&mut self, severity: Severity, reason: Reason, text: impl fmt::Display) {
+        let notice = Notice::OfSource(severity, reason, text.to_string());
+        if self.standing == OwnerState::Served && !self.notices.contains(&notice) {
+            self.notices.push(notice);
+        }
+    }
+
+    /// Notes one of its origins, and returns the URL and settings for it. A scheme in `options` overrides `is_https`.
+    pub(crate) fn connect(
+        &mut self,
+        to: &Origin,
+        is_https: bool,
+        options: &Options,
+    ) -> (String, OriginSettings) {
+        if let ExternalTargets::Names(names) = &mut self.outside {
+            names.insert(to.host.clone());
+        }
+        let all = options.origin.clone();
+        let (scheme, origin) = match options.scheme.as_str() {
+            "" if is_https => ("https", all),
+            "" => (
+                "http",
+                OriginSettings {
+                    origin_server_name: None,
+                    ca_pool: None,
+                    no_tls_verify: None,
+                    http2_origin: None,
+                    ..all
+                },
+            ),
+            scheme => (scheme, all),
+        };
+        (format!("{scheme}://{}:{}", to.host, to.port), origin)
+    }
+
+    /// Whether it was last served through the tunnel with this ID. This is read from its status, so it survives a
+    /// restart.
+    #[must_use]
+    pub fn was_served_through(&self, tunnel: &str) -> bool {
+        self.address.as_ref().is_some_and(|address| *address == tunnel_target(tunnel))
+    }
+
+    /// Whether it was last served through a tunnel other than `tunnel`, even one not yet known to be managed by kflare.
+    #[must_use]
+    pub fn was_served_elsewhere(&self, tunnel: Option<&str>) -> bool {
+        self.address.as_ref().is_some_and(|address| address.ends_with(names::routing::TUNNEL_DOMAIN))
+            && !tunnel.is_some_and(|tunnel| self.was_served_through(tunnel))
+    }
+
+    /// The exposures to apply. Empty unless the state is [`OwnerState::Served`].
+    pub fn served(&self) -> &[Exposure] {
+        if self.standing == OwnerState::Served { &self.exposures } else { &[] }
+    }
+
+    /// Its candidate for the tunnel's last rule. `None` unless the state is [`OwnerState::Served`].
+    pub(crate) fn served_catch_all(&self) -> Option<&DefaultBackend> {
+        self.catch_all.as_ref().filter(|_| self.standing == OwnerState::Served)
+    }
+
+    /// Every host that its rules name, including those that are skipped.
+    pub(crate) fn named_hosts(&self) -> impl Iterator<Item = &str> {
+        self.hosts.iter().flatten().chain(&self.skipped_hosts).map(String::as_str)
+    }
+
+    /// The object whose namespace and age decide whether it may use a host.
+    pub(crate) fn claimant(&self, host: &str) -> &Owner {
+        self.claimants.get(host).unwrap_or(&self.owner)
+    }
+
+    /// Whether it may keep the rules of a host while it is held. `None` stands for the rules without a host.
+    pub(crate) fn may_keep(&self, host: Option<&str>) -> bool {
+        let allows = |one: &Option<String>| covers(one.as_deref(), host.unwrap_or_default());
+        self.allowed_hosts.as_ref().is_none_or(|all| all.iter().any(allows))
+    }
+
+    /// Whether it is served but nothing of it is left to serve.
+    pub(crate) fn is_empty(&self) -> bool {
+        self.standing == OwnerState::Served
+            && self.hosts.as_ref().is_some_and(BTreeSet::is_empty)
+            && self.exposures.is_empty()
+            && self.catch_all.is_none()
+    }
+
+    /// All exposures that the Ingress declares, regardless of its state.
+    pub(crate) fn named(&self) -> &[Exposure] {
+        &self.exposures
+    }
+
+    /// Whether the Ingress declares a default backend, regardless of its state.
+    pub(crate) const fn declares_default_backend(&self) -> bool {
+        self.catch_all.is_some() || self.host_default.is_some()
+    }
+
+    /// Whether its default backend is this origin.
+    pub(crate) fn has_default_backend(&self, service: &str) -> bool {
+        self.catch_all.iter().map(|last| &last.service).chain(&self.host_default).any(|one| one == service)
+    }
+
+    /// Whether its existing rules and records are left unchanged.
+    pub const fn is_held(&self) -> bool {
+        matches!(self.standing, OwnerState::Held(_))
+    }
+
+    /// Whether it must cause no write at all.
+    pub(crate) fn is_paused(&self) -> bool {
+        self.standing == OwnerState::Held(HoldReason::Paused)
+    }
+
+    /// Returns a copy that asks for no rules.
+    pub(crate) fn without_rules(&self) -> Self {
+        Self { exposures: Vec::new(), catch_all: None, host_default: None, ..self.clone() }
+    }
+
+    /// Removes the denied hosts, with their paths and their share of the default backend. The default backend does not
+    /// become the tunnel's last rule, even if no host is left.
+    pub fn without_hosts(&mut self, is_denied: impl Fn(&str) -> bool) {
+        for hosts in self.hosts.iter_mut().chain([&mut self.skipped_hosts]) {
+            hosts.retain(|host| !is_denied(host));
+        }
+        self.exposures.retain(|exposure| !exposure.host.as_deref().is_some_and(&is_denied));
+    }
+
+    /// Removes the hosts for which `deny`, given their claimant, returns a warning, and adds those warnings while the Ingress is served.
+    pub(crate) fn deny_hosts(&mut self, deny: impl Fn(&str, &OwnerKey) -> Option<Notice>) {
+        let denied: BTreeMap<String, Notice> = self
+            .named_hosts()
+            .filter_map(|host| Some((host.to_owned(), deny(host, &self.claimant(host).key)?)))
+            .collect();
+        self.without_hosts(|host| denied.contains_key(host));
+        self.paths.retain(|path| !denied.contains_key(&path.host));
+        self.denied_hosts.extend(denied.keys().cloned());
+        self.notices.extend(denied.into_values().filter(|_| self.standing == OwnerState::Served));
+    }
+
+    /// Converts the Ingress for planning a tunnel that it does not use. It gets no rules there, and its leftover rules
+    /// are not attributed to a held Ingress in the same namespace.
+    #[must_use]
+    pub fn elsewhere(self) -> Self {
+        let access = self.access.filter(|_| self.standing != OwnerState::Going);
+        Self { standing: OwnerState::Going, is_elsewhere: true, access, ..self }
+    }
+
+    /// Holds the Ingress until it has kflare's finalizer.
+    #[must_use]
+    pub fn without_finalizer(mut self) -> Self {
+        if self.standing == OwnerState::Served {
+            self.standing = OwnerState::Held(HoldReason::MissingFinalizer);
+        }
+        self
+    }
+
+    /// Holds the Ingress because its IngressClass could not be read.
+    #[must_use]
+    pub fn without_class(self, why: String) -> Self {
+        let is_news = !self.is_paused();
+        let mut held = self.without_tunnel();
+        held.notices.extend(is_news.then_some(Notice::LookupFailed(why)));
+        held
+    }
+
+    /// Holds the Ingress because its IngressClass currently resolves to no tunnel.
+    #[must_use]
+    pub fn without_tunnel(mut self) -> Self {
+        if !self.is_paused() {
+            self.standing = OwnerState::Held(HoldReason::LookupFailed);
+        }
+        self
+    }
+}
+
+impl fmt::Display for PathOutcome {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Leads(url) => write!(f, "-> {url}"),
+            Self::Unavailable(why) => write!(f, "503: {why}"),
+            Self::Failed(why) => write!(f, "500: {why}"),
+            Self::Refused(why) => write!(f, "skipped: {why}"),
+            Self::Unknown(why) => write!(f, "unknown, existing rules are kept: {why}"),
+        }
+    }
+}
+
+/// Whether a rule belongs to an Ingress, by the rule's host, path and service. Other rules are judged by their service.
+pub(crate) type KnownRules = BTreeMap<RuleId, bool>;
+
+pub(crate) type RuleId = (Option<String>, Option<String>, String);

@@ -1,0 +1,349 @@
+//! Defines the messages that kflare publishes as Events on an Ingress.
+//!
+//! The Event reasons include those of STRRL's ingress controller. Notices are plain comparable values, so the caller
+//! can skip those that it has already published.
+
+use kinds::names::routing::GATEWAY_KIND;
+use kinds::{Reason, names};
+
+use super::sources::{OWNER, OWNERS};
+use crate::OwnerKey;
+use crate::model::unit::MemberId;
+
+/// The effect of a source's own notice.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Severity {
+    /// It is a `Normal` Event.
+    Normal,
+    /// It is a Warning, but the owner can still be in sync.
+    Advisory,
+    /// It is a Warning that visitors do not get what the manifest asks for.
+    Blocking,
+}
+
+/// A message about an owner, published as an Event.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum Notice {
+    /// A remark about the manifest, in the words of its source.
+    #[error("{2}")]
+    OfSource(Severity, Reason, String),
+    /// The Ingress sets tags, but this zone's plan allows none.
+    #[error("annotation {key} is ignored in zone {0:?} because the Free plan allows no tags; remove it, or upgrade the zone", key = names::DNS_TAGS)]
+    TagsIgnored(String),
+    /// A protective annotation is misspelled or misplaced.
+    #[error("{0}")]
+    Misplaced(String),
+    /// The owner cannot be parsed, or has an invalid annotation. The existing rules are kept.
+    #[error("{0}; the existing tunnel rules are kept")]
+    Invalid(String),
+    /// A referenced Service or IngressClass could not be read. The existing rules are kept.
+    #[error("{0}; the existing tunnel rules are kept until it can be read")]
+    LookupFailed(String),
+    /// An older Ingress has the same host and path.
+    #[error("path {path:?} of host {host:?} is ignored because the older {} {winner} already uses it", .winner.kind)]
+    PathConflict {
+        /// The host of the rule.
+        host: String,
+        /// The path of the rule.
+        path: String,
+        /// The Ingress whose rule is applied.
+        winner: OwnerKey,
+    },
+    /// A newer route takes precedence for the same host and path.
+    #[error("path {path:?} of host {host:?} is ignored because {} {winner} has it on an HTTPS listener, or in a dropped rule that must deny its requests", .winner.kind)]
+    PathOverruled {
+        /// The host of the rule.
+        host: String,
+        /// The path of the rule.
+        path: String,
+        /// The route whose rule is applied.
+        winner: OwnerKey,
+    },
+    /// The Ingress declares the same host and path more than once.
+    #[error("path {path:?} of host {host:?} appears more than once in this {kind}; only one entry is used")]
+    DuplicatePath {
+        /// The kind of the owner that gets the notice.
+        kind: &'static str,
+        /// The host of the rule.
+        host: String,
+        /// The path of the rule.
+        path: String,
+        /// Whether the entries have different backends.
+        differs: bool,
+    },
+    /// The Ingress is a canary for a host that another Ingress serves.
+    #[error("this canary {kind} gets no requests for host {host:?} because a tunnel cannot split traffic; {} {stable} serves that host", .stable.kind
+    )]
+    CanaryIgnored {
+        /// The kind of the owner that gets the notice.
+        kind: &'static str,
+        /// The host of the rule.
+        host: String,
+        /// The oldest Ingress for the host that is not a canary.
+        stable: OwnerKey,
+    },
+    /// An older Ingress has a different default backend for the same host.
+    #[error("the default backend is ignored for host {host:?} because the older {} {winner} already has one", .winner.kind
+    )]
+    HostDefaultConflict {
+        /// The host that both Ingresses name.
+        host: String,
+        /// The Ingress whose default backend is applied.
+        winner: OwnerKey,
+    },
+    /// An older Ingress without hosts also has a default backend.
+    #[error("the default backend is ignored because the older {} {winner} already has one", .winner.kind)]
+    DefaultConflict {
+        /// The Ingress whose default backend is applied.
+        winner: OwnerKey,
+    },
+    /// A host is in none of the zones that the API token can access.
+    #[error("host {host:?} is not in any zone that the API token can access, so no DNS record is created")]
+    NoZone {
+        /// The host of the rule.
+        host: String,
+    },
+    /// The host has a DNS record that kflare does not manage.
+    #[error(
+        "cannot create the DNS record for host {host:?}: {why}; use another host, or, if the record is no longer needed, {}, which replaces it for good",
+        how_to_adopt(.kind)
+    )]
+    DnsConflict {
+        /// The kind of the owner that gets the notice.
+        kind: &'static str,
+        /// The host of the rule.
+        host: String,
+        /// A description of the conflict.
+        why: String,
+    },
+    /// Cloudflare rejected the records of the host.
+    #[error(
+        "Cloudflare rejected the DNS records for host {host:?}; correct the cause and kflare will retry: {why}"
+    )]
+    DnsRejected {
+        /// The host of the rule.
+        host: String,
+        /// Cloudflare's error message.
+        why: String,
+    },
+    /// A DNSRecord resource manages the host and takes precedence.
+    #[error(
+        "a DNSRecord points host {host:?} elsewhere; traffic will not reach this {kind} until that DNSRecord points at the tunnel"
+    )]
+    HostClaimed {
+        /// The kind of the owner that gets the notice.
+        kind: &'static str,
+        /// The host of the rule.
+        host: String,
+    },
+    /// An older Ingress routes the host through another tunnel.
+    #[error("the DNS record for host {host:?} points at tunnel {tunnel:?} because the older {} {winner} uses that host; traffic will not reach this {kind}", .winner.kind
+    )]
+    HostElsewhere {
+        /// The kind of the owner that gets the notice.
+        kind: &'static str,
+        /// The host of the rule.
+        host: String,
+        /// The Ingress that determines the DNS record.
+        winner: OwnerKey,
+        /// The name of that Ingress's tunnel.
+        tunnel: String,
+    },
+    /// The host is too many levels below its zone for the zone's universal certificate.
+    #[error(
+        "host {host:?} is more than one level below zone {zone:?}, so the zone's universal certificate does not cover it; add an edge certificate for this host"
+    )]
+    CertificateDepth {
+        /// The host of the rule.
+        host: String,
+        /// The name of the host's zone.
+        zone: String,
+    },
+    /// The tunnel already has rules, and kflare has not taken ownership of it.
+    #[error(
+        "cannot configure the tunnel: it has rules that kflare did not create ({0}); use another tunnel, or set --adopt-tunnel-configuration, which deletes all rules that no {OWNER} declares, in every tunnel for {OWNERS}"
+    )]
+    ForeignRules(String),
+    /// The tunnel has rules for hosts that no Ingress here names, and a connector is serving them.
+    #[error(
+        "cannot configure the tunnel: a connected cloudflared, possibly of another cluster, serves hosts that no {OWNER} here names ({0}); give each cluster its own tunnel name, or set --adopt-tunnel-configuration, which takes those hosts offline"
+    )]
+    TunnelInUse(String),
+    /// This cluster of another owner holds the tunnel.
+    #[error("cannot configure the tunnel: {0} holds it; give each owner its own tunnel name")]
+    TunnelOfOwner(String),
+    /// A deleted owner leaves its rules and records to another cluster.
+    #[error("{0}")]
+    Kept(String),
+    /// Another writer keeps replacing the rules of a tunnel that kflare owns.
+    #[error(
+        "another writer keeps replacing the tunnel's rules, and kflare keeps restoring them; stop editing them elsewhere, and give each cluster its own tunnel name"
+    )]
+    RulesOverwritten,
+    /// The tunnel with this name was deleted in Cloudflare.
+    #[error("tunnel {0:?} was deleted in Cloudflare, so no request arrives until it is created again")]
+    TunnelDeleted(String),
+    /// Another controller keeps replacing the address in the status.
+    #[error(
+        "field manager {manager:?} keeps changing the address in the status to {address:?}; if that is another kflare installation, give each its own {flags}"
+    )]
+    AddressContested {
+        /// The field manager of the latest write to the status.
+        manager: String,
+        /// The address that it wrote.
+        address: String,
+        /// The flags that tell installations apart.
+        flags: &'static str,
+    },
+    /// The host belongs to another namespace.
+    #[error("host {host:?} is not served because it belongs to the namespace of {} {owner}; use another host, or ask for this namespace to be added to that {}'s annotation {}", .owner.kind, .owner.kind,
+        names::ALLOWED_NAMESPACES
+    )]
+    HostNotAllowed {
+        /// The host of the rule.
+        host: String,
+        /// The Ingress that the host belongs to.
+        owner: OwnerKey,
+    },
+    /// A host was added to an Ingress that is older than the one that already serves it, or a host below it.
+    #[error("host {host:?} is not served because this older {kind} would take over from {} {other}; put the host into a new {kind}", .other.kind)]
+    HostAddedTooLate {
+        /// The kind of the owner that gets the notice.
+        kind: &'static str,
+        /// The host of the rule.
+        host: String,
+        /// An Ingress of another namespace that would lose a host.
+        other: OwnerKey,
+    },
+    /// The host is outside the domains that kflare serves.
+    #[error(
+        "host {host:?} is not served because it is outside --domain-filter; use another host, or add its domain to the flag"
+    )]
+    HostFiltered {
+        /// The host of the rule.
+        host: String,
+    },
+    /// Another resource, such as a TunnelConfiguration, manages all rules of the tunnel.
+    #[error(
+        "cannot configure the tunnel: it is managed by {0}; use another tunnel for {OWNERS}, or delete that resource, which takes its hosts offline"
+    )]
+    TunnelHeld(MemberId),
+    /// A read or write in Cloudflare failed.
+    #[error("{0}")]
+    NotWritten(String),
+    /// Cloudflare rejected the deletion of records that kflare manages.
+    #[error(
+        "Cloudflare rejected the deletion of the DNS records for host {host:?}; kflare will retry, or you can delete them manually: {why}"
+    )]
+    NotRemoved {
+        /// The host of the rule.
+        host: String,
+        /// Cloudflare's error message.
+        why: String,
+    },
+    /// The Ingress is being deleted, but this annotation or flag forbids writes.
+    #[error("the deletion waits, and the hosts stay public, because {0} forbids writes; remove it to delete the tunnel rules and DNS records, after setting annotation {key} to \"retain\" if the CNAMEs should stay", key = names::DELETION_POLICY)]
+    DeletionFrozen(String),
+    /// The Ingress is being deleted or released, but kflare cannot remove what still serves it.
+    #[error("the finalizer stays because {0}; to leave everything in Cloudflare instead, set annotation {key} to \"retain\"", key = names::DELETION_POLICY)]
+    StillPublic(String),
+    /// Cloudflare does not proxy the zone of a host.
+    #[error("{0}")]
+    ZoneInactive(String),
+    /// This host moves to a tunnel that cannot serve it yet.
+    #[error(
+        "host {0:?} stays on its previous tunnel until a cloudflared connects to the new one; start cloudflared, or change the class back"
+    )]
+    MoveWaits(String),
+    /// The Ingress was served, but its class is no longer one that kflare serves. Has its kind and the fields to check.
+    #[error(
+        "kflare no longer serves this {0}'s class and has removed its tunnel rules and DNS records; if this is unintended, check {1}"
+    )]
+    Released(&'static str, &'static str),
+    /// STRRL's ingress controller is still running in this Deployment.
+    #[error("kflare makes no changes while Deployment {0:?} runs STRRL's ingress controller; scale it to 0")]
+    Rival(String),
+    /// The class of an owner of this kind does not resolve to a usable tunnel.
+    #[error("cannot serve this {0}, so any existing tunnel rules and DNS records are kept: {1}")]
+    NoTunnel(&'static str, String),
+    /// The tunnel's connector has no available Pod.
+    #[error("{0}")]
+    ConnectorUnavailable(String),
+    /// The tunnel rules and DNS records of the Ingress are up to date.
+    #[error("Tunnel rules and DNS records are up to date")]
+    Synced,
+}
+
+/// On a Gateway, the adoption policy would also replace the records of all other routes.
+fn how_to_adopt(kind: &str) -> String {
+    match kind == GATEWAY_KIND {
+        true => format!("add the host to annotation {}", names::gateway::ADOPT_HOSTS),
+        false => format!("set annotation {} to \"adopt\"", names::ADOPTION_POLICY),
+    }
+}
+
+impl Notice {
+    /// The Event's reason.
+    #[must_use]
+    pub const fn reason(&self) -> Reason {
+        match self {
+            Self::OfSource(_, reason, _) => *reason,
+            Self::Invalid(_) => Reason::TransformFailed,
+            Self::Misplaced(_) => Reason::UnknownAnnotation,
+            Self::TagsIgnored(_) => Reason::AnnotationNotEnforced,
+            Self::LookupFailed(_) => Reason::LookupFailed,
+            Self::PathConflict { .. }
+            | Self::PathOverruled { .. }
+            | Self::DuplicatePath { .. }
+            | Self::CanaryIgnored { .. } => Reason::PathConflict,
+            Self::DefaultConflict { .. } | Self::HostDefaultConflict { .. } => Reason::DefaultBackendConflict,
+            Self::NoZone { .. } => Reason::ZoneNotFound,
+            Self::DnsConflict { .. }
+            | Self::DnsRejected { .. }
+            | Self::HostClaimed { .. }
+            | Self::HostElsewhere { .. } => Reason::DNSRecordConflict,
+            Self::CertificateDepth { .. } => Reason::CertificateNotCovering,
+            Self::ForeignRules(_) | Self::TunnelInUse(_) | Self::RulesOverwritten => {
+                Reason::TunnelConfigurationConflict
+            }
+            Self::TunnelOfOwner(_) => Reason::OwnerConflict,
+            Self::Kept(_) => Reason::ObjectKept,
+            Self::AddressContested { .. } => Reason::FieldConflict,
+            Self::HostNotAllowed { .. } | Self::HostAddedTooLate { .. } => Reason::HostNotAllowed,
+            Self::HostFiltered { .. } => Reason::HostFiltered,
+            Self::TunnelHeld(_) => Reason::TunnelAlreadyConfigured,
+            Self::Released(..) => Reason::Released,
+            Self::DeletionFrozen(_) | Self::StillPublic(_) => Reason::DeletionBlocked,
+            Self::ZoneInactive(_) => Reason::ZoneNotActive,
+            Self::MoveWaits(_) | Self::ConnectorUnavailable(_) => Reason::ConnectorUnavailable,
+            Self::NotWritten(_)
+            | Self::NotRemoved { .. }
+            | Self::Rival(_)
+            | Self::NoTunnel(..)
+            | Self::TunnelDeleted(_) => Reason::CloudflareSyncFailed,
+            Self::Synced => Reason::CloudflareSynced,
+        }
+    }
+
+    /// Whether the notice means that visitors do not get what the manifest asks for. Notices that are only a
+    /// suspicion, such as a port that may expect TLS, do not.
+    #[must_use]
+    pub const fn blocks_sync(&self) -> bool {
+        !self.is_normal()
+            && !matches!(
+                self,
+                Self::OfSource(Severity::Advisory, ..)
+                    | Self::TagsIgnored(_)
+                    | Self::RulesOverwritten
+                    | Self::ZoneInactive(_)
+                    | Self::DuplicatePath { differs: false, .. }
+                    | Self::CertificateDepth { .. }
+            )
+    }
+
+    /// Whether the Event has type `Normal` rather than `Warning`.
+    #[must_use]
+    pub const fn is_normal(&self) -> bool {
+        matches!(self, Self::Synced | Self::Released(..) | Self::OfSource(Severity::Normal, ..))
+    }
+}

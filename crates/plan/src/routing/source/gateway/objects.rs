@@ -1,0 +1,53 @@
+//! Defines the watched kinds of Gateway API, and reads their fields.
+
+use kinds::Resource;
+use kinds::names::routing::GATEWAY_KIND;
+use kinds::table::Scope;
+use serde_json::Value;
+
+use crate::model::gitops;
+use crate::routing::model::watched::{Role, Watched};
+use crate::routing::source::annotations;
+
+/// The kind HTTPRoute.
+pub const HTTP_ROUTE: Watched = Watched {
+    kind: "HTTPRoute",
+    plural: "HTTPRoutes",
+    api_version: "gateway.networking.k8s.io/v1",
+    scope: Scope::Namespaced,
+    role: Role::Owner,
+    is_optional: true,
+    prune,
+};
+
+/// The kind Gateway.
+pub const GATEWAY: Watched =
+    Watched { kind: GATEWAY_KIND, plural: "Gateways", role: Role::Parent, ..HTTP_ROUTE };
+
+/// The kind GatewayClass.
+pub const GATEWAY_CLASS: Watched = Watched {
+    kind: "GatewayClass",
+    plural: "GatewayClasses",
+    scope: Scope::Cluster,
+    role: Role::Class,
+    prune: |class| annotations::keep_protective("GatewayClass", &mut class.metadata),
+    ..HTTP_ROUTE
+};
+
+/// The kind ReferenceGrant, in the version that every release of Gateway API v1 serves.
+pub const REFERENCE_GRANT: Watched = Watched {
+    kind: "ReferenceGrant",
+    plural: "ReferenceGrants",
+    api_version: "gateway.networking.k8s.io/v1beta1",
+    role: Role::Class,
+    ..HTTP_ROUTE
+};
+
+fn prune(object: &mut Resource) {
+    gitops::prune(&mut object.metadata, annotations::is_relevant);
+}
+
+/// A string field, or its default in the CRD. Manifests in a preview have not been given their defaults.
+pub(super) fn text<'v>(object: &'v Value, field: &str, default: &'v str) -> &'v str {
+    object[field].as_str().unwrap_or(default)
+}

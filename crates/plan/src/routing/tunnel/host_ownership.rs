@@ -1,0 +1,162 @@
+//! Decides which namespaces may use a host, for `--host-ownership`.
+//!
+//! The oldest Ingress decides. An old Ingress can be edited, though, so one that adds a host may not take it from a
+//! namespace that is already being served.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use jiff::Timestamp;
+use kinds::Key;
+use serde_json::Value;
+
+use super::attribution::OF_OTHER_CLUSTERS;
+use super::dot_segments;
+use super::live::{LiveRule, namespace_of};
+use crate::OwnerKey;
+use crate::routing::model::backend::{FAILED, NOT_FOUND};
+use crate::routing::model::exposure::{Exposed, Exposure, Owner, OwnerState, Reach};
+use crate::routing::model::host::covering;
+use crate::routing::model::notice::Notice;
+use crate::routing::source::DEFAULT_SOURCE;
+
+/// The hosts that a tunnel serves, each with an Ingress that it serves there.
+pub(crate) type Served = BTreeSet<(String, OwnerKey)>;
+
+/// Removes from each Ingress the hosts that belong to another namespace, with a warning for each. `grants` has the value of
+/// `kflare.dev/allowed-namespaces` for the Ingresses that set it.
+pub(crate) fn restrict(all: &mut [&mut Exposed], grants: &BTreeMap<OwnerKey, String>, tunnels: &[&Served]) {
+    let mut claims = Vec::new();
+    for exposed in all.iter().filter(|exposed| exposed.standing != OwnerState::Going) {
+        for host in exposed.named_hosts() {
+            let Owner { created, key, .. } = exposed.claimant(host).clone();
+            let claim = (host.to_owned(), key);
+            claims.push((!tunnels.iter().any(|served| served.contains(&claim)), created, claim.1, claim.0));
+        }
+    }
+    for (host, key) in tunnels.iter().copied().flatten().filter(|(_, key)| key.name == OF_OTHER_CLUSTERS) {
+        let is_back = |one: &&&mut Exposed| {
+            let leads_there = |path: &Exposure| path.service.contains(&format!(".{}.svc.", key.namespace));
+            let is_its = one.owner.key.namespace == key.namespace || one.named().iter().any(leads_there);
+            is_its && one.named_hosts().any(|named| named == host)
+        };
+        let back = all.iter().filter(is_back).map(|one| one.claimant(host)).min();
+        claims.push((false, Timestamp::MIN, back.map_or(key, |it| &it.key).clone(), host.clone()));
+    }
+    claims.sort();
+    let mut owners: BTreeMap<&str, (usize, &OwnerKey)> = BTreeMap::new();
+    let mut granted: BTreeMap<(String, &str), Vec<&str>> = BTreeMap::new();
+    let mut too_late: BTreeMap<(&OwnerKey, &str), &OwnerKey> = BTreeMap::new();
+    for (rank, (is_new, created, key, host)) in claims.iter().enumerate() {
+        // Once it is served, the older Ingress would own the host and everything that it covers.
+        let is_ours =
+            |host: &str| owner_of(host, &owners).is_some_and(|owner| owner.namespace == key.namespace);
+        let mut served = claims.iter().take_while(|(is_other_new, ..)| *is_new && !is_other_new);
+        if let Some((.., evicted, _)) = served.find(|(_, since, other, theirs)| {
+            let is_covered =
+                || theirs == host || host.strip_prefix('*').is_some_and(|suffix| theirs.ends_with(suffix));
+            (since, other) > (created, key)
+                && other.namespace != key.namespace
+                && is_covered()
+                && !is_ours(theirs)
+        }) {
+            too_late.insert((key, host), evicted);
+            continue;
+        }
+        owners.entry(host).or_insert((rank, key));
+        let listed = grants.get(key).into_iter().flat_map(|list| list.split(',').map(str::trim));
+        granted.entry((host.clone(), &key.namespace)).or_default().extend(listed);
+    }
+    for exposed in all {
+        exposed.deny_hosts(|host, key| {
+            if let Some(other) = too_late.get(&(key, host)) {
+                let (host, other) = (host.to_owned(), (*other).clone());
+                return Some(Notice::HostAddedTooLate { kind: key.kind, host, other });
+            }
+            let owner = owner_of(host, &owners)?;
+            let mut allowed =
+                covering(host).filter_map(|name| granted.get(&(name, &owner.namespace))).flatten();
+            let is_allowed =
+                owner.namespace == key.namespace || allowed.any(|one| *one == "*" || *one == key.namespace);
+            (!is_allowed).then(|| Notice::HostNotAllowed { host: host.to_owned(), owner: owner.clone() })
+        });
+    }
+}
+
+/// The first of the Ingresses that name a host or a wildcard above it.
+fn owner_of<'k>(host: &str, owners: &BTreeMap<&str, (usize, &'k OwnerKey)>) -> Option<&'k OwnerKey> {
+    covering(host).filter_map(|name| owners.get(&*name)).min().map(|(_, owner)| *owner)
+}
+
+/// Attributes the `live` rules to `all` Ingresses. Used after a restart, until the rules have been in sync.
+pub(crate) fn served_by_rules<'e>(
+    live: &[Value],
+    all: impl Iterator<Item = &'e Exposed>,
+    cluster_domain: &str,
+) -> Served {
+    let mut naming: BTreeMap<&str, Vec<&Exposed>> = BTreeMap::new();
+    all.for_each(|one| one.named_hosts().for_each(|host| naming.entry(host).or_default().push(one)));
+    let mut served = Served::new();
+    for rule in live
+        .iter()
+        .map(LiveRule::read)
+        .filter(|rule| rule.service != NOT_FOUND && !dot_segments::is_guard(rule))
+    {
+        let Some((host, naming)) = rule.host.and_then(|host| naming.get_key_value(host)) else { continue };
+        let oldest = || naming.iter().map(|one| &one.owner).min().map(|owner| &*owner.key.namespace);
+        // The origin of a route or Gateway need not be in its own namespace.
+        let is_origin_of = |one: &&&Exposed| {
+            one.reach != Reach::Namespace
+                && one
+                    .named()
+                    .iter()
+                    .any(|path| rule.is_by(path) && path.service == rule.service && rule.service != FAILED)
+        };
+        let declaring = naming.iter().filter(is_origin_of).min_by_key(|one| one.claimant(host));
+        let namespace = namespace_of(rule.service, cluster_domain);
+        let named =
+            namespace.filter(|namespace| naming.iter().any(|one| one.owner.key.namespace == *namespace));
+        let namespace =
+            named.or(declaring.map(|one| &*one.owner.key.namespace)).or(namespace).or_else(oldest);
+        let mut its: Vec<_> =
+            naming.iter().filter(|one| Some(&*one.owner.key.namespace) == namespace).collect();
+        if host.starts_with("*.") {
+            // Of two Ingresses with the same rule, the older may have added it later to gain the hosts below it.
+            let has_rule = |one: &Exposed| one.named().iter().any(|exposure| rule.is_by(exposure));
+            its = its
+                .into_iter()
+                .max_by_key(|one| (has_rule(one), !one.owner.is_canary, &one.owner))
+                .into_iter()
+                .collect();
+        }
+        served.extend(its.into_iter().map(|one| ((*host).to_owned(), one.claimant(host).key.clone())));
+    }
+    served
+}
+
+/// Reserves the hosts of `live` rules for the namespaces that they lead to. In a rebuilt cluster, a namespace that was
+/// refused a host could otherwise get it by being applied first.
+pub(crate) fn reserved<'l>(
+    live: &'l [Value],
+    cluster_domain: &'l str,
+) -> impl Iterator<Item = (String, OwnerKey)> + 'l {
+    live.iter().map(LiveRule::read).filter_map(move |rule| {
+        let key = Key::new(namespace_of(rule.service, cluster_domain)?, OF_OTHER_CLUSTERS);
+        Some((rule.host?.to_owned(), DEFAULT_SOURCE.key(key)))
+    })
+}
+
+/// The hosts that a tunnel serves once its rules are in sync with these Ingresses.
+pub(crate) fn served_by(all: &[Arc<Exposed>]) -> Served {
+    let all = all.iter().filter(|one| one.standing != OwnerState::Going || one.is_elsewhere);
+    all.flat_map(|one| one.named_hosts().map(|host| (host.to_owned(), one.claimant(host).key.clone())))
+        .collect()
+}
+
+/// The warnings about hosts of other namespaces, each with its Ingress.
+pub(crate) fn notices(all: &[Arc<Exposed>]) -> impl Iterator<Item = (OwnerKey, Notice)> {
+    all.iter().filter(|one| !one.is_elsewhere).flat_map(|one| {
+        let denied = one.notices.iter().filter(|notice| notice.reason() == kinds::Reason::HostNotAllowed);
+        denied.map(|notice| (one.owner.key.clone(), notice.clone()))
+    })
+}

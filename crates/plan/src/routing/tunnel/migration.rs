@@ -1,0 +1,151 @@
+//! Explains where the desired rules route requests differently from live rules that STRRL's ingress controller or an
+//! earlier version of kflare wrote for the same manifests. `kflare plan` shows the explanations.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use serde_json::Value;
+
+use super::live::LiveRule;
+use crate::OwnerKey;
+use crate::limits::NAMES_SHOWN;
+use crate::routing::model::backend::NOT_FOUND;
+use crate::routing::model::exposure::{Exposed, Exposure};
+use crate::routing::model::path::{PathKind, matches_all};
+use crate::routing::model::sources::key::PATH_MATCH;
+use crate::routing::tunnel::rules::{Rule, Source};
+
+/// A change in routing that needs no change to a manifest, with the way to keep the old behaviour.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum RoutingChange {
+    /// A regular expression is now anchored.
+    #[error(
+        "path {path:?} of host {host:?} now matches only at the start of the request path; to match anywhere as before, set annotation {PATH_MATCH} to \"anywhere\""
+    )]
+    Anchored {
+        /// The host of the rule.
+        host: String,
+        /// The live expression.
+        path: String,
+    },
+    /// A prefix that was searched for as a regular expression now has its Kubernetes meaning.
+    #[error(
+        "path {path:?} of host {host:?} now matches only as its pathType says; to match anywhere as before, use pathType ImplementationSpecific and set annotation {PATH_MATCH} to \"anywhere\""
+    )]
+    Literal {
+        /// The host of the rule.
+        host: String,
+        /// The live expression.
+        path: String,
+    },
+    /// A prefix is now a regular expression.
+    #[error(
+        "path {path:?} of host {host:?} is now a case-insensitive regular expression, as in ingress-nginx; to keep it a literal prefix, remove the use-regex annotation"
+    )]
+    Expression {
+        /// The host of the rule.
+        host: String,
+        /// The path as written in the manifest.
+        path: String,
+    },
+    /// The final `*` of a prefix is no longer matched literally.
+    #[error(
+        "path \"{path}/*\" of host {host:?} now matches everything below {path}; to match a literal \"*\" as before, use pathType ImplementationSpecific and escape it"
+    )]
+    Star {
+        /// The host of the rule.
+        host: String,
+        /// The prefix without the `/*`.
+        path: String,
+    },
+    /// The percent escapes of a path are now decoded.
+    #[error(
+        "path {path:?} of host {host:?} now gets its requests, because its percent escapes are decoded; to match a literal \"%\", write \"%25\""
+    )]
+    Decoded {
+        /// The host of the rule.
+        host: String,
+        /// The decoded path.
+        path: String,
+    },
+    /// A default backend is no longer the tunnel's last rule.
+    #[error(
+        "the default backend now serves only the hosts of this Ingress; to serve other hosts as before, add spec.defaultBackend to their Ingresses, or to an Ingress without hosts for requests to unknown hosts"
+    )]
+    DefaultPerHost,
+    /// The tunnel's last rule no longer serves the hosts of other namespaces.
+    #[error(
+        "the default backend no longer gets the unmatched paths of other namespaces' hosts ({0}), which now return 404; to serve them, add spec.defaultBackend to their Ingresses"
+    )]
+    DefaultPerNamespace(String),
+}
+
+/// Returns the changes from the `live` to the `wanted` rules of a tunnel, each with the Ingress that it concerns.
+#[must_use]
+pub fn routing_changes(
+    all: &[Arc<Exposed>],
+    live: &[Value],
+    wanted: &[Rule],
+) -> Vec<(OwnerKey, RoutingChange)> {
+    let live: Vec<LiveRule<'_>> = live.iter().map(LiveRule::read).collect();
+    let services: BTreeMap<_, _> = live.iter().map(|rule| ((rule.host, rule.path), rule.service)).collect();
+    let places: BTreeSet<_> =
+        wanted.iter().map(|rule| (rule.host.as_deref(), rule.path.as_deref())).collect();
+    let mut changes = Vec::new();
+    for one in all {
+        for exposure in one.served() {
+            let host = exposure.host.as_deref();
+            let is_replaced = |former: &&String| {
+                let place = (host, Some(former.as_str()));
+                services.get(&place) == Some(&exposure.service.as_str()) && !places.contains(&place)
+            };
+            let change =
+                exposure.former.iter().find(is_replaced).and_then(|former| of_path(exposure, former));
+            changes.extend(change.map(|change| (one.owner.key.clone(), change)));
+        }
+    }
+    changes.extend(of_last_rule(all, &live, wanted));
+    changes
+}
+
+fn of_path(exposure: &Exposure, former: &str) -> Option<RoutingChange> {
+    if exposure.expression.is_none()
+        || matches_all(Some(former)) && matches_all(exposure.expression.as_deref())
+    {
+        return None;
+    }
+    let (host, path) = (exposure.host.clone().unwrap_or_default(), exposure.path.text.clone());
+    let was_verbatim = !former.starts_with('^');
+    Some(match (exposure.path.kind == PathKind::Expression, was_verbatim) {
+        _ if former.contains('%') && !path.contains('%') => RoutingChange::Decoded { host, path },
+        (true, true) => RoutingChange::Anchored { host, path },
+        (true, false) => RoutingChange::Expression { host, path },
+        (false, true) => RoutingChange::Literal { host, path: former.to_owned() },
+        (false, false) => RoutingChange::Star { host, path },
+    })
+}
+
+fn of_last_rule(
+    all: &[Arc<Exposed>],
+    live: &[LiveRule<'_>],
+    wanted: &[Rule],
+) -> Option<(OwnerKey, RoutingChange)> {
+    let (before, after) = (live.last().filter(|rule| rule.is_last())?.service, wanted.last()?);
+    if before != after.service {
+        let owners = all.iter().filter(|one| one.host_default.as_deref() == Some(before));
+        let owner = owners.filter(|one| !one.is_elsewhere).map(|one| &one.owner).min()?;
+        return Some((owner.key.clone(), RoutingChange::DefaultPerHost));
+    }
+    let Source::Last(Some(owner)) = &after.source else { return None };
+    let mut open: BTreeSet<&str> = live.iter().filter_map(|rule| rule.host).collect();
+    let is_closing = |rule: &&LiveRule<'_>| matches_all(rule.path) && rule.service != before;
+    for host in live.iter().filter(is_closing).filter_map(|rule| rule.host) {
+        open.remove(host);
+    }
+    let guards = wanted.iter().filter(|rule| rule.source == Source::Guard && rule.service == NOT_FOUND);
+    let closed = guards.filter_map(|rule| rule.host.as_deref()).filter(|host| open.contains(host));
+    let closed: Vec<&str> = closed.collect();
+    let more = if closed.len() > NAMES_SHOWN { " and more" } else { "" };
+    let shown = closed.chunks(NAMES_SHOWN).next()?.join(", ");
+    Some((owner.clone(), RoutingChange::DefaultPerNamespace(format!("{shown}{more}"))))
+}
