@@ -20,7 +20,7 @@ pub struct Export<'e> {
     /// Returns the name of the exported resource of a kind, given the ID or the name of its object. A bucket's name is
     /// followed by its [`Kind::partition`].
     pub find: &'e dyn Fn(&'static str, &str) -> Option<String>,
-    /// The settings and files, for a kind with [`Routes::upload`](crate::table::Routes::upload).
+    /// The settings and files, for a kind with [`Shape::Upload`](crate::table::Shape::Upload).
     pub download: Option<&'e Download>,
 }
 

@@ -32,7 +32,7 @@ pub struct Config {
     pub reconcile_timeout: Duration,
     /// Leader election settings. `None` disables leader election.
     pub leader: Option<LeaderConfig>,
-    /// The kinds to reconcile. Empty when only Ingresses are served.
+    /// The kinds to reconcile. Empty when only routes are served.
     pub kinds: &'static [&'static Kind],
     /// Installed kinds that may not be listed. A resource that they could reference is not deleted.
     pub unlisted: Vec<&'static Kind>,
@@ -48,7 +48,7 @@ pub struct Config {
     pub budgets: Arc<Budgets>,
     /// Limits on how many members of a large unit a reconcile loads at a time.
     pub portions: Portions,
-    /// Settings of the Ingress controller. `None` disables it.
+    /// The routing settings. `None` disables routing.
     pub routing: Option<RoutingConfig>,
     /// The settings of the ownership registry. `None` disables it.
     pub registry: Option<RegistryConfig>,

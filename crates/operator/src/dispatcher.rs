@@ -188,7 +188,7 @@ impl Drop for LivenessGuard {
 }
 
 /// Adjusts a slice before it runs. Moves members that have changed units, holds back members that wait for an ancestor or
-/// an Ingress's write, and adds the remaining members if they share one document or ruleset.
+/// a route's write, and adds the remaining members if they share one document or ruleset.
 fn adjust_members(state: &mut State, slice: &mut Slice, now: Instant) {
     if matches!(slice.unit, UnitKey::Projection { .. }) {
         return;

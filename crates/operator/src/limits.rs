@@ -23,7 +23,7 @@ pub const OUT_OF_SYNC_MAX: usize = 500;
 /// The time for which one list serves further passes. It does not show what others have changed in Cloudflare since.
 pub const LIST_AGE_MAX: Duration = Duration::from_secs(120);
 
-/// The same while other work waits for the unit, such as an edit or an Ingress in the same zone.
+/// The same while other work waits for the unit, such as an edit or a route in the same zone.
 pub const BACKLOG_TURN: Duration = Duration::from_secs(30);
 
 /// Number of due members that ends a batching delay (hold-off) early: the largest DNS batch that Cloudflare accepts.
@@ -55,11 +55,11 @@ pub const GATEWAY_API_POLL_INTERVAL: Duration = Duration::from_secs(15);
 /// The same after a denied list, each of which is an entry in the cluster's audit log.
 pub const GATEWAY_API_DENIED_INTERVAL: Duration = Duration::from_secs(45);
 
-/// The longest time between two comparisons of observed Ingresses with Cloudflare, unless drift checks are more frequent.
+/// The longest time between two comparisons of observed routes with Cloudflare, unless drift checks are more frequent.
 /// Each lists the records of their zones.
 pub const OBSERVATION_INTERVAL: Duration = Duration::from_secs(600);
 
-/// The time after which the Warnings on an Ingress are published again. Events expire after an hour, and an
+/// The time after which the Warnings on a route are published again. Events expire after an hour, and an
 /// Ingress has no condition.
 pub const WARNING_REPEAT: Duration = Duration::from_secs(3_000);
 

@@ -249,7 +249,7 @@ fn watch_all(kube: &Client, config: &Config, shared: &Arc<Shared>, tasks: &mut J
     }
 }
 
-/// Starts the watches of the Ingress controller, including those for cloudflared's objects if kflare manages
+/// Starts routing's watches, including those for cloudflared's objects if kflare manages
 /// cloudflared.
 fn watch_routing(kube: &Client, config: &Config, shared: &Arc<Shared>, tasks: &mut JoinSet<()>) {
     let Some(routing) = &config.routing else { return };

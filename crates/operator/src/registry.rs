@@ -58,7 +58,7 @@ impl Opened {
                 .await
             {
                 Ok(listed) => listed.items,
-                // An operator that serves only Ingresses needs neither the CRDs nor rights for them.
+                // An operator that serves only routes needs neither the CRDs nor rights for them.
                 Err(kube::Error::Api(status))
                     if status.code == 404 || status.code == 403 && !found.is_empty() =>
                 {

@@ -131,7 +131,7 @@ pub const DERIVED_DELETES_SHARE: usize = 2;
 /// The delay before the cluster is read a second time to confirm a mass removal.
 pub const MASS_REMOVAL_CONFIRM_DELAY: Duration = Duration::from_secs(60);
 
-/// The retry delay of an Ingress reconcile that waits for a watch, a list or another reconcile to catch up.
+/// The retry delay of a routing reconcile that waits for a watch, a list or another reconcile to catch up.
 pub const CATCH_UP_DELAY: Duration = Duration::from_secs(1);
 
 /// How long the hosts of a route stay while its new Gateway is not there yet, or has not accepted it yet. That usually
@@ -168,7 +168,7 @@ pub const NEW_CONFLICT_RECHECK: Duration = Duration::from_secs(10);
 /// each check costs four API calls.
 pub const MOVE_RECHECK: Duration = Duration::from_secs(60);
 
-/// How often in a row another writer replaces a tunnel's rules before Ingresses are warned. Once may be an edit by hand.
+/// How often in a row another writer replaces a tunnel's rules before routes are warned. Once may be an edit by hand.
 pub const OVERWRITES_REPORTED: usize = 2;
 
 /// The first delay before an Ingress's address is written a third time. It doubles up to [`POLL_INTERVAL_MAX`], so that two

@@ -1,4 +1,4 @@
-//! Counts a plan's requests to Cloudflare and detects an unreachable API. If no request gets a response from the
+//! Counts a command's requests to Cloudflare and detects an unreachable API. If no request gets a response from the
 //! Cloudflare API, `kflare plan` fails with one error instead of showing every resource as blocked.
 
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};

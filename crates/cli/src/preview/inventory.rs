@@ -1,4 +1,4 @@
-//! Takes a snapshot of a cluster for `kflare plan`: all kflare resources and all namespaces. Secrets and ConfigMaps are
+//! Takes a snapshot of a cluster for a dry run: all kflare resources and all namespaces. Secrets and ConfigMaps are
 //! never listed. They are read by name when needed.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -57,7 +57,7 @@ impl Inventory {
         Self::read_with(client, server, &EVERYWHERE, handle, false).await
     }
 
-    /// Like [`Self::read`], but accepts a cluster without kflare's CRDs, because Ingresses work without them. Reads
+    /// Like [`Self::read`], but accepts a cluster without kflare's CRDs, because routes work without them. Reads
     /// only the `watched` namespaces, or all if there are none.
     ///
     /// # Errors

@@ -1,5 +1,5 @@
 //! Finds the tunnel rules, DNS records and finalizers that `kflare uninstall` removes, by running a plan in which every
-//! Ingress, route and Gateway that kflare serves is deleted.
+//! Ingress, HTTPRoute and Gateway that kflare serves is deleted.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -41,7 +41,7 @@ pub(crate) struct Cluster<'c> {
 pub(crate) enum Coverage {
     /// The default tunnel and all Tunnel resources.
     AllTunnels,
-    /// Only the default tunnel. Custom resources are not read, as in an operator that serves only Ingresses.
+    /// Only the default tunnel. Custom resources are not read, as in an operator that serves only routes.
     DefaultTunnel,
 }
 
@@ -52,7 +52,7 @@ pub(crate) struct Leftovers {
     pub(crate) routes: Routes,
     /// The cluster's Tunnel resources.
     pub(crate) tunnels: BTreeMap<Key, Resource>,
-    /// The tunnel IDs in the status addresses of Ingresses that have kflare's finalizer.
+    /// The tunnel IDs in the status addresses of owners that have kflare's finalizer.
     pub(crate) addressed: BTreeSet<String>,
     /// The owners that have kflare's finalizer.
     pub(crate) held: BTreeSet<OwnerKey>,
@@ -62,8 +62,8 @@ pub(crate) struct Leftovers {
     pub(crate) own_tunnels: Vec<Resource>,
 }
 
-/// Plans the deletion of every Ingress, route and Gateway that kflare serves. With `keeps_records`, the CNAME records are
-/// retained.
+/// Plans the deletion of every Ingress, HTTPRoute and Gateway that kflare serves. With `keeps_records`, the CNAME records
+/// are retained.
 ///
 /// # Errors
 /// Fails if the cluster cannot be read. Errors from Cloudflare are reported in `routes` instead.
@@ -191,7 +191,7 @@ async fn covered<'c>(
 }
 
 /// Treats every Gateway, and every other owner with kflare's finalizer, as being deleted. Other Ingresses are dropped.
-/// Other routes stay, because they name the hosts of published Gateways.
+/// Other HTTPRoutes stay, because they name the hosts of published Gateways.
 fn delete_owners(laid: &mut Overlaid, routing: &RoutingConfig, now: Timestamp, keeps_records: bool) {
     laid.objects.retain(|(kind, _), object| {
         let Some(source) = RouteSource::of(kind) else { return true };
@@ -222,7 +222,7 @@ fn keep_default_tunnel(laid: &mut Overlaid, routing: &RoutingConfig) {
     });
 }
 
-/// Drops these Gateways and their routes.
+/// Drops these Gateways and their HTTPRoutes.
 fn drop_gateways(laid: &mut Overlaid, gateways: &BTreeSet<Key>) {
     laid.objects.retain(|(kind, key), object| match RouteSource::of(kind) {
         _ if *kind == GATEWAY.kind => !gateways.contains(key),

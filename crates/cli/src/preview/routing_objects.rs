@@ -41,7 +41,7 @@ pub(crate) fn is_asked_for(manifests: &[Manifest]) -> bool {
     manifests.iter().filter_map(kind_of).any(|of| of.role != Role::Backend)
 }
 
-/// The Ingresses, IngressClasses and Services in the cluster.
+/// The routes, classes and Services in the cluster.
 #[derive(Debug, Default)]
 pub(crate) struct Live {
     objects: Named<Object>,
@@ -82,14 +82,14 @@ impl Live {
     }
 }
 
-/// The cluster's Ingresses, IngressClasses and Services after the manifests are applied or deleted.
+/// The cluster's routes, classes and Services after the manifests are applied or deleted.
 #[derive(Debug, Default)]
 pub(crate) struct Overlaid {
     live: Live,
     pub(crate) objects: Objects,
     /// The objects whose status is outdated, because they are new, or their spec or their Namespace's labels change.
     pub(crate) changed: BTreeSet<(&'static str, Key)>,
-    /// The Ingresses that a manifest affects, directly or through their class or Service, each with the location of
+    /// The routes that a manifest affects, directly or through their class or Service, each with the location of
     /// that manifest.
     pub(crate) named: BTreeMap<OwnerKey, Location>,
 }
@@ -264,7 +264,7 @@ impl Overlaid {
         Some(format!("IngressClass {name} is not among the manifests; assuming that kflare serves it"))
     }
 
-    /// The Tunnel resources that IngressClasses refer to and that do not exist in Cloudflare yet.
+    /// The Tunnel resources that classes refer to and that do not exist in Cloudflare yet.
     pub(crate) fn pending_tunnels(
         &self,
         ingress: &RoutingConfig,
@@ -290,7 +290,7 @@ impl Overlaid {
     }
 
     /// The objects without the manifests applied, as input for a dry run that only needs to know which tunnels
-    /// Ingresses use.
+    /// routes use.
     pub(crate) fn before(&self) -> RoutingObjects {
         RoutingObjects {
             objects: Some(resources(&self.live.objects)),
@@ -299,7 +299,7 @@ impl Overlaid {
         }
     }
 
-    /// A note that names the Ingresses of the default tunnel, if the plan was given none and so leaves them out.
+    /// A note that names the routes of the default tunnel, if the plan was given none and so leaves them out.
     pub(crate) fn omitted(&self, config: &RoutingConfig) -> Option<String> {
         let topology = Topology::of(config, &self.objects);
         let omitted = owners(&self.objects).filter(|(source, owner)| {
@@ -316,7 +316,7 @@ impl Overlaid {
         ))
     }
 
-    /// Whether the manifests affect a Gateway or route that the default tunnel serves now, although the plan was not
+    /// Whether the manifests affect a Gateway or HTTPRoute that the default tunnel serves now, although the plan was not
     /// given that tunnel. A deletion would otherwise seem to change nothing in Cloudflare.
     pub(crate) fn affects_unnamed_tunnel(&self, config: &RoutingConfig) -> bool {
         if !self.live.has_gateways || config.flags.as_ref().is_some_and(|flags| !flags.name.is_empty()) {
@@ -332,7 +332,7 @@ impl Overlaid {
         )
     }
 
-    /// Whether there is any Ingress.
+    /// Whether there is any route.
     pub(crate) fn has_ingresses(&self) -> bool {
         owners(&self.objects).next().is_some()
     }

@@ -71,7 +71,7 @@ pub fn kind_apis(client: &Client, kind: &Kind, namespaces: &BTreeSet<String>) ->
     apis(client, &api_resource(kind), if is_namespaced { namespaces } else { &EVERYWHERE })
 }
 
-/// Like [`apis`], for a kind that the Ingress controller watches.
+/// Like [`apis`], for a kind that routing watches.
 #[must_use]
 pub fn routing_apis(client: &Client, of: Watched, namespaces: &BTreeSet<String>) -> Vec<Api<Object>> {
     let is_global = of.scope == kinds::table::Scope::Cluster;

@@ -64,7 +64,7 @@ pub struct World {
     pub secrets: Secrets,
     /// True if `objects` contains every resource.
     pub complete: bool,
-    /// The Ingresses, IngressClasses and Services, if the preview depends on them.
+    /// The routes, classes and Services, if the preview depends on them.
     pub traffic: Option<RoutingObjects>,
     /// Whether Cloudflare validates each new or changed rule, which needs a token that may write rules.
     pub validates_rules: bool,
@@ -92,7 +92,7 @@ pub struct Preview {
     pub reads: usize,
     /// Resources that reached the limit on reconciles without converging.
     pub restless: BTreeSet<MemberId>,
-    /// The predicted tunnel rules and DNS records for Ingresses, if the preview included them.
+    /// The predicted tunnel rules and DNS records for routes, if the preview included them.
     pub routes: Option<Routes>,
     /// The order of the rules in each phase that has a planned write.
     pub phases: Vec<PhaseOrder>,
@@ -129,7 +129,7 @@ pub async fn preview(
         validates_rules,
         concurrency: config.concurrency.max(1),
         later: config.timings.watch_backoff_first,
-        // If no Ingress is served, the tunnel that would be created for future Ingresses is shown only when the preview
+        // If no route is served, the tunnel that would be created for future routes is shown only when the preview
         // covers everything.
         extent: if extent == Extent::Hosts && !is_used { Extent::OwnershipOnly } else { extent },
     };
@@ -172,7 +172,7 @@ pub async fn preview(
     Preview { objects, acts, tokens, reads, restless, routes, phases, unvalidated, lost, clashes, kept }
 }
 
-/// Assigns the Ingresses and routes to their tunnels, without any request.
+/// Assigns the routes to their tunnels, without any request.
 #[must_use]
 pub fn routing_view(world: World, config: &Config) -> Option<RoutingView> {
     shared(world, config).lock().routing.as_ref()?.view()
@@ -186,7 +186,7 @@ struct ReconcileCounts {
 }
 
 impl ReconcileCounts {
-    /// Returns false if a member has reached the limit on reconciles. Units derived from Ingresses requeue each other,
+    /// Returns false if a member has reached the limit on reconciles. Units derived from routes requeue each other,
     /// and a bug that makes them loop must not hang the preview.
     fn is_within_limit(&mut self, slice: &Slice) -> bool {
         let is_restless = |member: &&MemberId| {
@@ -256,7 +256,7 @@ impl Run {
         }
     }
 
-    /// Returns true if the preview reconciles this unit. For units derived from Ingresses, that depends on the extent.
+    /// Returns true if the preview reconciles this unit. For units derived from routes, that depends on the extent.
     fn includes_unit(&self, unit: &UnitKey, state: &mut State) -> bool {
         match (unit, self.extent) {
             (UnitKey::Object(_) | UnitKey::Children { .. } | UnitKey::Phase { .. }, _) => true,

@@ -1,5 +1,5 @@
-//! Compares the observed Ingresses with Cloudflare, by a dry run in which they are managed, and publishes the result as
-//! Events. `plan::routing::observation` derives them.
+//! Compares the observed routes with Cloudflare, by a dry run in which they are managed, and publishes the result as
+//! Events. `plan::routing::index::observation` derives them.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -20,7 +20,7 @@ use crate::reconcile::events::Publisher;
 use crate::state::{Shared, State};
 use crate::{Config, Transport};
 
-/// The task that reports on observed Ingresses, and repeats the Warnings of the others.
+/// The task that reports on observed routes, and repeats the Warnings of the others.
 pub(crate) struct Observer {
     pub(crate) shared: Arc<Shared>,
     pub(crate) kubernetes: Client,
@@ -43,7 +43,7 @@ impl Observer {
         }
     }
 
-    /// Keeps the Warnings of served Ingresses from expiring, because `kflare check` and `kflare status` have no other source.
+    /// Keeps the Warnings of served routes from expiring, because `kflare check` and `kflare status` have no other source.
     async fn repeat_warnings(&self) {
         self.lease.won().await;
         for pause in WARNING_REPEAT_FIRST.into_iter().chain(std::iter::repeat(WARNING_REPEAT)) {
@@ -85,7 +85,7 @@ impl Observer {
         }
     }
 
-    /// Publishes the Events that are not in `published`, and returns all that apply, by the UID of their Ingress.
+    /// Publishes the Events that are not in `published`, and returns all that apply, by the UID of their route.
     async fn compare(&self, published: &BTreeMap<String, Vec<Event>>) -> BTreeMap<String, Vec<Event>> {
         let (world, observed) = world(&self.shared.lock());
         let (kubernetes, cloudflare) = (Some(self.kubernetes.clone()), self.cloudflare.clone());
@@ -117,7 +117,7 @@ impl Observer {
     }
 }
 
-/// Returns a value that changes with the Ingresses and their Tunnels, or `None` if there is nothing to compare yet.
+/// Returns a value that changes with the routes and their Tunnels, or `None` if there is nothing to compare yet.
 fn version(state: &State) -> Option<(u64, Vec<String>)> {
     let ingresses = state.routing.as_ref()?.observed_version().filter(|_| state.is_synced())?;
     let tunnels =
@@ -126,7 +126,7 @@ fn version(state: &State) -> Option<(u64, Vec<String>)> {
     Some((ingresses, tunnels.filter_map(|member| state.cache.version(&member).map(str::to_owned)).collect()))
 }
 
-/// Copies the caches for a dry run. Also returns the observed Ingresses.
+/// Copies the caches for a dry run. Also returns the observed routes.
 fn world(state: &State) -> (World, BTreeMap<OwnerKey, Resource>) {
     let cache = &state.cache;
     let (objects, observed) = state.routing.as_ref().map(Index::as_managed).unwrap_or_default();

@@ -1,4 +1,4 @@
-//! Supplies a dry run with the Ingresses, IngressClasses and Services that the operator would get from its watches.
+//! Supplies a dry run with the routes, classes and Services that the operator would get from its watches.
 
 use std::collections::BTreeSet;
 
@@ -8,34 +8,34 @@ use plan::routing::model::watched::{Objects, Watched};
 use crate::cache::Source;
 use crate::state::Shared;
 
-/// The Ingress-related input of a preview.
+/// The routing input of a preview.
 #[derive(Clone, Debug, Default)]
 pub struct RoutingObjects {
     /// The objects with their kinds. `None` means that they could not be read, which must not be treated as an empty
     /// list.
     pub objects: Option<Objects>,
-    /// The cluster's versions of the Ingresses that the manifests affect.
+    /// The cluster's versions of the routes that the manifests affect.
     pub replaced: Objects,
-    /// How much of the Ingress configuration to preview.
+    /// How much of the routing configuration to preview.
     pub extent: Extent,
     /// Whether Gateways may be served although they could not be read.
     pub hides_gateways: bool,
 }
 
-/// Selects how much of the Ingress configuration a preview reconciles.
+/// Selects how much of the routing configuration a preview reconciles.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Extent {
-    /// None of it. Ingresses are used only to determine tunnel ownership and which resources must wait for them.
+    /// None of it. Routes are used only to determine tunnel ownership and which resources must wait for them.
     #[default]
     OwnershipOnly,
     /// The tunnel rules, and the DNS records of the zones that contain a current or former host.
     Hosts,
-    /// Also the DNS records of all other zones, which may contain leftovers of deleted Ingresses.
+    /// Also the DNS records of all other zones, which may contain leftovers of deleted routes.
     Everywhere,
 }
 
 impl RoutingObjects {
-    /// Fills the caches as if every Ingress-related kind had been listed.
+    /// Fills the caches as if every kind that routing watches had been listed.
     pub(crate) fn fill(self, shared: &Shared) {
         let Some(mut objects) = self.objects else { return };
         let mut state = shared.lock();

@@ -1,4 +1,4 @@
-//! Performs the writes of `kflare uninstall`: sends the planned cleanup for Ingresses and deletes the Kubernetes
+//! Performs the writes of `kflare uninstall`: sends the planned cleanup for routes and deletes the Kubernetes
 //! objects that run cloudflared (the connectors).
 //!
 //! It holds both kflare's Lease and that of STRRL's ingress controller, so neither can write at the same time. The

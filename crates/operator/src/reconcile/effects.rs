@@ -37,7 +37,7 @@ impl Effects {
 }
 
 impl Context {
-    /// Performs a read on a collection for a unit derived from Ingresses. In a dry run, the response includes the
+    /// Performs a read on a collection for a unit derived from routes. In a dry run, the response includes the
     /// simulated writes.
     pub(crate) async fn read_at(
         &self,
@@ -59,7 +59,7 @@ impl Context {
         }
     }
 
-    /// Sends an act on a collection for a unit derived from Ingresses, or simulates it in a dry run.
+    /// Sends an act on a collection for a unit derived from routes, or simulates it in a dry run.
     pub(crate) async fn act_at(
         &self,
         place: &Collection,
@@ -69,7 +69,7 @@ impl Context {
         time: &ReconcileTimer,
     ) -> Outcome {
         match &self.effects {
-            // Any Ingress queues these units again, so dropping outdated writes could starve them.
+            // Any route queues these units again, so dropping outdated writes could starve them.
             Effects::Sent(_) => self.sender.act(act, class, tokens, time, &|| false).await,
             Effects::DryRun(overlay) => overlay.act_at(place, act, &self.shared),
         }
@@ -145,7 +145,7 @@ impl Context {
         state.queue.is_due(id) || member.account.found().is_some_and(|account| is_edited(account))
     }
 
-    /// Records the changes that a request made for Ingresses. Does nothing in a dry run.
+    /// Records the changes that a request made for routes. Does nothing in a dry run.
     pub(crate) fn record(
         &self,
         changes: &[ChangeRecord],

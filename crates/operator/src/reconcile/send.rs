@@ -232,7 +232,7 @@ impl Sender {
         }
     }
 
-    /// Patches an Ingress, and falls back to an update if the patch is forbidden. The RBAC roles of STRRL's ingress
+    /// Patches an owner, and falls back to an update if the patch is forbidden. The RBAC roles of STRRL's ingress
     /// controller allow `update` but not `patch`. The patch includes a `resourceVersion`, so updating the merged object
     /// has the same effect and the same conflicts.
     async fn changed_owner(&self, patch: &Patch, part: Option<&str>) -> Result<Resource, WriteError> {

@@ -1,4 +1,4 @@
-//! The context of one Ingress reconcile: calls into `plan` under the state lock, sends its writes, and publishes its
+//! The context of one routing reconcile: calls into `plan` under the state lock, sends its writes, and publishes its
 //! Events, log lines and metrics.
 
 use std::sync::Arc;
@@ -22,7 +22,7 @@ use crate::reconcile::{self, Context};
 use crate::telemetry::metrics::{Operation, RoutingMetrics};
 use crate::timings::deadline::ReconcileTimer;
 
-/// The state and clients of one Ingress reconcile.
+/// The state and clients of one routing reconcile.
 pub(crate) struct ReconcileContext<'c> {
     pub(crate) context: &'c Context,
     pub(crate) config: Arc<RoutingConfig>,
@@ -35,7 +35,7 @@ pub(crate) struct ReconcileContext<'c> {
 }
 
 impl<'c> ReconcileContext<'c> {
-    /// Creates the context for a member. Returns `None` if the Ingress controller is disabled.
+    /// Creates the context for a member. Returns `None` if routing is disabled.
     pub(super) fn begin(context: &'c Context, member: MemberId, class: Class) -> Option<Self> {
         let config = Arc::clone(&context.shared.lock().routing.as_ref()?.config);
         let time = ReconcileTimer::start(context.reconcile_timeout, context.parked.clone());

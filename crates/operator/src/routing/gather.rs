@@ -1,4 +1,4 @@
-//! Answers the reads of an Ingress reconcile, from Cloudflare, the API server and the watch cache.
+//! Answers the reads of a routing reconcile, from Cloudflare, the API server and the watch cache.
 
 use std::collections::BTreeMap;
 
@@ -177,7 +177,7 @@ impl ReconcileContext<'_> {
         })
     }
 
-    /// Whether an uncached list of Ingresses and IngressClasses matches the cache, and neither has changed since the
+    /// Whether an uncached list of routes and classes matches the cache, and neither has changed since the
     /// change counter was `at`.
     pub(super) async fn is_cache_current(&self, at: u64) -> Result<bool, ReconcileError> {
         for of in Watched::all().filter(|of| of.role != Role::Backend) {

@@ -1,4 +1,4 @@
-//! The I/O of the Ingress controller, which exposes Ingresses through Cloudflare tunnels.
+//! The I/O of routing, which serves routes through Cloudflare tunnels.
 //!
 //! `plan::routing::reconcile` decides every step. [`run`] performs them: `gather` answers the reads, and `context` sends
 //! the writes and publishes the results. `connector` runs cloudflared.
@@ -21,7 +21,7 @@ use self::context::ReconcileContext;
 use crate::queue::{Requeue, Slice};
 use crate::reconcile::Context;
 
-/// Reconciles one unit. Does nothing if the Ingress controller is disabled.
+/// Reconciles one unit. Does nothing if routing is disabled.
 pub async fn run(context: &Context, slice: &Slice) -> Vec<(MemberId, Requeue)> {
     let class = slice.members.values().map(|due| due.class).min().unwrap_or(Class::User);
     let (mut next, mut detached) = (None, None);

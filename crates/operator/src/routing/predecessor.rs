@@ -19,7 +19,7 @@ pub async fn compete_for_lease(
 ) {
     own.won().await;
     loop {
-        // After losing the Lease, compete again. Ingress reconciles write nothing in the meantime.
+        // After losing the Lease, compete again. Routing reconciles write nothing in the meantime.
         let (one, mut verdict) = watch::channel(Leadership::Waiting);
         let forward = async {
             while verdict.changed().await.is_ok() {

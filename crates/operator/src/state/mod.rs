@@ -1,4 +1,4 @@
-//! The state shared by all tasks: the cache, the work queue, the Ingress index and the data kept between reconciles.
+//! The state shared by all tasks: the cache, the work queue, the routing index and the data kept between reconciles.
 //!
 //! One mutex guards all of it, so that applying a watch event and enqueueing the affected members is atomic. The mutex
 //! is never held across an `await`.
@@ -36,7 +36,7 @@ pub struct State {
     pub cache: Cache,
     /// The work queue.
     pub queue: Queue,
-    /// The index of Ingresses, or `None` if the Ingress controller is disabled.
+    /// The routing index, or `None` if routing is disabled.
     pub routing: Option<plan::routing::index::Index>,
     /// The fingerprints and the history of the connectors.
     pub(crate) connectors: Fingerprints,
@@ -46,7 +46,7 @@ pub struct State {
     pub(crate) running: BTreeMap<&'static str, usize>,
     /// Whether changes queue the unit of the ownership registry.
     pub(crate) has_registry: bool,
-    /// The origin of the time that the Ingress index works with.
+    /// The origin of the time that the routing index works with.
     started: Instant,
     /// The time at which this process became leader. Writes from before it are not in any unit's memory.
     pub since: Option<Instant>,
@@ -426,7 +426,7 @@ impl State {
         }
         let woken = triggers::route(&self.cache, &mut self.queue, change, awaited, Instant::now());
         self.count(woken);
-        // Do this after enqueueing the resources that reference a zone, so that they get a hostname before an Ingress
+        // Do this after enqueueing the resources that reference a zone, so that they get a hostname before a route
         // does.
         self.wake_routes(change);
         self.wake_registry();

@@ -1,4 +1,4 @@
-//! Connects the Ingress index to the cache and the work queue.
+//! Connects the routing index to the cache and the work queue.
 
 use std::collections::BTreeSet;
 
@@ -17,7 +17,7 @@ use super::State;
 use crate::cache::{Change, ObjectSummary};
 
 impl State {
-    /// Runs a step of the Ingress controller and enqueues what it wakes. Returns `None` if the controller is disabled.
+    /// Runs a routing step and enqueues what it wakes. Returns `None` if routing is disabled.
     pub(crate) fn routing_step<T>(
         &mut self,
         holds_old_lease: bool,
@@ -54,12 +54,12 @@ impl State {
         Some(result)
     }
 
-    /// Updates the Ingress index outside a reconcile.
+    /// Updates the routing index outside a reconcile.
     pub fn update_routing_index(&mut self, change: impl FnOnce(&mut Index, &mut Wakes)) {
         self.routing_step(false, &mut Effects::default(), |cx| change(cx.index, cx.wakes));
     }
 
-    /// Recomputes which tunnels the Ingress controller serves.
+    /// Recomputes which tunnels routing serves.
     pub(super) fn survey(&mut self) {
         self.routing_step(false, &mut Effects::default(), |cx| cx.index.survey(cx.resources, cx.wakes));
     }
@@ -100,19 +100,19 @@ impl State {
         self.routing.as_ref().filter(|index| !index.is_passive())
     }
 
-    /// Describes the Ingresses that block a resource's deletion. Child resources are not included.
+    /// Describes the routes that block a resource's deletion. Child resources are not included.
     #[must_use]
     pub fn dependents(&self, member: &MemberId) -> Vec<String> {
         self.active_index().map_or_else(Vec::new, |index| index.dependents(member, &self.cache))
     }
 
-    /// Describes the Ingresses or connectors that would break if the resource's Cloudflare object were deleted.
+    /// Describes the routes or connectors that would break if the resource's Cloudflare object were deleted.
     #[must_use]
     pub fn tenants(&self, member: &MemberId) -> Vec<String> {
         self.active_index().map_or_else(Vec::new, |index| index.tenants(member, &self.cache))
     }
 
-    /// Checks whether Ingresses already manage the tunnel configuration that this unit would write. If so, returns a
+    /// Checks whether routes already manage the tunnel configuration that this unit would write. If so, returns a
     /// description of them for the status message.
     #[must_use]
     pub fn rival(&self, unit: &UnitKey) -> Lookup<String> {

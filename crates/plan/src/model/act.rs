@@ -247,7 +247,7 @@ pub enum Proof {
     /// The object is a duplicate that only a delayed create request from kflare can explain. It was created while the
     /// creating annotation was valid.
     LateDuplicate(String),
-    /// The proof for a DNS record of an Ingress host.
+    /// The proof for a DNS record of a route's host.
     Host(crate::model::host_proof::Proof),
     /// This tunnel is recorded as managed by kflare, so kflare owns its whole configuration.
     ManagedTunnel(String),

@@ -1,6 +1,6 @@
 //! Splits writes into batches, and halves a rejected batch until the write that causes the rejection is alone.
 //!
-//! Cloudflare applies a batch as a whole and does not say which part it rejects. DNSRecords and the records of Ingress
+//! Cloudflare applies a batch as a whole and does not say which part it rejects. DNSRecords and the records of route
 //! hosts both use this. A batch that keeps failing with a server error is split too, into more pieces, because each
 //! attempt can take a minute.
 

@@ -1,4 +1,4 @@
-//! Defines the evidence that allows kflare to change or delete a DNS record of an Ingress host.
+//! Defines the evidence that allows kflare to change or delete a DNS record of a route's host.
 
 use crate::OwnerKey;
 
@@ -32,6 +32,6 @@ pub enum Proof {
     OwnerRecord,
     /// The record already points to a managed tunnel.
     PointsAtManagedTunnel,
-    /// This Ingress requests adoption of the record.
+    /// This route requests adoption of the record.
     Adoption(OwnerKey),
 }

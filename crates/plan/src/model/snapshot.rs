@@ -255,7 +255,7 @@ pub struct Member {
     /// The resources that describe the object which this one uses by name, if any of them is in another namespace.
     pub namesakes: Vec<Member>,
     /// Display names of objects that are not child resources but would lose data if the Cloudflare object were deleted,
-    /// such as Ingresses with hosts in a zone.
+    /// such as routes with hosts in a zone.
     pub tenants: Vec<String>,
     /// Other resources of the same kind that refer to the same Cloudflare object, for kinds that allow this (Zones).
     pub sharers: BTreeMap<MemberId, Lookup<Member>>,
@@ -410,7 +410,7 @@ pub struct Snapshot {
     pub phase: Phase,
     /// Whether no member of the unit is missing. An unclaimed singleton is written only if this is true.
     pub complete: bool,
-    /// A description of another writer of the document that is not a resource of the unit's kind, such as the Ingresses
+    /// A description of another writer of the document that is not a resource of the unit's kind, such as the routes
     /// that use a tunnel. Used in condition messages.
     pub rival: Lookup<String>,
     /// For each object key, the latest create that may have produced an object that no resource has claimed yet. Covers

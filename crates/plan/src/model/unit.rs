@@ -40,13 +40,13 @@ impl fmt::Display for MemberId {
 pub enum Projection {
     /// The ingress rules of a tunnel. Keyed by tunnel ID.
     TunnelRules,
-    /// The DNS records of the Ingress hosts in one zone. Keyed by zone ID.
+    /// The DNS records of the route hosts in one zone. Keyed by zone ID.
     HostRecords,
     /// The results of the other projections, as reported on one owner. Named by its source, and keyed like the owner.
     Owner(&'static str),
-    /// The tunnel that serves Ingresses, which is looked up or created. Keyed by tunnel name.
+    /// The tunnel that serves routes, which is looked up or created. Keyed by tunnel name.
     Tunnel,
-    /// The zones that Ingress hosts can belong to. Keyed by account ID.
+    /// The zones that route hosts can belong to. Keyed by account ID.
     HostZones,
     /// The cloudflared connector that runs in the cluster. Keyed by tunnel ID.
     Connector,

@@ -1,17 +1,17 @@
 //! Computes the tunnel rules and DNS records that serve Kubernetes objects through a Cloudflare Tunnel.
 //!
-//! An *owner* is an object that declares hosts, and its *class* chooses the tunnel. Only their [`source`] knows their
-//! kinds and fields. Comments in the shared modules use Ingress and IngressClass as the example.
+//! A *route*, or *owner*, is any object that declares hosts: an Ingress, an HTTPRoute or a published Gateway. Its *class*,
+//! an IngressClass or a GatewayClass, chooses the tunnel. Only their [`source`] knows their kinds and fields.
 //!
-//! All functions are pure. [`index`] holds what the controller knows, and [`reconcile`] decides each read and write from
-//! it. Start there to follow an Ingress edit. They are built from these steps:
+//! All functions are pure. [`index`] holds the state of routing, and [`reconcile`] decides each read and write from
+//! it. Start there to follow an edit to a route. They are built from these steps:
 //!
 //! ```text
-//! select         Ingress + IngressClasses       -> whether it is served, and through which tunnel
-//! expose         Ingress + Services             -> its hosts, paths and origins
-//! assemble       all Ingresses + live rules     -> the tunnel's ordered rule list
+//! select         route + classes                -> whether it is served, and through which tunnel
+//! expose         route + Services               -> its hosts, paths and origins
+//! assemble       all routes + live rules        -> the tunnel's ordered rule list
 //! change         live configuration + rule list -> the configuration to write
-//! desired_hosts  all Ingresses                  -> the desired DNS state of each host
+//! desired_hosts  all routes                     -> the desired DNS state of each host
 //! Handover       hosts being renamed or moved   -> the old rules and records to keep for now
 //! plan_zone      live records + desired hosts   -> the DNS writes, each with its proof of ownership
 //! ```

@@ -4,7 +4,7 @@
 //! It lists the objects (`read`, or `zone_file`), names them (`names`), sets aside those that another tool owns
 //! (`foreign`), turns each into a resource and checks that applying it would write nothing (`convert`), and prints the
 //! result (`files`, `summary`) with what no kind covers (`coverage`). Nearly all of this follows the kind tables.
-//! It sends only reads.
+//! It sends only reads. `files` and `summary` are in this module, and the others in `crate::export`.
 
 mod files;
 mod summary;

@@ -1,7 +1,7 @@
 //! The `kflare plan` command: shows what the operator would change if the given manifests were applied or deleted.
 //!
-//! It reads the cluster (`inventory`), merges the manifests over it (`overlay`), runs the operator's reconcile logic as
-//! a dry run (`operator::preview`), groups the result by resource (`finding`) and prints it (`text`, `json`,
+//! It reads the cluster (`preview::inventory`), merges the manifests over it (`overlay`), runs the operator's reconcile
+//! logic as a dry run (`operator::preview`), groups the result by resource (`finding`) and prints it (`text`, `json`,
 //! `markdown`). It sends no request that changes Kubernetes or Cloudflare.
 
 mod action;

@@ -1,4 +1,4 @@
-//! Decides whether a plan depends on Ingresses and Gateways, and reads them if so.
+//! Decides whether a plan depends on routes, and reads them if so.
 
 use std::collections::BTreeSet;
 

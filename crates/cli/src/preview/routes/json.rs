@@ -1,4 +1,4 @@
-//! Renders the Ingress part of a plan as JSON. The format is described in docs/reference/plan-json.md.
+//! Renders the routing part of a plan as JSON. The format is described in docs/reference/plan-json.md.
 
 use plan::predict::{shown, shown_value};
 use plan::routing::dns::{HostOutcome, HostPlan};

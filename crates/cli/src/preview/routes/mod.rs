@@ -1,4 +1,4 @@
-//! The Ingress part of a plan: selects the tunnels, rules, URLs and Events to show, and decides whether an Ingress is
+//! The routing part of a plan: selects the tunnels, rules, URLs and Events to show, and decides whether a route is
 //! blocked. The `text` and `json` submodules render it.
 
 pub(crate) mod json;
@@ -26,17 +26,17 @@ const PLAIN: &str = "/-_~";
 /// Replaces the `*` of a wildcard host in an example URL.
 const ANY_LABEL: &str = "any";
 
-/// The dry-run result for Ingresses, and the selection of it to show.
+/// The dry-run result for routes, and the selection of it to show.
 #[derive(Debug)]
 pub(crate) struct IngressPlan {
     pub(crate) routes: Routes,
-    /// The Ingresses that the manifests affect, each with the location of the manifest.
+    /// The routes that the manifests affect, each with the location of the manifest.
     pub(crate) named: BTreeMap<OwnerKey, Location>,
-    /// Whether to show all Ingresses.
+    /// Whether to show all routes.
     pub(crate) all: bool,
     /// The URLs given with `--url`.
     pub(crate) urls: Vec<String>,
-    /// Whether a cluster was read, so that all Ingresses are known.
+    /// Whether a cluster was read, so that all routes are known.
     pub(crate) has_cluster: bool,
 }
 
@@ -90,8 +90,8 @@ impl IngressPlan {
         self.all || self.named.contains_key(key)
     }
 
-    /// The tunnels to show: those that serve a selected Ingress or URL, and those whose rules change. With `all`, this
-    /// includes a tunnel that would be created although no Ingress uses it yet.
+    /// The tunnels to show: those that serve a selected route or URL, and those whose rules change. With `all`, this
+    /// includes a tunnel that would be created although no route uses it yet.
     pub(crate) fn tunnels(&self) -> impl Iterator<Item = &TunnelRoutes> {
         let is_open = self.named.is_empty() && self.urls.is_empty();
         let reached: BTreeSet<&str> = self
@@ -110,7 +110,7 @@ impl IngressPlan {
         })
     }
 
-    /// The Events that each selected Ingress would get, and those of any that a change to its application closes.
+    /// The Events that each selected route would get, and those of any that a change to its application closes.
     pub(crate) fn told(&self) -> impl Iterator<Item = (&OwnerKey, &Vec<Notice>)> {
         let closed = self.routes.tunnels.iter().flat_map(|tunnel| {
             tunnel.rules.iter().filter(|rule| {
@@ -132,7 +132,7 @@ impl IngressPlan {
         named.map(|key| format!("kflare does not serve the class of Ingress {key}: it gets no rules, and any that kflare created are removed"))
     }
 
-    /// Whether a selected Ingress is blocked, a tunnel's rules are invalid, or Cloudflare could not be read.
+    /// Whether a selected route is blocked, a tunnel's rules are invalid, or Cloudflare could not be read.
     pub(crate) fn is_blocked(&self) -> bool {
         let is_refused = self.tunnels().any(|tunnel| refusal(tunnel).is_some());
         self.held() > 0 || is_refused || !self.unread().is_empty()
@@ -147,12 +147,12 @@ impl IngressPlan {
         live.chain(&self.routes.unread).collect()
     }
 
-    /// The number of selected Ingresses that are wholly or partly blocked.
+    /// The number of selected routes that are wholly or partly blocked.
     pub(crate) fn held(&self) -> usize {
         self.told().filter(|(_, told)| told.iter().any(Notice::blocks_sync)).count()
     }
 
-    /// Adds the writes for Ingresses, and the blocked Ingresses, to the summary.
+    /// Adds the writes for routes, and the blocked routes, to the summary.
     pub(crate) fn count(&self, acts: &[Act], counts: &mut Counts) {
         counts.held += self.held();
         for part in acts.iter().filter(|act| is_for_ingresses(act)).flat_map(|act| &act.parts) {
@@ -168,7 +168,7 @@ impl IngressPlan {
         }
     }
 
-    /// The current rules that would be removed. Empty without a cluster, because not all Ingresses are known then.
+    /// The current rules that would be removed. Empty without a cluster, because not all routes are known then.
     pub(crate) fn removed<'t>(&self, tunnel: &'t TunnelRoutes) -> Vec<&'t Value> {
         let LiveState::Known(live) = &tunnel.live else { return Vec::new() };
         let wanted: Vec<Value> = tunnel.rules.iter().map(Rule::to_json).collect();
@@ -189,7 +189,7 @@ impl IngressPlan {
         self.routes.tunnels.iter().any(|tunnel| self.changes(tunnel))
     }
 
-    /// Matches the `--url` values, and an example URL for each literal path of the selected Ingresses.
+    /// Matches the `--url` values, and an example URL for each literal path of the selected routes.
     pub(crate) fn reached(&self) -> Vec<UrlMatch> {
         let exposed = self.routes.tunnels.iter().flat_map(|tunnel| &tunnel.exposed);
         let shown = exposed.filter(|one| self.is_shown(&one.owner.key));
@@ -253,7 +253,7 @@ pub(crate) fn is_reordered(tunnel: &TunnelRoutes) -> bool {
         && has_all(&wanted, live)
 }
 
-/// The changes in routing that the tunnel's Ingresses get without an edit, each with the Ingress that it concerns.
+/// The changes in routing that the tunnel's owners get without an edit, each with the owner that it concerns.
 pub(crate) fn rerouted(tunnel: &TunnelRoutes) -> Vec<(OwnerKey, RoutingChange)> {
     match &tunnel.live {
         LiveState::Known(live) if !tunnel.is_others => routing_changes(&tunnel.exposed, live, &tunnel.rules),
@@ -261,7 +261,7 @@ pub(crate) fn rerouted(tunnel: &TunnelRoutes) -> Vec<(OwnerKey, RoutingChange)> 
     }
 }
 
-/// Whether a planned write is for Ingresses rather than for one of kflare's custom resources.
+/// Whether a planned write is for routes rather than for one of kflare's custom resources.
 pub(crate) fn is_for_ingresses(act: &Act) -> bool {
     act.parts.iter().any(|part| kinds::kind(part.member.kind).is_none())
 }

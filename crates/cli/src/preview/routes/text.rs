@@ -1,5 +1,5 @@
-//! Renders the Ingress part of a plan as text: each tunnel's rules, the DNS records, the rule that each URL matches,
-//! and the Events that each Ingress would get.
+//! Renders the routing part of a plan as text: each tunnel's rules, the DNS records, the rule that each URL matches,
+//! and the Events that each route would get.
 
 use std::fmt::Write as _;
 

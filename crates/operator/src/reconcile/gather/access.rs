@@ -1,5 +1,5 @@
 //! Resolves the Cloudflare account ID and API token for a resource, from its CloudflareAccount and the Secret that the
-//! account references. The Ingress reconcilers use this to call Cloudflare on behalf of a resource, such as a Tunnel,
+//! account references. The routing reconcilers use this to call Cloudflare on behalf of a resource, such as a Tunnel,
 //! that they are not reconciling.
 
 use cf_api::budget::Class;

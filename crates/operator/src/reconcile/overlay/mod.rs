@@ -68,7 +68,7 @@ struct Inner {
     secrets: BTreeMap<Key, Resource>,
     /// Written Secrets that kflare manages for a resource, such as a tunnel token. `None` means deleted.
     kept: BTreeMap<Key, Option<WrittenSecret>>,
-    /// Cached Cloudflare responses for the units derived from Ingresses, so that a preview sends each read once.
+    /// Cached Cloudflare responses for the units derived from routes, so that a preview sends each read once.
     answers: BTreeMap<(Collection, String), ReadResponse>,
     acts: Vec<(UnitKey, Act)>,
     /// The number of entries in `acts` that belong to finished rounds.

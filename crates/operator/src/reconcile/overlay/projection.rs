@@ -1,4 +1,4 @@
-//! Simulates reads and writes in a dry run for projections, the units that are derived from Ingresses (such as tunnel
+//! Simulates reads and writes in a dry run for projections, the units that are derived from routes (such as tunnel
 //! rules and DNS records).
 //!
 //! A projection has no kflare resource that identifies its parent in Cloudflare, so callers pass the collection

@@ -48,7 +48,7 @@ pub(super) struct Observed {
     pub(super) about: EventTarget,
 }
 
-/// Reports whether the connector has an available Pod: in the metrics, on its Event target and on its Ingresses.
+/// Reports whether the connector has an available Pod: in the metrics, on its Event target and on its routes.
 pub(super) fn report(
     work: &ReconcileContext<'_>,
     tunnel: &str,
@@ -79,7 +79,7 @@ pub(super) fn forget(work: &ReconcileContext<'_>, tunnel: &str) {
     set_notice(work, tunnel, None);
 }
 
-/// Stores the Warning for the tunnel's Ingresses, and returns whether it changed.
+/// Stores the Warning for the tunnel's routes, and returns whether it changed.
 fn set_notice(work: &ReconcileContext<'_>, tunnel: &str, notice: Option<Notice>) -> bool {
     work.plan(|cx| cx.index.set_connector_notice(tunnel, notice, cx.wakes)) == Some(true)
 }

@@ -73,7 +73,7 @@ pub struct Metrics {
     state: StateMetrics,
     /// The rate limit metrics of each API token.
     pub rate_limit: RateLimitMetrics,
-    /// The metrics of the Ingress controller.
+    /// The routing metrics.
     pub routing: RoutingMetrics,
 }
 

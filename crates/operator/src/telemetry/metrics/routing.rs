@@ -1,4 +1,4 @@
-//! Metrics of the Ingress controller. Those that STRRL's ingress controller also has keep its names, because kflare can
+//! Routing metrics. Those that STRRL's ingress controller also has keep its names, because kflare can
 //! replace it.
 
 use std::sync::atomic::AtomicU64;
@@ -72,7 +72,7 @@ struct Connector {
     connector: String,
 }
 
-/// Metrics of the Ingress controller.
+/// Routing metrics.
 #[derive(Debug, Default)]
 pub struct RoutingMetrics {
     synced: Gauge<f64, AtomicU64>,
@@ -126,7 +126,7 @@ impl RoutingMetrics {
         }
     }
 
-    /// Records that the tunnel's rules were in sync at `at` and served `exposures` Ingress paths.
+    /// Records that the tunnel's rules were in sync at `at` and served `exposures` paths.
     pub fn synced(&self, at: Timestamp, exposures: usize) {
         self.synced.set(at.as_duration().as_secs_f64());
         self.exposures.set(i64::try_from(exposures).unwrap_or(i64::MAX));

@@ -61,7 +61,7 @@ pub async fn watch_kind(
     watch(apis, kind.name, watcher::Config::default(), sink, &shared, &timings, seed).await;
 }
 
-/// Watches all Ingresses, IngressClasses or Services for the Ingress controller.
+/// Watches one kind for routing, such as Ingresses or Services.
 pub async fn watch_routing(client: Client, of: Watched, shared: Arc<Shared>, timings: Timings, seed: u64) {
     let apis = routing_apis(&client, of, &shared.lock().cache.scope.namespaces);
     let sink = RoutingSink { of, shared: Arc::clone(&shared) };

@@ -1,6 +1,6 @@
-//! Describes the changes to the CNAME and ownership TXT records of Ingress hosts.
+//! Describes the changes to the CNAME and ownership TXT records of route hosts.
 //!
-//! An Ingress's status cannot record what was in sync, so [`SyncedHosts`] keeps that in memory. After a restart, the
+//! A route's status cannot record what was in sync, so [`SyncedHosts`] keeps that in memory. After a restart, the
 //! cause is inferred from the records alone.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -20,7 +20,7 @@ use crate::routing::source::subject;
 /// The fields that kflare sets in the records of a host.
 const FIELDS: [&str; 7] = ["name", "type", "content", "ttl", "proxied", "comment", "tags"];
 
-/// The hosts of one zone whose records have been in sync, each with its desired state at that time and its oldest Ingress.
+/// The hosts of one zone whose records have been in sync, each with its desired state at that time and its oldest route.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct SyncedHosts(BTreeMap<String, (DesiredHost, Option<OwnerKey>)>);
 
@@ -60,7 +60,7 @@ pub(crate) struct ZoneState<'a> {
     pub(crate) desired: &'a DesiredHosts,
     /// The hosts that have been in sync.
     pub(crate) synced: &'a SyncedHosts,
-    /// Returns whether an Ingress is deleted or being deleted.
+    /// Returns whether a route is deleted or being deleted.
     pub(crate) is_deleted: &'a dyn Fn(&OwnerKey) -> bool,
 }
 
@@ -109,7 +109,7 @@ pub(crate) fn changes(zone: &ZoneState<'_>, hosts: &[&HostPlan], outcome: &Outco
 }
 
 impl<'a> ZoneState<'a> {
-    /// Returns the Ingress that is responsible for a host's writes, and their cause.
+    /// Returns the route that is responsible for a host's writes, and their cause.
     fn cause(&self, plan: &'a HostPlan, live: &BTreeMap<&str, &LiveRecord>) -> (Option<&'a OwnerKey>, Cause) {
         if let Some(adopter) = plan.writes.iter().find_map(adopter) {
             return (Some(adopter), Cause::Adoption);
@@ -129,7 +129,7 @@ impl<'a> ZoneState<'a> {
     }
 }
 
-/// Whether a write to a host that kflare owns repairs a state that no Ingress can produce: a CNAME that is missing, is
+/// Whether a write to a host that kflare owns repairs a state that no route can produce: a CNAME that is missing, is
 /// not proxied, or points at no tunnel.
 fn undoes_an_external_edit(write: &RecordWrite, live: &BTreeMap<&str, &LiveRecord>) -> bool {
     match write {

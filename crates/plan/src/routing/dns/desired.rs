@@ -1,7 +1,7 @@
-//! Merges all Ingresses into the desired DNS state of each host.
+//! Merges all routes into the desired DNS state of each host.
 //!
-//! If several Ingresses list a host, a served Ingress takes precedence over a held one (for example, a paused one),
-//! unless the held one is older and routes the host through another tunnel. An Ingress that releases the host, for
+//! If several routes list a host, a served route takes precedence over a held one (for example, a paused one),
+//! unless the held one is older and serves the host through another tunnel. A route that releases the host, for
 //! example because it is being deleted, has the lowest precedence.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -23,7 +23,7 @@ pub struct TunnelName {
 /// The desired state of a host's DNS records. Later variants take precedence over earlier ones.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum DesiredHost {
-    /// Delete the records, because every Ingress that lists the host is being deleted or has DNS management disabled.
+    /// Delete the records, because every route that lists the host is being deleted or has DNS management disabled.
     LetGo,
     /// Delete the ownership TXT record and keep the CNAME.
     Retain,
@@ -33,31 +33,31 @@ pub enum DesiredHost {
     Serve {
         /// The tunnel to point at.
         tunnel: TunnelName,
-        /// The Ingress that allows adopting records that kflare did not create, if any.
+        /// The route that allows adopting records that kflare did not create, if any.
         adopter: Option<OwnerKey>,
-        /// The comment and tags, each from the oldest Ingress that sets it.
+        /// The comment and tags, each from the oldest route that sets it.
         attributes: RecordAttributes,
     },
 }
 
-/// The desired DNS state of all Ingress hosts.
+/// The desired DNS state of all route hosts.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct DesiredHosts {
     /// The desired state by lowercase hostname. A host that is absent is not in use.
     pub hosts: BTreeMap<String, DesiredHost>,
-    /// The Ingresses that list each host, oldest first. They receive the Events about that host.
+    /// The routes that list each host, oldest first. They receive the Events about that host.
     pub named_by: BTreeMap<String, Vec<OwnerKey>>,
-    /// The tunnel of each served host. The oldest Ingress determines it, even while that Ingress is held.
+    /// The tunnel of each served host. The oldest route determines it, even while that route is held.
     pub through: BTreeMap<String, TunnelName>,
-    /// Warnings for Ingresses that lost a hostname to an older Ingress on another tunnel.
+    /// Warnings for routes that lost a hostname to an older route on another tunnel.
     pub beaten: Vec<(OwnerKey, Notice)>,
-    /// The hosts whose records are left unchanged until a new route to their Service is reachable.
+    /// The hosts whose records are left unchanged until a new tunnel rule to their Service is reachable.
     pub handed_over: BTreeSet<String>,
-    /// Whether every Ingress could be read. If not, unused hosts are not cleaned up.
+    /// Whether every route could be read. If not, unused hosts are not cleaned up.
     pub is_complete: bool,
 }
 
-/// Computes the desired state from `all` Ingresses, each paired with its tunnel, and from the hosts of kept rules.
+/// Computes the desired state from `all` routes, each paired with its tunnel, and from the hosts of kept rules.
 #[must_use]
 pub fn desired_hosts(all: &[(&Exposed, &TunnelName)], kept_hosts: &BTreeSet<String>) -> DesiredHosts {
     let mut oldest_first = all.to_vec();
@@ -95,7 +95,7 @@ pub fn desired_hosts(all: &[(&Exposed, &TunnelName)], kept_hosts: &BTreeSet<Stri
         }
     }
     for host in kept_hosts {
-        // `Retain` also keeps the CNAME. Do not override it, because the retain policy is lost once the Ingress is
+        // `Retain` also keeps the CNAME. Do not override it, because the retain policy is lost once the route is
         // deleted.
         if desired_hosts.hosts.get(host) != Some(&DesiredHost::Retain) {
             desired_hosts.add(host, DesiredHost::Freeze);
@@ -104,7 +104,7 @@ pub fn desired_hosts(all: &[(&Exposed, &TunnelName)], kept_hosts: &BTreeSet<Stri
     desired_hosts
 }
 
-/// Whether the Ingress is held and has records that point at this tunnel. Those records must be left unchanged.
+/// Whether the route is held and has records that point at this tunnel. Those records must be left unchanged.
 fn keeps_its_hosts(exposed: &Exposed, tunnel: &TunnelName) -> bool {
     exposed.is_held()
         && exposed.was_served_through(&tunnel.id)
@@ -139,7 +139,7 @@ impl DesiredHosts {
         self
     }
 
-    /// Merges a desired state into a host. If two Ingresses serve it, the older one's tunnel wins, and either may allow
+    /// Merges a desired state into a host. If two routes serve it, the older one's tunnel wins, and either may allow
     /// adoption.
     fn add(&mut self, host: &str, desired_host: DesiredHost) {
         let stronger = match (self.hosts.remove(host), desired_host) {

@@ -1,7 +1,7 @@
-//! Plans the DNS records of Ingress hosts in one zone: a CNAME to the tunnel and an ownership TXT record for each host.
+//! Plans the DNS records of route hosts in one zone: a CNAME to the tunnel and an ownership TXT record for each host.
 //!
-//! Records that kflare does not manage are left unchanged unless an Ingress adopts them. Every update and deletion
-//! carries a [`Proof`] that it is allowed. Unused hosts are not cleaned up while any Ingress is unreadable.
+//! Records that kflare does not manage are left unchanged unless a route adopts them. Every update and deletion
+//! carries a [`Proof`] that it is allowed. Unused hosts are not cleaned up while any route is unreadable.
 
 pub(crate) mod audit;
 pub mod desired;
@@ -34,7 +34,7 @@ pub struct ZoneScope<'a> {
     pub zones: &'a [Zone],
     /// The desired state of all hosts, in any zone.
     pub desired_hosts: &'a DesiredHosts,
-    /// The tunnels that this kflare instance serves Ingresses through.
+    /// The tunnels that this kflare instance serves routes through.
     pub tunnels: &'a [TunnelName],
     /// The lowercase IDs of tunnels that Cloudflare reports as deleted.
     pub deleted_tunnels: &'a BTreeSet<String>,
@@ -58,17 +58,17 @@ pub enum HostOutcome {
     Rejected(String),
     /// A DNSRecord resource manages the host, so kflare deletes its ownership TXT record.
     Claimed {
-        /// Whether the DNSRecord points somewhere other than the tunnel that an Ingress needs.
+        /// Whether the DNSRecord points somewhere other than the tunnel that a route needs.
         is_elsewhere: bool,
     },
     /// The records are left unchanged.
     Frozen,
     /// The host is released, and the records that kflare owns are deleted. A retained host keeps its CNAME.
     LetGo {
-        /// Whether the deletion is inferred only from the fact that no known Ingress lists the host.
+        /// Whether the deletion is inferred only from the fact that no known route lists the host.
         is_derived: bool,
     },
-    /// The host would be released, but not every Ingress could be read.
+    /// The host would be released, but not every route could be read.
     Waiting,
 }
 
@@ -86,14 +86,14 @@ pub struct HostPlan {
 }
 
 impl HostPlan {
-    /// Whether the plan deletes records only because no known Ingress lists the host.
+    /// Whether the plan deletes records only because no known route lists the host.
     #[must_use]
     pub fn is_derived(&self) -> bool {
         self.outcome == HostOutcome::LetGo { is_derived: true } && !self.writes.is_empty()
     }
 }
 
-/// Whether the records prove that this tunnel has served Ingresses before: a host has both a CNAME to the tunnel and an
+/// Whether the records prove that this tunnel has served routes before: a host has both a CNAME to the tunnel and an
 /// ownership TXT record that names it, or the comment that early versions of STRRL's ingress controller wrote instead.
 #[must_use]
 pub fn proves_ownership(live: &[LiveRecord], zone: &str, tunnel: &TunnelName) -> bool {
@@ -111,7 +111,7 @@ pub fn proves_ownership(live: &[LiveRecord], zone: &str, tunnel: &TunnelName) ->
         })
 }
 
-/// Returns the DNS warnings for each Ingress, given the planned outcome of each host.
+/// Returns the DNS warnings for each route, given the planned outcome of each host.
 #[must_use]
 pub fn host_notices<'p>(
     desired_hosts: &DesiredHosts,
@@ -145,7 +145,7 @@ pub fn host_notices<'p>(
     notices
 }
 
-/// Plans every host of the zone that an Ingress lists or that has a record owned by kflare, sorted by name.
+/// Plans every host of the zone that a route lists or that has a record owned by kflare, sorted by name.
 #[must_use]
 pub fn plan_zone(scope: &ZoneScope<'_>, live: &[LiveRecord]) -> Vec<HostPlan> {
     let standing = LiveRecords::new(scope, live);
@@ -302,7 +302,7 @@ impl<'a> HostPlanner<'a> {
     }
 
     /// Whether external-dns may have pointed a route's host at the tunnel. Its TXT names contain the host's first label,
-    /// whatever their prefix. An Ingress takes such a CNAME, as it does with STRRL's ingress controller.
+    /// whatever their prefix. A route takes such a CNAME, as it does with STRRL's ingress controller.
     fn may_be_of_external_dns(&self) -> bool {
         let mut owners = self.scope.desired_hosts.named_by.get(self.host).into_iter().flatten();
         let label = self.host.split(['*', '.']).next().unwrap_or_default();

@@ -1,4 +1,4 @@
-//! Builds and parses the ownership TXT record, which states which tunnel owns the CNAME of an Ingress host.
+//! Builds and parses the ownership TXT record, which states which tunnel owns the CNAME of a route's host.
 //!
 //! Names and contents match those of STRRL's ingress controller byte for byte, so that it still recognizes the records
 //! after a rollback. Contents are compared as JSON, because Cloudflare may return them in quotes.

@@ -21,7 +21,7 @@ use crate::routing::tunnel::live::{LiveRule, namespace_of};
 use crate::routing::tunnel::rules::Rule;
 
 impl Index {
-    /// Gives a preview what the operator would remember: the rules of these earlier versions of served Ingresses.
+    /// Gives a preview what the operator would remember: the rules of these earlier versions of served routes.
     pub fn take_replaced(&mut self, owners: Objects) {
         let mut rules = KnownRules::new();
         for ((kind, key), owner) in owners {
@@ -50,14 +50,14 @@ impl Index {
         self.replaced_rules = Some(Arc::new(rules));
     }
 
-    /// Whether tunnels may have rules to keep for Ingresses that are not watched.
+    /// Whether tunnels may have rules to keep for routes that are not watched.
     pub(crate) fn keeps_unwatched(&self) -> bool {
         self.deletion_guards && !self.topology.scope.namespaces.is_empty()
             || self.gateway_api() == GatewayApi::Hidden
     }
 }
 
-/// Returns the rules of Ingresses that are not held. The owner of a rule that was kept for a held one is only a guess.
+/// Returns the rules of routes that are not held. The owner of a rule that was kept for a held one is only a guess.
 pub(crate) fn of_served(last: &LastRulesSync, view: &RoutingView) -> KnownRules {
     let held = view.exposed.iter().map(|one| &one.exposed).filter(|one| one.is_held());
     let held: BTreeSet<_> = held.map(|one| &one.owner.key).chain(&last.held).collect();
@@ -67,7 +67,7 @@ pub(crate) fn of_served(last: &LastRulesSync, view: &RoutingView) -> KnownRules 
 }
 
 /// Returns a placeholder for each unwatched namespace that `live` rules lead to. A rule for an ExternalName or a missing
-/// Service shows no namespace, so it counts as unwatched unless a watched Ingress accounts for it.
+/// Service shows no namespace, so it counts as unwatched unless a watched route accounts for it.
 pub(crate) fn unwatched(
     live: &[Value],
     served: &KnownRules,

@@ -100,8 +100,8 @@ impl Index {
             })
     }
 
-    /// Whether a Tunnel needs its connector, which it does if any IngressClass references it, whatever the controller.
-    /// The connector of a Tunnel that is being deleted is maintained only while Ingresses use it.
+    /// Whether a Tunnel needs its connector, which it does if any class references it, whatever the controller.
+    /// The connector of a Tunnel that is being deleted is maintained only while routes use it.
     fn needs_connector(&self, key: &Key, cache: &dyn Resources) -> bool {
         let may_name = |one| matches!(one, Selection::Unknown(_)) || one == Selection::Tunnel(key.clone());
         let source = TunnelSource::Tunnel(key.clone());
@@ -114,7 +114,7 @@ impl Index {
         view.is_none_or(|view| view.exposed.iter().any(|one| self.may_use(&view, one, &source)))
     }
 
-    /// Stores the warning about a tunnel's connector for its Ingresses, and returns whether it changed.
+    /// Stores the warning about a tunnel's connector for its routes, and returns whether it changed.
     pub fn set_connector_notice(&mut self, id: &str, notice: Option<Notice>, wakes: &mut Wakes) -> bool {
         let served = self.source_of(id).cloned().and_then(|source| self.served.get_mut(&source));
         let Some(served) = served.filter(|served| served.connector != notice) else { return false };

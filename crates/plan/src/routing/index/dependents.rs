@@ -1,4 +1,4 @@
-//! Finds the Ingresses that block the deletion of a Tunnel, CloudflareAccount or Zone.
+//! Finds the routes that block the deletion of a Tunnel, CloudflareAccount or Zone.
 //!
 //! The reconciles of those kinds read these lists and do the waiting.
 
@@ -19,13 +19,13 @@ use crate::routing::model::config::DefaultTunnelAccess;
 use crate::routing::model::resources::{Resources, account_kind, zone_kind};
 use crate::routing::model::sources::OWNERS;
 
-/// The placeholder dependent that blocks a deletion until the Ingresses have been listed.
+/// The placeholder dependent that blocks a deletion until the routes have been listed.
 fn unlisted() -> Vec<String> {
     vec![format!("the {OWNERS}, which have not been listed yet")]
 }
 
 impl Index {
-    /// The Ingresses that must stop using a resource before it is deleted. Applies to Tunnels and to the default
+    /// The routes that must stop using a resource before it is deleted. Applies to Tunnels and to the default
     /// tunnel's CloudflareAccount.
     #[must_use]
     pub fn dependents(&self, member: &MemberId, cache: &dyn Resources) -> Vec<String> {
@@ -49,7 +49,7 @@ impl Index {
                 || self.previous_tunnel(&one.exposed, one.source.as_ref()) == Some(&source)
         };
         let exposed = view.exposed.iter().filter(is_its).filter(|one| one.is_prepared());
-        // A released Ingress may still have rules or records there.
+        // A released route may still have rules or records there.
         let released = view.released.keys().filter(|_| !served.was_never_ours());
         let all = exposed.map(|one| &one.exposed.owner.key).chain(released);
         let all: Vec<String> = all.map(|key| key.member().to_string()).collect();
@@ -77,7 +77,7 @@ impl Index {
         tunnel.dependents.iter().filter(|one| former.contains(*one)).count()
     }
 
-    /// Whether an Ingress uses or may use a tunnel. An Ingress whose tunnel is unknown counts for every tunnel, except
+    /// Whether a route uses or may use a tunnel. A route whose tunnel is unknown counts for every tunnel, except
     /// a Tunnel that is unrelated to its class, its status address and its hosts.
     pub(crate) fn may_use(
         &self,
@@ -115,7 +115,7 @@ impl Index {
         })
     }
 
-    /// The resources that are being deleted and may be waiting for Ingresses.
+    /// The resources that are being deleted and may be waiting for routes.
     pub(crate) fn waiting(&self, cache: &dyn Resources) -> BTreeSet<MemberId> {
         let all = [PARAMETERS_KIND, zone_kind()].into_iter().flat_map(|kind| cache.all(kind));
         all.chain(self.default_account()).filter(|member| cache.is_going(member)).collect()
@@ -127,7 +127,7 @@ impl Index {
         Some(MemberId { kind: account_kind(), key: Key::new("", name) })
     }
 
-    /// The Ingresses or connectors that would break if this resource's Cloudflare object were deleted.
+    /// The routes or connectors that would break if this resource's Cloudflare object were deleted.
     #[must_use]
     pub fn tenants(&self, member: &MemberId, cache: &dyn Resources) -> Vec<String> {
         if member.kind == zone_kind() {
@@ -142,7 +142,7 @@ impl Index {
         is_held.then(|| "the connectors of --cloudflare-tunnel-name".to_owned()).into_iter().collect()
     }
 
-    /// The Ingresses whose records would be deleted with a zone. When in doubt, an Ingress is included.
+    /// The routes whose records would be deleted with a zone. When in doubt, a route is included.
     fn tenants_of_zone(&self, zone: &MemberId, cache: &dyn Resources) -> Vec<String> {
         let Some(id) = cache.external_id(zone.kind, &zone.key) else { return Vec::new() };
         let Some(view) = self.view() else { return unlisted() };
@@ -167,7 +167,7 @@ impl Index {
             one.is_prepared() && !served.is_some_and(ManagedTunnel::was_never_ours)
         };
         let exposed = view.exposed.iter().filter(is_served).filter(is_here);
-        // A released Ingress counts until the deletion of its records is confirmed.
+        // A released route counts until the deletion of its records is confirmed.
         let is_below =
             |hosts: &BTreeSet<String>| hosts.iter().any(|host| name.is_none_or(|name| is_below(host, name)));
         let released = view.released.iter().filter(|(_, hosts)| is_below(hosts)).map(|(key, _)| key);

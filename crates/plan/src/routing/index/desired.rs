@@ -1,4 +1,4 @@
-//! Computes the desired DNS hosts of a Cloudflare account from its Ingresses, and queues the zones where they changed.
+//! Computes the desired DNS hosts of a Cloudflare account from its routes, and queues the zones where they changed.
 //!
 //! Also tracks changes in tunnel ownership, including the search of each zone for DNS records that prove it.
 
@@ -67,7 +67,7 @@ impl Index {
         }
     }
 
-    /// Whether no Ingress uses a tunnel and reconciles have confirmed that its rules and records are removed.
+    /// Whether no route uses a tunnel and reconciles have confirmed that its rules and records are removed.
     pub(crate) fn is_unused_and_empty(&self, source: &TunnelSource, view: &RoutingView) -> bool {
         let Some(served) = self.of(source) else { return false };
         let is_used = view.exposed.iter().any(|one| self.may_use(view, one, source));
@@ -108,7 +108,7 @@ impl Index {
         }
     }
 
-    /// Queues the zone in which the record with this ID is at an Ingress's host, because a DNSRecord has claimed,
+    /// Queues the zone in which the record with this ID is at a route's host, because a DNSRecord has claimed,
     /// changed or released it.
     pub fn record_changed(&self, id: &str, wakes: &mut Wakes) {
         let zones = self.records.iter().filter(|(_, seen)| seen.addresses.contains(id));
@@ -159,10 +159,10 @@ impl Index {
         Some(desired_hosts)
     }
 
-    /// The hosts that the Ingresses in `view` declare in an account. `None` if kflare owns no tunnel there.
+    /// The hosts that the routes in `view` declare in an account. `None` if kflare owns no tunnel there.
     pub(crate) fn declared(&self, view: &RoutingView, account: &str) -> Option<DesiredHosts> {
         let ours = || self.within(account).filter(|(_, served)| served.ours().is_some());
-        // An Ingress whose tunnel is unknown is held. Count it for the tunnel that it last used.
+        // A route whose tunnel is unknown is held. Count it for the tunnel that it last used.
         let (_, first) = ours().next()?;
         let any = first.ours()?;
         let tunnel = |one: &Routed| match &one.source {
@@ -194,7 +194,7 @@ impl Index {
                 desired_hosts.hosts.insert(host.clone(), DesiredHost::Retain);
             }
         }
-        // Until all rules are read, the hosts retained for held Ingresses are unknown, so the set is incomplete.
+        // Until all rules are read, the hosts retained for held routes are unknown, so the set is incomplete.
         desired_hosts.is_complete &=
             is_seen || !(self.keeps_unwatched() || all.iter().any(|(exposed, _)| exposed.is_held()));
         desired_hosts.is_complete &= !self.is_partial;
@@ -271,7 +271,7 @@ impl Index {
         for host in desired_hosts.hosts.keys().filter(is_below) {
             (host, format!("{:?}", desired_hosts.hosts.get(host))).hash(&mut hasher);
         }
-        // An Ingress that loses a host to another tunnel changes no record, but needs a reconcile to get its warning.
+        // A route that loses a host to another tunnel changes no record, but needs a reconcile to get its warning.
         for (key, notice) in &desired_hosts.beaten {
             let Notice::HostElsewhere { host, .. } = notice else { continue };
             if is_below(&host) {

@@ -1,7 +1,7 @@
 //! Coordinates the rule and record reconciles during a *handover*: a host is renamed or moves to another tunnel, and
 //! its old route must keep working until the new one does.
 //!
-//! `ingress::handover` decides which rules and records to keep. This module supplies its inputs, limits how long
+//! `tunnel::handover` decides which rules and records to keep. This module supplies its inputs, limits how long
 //! unused rules are kept, and queues the old tunnel once the new route is in place.
 
 use std::collections::BTreeSet;
@@ -94,7 +94,7 @@ impl Index {
     }
 
     /// Returns the rules that a tunnel keeps for handovers, and the time until the next one expires. A rule that no
-    /// Ingress declares expires after `HANDOVER_MAX`.
+    /// owner declares expires after `HANDOVER_MAX`.
     pub(crate) fn stay(
         &mut self,
         view: &RoutingView,
@@ -114,7 +114,7 @@ impl Index {
         (staying, end.map(|end| end - now))
     }
 
-    /// The owned tunnel, other than `source`, that the Ingress's status address still points to.
+    /// The owned tunnel, other than `source`, that the owner's status address still points to.
     pub(crate) fn previous_tunnel(
         &self,
         exposed: &Exposed,
@@ -142,7 +142,7 @@ impl Index {
         })
     }
 
-    /// Whether a tunnel that no Ingress uses still has rules or records waiting to be removed or moved.
+    /// Whether a tunnel that no owner uses still has rules or records waiting to be removed or moved.
     pub(crate) fn is_handing_over(&self, view: &RoutingView, served: &ManagedTunnel) -> bool {
         let rules = &served.rules;
         let is_being_cleared =

@@ -1,4 +1,4 @@
-//! The results of the latest zone, rule, record and status reconciles, which other Ingress reconciles read.
+//! The results of the latest zone, rule, record and status reconciles, which other routing reconciles read.
 //!
 //! This state is held only in memory. After a restart it is rebuilt by reading Cloudflare again.
 
@@ -44,7 +44,7 @@ pub(crate) struct AccountZones {
     pub(crate) at: u64,
 }
 
-/// Whether kflare's Ingress controller owns a tunnel's entire configuration.
+/// Whether routing owns a tunnel's entire configuration.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) enum TunnelOwnership {
     /// The tunnel's rules have not been read yet.
@@ -54,7 +54,7 @@ pub(crate) enum TunnelOwnership {
     Asked {
         /// The zones that remain to be searched.
         zones: BTreeSet<String>,
-        /// The warning for the Ingresses if no zone has such records.
+        /// The warning for the owners if no zone has such records.
         refusal: Notice,
     },
     /// A host has a CNAME to the tunnel and an ownership TXT record that names it.
@@ -74,7 +74,7 @@ pub(crate) enum TunnelOwnership {
 pub(crate) struct LastRulesSync {
     /// The change counter up to which the rules are in sync.
     pub(crate) at: Option<u64>,
-    /// The hosts of rules that are retained for held Ingresses or for a handover.
+    /// The hosts of rules that are retained for held owners or for a handover.
     pub(crate) kept_hosts: BTreeSet<String>,
     /// The live routes, except those about to be removed. `None` until the rules have been read.
     pub(crate) routes: Option<Routes>,
@@ -84,11 +84,11 @@ pub(crate) struct LastRulesSync {
     pub(crate) going: Routes,
     /// The hosts whose handovers the retained rules are waiting for.
     pub(crate) awaited: Vec<PendingHost>,
-    /// For each retained rule that no Ingress declares, when its retention began.
+    /// For each retained rule that no owner declares, when its retention began.
     pub(crate) unwanted_since: BTreeMap<Url, Moment>,
-    /// Warnings for each Ingress, such as conflicts with other Ingresses.
+    /// Warnings for each owner, such as conflicts with other owners.
     pub(crate) notices: BTreeMap<OwnerKey, Vec<Notice>>,
-    /// Ingresses that have no rule, because older Ingresses hold all their paths or the tunnel is full.
+    /// Owners that have no rule, because older owners hold all their paths or the tunnel is full.
     pub(crate) outdone: BTreeSet<OwnerKey>,
     /// The error of the last reconcile, if it failed.
     pub(crate) failure: Option<Notice>,
@@ -102,7 +102,7 @@ pub(crate) struct LastRulesSync {
     pub(crate) version: i64,
     /// The rules that were last in sync, used to tell drift from an edit.
     pub(crate) synced: Option<Arc<[Rule]>>,
-    /// The Ingresses that were held then.
+    /// The owners that were held then.
     pub(crate) held: BTreeSet<OwnerKey>,
     /// The rules that were kept then because of the ownership registry.
     pub(crate) left: Option<LeftRules>,
@@ -150,7 +150,7 @@ pub(crate) struct LastRecordsSync {
     pub(crate) may_inherit_a_write: bool,
     /// Hosts that are not served, each with the conflict that blocks it.
     pub(crate) conflicts: BTreeMap<String, HostOutcome>,
-    /// The IDs of the records at the hosts of Ingresses.
+    /// The IDs of the records at the hosts of owners.
     pub(crate) addresses: BTreeSet<String>,
     /// The names of the CNAMEs that have been reported as left behind.
     pub(crate) orphans: BTreeSet<String>,
@@ -160,7 +160,7 @@ pub(crate) struct LastRecordsSync {
     pub(crate) untouched: BTreeSet<String>,
     /// The time and content of the last write for each host, kept for as long as a list may not show it.
     pub(crate) written: BTreeMap<String, (Moment, Vec<RecordWrite>)>,
-    /// Warnings for Ingresses that have a host on another tunnel than their own.
+    /// Warnings for owners that have a host on another tunnel than their own.
     pub(crate) beaten: BTreeMap<OwnerKey, Vec<Notice>>,
     /// The hosts that have been in sync, used to tell drift from an edit.
     pub(crate) synced: SyncedHosts,
@@ -253,12 +253,12 @@ pub(crate) struct HostRejection {
     pub(crate) is_full: bool,
 }
 
-/// The Events already published for an Ingress, used to avoid duplicates.
+/// The Events already published for an owner, used to avoid duplicates.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Reported {
     /// The Events about past writes that are still to be published.
     pub(crate) queued: Vec<Notice>,
-    /// The Ingress's UID. A recreated Ingress starts with no history.
+    /// The owner's UID. A recreated owner starts with no history.
     pub(crate) uid: String,
     pub(crate) grace: super::grace::Grace,
     /// The published Events that still apply.
@@ -267,11 +267,11 @@ pub(crate) struct Reported {
     pub(crate) has_recovered: bool,
     /// The Warnings that have ceased to apply, until an Event says so.
     pub(crate) ended: Vec<crate::Event>,
-    /// Whether this process last served the Ingress or last released it. `None` if it has done neither.
+    /// Whether this process last served the owner or last released it. `None` if it has done neither.
     pub(crate) is_ours: Option<bool>,
     /// The recent writes of its address. More than one means that another writer undid them.
     pub(crate) address: Option<AddressWrites>,
-    /// The change counter of the Ingress's last change, if its rules and records were in sync with that change.
+    /// The change counter of the owner's last change, if its rules and records were in sync with that change.
     pub(crate) settled: Option<u64>,
     /// When its conditions were last computed, and the change counter of its last change then.
     pub(crate) assessed: Option<(Moment, u64)>,

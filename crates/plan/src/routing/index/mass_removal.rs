@@ -1,6 +1,6 @@
 //! Guards against mass deletion of tunnel rules and DNS records caused by an incomplete view of the cluster.
 //!
-//! A rule or record is also deleted when no Ingress lists its host, but an incomplete list of Ingresses looks the same.
+//! A rule or record is also deleted when no route lists its host, but an incomplete list of routes looks the same.
 //! Such a removal is always confirmed by an uncached list. A large one is confirmed again after a delay.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -19,7 +19,7 @@ const fn needs_relist(standing: usize, derived: usize) -> bool {
     derived >= DERIVED_DELETES_MIN && derived.saturating_mul(DERIVED_DELETES_SHARE) > standing
 }
 
-/// The removal of the rules or records of hosts that no Ingress lists.
+/// The removal of the rules or records of hosts that no route lists.
 #[derive(Clone, Debug)]
 pub(crate) struct Removal {
     hosts: BTreeSet<String>,

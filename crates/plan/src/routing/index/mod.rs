@@ -1,6 +1,6 @@
-//! The in-memory state of the Ingress controller, and the mapping from a watch event to the reconciles it queues.
+//! The in-memory state of routing, and the mapping from a watch event to the reconciles it queues.
 //!
-//! The index caches Ingresses, IngressClasses and Services, and holds the managed tunnels and the results of the latest
+//! The index caches routes, classes and Services, and holds the managed tunnels and the results of the latest
 //! reconciles. Every relevant change increments a *change counter*. A reconcile stores the counter value that it
 //! started from, so comparing two values shows whether its result covers a given edit.
 
@@ -49,15 +49,15 @@ use crate::model::version::Source;
 use crate::protective::{Attempt, on_namespace};
 use crate::{MemberId, OwnerKey};
 
-/// The state shared by all reconciles of the Ingress controller.
+/// The state shared by all routing reconciles.
 #[derive(Debug)]
 pub struct Index {
     /// The configuration of the controller.
     pub config: Arc<RoutingConfig>,
     /// The view that running reconciles hold.
     last_view: std::sync::Weak<view::RoutingView>,
-    /// Other Ingresses may exist besides the cached ones, as in a preview without a cluster. No rule or record is then
-    /// removed merely because no cached Ingress declares it.
+    /// Other routes may exist besides the cached ones, as in a preview without a cluster. No rule or record is then
+    /// removed merely because no cached route declares it.
     pub is_partial: bool,
     /// The objects that decide which tunnel serves an owner.
     pub topology: Topology,
@@ -72,7 +72,7 @@ pub struct Index {
     pub has_registry: bool,
     /// The details that `kflare plan` shows. Set only in a preview.
     pub(crate) predicted: Option<Predicted>,
-    /// In a preview, the rules of the Ingresses as they are without the manifests.
+    /// In a preview, the rules of the routes as they are without the manifests.
     pub(super) replaced_rules: Option<Arc<KnownRules>>,
     /// The watched objects, by kind.
     stores: BTreeMap<&'static str, Store>,
@@ -80,16 +80,16 @@ pub struct Index {
     namespaces: BTreeMap<String, Vec<Attempt>>,
     /// The change counter.
     changes: u64,
-    /// The change counter at the last change to an IngressClass.
+    /// The change counter at the last change to a class.
     classes_changed: u64,
-    /// The change counter at the last change to an Ingress.
+    /// The change counter at the last change to a route.
     owners_changed: u64,
-    /// The change counter when the initial lists completed. Ingresses unchanged since then get no Event for being in
+    /// The change counter when the initial lists completed. Routes unchanged since then get no Event for being in
     /// sync.
     first: u64,
-    /// The tunnels that Ingresses are routed through.
+    /// The tunnels that serve routes.
     pub(crate) served: BTreeMap<TunnelSource, ManagedTunnel>,
-    /// The tunnel source for each Tunnel that Ingresses can use. `None` until the Tunnels have been listed.
+    /// The tunnel source for each Tunnel that routes can use. `None` until the Tunnels have been listed.
     pub(crate) leads: Option<BTreeMap<Key, TunnelSource>>,
     /// The Tunnel resources that refer to the default tunnel.
     pub(crate) default_tunnel: BTreeSet<Key>,
@@ -155,7 +155,7 @@ impl Index {
         }
     }
 
-    /// Creates an empty index for a preview. `is_complete` means that it will be given every Ingress of the cluster.
+    /// Creates an empty index for a preview. `is_complete` means that it will be given every route of the cluster.
     #[must_use]
     pub fn for_preview(mut config: RoutingConfig, is_complete: bool) -> Self {
         // A plan does not show the in-cluster objects for cloudflared.
@@ -187,7 +187,7 @@ impl Index {
         self.stores.get(of.kind).is_some_and(|store| store.is_synced)
     }
 
-    /// Whether every kind that Ingress reconciles read has been listed, including Tunnels and applications.
+    /// Whether every kind that routing reads has been listed, including Tunnels and applications.
     #[must_use]
     pub fn is_ready_to_reconcile(&self, cache: &dyn Resources) -> bool {
         let knows_tunnels = !cache.has_kinds() || cache.is_ready_for(PARAMETERS_KIND);
@@ -196,7 +196,7 @@ impl Index {
             && (self.topology.applications.is_some() || !cache.watches(APPLICATION_KIND))
     }
 
-    /// Runs `change`, then queues the resources whose deletion may be waiting for the Ingresses that it changed.
+    /// Runs `change`, then queues the resources whose deletion may be waiting for the routes that it changed.
     pub fn update<T>(
         &mut self,
         cache: &dyn Resources,
@@ -261,18 +261,18 @@ impl Index {
         self.changes
     }
 
-    /// The change counter at the last change to any Ingress or IngressClass.
+    /// The change counter at the last change to any route or class.
     #[must_use]
     pub fn objects_changed(&self) -> u64 {
         self.owners_changed.max(self.classes_changed)
     }
 
-    /// The change counter at the last change to this Ingress or to any IngressClass.
+    /// The change counter at the last change to this route or to any class.
     pub(crate) fn since(&self, key: &OwnerKey) -> u64 {
         self.row(key.kind, &key.key()).map_or(0, |row| row.changed).max(self.classes_changed)
     }
 
-    /// Whether an Ingress is unchanged since the initial lists completed.
+    /// Whether a route is unchanged since the initial lists completed.
     pub(crate) fn is_unchanged_since_start(&self, key: &OwnerKey) -> bool {
         self.row(key.kind, &key.key()).is_some_and(|row| row.changed <= self.first)
     }
@@ -316,7 +316,7 @@ impl Index {
         }
     }
 
-    /// Notes a Namespace's labels, or its deletion. Like an IngressClass, it can affect many Ingresses.
+    /// Notes a Namespace's labels, or its deletion. Like a class, it can affect many routes.
     pub fn take_namespace(
         &mut self,
         name: &str,
@@ -368,7 +368,7 @@ impl Index {
                 if self.row(kind, key).is_some_and(|row| !row.is_prepared && row.application.is_none())
                     && !self.closes(kind, key)
                 {
-                    // An Ingress is not served until it has the finalizer. Adding it is another change, which queues
+                    // A route is not served until it has the finalizer. Adding it is another change, which queues
                     // the rules. The paths of a protected one are closed before that.
                     return;
                 }
@@ -403,7 +403,7 @@ impl Index {
         self.served.keys().for_each(|source| self.wake_rules_of(source, wakes));
     }
 
-    /// Queues the tunnels that may retain rules for Ingresses waiting on another tunnel, which may have become usable.
+    /// Queues the tunnels that may retain rules for routes waiting on another tunnel, which may have become usable.
     pub(crate) fn wake_retaining_tunnels(&self, wakes: &mut Wakes) {
         let holding = self.served.iter().filter(|(_, served)| served.may_hold);
         holding.for_each(|(source, _)| self.wake_rules_of(source, wakes));
@@ -423,7 +423,7 @@ impl Index {
         }
     }
 
-    /// Queues every Ingress that is not known to be in sync, plus those in `others`.
+    /// Queues every route that is not known to be in sync, plus those in `others`.
     pub(crate) fn wake_owners(&self, others: impl IntoIterator<Item = OwnerKey>, wakes: &mut Wakes) {
         let open = self.owners().filter_map(|(from, key, row)| {
             let key = from.key(key.clone());
@@ -434,7 +434,7 @@ impl Index {
         wakes.extend(open.iter().filter_map(member_of));
     }
 
-    /// Queues every Ingress, for changes that can affect all of them, such as the set of tunnels.
+    /// Queues every route, for changes that can affect all of them, such as the set of tunnels.
     pub(crate) fn wake_every_owner(&self, wakes: &mut Wakes) {
         wakes.extend(self.owners().map(|(from, key, _)| from.member(key)));
     }

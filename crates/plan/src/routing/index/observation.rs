@@ -1,6 +1,6 @@
-//! Reports on Ingresses that are only observed.
+//! Reports on routes that are only observed.
 //!
-//! The Ingress controller leaves their rules and records as they are, as for a paused Ingress. A dry run in which they
+//! Routing leaves their rules and records as they are, as for a paused route. A dry run in which they
 //! are managed shows what would change, and this module turns its result into Events.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -31,14 +31,14 @@ impl Index {
         self.config.observes_only && !self.is_preview()
     }
 
-    /// Returns a number that changes with every Ingress, IngressClass or Service, or `None` if no Ingress is observed.
+    /// Returns a number that changes with every route, class or Service, or `None` if no route is observed.
     #[must_use]
     pub fn observed_version(&self) -> Option<u64> {
         let has_any = self.owners().any(|(.., row)| row.is_observed || self.config.observes_only);
         (has_any && self.is_synced()).then(|| self.changes())
     }
 
-    /// Returns the watched objects as if all were managed, and the observed Ingresses as they are.
+    /// Returns the watched objects as if all were managed, and the observed routes as they are.
     #[must_use]
     pub fn as_managed(&self) -> (Objects, BTreeMap<OwnerKey, Resource>) {
         let (mut objects, mut observed) = (Objects::new(), BTreeMap::new());
@@ -60,7 +60,7 @@ impl Index {
     }
 }
 
-/// Returns the Events for each observed Ingress that kflare would serve: the Warnings that it would get, and whether
+/// Returns the Events for each observed route that kflare would serve: the Warnings that it would get, and whether
 /// Cloudflare matches it.
 #[must_use]
 pub fn events(
@@ -82,7 +82,7 @@ pub fn events(
             .is_some_and(|(from, owner)| from.is_prepared(owner, settings))
     };
     for (key, notice) in routes.notices.iter().flat_map(|(key, all)| all.iter().map(move |one| (key, one))) {
-        // The reconcile of an Ingress that has the finalizer reports its mistakes.
+        // The reconcile of a route that has the finalizer reports its mistakes.
         let is_reported = matches!(notice, Notice::Misplaced(_)) && !observes_only && is_prepared(key);
         if !notice.is_normal() && !is_reported {
             add(key, false, notice.reason(), &notice.to_string());
@@ -118,7 +118,7 @@ pub fn events(
             add(key, false, Reason::InvalidManagementPolicy, &policy::invalid_management(value));
         }
     }
-    // Without the flag, the reconcile of the Ingress reports this.
+    // Without the flag, the reconcile of the route reports this.
     for (key, _) in observed.iter().filter(|(_, owner)| observes_only && owner.is_deleting()) {
         if is_prepared(key) && !routes.foreign.contains(key) {
             let notice = Notice::DeletionFrozen("--observe-only".to_owned());

@@ -19,15 +19,15 @@ use crate::{MemberId, OwnerKey};
 pub(crate) struct Predicted {
     /// Each tunnel's configuration before any write, by tunnel ID.
     pub(crate) configurations: BTreeMap<String, Lookup<Value>>,
-    /// The Tunnel resources that no IngressClass refers to any more, each with the Cloudflare tunnel it released.
+    /// The Tunnel resources that no class refers to any more, each with the Cloudflare tunnel it released.
     pub(crate) left: BTreeMap<Key, TunnelName>,
     /// The tunnels that kflare's DNS records point to and that were found to be deleted.
     pub(crate) deleted_tunnels: BTreeSet<String>,
     /// The DNS plan for each host, by zone name and hostname.
     pub(super) hosts: BTreeMap<String, BTreeMap<String, HostPlan>>,
-    /// The notices for each Ingress.
+    /// The notices for each route.
     pub(crate) notices: BTreeMap<OwnerKey, Vec<Notice>>,
-    /// The protected rules of the Ingresses as they are without the manifests.
+    /// The protected rules of the routes as they are without the manifests.
     pub(crate) protected: BTreeSet<Protected>,
     /// The errors that stopped a reconcile.
     pub(crate) errors: BTreeMap<MemberId, String>,

@@ -1,4 +1,4 @@
-//! Builds the Ingress part of `kflare plan`: each tunnel's desired and live rules, the DNS changes, and each Ingress's
+//! Builds the routing part of `kflare plan`: each tunnel's desired and live rules, the DNS changes, and each owner's
 //! notices.
 //!
 //! It summarizes the state that the dry-run reconciles left in the index, and does not affect them.
@@ -58,13 +58,13 @@ pub struct TunnelRoutes {
     pub tunnel: TunnelName,
     /// The IDs of deleted tunnels that had the same name, or that kflare's DNS records still point to.
     pub deleted: BTreeSet<String>,
-    /// The Ingresses routed through the tunnel, each with the result for its paths.
+    /// The owners routed through the tunnel, each with the result for its paths.
     pub exposed: Vec<Arc<Exposed>>,
     /// The desired rules, in order.
     pub rules: Vec<Rule>,
     /// The current rules in Cloudflare.
     pub live: LiveState<Vec<Value>>,
-    /// Whether the live rules belong to another owner. They are then kept, and the Ingresses get a warning.
+    /// Whether the live rules are managed by something else. They are then kept, and the tunnel's owners get a warning.
     pub is_others: bool,
     /// The TunnelConfiguration that manages the rules, if any.
     pub holder: Option<MemberId>,
@@ -72,14 +72,14 @@ pub struct TunnelRoutes {
     config: Value,
 }
 
-/// The predicted result of reconciling all Ingresses.
+/// The predicted result of reconciling all owners.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Routes {
     /// The predicted state of each tunnel, with the default tunnel first.
     pub tunnels: Vec<TunnelRoutes>,
     /// The DNS plan for each host, by zone name.
     pub zones: BTreeMap<String, Vec<HostPlan>>,
-    /// The Events that each Ingress would get.
+    /// The Events that each owner would get.
     pub notices: BTreeMap<OwnerKey, Vec<Notice>>,
     /// The paths that need an Access token now, but would not afterwards.
     pub opened: BTreeSet<Opened>,
@@ -95,7 +95,7 @@ pub struct Routes {
     pub rival: Option<String>,
     /// The ID of the tunnel that each host's record would point to.
     leads: BTreeMap<String, String>,
-    /// The Ingresses that would use the default tunnel, if none was configured.
+    /// The owners that would use the default tunnel, if none was configured.
     unsaid: BTreeSet<MemberId>,
 }
 
@@ -162,8 +162,8 @@ impl Routes {
         routes
     }
 
-    /// Whether an `Act` is for an Ingress that needs a default tunnel when none was configured. It is then unknown
-    /// whether `kflare run` would serve that Ingress.
+    /// Whether an `Act` is for an owner that needs a default tunnel when none was configured. It is then unknown
+    /// whether `kflare run` would serve that owner.
     #[must_use]
     pub fn is_unsaid(&self, act: &Act) -> bool {
         act.parts.iter().any(|part| self.unsaid.contains(&part.member))
@@ -235,8 +235,8 @@ impl Index {
         self.config.flags.as_ref().is_some_and(|flags| matches!(flags.access, DefaultTunnelAccess::Unsaid))
     }
 
-    /// Whether any Ingress is served, is being released, or is waiting for a tunnel. Any Gateway counts, because its
-    /// refused routes get Warnings too.
+    /// Whether any owner is served, is being released, or is waiting for a tunnel. Any Gateway counts, because its
+    /// refused HTTPRoutes get Warnings too.
     #[must_use]
     pub fn is_used(&self) -> bool {
         let view = self.view();
@@ -246,7 +246,7 @@ impl Index {
             })
     }
 
-    /// Whether a preview must read a zone's records. It must if an Ingress or a live rule has a host there, or if the
+    /// Whether a preview must read a zone's records. It must if an owner or a live rule has a host there, or if the
     /// records are needed to prove ownership of a tunnel or to release one. A skipped zone is queued again if that
     /// changes.
     pub fn needs_zone_records(&mut self, zone: &str) -> bool {
@@ -269,7 +269,7 @@ impl Index {
     }
 }
 
-/// The paths that become public in any tunnel. Without all Ingresses, only the rules that replace a live one count.
+/// The paths that become public in any tunnel. Without all owners, only the rules that replace a live one count.
 fn opened_in(
     tunnels: &[TunnelRoutes],
     mut lifted: BTreeSet<Protected>,
@@ -295,7 +295,7 @@ fn leads(tunnels: &[TunnelRoutes]) -> BTreeMap<String, String> {
 }
 
 impl TunnelRoutes {
-    /// Builds the prediction for a tunnel. Also returns the conflicts between its Ingresses, if no reconcile ran to
+    /// Builds the prediction for a tunnel. Also returns the conflicts between its owners, if no reconcile ran to
     /// report them.
     fn of(
         (source, served): (&TunnelSource, &ManagedTunnel),
@@ -363,7 +363,7 @@ impl TunnelRoutes {
         Configuration::read(&self.config).err().map(|refusal| refusal.to_string())
     }
 
-    /// The hosts for which the tunnel's Ingresses need DNS records.
+    /// The hosts for which the tunnel's owners need DNS records.
     #[must_use]
     pub fn hosts(&self) -> Vec<String> {
         let all: Vec<(&Exposed, &TunnelName)> =

@@ -26,9 +26,9 @@ pub(crate) struct Row {
     pub(crate) uid: Box<str>,
     /// The change counter at the last change to the content hash. Status updates do not count.
     pub(crate) changed: u64,
-    /// The Services that an Ingress references.
+    /// The Services that a route references.
     pub(crate) services: Box<[Key]>,
-    /// The Gateways that a route references.
+    /// The Gateways that an HTTPRoute references.
     pub(crate) parents: Box<[Key]>,
     /// The name of the application that protects the object. Empty if its annotation is wrong.
     pub(crate) application: Option<Box<str>>,

@@ -1,4 +1,4 @@
-//! Tracks the tunnels that Ingresses are routed through: the default tunnel and the Tunnels that IngressClasses
+//! Tracks the tunnels that serve routes: the default tunnel and the Tunnels that classes
 //! reference.
 //!
 //! The set is derived from the watch caches. Each tunnel has its own state in a [`ManagedTunnel`].
@@ -25,7 +25,7 @@ use crate::routing::model::wakes::{Moment, Wakes};
 pub enum TunnelSource {
     /// The default tunnel, named by `--cloudflare-tunnel-name`.
     Default,
-    /// A Tunnel resource that an IngressClass references.
+    /// A Tunnel resource that a class references.
     Tunnel(Key),
 }
 
@@ -36,7 +36,7 @@ impl TunnelSource {
     }
 }
 
-/// The state of a tunnel that Ingresses are routed through.
+/// The state of a tunnel that serves routes.
 #[derive(Debug, Default)]
 pub(crate) struct ManagedTunnel {
     /// The Cloudflare account ID, or `None` while it cannot be resolved.
@@ -47,7 +47,7 @@ pub(crate) struct ManagedTunnel {
     pub(crate) created: Option<Moment>,
     /// Why the tunnel does not exist, or why no API call can be made for it.
     pub(crate) failure: Option<Notice>,
-    /// The Tunnel or CloudflareAccount has no condition yet. Until it has one, `failure` is not reported to Ingresses.
+    /// The Tunnel or CloudflareAccount has no condition yet. Until it has one, `failure` is not reported to routes.
     pub(crate) is_awaited: bool,
     /// The IDs of deleted Cloudflare tunnels with the same name.
     pub(crate) deleted_tunnels: BTreeSet<String>,
@@ -55,10 +55,10 @@ pub(crate) struct ManagedTunnel {
     /// The change counter when kflare took ownership. Earlier record reconciles did not include this tunnel's hosts.
     pub(crate) since: u64,
     pub(crate) rules: LastRulesSync,
-    /// Whether the last or running rules reconcile may retain rules for a held Ingress or a handover.
+    /// Whether the last or running rules reconcile may retain rules for a held route or a handover.
     pub(crate) may_hold: bool,
     pub(crate) token: Option<CachedToken>,
-    /// The warning for the tunnel's Ingresses while its connector has no available Pod.
+    /// The warning for the tunnel's routes while its connector has no available Pod.
     pub(crate) connector: Option<Notice>,
     /// Whether the connector has an available Pod. `None` until it has been read.
     pub(crate) is_connector_available: Option<bool>,
@@ -91,7 +91,7 @@ impl ManagedTunnel {
         self.ours().is_some() && self.since == 0
     }
 
-    /// The warning that explains to Ingresses why nothing is written to this tunnel.
+    /// The warning that explains to routes why nothing is written to this tunnel.
     pub(crate) fn blocking_notice(&self) -> Option<Notice> {
         match &self.taken {
             TunnelOwnership::No(why) => Some(why.clone()),
@@ -104,7 +104,7 @@ impl ManagedTunnel {
         }
     }
 
-    /// Whether kflare's Ingress controller has no rules or records to clean up here, because it does not own the
+    /// Whether routing has no rules or records to clean up here, because it does not own the
     /// tunnel.
     pub(crate) fn was_never_ours(&self) -> bool {
         match &self.taken {
@@ -167,7 +167,7 @@ impl Index {
         for MemberId { key, .. } in cache.all(PARAMETERS_KIND) {
             let Lookup::Found(object) = cache.get(PARAMETERS_KIND, &key) else { continue };
             if object.is_deleting() && !object.has_finalizer() {
-                // Without its finalizer the Tunnel cannot wait for Ingresses, so anything routed to it would be
+                // Without its finalizer the Tunnel cannot wait for routes, so anything routed to it would be
                 // orphaned.
                 continue;
             }
@@ -290,7 +290,7 @@ impl Index {
         self.served.iter().filter(move |(_, served)| served.account.as_deref() == Some(account))
     }
 
-    /// If Ingresses use the tunnel with this ID, returns a message that says so.
+    /// If routes use the tunnel with this ID, returns a message that says so.
     #[must_use]
     pub fn owner(&self, tunnel: &str, cache: &dyn Resources) -> Lookup<String> {
         let default_tunnel =

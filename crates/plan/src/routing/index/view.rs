@@ -1,6 +1,6 @@
-//! Assigns each cached Ingress to a tunnel. The resulting [`RoutingView`] is the snapshot that a reconcile works from.
+//! Assigns each cached route to a tunnel. The resulting [`RoutingView`] is the snapshot that a reconcile works from.
 //!
-//! An Ingress is *held* when its rules and records must stay as they are, for example because it is paused. It is
+//! A route is *held* when its rules and records must stay as they are, for example because it is paused. It is
 //! *released* when it still has kflare's finalizer but kflare should stop serving it.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -31,10 +31,10 @@ use crate::routing::source::gateway::objects::{GATEWAY, HTTP_ROUTE};
 use crate::routing::source::interface::Inputs;
 use crate::routing::tunnel::host_ownership;
 
-/// An Ingress that is served or held, with its tunnel.
+/// A route that is served or held, with its tunnel.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Routed {
-    /// `None` if the tunnel cannot be determined. The Ingress's rules are then kept in every tunnel.
+    /// `None` if the tunnel cannot be determined. The route's rules are then kept in every tunnel.
     pub source: Option<TunnelSource>,
     /// Its hosts, paths and origins. Reconciles share them, because a copy for each would take most of the memory.
     pub exposed: Arc<Exposed>,
@@ -45,38 +45,38 @@ impl Routed {
         Self { source, exposed: Arc::new(exposed) }
     }
 
-    /// Whether the Ingress has kflare's finalizer, and so may have rules or records in Cloudflare.
+    /// Whether the route has kflare's finalizer, and so may have rules or records in Cloudflare.
     pub(crate) fn is_prepared(&self) -> bool {
         self.exposed.standing != OwnerState::Held(HoldReason::MissingFinalizer)
     }
 }
 
-/// The assignment of Ingresses to tunnels at one point in time.
+/// The assignment of routes to tunnels at one point in time.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct RoutingView {
     /// The change counter at that time.
     pub(crate) at: u64,
-    /// The Ingresses that are served or held.
+    /// The routes that are served or held.
     pub exposed: Vec<Routed>,
-    /// The Tunnel that each Ingress's class references, if any.
+    /// The Tunnel that each route's class references, if any.
     pub class_tunnels: BTreeMap<OwnerKey, Key>,
-    /// Warnings for Ingresses whose class does not resolve to a usable tunnel.
+    /// Warnings for routes whose class does not resolve to a usable tunnel.
     pub apart: Vec<(OwnerKey, Notice)>,
-    /// Ingresses that have kflare's finalizer but should no longer be served, with their hosts.
+    /// Routes that have kflare's finalizer but should no longer be served, with their hosts.
     pub(crate) released: BTreeMap<OwnerKey, BTreeSet<String>>,
-    /// The released Ingresses that are being deleted. Their rules are not retained on behalf of another, held Ingress.
+    /// The released routes that are being deleted. Their rules are not retained on behalf of another, held route.
     pub(crate) deleted: Vec<Exposed>,
-    /// The protected Ingresses whose class or Tunnel is missing. Their paths must not fall to a public rule.
+    /// The protected routes whose class or Tunnel is missing. Their paths must not fall to a public rule.
     unrouted: Vec<Exposed>,
-    /// The hosts of released Ingresses that are being deleted but retain their CNAMEs.
+    /// The hosts of released routes that are being deleted but retain their CNAMEs.
     pub(crate) retained: BTreeSet<String>,
-    /// The hosts that routes have lost by being detached. They are removed without delay or handover.
+    /// The hosts that HTTPRoutes have lost by being detached. They are removed without delay or handover.
     pub(crate) withdrawn: BTreeSet<String>,
-    /// The hosts whose removal waits briefly for the new Gateway of their route.
+    /// The hosts whose removal waits briefly for the new Gateway of their HTTPRoute.
     pub(crate) awaited: BTreeSet<String>,
-    /// The value of `kflare.dev/allowed-namespaces` for the Ingresses that set it.
+    /// The value of `kflare.dev/allowed-namespaces` for the routes that set it.
     pub(super) grants: BTreeMap<OwnerKey, String>,
-    /// Whether a released Ingress references an IngressClass that does not exist.
+    /// Whether a released route references a class that does not exist.
     pub(crate) is_class_gone: bool,
     /// Tunnels last used by released Ingresses that have moved to another controller. They must stay managed, because
     /// only the tunnel's address in the status shows that the finalizer on such an Ingress is kflare's.
@@ -84,7 +84,7 @@ pub struct RoutingView {
 }
 
 impl RoutingView {
-    /// The hosts of all its Ingresses, including the released ones.
+    /// The hosts of all its routes, including the released ones.
     pub(crate) fn hosts(&self) -> BTreeSet<&str> {
         let exposed = self.exposed.iter().filter_map(|one| one.exposed.hosts.as_ref());
         exposed.chain(self.released.values()).flatten().map(String::as_str).collect()
@@ -92,7 +92,7 @@ impl RoutingView {
 }
 
 impl Index {
-    /// Assigns every Ingress to a tunnel. Returns `None` until the caches are synced.
+    /// Assigns every route to a tunnel. Returns `None` until the caches are synced.
     pub fn view(&self) -> Option<RoutingView> {
         let mut view = self.view_without_host_ownership()?;
         if self.config.host_ownership == HostOwnership::Namespace {
@@ -105,7 +105,7 @@ impl Index {
         Some(view)
     }
 
-    /// Like [`Self::view`], but shares the unchanged Ingresses with the view of a reconcile that is still running.
+    /// Like [`Self::view`], but shares the unchanged routes with the view of a reconcile that is still running.
     pub(crate) fn shared_view(&mut self) -> Option<Arc<RoutingView>> {
         let mut view = self.view()?;
         if let Some(last) = self.last_view.upgrade() {
@@ -121,12 +121,12 @@ impl Index {
         Some(view)
     }
 
-    /// Like [`Self::view`], but every Ingress keeps the hosts of other namespaces.
+    /// Like [`Self::view`], but every route keeps the hosts of other namespaces.
     pub(crate) fn view_without_host_ownership(&self) -> Option<RoutingView> {
         self.view_of(self.owners())
     }
 
-    /// Assigns one Ingress to a tunnel. Conflicts with other Ingresses are not applied.
+    /// Assigns one route to a tunnel. Conflicts with other routes are not applied.
     pub(crate) fn view_of_one(&self, from: &RouteSource, key: &Key) -> Option<RoutingView> {
         self.view_of(self.row(from.owner.kind, key).map(|row| (from, key, row)).into_iter())
     }
@@ -300,7 +300,7 @@ impl RoutingView {
         self.exposed.push(Routed::new(None, exposed));
     }
 
-    /// Assigns an Ingress to its class's tunnel. It stays on its previous tunnel if the new one is not usable yet or is
+    /// Assigns a route to its class's tunnel. It stays on its previous tunnel if the new one is not usable yet or is
     /// being deleted.
     fn lead(&mut self, from: &RouteSource, exposed: Exposed, source: TunnelSource, index: &Index) {
         let served = index.of(&source);
@@ -335,8 +335,8 @@ impl RoutingView {
         self.exposed.push(routed);
     }
 
-    /// Schedules the removal of an Ingress's rules and records, unless it is held. An invalid annotation blocks this
-    /// only for an Ingress that is being deleted, because the annotation may be its deletion policy.
+    /// Schedules the removal of a route's rules and records, unless it is held. An invalid annotation blocks this
+    /// only for a route that is being deleted, because the annotation may be its deletion policy.
     fn release(&mut self, exposed: Exposed, is_deleting: bool) {
         if exposed.is_held()
             && (is_deleting || exposed.standing != OwnerState::Held(HoldReason::BadAnnotation))
@@ -353,7 +353,7 @@ impl RoutingView {
         self.released.entry(key).or_default().extend(hosts);
     }
 
-    /// The Ingresses assigned to a tunnel, plus those whose tunnel is unknown. If any of them is held, Ingresses of
+    /// The routes assigned to a tunnel, plus those whose tunnel is unknown. If any of them is held, routes of
     /// other tunnels are included too, so that their rules are not mistaken for the held one's. So are protected
     /// ones, whose requests can still arrive here.
     pub fn through(&self, source: &TunnelSource) -> Vec<Arc<Exposed>> {
@@ -365,7 +365,7 @@ impl RoutingView {
         let others = others
             .into_iter()
             .filter(|one| is_any_held && !one.exposed.is_held() || is_protected(&one.exposed));
-        // A route that is held for one Gateway and served for another keeps only the hosts that the other lacks.
+        // An HTTPRoute that is held for one Gateway and served for another keeps only the hosts that the other lacks.
         let narrowed = |Routed { exposed, .. }: &&Routed| {
             let siblings =
                 its.iter().take_while(|_| exposed.is_held() && exposed.owner.key.kind == HTTP_ROUTE.kind);
@@ -389,13 +389,13 @@ impl RoutingView {
     }
 }
 
-/// The result of resolving an Ingress's class to a tunnel.
+/// The result of resolving a route's class to a tunnel.
 pub(crate) enum Destination {
     To(TunnelSource),
-    /// Another controller serves the Ingress. Its finalizer and status are left alone unless it last used a kflare
+    /// Another controller serves the route. Its finalizer and status are left alone unless it last used a kflare
     /// tunnel.
     Others,
-    /// The class does not select kflare. If kflare served the Ingress before, it is released.
+    /// The class does not select kflare. If kflare served the route before, it is released.
     Away,
     /// The class resolves to no tunnel, for this reason. Without a reason, the tunnel is about to be created.
     Nowhere(Option<String>),

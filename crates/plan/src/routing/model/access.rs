@@ -46,13 +46,13 @@ pub(crate) struct Access {
     /// The check that a forwarding rule must have, by host. The key `None` stands for all others, and the value `None`
     /// forbids forwarding.
     pub(crate) checks: BTreeMap<Option<String>, Option<TokenCheck>>,
-    /// The namespace of the owner's application. For a route, that can be its Gateway's.
+    /// The namespace of the owner's application. For an HTTPRoute, that can be its Gateway's.
     pub(crate) namespace: Option<String>,
     /// Whether the application is about to become usable, so that closing a new host would only waste a write.
     pub(crate) is_awaited: bool,
     /// The protected paths of a published Gateway by host, including hosts that it does not publish.
     pub(crate) paths: BTreeMap<String, BTreeSet<Path>>,
-    /// The Warnings for the routes of a published Gateway.
+    /// The Warnings for the HTTPRoutes of a published Gateway.
     pub(crate) notices: Vec<(OwnerKey, Notice)>,
 }
 

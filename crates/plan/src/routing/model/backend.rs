@@ -13,7 +13,7 @@ use crate::model::snapshot::Lookup;
 
 /// The rule `service` for a path whose backend is unavailable.
 pub const UNAVAILABLE: &str = "http_status:503";
-/// The rule `service` for a path of a route that is dropped or has no backend, as Gateway API requires.
+/// The rule `service` for a path of an HTTPRoute that is dropped or has no backend, as Gateway API requires.
 pub const FAILED: &str = "http_status:500";
 
 /// Services by namespace and name. A key that is absent means "not looked up", which is different from

@@ -1,4 +1,4 @@
-//! Parses and renders the template for the comments on the DNS records of Ingress hosts.
+//! Parses and renders the template for the comments on the DNS records of route hosts.
 //!
 //! The template uses a subset of Go's template syntax, with the variables `.TunnelName`, `.TunnelId` and `.Hostname`.
 //! As in STRRL's ingress controller, an invalid template disables comments.

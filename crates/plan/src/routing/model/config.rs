@@ -1,4 +1,4 @@
-//! Defines the configuration of the Ingress controller.
+//! Defines the routing configuration.
 
 use cf_api::token::Secret;
 
@@ -7,19 +7,19 @@ use super::domain_filter::DomainFilter;
 use super::sources::SourceSettings;
 use crate::connector::ConnectorConfig;
 
-/// Configuration of the Ingress controller.
+/// The routing configuration.
 #[derive(Clone, Debug)]
 pub struct RoutingConfig {
     /// The flags that select the objects to serve.
     pub sources: SourceSettings,
-    /// The default tunnel, for Ingresses whose class references no Tunnel. If `None`, they are left to another
+    /// The default tunnel, for routes whose class references no Tunnel. If `None`, they are left to another
     /// controller.
     pub flags: Option<DefaultTunnel>,
     /// The namespace of the Lease and of the default tunnel's connector.
     pub namespace: String,
     /// The name of kflare's Lease.
     pub lease: &'static str,
-    /// Whether every Ingress is only observed. Only dry runs then reconcile.
+    /// Whether every route is only observed. Only dry runs then reconcile.
     pub observes_only: bool,
     /// The cluster's DNS domain, used in Service addresses.
     pub cluster_domain: String,
@@ -66,6 +66,6 @@ pub enum HostOwnership {
     /// Every namespace may add paths to every host.
     #[default]
     Shared,
-    /// A host belongs to the namespace of the oldest Ingress that names it, or a wildcard that covers it.
+    /// A host belongs to the namespace of the oldest route that names it, or a wildcard that covers it.
     Namespace,
 }

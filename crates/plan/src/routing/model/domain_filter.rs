@@ -1,4 +1,4 @@
-//! Limits the Ingress controller to some domains, as `--domain-filter` does in external-dns.
+//! Limits routing to some domains, as `--domain-filter` does in external-dns.
 
 use kinds::hooks::domain_name::{self, is_below};
 
@@ -48,7 +48,7 @@ impl DomainFilter {
         self.0.is_empty() || self.0.iter().any(holds)
     }
 
-    /// Removes the hosts that may not be served from an Ingress, with a warning for each.
+    /// Removes the hosts that may not be served from a route, with a warning for each.
     pub(crate) fn restrict(&self, exposed: &mut Exposed) {
         if !self.0.is_empty() {
             exposed.deny_hosts(|host, _| {

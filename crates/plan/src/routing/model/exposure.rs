@@ -1,7 +1,7 @@
 //! Defines what a source resolves an owner into: the hosts and paths that it exposes, and the origin URL of each.
 //!
 //! An invalid path or a missing Service affects only that path. If the desired state cannot be determined, for example
-//! because an annotation is invalid or a Service lookup failed, the Ingress is held: its existing rules are kept.
+//! because an annotation is invalid or a Service lookup failed, the owner is held: its existing rules are kept.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
@@ -23,7 +23,7 @@ use crate::connector::ConnectorConfig;
 /// The inputs for resolving an owner, other than the owner itself.
 #[derive(Clone, Copy)]
 pub struct ExposureContext<'a> {
-    /// The Services that Ingresses reference.
+    /// The Services that owners reference.
     pub services: &'a Services,
     /// The cluster's DNS domain, usually `cluster.local`.
     pub cluster_domain: &'a str,
@@ -33,19 +33,19 @@ pub struct ExposureContext<'a> {
     pub connector: Option<&'a ConnectorConfig>,
 }
 
-/// The Ingress that owns a rule or host. Sorts in the order in which Ingresses win a conflict: oldest first, with
+/// The owner of a rule or host. Sorts in the order in which owners win a conflict: oldest first, with
 /// canaries after all others.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Owner {
-    /// Whether the Ingress is annotated as a canary.
+    /// Whether the owner is annotated as a canary.
     pub is_canary: bool,
-    /// The creation time of the Ingress.
+    /// The creation time of the owner.
     pub created: Timestamp,
     /// The kind, namespace and name.
     pub key: OwnerKey,
 }
 
-/// Determines whether the rules and DNS records of an Ingress are applied, deleted or left unchanged.
+/// Determines whether the rules and DNS records of an owner are applied, deleted or left unchanged.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum OwnerState {
     /// Its rules and records are applied.
@@ -56,7 +56,7 @@ pub enum OwnerState {
     Held(HoldReason),
 }
 
-/// The reason why the rules and records of an Ingress are left unchanged.
+/// The reason why the rules and records of an owner are left unchanged.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum HoldReason {
     /// It is annotated with `kflare.dev/paused: "true"`, or is only observed.
@@ -65,20 +65,20 @@ pub enum HoldReason {
     BadAnnotation,
     /// It cannot be parsed, so even its hosts are unknown.
     Unreadable,
-    /// Its IngressClass or one of its Services could not be read, or its tunnel or application is not usable yet.
+    /// Its class or one of its Services could not be read, or its tunnel or application is not usable yet.
     LookupFailed,
     /// It does not have kflare's finalizer yet, so its deletion could be missed.
     MissingFinalizer,
-    /// It stands for the Ingresses of a namespace that is not watched.
+    /// It stands for the owners of a namespace that is not watched.
     Unwatched,
 }
 
-/// One host and path of an Ingress, with the origin that serves it.
+/// One host and path of an owner, with the origin that serves it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Exposure {
     /// The host. `None` matches every host.
     pub host: Option<String>,
-    /// The path as declared in the Ingress.
+    /// The path as declared in the owner.
     pub path: Path,
     /// The regular expression for the tunnel rule's `path`. `None` matches every path.
     pub expression: Option<String>,
@@ -86,7 +86,7 @@ pub struct Exposure {
     pub service: String,
     /// The rule's `originRequest` settings.
     pub origin: OriginSettings,
-    /// Whether this is the Ingress's default backend, which serves the host's unmatched paths.
+    /// Whether this is the owner's default backend, which serves the host's unmatched paths.
     pub(crate) is_default: bool,
     /// The different expressions that earlier controllers wrote for this path.
     pub(crate) former: Vec<String>,
@@ -148,7 +148,7 @@ pub struct DefaultBackend {
     pub origin: OriginSettings,
 }
 
-/// The result of resolving one path of an Ingress.
+/// The result of resolving one path of an owner.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum PathOutcome {
     /// The path is routed to this URL.
@@ -163,7 +163,7 @@ pub enum PathOutcome {
     Unknown(String),
 }
 
-/// One path of an Ingress and its outcome.
+/// One path of an owner and its outcome.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PathReport {
     /// The host as written in the manifest.
@@ -174,7 +174,7 @@ pub struct PathReport {
     pub outcome: PathOutcome,
 }
 
-/// The origin hostnames of an Ingress. Used to attribute a live rule that points outside the cluster to that Ingress.
+/// The origin hostnames of an owner. Used to attribute a live rule that points outside the cluster to that owner.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ExternalTargets {
     /// The hostnames that its Services resolve to, including the targets of ExternalName Services.
@@ -183,16 +183,16 @@ pub enum ExternalTargets {
     Unknown,
 }
 
-/// The result of resolving one Ingress: its state, hosts, paths and notices.
+/// The result of resolving one owner: its state, hosts, paths and notices.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Exposed {
-    /// The identity and age of the Ingress.
+    /// The identity and age of the owner.
     pub owner: Owner,
     /// Whether its rules and records are applied, deleted or left unchanged.
     pub standing: OwnerState,
-    /// The hosts that it has paths or a default backend for. `None` if the Ingress cannot be parsed.
+    /// The hosts that it has paths or a default backend for. `None` if the owner cannot be parsed.
     pub hosts: Option<BTreeSet<String>>,
-    /// The options from its annotations. `None` if they are invalid or the Ingress cannot be parsed.
+    /// The options from its annotations. `None` if they are invalid or the owner cannot be parsed.
     pub options: Option<Options>,
     /// Whether its CNAME records are kept when it is deleted.
     pub retains: bool,
@@ -200,7 +200,7 @@ pub struct Exposed {
     pub outside: ExternalTargets,
     /// The outcome of each path, in manifest order.
     pub paths: Vec<PathReport>,
-    /// The notices to publish as Events on the Ingress.
+    /// The notices to publish as Events on the owner.
     pub notices: Vec<Notice>,
     /// Whether it uses a different tunnel from the one being planned.
     pub is_elsewhere: bool,
@@ -211,11 +211,11 @@ pub struct Exposed {
     pub(crate) denied_hosts: BTreeSet<String>,
     /// The hosts that it may have had until it was detached. They are removed without delay or handover.
     pub(crate) withdrawn_hosts: BTreeSet<String>,
-    /// The hosts of routes whose new Gateway has not appeared, or not accepted them, yet. Their removal waits briefly.
+    /// The hosts of HTTPRoutes whose new Gateway has not appeared, or not accepted them, yet. Their removal waits briefly.
     pub(crate) awaited_hosts: BTreeSet<String>,
     /// While it is held, it keeps only the rules that these hosts cover. `None` keeps all.
     pub(crate) allowed_hosts: Option<Vec<Option<String>>>,
-    /// For a published Gateway, the oldest route of each host.
+    /// For a published Gateway, the oldest HTTPRoute of each host.
     pub(crate) claimants: BTreeMap<String, Owner>,
     /// The hosts of other listeners, whose requests must not reach its wildcards.
     pub(crate) isolated_hosts: BTreeSet<String>,
@@ -235,7 +235,7 @@ pub struct Exposed {
 }
 
 impl Exposed {
-    /// An Ingress of which only the metadata is known.
+    /// An owner of which only the metadata is known.
     pub(crate) fn unknown(owner: Owner, standing: OwnerState) -> Self {
         Self {
             owner,
@@ -349,12 +349,12 @@ impl Exposed {
             && self.catch_all.is_none()
     }
 
-    /// All exposures that the Ingress declares, regardless of its state.
+    /// All exposures that the owner declares, regardless of its state.
     pub(crate) fn named(&self) -> &[Exposure] {
         &self.exposures
     }
 
-    /// Whether the Ingress declares a default backend, regardless of its state.
+    /// Whether the owner declares a default backend, regardless of its state.
     pub(crate) const fn declares_default_backend(&self) -> bool {
         self.catch_all.is_some() || self.host_default.is_some()
     }
@@ -388,7 +388,7 @@ impl Exposed {
         self.exposures.retain(|exposure| !exposure.host.as_deref().is_some_and(&is_denied));
     }
 
-    /// Removes the hosts for which `deny`, given their claimant, returns a warning, and adds those warnings while the Ingress is served.
+    /// Removes the hosts for which `deny`, given their claimant, returns a warning. A served owner gets those warnings.
     pub(crate) fn deny_hosts(&mut self, deny: impl Fn(&str, &OwnerKey) -> Option<Notice>) {
         let denied: BTreeMap<String, Notice> = self
             .named_hosts()
@@ -400,15 +400,15 @@ impl Exposed {
         self.notices.extend(denied.into_values().filter(|_| self.standing == OwnerState::Served));
     }
 
-    /// Converts the Ingress for planning a tunnel that it does not use. It gets no rules there, and its leftover rules
-    /// are not attributed to a held Ingress in the same namespace.
+    /// Converts the owner for planning a tunnel that it does not use. It gets no rules there, and its leftover rules
+    /// are not attributed to a held owner in the same namespace.
     #[must_use]
     pub fn elsewhere(self) -> Self {
         let access = self.access.filter(|_| self.standing != OwnerState::Going);
         Self { standing: OwnerState::Going, is_elsewhere: true, access, ..self }
     }
 
-    /// Holds the Ingress until it has kflare's finalizer.
+    /// Holds the owner until it has kflare's finalizer.
     #[must_use]
     pub fn without_finalizer(mut self) -> Self {
         if self.standing == OwnerState::Served {
@@ -417,7 +417,7 @@ impl Exposed {
         self
     }
 
-    /// Holds the Ingress because its IngressClass could not be read.
+    /// Holds the owner because its class could not be read.
     #[must_use]
     pub fn without_class(self, why: String) -> Self {
         let is_news = !self.is_paused();
@@ -426,7 +426,7 @@ impl Exposed {
         held
     }
 
-    /// Holds the Ingress because its IngressClass currently resolves to no tunnel.
+    /// Holds the owner because its class currently resolves to no tunnel.
     #[must_use]
     pub fn without_tunnel(mut self) -> Self {
         if !self.is_paused() {
@@ -448,7 +448,7 @@ impl fmt::Display for PathOutcome {
     }
 }
 
-/// Whether a rule belongs to an Ingress, by the rule's host, path and service. Other rules are judged by their service.
+/// Whether a rule belongs to an owner, by the rule's host, path and service. Other rules are judged by their service.
 pub(crate) type KnownRules = BTreeMap<RuleId, bool>;
 
 pub(crate) type RuleId = (Option<String>, Option<String>, String);

@@ -1,4 +1,4 @@
-//! Validates the hostnames of Ingress rules and matches them against wildcard hosts.
+//! Validates the hostnames of routes and matches them against wildcard hosts.
 
 use std::net::Ipv4Addr;
 

@@ -1,4 +1,4 @@
-//! Defines the messages that kflare publishes as Events on an Ingress.
+//! Defines the messages that kflare publishes as Events on a route.
 //!
 //! The Event reasons include those of STRRL's ingress controller. Notices are plain comparable values, so the caller
 //! can skip those that it has already published.
@@ -27,7 +27,7 @@ pub enum Notice {
     /// A remark about the manifest, in the words of its source.
     #[error("{2}")]
     OfSource(Severity, Reason, String),
-    /// The Ingress sets tags, but this zone's plan allows none.
+    /// The route sets tags, but this zone's plan allows none.
     #[error("annotation {key} is ignored in zone {0:?} because the Free plan allows no tags; remove it, or upgrade the zone", key = names::DNS_TAGS)]
     TagsIgnored(String),
     /// A protective annotation is misspelled or misplaced.
@@ -36,30 +36,30 @@ pub enum Notice {
     /// The owner cannot be parsed, or has an invalid annotation. The existing rules are kept.
     #[error("{0}; the existing tunnel rules are kept")]
     Invalid(String),
-    /// A referenced Service or IngressClass could not be read. The existing rules are kept.
+    /// A referenced Service or class could not be read. The existing rules are kept.
     #[error("{0}; the existing tunnel rules are kept until it can be read")]
     LookupFailed(String),
-    /// An older Ingress has the same host and path.
+    /// An older owner has the same host and path.
     #[error("path {path:?} of host {host:?} is ignored because the older {} {winner} already uses it", .winner.kind)]
     PathConflict {
         /// The host of the rule.
         host: String,
         /// The path of the rule.
         path: String,
-        /// The Ingress whose rule is applied.
+        /// The owner whose rule is applied.
         winner: OwnerKey,
     },
-    /// A newer route takes precedence for the same host and path.
+    /// A newer HTTPRoute takes precedence for the same host and path.
     #[error("path {path:?} of host {host:?} is ignored because {} {winner} has it on an HTTPS listener, or in a dropped rule that must deny its requests", .winner.kind)]
     PathOverruled {
         /// The host of the rule.
         host: String,
         /// The path of the rule.
         path: String,
-        /// The route whose rule is applied.
+        /// The HTTPRoute whose rule is applied.
         winner: OwnerKey,
     },
-    /// The Ingress declares the same host and path more than once.
+    /// The route declares the same host and path more than once.
     #[error("path {path:?} of host {host:?} appears more than once in this {kind}; only one entry is used")]
     DuplicatePath {
         /// The kind of the owner that gets the notice.
@@ -71,7 +71,7 @@ pub enum Notice {
         /// Whether the entries have different backends.
         differs: bool,
     },
-    /// The Ingress is a canary for a host that another Ingress serves.
+    /// The route is a canary for a host that another route serves.
     #[error("this canary {kind} gets no requests for host {host:?} because a tunnel cannot split traffic; {} {stable} serves that host", .stable.kind
     )]
     CanaryIgnored {
@@ -79,7 +79,7 @@ pub enum Notice {
         kind: &'static str,
         /// The host of the rule.
         host: String,
-        /// The oldest Ingress for the host that is not a canary.
+        /// The oldest route for the host that is not a canary.
         stable: OwnerKey,
     },
     /// An older Ingress has a different default backend for the same host.
@@ -136,7 +136,7 @@ pub enum Notice {
         /// The host of the rule.
         host: String,
     },
-    /// An older Ingress routes the host through another tunnel.
+    /// An older owner serves the host through another tunnel.
     #[error("the DNS record for host {host:?} points at tunnel {tunnel:?} because the older {} {winner} uses that host; traffic will not reach this {kind}", .winner.kind
     )]
     HostElsewhere {
@@ -144,9 +144,9 @@ pub enum Notice {
         kind: &'static str,
         /// The host of the rule.
         host: String,
-        /// The Ingress that determines the DNS record.
+        /// The owner that determines the DNS record.
         winner: OwnerKey,
-        /// The name of that Ingress's tunnel.
+        /// The name of that owner's tunnel.
         tunnel: String,
     },
     /// The host is too many levels below its zone for the zone's universal certificate.
@@ -164,7 +164,7 @@ pub enum Notice {
         "cannot configure the tunnel: it has rules that kflare did not create ({0}); use another tunnel, or set --adopt-tunnel-configuration, which deletes all rules that no {OWNER} declares, in every tunnel for {OWNERS}"
     )]
     ForeignRules(String),
-    /// The tunnel has rules for hosts that no Ingress here names, and a connector is serving them.
+    /// The tunnel has rules for hosts that no route here names, and a connector is serving them.
     #[error(
         "cannot configure the tunnel: a connected cloudflared, possibly of another cluster, serves hosts that no {OWNER} here names ({0}); give each cluster its own tunnel name, or set --adopt-tunnel-configuration, which takes those hosts offline"
     )]
@@ -202,17 +202,17 @@ pub enum Notice {
     HostNotAllowed {
         /// The host of the rule.
         host: String,
-        /// The Ingress that the host belongs to.
+        /// The route that the host belongs to.
         owner: OwnerKey,
     },
-    /// A host was added to an Ingress that is older than the one that already serves it, or a host below it.
+    /// A host was added to a route that is older than the one that already serves it, or a host below it.
     #[error("host {host:?} is not served because this older {kind} would take over from {} {other}; put the host into a new {kind}", .other.kind)]
     HostAddedTooLate {
         /// The kind of the owner that gets the notice.
         kind: &'static str,
         /// The host of the rule.
         host: String,
-        /// An Ingress of another namespace that would lose a host.
+        /// A route of another namespace that would lose a host.
         other: OwnerKey,
     },
     /// The host is outside the domains that kflare serves.
@@ -241,10 +241,10 @@ pub enum Notice {
         /// Cloudflare's error message.
         why: String,
     },
-    /// The Ingress is being deleted, but this annotation or flag forbids writes.
+    /// The route is being deleted, but this annotation or flag forbids writes.
     #[error("the deletion waits, and the hosts stay public, because {0} forbids writes; remove it to delete the tunnel rules and DNS records, after setting annotation {key} to \"retain\" if the CNAMEs should stay", key = names::DELETION_POLICY)]
     DeletionFrozen(String),
-    /// The Ingress is being deleted or released, but kflare cannot remove what still serves it.
+    /// The route is being deleted or released, but kflare cannot remove what still serves it.
     #[error("the finalizer stays because {0}; to leave everything in Cloudflare instead, set annotation {key} to \"retain\"", key = names::DELETION_POLICY)]
     StillPublic(String),
     /// Cloudflare does not proxy the zone of a host.
@@ -255,7 +255,7 @@ pub enum Notice {
         "host {0:?} stays on its previous tunnel until a cloudflared connects to the new one; start cloudflared, or change the class back"
     )]
     MoveWaits(String),
-    /// The Ingress was served, but its class is no longer one that kflare serves. Has its kind and the fields to check.
+    /// The route was served, but its class is no longer one that kflare serves. Has its kind and the fields to check.
     #[error(
         "kflare no longer serves this {0}'s class and has removed its tunnel rules and DNS records; if this is unintended, check {1}"
     )]
@@ -269,12 +269,12 @@ pub enum Notice {
     /// The tunnel's connector has no available Pod.
     #[error("{0}")]
     ConnectorUnavailable(String),
-    /// The tunnel rules and DNS records of the Ingress are up to date.
+    /// The tunnel rules and DNS records of the route are up to date.
     #[error("Tunnel rules and DNS records are up to date")]
     Synced,
 }
 
-/// On a Gateway, the adoption policy would also replace the records of all other routes.
+/// On a Gateway, the adoption policy would also replace the records of all other HTTPRoutes.
 fn how_to_adopt(kind: &str) -> String {
     match kind == GATEWAY_KIND {
         true => format!("add the host to annotation {}", names::gateway::ADOPT_HOSTS),

@@ -117,7 +117,7 @@ impl Path {
         if is_root { "/" } else { &self.text }
     }
 
-    /// The inverse of [`Self::expression`], used to sort a live rule whose Ingress is not available. An expression that
+    /// The inverse of [`Self::expression`], used to sort a live rule whose route is not available. An expression that
     /// kflare did not generate, such as a path from STRRL's ingress controller, is treated as a regular expression.
     #[must_use]
     pub fn of_expression(expression: Option<&str>) -> Self {

@@ -38,12 +38,12 @@ pub(crate) fn warn(metadata: &mut Meta, text: String) {
     metadata.annotations.insert(format!("{WARNING}{number}"), text);
 }
 
-/// Whether the annotations of an Ingress keep its rules and records as they are.
+/// Whether the annotations of a route keep its rules and records as they are.
 pub(crate) fn is_frozen<'a>(annotation: impl Fn(&'static str) -> Option<&'a str>) -> bool {
     annotation(names::PAUSED) == Some("true") || policy::forbids_writes(annotation(names::MANAGEMENT_POLICY))
 }
 
-/// Whether an Ingress has a management policy that forbids writes.
+/// Whether a route has a management policy that forbids writes.
 pub(crate) fn is_observed(owner: &Resource) -> bool {
     policy::forbids_writes(owner.annotation(names::MANAGEMENT_POLICY))
 }

@@ -1,4 +1,4 @@
-//! Defines the live and desired DNS records of Ingress hosts, and the writes that can be applied to them.
+//! Defines the live and desired DNS records of route hosts, and the writes that can be applied to them.
 //!
 //! An update or deletion cannot be constructed without a [`Proof`] that kflare may modify the record.
 
@@ -16,7 +16,7 @@ pub fn tunnel_target(id: &str) -> String {
     format!("{}.{TUNNEL_DOMAIN}", id.to_ascii_lowercase())
 }
 
-/// The comment and tags that an Ingress sets for the DNS records of its hosts.
+/// The comment and tags that a route sets for the DNS records of its hosts.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct RecordAttributes {
     /// The comment, which replaces the one from the comment template.
@@ -51,7 +51,7 @@ pub struct LiveRecord {
     pub comment: String,
     /// The tags, each as `name:value`.
     pub tags: BTreeSet<String>,
-    /// Whether a DNSRecord resource manages this record. If so, it is never modified for an Ingress.
+    /// Whether a DNSRecord resource manages this record. If so, it is never modified for a route.
     pub is_claimed: bool,
 }
 

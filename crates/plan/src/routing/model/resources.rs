@@ -1,4 +1,4 @@
-//! Defines what the Ingress controller reads about kflare's own resources, such as Tunnels and DNSRecords.
+//! Defines what routing reads about kflare's own resources, such as Tunnels and DNSRecords.
 
 use std::collections::BTreeMap;
 

@@ -41,7 +41,7 @@ pub enum Role {
 }
 
 impl Watched {
-    /// Whether its objects affect many owners, and so are part of the [`Topology`].
+    /// Whether its objects affect many owners, and so are part of the `source::Topology`.
     #[must_use]
     pub const fn is_shared(self) -> bool {
         matches!(self.role, Role::Parent | Role::Class)
@@ -87,7 +87,7 @@ impl From<Selection> for Assignment {
 pub struct WatchScope {
     /// The watched namespaces. Empty means all.
     pub namespaces: BTreeSet<String>,
-    /// Whether a label selector may hide Tunnels. It does not apply to Ingresses.
+    /// Whether a label selector may hide Tunnels. It does not apply to routes.
     pub has_selector: bool,
 }
 

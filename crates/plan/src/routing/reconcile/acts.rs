@@ -1,4 +1,4 @@
-//! Converts planned changes to tunnel rules, DNS records and Ingresses into [`Act`]s.
+//! Converts planned changes to tunnel rules, DNS records and routes into [`Act`]s.
 //!
 //! Each `Act` holds the exact API request and the proof that the write is allowed.
 
@@ -171,7 +171,7 @@ pub(crate) fn create_tunnel(gateway: &MemberId, manifest: Value) -> Act {
 }
 
 /// Annotates a Tunnel resource with the ID of the Cloudflare tunnel whose whole configuration kflare manages for
-/// Ingresses. `None` removes the annotation. The patch includes the UID, so it fails if the Tunnel has been recreated.
+/// routes. `None` removes the annotation. The patch includes the UID, so it fails if the Tunnel has been recreated.
 #[must_use]
 pub fn taken(member: &MemberId, object: &Resource, tunnel: Option<&str>) -> Act {
     let annotations = json!({ TUNNEL_TAKEN: tunnel });

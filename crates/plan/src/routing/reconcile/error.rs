@@ -1,4 +1,4 @@
-//! Turns a failed call into the message for the affected Ingresses and the time of the retry.
+//! Turns a failed call into the message for the affected routes and the time of the retry.
 
 use std::time::Duration;
 
@@ -83,7 +83,7 @@ impl ReconcileError {
             || matches!(self.class, Some(ErrorClass::Unauthorized | ErrorClass::Forbidden))
     }
 
-    /// The warning to publish on affected Ingresses.
+    /// The warning to publish on affected routes.
     pub(super) fn notice(&self) -> Notice {
         Notice::NotWritten(format!("{}; will retry", self.message))
     }

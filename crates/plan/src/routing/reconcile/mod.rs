@@ -1,9 +1,9 @@
-//! Decides every step of an Ingress reconcile: what to read, what to send, and what to report.
+//! Decides every step of a routing reconcile: what to read, what to send, and what to report.
 //!
 //! # Flow
 //! The operator calls [`Reconcile::decide`] and performs the [`NextStep`] that it returns. It passes the answer to a read to
 //! [`Answers::fold`] and the outcome of a write to [`Reconcile::absorb`], then decides again. [`Reconcile::report`] ends
-//! the reconcile. Each call updates the [`Index`] and collects its [`Effects`], including the units to queue.
+//! the reconcile. Each call updates the `Index` and collects its [`Effects`], including the units to queue.
 //!
 //! | Unit | One per | Module | Job |
 //! |---|---|---|---|
@@ -57,7 +57,7 @@ use crate::limits::{CREATE_COMPLETES_WITHIN, PREDECESSOR_RECHECK, READS_MAY_LAG}
 use crate::model::unit::Projection;
 use crate::{Act, MemberId, NextCheck, Outcome, Request};
 
-/// One reconcile of a unit of the Ingress controller, other than a connector.
+/// One reconcile of a routing unit, other than a connector.
 pub struct Reconcile {
     /// The answers to its reads so far.
     pub observed: Answers,

@@ -1,4 +1,4 @@
-//! Defines the reads of an Ingress reconcile, and holds their answers.
+//! Defines the reads of a routing reconcile, and holds their answers.
 //!
 //! Each accessor returns the answer, the read to perform first, or the error that ends the reconcile. A failed read is
 //! therefore never mistaken for an absent object.
@@ -83,9 +83,9 @@ pub enum ClusterQuery {
     Lease,
     /// The ID of the tunnel whose token is in the connector Secret or Deployment of STRRL's ingress controller.
     StrrlTunnel,
-    /// Whether uncached lists of Ingresses and IngressClasses match the cache as it was at this change counter.
+    /// Whether uncached lists of routes and classes match the cache as it was at this change counter.
     IsCacheCurrent(u64),
-    /// The `managedFields` of the Ingress being reconciled.
+    /// The `managedFields` of the owner being reconciled.
     ManagedFields,
     /// Whether this Secret exists and holds a certificate and its key. Null if kflare may not read it.
     HasCertificate(kinds::Key),

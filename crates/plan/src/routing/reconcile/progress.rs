@@ -1,4 +1,4 @@
-//! Derives the progress of one Ingress from the latest reconciles of its tunnel and zones: whether its rules and
+//! Derives the progress of one route from the latest reconciles of its tunnel and zones: whether its rules and
 //! records are written or removed, and which warnings apply.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -72,7 +72,7 @@ impl Index {
             && self.records.values().all(|seen| seen.frozen.is_disjoint(hosts))
     }
 
-    /// Whether `notices` show that older Ingresses keep all of these hosts on the tunnel `source`.
+    /// Whether `notices` show that older routes keep all of these hosts on the tunnel `source`.
     pub(super) fn is_kept_at(
         &self,
         source: &TunnelSource,
@@ -89,7 +89,7 @@ impl Index {
     }
 
     /// Whether an in-flight write may still create ownership TXT records for these hosts. If one appeared after the
-    /// Ingress was deleted, the retained CNAME would be cleaned up with it.
+    /// route was deleted, the retained CNAME would be cleaned up with it.
     pub(super) fn may_have_unlisted_owner_records(&self, hosts: &BTreeSet<String>) -> bool {
         let holds = |id| {
             self.zone(id).is_some_and(|(_, facts)| hosts.iter().any(|host| is_below(host, &facts.zone.name)))
@@ -97,7 +97,7 @@ impl Index {
         self.records.iter().any(|(id, seen)| (seen.may_inherit_a_write || self.may_land(id)) && holds(id))
     }
 
-    /// Warnings for the hosts whose records Cloudflare refused to delete. They do not block other Ingresses.
+    /// Warnings for the hosts whose records Cloudflare refused to delete. They do not block other routes.
     pub(super) fn not_removed(&self, hosts: &BTreeSet<String>) -> impl Iterator<Item = Notice> {
         let refused = self.records.values().flat_map(|seen| &seen.not_removed);
         refused
@@ -120,7 +120,7 @@ impl Index {
         zones.iter().filter(|facts| holds(&facts.zone.name)).all(|facts| looked_at(&facts.zone.id))
     }
 
-    /// All notices for an Ingress.
+    /// All notices for a route.
     pub(super) fn notices(
         &self,
         view: &RoutingView,
@@ -130,12 +130,12 @@ impl Index {
     ) -> Vec<Notice> {
         let served = served.filter(|_| !one.is_held());
         let mut seen = served.map(|served| self.sync_notices(view, served, one, since)).unwrap_or_default();
-        // An Ingress that is being deleted gets only the sync errors that block its deletion.
+        // A route that is being deleted gets only the sync errors that block its deletion.
         seen.retain(|notice| one.standing != OwnerState::Going || matches!(notice, Notice::NotWritten(_)));
         one.notices.iter().cloned().chain(seen).collect()
     }
 
-    /// The notices for an Ingress from the reconciles of its tunnel and zones.
+    /// The notices for a route from the reconciles of its tunnel and zones.
     fn sync_notices(
         &self,
         view: &RoutingView,

@@ -1,6 +1,6 @@
-//! Finds what would still serve an Ingress after its finalizer is removed, in a tunnel that kflare may not write.
+//! Finds what would still serve a route after its finalizer is removed, in a tunnel that kflare may not write.
 //!
-//! No other reconcile tracks such a tunnel's rules and records, so they are read here, and only for a leaving Ingress.
+//! No other reconcile tracks such a tunnel's rules and records, so they are read here, and only for a leaving route.
 
 use kinds::Resource;
 use kinds::hooks::domain_name::is_below;
@@ -33,7 +33,7 @@ fn refused(served: &ManagedTunnel) -> Option<(&TunnelName, &String)> {
     served.tunnel.as_ref().zip(served.account.as_ref()).filter(|_| is_refused)
 }
 
-/// Returns the reason why the finalizer must stay, if there is one. `view` holds only this Ingress.
+/// Returns the reason why the finalizer must stay, if there is one. `view` holds only this route.
 pub(super) fn find(
     from: &RouteSource,
     object: &Resource,

@@ -47,7 +47,7 @@ pub(super) fn yield_to_resource(
 }
 
 /// Returns the proof that kflare owns the tunnel. Otherwise takes the tunnel if its `rules` are only a catch-all rule,
-/// adoption is enabled, STRRL's connector in this cluster runs it, or the registry or its DNS records show that Ingresses
+/// adoption is enabled, STRRL's connector in this cluster runs it, or the registry or its DNS records show that routes
 /// used it.
 pub(super) fn owned(
     (source, id, is_registered): (&TunnelSource, &str, bool),

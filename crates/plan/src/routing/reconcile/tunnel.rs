@@ -1,7 +1,7 @@
-//! Prepares a tunnel for use by Ingresses, and queues the reconciles of its zones, rules and connector.
+//! Prepares a tunnel for use by routes, and queues the reconciles of its zones, rules and connector.
 //!
 //! The default tunnel is found by name or created here. A Tunnel resource is created by its own reconcile, so this
-//! module only starts using it, and releases it once no IngressClass references it and its rules and records are
+//! module only starts using it, and releases it once no class references it and its rules and records are
 //! removed.
 
 use std::collections::BTreeSet;

@@ -19,7 +19,7 @@ use crate::{Event, MemberId, NextCheck, Outcome};
 
 /// The state that a reconcile decides from, other than its own reads.
 pub struct UnitContext<'a> {
-    /// The state of the Ingress controller.
+    /// The state of routing.
     pub index: &'a mut Index,
     /// The cached resources.
     pub resources: &'a dyn Resources,
@@ -64,12 +64,12 @@ pub(super) trait Unit: Send {
         Ok(())
     }
 
-    /// See [`Reconcile::detach`].
+    /// See `Reconcile::detach`.
     fn detach(&mut self, _: &mut UnitContext<'_>) -> Option<MemberId> {
         None
     }
 
-    /// Stores the result for the reconciles of Ingresses. May replace it.
+    /// Stores the result for the reconciles of routes. May replace it.
     fn report(&mut self, _: &mut Result<NextCheck, ReconcileError>, _: &mut UnitContext<'_>) {}
 }
 
@@ -105,7 +105,7 @@ impl UnitContext<'_> {
         if waits { end(NextCheck::After(CATCH_UP_DELAY, Class::User)) } else { Ok(()) }
     }
 
-    /// Ends the reconcile unless a removal that no Ingress asked for may proceed. `at` is the change counter of the
+    /// Ends the reconcile unless a removal that no route asked for may proceed. `at` is the change counter of the
     /// snapshot.
     pub(super) fn confirm(&mut self, removal: Option<&Removal>, at: u64, seen: &Answers) -> Flow<()> {
         // A preview works only from the objects that it was given, and a delay would not change its result.
@@ -121,10 +121,10 @@ impl UnitContext<'_> {
     }
 
     /// Whether this tunnel is no longer managed, or a running reconcile of its Tunnel may be deleting it. That
-    /// reconcile may have checked for Ingresses before the current ones appeared. Any later one sees them and waits.
+    /// reconcile may have checked for routes before the current ones appeared. Any later one sees them and waits.
     pub(super) fn may_be_deleting(&self, tunnel: &str) -> bool {
         match self.index.source_of(tunnel) {
-            // In a preview, all Ingresses are known from the start.
+            // In a preview, all routes are known from the start.
             _ if self.index.is_preview() => false,
             Some(TunnelSource::Tunnel(key)) => {
                 let member = MemberId { kind: PARAMETERS_KIND, key: key.clone() };

@@ -1,4 +1,4 @@
-//! Lists the zones of a Cloudflare account, so that each Ingress host can be matched to its zone.
+//! Lists the zones of a Cloudflare account, so that each host of a route can be matched to its zone.
 
 use cf_api::budget::Class;
 use kinds::hooks::domain_name::canonical;
@@ -68,7 +68,7 @@ impl Unit for Zones {
             }
             index.wake_owners(view.exposed.iter().map(|one| one.exposed.owner.key.clone()), wakes);
         }
-        // The warning about an inactive zone waits for a list that is newer than the Ingress.
+        // The warning about an inactive zone waits for a list that is newer than the route.
         let inactive = view.exposed.iter().filter(|_| is_newer).map(|one| &one.exposed);
         let inactive =
             inactive.filter(|one| one.named_hosts().any(|host| index.inactive_zone(account, host).is_some()));
@@ -88,7 +88,7 @@ impl Unit for Zones {
     }
 
     fn report(&mut self, done: &mut Result<NextCheck, ReconcileError>, cx: &mut UnitContext<'_>) {
-        // If an earlier list is cached, records can still be written, so Ingresses get no warning.
+        // If an earlier list is cached, records can still be written, so routes get no warning.
         if let Err(error) = done
             && error.again != NextCheck::Wait
             && !cx.index.zones.contains_key(&self.account)

@@ -294,7 +294,7 @@ fn known_with_strrl_prefix() -> impl Iterator<Item = &'static str> + Clone {
     std::iter::once(key::STRRL_PREFIX).chain(known())
 }
 
-/// Whether the deletion policy keeps the CNAMEs when the Ingress is deleted. An invalid policy is an error, so that a
+/// Whether the deletion policy keeps the CNAMEs when the route is deleted. An invalid policy is an error, so that a
 /// typo never deletes records.
 pub(super) fn retains(metadata: &Meta) -> Result<bool, AnnotationError> {
     Ok(policy(metadata, names::DELETION_POLICY, ["retain", "delete"])? == Some(true))

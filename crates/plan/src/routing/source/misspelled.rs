@@ -20,7 +20,7 @@ const SETTINGS: [(&str, Option<&str>, &[&str]); 4] = [
 /// Corrects the mistakes in an owner's own metadata.
 pub(super) fn correct(metadata: &mut Meta, deletion_guards: bool) {
     access::note_mistake(metadata);
-    // An invalid value of the deletion policy already holds the Ingress.
+    // An invalid value of the deletion policy already holds the route.
     let is_invalid = |one: &Attempt| one.field == "annotation" && one.key == DELETION_POLICY;
     let attempts: Vec<Attempt> = protective::attempts(metadata).filter(|one| !is_invalid(one)).collect();
     for attempt in attempts.iter().filter(|attempt| attempt.field == "annotation") {

@@ -1,7 +1,7 @@
-//! Attributes live rules to Ingresses where their manifests cannot.
+//! Attributes live rules to owners where their manifests cannot.
 //!
-//! A held Ingress keeps the rules that lead to its namespace, but not those that kflare wrote for another Ingress. An
-//! Ingress outside `--watch-namespaces` cannot be read at all, so a held placeholder keeps its rules.
+//! A held owner keeps the rules that lead to its namespace, but not those that kflare wrote for another owner. An
+//! owner outside `--watch-namespaces` cannot be read at all, so a held placeholder keeps its rules.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -22,7 +22,7 @@ pub(crate) fn id(rule: &LiveRule<'_>) -> RuleId {
     (rule.host.map(str::to_owned), rule.path.map(str::to_owned), rule.service.to_owned())
 }
 
-/// Whether the rule is known to belong to this Ingress, or known not to.
+/// Whether the rule is known to belong to this owner, or known not to.
 pub(crate) fn is_of(rule: &LiveRule<'_>, exposed: &Exposed) -> Option<bool> {
     let is_its = *exposed.known_rules.as_ref()?.get(&id(rule))?;
     let declares_it = exposed.named().iter().any(|one| rule.is_by(one) && one.service == rule.service);

@@ -1,7 +1,7 @@
-//! Describes the changes to the tunnels that serve Ingresses: their rules, and the creation of the default tunnel.
+//! Describes the changes to the tunnels that serve routes: their rules, and the creation of the default tunnel.
 //!
 //! Cloudflare replaces all rules of a tunnel in one request. That request gets one record per host whose rules differ,
-//! so that each change can be found by hostname and attributed to an Ingress.
+//! so that each change can be found by hostname and attributed to a route.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -35,9 +35,9 @@ pub(crate) struct TunnelState<'a> {
     pub(crate) synced: Option<&'a [Rule]>,
     /// Whether this process took ownership of the tunnel, so that its first write replaces another writer's rules.
     pub(crate) is_newly_owned: bool,
-    /// The Ingresses that use the tunnel, including those being deleted.
+    /// The routes that use the tunnel, including those being deleted.
     pub(crate) exposed: &'a [Arc<Exposed>],
-    /// Returns whether an Ingress is deleted or being deleted.
+    /// Returns whether a route is deleted or being deleted.
     pub(crate) is_deleted: &'a dyn Fn(&OwnerKey) -> bool,
 }
 
@@ -110,11 +110,11 @@ pub(crate) fn creation(name: &str, existed: bool, outcome: &Outcome) -> Vec<Chan
     confirmation(outcome).map(record).into_iter().collect()
 }
 
-/// The normalized rules of one host in match order, each with the Ingress that it belongs to, if known.
+/// The normalized rules of one host in match order, each with the route that it belongs to, if known.
 type Rules<'s, 'r> = &'s [(Value, Option<&'r OwnerKey>)];
 
 impl<'a> TunnelState<'a> {
-    /// Returns the Ingress that is responsible for the change to a host's rules, and its cause.
+    /// Returns the route that is responsible for the change to a host's rules, and its cause.
     fn cause(
         &self,
         host: &str,
@@ -137,7 +137,7 @@ impl<'a> TunnelState<'a> {
     }
 }
 
-/// Returns the Ingress of the first rule that `other` lacks.
+/// Returns the route of the first rule that `other` lacks.
 fn owner_of_extra<'r>(rules: Rules<'_, 'r>, other: Rules<'_, '_>) -> Option<&'r OwnerKey> {
     rules
         .iter()

@@ -27,13 +27,13 @@ pub(crate) fn is_guard(rule: &LiveRule<'_>) -> bool {
     matches!(rule.path, Some(EXPRESSION | EMPTY_SEGMENTS)) && rule.service == BAD_REQUEST
 }
 
-/// Whether an Ingress has turned the guard off.
+/// Whether a route has turned the guard off.
 pub(crate) fn are_allowed(exposed: &Exposed) -> bool {
     exposed.options.as_ref().is_some_and(|options| options.allows_dot_segments)
 }
 
 /// Returns the guards of the hosts that route by path, with `None` for the rules without a host. A kept rule keeps its
-/// `live` guards but gets no new one, because a paused Ingress must cause no write.
+/// `live` guards but gets no new one, because a paused route must cause no write.
 pub(crate) fn guarded<'a>(
     rules: &'a [Candidate],
     has_last: bool,

@@ -46,9 +46,9 @@ impl<'a> Coverage<'a> {
     }
 }
 
-/// Returns the hosts that need a guard after `rules`, given the Ingress that owns the last rule.
+/// Returns the hosts that need a guard after `rules`, given the owner of the last rule.
 ///
-/// A held or `rejected` Ingress gets no new rules, so its host is not taken away from a live rule that serves it now,
+/// A held or `rejected` owner gets no new rules, so its host is not taken away from a live rule that serves it now,
 /// and the last rule gets no requests for it that it does not get now.
 pub(crate) fn guards<'a>(
     rules: &'a [Candidate],

@@ -1,4 +1,4 @@
-//! Keeps the old route of an Ingress working while its host is renamed or moved to another tunnel (make before break).
+//! Keeps the old route of an owner working while its host is renamed or moved to another tunnel (make before break).
 //!
 //! Tunnel rules and DNS records are written by separate API calls, any of which may fail. This module determines which
 //! old rules and records must be kept until the new ones are in place. The old routes are read from the live tunnel
@@ -21,11 +21,11 @@ use crate::routing::model::record::{LiveRecord, tunnel_target};
 /// The rules of one tunnel that have a host, keyed by host and path.
 pub type Routes = BTreeMap<Url, Route>;
 
-/// The origin of a rule and the Ingress that owns it.
+/// The origin of a rule and its owner.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Route {
     service: String,
-    /// `None` if this process has never seen an Ingress declare the rule.
+    /// `None` if this process has never seen an owner declare the rule.
     pub(crate) owner: Option<OwnerKey>,
 }
 
@@ -35,7 +35,7 @@ pub type Tunnels<'a> = BTreeMap<&'a str, Option<&'a Routes>>;
 /// The rules of a tunnel that are kept until a handover completes.
 pub type RetainedRules = BTreeMap<Url, RetainReason>;
 
-/// A host and path that an Ingress declares but that is not yet reachable through the desired tunnel.
+/// A host and path that an owner declares but that is not yet reachable through the desired tunnel.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PendingHost {
     /// The hostname, in lower case.
@@ -44,11 +44,11 @@ pub struct PendingHost {
     path: Option<String>,
     /// The ID of the desired tunnel. `None` while that tunnel does not exist or kflare does not own it.
     pub tunnel: Option<String>,
-    /// The ID of a different tunnel through which an older Ingress serves the host.
+    /// The ID of a different tunnel through which an older owner serves the host.
     lost_to: Option<String>,
-    /// The Ingress that declares the host.
+    /// The owner that declares the host.
     pub owner: Owner,
-    /// The hostname in the Ingress status. It refers to the old tunnel until the handover completes.
+    /// The hostname in the owner's status. It refers to the old tunnel until the handover completes.
     address: Option<String>,
 }
 
@@ -68,8 +68,8 @@ impl PendingHost {
         routes.is_some_and(|routes| routes.contains_key(&self.url()))
     }
 
-    /// Whether a route in `tunnel` belongs to this host's Ingress. After a restart the route's owner is unknown, so
-    /// this checks whether the Ingress was last served through that tunnel.
+    /// Whether a route in `tunnel` belongs to this host's owner. After a restart the route's owner is unknown, so
+    /// this checks whether the owner was last served through that tunnel.
     fn owns(&self, tunnel: &str, route: &Route) -> bool {
         let was_served_through = || self.address == Some(tunnel_target(tunnel));
         route.owner.as_ref().map_or_else(was_served_through, |owner| *owner == self.owner.key)
@@ -81,7 +81,7 @@ impl PendingHost {
 pub struct RetainReason {
     /// The host and path that replace the rule.
     pub until: PendingHost,
-    /// Whether an Ingress still declares the rule's host and path. If none does, the rule is kept for at most
+    /// Whether an owner still declares the rule's host and path. If none does, the rule is kept for at most
     /// [`HANDOVER_MAX`](crate::limits::HANDOVER_MAX).
     pub is_wanted: bool,
     /// The expressions that the rule is narrowed to if only part of its path is still declared. Empty if the rule is
@@ -122,13 +122,13 @@ pub struct Handover {
     by_url: BTreeMap<Url, Vec<(PendingHost, String)>>,
     /// The pending hosts by origin service, which a rename does not change, and then by path.
     by_service: BTreeMap<String, BTreeMap<Option<String>, Vec<PendingHost>>>,
-    /// The hosts and paths that any Ingress declares. These have not been renamed.
+    /// The hosts and paths that any owner declares. These have not been renamed.
     named: BTreeSet<Url>,
-    /// The hosts of Ingresses that kflare no longer serves. These have not been renamed either.
+    /// The hosts of owners that kflare no longer serves. These have not been renamed either.
     released: BTreeSet<String>,
 }
 
-/// A host whose CNAME is about to be switched to another tunnel, or deleted because no Ingress lists it.
+/// A host whose CNAME is about to be switched to another tunnel, or deleted because no owner lists it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LeavingHost {
     /// The hostname, in lower case.
@@ -201,9 +201,9 @@ fn url(exposure: &Exposure) -> Option<Url> {
 }
 
 impl Handover {
-    /// Collects the pending hosts of `all` Ingresses, each paired with its tunnel if kflare can write to that tunnel.
+    /// Collects the pending hosts of `all` owners, each paired with its tunnel if kflare can write to that tunnel.
     ///
-    /// `released` holds the hosts of Ingresses that kflare no longer serves. `has_arrived(host, tunnel_id)` returns
+    /// `released` holds the hosts of owners that kflare no longer serves. `has_arrived(host, tunnel_id)` returns
     /// whether the host's handover to that tunnel is complete.
     #[must_use]
     pub fn new(
@@ -244,7 +244,7 @@ impl Handover {
     }
 
     fn add(&mut self, arrival: PendingHost, service: &str) {
-        // Do not keep an old hostname for a new one that an older Ingress holds through another tunnel.
+        // Do not keep an old hostname for a new one that an older owner holds through another tunnel.
         if arrival.lost_to.is_none() {
             let paths = self.by_service.entry(service.to_owned()).or_default();
             paths.entry(arrival.path.clone()).or_default().push(arrival.clone());
@@ -296,8 +296,8 @@ impl Handover {
         needed.map(|(url, stay)| (url.clone(), stay.clone().unsplit())).collect()
     }
 
-    /// Keeps a route whose host and path move to another tunnel. The pending Ingress must own the route or use the same
-    /// service, so that it cannot keep open a route that another Ingress has removed.
+    /// Keeps a route whose host and path move to another tunnel. The pending host must have the same owner or
+    /// service, so that it cannot keep open a route that another owner has removed.
     fn moved(&self, tunnel: &str, url: &Url, route: &Route) -> Option<RetainReason> {
         let (until, _) = self.by_url.get(url)?.iter().find(|(arrival, service)| {
             (*service == route.service || arrival.owns(tunnel, route)) && arrival.may_route_through(tunnel)
@@ -305,7 +305,7 @@ impl Handover {
         Some(RetainReason::whole(until, true))
     }
 
-    /// Keeps a route whose Ingress moves to another tunnel and changes its paths for the same service. Only the overlap
+    /// Keeps a route whose owner moves to another tunnel and changes its paths for the same service. Only the overlap
     /// of the old and new paths is kept. If the overlap cannot be computed, the whole route is kept.
     fn moved_with_another_path(
         &self,
@@ -321,7 +321,7 @@ impl Handover {
             *service == route.service && is_its && arrival.may_route_through(tunnel)
         });
         let (its, old): (Vec<&PendingHost>, _) = (its.map(|(arrival, _)| arrival).collect(), path.as_deref());
-        // A host that lost to an older Ingress may be pending forever, which is too long to keep a path that may have
+        // A host that lost to an older owner may be pending forever, which is too long to keep a path that may have
         // been removed.
         let needs_it_whole = |new: &&&PendingHost| {
             covers(new.path.as_deref(), old)
@@ -333,7 +333,7 @@ impl Handover {
             .or_else(|| RetainReason::within(old, &its, true))
     }
 
-    /// Keeps the route of an old hostname until a new hostname of the same Ingress is reachable. After a restart the
+    /// Keeps the route of an old hostname until a new hostname of the same owner is reachable. After a restart the
     /// owner is unknown, so any pending host with the same service qualifies. One that was served through this tunnel
     /// and has no rule in it yet is preferred.
     fn renamed(&self, tunnel: &str, url: &Url, route: &Route, routes: &Routes) -> Option<RetainReason> {
@@ -348,7 +348,7 @@ impl Handover {
         }
     }
 
-    /// Finds the pending host that replaces a route: the same path under another hostname. If no Ingress lists the old
+    /// Finds the pending host that replaces a route: the same path under another hostname. If no owner lists the old
     /// hostname any more, new paths qualify too, because one edit may have changed both host and path.
     fn successor(
         &self,
@@ -378,7 +378,7 @@ impl Handover {
     }
 
     /// Returns the hosts whose DNS records must not change yet: moving hosts whose rules are not yet in the new tunnel,
-    /// and the old names of renamed hosts that no other Ingress lists.
+    /// and the old names of renamed hosts that no other owner lists.
     #[must_use]
     pub fn frozen(&self, tunnels: &Tunnels<'_>, desired_hosts: &DesiredHosts) -> BTreeSet<String> {
         let waits = |((host, _), stay): &(Url, RetainReason)| match stay.is_wanted {

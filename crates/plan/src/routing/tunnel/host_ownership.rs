@@ -1,6 +1,6 @@
 //! Decides which namespaces may use a host, for `--host-ownership`.
 //!
-//! The oldest Ingress decides. An old Ingress can be edited, though, so one that adds a host may not take it from a
+//! The oldest route decides. An old route can be edited, though, so one that adds a host may not take it from a
 //! namespace that is already being served.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -20,11 +20,11 @@ use crate::routing::model::host::covering;
 use crate::routing::model::notice::Notice;
 use crate::routing::source::DEFAULT_SOURCE;
 
-/// The hosts that a tunnel serves, each with an Ingress that it serves there.
+/// The hosts that a tunnel serves, each with a route that it serves there.
 pub(crate) type Served = BTreeSet<(String, OwnerKey)>;
 
-/// Removes from each Ingress the hosts that belong to another namespace, with a warning for each. `grants` has the value of
-/// `kflare.dev/allowed-namespaces` for the Ingresses that set it.
+/// Removes from each route the hosts that belong to another namespace, with a warning for each. `grants` has the value of
+/// `kflare.dev/allowed-namespaces` for the routes that set it.
 pub(crate) fn restrict(all: &mut [&mut Exposed], grants: &BTreeMap<OwnerKey, String>, tunnels: &[&Served]) {
     let mut claims = Vec::new();
     for exposed in all.iter().filter(|exposed| exposed.standing != OwnerState::Going) {
@@ -48,7 +48,7 @@ pub(crate) fn restrict(all: &mut [&mut Exposed], grants: &BTreeMap<OwnerKey, Str
     let mut granted: BTreeMap<(String, &str), Vec<&str>> = BTreeMap::new();
     let mut too_late: BTreeMap<(&OwnerKey, &str), &OwnerKey> = BTreeMap::new();
     for (rank, (is_new, created, key, host)) in claims.iter().enumerate() {
-        // Once it is served, the older Ingress would own the host and everything that it covers.
+        // Once it is served, the older route would own the host and everything that it covers.
         let is_ours =
             |host: &str| owner_of(host, &owners).is_some_and(|owner| owner.namespace == key.namespace);
         let mut served = claims.iter().take_while(|(is_other_new, ..)| *is_new && !is_other_new);
@@ -83,12 +83,12 @@ pub(crate) fn restrict(all: &mut [&mut Exposed], grants: &BTreeMap<OwnerKey, Str
     }
 }
 
-/// The first of the Ingresses that name a host or a wildcard above it.
+/// The first of the routes that name a host or a wildcard above it.
 fn owner_of<'k>(host: &str, owners: &BTreeMap<&str, (usize, &'k OwnerKey)>) -> Option<&'k OwnerKey> {
     covering(host).filter_map(|name| owners.get(&*name)).min().map(|(_, owner)| *owner)
 }
 
-/// Attributes the `live` rules to `all` Ingresses. Used after a restart, until the rules have been in sync.
+/// Attributes the `live` rules to `all` routes. Used after a restart, until the rules have been in sync.
 pub(crate) fn served_by_rules<'e>(
     live: &[Value],
     all: impl Iterator<Item = &'e Exposed>,
@@ -104,7 +104,7 @@ pub(crate) fn served_by_rules<'e>(
     {
         let Some((host, naming)) = rule.host.and_then(|host| naming.get_key_value(host)) else { continue };
         let oldest = || naming.iter().map(|one| &one.owner).min().map(|owner| &*owner.key.namespace);
-        // The origin of a route or Gateway need not be in its own namespace.
+        // The origin of an HTTPRoute or Gateway need not be in its own namespace.
         let is_origin_of = |one: &&&Exposed| {
             one.reach != Reach::Namespace
                 && one
@@ -121,7 +121,7 @@ pub(crate) fn served_by_rules<'e>(
         let mut its: Vec<_> =
             naming.iter().filter(|one| Some(&*one.owner.key.namespace) == namespace).collect();
         if host.starts_with("*.") {
-            // Of two Ingresses with the same rule, the older may have added it later to gain the hosts below it.
+            // Of two routes with the same rule, the older may have added it later to gain the hosts below it.
             let has_rule = |one: &Exposed| one.named().iter().any(|exposure| rule.is_by(exposure));
             its = its
                 .into_iter()
@@ -146,14 +146,14 @@ pub(crate) fn reserved<'l>(
     })
 }
 
-/// The hosts that a tunnel serves once its rules are in sync with these Ingresses.
+/// The hosts that a tunnel serves once its rules are in sync with these routes.
 pub(crate) fn served_by(all: &[Arc<Exposed>]) -> Served {
     let all = all.iter().filter(|one| one.standing != OwnerState::Going || one.is_elsewhere);
     all.flat_map(|one| one.named_hosts().map(|host| (host.to_owned(), one.claimant(host).key.clone())))
         .collect()
 }
 
-/// The warnings about hosts of other namespaces, each with its Ingress.
+/// The warnings about hosts of other namespaces, each with its route.
 pub(crate) fn notices(all: &[Arc<Exposed>]) -> impl Iterator<Item = (OwnerKey, Notice)> {
     all.iter().filter(|one| !one.is_elsewhere).flat_map(|one| {
         let denied = one.notices.iter().filter(|notice| notice.reason() == kinds::Reason::HostNotAllowed);

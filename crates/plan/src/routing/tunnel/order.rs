@@ -1,7 +1,7 @@
 //! Sorts the rules of a tunnel and resolves conflicts between rules with the same host and path.
 //!
 //! cloudflared uses the first rule that matches, so more specific rules come first. The order is total and does not
-//! depend on the order of the input. Rules are sorted by the Ingress path, not by the regular expression built from it.
+//! depend on the order of the input. Rules are sorted by the declared path, not by the regular expression built from it.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
@@ -59,7 +59,7 @@ pub(crate) struct Candidate {
     pub(crate) service: String,
     pub(crate) origin: Option<Value>,
     pub(crate) owner: Owner,
-    /// Whether it is a default backend, which loses to a declared path of any Ingress.
+    /// Whether it is a default backend, which loses to a declared path of any owner.
     pub(crate) is_default: bool,
     /// The unchanged live rule, if this candidate is a kept rule.
     pub(crate) kept: Option<Value>,
@@ -99,7 +99,7 @@ pub(crate) struct Shadowed {
 }
 
 /// Returns the winning candidates in match order, and the shadowed ones. Among candidates with the same host and
-/// expression, [`Precedence`] decides and then the oldest Ingress wins. Within one Ingress, the first in sort order wins.
+/// expression, [`Precedence`] decides and then the oldest owner wins. Within one owner, the first in sort order wins.
 pub(crate) fn settle(candidates: Vec<Candidate>) -> (Vec<Candidate>, Vec<Shadowed>) {
     let mut best: BTreeMap<(Option<String>, Option<String>), Candidate> = BTreeMap::new();
     let mut beaten = Vec::new();
@@ -107,7 +107,7 @@ pub(crate) fn settle(candidates: Vec<Candidate>) -> (Vec<Candidate>, Vec<Shadowe
         candidates.iter().filter(|one| one.precedence == Precedence::Https).map(requests).collect();
     for mut candidate in candidates {
         let key = requests(&candidate);
-        // Listeners decide only between routes.
+        // Listeners decide only between HTTPRoutes.
         if candidate.precedence == Precedence::Https
             || candidate.precedence == Precedence::Http && !https.contains(&key)
         {

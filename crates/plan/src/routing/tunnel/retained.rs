@@ -1,7 +1,7 @@
-//! Determines which live tunnel rules are kept even though no served Ingress declares them.
+//! Determines which live tunnel rules are kept even though no served owner declares them.
 //!
-//! A rule is kept if it routes to the namespace or ExternalName of a held Ingress, such as one that is paused or
-//! invalid. Rules are also kept during a handover, and for an Ingress whose new rules Cloudflare rejected. The last
+//! A rule is kept if it routes to the namespace or ExternalName of a held owner, such as one that is paused or
+//! invalid. Rules are also kept during a handover, and for an owner whose new rules Cloudflare rejected. The last
 //! valid rules are read from the live configuration, so they survive a restart.
 
 use std::sync::Arc;
@@ -21,8 +21,8 @@ use crate::routing::model::exposure::{
 };
 use crate::routing::model::path::Path;
 
-/// Whether the rule may belong to this Ingress. If the origins of a held Ingress are unknown, a rule to any hostname
-/// outside the cluster may belong to it, provided that the Ingress may list the rule's host.
+/// Whether the rule may belong to this owner. If the origins of a held owner are unknown, a rule to any hostname
+/// outside the cluster may belong to it, provided that the owner may list the rule's host.
 pub(super) fn may_be_of(rule: &LiveRule<'_>, exposed: &Exposed, cluster_domain: &str) -> bool {
     if exposed.is_held() && !exposed.may_keep(rule.host) {
         return false;
@@ -64,7 +64,7 @@ pub(super) fn may_be_of(rule: &LiveRule<'_>, exposed: &Exposed, cluster_domain: 
     }
 }
 
-/// Returns whether a rule leads to an Ingress that may not use its host. Such a rule is never kept.
+/// Returns whether a rule leads to an owner that may not use its host. Such a rule is never kept.
 fn denied<'a>(
     all: impl Iterator<Item = &'a Exposed>,
     cluster_domain: &'a str,
@@ -112,7 +112,7 @@ impl From<&DefaultBackend> for LastRule {
     }
 }
 
-/// Returns the live rules to keep for held Ingresses and for handovers.
+/// Returns the live rules to keep for held owners and for handovers.
 pub(crate) fn kept(
     live: &[Value],
     all: &[Arc<Exposed>],
@@ -146,13 +146,13 @@ pub(crate) fn kept(
             kept.rules.extend(handed_over(rule, all, staying));
             continue;
         };
-        // If the held Ingress declares this host and path, only an older Ingress can take the rule over.
+        // If the held owner declares this host and path, only an older owner can take the rule over.
         let is_named = names_it(holder);
         let mut others = all
             .iter()
             .filter(|one| !one.is_held() && (!is_named || !one.is_elsewhere && one.owner < holder.owner));
         // A rule of an earlier controller is ambiguous: `/` can be Exact or Prefix, and the last rule can be any default
-        // backend. So such a match does not take over a rule that the held Ingress itself would write.
+        // backend. So such a match does not take over a rule that the held owner itself would write.
         let stands_for_it = |one: &Exposed| names_it(one) && (!writes_it(holder) || writes_it(one));
         let is_anothers = others.any(|other| may_be_of(rule, other, cluster_domain) && stands_for_it(other));
         if is_anothers
@@ -190,12 +190,12 @@ fn succeeds(rule: &LiveRule<'_>, new: &Exposed, all: &[Arc<Exposed>]) -> bool {
         && all.iter().any(|old| old.standing == OwnerState::Going && !old.is_elsewhere && declares_it(old))
 }
 
-/// Returns the live rules to keep for Ingresses whose new rules Cloudflare `refused`, except rules that only `others`
+/// Returns the live rules to keep for owners whose new rules Cloudflare `refused`, except rules that only `others`
 /// declare.
 ///
-/// Unlike a held Ingress, such an Ingress never keeps a rule that another Ingress has removed, because `routes` records
+/// Unlike a held owner, such an owner never keeps a rule that another owner has removed, because `routes` records
 /// the owner of each rule. After a restart the owner is inferred from the host, unless the rule routes to another
-/// namespace or its service does not distinguish it from another Ingress with that host.
+/// namespace or its service does not distinguish it from another owner with that host.
 pub(crate) fn kept_for_rejected(
     live: &[Value],
     routes: &Routes,
@@ -226,7 +226,7 @@ pub(crate) fn kept_for_rejected(
             }
         });
         let its = owners.min_by_key(|one| !names_it(one))?;
-        // If this Ingress declares the host and path too, keep the rule. The conflict is resolved later by age.
+        // If this owner declares the host and path too, keep the rule. The conflict is resolved later by age.
         let is_free = names_it(its) || !others.iter().any(|one| names_it(one));
         let stays = is_free && !rule.is_last() && !is_guard(rule, &rules, [&**its]) && is_taken(rule);
         stays.then(|| candidate(rule, its.named(), &its.owner))
@@ -245,7 +245,7 @@ pub(crate) fn kept_for_rejected(
     Retained { rules, last }
 }
 
-/// Returns the rule, or its narrowed parts, if a handover keeps it. Hosts and paths that an Ingress of this tunnel
+/// Returns the rule, or its narrowed parts, if a handover keeps it. Hosts and paths that an owner of this tunnel
 /// declares are omitted.
 fn handed_over(rule: &LiveRule<'_>, all: &[Arc<Exposed>], staying: &RetainedRules) -> Vec<Candidate> {
     let Some(stay) = rule.url().and_then(|url| staying.get(&url)) else { return Vec::new() };

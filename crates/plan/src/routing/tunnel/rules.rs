@@ -1,4 +1,4 @@
-//! Assembles the ordered rule list of a tunnel from all its Ingresses, and compares it with the live configuration.
+//! Assembles the ordered rule list of a tunnel from all its routes, and compares it with the live configuration.
 //!
 //! Cloudflare replaces the whole list on each write, so kflare never writes a configuration that it could not read.
 
@@ -47,14 +47,14 @@ pub struct Rule {
 /// The reason why a rule is in the list.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Source {
-    /// This Ingress declares it.
+    /// This owner declares it.
     Declared(OwnerKey),
-    /// It is a live rule that is kept because this Ingress is held or its replacement is not reachable yet.
+    /// It is a live rule that is kept because this owner is held or its replacement is not reachable yet.
     Kept(OwnerKey),
     /// It stops unmatched paths of a host from falling through to a wildcard, a hostless rule or the last rule. With
     /// a path, it rejects `..` segments.
     Guard,
-    /// It is the catch-all rule, with the Ingress whose default backend it serves, if any.
+    /// It is the catch-all rule, with the owner whose default backend it serves, if any.
     Last(Option<OwnerKey>),
 }
 
@@ -63,11 +63,11 @@ pub enum Source {
 pub struct Assembled {
     /// The rules in match order. The last one is the catch-all rule.
     pub rules: Vec<Rule>,
-    /// The notices, each with the Ingress that it concerns.
+    /// The notices, each with the route that it concerns.
     pub notices: Vec<(OwnerKey, Notice)>,
-    /// The hosts of rules that are kept for a held Ingress or a handover.
+    /// The hosts of rules that are kept for a held route or a handover.
     pub kept_hosts: BTreeSet<String>,
-    /// The Ingresses that have nothing to serve.
+    /// The routes that have nothing to serve.
     pub(crate) empty: BTreeSet<OwnerKey>,
 }
 
@@ -88,7 +88,7 @@ pub enum Change {
 }
 
 impl Assembled {
-    /// Returns the Ingresses that got no rule at all, because all their rules are skipped, older Ingresses hold all
+    /// Returns the routes that got no rule at all, because all their rules are skipped, older routes hold all
     /// their hosts and paths, or the tunnel has no room.
     #[must_use]
     pub fn outdone(&self) -> BTreeSet<OwnerKey> {
@@ -98,7 +98,7 @@ impl Assembled {
     }
 }
 
-/// Assembles the desired rules from `all` Ingresses, the `live` rules, and the rules `staying` for a handover.
+/// Assembles the desired rules from `all` routes, the `live` rules, and the rules `staying` for a handover.
 #[must_use]
 pub fn assemble(
     all: &[Arc<Exposed>],
@@ -135,7 +135,7 @@ fn assemble_with(
     }
     let whole = whole_hosts(winners.iter().filter(|rule| !rule.is_default));
     notices.extend(beaten.into_iter().filter_map(|shadowed| shadow_notice(shadowed, &whole)));
-    // Losing rules are sorted by owner, so duplicate notices for one Ingress are adjacent.
+    // Losing rules are sorted by owner, so duplicate notices for one owner are adjacent.
     notices.dedup();
     let (last, last_owner) = last_rule(all, kept_last, &mut notices);
     let guards = guards(&winners, last_owner.as_ref(), (all, rejected), live);
@@ -149,8 +149,8 @@ fn assemble_with(
     }
 }
 
-/// Removes the rules of canaries for hosts that another Ingress serves. Even with a different path, such a rule would
-/// take all of its requests from the stable Ingress.
+/// Removes the rules of canaries for hosts that another route serves. Even with a different path, such a rule would
+/// take all of its requests from the stable route.
 fn drop_canaries(candidates: &mut Vec<Candidate>) -> Vec<(OwnerKey, Notice)> {
     let canaries: Vec<Candidate> =
         candidates.extract_if(.., |rule| rule.owner.is_canary && rule.kept.is_none()).collect();
@@ -176,9 +176,9 @@ fn drop_canaries(candidates: &mut Vec<Candidate>) -> Vec<(OwnerKey, Notice)> {
 
 /// Returns fallback lists to try, in order, if Cloudflare rejects the list from [`assemble`] without naming a rule.
 ///
-/// One list lacks the paths without a host. In the next, Ingresses that add a host, path or default backend keep their live rules, so that the others can
-/// still be changed and deleted. In the last, Ingresses that change any rule also keep theirs, so that deletions still
-/// succeed. Each Ingress that is held back gets the notice `why`.
+/// One list lacks the paths without a host. In the next, routes that add a host, path or default backend keep their live
+/// rules, so that the others can still be changed and deleted. In the last, routes that change any rule also keep theirs,
+/// so that deletions still succeed. Each route that is held back gets the notice `why`.
 #[must_use]
 pub fn assemble_without_suspects(
     all: &[Arc<Exposed>],
@@ -275,7 +275,7 @@ fn shadow_notice(Shadowed { candidate, by }: Shadowed, whole: &BTreeSet<&str>) -
     let notice = if candidate.is_default {
         (differs && !whole.contains(host.as_str())).then_some(Notice::HostDefaultConflict { host, winner })?
     } else if winner == candidate.owner.key {
-        // A route repeats its paths for Gateways with different annotations.
+        // An HTTPRoute repeats its paths for Gateways with different annotations.
         (winner.kind != HTTP_ROUTE.kind).then_some(Notice::DuplicatePath {
             kind: winner.kind,
             host,
@@ -290,7 +290,7 @@ fn shadow_notice(Shadowed { candidate, by }: Shadowed, whole: &BTreeSet<&str>) -
     Some((candidate.owner.key, notice))
 }
 
-/// Selects the catch-all rule. The oldest Ingress that asks for it wins, and the others get a notice.
+/// Selects the catch-all rule. The oldest route that asks for it wins, and the others get a notice.
 fn last_rule(
     all: &[Arc<Exposed>],
     kept: Option<(Owner, LastRule)>,
@@ -425,8 +425,8 @@ pub(crate) fn compared(rule: &Value) -> BTreeMap<&str, &Value> {
     members.filter(|(_, value)| is_non_empty(value)).collect()
 }
 
-/// Returns the `removed` rules whose host no known Ingress lists. Their removal is only inferred, so an incomplete list
-/// of Ingresses could have caused it.
+/// Returns the `removed` rules whose host no known route lists. Their removal is only inferred, so an incomplete list
+/// of routes could have caused it.
 #[must_use]
 pub fn derived<'r>(removed: &'r [Value], all: &[Arc<Exposed>]) -> Vec<&'r Value> {
     let listed: BTreeSet<&str> = all.iter().flat_map(|one| one.named_hosts()).collect();

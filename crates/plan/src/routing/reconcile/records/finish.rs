@@ -14,7 +14,7 @@ use crate::routing::reconcile::progress::changed;
 use crate::{NextCheck, OwnerKey};
 
 impl Records {
-    /// Stores the result and queues the affected Ingresses and tunnels.
+    /// Stores the result and queues the affected routes and tunnels.
     pub(super) fn finish(&mut self, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<NextCheck> {
         let (Planned { plans, postponed, has_unknown_tunnels, undeleted }, zone) =
             (self.planned.take().unwrap_or_default(), &self.facts.zone);
@@ -92,7 +92,7 @@ impl Records {
     }
 
     /// Stores what keeps hosts from being served, given each plan with Cloudflare's rejection of it. Returns the
-    /// Ingresses whose warnings have changed.
+    /// routes whose warnings have changed.
     fn store_conflicts<'p>(
         &self,
         last: &mut LastRecordsSync,

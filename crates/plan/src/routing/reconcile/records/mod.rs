@@ -1,4 +1,4 @@
-//! Reconciles the DNS records of the Ingress hosts in one zone.
+//! Reconciles the DNS records of the route hosts in one zone.
 //!
 //! Lists the zone's records, plans each host with `dns::plan_zone`, and sends the writes through `batches`. A stale list
 //! is read again, and writes that might cut off traffic wait.
@@ -151,7 +151,7 @@ impl Unit for Records {
                 last.due_for = last.due_for.filter(|due| *due != self.digest);
                 index.wake_owners([], wakes);
                 if matches!(error.class, Some(ErrorClass::Forbidden | ErrorClass::NotFound)) {
-                    // List the zones again, so that Ingresses stop waiting for a zone that was deleted.
+                    // List the zones again, so that routes stop waiting for a zone that was deleted.
                     index.wake_zones(&self.account, wakes);
                 }
             }
@@ -281,11 +281,11 @@ impl Records {
         if self.tunnels.is_empty() { end(NextCheck::Wait) } else { Ok(live) }
     }
 
-    /// Whether the zone may hold records of Ingresses: one has or had a host there, or a live rule has.
+    /// Whether the zone may hold records of routes: one has or had a host there, or a live rule has.
     fn is_needed(&self, index: &Index) -> bool {
         let routes = index.routes(&self.account).into_values().flatten().flat_map(BTreeMap::keys);
         let named = self.desired.hosts.keys().chain(self.view.released.values().flatten());
-        // A token may lack DNS permissions on purpose if the Ingresses manage their own records.
+        // A token may lack DNS permissions on purpose if the routes manage their own records.
         let manages_dns =
             |one: &&Routed| one.exposed.options.as_ref().is_none_or(|options| options.manages_dns);
         let (managing, others): (Vec<_>, Vec<_>) = self.view.exposed.iter().partition(manages_dns);

@@ -1,4 +1,4 @@
-//! Reconciles a tunnel's rules: reads them, assembles the list for all of its Ingresses, and writes it if it differs.
+//! Reconciles a tunnel's rules: reads them, assembles the list for all of its owners, and writes it if it differs.
 //!
 //! Cloudflare does not say which rule it rejects, so a rejected list is followed by shorter ones.
 
@@ -42,7 +42,7 @@ pub(super) struct Rules {
     source: TunnelSource,
     tunnel: TunnelName,
     view: Arc<RoutingView>,
-    /// The Ingresses that the rules are assembled from.
+    /// The owners that the rules are assembled from.
     exposed: Vec<Arc<Exposed>>,
     /// Whether `exposed`, `routes` and `staying` reflect the live rules.
     is_attributed: bool,
@@ -66,14 +66,14 @@ pub(super) struct Rules {
 struct PendingWrite {
     assembled: Assembled,
     config: Value,
-    /// The removal of rules whose host no Ingress mentions.
+    /// The removal of rules whose host no owner mentions.
     removal: Option<Removal>,
 }
 
 enum Fallback {
     /// The list without the old routes of handovers. If both do not fit, a brief outage beats never applying the new.
     WithoutHandovers,
-    /// The lists without the changes of some Ingresses, so that the others can still change.
+    /// The lists without the changes of some owners, so that the others can still change.
     WithoutSuspects,
     /// Those of these lists that remain. The error is reported even if one succeeds, so that the full list is retried.
     Remaining(Vec<Assembled>, ReconcileError),
@@ -266,7 +266,7 @@ impl Rules {
         self.stop(seen, cx)
     }
 
-    /// Ends the reconcile of a deleted tunnel. It has no rules, so Ingresses that are being deleted need not wait.
+    /// Ends the reconcile of a deleted tunnel. It has no rules, so owners that are being deleted need not wait.
     fn stop(&mut self, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<()> {
         self.next = NextCheck::Resync;
         let nothing = assemble(&[], &[], &RetainedRules::new(), &cx.index.config.cluster_domain);
@@ -304,7 +304,7 @@ impl Rules {
         }
     }
 
-    /// Assembles the rules of all Ingresses, plus those retained for handovers and for other clusters.
+    /// Assembles the rules of all owners, plus those retained for handovers and for other clusters.
     fn plan(
         &mut self,
         registry: Option<&TunnelRegistry<'_>>,
@@ -336,7 +336,7 @@ impl Rules {
         self.propose(whole, seen, cx)
     }
 
-    /// Tells the held Ingresses which rules are not theirs, and adds placeholders for those that are not watched.
+    /// Tells the held owners which rules are not theirs, and adds placeholders for those that are not watched.
     fn attribute(&mut self, cx: &mut UnitContext<'_>) {
         let may_keep = cx.index.keeps_unwatched() || self.exposed.iter().any(|one| one.is_held());
         let Some(ManagedTunnel { rules: last, .. }) = cx.index.of(&self.source).filter(|_| may_keep) else {
@@ -374,7 +374,7 @@ impl Rules {
             ))
         })?;
         if !removed.is_empty() && cx.index.is_partial {
-            // The rules may belong to Ingresses that are not in the index.
+            // The rules may belong to owners that are not in the index.
             return self.in_sync(assembled, seen, cx);
         }
         let host = |rule: &Value| rule["hostname"].as_str().unwrap_or_default().to_owned();
