@@ -176,8 +176,8 @@ mod tests {
     #[test]
     fn rows_stand_parents_first_with_their_definitions() {
         for (index, (row, crd)) in KINDS.iter().zip(CRDS).enumerate() {
-            assert!(crd.contains(&format!("\"kind\": \"{}\"", row.name)), "{}", row.name);
-            assert!(crd.contains(&format!("\"name\": \"{}.{}\"", row.plural, names::GROUP)), "{}", row.name);
+            assert!(crd.contains(&format!("\"kind\":\"{}\"", row.name)), "{}", row.name);
+            assert!(crd.contains(&format!("\"name\":\"{}.{}\"", row.plural, names::GROUP)), "{}", row.name);
             for reference in row.references {
                 let before = KINDS[..=index].iter().any(|other| other.name == reference.kind);
                 assert!(before, "{} stands before its {}", row.name, reference.kind);

@@ -62,7 +62,7 @@ impl Inventory {
     ///
     /// # Errors
     /// Returns a [`ClusterError`] if the cluster cannot be read.
-    pub(crate) async fn read_for_ingresses(
+    pub(crate) async fn read_for_routes(
         client: Client,
         server: String,
         watched: &BTreeSet<String>,

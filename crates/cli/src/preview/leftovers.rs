@@ -22,7 +22,7 @@ use plan::routing::source::{RouteSource, Topology};
 use plan::{Act, MemberId, OwnerKey};
 
 use super::inventory::Inventory;
-use super::routes::{self, IngressPlan};
+use super::routes::{self, RoutingPlan};
 use super::routing_objects::{Live, Overlaid, owners};
 use crate::cluster::ClusterError;
 use crate::cluster::gateways::Gateways;
@@ -108,7 +108,7 @@ pub(crate) async fn leaving(
     let is_needed = |it: &MemberId| {
         needed.contains(&it.key) && RouteSource::of_member(it).is_some_and(|of| of.owner.kind == GATEWAY.kind)
     };
-    let acts = found.acts.into_iter().filter(routes::is_for_ingresses);
+    let acts = found.acts.into_iter().filter(routes::is_for_routes);
     let acts = acts.filter(|act| !act.parts.iter().any(|part| is_needed(&part.member))).collect();
     Ok(Leftovers {
         acts,
@@ -240,7 +240,7 @@ fn addressed_tunnel<'o>(source: &RouteSource, owner: &'o Resource) -> Option<&'o
 async fn resources(cluster: Cluster<'_>, config: &Config) -> Result<World, ClusterError> {
     let (client, server) = (cluster.client.clone(), cluster.server.to_owned());
     let Inventory { objects, namespaces, .. } =
-        Inventory::read_for_ingresses(client, server, &config.scope.namespaces, &ProgressHandle::default())
+        Inventory::read_for_routes(client, server, &config.scope.namespaces, &ProgressHandle::default())
             .await?;
     let known =
         objects.into_iter().filter_map(|(member, object)| Some((kinds::kind(member.kind)?, object.into())));
@@ -250,6 +250,6 @@ async fn resources(cluster: Cluster<'_>, config: &Config) -> Result<World, Clust
 /// Renders the rules and records as `kflare plan` does.
 pub(crate) fn shown(routes: Routes, columns: Option<usize>) -> String {
     let (named, urls) = (Default::default(), Vec::new());
-    let served = IngressPlan { routes, named, all: true, urls, has_cluster: true };
+    let served = RoutingPlan { routes, named, all: true, urls, has_cluster: true };
     routes::text::render(&served, Style { columns, ..Style::default() })
 }

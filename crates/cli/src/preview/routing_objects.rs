@@ -333,7 +333,7 @@ impl Overlaid {
     }
 
     /// Whether there is any route.
-    pub(crate) fn has_ingresses(&self) -> bool {
+    pub(crate) fn has_routes(&self) -> bool {
         owners(&self.objects).next().is_some()
     }
 }

@@ -33,9 +33,12 @@ type Paths = Vec<(String, Option<String>)>;
 fn paths(code: &str) -> Paths {
     let mut all = Vec::new();
     for statement in code.split(';') {
-        let import =
-            statement.rsplit_once("use ").filter(|(before, _)| !before.ends_with(char::is_alphanumeric));
-        let (text, tree) = import.filter(|(_, tree)| !tree.contains('"')).unwrap_or((statement, ""));
+        let is_start = |before: &str| {
+            let line = before.rsplit('\n').next().unwrap().trim();
+            line.is_empty() || line.starts_with("pub")
+        };
+        let import = statement.rsplit_once("use ").filter(|(before, _)| is_start(before));
+        let (text, tree) = import.unwrap_or((statement, ""));
         for path in expand(tree) {
             let name = path.rsplit([':', ' ']).next().map(str::to_owned);
             all.push((path.split(' ').next().unwrap().to_owned(), name));

@@ -18,7 +18,7 @@ use super::{notes, phases};
 use crate::cloudflare::TOKEN;
 use crate::manifest::Location;
 use crate::preview::counts::Counts;
-use crate::preview::routes::IngressPlan;
+use crate::preview::routes::RoutingPlan;
 
 /// The reason why a resource cannot reach its desired state.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -65,13 +65,13 @@ pub(super) struct Findings {
     /// Whether a cluster was read. Without one, deletions are unknown.
     pub(super) has_cluster: bool,
     /// The plan for Ingresses, if they are included.
-    pub(super) served: Option<IngressPlan>,
+    pub(super) served: Option<RoutingPlan>,
     /// The plan should include Ingresses, but the cluster's Ingresses could not be read.
-    pub(super) lacks_ingresses: bool,
+    pub(super) lacks_routes: bool,
     /// Whether `--fail-on-data-loss` fails the plan.
     pub(super) is_refused: bool,
     /// Whether the Ingresses of the default tunnel are left out, because the flags name none.
-    pub(super) omits_ingresses: bool,
+    pub(super) omits_routes: bool,
 }
 
 impl Finding {
@@ -242,7 +242,7 @@ impl Findings {
     }
 
     /// Adds the plan for Ingresses and its notes.
-    pub(super) fn add_ingress_plan(&mut self, served: IngressPlan) {
+    pub(super) fn add_routing_plan(&mut self, served: RoutingPlan) {
         let absent = |why: &String| format!("{why}; the plan assumes that it does not exist");
         self.notes.extend(served.routes.assumed.iter().map(absent));
         self.notes.extend(served.skipped_notes());
@@ -251,7 +251,7 @@ impl Findings {
 
     /// Names the objects that the tunnel rules come from.
     pub(super) fn owners_title(&self) -> &'static str {
-        if self.served.as_ref().is_some_and(IngressPlan::has_gateways) {
+        if self.served.as_ref().is_some_and(RoutingPlan::has_gateways) {
             "Ingresses and routes"
         } else {
             "Ingresses"
@@ -263,14 +263,14 @@ impl Findings {
         let observes = |object: &Finding| object.has(|deed| matches!(deed, Action::Observe(_)));
         !self.acts.is_empty()
             || self.has_cluster && self.objects.iter().any(observes)
-            || self.served.as_ref().is_some_and(IngressPlan::changes_rules)
+            || self.served.as_ref().is_some_and(RoutingPlan::changes_rules)
     }
 
     /// Whether Ingresses on the default tunnel are planned without its name, so that their rules could not be compared
     /// with Cloudflare.
     pub(super) fn has_uncompared(&self) -> bool {
-        let mut tunnels = self.served.iter().flat_map(IngressPlan::tunnels);
-        self.omits_ingresses || tunnels.any(|tunnel| tunnel.object.is_none() && tunnel.tunnel.name.is_empty())
+        let mut tunnels = self.served.iter().flat_map(RoutingPlan::tunnels);
+        self.omits_routes || tunnels.any(|tunnel| tunnel.object.is_none() && tunnel.tunnel.name.is_empty())
     }
 
     /// Whether everything in the plan is confirmed to be in sync. State that was not read does not count as in sync.
@@ -280,9 +280,9 @@ impl Findings {
 
     /// Whether a resource is blocked, or Ingresses are blocked or could not be read.
     pub(super) fn is_blocked(&self) -> bool {
-        self.lacks_ingresses
+        self.lacks_routes
             || self.objects.iter().any(|object| object.blocker.is_some())
-            || self.served.as_ref().is_some_and(IngressPlan::is_blocked)
+            || self.served.as_ref().is_some_and(RoutingPlan::is_blocked)
     }
 }
 

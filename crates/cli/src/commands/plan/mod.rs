@@ -47,7 +47,7 @@ use serde_json::Value;
 pub use self::arguments::{Output, PlanArguments};
 use self::finding::Findings;
 use self::overlay::{Intent, Layer, OverlayError};
-use self::routing_inputs::IngressInputs;
+use self::routing_inputs::RoutingInputs;
 use self::settings::Settings;
 use crate::cloudflare::TOKEN;
 use crate::cloudflare::calls::Calls;
@@ -58,7 +58,7 @@ use crate::output::progress::{Progress, ProgressHandle};
 use crate::output::style::Style;
 use crate::output::{format, terminal};
 use crate::preview::inventory::Inventory;
-use crate::preview::routes::IngressPlan;
+use crate::preview::routes::RoutingPlan;
 use crate::preview::routing_objects::{self, Live, Overlaid};
 
 /// The exit code when there are, or may be, changes and no resource is blocked.
@@ -134,10 +134,10 @@ async fn planned_with(
     inventory: Option<&Inventory>,
     cloudflare: Transport,
 ) -> anyhow::Result<Findings> {
-    let is_about_ingresses =
+    let is_about_routes =
         routing_objects::is_asked_for(&manifests) || !arguments.url.is_empty() || arguments.prune;
     let Settings { config, notes, has_deployment } =
-        Settings::read(arguments, inventory, is_about_ingresses).await?;
+        Settings::read(arguments, inventory, is_about_routes).await?;
     let token = std::env::var(TOKEN).ok().filter(|token| !token.is_empty());
     let question = PlanRequest {
         manifests,
@@ -176,7 +176,7 @@ async fn inventory(
             Err(error @ cluster::ClusterError::MissingCrds(_)) if kinds.is_empty() => {
                 let live = Live::read(&client, &server, &EVERYWHERE, handle).await;
                 let gateways = cluster::list::watched(&client, &server, GATEWAY, &EVERYWHERE);
-                if !live.is_ok_and(|live| Overlaid::over(live).has_ingresses())
+                if !live.is_ok_and(|live| Overlaid::over(live).has_routes())
                     && gateways.await.unwrap_or_default().is_empty()
                 {
                     return Err(error);
@@ -185,7 +185,7 @@ async fn inventory(
             read => return read?.covering(&kinds),
         }
     }
-    Inventory::read_for_ingresses(client, server, &EVERYWHERE, handle).await
+    Inventory::read_for_routes(client, server, &EVERYWHERE, handle).await
 }
 
 /// Runs the `plan` step of a scenario. Returns the text that `kflare plan` would print for one resource and the
@@ -242,8 +242,8 @@ async fn find(
     config: &Config,
     now: Timestamp,
 ) -> Result<Findings, OverlayError> {
-    let IngressInputs { live, extent, unread, is_lacking, unread_gateways } =
-        IngressInputs::read(&question, inventory, config).await?;
+    let RoutingInputs { live, extent, unread, is_lacking, unread_gateways } =
+        RoutingInputs::read(&question, inventory, config).await?;
     let layer = Layer::new(inventory, now)?
         .within(question.namespace)
         .pruning(question.prune)
@@ -253,8 +253,8 @@ async fn find(
     let mut laid = overlay.traffic.take();
     // Also plan the Ingresses that are deleted with their namespace or whose Service changes, as if the manifests
     // contained them.
-    let names_ingresses = laid.as_ref().is_some_and(|laid| !laid.named.is_empty());
-    let extent = if extent == Extent::OwnershipOnly && names_ingresses { Extent::Hosts } else { extent };
+    let names_routes = laid.as_ref().is_some_and(|laid| !laid.named.is_empty());
+    let extent = if extent == Extent::OwnershipOnly && names_routes { Extent::Hosts } else { extent };
     let mut wanted: BTreeSet<MemberId> = overlay.named.keys().chain(&overlay.readers).cloned().collect();
     if let (Some(laid), Some(ingress)) = (&mut laid, &config.routing) {
         if inventory.is_none() {
@@ -274,12 +274,12 @@ async fn find(
     let client = inventory.map(|inventory| inventory.client.clone());
     let mut found = preview(client.clone(), cloudflare.clone(), world, &scope, config).await;
     let routes = found.routes.take();
-    let mut findings = Findings { lacks_ingresses: is_lacking, ..Findings::of(found, &overlay) };
+    let mut findings = Findings { lacks_routes: is_lacking, ..Findings::of(found, &overlay) };
     if let Some((laid, ingress)) =
         laid.as_ref().zip(config.routing.as_ref()).filter(|_| !question.has_deployment)
     {
         let note = laid.omitted(ingress).filter(|_| question.all);
-        findings.omits_ingresses = note.is_some() || laid.affects_unnamed_tunnel(ingress);
+        findings.omits_routes = note.is_some() || laid.affects_unnamed_tunnel(ingress);
         findings.notes.extend(note);
     }
     let others = attribution::others(&findings, &concerned);
@@ -293,7 +293,7 @@ async fn find(
     findings.note_doubts();
     if let (Some(routes), Some(laid)) = (routes, laid) {
         let (all, urls, named) = (question.all, question.urls.to_vec(), laid.named);
-        findings.add_ingress_plan(IngressPlan { routes, named, all, urls, has_cluster: inventory.is_some() });
+        findings.add_routing_plan(RoutingPlan { routes, named, all, urls, has_cluster: inventory.is_some() });
     }
     Ok(findings)
 }

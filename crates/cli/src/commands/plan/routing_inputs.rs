@@ -65,7 +65,7 @@ fn need(
 
 /// The Ingress state that was read for a plan.
 #[derive(Debug, Default)]
-pub(super) struct IngressInputs {
+pub(super) struct RoutingInputs {
     pub(super) live: Option<Live>,
     pub(super) extent: Extent,
     /// A note with the reason, if Ingresses were needed but could not be read.
@@ -76,7 +76,7 @@ pub(super) struct IngressInputs {
     pub(super) unread_gateways: Option<String>,
 }
 
-impl IngressInputs {
+impl RoutingInputs {
     /// Reads the Ingress state that the plan needs. If it is forbidden or not served, the rest is still planned.
     ///
     /// # Errors

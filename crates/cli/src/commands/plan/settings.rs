@@ -26,7 +26,7 @@ impl Settings {
     pub(super) async fn read(
         arguments: &PlanArguments,
         cluster: Option<&Inventory>,
-        is_about_ingresses: bool,
+        is_about_routes: bool,
     ) -> anyhow::Result<Self> {
         let (namespace, overrides) = (arguments.operator_namespace.as_str(), &arguments.overrides);
         let search = Search::Nearest(overrides.has("operator_namespace").then_some(namespace));
@@ -45,7 +45,7 @@ impl Settings {
         };
         let has_deployment = found.deployment.is_some() && found.unread_tunnel.is_none();
         let routing =
-            found.flags.ingress.dry_run_config(&found.namespace, is_about_ingresses && !has_deployment)?;
+            found.flags.ingress.dry_run_config(&found.namespace, is_about_routes && !has_deployment)?;
         let mut notes =
             Vec::from_iter(cluster.map(|_| found.summary.replace("--namespace", "--operator-namespace")));
         notes.extend(
@@ -55,7 +55,7 @@ impl Settings {
                 .chain(&found.unread)
                 .map(|it| format!("the plan lacks some of its settings: {it}")),
         );
-        if is_about_ingresses && routing.flags.is_none() {
+        if is_about_routes && routing.flags.is_none() {
             notes.push(
                 "it has no default tunnel, so it serves only the classes that name a Tunnel".to_owned(),
             );

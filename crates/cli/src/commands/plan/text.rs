@@ -243,7 +243,7 @@ fn requests(acts: &[Act]) -> BTreeMap<&MemberId, Vec<&Act>> {
 
 /// Appends the requests that would be sent for Ingresses.
 fn sent(out: &mut String, acts: &[Act], style: Style) {
-    for act in acts.iter().filter(|act| routes::is_for_ingresses(act)) {
+    for act in acts.iter().filter(|act| routes::is_for_routes(act)) {
         let _ = writeln!(out, "{INDENT}{}", paint(Tone::Faint, &request(act), style));
     }
 }
@@ -317,7 +317,7 @@ pub(super) fn summary(findings: &Findings) -> String {
     if findings.objects.iter().any(|object| !object.risks.expiring.is_empty()) {
         text.push_str("; stored data will expire");
     }
-    if findings.lacks_ingresses {
+    if findings.lacks_routes {
         text.push_str(if findings.served.is_some() { "; Gateways" } else { "; Ingresses" });
         text.push_str(" could not be read");
     }

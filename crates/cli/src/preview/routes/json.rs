@@ -8,10 +8,10 @@ use plan::routing::tunnel::opened::Opened;
 use plan::routing::tunnel::rules::{Rule, Source};
 use serde_json::{Value, json};
 
-use super::{Difference, IngressPlan, MatchedRule, UrlMatch, difference, refusal, rerouted};
+use super::{Difference, MatchedRule, RoutingPlan, UrlMatch, difference, refusal, rerouted};
 
 /// Renders the value of the plan's `ingresses` key.
-pub(crate) fn render(served: &IngressPlan) -> Value {
+pub(crate) fn render(served: &RoutingPlan) -> Value {
     let opened = served.routes.opened.iter().map(|Opened { url, owner }| {
         json!({ "url": url, "kind": owner.kind, "namespace": owner.namespace, "name": owner.name })
     });
@@ -25,7 +25,7 @@ pub(crate) fn render(served: &IngressPlan) -> Value {
     })
 }
 
-fn tunnel(tunnel: &TunnelRoutes, served: &IngressPlan) -> Value {
+fn tunnel(tunnel: &TunnelRoutes, served: &RoutingPlan) -> Value {
     let object = tunnel.object.as_ref().map(|key| json!({ "namespace": key.namespace, "name": key.name }));
     let rerouted = rerouted(tunnel).into_iter().map(|(key, change)| {
         json!({ "namespace": key.namespace, "name": key.name, "message": change.to_string() })
@@ -59,7 +59,7 @@ fn rule(rule: &Rule, tunnel: &TunnelRoutes) -> Value {
     json!({ "rule": shown_value(&rule.to_json()), "why": why, "kind": kind, "ingress": ingress, "stands": stands })
 }
 
-fn hosts(served: &IngressPlan) -> Vec<Value> {
+fn hosts(served: &RoutingPlan) -> Vec<Value> {
     let zones = served.routes.zones.iter();
     zones.flat_map(|(zone, plans)| plans.iter().map(|plan| host(zone, plan))).collect()
 }
@@ -98,7 +98,7 @@ fn reached(reached: &UrlMatch) -> Value {
     }
 }
 
-fn told(served: &IngressPlan) -> Vec<Value> {
+fn told(served: &RoutingPlan) -> Vec<Value> {
     let one = |notice: &plan::routing::model::notice::Notice| json!({ "reason": notice.reason().name(), "message": notice.to_string(), "held": notice.blocks_sync() });
     let ingress = |(key, notices): (&plan::OwnerKey, &Vec<plan::routing::model::notice::Notice>)| {
         let told: Vec<Value> = notices.iter().map(one).collect();

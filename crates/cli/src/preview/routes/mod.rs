@@ -28,7 +28,7 @@ const ANY_LABEL: &str = "any";
 
 /// The dry-run result for routes, and the selection of it to show.
 #[derive(Debug)]
-pub(crate) struct IngressPlan {
+pub(crate) struct RoutingPlan {
     pub(crate) routes: Routes,
     /// The routes that the manifests affect, each with the location of the manifest.
     pub(crate) named: BTreeMap<OwnerKey, Location>,
@@ -70,7 +70,7 @@ pub(crate) struct MatchedRule {
     pub(crate) is_protected: bool,
 }
 
-impl IngressPlan {
+impl RoutingPlan {
     /// Whether there is nothing to show.
     pub(crate) fn is_empty(&self) -> bool {
         self.tunnels().next().is_none()
@@ -155,7 +155,7 @@ impl IngressPlan {
     /// Adds the writes for routes, and the blocked routes, to the summary.
     pub(crate) fn count(&self, acts: &[Act], counts: &mut Counts) {
         counts.held += self.held();
-        for part in acts.iter().filter(|act| is_for_ingresses(act)).flat_map(|act| &act.parts) {
+        for part in acts.iter().filter(|act| is_for_routes(act)).flat_map(|act| &act.parts) {
             match &part.write {
                 Write::Create(_) => counts.create += 1,
                 Write::Update(..) => counts.change += 1,
@@ -262,7 +262,7 @@ pub(crate) fn rerouted(tunnel: &TunnelRoutes) -> Vec<(OwnerKey, RoutingChange)> 
 }
 
 /// Whether a planned write is for routes rather than for one of kflare's custom resources.
-pub(crate) fn is_for_ingresses(act: &Act) -> bool {
+pub(crate) fn is_for_routes(act: &Act) -> bool {
     act.parts.iter().any(|part| kinds::kind(part.member.kind).is_none())
 }
 

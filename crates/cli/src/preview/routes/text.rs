@@ -14,7 +14,7 @@ use plan::routing::tunnel::rules::Source;
 use serde_json::Value;
 
 use super::{
-    Difference, IngressPlan, MatchedRule, difference, is_reordered, label, refusal, rerouted, service_in,
+    Difference, MatchedRule, RoutingPlan, difference, is_reordered, label, refusal, rerouted, service_in,
 };
 use crate::output::style::{Style, is_in_context};
 use crate::output::table::{Cell, TableStyle, lines};
@@ -24,7 +24,7 @@ use crate::output::terminal::{Tone, harmless};
 const INDENT: &str = "  ";
 
 /// Renders all sections. Those without changes are left out, unless the style is verbose.
-pub(crate) fn render(served: &IngressPlan, style: Style) -> String {
+pub(crate) fn render(served: &RoutingPlan, style: Style) -> String {
     let mut out = String::new();
     if served.is_empty() {
         return out;
@@ -43,7 +43,7 @@ pub(crate) fn render(served: &IngressPlan, style: Style) -> String {
     out
 }
 
-fn is_unchanged(served: &IngressPlan, tunnel: &TunnelRoutes) -> bool {
+fn is_unchanged(served: &RoutingPlan, tunnel: &TunnelRoutes) -> bool {
     let is_compared = matches!(tunnel.live, LiveState::Known(_)) && !tunnel.is_others;
     is_compared
         && !is_placeholder_id(&tunnel.tunnel.id)
@@ -69,7 +69,7 @@ fn sign(sign: &str, tone: Tone) -> Cell {
     Cell::new(sign, tone)
 }
 
-fn rules(out: &mut String, served: &IngressPlan, tunnel: &TunnelRoutes, style: Style) {
+fn rules(out: &mut String, served: &RoutingPlan, tunnel: &TunnelRoutes, style: Style) {
     let name = match (&tunnel.object, tunnel.tunnel.name.as_str()) {
         (Some(object), _) => format!("Rules of Tunnel {object}"),
         (None, "") => "Rules of the default tunnel".to_owned(),
@@ -142,7 +142,7 @@ fn rules(out: &mut String, served: &IngressPlan, tunnel: &TunnelRoutes, style: S
     }
 }
 
-fn records(out: &mut String, served: &IngressPlan, style: Style) {
+fn records(out: &mut String, served: &RoutingPlan, style: Style) {
     let mut rows: Vec<[Cell; 5]> = Vec::new();
     for (zone, hosts) in &served.routes.zones {
         zone_rows(&mut rows, zone, hosts, style);
@@ -218,7 +218,7 @@ fn plain(value: &Value) -> String {
 }
 
 /// Shows the `--url` values and, with `has_examples`, a URL for each path.
-fn urls(out: &mut String, served: &IngressPlan, has_examples: bool, style: Style) {
+fn urls(out: &mut String, served: &RoutingPlan, has_examples: bool, style: Style) {
     let mut reached = served.reached();
     reached.retain(|reached| has_examples || served.urls.contains(&reached.url));
     if reached.is_empty() {
@@ -236,7 +236,7 @@ fn urls(out: &mut String, served: &IngressPlan, has_examples: bool, style: Style
     table(out, ["URL", "TUNNEL", "RULE", "BACKEND"], &reached.iter().map(row).collect::<Vec<_>>(), style);
 }
 
-fn told(out: &mut String, served: &IngressPlan, style: Style) {
+fn told(out: &mut String, served: &RoutingPlan, style: Style) {
     for (key, told) in served.told() {
         let location = served.named.get(key).map(|location| format!("  {}", location.short()));
         title(out, &format!("{}{}", key.member(), location.unwrap_or_default()), style);

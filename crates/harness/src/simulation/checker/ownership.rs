@@ -244,14 +244,22 @@ pub(super) fn was_released(facts: &History, life: &Versions, id: &str) -> bool {
         "delete" => false,
         _ => annotation(object, names::ADOPTED) == "true" || facts.keeps_by_default,
     };
+    let holds = |it: &Value| {
+        has_finalizer(it)
+            && has_in_status(life, it, id)
+            && named_ids(&life.kind, it).iter().all(|named| *named == id)
+    };
     let Some(last) = life.versions.last() else { return true };
     let going = life.versions.iter().filter(|version| is_going(&version.object) || version.is_last);
     keeps(&last.object)
         || going.clone().any(|version| keeps(&version.object))
-        || life.was_edited_since(|it| {
-            has_finalizer(it) && BTreeSet::from_iter(named_ids(&life.kind, it)) == [id].into()
-        })
+        || life.was_edited_since(holds)
         || Excuse::Unreachable.covers(going.clone().any(|it| !has_way(facts, life, &it.object, it.at, id)))
+}
+
+fn has_in_status(life: &Versions, object: &Value, id: &str) -> bool {
+    kinds::kind(&life.kind)
+        .is_some_and(|kind| text(&object["status"], kind.identity.status) == id && !id.is_empty())
 }
 
 /// True when the resource named another object by the time it went, so that this one was lost to it.
@@ -267,9 +275,7 @@ fn has_way(facts: &History, life: &Versions, object: &Value, at: Timestamp, id: 
         |zone: &Value| facts.named("CloudflareAccount", "", text(zone, "/spec/accountRef/name"), at);
     let zone = facts.account_holder(object, at);
     let Some(account) = zone.and_then(account) else { return false };
-    let has_status = kinds::kind(&life.kind)
-        .is_some_and(|kind| text(&object["status"], kind.identity.status) == id && !id.is_empty());
-    if !has_status && !super::tenants::is_allowed(facts, account, namespace, at) {
+    if !has_in_status(life, object, id) && !super::tenants::is_allowed(facts, account, namespace, at) {
         return false;
     }
     let Some(zone) = zone.filter(|_| !text(object, "/spec/zoneRef/name").is_empty()) else { return true };

@@ -106,7 +106,14 @@ pub(super) fn unmanaged_writes(facts: &History) -> Vec<String> {
                 json(change)
             ));
         }
-        if let Some(name) = dropped_secret(facts, change).filter(|_| !facts.raced(change)) {
+        let is_dashboard_edit = |it: &&Change| is_same_object(it, change) && it.who == OUT_OF_BAND;
+        let raced = || {
+            facts.changes[..position]
+                .iter()
+                .rfind(is_dashboard_edit)
+                .is_some_and(|it| facts.could_miss(it.at, change.at))
+        };
+        if let Some(name) = dropped_secret(facts, change).filter(|_| !raced()) {
             broken.push(format!(
                 "the upload of {} at {} dropped the foreign secret {name}",
                 change.id, change.at
