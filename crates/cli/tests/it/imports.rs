@@ -37,7 +37,8 @@ fn paths(code: &str) -> Paths {
             let line = before.rsplit('\n').next().unwrap().trim();
             line.is_empty() || line.starts_with("pub")
         };
-        let import = statement.rsplit_once("use ").filter(|(before, _)| is_start(before));
+        let import =
+            statement.rsplit_once("use ").filter(|(before, tree)| is_start(before) && !tree.contains('"'));
         let (text, tree) = import.unwrap_or((statement, ""));
         for path in expand(tree) {
             let name = path.rsplit([':', ' ']).next().map(str::to_owned);
