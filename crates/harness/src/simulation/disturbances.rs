@@ -13,6 +13,9 @@ use crate::world::World;
 /// How long a fault can have an effect: a request times out after two and a half minutes, and a hung watch is reopened later.
 const FAULT_LASTS: SignedDuration = SignedDuration::from_mins(15);
 
+/// The longest that the sandbox delays a late commit.
+const LATE_MAX: SignedDuration = SignedDuration::from_secs(150);
+
 /// The one-way trips from an edit to the last write that can miss it: a delayed watch event, a few requests, and the write.
 const TRIPS: u32 = 16;
 
@@ -77,13 +80,15 @@ impl Disturbances {
                 .any(|it| it.method == "WATCH" && it.fault.is_some_and(|it| hangs.contains(&it)))
     }
 
-    /// Whether a create may be the late effect of a request that had timed out.
-    pub(super) fn may_be_late(&self, create: &Change) -> bool {
-        self.recent(create.at).any(|line| {
-            line.fault == Some(Fault::LateCommit)
-                && line.method == "POST"
-                && line.path.contains(&create.zone_id)
-        })
+    /// Whether a create may be the late effect of a request to its `collection` that had timed out.
+    pub(super) fn may_be_late(&self, create: &Change, collection: &str) -> bool {
+        self.recent(create.at).filter(|it| it.fault == Some(Fault::LateCommit) && it.method == "POST").any(
+            |it| {
+                create.at <= it.at + LATE_MAX
+                    && it.path.contains(&create.zone_id)
+                    && it.path.contains(collection)
+            },
+        )
     }
 
     /// Whether Cloudflare refused a request for lack of a permission between two times.

@@ -45,7 +45,8 @@ excuses! {
     Replaced: "an object stayed because its resource had moved to another",
     NoToken: "a finalizer stayed while the account or Tunnel could not be used",
     ConflictingClusters: "two clusters of one owner had different manifests",
-    // Expected writes.
+    // The outcome is the safe one.
+    PendingRoute: "a host stayed closed for a protected route that no controller had accepted",
     Retry: "a failing resource was retried while everything else was idle",
     PendingRule: "the managed entry point stayed empty for a resource that was about to write its rule",
     // The limits that the manual lists as edge cases.

@@ -14,9 +14,11 @@ use super::excuses::Excuse;
 use super::object::{annotation, items, label, path, text};
 use crate::world::World;
 
-/// Seconds for which a request may still take effect after the manifest that asked for it has changed. It times out after two
-/// and a half minutes, and the watch that reports the change may have hung.
-pub(super) const UNDER_WAY: i64 = 900;
+/// Seconds for which a request may still take effect after its manifest has changed. It times out after two and a half minutes.
+pub(super) const UNDER_WAY: i64 = 180;
+
+/// Seconds for which a hung watch can hide an edit, and for which an unconfirmed create is looked for.
+pub(super) const UNHEARD: i64 = 900;
 
 /// All that happened.
 #[derive(Debug)]
@@ -226,15 +228,23 @@ impl History {
         self.makers.get(id).map(|(_, at)| *at)
     }
 
+    /// Whether a write was asked for recently enough. `asked` tells whether it was within so many seconds.
+    pub(super) fn was_asked(&self, write: Timestamp, asked: impl Fn(i64) -> bool) -> bool {
+        asked(UNDER_WAY)
+            || Excuse::HungWatch.covers(self.disturbances.watch_may_hang(write) && asked(UNHEARD))
+    }
+
     /// Asks for [`Excuse::Race`], for something that happened before a write.
     pub(super) fn could_miss(&self, happened: Timestamp, write: Timestamp) -> bool {
         Excuse::Race.covers(self.disturbances.unseen_since(write).is_some_and(|since| since <= happened))
     }
 
-    /// Like [`Self::could_miss`], for the previous change of the object that `write` changed.
+    /// Like [`Self::could_miss`], for the last dashboard edit of the object that `write` changed.
     pub(super) fn raced(&self, write: &Change) -> bool {
         let earlier = self.changes.iter().take_while(|it| !std::ptr::eq(*it, write));
-        let previous = earlier.filter(|it| it.object == write.object && it.id == write.id).last();
+        let previous = earlier
+            .filter(|it| it.object == write.object && it.id == write.id && it.who == OUT_OF_BAND)
+            .last();
         previous.is_some_and(|it| self.could_miss(it.at, write.at))
     }
 
@@ -246,7 +256,7 @@ impl History {
         Excuse::WrongClock.covers(
             self.claims(&create.id).iter().all(|claim| claim.life.ended().is_some_and(|end| end < create.at))
                 && versions.any(|version| !annotation(&version.object, names::CREATING).is_empty())
-                && self.disturbances.clock_was_wrong(create.at, after(create.at, UNDER_WAY)),
+                && self.disturbances.clock_was_wrong(create.at, after(create.at, UNHEARD)),
         )
     }
 

@@ -23,7 +23,7 @@ pub(super) async fn quiet_phase(world: &mut World, is_repaired: bool) -> Vec<Str
     problems.extend(checker::unexplained(world, true));
     problems.extend(checker::lies(world));
     problems.extend(checker::unserved(world));
-    problems.extend(checker::doubled(world));
+    problems.extend(checker::duplicate_products(world));
     let silence = IdleCheck::begin(world);
     let idle = world.advance(idle(world)).await;
     if idle.writes.total() > 0 && !silence.is_excused() {

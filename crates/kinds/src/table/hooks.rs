@@ -77,10 +77,12 @@ pub struct Conversion {
 ///
 /// | Hook | Runs | If it returns a message |
 /// | --- | --- | --- |
-/// | `incompatible` | On every object with the right key or ID | It is not adopted, updated, deleted or exported |
+/// | `incompatible` | On each object with the right key or ID that is read | It is not adopted, updated, deleted or exported |
 /// | `unusable` | On the object that a resource has | The resource is not Ready. The object is not exported |
 /// | `unsafe_to_adopt` | Once, before an adoption | The object is not adopted |
 /// | `unsafe_to_update` | Before a managed object is compared | The object is not updated |
+///
+/// For settings, only the first and the last run, and only before a write.
 #[derive(Clone, Copy, Debug)]
 pub struct Checks {
     /// Returns a validation error if Cloudflare or cloudflared would reject the object, so that no API call is made.

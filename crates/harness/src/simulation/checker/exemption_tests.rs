@@ -253,14 +253,9 @@ fn srv_record() -> String {
 
 #[test]
 fn a_late_commit_excuses_a_second_record_only_while_it_can_be_the_cause() {
-    let surplus = |pause: &str| {
-        let other = json!({ "zoneRef": { "name": "it" }, "name": "b", "type": "TXT", "content": "b" });
-        let late = resource("DNSRecord", "late", &other);
-        let script = format!(
-            "{}advance 2m\nfault cf late-commit POST\n{late}advance {pause}\n{}advance 1m",
-            zone(),
-            srv_record()
-        );
+    let surplus = |before: &str| {
+        let script =
+            format!("{}advance 2m\nfault cf late-commit POST\n{before}{}advance 4m", zone(), srv_record());
         excused(&script, |world, _| {
             let mut planted = History::of(world);
             let made = planted.changes.iter().rfind(|it| it.object == ObjectKind::DnsRecord).unwrap().clone();
@@ -268,8 +263,12 @@ fn a_late_commit_excuses_a_second_record_only_while_it_can_be_the_cause() {
             ownership::surplus(&planted)
         })
     };
-    assert_eq!(surplus("5m"), "{LateCommit}");
-    assert!(surplus("20m").contains("2 records stood at _a._tcp"));
+    assert_eq!(surplus(""), "{LateCommit}");
+    let record = json!({ "zoneRef": { "name": "it" }, "name": "b", "type": "TXT", "content": "b" });
+    let storage = in_account("KVNamespace", "late", json!({ "title": "late" }));
+    for before in [resource("DNSRecord", "late", &record) + "advance 5m\n", storage + "advance 10s\n"] {
+        assert!(surplus(&before).contains("2 records stood at _a._tcp"), "{before}");
+    }
 }
 
 #[test]

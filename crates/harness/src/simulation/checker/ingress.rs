@@ -8,8 +8,7 @@ use serde_json::Value;
 use super::super::object::{annotation, items, text};
 use super::gateway_model::refers_to;
 use super::ingress_model::adopts;
-use super::paused;
-use crate::simulation::history::{History, before};
+use crate::simulation::history::{History, UNDER_WAY, before};
 
 /// Whether a change of a foreign object was asked for by an Ingress within the last seconds.
 pub(super) fn asked_for(facts: &History, change: &Change, seconds: i64) -> bool {
@@ -92,7 +91,7 @@ fn was_recorded_while_empty(facts: &History, change: &Change) -> bool {
         let last = of_tunnel().rfind(|other| other.object == change.object && other.at <= at);
         facts.made(&change.id) <= Some(at) && is_empty(last.and_then(|last| last.after.as_ref()))
     };
-    let read = before(taken, paused::UNDER_WAY);
+    let read = before(taken, UNDER_WAY);
     of_tunnel().map(|other| other.at).filter(|at| (read..=taken).contains(at)).chain([read]).any(was_empty)
 }
 

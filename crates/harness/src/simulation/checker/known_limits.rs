@@ -44,10 +44,14 @@ pub(super) fn missed_a_revert(world: &World, facts: &History, resource: &Value, 
 }
 
 /// The records of a deleted tunnel are cleaned up only through its replacement, unless a TunnelConfiguration has that.
-pub(super) fn tunnel_was_replaced(facts: &History) -> bool {
+pub(super) fn tunnel_was_replaced(facts: &History, name: &str, record: &Value) -> bool {
     let mut deletes =
         facts.changes.iter().filter(|it| it.kind == ChangeKind::Delete && it.who == OUT_OF_BAND);
-    Excuse::ReplacedTunnel.covers(deletes.any(|it| it.object == ObjectKind::Tunnel))
+    Excuse::ReplacedTunnel.covers(deletes.any(|it| {
+        it.object == ObjectKind::Tunnel
+            && json(it)["name"] == name
+            && facts.made(text(record, "/id")) <= Some(it.at)
+    }))
 }
 
 /// A route has one application on a tunnel, even if each of its Gateways names another.

@@ -101,10 +101,17 @@ pub fn doubled(world: &World) -> Vec<String> {
     broken
 }
 
+/// The part of [`doubled`] that must be checked before everything is deleted.
+pub(super) fn duplicate_products(world: &World) -> Vec<String> {
+    products::duplicates(world, &History::of(world))
+}
+
 /// Like [`promises`], with the checks that rely on how scenarios are generated.
 pub(super) fn drawn_promises(world: &World) -> Vec<String> {
     let facts = History::of(world);
     let mut broken = always_promised(world, &facts);
+    broken.extend(ownership::duplicates(&facts, &ownership::lists(world), world.clock.now()));
+    broken.extend(ownership::surplus(&facts));
     broken.extend(deletions::collateral(world, &facts));
     broken.extend(settings::unmanaged_writes(&facts));
     broken.extend(paused::forbidden_writes(&facts));

@@ -14,13 +14,15 @@ use super::super::object::{annotation, is_going, text};
 use super::ingress_model::{declaring, hosts};
 use crate::simulation::excuses::Excuse;
 use crate::simulation::history::{
-    Claim, History, RecordKey, UNDER_WAY, Versions, after, before, has_finalizer, named_ids,
+    Claim, History, RecordKey, UNHEARD, Versions, after, before, has_finalizer, named_ids,
 };
 use crate::world::World;
 
 /// How long an extra object may stand that a late commit made, counted from the next list of its zone: the time in
 /// which a mark still proves that it is ours, and a look after it.
 const EXTRA_MAX: SignedDuration = SignedDuration::from_secs(900);
+
+const RECORDS: &str = "/dns_records";
 
 /// Objects that others made and that kflare changed or deleted without being asked.
 pub(super) fn unmanaged_writes(facts: &History) -> Vec<String> {
@@ -41,8 +43,10 @@ pub(super) fn unmanaged_writes(facts: &History) -> Vec<String> {
     };
     let foreign = facts.changes.iter().filter(by_us).filter(|change| facts.is_foreign(&change.id));
     foreign
-        .filter(|change| !facts.claims(&change.id).iter().any(|claim| may_touch(claim, change)))
-        .filter(|change| !super::ingress::asked_for(facts, change, UNDER_WAY))
+        .filter(|change| !facts.claims(&change.id).iter().any(|claim| may_touch(facts, claim, change)))
+        .filter(|change| {
+            !facts.was_asked(change.at, |seconds| super::ingress::asked_for(facts, change, seconds))
+        })
         .filter(|change| !Excuse::ConcurrentCreate.covers(may_be_ours(facts, change)))
         .map(|change| {
             let what = change.before.as_ref().unwrap_or(&Value::Null);
@@ -52,7 +56,7 @@ pub(super) fn unmanaged_writes(facts: &History) -> Vec<String> {
 }
 
 /// True when the resource had asked for the object and, for a delete, for its deletion.
-pub(super) fn may_touch(claim: &Claim<'_>, change: &Change) -> bool {
+pub(super) fn may_touch(facts: &History, claim: &Claim<'_>, change: &Change) -> bool {
     let Claim { life, first } = claim;
     if first.at > change.at {
         return false;
@@ -70,7 +74,9 @@ pub(super) fn may_touch(claim: &Claim<'_>, change: &Change) -> bool {
         };
         (by_hand || adopts || names_it)
             && (change.kind == ChangeKind::Update
-                || life.between(before(change.at, UNDER_WAY), change.at).any(deletes))
+                || facts.was_asked(change.at, |seconds| {
+                    life.between(before(change.at, seconds), change.at).any(deletes)
+                }))
     };
     // A label or status that a person wrote is a claim, too.
     allows(first.author == Author::Scene) || allows(true) && life.was_edited(first.at, change.at)
@@ -85,7 +91,7 @@ fn may_be_ours(facts: &History, change: &Change) -> bool {
         is_marked && text(&version.object, "/spec/name").eq_ignore_ascii_case(name)
     };
     change.object == ObjectKind::Zone
-        && facts.of_kind("Zone").any(|life| life.between(made, after(made, UNDER_WAY)).any(is_open))
+        && facts.of_kind("Zone").any(|life| life.between(made, after(made, UNHEARD)).any(is_open))
 }
 
 /// The lists of records that were asked for.
@@ -104,7 +110,7 @@ pub(super) fn duplicates(facts: &History, lists: &[(Timestamp, String)], now: Ti
         let listed = lists.iter().find(|(at, path)| *at > second.at && path.contains(&second.zone_id));
         let is_removed_in_time = listed.is_none_or(|(at, _)| until.duration_since(*at) <= EXTRA_MAX);
         let wanting = facts.place(second).map(|place| facts.wanting(&place, until)).unwrap_or_default();
-        let is_late = [first, second].iter().any(|it| facts.disturbances.may_be_late(it));
+        let is_late = [first, second].iter().any(|it| facts.disturbances.may_be_late(it, RECORDS));
         let is_excused = Excuse::LateCommit.covers(is_late && is_removed_in_time)
             || facts.was_unrecognisable(first, &wanting)
             || wanting.iter().any(|life| life.was_edited(first.at, second.at));
@@ -181,7 +187,7 @@ fn is_surplus(facts: &History, place: &RecordKey, creates: &[&Change], at: Times
     let zones = creates.iter().map(|it| &it.zone_id).collect::<BTreeSet<_>>().len();
     let most = if lives.is_empty() || is_routed { zones.max(lives.len()) } else { lives.len() };
     let is_lost = |create: &&&Change| {
-        Excuse::LateCommit.covers(facts.disturbances.may_be_late(create))
+        Excuse::LateCommit.covers(facts.disturbances.may_be_late(create, RECORDS))
             || Excuse::DashboardEdit.covers(edits_by_others(facts, &create.id).any(|edit| edit.at <= at))
             || facts.was_unrecognisable(create, &lives)
             || lives.iter().any(|life| life.was_edited(create.at, at))

@@ -8,18 +8,11 @@ use serde_json::Value;
 use super::super::object::text;
 use super::oracle::SettingsModel;
 use super::{products, reasons, rules, settings, tenants, transforms};
-use crate::simulation::excuses::Excuse;
-use crate::simulation::history::{History, Versions, before, named_ids};
-
-/// Seconds for which a request that was sent before an edit can still take effect.
-pub(super) const UNDER_WAY: i64 = 180;
-/// Seconds for which a hung watch can hide an edit.
-const WATCH_HANGS: i64 = 900;
+use crate::simulation::history::{History, UNDER_WAY, Versions, before, named_ids};
 
 /// Whether a state had lasted long enough for kflare to act on it. `lasted` tells whether it had for so many seconds.
 pub(super) fn holds_throughout(facts: &History, at: Timestamp, lasted: impl Fn(i64) -> bool) -> bool {
-    lasted(UNDER_WAY)
-        && !Excuse::HungWatch.covers(facts.disturbances.watch_may_hang(at) && !lasted(WATCH_HANGS))
+    !facts.was_asked(at, |seconds| !lasted(seconds))
 }
 
 /// Writes for resources that were all paused, or all kept out, for longer than anything is under way.

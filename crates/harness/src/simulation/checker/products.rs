@@ -106,14 +106,7 @@ pub(super) fn unmanaged_writes(facts: &History) -> Vec<String> {
                 json(change)
             ));
         }
-        let is_dashboard_edit = |it: &&Change| is_same_object(it, change) && it.who == OUT_OF_BAND;
-        let raced = || {
-            facts.changes[..position]
-                .iter()
-                .rfind(is_dashboard_edit)
-                .is_some_and(|it| facts.could_miss(it.at, change.at))
-        };
-        if let Some(name) = dropped_secret(facts, change).filter(|_| !raced()) {
+        if let Some(name) = dropped_secret(facts, change).filter(|_| !facts.raced(change)) {
             broken.push(format!(
                 "the upload of {} at {} dropped the foreign secret {name}",
                 change.id, change.at
@@ -138,7 +131,7 @@ fn may_change(facts: &History, model: &Model, made: &Change, change: &Change) ->
     let versions = facts.of_kind(model.kind).flat_map(|life| life.between(made.at, after(made.at, UNSEEN)));
     let mut creating = versions
         .filter(|it| !annotation(&it.object, names::CREATING).is_empty() && wants(model, &it.object, made));
-    claims(facts, model, change).iter().any(|claim| may_touch(claim, change) || kept_the_name(claim))
+    claims(facts, model, change).iter().any(|claim| may_touch(facts, claim, change) || kept_the_name(claim))
         || creating
             .any(|it| Excuse::ConcurrentCreate.covers(it.at <= made.at) || facts.could_miss(made.at, it.at))
 }
@@ -183,7 +176,8 @@ pub(super) fn duplicates(world: &World, facts: &History) -> Vec<String> {
         created.iter().enumerate().flat_map(|(at, one)| created[..at].iter().map(move |other| (one, other)));
     let is_excused = |(live, made): &(CloudObject, &Change)| {
         let (owners, wanting) = resources(facts, live, made);
-        Excuse::LateCommit.covers(facts.disturbances.may_be_late(made))
+        Excuse::LateCommit
+            .covers(facts.disturbances.may_be_late(made, model_of(made).map_or("/cfd_tunnel", |it| it.path)))
             || owners.iter().any(|life| life.ended().is_some() && was_released(facts, life, &live.id))
             || facts.was_unrecognisable(made, &wanting)
     };

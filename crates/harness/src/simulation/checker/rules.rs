@@ -15,7 +15,7 @@ use super::products::{is_cascade, json};
 use super::transforms::TRANSFORMS;
 use crate::scenario::resource_ref;
 use crate::simulation::excuses::Excuse;
-use crate::simulation::history::{History, UNDER_WAY, Versions, before, named_ids};
+use crate::simulation::history::{History, Versions, before, named_ids};
 use crate::simulation::object::{annotation, is_going, key};
 
 /// The changes of rules in the history. A move is an update.
@@ -46,9 +46,9 @@ pub(super) fn owners<'f>(facts: &'f History, change: &Change) -> Vec<&'f Version
     facts.lives.values().filter(|life| RuleModel::is_rule_kind(&life.kind)).filter(has_ref).collect()
 }
 
-/// The versions of these resources for which a write at that time can have been sent.
-pub(super) fn recent<'f>(lives: &[&'f Versions], at: Timestamp) -> Vec<&'f Value> {
-    let versions = lives.iter().flat_map(|life| life.between(before(at, UNDER_WAY), at));
+/// The versions of these resources in the last seconds before a write.
+pub(super) fn recent<'f>(lives: &[&'f Versions], at: Timestamp, seconds: i64) -> Vec<&'f Value> {
+    let versions = lives.iter().flat_map(|life| life.between(before(at, seconds), at));
     versions.filter(|version| !version.is_last).map(|version| &*version.object).collect()
 }
 
@@ -81,8 +81,10 @@ pub(super) fn unmanaged_writes(facts: &History) -> Vec<String> {
             && facts.made(&change.id).is_some_and(|made| facts.could_miss(made, change.at))
     };
     let is_asked_for = |change: &Change| {
-        let mut resources = recent(&owners(facts, change), change.at).into_iter();
-        resources.any(|resource| change.kind != ChangeKind::Delete || asks_for_deletion(facts, resource))
+        facts.was_asked(change.at, |seconds| {
+            let mut resources = recent(&owners(facts, change), change.at, seconds).into_iter();
+            resources.any(|resource| change.kind != ChangeKind::Delete || asks_for_deletion(facts, resource))
+        })
     };
     wrong.extend(by_kflare(facts, RULE).filter(|change| !is_asked_for(change) && !lost_the_race(change)));
     let shown = |change: &Change| {

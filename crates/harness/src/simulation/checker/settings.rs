@@ -19,9 +19,12 @@ pub(super) fn unmanaged_writes(facts: &History) -> Vec<String> {
     let mut broken = Vec::new();
     for model in SETTINGS_MODELS {
         for change in by_kflare(facts, ObjectKind::Product(model.product)) {
-            let resources = recent(&holders(facts, model, change), change.at);
-            let named: Vec<_> = resources.iter().flat_map(|it| model.named(it, json(change))).collect();
-            let asks = |place: &str| named.contains(&(place, true));
+            let named = |seconds| {
+                let resources = recent(&holders(facts, model, change), change.at, seconds);
+                Vec::from_iter(resources.iter().flat_map(|it| model.named(it, json(change))))
+            };
+            let asks =
+                |place: &str| facts.was_asked(change.at, |seconds| named(seconds).contains(&(place, true)));
             let mut places = changed("", change.before.as_ref().unwrap_or(&Value::Null), json(change));
             places.retain(|place| match place.as_str() {
                 // Cloudflare changes these together.
@@ -32,7 +35,9 @@ pub(super) fn unmanaged_writes(facts: &History) -> Vec<String> {
                     || place.starts_with("/catch_all")
                     || place.starts_with("/security_header") =>
                 {
-                    !asks(place) && (named.is_empty() || !facts.raced(change))
+                    !asks(place)
+                        && (!facts.was_asked(change.at, |seconds| !named(seconds).is_empty())
+                            || !facts.raced(change))
                 }
                 _ => !asks(place),
             });

@@ -74,10 +74,7 @@ fn of_tunnel(world: &World, facts: &History, traffic: &Traffic, name: &str) -> V
     } else if !context.is_others() && is_needed {
         broken.push("the tunnel is nobody's, and not taken".to_owned());
     }
-    let leftovers = context.leftovers();
-    if !(leftovers.is_empty() || context.is_held() && known_limits::tunnel_was_replaced(facts)) {
-        broken.extend(leftovers);
-    }
+    broken.extend(context.leftovers());
     broken
 }
 
@@ -175,7 +172,7 @@ impl TrafficContext<'_> {
             let mut naming =
                 routes.iter().filter(|route| items(route, "/spec/hostnames").iter().any(|it| it == host));
             let is_excused = |route: &Value| match leads_to.starts_with("http_status:") {
-                true => is_pending_and_protected(route),
+                true => Excuse::PendingRoute.covers(is_pending_and_protected(route)),
                 false => {
                     leads_to.contains(" behind ") && known_limits::has_two_applications(self.world, route)
                 }
@@ -289,6 +286,7 @@ impl TrafficContext<'_> {
             for record in self.world.cloudflare.records(text(&zone, "/id")) {
                 if self.facts.is_foreign(text(&record, "/id"))
                     || self.is_stood_for(text(&zone, "/id"), &record)
+                    || self.is_held() && known_limits::tunnel_was_replaced(self.facts, self.name, &record)
                 {
                     continue;
                 }
@@ -327,7 +325,15 @@ impl TrafficContext<'_> {
             all.into_iter()
                 .any(|one| annotation(one, names::DELETION_POLICY) == "retain" && hosts(one).contains(host))
         });
-        let is_edited = self.was_edited(host) || self.was_edited(&format!("{}{host}", key::MARK_PREFIX));
+        let was_last_edited = |name: &str| {
+            let last = self
+                .facts
+                .changes
+                .iter()
+                .rfind(|it| it.before.iter().chain(&it.after).any(|it| it["name"] == name));
+            last.is_some_and(|it| it.who == OUT_OF_BAND)
+        };
+        let is_edited = was_last_edited(host) || was_last_edited(&format!("{}{host}", key::MARK_PREFIX));
         retained || Excuse::DashboardEdit.covers(is_edited)
     }
 

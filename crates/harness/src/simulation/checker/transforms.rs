@@ -47,9 +47,11 @@ pub(super) fn unmanaged_writes(facts: &History) -> Vec<String> {
         };
         let mut holders = holders(facts, change);
         holders.retain(|life| may_take(facts, life, &change.id));
-        let mut resources = recent(&holders, change.at).into_iter();
-        resources
-            .any(|resource| lists_all(resource) || after.is_empty() && asks_for_deletion(facts, resource))
+        facts.was_asked(change.at, |seconds| {
+            let mut resources = recent(&holders, change.at, seconds).into_iter();
+            resources
+                .any(|resource| lists_all(resource) || after.is_empty() && asks_for_deletion(facts, resource))
+        })
     };
     // A write repeats the transforms that were on when kflare read them, so it can undo a later edit.
     let raced = |change: &Change| is_asked_for(change, false) && facts.raced(change);
