@@ -56,14 +56,10 @@ pub mod unknown_annotation;
 mod tests;
 
 pub use decide::stage::decide;
-pub use model::act::{Act, CredId, Decision, FieldDiff, Outcome, Patch, Proof, Reply, Request, Write};
-pub use model::hold::Hold;
-pub use model::message::Event;
-pub use model::owner::OwnerKey;
-pub use model::read::{Read, ReadResponse};
-pub use model::request::can_be_id;
-pub use model::snapshot::{Lookup, Member, Memory, Observed, Snapshot};
-pub use model::unit::{MemberId, UnitKey};
+pub use model::{
+    Act, CredId, Decision, Event, FieldDiff, Hold, Lookup, Member, MemberId, Memory, Observed, Outcome,
+    OwnerKey, Patch, Proof, Read, ReadResponse, Reply, Request, Snapshot, UnitKey, Write, can_be_id,
+};
 pub use observe::absorb::absorb;
 pub use observe::read::{fold, fold_registry, reads};
 pub use predict::predict;

@@ -10,9 +10,8 @@ use kinds::resource::Meta;
 use kinds::{Key, Resource};
 use serde_json::Value;
 
-use crate::model::act::{Part, Target, Verb};
-use crate::model::request::STAND_IN;
-use crate::{Act, MemberId, Outcome, Patch, Reply, Request, Snapshot, shape};
+use crate::model::{Act, MemberId, Outcome, Part, Patch, Reply, Request, STAND_IN, Snapshot, Target, Verb};
+use crate::shape;
 
 /// The text shown in place of a value that is known only after the write is sent.
 pub const KNOWN_AFTER_APPLY: &str = "(known after apply)";

@@ -9,7 +9,7 @@ use std::time::Duration;
 use cf_api::budget::Class;
 use cf_api::sanitize::one_line;
 use jiff::Timestamp;
-use kinds::json::put;
+use kinds::json::{as_items, put};
 use kinds::table::Lifecycle;
 use kinds::{Reason, Resource, names};
 use serde_json::{Value, json};
@@ -17,15 +17,13 @@ use serde_json::{Value, json};
 use crate::decide::account;
 use crate::decide::lifecycle::step;
 use crate::decide::stage::steps;
-use crate::model::create_intent::CreateIntent;
-use crate::model::hold::next_poll_delay;
-use crate::model::message::{at_seconds, shortened};
-use crate::model::progress::End;
-use crate::model::step::{MemberStep, Step};
-use crate::model::{context, gitops, lag, policy};
+use crate::model::{
+    CreateIntent, End, Event, Hold, Member, MemberId, MemberStep, Observed, Snapshot, Step, at_seconds,
+    context, gitops, lag, next_poll_delay, policy, shortened,
+};
 use crate::ownership::synced::{SYNCED_HASH, synced_hash, was_in_sync};
 use crate::ownership::{claim, issued_secret, protection, registration, successor};
-use crate::{Event, Hold, Member, MemberId, Observed, Snapshot, limits, shape};
+use crate::{limits, shape};
 
 /// Separates the message of a Ready resource from its warnings. A status field would not survive the released CRDs.
 const BEFORE_WARNING: &str = "; ";
@@ -161,8 +159,7 @@ fn final_report(snapshot: &Snapshot, member: &Member, hold: Option<Hold>, now: T
     if is_applied && (status != old.status || status.get(SYNCED_HASH).is_some() && !was_in_sync(member)) {
         status[SYNCED_HASH] = json!(synced_hash(member));
     }
-    let has_deadline =
-        status["conditions"].as_array().into_iter().flatten().any(|it| it["type"] == names::AWAITING_PRUNE);
+    let has_deadline = as_items(&status["conditions"]).iter().any(|it| it["type"] == names::AWAITING_PRUNE);
     Report {
         event,
         notice: attempt_warning(member, &status)
@@ -182,7 +179,7 @@ fn final_report(snapshot: &Snapshot, member: &Member, hold: Option<Hold>, now: T
 /// Returns the Warning for a misspelled or misplaced protection, when the status first mentions it.
 fn attempt_warning(member: &Member, status: &Value) -> Option<Event> {
     let mentions = |status: &Value, note: &str| {
-        let mut conditions = status["conditions"].as_array().into_iter().flatten();
+        let mut conditions = as_items(&status["conditions"]).iter();
         conditions
             .any(|condition| condition["message"].as_str().is_some_and(|message| message.contains(note)))
     };
@@ -352,7 +349,7 @@ fn next(member: &Member, hold: Option<&Hold>, now: Timestamp) -> NextCheck {
 
 /// Returns the time since which a condition has had this state.
 fn transition_time(old: &Resource, name: &str, state: &str, now: Timestamp) -> Value {
-    let mut conditions = old.status["conditions"].as_array().into_iter().flatten();
+    let mut conditions = as_items(&old.status["conditions"]).iter();
     let same = conditions.find(|condition| condition["type"] == name && condition["status"] == state);
     same.and_then(|same| same.get("lastTransitionTime").cloned()).unwrap_or_else(|| json!(at_seconds(now)))
 }

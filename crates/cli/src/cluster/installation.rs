@@ -15,11 +15,8 @@ use plan::routing::model::config::{DefaultTunnel, DefaultTunnelAccess, RoutingCo
 
 pub(crate) use super::deployment::Secrets;
 use super::deployment::{self, Environment, key};
-use crate::flags::controllers::Controller;
-use crate::flags::ingress::IngressArguments;
-use crate::flags::overrides::{Overrides, Values};
-use crate::flags::run::RunArguments;
-use crate::flags::scope::{ScopeArguments, namespace};
+use crate::flags::scope::namespace;
+use crate::flags::{Controller, IngressArguments, Overrides, RunArguments, ScopeArguments, Values};
 
 const DEFAULT_NAMESPACE: &str = "kflare-system";
 

@@ -23,9 +23,14 @@ use hyper_util::client::proxy::matcher::Matcher;
 use kube::config::{KubeConfigOptions, Kubeconfig, KubeconfigError};
 use kube::{Client, Config};
 
+pub(crate) use self::crds::OutdatedCrd;
 use self::error::DEFAULT_KUBECONFIG;
 pub(crate) use self::error::{ClusterError, UPGRADE};
+pub(crate) use self::events::{Events, JUST_STARTED, is_sync};
+pub(crate) use self::gateways::{Gateways, RIGHTS};
+pub(crate) use self::installation::{Installation, OperatorSettings, Search, Secrets};
 pub(super) use self::preflight::{Installed, check, check_ingresses, check_namespace, timed_request};
+pub(crate) use self::snapshot::{DEPLOYMENT, EVENT, Snapshot, is_in_sync, targets};
 use crate::flags::cluster::ClusterArguments;
 
 /// Creates a client and returns it with the server's address in a form that is safe to print.

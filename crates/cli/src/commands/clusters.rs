@@ -14,13 +14,8 @@ use plan::registry::{Cluster, Identity, Registry};
 use serde_json::json;
 
 use crate::cluster::installation::{Installation, OperatorArguments, Secrets};
-use crate::flags::cloudflare_url;
-use crate::flags::cluster::ClusterArguments;
-use crate::flags::text::trimmed;
-use crate::output::format::{self, Format};
-use crate::output::prompt::{confirmed, print};
-use crate::output::table::{self, Cell, TableStyle};
-use crate::output::terminal::harmless;
+use crate::flags::{ClusterArguments, cloudflare_url, trimmed};
+use crate::output::{Cell, Format, TableStyle, confirmed, format, harmless, print, table};
 
 /// The version of the JSON output. It changes only if a member is removed or changes its meaning.
 const FORMAT_VERSION: u32 = 1;

@@ -8,8 +8,7 @@ use clap::builder::BoolishValueParser;
 use kinds::Kind;
 use kinds::spelling::nearest;
 
-use crate::flags::registry::zone;
-use crate::flags::text::trimmed;
+use crate::flags::{trimmed, zone};
 
 /// Kubernetes' limit on the name of a namespace, and on each part of another name.
 const LABEL_CHARACTERS_MAX: usize = 63;

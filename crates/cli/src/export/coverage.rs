@@ -1,6 +1,7 @@
 //! Finds what an account has but no kind covers, so that an export does not look more complete than it is.
 
 use futures::{StreamExt, stream};
+use kinds::json::{as_items, as_text};
 use kinds::names::routing::CONFIGURATION_KIND;
 use kinds::table::Paging;
 use operator::reader::Reader;
@@ -53,7 +54,7 @@ pub(super) fn settings(object: &Object) -> Vec<&'static str> {
     let set = SETTINGS
         .iter()
         .filter(|(kind, at, _)| *kind == object.kind().name && object.wire.pointer(at).is_some_and(is_set));
-    let entries = |list: &str| object.wire[list].as_array().into_iter().flatten();
+    let entries = |list: &str| as_items(&object.wire[list]).iter();
     let configs = ["production", "preview"].map(|it| &object.wire["deployment_configs"][it]);
     let mut variables = configs.iter().filter_map(|it| it["env_vars"].as_object()).flatten();
     let parts = [
@@ -114,8 +115,7 @@ async fn rulesets(reader: &Reader, scope: &Object) -> Result<Vec<String>, ReadFa
         reader.list(&list.get(all, "").ok_or_else(unexpected_response)?, Paging::Cursor(PAGE_SIZE)).await?;
     let mut found = Vec::new();
     for ruleset in listed.iter() {
-        let [id, kind, phase, name] =
-            ["id", "kind", "phase", "name"].map(|it| ruleset[it].as_str().unwrap_or_default());
+        let [id, kind, phase, name] = ["id", "kind", "phase", "name"].map(|it| as_text(&ruleset[it]));
         let mut phases = plan::shape::inventory::children(scope.kind()).flat_map(|it| it.phases());
         let what = match kind {
             // Cloudflare's own rulesets are listed whether or not they are used.

@@ -17,3 +17,17 @@ pub mod run;
 pub mod scope;
 pub mod selector;
 pub(crate) mod text;
+
+pub(crate) use self::cluster::ClusterArguments;
+pub(crate) use self::controllers::{Controller, EnabledControllers};
+pub(crate) use self::deletion_policy::DeletionPolicy;
+pub(crate) use self::ingress::IngressArguments;
+pub(crate) use self::log_format::LogFormat;
+pub(crate) use self::manifests::ManifestArguments;
+pub(crate) use self::metrics::MetricsEndpoint;
+pub(crate) use self::overrides::{Overrides, Values};
+pub(crate) use self::ownership::OwnershipArguments;
+pub(crate) use self::registry::{RegistryArguments, zone};
+pub(crate) use self::run::RunArguments;
+pub(crate) use self::scope::ScopeArguments;
+pub(crate) use self::text::trimmed;

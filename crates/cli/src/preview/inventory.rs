@@ -13,9 +13,8 @@ use operator::cache::scope::EVERYWHERE;
 use plan::MemberId;
 use serde_json::{Value, json};
 
-use crate::cluster::crds::{self, OutdatedCrd};
 use crate::cluster::list::{self, list};
-use crate::cluster::{ClusterError, optional, timed_request};
+use crate::cluster::{ClusterError, OutdatedCrd, crds, optional, timed_request};
 use crate::output::progress::ProgressHandle;
 
 /// An optional kind that could not be listed.

@@ -24,10 +24,8 @@ use plan::{Act, MemberId, OwnerKey};
 use super::inventory::Inventory;
 use super::routes::{self, RoutingPlan};
 use super::routing_objects::{Live, Overlaid, owners};
-use crate::cluster::ClusterError;
-use crate::cluster::gateways::Gateways;
-use crate::output::progress::ProgressHandle;
-use crate::output::style::Style;
+use crate::cluster::{ClusterError, Gateways};
+use crate::output::{ProgressHandle, Style};
 
 /// A Kubernetes client, and the API server's address for error messages.
 #[derive(Clone, Copy)]

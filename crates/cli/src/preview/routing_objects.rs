@@ -21,8 +21,7 @@ use plan::{MemberId, OwnerKey};
 use serde_json::{Value, json};
 
 use super::routes::label;
-use crate::cluster::gateways::Gateways;
-use crate::cluster::{ClusterError, list};
+use crate::cluster::{ClusterError, Gateways, list};
 use crate::manifest::{Location, Manifest};
 use crate::output::progress::ProgressHandle;
 

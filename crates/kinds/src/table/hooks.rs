@@ -41,162 +41,184 @@ pub struct Hooks {
     pub messages: Messages,
 }
 
-/// Converts between a spec and Cloudflare's object, and compares the two.
-#[derive(Clone, Copy, Debug)]
-pub struct Conversion {
-    /// Builds the body of a create request from a spec, with every field that the spec sets. The result is not
-    /// normalized.
-    pub body: fn(spec: &Value, parents: &Parents<'_>) -> Result<Value, SpecError>,
-    /// Normalizes a Cloudflare object or a request body, so that two values are equal exactly when Cloudflare treats
-    /// them as the same. Idempotent. The result contains at least all of [`super::Kind::fields`].
-    pub canonical: fn(wire: &Value, parents: &Parents<'_>) -> Value,
-    /// Returns the natural key of a normalized object. Two objects with equal keys are the same object to a user.
-    /// [`super::Routes::lookup`] uses some of the values to find candidates.
-    pub key: fn(canonical: &Value) -> BTreeMap<&'static str, String>,
-    /// Returns the key without the parts that adoption may change, such as a DNS record's content.
-    pub loose_key: fn(canonical: &Value) -> BTreeMap<&'static str, String>,
-    /// Normalizes an object and a request body, in that order, if the meaning of the body depends on the object.
-    pub compared: fn(wire: &Value, body: &Value) -> Option<[Value; 2]>,
-    /// Adds to the body of a PUT or a merge patch what the existing object has and no spec can express.
-    pub preserve: fn(body: &mut Value, wire: &Value),
-    /// For [`super::Update::Merge`]: returns JSON pointers to the entries of a body that are removed when the spec drops them.
-    pub named_entries: fn(body: &Value) -> Vec<String>,
-    /// Returns the entries of the object `id` in one item of a separate list that has pages.
-    pub entries: fn(item: Value, id: &str) -> Vec<Value>,
-    /// Whether Cloudflare has accepted the wanted value of a field, but applies it later.
-    pub is_pending: fn(field: &str, wanted: &Value, wire: &Value) -> bool,
-    /// Writes the status fields that others rely on even while the resource is not Ready. `wire` is null if the object is
-    /// gone, and `parent` is null unless [`super::Kind::parent_read`] succeeded.
-    pub record: fn(status: &mut Value, wire: &Value, parent: &Value),
-    /// The inverse of `body`: builds the spec of an existing object, without the reference to its parent. Returns `None`
-    /// if there is nothing to manage, and an error if no spec can describe the object.
-    pub export: fn(wire: &Value, export: &Export<'_>) -> Result<Option<Exported>, String>,
+impl Hooks {
+    /// Hooks that do nothing. A kind overrides at least `body`, `canonical` and the two keys.
+    pub const NONE: Self = Self {
+        conversion: Conversion::NONE,
+        checks: Checks::NONE,
+        adoption: Adoption::NONE,
+        deletion: Deletion::NONE,
+        tenancy: Tenancy::NONE,
+        messages: Messages::NONE,
+    };
 }
 
-/// Refuses a spec or an object. The last four judge an existing object:
-///
-/// | Hook | Runs | If it returns a message |
-/// | --- | --- | --- |
-/// | `incompatible` | On each object with the right key or ID that is read | It is not adopted, updated, deleted or exported |
-/// | `unusable` | On the object that a resource has | The resource is not Ready. The object is not exported |
-/// | `unsafe_to_adopt` | Once, before an adoption | The object is not adopted |
-/// | `unsafe_to_update` | Before a managed object is compared | The object is not updated |
-///
-/// For settings, only the first and the last run, and only before a write.
-#[derive(Clone, Copy, Debug)]
-pub struct Checks {
-    /// Returns a validation error if Cloudflare or cloudflared would reject the object, so that no API call is made.
-    pub refused: fn(canonical: &Value, parents: &Parents<'_>) -> Option<SpecError>,
-    /// Returns a validation error if a create needs something that an existing object can do without.
-    pub uncreatable: fn(body: &Value) -> Option<SpecError>,
-    /// Describes a prerequisite that Cloudflare may require for this object. If there is one, a rejected create is
-    /// retried instead of being treated as terminal.
-    pub awaits: fn(canonical: &Value) -> Option<&'static str>,
-    /// Returns a message if Cloudflare answered with only a part of the object. That counts as a failed read.
-    pub incomplete: fn(wire: &Value) -> Option<&'static str>,
-    /// Returns a message if a Cloudflare object has the right key but is of another type, so that it cannot be adopted.
-    pub incompatible: fn(wire: &Value) -> Option<String>,
-    /// Returns a message if a Cloudflare object has the right key but cannot be used, such as a zone that has moved.
-    pub unusable: fn(wire: &Value) -> Option<String>,
-    /// Returns a message if the spec's defaults would harm this existing object, so that it must not be adopted.
-    pub unsafe_to_adopt: fn(spec: &Value, wire: &Value) -> Option<String>,
-    /// Returns a message if an update with this body would destroy a part of the object that no spec can restore.
-    /// For settings, `wire` is the list of [`super::Kind::parent_read`].
-    pub unsafe_to_update: fn(body: &Value, wire: &Value) -> Option<String>,
+/// Defines each group of hooks, and its constant `NONE` from the defaults after `=`.
+macro_rules! groups {
+    ($($(#[$doc:meta])* struct $name:ident { $($(#[$about:meta])* $hook:ident: $type:ty = $default:expr,)* })*) => {$(
+        $(#[$doc])*
+        #[derive(Clone, Copy, Debug)]
+        pub struct $name { $($(#[$about])* pub $hook: $type,)* }
+
+        impl $name {
+            pub(crate) const NONE: Self = Self { $($hook: $default,)* };
+        }
+    )*};
 }
 
-/// Decides about objects that kflare did not create.
-#[derive(Clone, Copy, Debug)]
-pub struct Adoption {
-    /// Whether Cloudflare rejects a duplicate with the same key. If so, no lookup is needed before a create.
-    pub rejects_duplicates: fn(canonical: &Value) -> bool,
-    /// Whether adoption may overwrite an object that has the same loose key but another key.
-    pub may_overwrite: fn(canonical: &Value, wire: &Value) -> bool,
-    /// Summarizes an existing object that kflare did not create, to help the user decide whether to adopt it.
-    pub described: fn(wire: &Value) -> Option<String>,
-    /// Whether another tool can make an object [`Checks::incompatible`]. A deletion then reads it, and leaves it to that tool.
-    pub may_be_taken_over: bool,
-    /// Whether an item of the kind's list only reflects a setting of its parent. It is not exported, and is no loss.
-    pub ignores: fn(wire: &Value) -> bool,
-}
+groups! {
+    /// Converts between a spec and Cloudflare's object, and compares the two.
+    struct Conversion {
+        /// Builds the body of a create request from a spec, with every field that the spec sets. The result is not
+        /// normalized.
+        body: fn(spec: &Value, parents: &Parents<'_>) -> Result<Value, SpecError> = |_, _| Ok(Value::Null),
+        /// Normalizes a Cloudflare object or a request body, so that two values are equal exactly when Cloudflare treats
+        /// them as the same. Idempotent. The result contains at least all of [`super::Kind::fields`].
+        canonical: fn(wire: &Value, parents: &Parents<'_>) -> Value = |_, _| Value::Null,
+        /// Returns the natural key of a normalized object. Two objects with equal keys are the same object to a user.
+        /// [`super::Routes::lookup`] uses some of the values to find candidates.
+        key: fn(canonical: &Value) -> BTreeMap<&'static str, String> = |_| BTreeMap::new(),
+        /// Returns the key without the parts that adoption may change, such as a DNS record's content.
+        loose_key: fn(canonical: &Value) -> BTreeMap<&'static str, String> = |_| BTreeMap::new(),
+        /// Normalizes an object and a request body, in that order, if the meaning of the body depends on the object.
+        compared: fn(wire: &Value, body: &Value) -> Option<[Value; 2]> = |_, _| None,
+        /// Adds to the body of a PUT or a merge patch what the existing object has and no spec can express.
+        preserve: fn(body: &mut Value, wire: &Value) = |_, _| (),
+        /// For [`super::Update::Merge`]: returns JSON pointers to the entries of a body that are removed when the spec drops them.
+        named_entries: fn(body: &Value) -> Vec<String> = |_| Vec::new(),
+        /// Returns the entries of the object `id` in one item of a separate list that has pages.
+        entries: fn(item: Value, id: &str) -> Vec<Value> = |item, _| vec![item],
+        /// Whether Cloudflare has accepted the wanted value of a field, but applies it later.
+        is_pending: fn(field: &str, wanted: &Value, wire: &Value) -> bool = |_, _, _| false,
+        /// Writes the status fields that others rely on even while the resource is not Ready. `wire` is null if the object is
+        /// gone, and `parent` is null unless [`super::Kind::parent_read`] succeeded.
+        record: fn(status: &mut Value, wire: &Value, parent: &Value) = |_, _, _| (),
+        /// The inverse of `body`: builds the spec of an existing object, without the reference to its parent. Returns `None`
+        /// if there is nothing to manage, and an error if no spec can describe the object.
+        export: fn(wire: &Value, export: &Export<'_>) -> Result<Option<Exported>, String> = crate::hooks::derived::export,
+    }
 
-/// Finds what a deletion would destroy or break.
-#[derive(Clone, Copy, Debug)]
-pub struct Deletion {
-    /// The kind whose objects, in any zone of the account, hold up a deletion while they [use](Self::binds) this one.
-    /// That costs a read for each zone, so it may depend on the object.
-    pub used_in_zones_by: fn(wire: &Value) -> Option<&'static str>,
-    /// Whether something is lost for good while the object is missing, so that a move must not delete and recreate it.
-    pub allows_no_gap: bool,
-    /// Returns the ID of another object that created this one, and whose deletion removes it.
-    pub made_by: fn(wire: &Value) -> Option<&str>,
-    /// Returns the objects that are not children of this one but are deleted with it, each with the name of its kind.
-    pub attached: fn(wire: &Value) -> Vec<(&'static str, Value)>,
-    /// Returns the parts of an object, or of an upload's settings, that a deletion destroys although the resource did
-    /// not set them. Each has a word for its type, and its name.
-    pub unmanaged: fn(resource: &Resource, wire: &Value) -> Vec<(&'static str, String)>,
-    /// Whether an object, or an upload's settings, use the object `id` of a resource of `kind`.
-    pub binds: fn(settings: &Value, kind: &str, resource: &Resource, id: &str) -> bool,
-}
+    /// Refuses a spec or an object. The last four judge an existing object:
+    ///
+    /// | Hook | Runs | If it returns a message |
+    /// | --- | --- | --- |
+    /// | `incompatible` | On each object with the right key or ID that is read | It is not adopted, updated, deleted or exported |
+    /// | `unusable` | On the object that a resource has | The resource is not Ready. The object is not exported |
+    /// | `unsafe_to_adopt` | Once, before an adoption | The object is not adopted |
+    /// | `unsafe_to_update` | Before a managed object is compared | The object is not updated |
+    ///
+    /// For settings, only the first and the last run, and only before a write.
+    struct Checks {
+        /// Returns a validation error if Cloudflare or cloudflared would reject the object, so that no API call is made.
+        refused: fn(canonical: &Value, parents: &Parents<'_>) -> Option<SpecError> = |_, _| None,
+        /// Returns a validation error if a create needs something that an existing object can do without.
+        uncreatable: fn(body: &Value) -> Option<SpecError> = |_| None,
+        /// Describes a prerequisite that Cloudflare may require for this object. If there is one, a rejected create is
+        /// retried instead of being treated as terminal.
+        awaits: fn(canonical: &Value) -> Option<&'static str> = |_| None,
+        /// Returns a message if Cloudflare answered with only a part of the object. That counts as a failed read.
+        incomplete: fn(wire: &Value) -> Option<&'static str> = |_| None,
+        /// Returns a message if a Cloudflare object has the right key but is of another type, so that it cannot be adopted.
+        incompatible: fn(wire: &Value) -> Option<String> = |_| None,
+        /// Returns a message if a Cloudflare object has the right key but cannot be used, such as a zone that has moved.
+        unusable: fn(wire: &Value) -> Option<String> = |_| None,
+        /// Returns a message if the spec's defaults would harm this existing object, so that it must not be adopted.
+        unsafe_to_adopt: fn(spec: &Value, wire: &Value) -> Option<String> = |_, _| None,
+        /// Returns a message if an update with this body would destroy a part of the object that no spec can restore.
+        /// For settings, `wire` is the list of [`super::Kind::parent_read`].
+        unsafe_to_update: fn(body: &Value, wire: &Value) -> Option<String> = |_, _| None,
+    }
 
-/// Names the hostnames and bindings that a namespace must be allowed to use.
-#[derive(Clone, Copy, Debug)]
-pub struct Tenancy {
-    /// For a kind with [`super::Reference::grants`]: returns the normalized hostname of a spec or a Cloudflare object.
-    pub host: fn(object: &Value, parent: &Resource) -> Option<String>,
-    /// For a kind with [`super::Kind::hosts`]: returns the normalized hostnames of a spec or a Cloudflare object. They may
-    /// contain `*` anywhere.
-    pub hosts: fn(object: &Value) -> Vec<String>,
-    /// For a DNS record: returns its full name, and whether its type gives that name an address, as a route's record does.
-    pub dns_name: fn(record: &Value) -> Option<(&str, bool)>,
-    /// For a rule kind with [`super::Kind::hosts`]: returns the name of the list that has the hostnames of a spec or a rule.
-    pub applied_list: fn(object: &Value) -> Option<&str>,
-    /// Whether Cloudflare rejects two normalized objects with the same [`Self::host`] under this parent.
-    pub excludes: fn(one: &Value, other: &Value, parent: &Resource) -> bool,
-    /// Whether a spec or an object has public access turned off. That change does not wait for its references.
-    pub withdraws: fn(spec: &Value) -> bool,
-    /// Returns the name and type of each binding that a restricted account must allow before this upload replaces the settings.
-    pub privileged: for<'s> fn(spec: &'s Value, upload: &Upload, settings: &Value) -> Vec<[&'s str; 2]>,
-}
+    /// Decides about objects that kflare did not create.
+    struct Adoption {
+        /// Whether Cloudflare rejects a duplicate with the same key. If so, no lookup is needed before a create.
+        rejects_duplicates: fn(canonical: &Value) -> bool = |_| true,
+        /// Whether adoption may overwrite an object that has the same loose key but another key.
+        may_overwrite: fn(canonical: &Value, wire: &Value) -> bool = |_, _| true,
+        /// Summarizes an existing object that kflare did not create, to help the user decide whether to adopt it.
+        described: fn(wire: &Value) -> Option<String> = |_| None,
+        /// Whether another tool can make an object [`Checks::incompatible`]. A deletion then reads it, and leaves it to that tool.
+        may_be_taken_over: bool = false,
+        /// Whether an item of the kind's list only reflects a setting of its parent. It is not exported, and is no loss.
+        ignores: fn(wire: &Value) -> bool = |_| false,
+    }
 
-/// Tells people about an object, and says when to look at it again.
-#[derive(Clone, Copy, Debug)]
-pub struct Messages {
-    /// Names a normalized object for people, if the values of its key do not.
-    pub title: fn(canonical: &Value) -> Option<String>,
-    /// Returns a warning about a spec that is valid and is still applied. The warning names the field.
-    pub remark: fn(spec: &Value, parents: &Parents<'_>) -> Option<String>,
-    /// Returns a note for `kflare plan` about a spec that Cloudflare accepts only in some accounts, so that it is still sent.
-    pub likely_refused: fn(spec: &Value) -> Option<&'static str>,
-    /// Says what a person must do before an object that is in sync works. The resource is Ready with this warning, and
-    /// is polled.
-    pub waits_for: fn(wire: &Value, parents: &Parents<'_>) -> Option<String>,
-    /// Returns the longest requeue delay for an object that is in sync but still in a transitional state in Cloudflare.
-    /// The first checks come sooner.
-    pub recheck: fn(wire: &Value) -> Option<Duration>,
-    /// Describes the stored data that Cloudflare will delete over time once a field changes `from` one value `to` another.
-    pub expires: fn(from: &Value, to: &Value) -> Vec<String>,
-    /// Returns a warning if creating or updating the object with these fields makes data public.
-    pub publishes: fn(spec: &Value, written: &Value) -> Option<String>,
-}
+    /// Finds what a deletion would destroy or break.
+    struct Deletion {
+        /// The kind whose objects, in any zone of the account, hold up a deletion while they [use](Self::binds) this one.
+        /// That costs a read for each zone, so it may depend on the object.
+        used_in_zones_by: fn(wire: &Value) -> Option<&'static str> = |_| None,
+        /// Whether something is lost for good while the object is missing, so that a move must not delete and recreate it.
+        allows_no_gap: bool = false,
+        /// Returns the ID of another object that created this one, and whose deletion removes it.
+        made_by: fn(wire: &Value) -> Option<&str> = |_| None,
+        /// Returns the objects that are not children of this one but are deleted with it, each with the name of its kind.
+        attached: fn(wire: &Value) -> Vec<(&'static str, Value)> = |_| Vec::new(),
+        /// Returns the parts of an object, or of an upload's settings, that a deletion destroys although the resource did
+        /// not set them. Each has a word for its type, and its name.
+        unmanaged: fn(resource: &Resource, wire: &Value) -> Vec<(&'static str, String)> = |_, _| Vec::new(),
+        /// Whether an object, or an upload's settings, use the object `id` of a resource of `kind`.
+        binds: fn(settings: &Value, kind: &str, resource: &Resource, id: &str) -> bool = |_, _, _, _| false,
+    }
 
-/// Builds and compares the uploads of a kind with [`super::Shape::Upload`].
-#[derive(Clone, Copy, Debug)]
-pub struct UploadHooks {
-    /// Builds the upload that creates the object.
-    pub upload: fn(spec: &Value, parents: &Parents<'_>, inputs: &Inputs) -> Result<Upload, SpecError>,
-    /// Adds what must be preserved of an existing object to the upload, and
-    /// returns what the upload changes. The result is never empty and contains no secret. Fails if something would be lost.
-    pub replace: fn(upload: &mut Upload, existing: &Existing<'_>) -> Result<Vec<Change>, String>,
-    /// Returns the most complete hash in a receipt that is the same in every cluster.
-    pub portable_hash: fn(receipt: &Map<String, Value>) -> Option<&str>,
-    /// Whether `replace` needs the object's latest version.
-    pub needs_version: fn(wire: &Value, settings: &Value) -> bool,
-    /// Returns the secrets that an earlier upload set and this one omits. If
-    /// `settings` are given, only those that the object still has.
-    pub leftovers: fn(upload: &Upload, resource: &Resource, settings: Option<&Value>) -> Vec<String>,
-    /// Returns the data that an update with this body destroys. Each has a word for its type, and its name.
-    pub destroys: fn(body: &Value) -> Vec<(&'static str, String)>,
-    /// Returns the IDs of the other objects of the kind whose data the spec would bind or move into this object.
-    pub takes_from: for<'s> fn(spec: &'s Value, wire: &Value) -> Vec<&'s str>,
+    /// Names the hostnames and bindings that a namespace must be allowed to use.
+    struct Tenancy {
+        /// For a kind with [`super::Reference::grants`]: returns the normalized hostname of a spec or a Cloudflare object.
+        host: fn(object: &Value, parent: &Resource) -> Option<String> = |_, _| None,
+        /// For a kind with [`super::Kind::hosts`]: returns the normalized hostnames of a spec or a Cloudflare object. They may
+        /// contain `*` anywhere.
+        hosts: fn(object: &Value) -> Vec<String> = |_| Vec::new(),
+        /// For a DNS record: returns its full name, and whether its type gives that name an address, as a route's record does.
+        dns_name: fn(record: &Value) -> Option<(&str, bool)> = |_| None,
+        /// For a rule kind with [`super::Kind::hosts`]: returns the name of the list that has the hostnames of a spec or a rule.
+        applied_list: fn(object: &Value) -> Option<&str> = |_| None,
+        /// Whether Cloudflare rejects two normalized objects with the same [`Self::host`] under this parent.
+        excludes: fn(one: &Value, other: &Value, parent: &Resource) -> bool = |_, _, _| false,
+        /// Whether a spec or an object has public access turned off. That change does not wait for its references.
+        withdraws: fn(spec: &Value) -> bool = |_| false,
+        /// Returns the name and type of each binding that a restricted account must allow before this upload replaces the settings.
+        privileged: for<'s> fn(spec: &'s Value, upload: &Upload, settings: &Value) -> Vec<[&'s str; 2]>
+            = |_, _, _| Vec::new(),
+    }
+
+    /// Tells people about an object, and says when to look at it again.
+    struct Messages {
+        /// Names a normalized object for people, if the values of its key do not.
+        title: fn(canonical: &Value) -> Option<String> = |_| None,
+        /// Returns a warning about a spec that is valid and is still applied. The warning names the field.
+        remark: fn(spec: &Value, parents: &Parents<'_>) -> Option<String> = |_, _| None,
+        /// Returns a note for `kflare plan` about a spec that Cloudflare accepts only in some accounts, so that it is still sent.
+        likely_refused: fn(spec: &Value) -> Option<&'static str> = |_| None,
+        /// Says what a person must do before an object that is in sync works. The resource is Ready with this warning, and
+        /// is polled.
+        waits_for: fn(wire: &Value, parents: &Parents<'_>) -> Option<String> = |_, _| None,
+        /// Returns the longest requeue delay for an object that is in sync but still in a transitional state in Cloudflare.
+        /// The first checks come sooner.
+        recheck: fn(wire: &Value) -> Option<Duration> = |_| None,
+        /// Describes the stored data that Cloudflare will delete over time once a field changes `from` one value `to` another.
+        expires: fn(from: &Value, to: &Value) -> Vec<String> = |_, _| Vec::new(),
+        /// Returns a warning if creating or updating the object with these fields makes data public.
+        publishes: fn(spec: &Value, written: &Value) -> Option<String> = |_, _| None,
+    }
+
+    /// Builds and compares the uploads of a kind with [`super::Shape::Upload`].
+    struct UploadHooks {
+        /// Builds the upload that creates the object.
+        upload: fn(spec: &Value, parents: &Parents<'_>, inputs: &Inputs) -> Result<Upload, SpecError>
+            = |_, _, _| Ok(Upload::default()),
+        /// Adds what must be preserved of an existing object to the upload, and
+        /// returns what the upload changes. The result is never empty and contains no secret. Fails if something would be lost.
+        replace: fn(upload: &mut Upload, existing: &Existing<'_>) -> Result<Vec<Change>, String> = |_, _| Ok(Vec::new()),
+        /// Returns the most complete hash in a receipt that is the same in every cluster.
+        portable_hash: fn(receipt: &Map<String, Value>) -> Option<&str> = |_| None,
+        /// Whether `replace` needs the object's latest version.
+        needs_version: fn(wire: &Value, settings: &Value) -> bool = |_, _| false,
+        /// Returns the secrets that an earlier upload set and this one omits. If
+        /// `settings` are given, only those that the object still has.
+        leftovers: fn(upload: &Upload, resource: &Resource, settings: Option<&Value>) -> Vec<String> = |_, _, _| Vec::new(),
+        /// Returns the data that an update with this body destroys. Each has a word for its type, and its name.
+        destroys: fn(body: &Value) -> Vec<(&'static str, String)> = |_| Vec::new(),
+        /// Returns the IDs of the other objects of the kind whose data the spec would bind or move into this object.
+        takes_from: for<'s> fn(spec: &'s Value, wire: &Value) -> Vec<&'s str> = |_, _| Vec::new(),
+    }
 }

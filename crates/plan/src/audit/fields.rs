@@ -7,8 +7,7 @@ use kinds::listing::abridged;
 use serde_json::Value;
 
 use crate::limits::{CHANGE_VALUE_BYTES_MAX, CHANGED_VALUES_MAX};
-use crate::model::act::{FieldDiff, HIDDEN};
-use crate::model::message::shortened;
+use crate::model::{FieldDiff, HIDDEN, shortened};
 
 /// The changed fields of one object.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

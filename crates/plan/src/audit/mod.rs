@@ -11,9 +11,7 @@ use serde_json::Value;
 
 pub use self::fields::Fields;
 use crate::limits;
-use crate::model::act::Outcome;
-use crate::model::message::{Event, shortened};
-use crate::model::unit::MemberId;
+use crate::model::{Event, MemberId, Outcome, shortened};
 
 /// One change to one object in Cloudflare.
 #[derive(Clone, Debug, PartialEq, Eq)]

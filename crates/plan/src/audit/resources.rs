@@ -6,10 +6,9 @@ use serde_json::Value;
 
 use super::fields::bounded;
 use super::{Action, Cause, ChangeRecord, Fields, confirmation};
-use crate::model::act::Part;
-use crate::model::policy;
+use crate::model::{Act, Member, Outcome, Part, Request, Snapshot, Write, policy};
 use crate::ownership::synced::{is_applied, was_in_sync};
-use crate::{Act, Member, Outcome, Request, Snapshot, Write, shape};
+use crate::shape;
 
 /// Returns the changes that `act` made. Call it before [`absorb`](crate::absorb), while the snapshot still holds the
 /// old values.

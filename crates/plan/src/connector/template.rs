@@ -3,6 +3,7 @@
 //! Any change to a template restarts the Pods. A connector that STRRL's ingress controller or an earlier kflare created
 //! therefore keeps its [`Revision`] until its Pods must be replaced for another reason.
 
+use kinds::json::as_items;
 use kinds::names::{self, connector as key};
 use serde_json::{Value, json};
 
@@ -45,7 +46,7 @@ pub(super) fn keeps_pods(original: &Value, live: &Value, layout: &Layout) -> boo
     let (pod, live_pod) = (&original["spec"]["template"]["spec"], &live["spec"]["template"]["spec"]);
     let path = [&POD[..], &["containers", layout.container]].concat();
     let (container, live_container) = (container_of(original, layout), container_of(live, layout));
-    let mut conditions = live["status"]["conditions"].as_array().into_iter().flatten();
+    let mut conditions = as_items(&live["status"]["conditions"]).iter();
     let is_rejected = is_empty(&live["status"]["replicas"])
         && conditions.any(|condition| condition["type"] == "ReplicaFailure" && condition["status"] == "True");
     live["spec"]["template"]["metadata"]["annotations"][names::TEMPLATE_REVISION].is_null()
@@ -56,8 +57,7 @@ pub(super) fn keeps_pods(original: &Value, live: &Value, layout: &Layout) -> boo
 }
 
 fn container_of<'d>(deployment: &'d Value, layout: &Layout) -> &'d Value {
-    let mut containers =
-        deployment["spec"]["template"]["spec"]["containers"].as_array().into_iter().flatten();
+    let mut containers = as_items(&deployment["spec"]["template"]["spec"]["containers"]).iter();
     containers.find(|container| container["name"] == layout.container).unwrap_or(&Value::Null)
 }
 
@@ -143,7 +143,7 @@ fn restrict(pod: &mut Value) {
     let contexts = [&pod["securityContext"], &pod["containers"][0]["securityContext"]];
     // The defaults would contradict these, and the API server or the kubelet would reject the Pod.
     let is_privileged = |context: &&Value| {
-        let mut added = context["capabilities"]["add"].as_array().into_iter().flatten();
+        let mut added = as_items(&context["capabilities"]["add"]).iter();
         context["runAsUser"] == 0
             || context["runAsNonRoot"] == false
             || context["privileged"] == true

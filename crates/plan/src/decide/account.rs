@@ -7,15 +7,13 @@ use jiff::Timestamp;
 use kinds::Reason;
 use serde_json::{Value, json};
 
-use crate::model::api_error::{credentials, hold_from_fault, hold_from_verifying, is_transient};
-use crate::model::difference::remove;
-use crate::model::message::at_seconds;
-use crate::model::snapshot::ReadFault;
-use crate::model::step::Step;
-use crate::model::{access, context};
+use crate::limits;
+use crate::model::api_error::{credentials, hold_from_verifying, is_transient};
+use crate::model::{
+    Event, Hold, Member, Observed, ReadFault, Step, access, at_seconds, context, hold_from_fault, remove,
+};
 use crate::ownership::patches::prepare;
 use crate::ownership::protection;
-use crate::{Event, Hold, Member, Observed, limits};
 
 /// JSON pointer to the token's state in the status.
 const TOKEN_STATUS: &str = "/tokenStatus";

@@ -7,14 +7,11 @@ use kinds::table::Lifecycle;
 use kinds::{Reason, names};
 
 use crate::decide::guards;
-use crate::model::context::{self, Teardown};
-use crate::model::message::listed;
-use crate::model::step::{DeleteTask, Step};
-use crate::model::{lag, policy};
+use crate::model::{DeleteTask, Hold, Observed, Step, Teardown, Write, context, lag, listed, policy};
 use crate::ownership::patches::release;
 use crate::ownership::sharing::{self, DeletionOwner};
 use crate::ownership::{issued_secret, only_copy, protection, registration, successor};
-use crate::{Hold, Observed, Write, shape};
+use crate::shape;
 
 /// Returns the next step for a member that is being deleted.
 pub(crate) fn step(task: &DeleteTask<'_>) -> Result<Step, Hold> {

@@ -5,11 +5,8 @@
 
 use kinds::{Reason, names};
 
-use crate::model::message::listed;
-use crate::model::policy::is_guarded;
-use crate::model::step::DeleteTask;
+use crate::model::{DeleteTask, Hold, Lookup, Member, is_guarded, listed};
 use crate::ownership::successor;
-use crate::{Hold, Lookup, Member};
 
 type Guard = fn(&DeleteTask<'_>) -> Result<(), Hold>;
 

@@ -6,12 +6,11 @@ use kinds::table::{Call, Lifecycle};
 use kinds::{Reason, names};
 
 use crate::decide::{account, deletion};
-use crate::model::step::{ApplyTask, DeleteTask, Step};
-use crate::model::{context, gitops, policy};
+use crate::model::{ApplyTask, DeleteTask, Hold, Member, MemberId, Snapshot, Step, context, gitops, policy};
 use crate::ownership::creating::take_back_create_intent;
 use crate::ownership::patches::{annotate, clear_deleting};
 use crate::ownership::{read_only, registration, synced};
-use crate::{Hold, Member, MemberId, Snapshot, shape};
+use crate::shape;
 
 /// Returns the next step for a member.
 #[must_use]

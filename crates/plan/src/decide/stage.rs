@@ -12,15 +12,13 @@ use serde_json::{Map, Value, json};
 
 use crate::decide::lifecycle::step;
 use crate::limits::UNBATCHED_CREATES_MAX;
-use crate::model::act::Part;
-use crate::model::batch;
-use crate::model::create_intent::CreateIntent;
-use crate::model::request::{reading_context, request};
-use crate::model::step::{MemberCall, MemberStep, Step};
-use crate::ownership::read_only;
-use crate::{
-    Act, CredId, Decision, Member, MemberId, Patch, Proof, Request, Snapshot, Write, registry, shape,
+use crate::model::request::request;
+use crate::model::{
+    Act, CreateIntent, CredId, Decision, Member, MemberCall, MemberId, MemberStep, Part, Patch, Proof,
+    Request, Snapshot, Step, Write, batch, reading_context,
 };
+use crate::ownership::read_only;
+use crate::{registry, shape};
 
 /// Returns the next stage of writes for the unit, or [`Decision::Done`] if there are none.
 ///

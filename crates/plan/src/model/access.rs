@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use kinds::hooks::domain_name::canonical;
-use kinds::json::as_items;
+use kinds::json::{as_items, as_text};
 use kinds::table::Source;
 use kinds::{Reason, Resource};
 use serde_json::Value;
@@ -251,7 +251,7 @@ pub fn selects(selector: &Value, labels: &Labels) -> bool {
 }
 
 fn matches_expression(expression: &Value, labels: &Labels) -> bool {
-    let label = labels.get(expression["key"].as_str().unwrap_or_default());
+    let label = labels.get(as_text(&expression["key"]));
     let is_listed =
         label.is_some_and(|label| as_items(&expression["values"]).iter().any(|value| value == label));
     match expression["operator"].as_str() {

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use kinds::json::put;
+use kinds::json::{as_items, put};
 use kinds::table::{Field, Update};
 use kinds::upload::{APPLIED_ENTRIES, APPLIED_REFERENCES};
 use kinds::{Kind, Reason, Resource};
@@ -14,7 +14,7 @@ use crate::model::hold::Hold;
 use crate::model::snapshot::Member;
 
 fn recorded<'r>(resource: &'r Resource, field: &str) -> impl Iterator<Item = &'r str> + use<'r> {
-    resource.status[field].as_array().into_iter().flatten().filter_map(Value::as_str)
+    as_items(&resource.status[field]).iter().filter_map(Value::as_str)
 }
 
 /// Returns the body with a null for each entry to remove.

@@ -5,15 +5,13 @@
 use jiff::Timestamp;
 use kinds::{Reason, Resource};
 
-use crate::model::act::{Part, Target};
-use crate::model::create_intent::CreateIntent;
-use crate::model::lag;
-use crate::model::progress::{End, Intent};
-use crate::model::snapshot::{Claim, ExistingSecret, Labelled, has_managed};
-use crate::ownership::issued_secret;
-use crate::{
-    Act, Hold, Lookup, Member, MemberId, Observed, Outcome, Patch, Reply, Request, Snapshot, Write, shape,
+use crate::model::snapshot::has_managed;
+use crate::model::{
+    Act, Claim, CreateIntent, End, ExistingSecret, Hold, Intent, Labelled, Lookup, Member, MemberId,
+    Observed, Outcome, Part, Patch, Reply, Request, Snapshot, Target, Write, lag,
 };
+use crate::ownership::issued_secret;
+use crate::shape;
 
 /// Updates the snapshot with the outcome of an act.
 pub fn absorb(snapshot: &mut Snapshot, act: &Act, outcome: Outcome, now: Timestamp) {

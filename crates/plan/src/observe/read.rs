@@ -5,12 +5,10 @@ use std::sync::Arc;
 use jiff::Timestamp;
 
 use crate::decide::lifecycle;
-use crate::model::read::ReadTarget;
-use crate::model::request::reading_context;
-use crate::model::step::Step;
+use crate::model::{MemberId, Read, ReadResponse, ReadTarget, Snapshot, Step, reading_context};
 use crate::observe::quota;
 use crate::registry::{Registry, Request};
-use crate::{MemberId, Read, ReadResponse, Snapshot, shape};
+use crate::shape;
 
 /// Returns the reads that the next decision needs, which are independent of each other. Returns an empty list if the
 /// snapshot has all required data.

@@ -8,13 +8,10 @@ use kinds::table::Traits;
 use kinds::{Kind, Reason, names};
 use serde_json::Value;
 
-use crate::model::context::{self, Context};
-use crate::model::create_intent::CreateIntent;
-use crate::model::desired::Desired;
-use crate::model::policy;
-use crate::model::request::{is_below, is_id_of, loose_key, reading_context};
-use crate::model::snapshot::{Claim, Labelled, holder};
-use crate::{Hold, Member, MemberId, Proof, Snapshot};
+use crate::model::{
+    Claim, Context, CreateIntent, Desired, Hold, Labelled, Member, MemberId, Proof, Snapshot, context,
+    holder, is_below, is_id_of, loose_key, policy, reading_context,
+};
 
 /// Checks that the object `external` belongs to the member.
 ///

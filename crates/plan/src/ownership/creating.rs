@@ -5,16 +5,12 @@ use jiff::Timestamp;
 use kinds::Reason;
 use serde_json::Value;
 
-use crate::model::access;
-use crate::model::context::{self, Context};
-use crate::model::create_intent::CreateIntent;
-use crate::model::progress::Intent;
-use crate::model::request::full_key;
-use crate::model::step::Step;
+use crate::model::{
+    Context, CreateIntent, Hold, Intent, Member, MemberId, Snapshot, Step, access, context, full_key,
+};
 use crate::ownership::fingerprint::{fingerprint, fingerprint_of_create};
 use crate::ownership::patches::{clear_create_intent, renew_create_intent};
 use crate::ownership::registration;
-use crate::{Hold, Member, MemberId, Snapshot};
 
 /// Returns the IDs of the objects that the create recorded in `intent` may have produced and that no other resource
 /// claims.

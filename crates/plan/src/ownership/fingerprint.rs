@@ -7,11 +7,8 @@ use kinds::Kind;
 use kinds::table::Parents;
 use serde_json::Value;
 
-use crate::Member;
-use crate::model::context::Context;
-use crate::model::create_intent::FINGERPRINT_DIGITS;
-use crate::model::desired::Desired;
-use crate::model::difference::{create_body, is_set_later, without};
+use crate::model::difference::{is_set_later, without};
+use crate::model::{Context, Desired, FINGERPRINT_DIGITS, Member, create_body};
 
 /// Parameters of 64-bit FNV-1a. The hash must stay the same across versions, because it is stored in the creating
 /// annotation. It only has to prevent accidental matches: an attacker with write access to the zone needs no collision

@@ -11,16 +11,13 @@ use kinds::table::IssuedSecret;
 use kinds::{Key, Reason, names};
 use serde_json::{Value, json};
 
-use crate::model::act::{HIDDEN, Target, Verb};
 use crate::model::api_error::hold_from_token_read;
-use crate::model::read::unexpected_response;
-use crate::model::request::is_placeholder_id;
-use crate::model::snapshot::{ExistingSecret, ReadFault};
-use crate::model::step::Step;
-use crate::model::{gitops, namespace_owner, policy};
+use crate::model::{
+    ExistingSecret, HIDDEN, Hold, Lookup, Member, Observed, Patch, ReadFault, ReadResponse, Snapshot, Step,
+    Target, Verb, Write, gitops, is_placeholder_id, namespace_owner, policy, unexpected_response,
+};
 use crate::ownership::claim::ensure_no_conflict;
 use crate::ownership::only_copy;
-use crate::{Hold, Lookup, Member, Observed, Patch, ReadResponse, Snapshot, Write};
 
 /// Returns the Secret named in the spec, which defaults to the resource's own name.
 #[must_use]

@@ -8,11 +8,7 @@ use kinds::names::issued::{OWNER, REQUEST, VERSION};
 use serde_json::{Value, json};
 
 use super::issued_secret::{self, recorded, secret, wanted};
-use crate::model::act::{HIDDEN, Target, Verb};
-use crate::model::progress::OneTimeSecret;
-use crate::model::snapshot::ExistingSecret;
-use crate::model::step::Step;
-use crate::{Hold, Member, Patch, Write};
+use crate::model::{ExistingSecret, HIDDEN, Hold, Member, OneTimeSecret, Patch, Step, Target, Verb, Write};
 
 /// Whether kflare wrote the Secret for this very resource.
 pub(super) fn is_owned(member: &Member, secret: &ExistingSecret) -> bool {

@@ -6,14 +6,8 @@
 use kinds::names;
 use serde_json::{Value, json};
 
-use crate::model::act::Target;
-use crate::model::create_intent::CreateIntent;
-use crate::model::desired::Desired;
-use crate::model::policy;
-use crate::model::progress::Intent;
-use crate::model::step::Step;
+use crate::model::{CreateIntent, Desired, Intent, Member, Patch, Step, Target, Write, policy};
 use crate::ownership::claim::awaits_status;
-use crate::{Member, Patch, Write};
 
 /// Builds the conditional patch that precedes a create: adds the finalizer and sets the given annotations, and the
 /// label if the resource already has it.

@@ -6,10 +6,7 @@
 use kinds::{Key, Reason, Resource, names};
 use serde_json::{Value, json};
 
-use crate::model::act::{Patch, Target, Write};
-use crate::model::hold::Hold;
-use crate::model::snapshot::{Lookup, Member};
-use crate::model::step::Step;
+use crate::model::{Hold, Lookup, Member, Patch, Step, Target, Write};
 
 /// Returns the token Secret named in the spec.
 #[must_use]

@@ -7,9 +7,7 @@ use std::collections::BTreeSet;
 
 use kinds::{Reason, names};
 
-use crate::model::policy;
-use crate::model::step::Step;
-use crate::{Hold, Member};
+use crate::model::{Hold, Member, Step, policy};
 
 /// Replaces the writes of an observed member with a hold. It names fields but no values, which may be confidential.
 pub(crate) fn guard(member: &Member, step: &mut Step) {

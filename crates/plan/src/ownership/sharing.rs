@@ -6,10 +6,7 @@
 
 use kinds::{Reason, names};
 
-use crate::model::message::listed;
-use crate::model::policy::{self, Deletion};
-use crate::model::{access, context};
-use crate::{FieldDiff, Hold, Lookup, Member, MemberId};
+use crate::model::{Deletion, FieldDiff, Hold, Lookup, Member, MemberId, access, context, listed, policy};
 
 /// The resource that is responsible for deleting a shared object.
 #[derive(Clone, Debug, PartialEq, Eq)]

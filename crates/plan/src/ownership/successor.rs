@@ -9,17 +9,15 @@ use kinds::table::Parents;
 use kinds::{Key, Kind, Reason, Resource, names};
 use serde_json::{Value, json};
 
-use crate::model::act::Target;
+use crate::limits;
 use crate::model::context::{account_id, is_barred};
-use crate::model::create_intent::CreateIntent;
-use crate::model::policy::{self, Deletion, is_guarded};
-use crate::model::snapshot::Successor;
-use crate::model::step::{DeleteTask, Step};
-use crate::model::{access, applied_list};
+use crate::model::{
+    CreateIntent, DeleteTask, Deletion, Event, Hold, Member, MemberId, Patch, Snapshot, Step, Successor,
+    Target, Write, access, applied_list, is_guarded, policy,
+};
 use crate::ownership::claim::ensure_no_conflict;
 use crate::ownership::fingerprint::digest;
 use crate::ownership::patches::release;
-use crate::{Event, Hold, Member, MemberId, Patch, Snapshot, Write, limits};
 
 /// The resources that could take over an object, by the object that they describe or name in `adopt-id`.
 #[derive(Debug, Default)]

@@ -5,11 +5,9 @@ use std::collections::BTreeSet;
 use kinds::Reason;
 use serde_json::{Value, json};
 
-use crate::model::difference::is_set;
-use crate::model::secret_input;
 pub(crate) use crate::model::snapshot::SYNCED_HASH;
+use crate::model::{Hold, Member, is_set, secret_input};
 use crate::ownership::fingerprint::digest;
-use crate::{Hold, Member};
 
 /// Hashes everything that the desired state depends on: the spec, through its generation, the Cloudflare IDs of the
 /// referenced resources, secret inputs, and the content of an upload.

@@ -8,11 +8,10 @@ use kinds::table::Parents;
 use kinds::{Kind, Resource};
 use serde_json::Value;
 
-use crate::model::act::Part;
-use crate::model::context::Context;
-use crate::model::desired::Desired;
-use crate::model::step::{ApplyTask, DeleteTask, MemberCall, MemberStep, Step};
-use crate::{Act, FieldDiff, Hold, Member, Outcome, Read, ReadResponse, Snapshot};
+use crate::model::{
+    Act, ApplyTask, Context, DeleteTask, Desired, FieldDiff, Hold, Member, MemberCall, MemberStep, Outcome,
+    Part, Read, ReadResponse, Snapshot, Step,
+};
 
 type NextStep = Result<Step, Hold>;
 

@@ -5,15 +5,12 @@
 use cf_api::error::Class as ErrorClass;
 use cf_api::request::{Method, Request};
 use kinds::Kind;
-use kinds::json::put;
+use kinds::json::{as_items, put};
 use kinds::table::{Paging, Shape};
 use serde_json::{Map, Value, json};
 
-use crate::ReadResponse;
-use crate::model::phase::EntryPoint;
-use crate::model::read::unexpected_response;
-use crate::model::request::{fill, is_below};
-use crate::model::snapshot::ReadFault;
+use crate::model::request::fill;
+use crate::model::{EntryPoint, ReadFault, ReadResponse, is_below, unexpected_response};
 use crate::shape::object::listing::{exists, of_parent};
 use crate::shape::ruleset::request::level;
 
@@ -78,7 +75,7 @@ impl ObjectList {
         let (kind, mut lists) = (self.kind, vec![self]);
         for (_, field) in kind.routes.headers {
             let schema = kind.spec_schema();
-            let values = schema["properties"][field]["enum"].as_array().into_iter().flatten();
+            let values = as_items(&schema["properties"][field]["enum"]).iter();
             let variants = values.flat_map(|value| {
                 lists.iter().cloned().map(move |mut list| {
                     list.fields.insert((*field).to_owned(), value.clone());

@@ -28,8 +28,7 @@ pub(crate) use self::object::reservation::ensure_may_manage;
 pub use self::object::sub_resource::means_empty;
 pub use self::ruleset::{POSITION, lacks_first_items, validation_request};
 pub(crate) use self::status::{record_last_seen, record_object};
-use crate::model::act::Part;
-use crate::{Member, Snapshot};
+use crate::model::{Member, Part, Snapshot};
 
 /// Returns the driver for a kind.
 #[must_use]

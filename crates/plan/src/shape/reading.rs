@@ -2,14 +2,11 @@
 
 use cf_api::error::Class as ErrorClass;
 
-use crate::model::api_error::hold_from_fault;
-use crate::model::context::Context;
-use crate::model::policy;
-use crate::model::read::ReadTarget;
-use crate::model::request::reading_context;
-use crate::model::snapshot::ReadFault;
+use crate::model::{
+    Context, Member, MemberId, Observed, Read, ReadFault, ReadTarget, Snapshot, hold_from_fault, policy,
+    reading_context,
+};
 use crate::ownership::successor;
-use crate::{Member, MemberId, Observed, Read, Snapshot};
 
 /// Returns true if the member needs nothing more from Cloudflare in this reconcile.
 pub(crate) fn is_idle(snapshot: &Snapshot, member: &Member) -> bool {

@@ -12,14 +12,13 @@ use kinds::json::put;
 use kinds::table::{Shape, Singleton};
 use serde_json::{Map, Value};
 
-use crate::model::context::{self, Context};
-use crate::model::desired::Desired;
-use crate::model::policy::{self, Adoption};
 use crate::model::request::request;
-use crate::model::step::{ApplyTask, Step};
+use crate::model::{
+    Adoption, ApplyTask, Context, Desired, Hold, Lookup, Member, Proof, Snapshot, Step, Write, context,
+    policy,
+};
 use crate::ownership::claim::ensure_no_conflict;
 use crate::shape::switches;
-use crate::{Hold, Lookup, Member, Proof, Snapshot, Write};
 
 /// Returns the object ID that the resource records, unless it identifies the document of a previous parent.
 pub(crate) fn named_id<'m>(member: &'m Member, context: &Context<'_>) -> Option<&'m str> {

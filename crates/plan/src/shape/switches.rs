@@ -10,10 +10,7 @@ use kinds::table::{Shape, Singleton};
 use kinds::{Kind, Reason};
 use serde_json::{Value, json};
 
-use crate::model::desired::Desired;
-use crate::model::hold::Hold;
-use crate::model::request::reading_context;
-use crate::model::snapshot::Member;
+use crate::model::{Desired, Hold, Member, reading_context};
 
 /// Returns true if the kind's document consists of switches.
 pub(crate) const fn is_switches(kind: &Kind) -> bool {

@@ -13,17 +13,13 @@ use serde_json::{Value, json};
 
 use super::object::need::Need;
 use crate::model::access::allows_binding;
-use crate::model::act::Part;
-use crate::model::api_error::hold_from_fault;
-use crate::model::create_intent::CreateIntent;
-use crate::model::desired::Desired;
-use crate::model::difference::{ensure_update_applied, set_fields};
-use crate::model::policy::{self, Adoption};
-use crate::model::request::{request, unusable_id};
-use crate::model::step::{ApplyTask, Step};
+use crate::model::request::request;
+use crate::model::{
+    Adoption, ApplyTask, CreateIntent, Desired, FieldDiff, Hold, Member, Observed, Part, Proof, Step, Write,
+    ensure_update_applied, hold_from_fault, policy, set_fields, unusable_id,
+};
 use crate::ownership::claim::{is_newer_than_status, proof_of, time};
 use crate::shape::object::{entries, update};
-use crate::{FieldDiff, Hold, Member, Observed, Proof, Write};
 
 /// The field name under which the removal of a secret appears in plans and logs.
 const LEFTOVER: &str = "secret";

@@ -6,11 +6,7 @@ use clap::Args;
 use clap::builder::BoolishValueParser;
 
 use crate::cluster::installation::OperatorArguments;
-use crate::flags::cluster::ClusterArguments;
-use crate::flags::manifests::ManifestArguments;
-use crate::flags::overrides::Overrides;
-use crate::flags::ownership::OwnershipArguments;
-use crate::flags::text::trimmed;
+use crate::flags::{ClusterArguments, ManifestArguments, Overrides, OwnershipArguments, trimmed};
 use crate::output::format::Format;
 
 /// Arguments of `kflare check`.

@@ -12,8 +12,7 @@ use plan::routing::model::watched::Watched;
 use super::groups::Groups;
 use super::report::{Report, Verdict};
 use super::{Resources, ancestors, zone_of};
-use crate::cluster::events::{Events, is_sync};
-use crate::cluster::snapshot::{Snapshot, is_in_sync};
+use crate::cluster::{Events, Snapshot, is_in_sync, is_sync};
 
 /// The Warnings that mean that a host is down, or that its changes are not applied.
 const FAILURES: [Reason; 10] = [

@@ -12,9 +12,7 @@ use serde_json::Value;
 
 use super::groups::Groups;
 use super::report::{Report, Verdict};
-use crate::cluster::ClusterError;
-use crate::cluster::gateways::RIGHTS;
-use crate::cluster::snapshot::Snapshot;
+use crate::cluster::{ClusterError, RIGHTS, Snapshot};
 
 const SUBJECT: &str = "Gateway API";
 

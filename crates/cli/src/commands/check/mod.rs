@@ -41,16 +41,10 @@ pub use self::arguments::CheckArguments;
 use self::groups::Groups;
 use self::report::{Report, Verdict};
 use self::token::TokenCheck;
-use crate::cluster::ClusterError;
-use crate::cluster::events::JUST_STARTED;
-use crate::cluster::installation::{Installation, Secrets};
-use crate::cluster::snapshot::{EVENT, Snapshot};
+use crate::cluster::{ClusterError, EVENT, Installation, JUST_STARTED, Secrets, Snapshot};
 use crate::flags::cloudflare_url;
 use crate::manifest;
-use crate::output::format::{self, Format};
-use crate::output::page::Page;
-use crate::output::progress::Progress;
-use crate::output::terminal;
+use crate::output::{Format, Page, Progress, format, terminal};
 
 const ZONE: &str = "Zone";
 

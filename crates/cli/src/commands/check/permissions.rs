@@ -20,8 +20,7 @@ use crate::cluster::installation::OperatorArguments;
 use crate::cluster::snapshot::selection;
 use crate::manifest::admission::Admission;
 use crate::manifest::{Manifest, validation};
-use crate::output::table::{self, Cell, TableStyle};
-use crate::output::terminal::harmless;
+use crate::output::{Cell, TableStyle, harmless, table};
 
 const DEFAULT_CLASS: &str = "ingressclass.kubernetes.io/is-default-class";
 const ACCOUNT: &str = "the account";

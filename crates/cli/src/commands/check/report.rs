@@ -7,8 +7,7 @@ use serde::Serialize;
 use serde_json::{Value, json};
 
 use crate::cluster::ClusterError;
-use crate::output::page::{Page, counted};
-use crate::output::terminal::Tone;
+use crate::output::{Page, Tone, counted};
 
 /// The version of the JSON output. It changes only if a member is removed or changes its meaning.
 pub(super) const FORMAT_VERSION: u32 = 1;

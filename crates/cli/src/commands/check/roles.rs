@@ -14,8 +14,7 @@ use plan::model::message::listed;
 
 use super::report::{Report, Verdict};
 use super::{Check, Resources};
-use crate::cluster::installation::Installation;
-use crate::cluster::{ClusterError, optional, timed_request};
+use crate::cluster::{ClusterError, Installation, optional, timed_request};
 use crate::flags::controllers::Controller;
 
 /// Enough to finish a few hundred reviews in seconds on a distant cluster.

@@ -7,8 +7,7 @@ use plan::model::message::listed;
 
 use super::report::{Report, Verdict};
 use super::{Check, Resources};
-use crate::cluster::snapshot::Snapshot;
-use crate::cluster::{ClusterError, UPGRADE, crds, leader, optional, timed_request};
+use crate::cluster::{ClusterError, Snapshot, UPGRADE, crds, leader, optional, timed_request};
 use crate::flags::controllers::Controller;
 
 /// The oldest minor version of Kubernetes that kflare is tested with, as in the chart's `kubeVersion`.

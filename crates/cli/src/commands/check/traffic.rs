@@ -1,7 +1,7 @@
 //! Checks that zones and tunnels carry traffic. Their resources are Ready before they do.
 
 use kinds::Resource;
-use kinds::json::as_text;
+use kinds::json::{as_items, as_text};
 use serde_json::Value;
 
 use super::report::{Report, Verdict};
@@ -9,7 +9,7 @@ use super::report::{Report, Verdict};
 /// Returns the hosts that an Ingress, an HTTPRoute or a Gateway names.
 pub(super) fn hosts(owner: &Resource) -> impl Iterator<Item = &str> {
     [("rules", "/host"), ("hostnames", ""), ("listeners", "/hostname")].into_iter().flat_map(|(list, at)| {
-        owner.spec[list].as_array().into_iter().flatten().filter_map(move |it| it.pointer(at)?.as_str())
+        as_items(&owner.spec[list]).iter().filter_map(move |it| it.pointer(at)?.as_str())
     })
 }
 
@@ -17,8 +17,7 @@ pub(super) fn hosts(owner: &Resource) -> impl Iterator<Item = &str> {
 pub(super) fn zones(report: &mut Report, subject: &str, zones: &[(Value, bool)]) {
     let mut active = 0;
     for (zone, has_routes) in zones {
-        let servers =
-            Vec::from_iter(zone["name_servers"].as_array().into_iter().flatten().map(as_text)).join(" and ");
+        let servers = Vec::from_iter(as_items(&zone["name_servers"]).iter().map(as_text)).join(" and ");
         let problem = match as_text(&zone["status"]) {
             "active" if zone["paused"] == true => {
                 "it is paused, so Cloudflare proxies nothing; enable Cloudflare on its overview page"

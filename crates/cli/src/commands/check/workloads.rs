@@ -9,9 +9,7 @@ use serde_json::{Value, json};
 
 use super::Check;
 use super::report::{Report, Verdict};
-use crate::cluster::installation::Installation;
-use crate::cluster::snapshot::DEPLOYMENT;
-use crate::cluster::timed_request;
+use crate::cluster::{DEPLOYMENT, Installation, timed_request};
 
 /// The last lines of a container's output that explain its exit. kflare prints an error and then its fix.
 const EXIT_LINES_SHOWN: usize = 2;

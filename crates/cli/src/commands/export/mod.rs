@@ -27,8 +27,7 @@ use crate::export::object::Inventory;
 use crate::export::{convert, read, zone_file};
 use crate::flags::cloudflare_url;
 use crate::manifest::{self, source};
-use crate::output::progress::{Progress, ProgressHandle};
-use crate::output::terminal::escaped;
+use crate::output::{Progress, ProgressHandle, escaped};
 
 /// Writes the manifests, and a summary to standard error.
 ///

@@ -7,14 +7,10 @@ use clap::{Args, ValueEnum};
 use serde_json::Value;
 use url::Url;
 
-use crate::flags::deletion_policy::DeletionPolicy;
-use crate::flags::ingress::IngressArguments;
-use crate::flags::manifests::ManifestArguments;
-use crate::flags::overrides::Overrides;
-use crate::flags::ownership::OwnershipArguments;
-use crate::flags::scope::ScopeArguments;
-use crate::flags::selector;
-use crate::flags::text::trimmed;
+use crate::flags::{
+    DeletionPolicy, IngressArguments, ManifestArguments, Overrides, OwnershipArguments, ScopeArguments,
+    selector, trimmed,
+};
 
 /// Arguments of `kflare plan`.
 #[derive(Args, Debug)]

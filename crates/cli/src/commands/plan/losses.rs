@@ -5,8 +5,7 @@ use std::collections::BTreeMap;
 use plan::model::snapshot::ReadFault;
 use serde_json::{Value, json};
 
-use crate::output::terminal::harmless;
-use crate::output::title;
+use crate::output::{harmless, title};
 
 /// The most lost objects that the text lists without `--verbose`. JSON output has all of them.
 const OBJECTS_SHOWN: usize = 50;

@@ -7,8 +7,7 @@ use plan::Act;
 use plan::model::phase::ListedRule;
 
 use super::phases::rows;
-use crate::output::style::{Style, is_in_context};
-use crate::output::terminal::{Tone, harmless};
+use crate::output::{Style, Tone, harmless, is_in_context};
 
 /// Appends the table of one phase.
 pub(super) fn write(out: &mut String, phase: &PhaseOrder, acts: &[Act], style: Style) {

@@ -14,8 +14,7 @@ use plan::routing::model::watched::Role;
 use serde_json::{Value, json};
 
 use super::PlanRequest;
-use crate::cluster::ClusterError;
-use crate::cluster::gateways::Gateways;
+use crate::cluster::{ClusterError, Gateways};
 use crate::output::progress::ProgressHandle;
 use crate::preview::inventory::Inventory;
 use crate::preview::routing_objects::{Live, kind_of};

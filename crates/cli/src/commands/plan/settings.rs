@@ -9,8 +9,7 @@ use plan::model::message::listed;
 
 use super::PlanArguments;
 use super::overlay::Overlay;
-use crate::cluster::ClusterError;
-use crate::cluster::installation::{OperatorSettings, Search, Secrets};
+use crate::cluster::{ClusterError, OperatorSettings, Search, Secrets};
 use crate::flags::controllers::Controller;
 use crate::preview::inventory::Inventory;
 

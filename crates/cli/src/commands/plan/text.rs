@@ -11,8 +11,7 @@ use plan::{Act, MemberId, Request};
 use super::action::{Action, MetadataChanges};
 use super::finding::{Finding, Findings};
 use super::{fields, phase_table};
-use crate::output::style::Style;
-use crate::output::terminal::{Tone, harmless};
+use crate::output::{Style, Tone, harmless};
 use crate::preview::routes;
 
 /// Indentation of the detail lines under a resource.

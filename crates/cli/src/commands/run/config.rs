@@ -7,8 +7,7 @@ use operator::cloudflare::budgets::Budgets;
 use operator::{Config, LeaderConfig};
 use plan::model::settings::Settings;
 
-use crate::flags::controllers::EnabledControllers;
-use crate::flags::run::RunArguments;
+use crate::flags::{EnabledControllers, RunArguments};
 use crate::process::environment;
 
 /// Stands for no time limit. A larger value could overflow when it is added to the current time.

@@ -15,10 +15,8 @@ use tokio::sync::watch;
 use tokio::task::JoinSet;
 
 use self::config::config;
-use crate::flags::cloudflare_url;
-use crate::flags::log_format::LogFormat;
-use crate::flags::metrics::{MetricsEndpoint, listen};
-use crate::flags::run::RunArguments;
+use crate::flags::metrics::listen;
+use crate::flags::{LogFormat, MetricsEndpoint, RunArguments, cloudflare_url};
 use crate::output::terminal;
 use crate::process::environment;
 use crate::process::signals::ShutdownSignals;

@@ -10,8 +10,7 @@ use operator::Config;
 use operator::cache::object::Object;
 use operator::watch::missing_crd::is_absent_from_discovery;
 
-use crate::cluster::crds::OutdatedCrd;
-use crate::cluster::{self, ClusterError, Installed, UPGRADE, optional};
+use crate::cluster::{self, ClusterError, Installed, OutdatedCrd, UPGRADE, optional};
 
 /// The interval between checks for a missing CRD. An upgrade may install it just after the new Pod starts.
 const CRD_POLL_INTERVAL: Duration = Duration::from_secs(10);

@@ -10,9 +10,7 @@ use operator::telemetry::log::Level;
 use sandbox::cloudflare::Plan;
 
 use super::reporter::Output;
-use crate::flags::duration;
-use crate::flags::manifests::ManifestArguments;
-use crate::flags::registry::RegistryArguments;
+use crate::flags::{ManifestArguments, RegistryArguments, duration};
 
 /// The arguments of `kflare sandbox`.
 #[derive(Args, Debug)]

@@ -6,8 +6,7 @@ use sandbox::cloudflare::Cloudflare;
 use serde_json::{Value, json};
 
 use super::products::{self, Summary};
-use crate::output::table::{Cell, TableStyle, lines};
-use crate::output::terminal::Tone;
+use crate::output::{Cell, TableStyle, Tone, lines};
 
 /// The maximum number of records printed, which is enough for the samples. The rest can be fetched with curl.
 const RECORDS_SHOWN: usize = 40;

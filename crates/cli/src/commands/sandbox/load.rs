@@ -11,8 +11,7 @@ use harness::simulation::{self, LoadOptions, LoadProgress, LoadRun, Recovery};
 use harness::world::Side;
 
 use super::arguments::LoadArguments;
-use crate::output::progress::Progress;
-use crate::output::terminal::{self, Tone};
+use crate::output::{Progress, Tone, terminal};
 
 /// Runs all fault phases. Exits with 1 if a guarantee is violated.
 pub(crate) fn execute(arguments: &LoadArguments) -> anyhow::Result<ExitCode> {

@@ -35,8 +35,7 @@ pub use self::arguments::{
     SeedArguments, ServeArguments,
 };
 pub use self::reporter::Output;
-use crate::output::format;
-use crate::output::progress::Progress;
+use crate::output::{Progress, format};
 
 /// Parses the objects in the text of a manifest file.
 ///

@@ -12,9 +12,7 @@ use super::inventory::{self, Calls};
 use super::row::{self, Row};
 use super::screen::Screen;
 use super::welcome::Welcome;
-use crate::output::format;
-use crate::output::table::TableStyle;
-use crate::output::terminal::{self, Region, Tone};
+use crate::output::{Region, TableStyle, Tone, format, terminal};
 
 /// The size assumed for a terminal that does not report one.
 const SIZE_UNKNOWN: (usize, usize) = (80, 24);

@@ -9,8 +9,7 @@ use harness::scenario::{self, Mode};
 use harness::{e2e, simulation};
 
 use super::arguments::ScenarioArguments;
-use crate::output::progress::Progress;
-use crate::output::terminal::{self, Tone};
+use crate::output::{Progress, Tone, terminal};
 
 /// The file extension of scenarios.
 const EXTENSION: &str = "txt";

@@ -3,8 +3,7 @@
 //! The table shrinks to fit the terminal, so the commands, the objects that are not Ready and the summary stay visible.
 
 use super::row::{self, Row};
-use crate::output::table::TableStyle;
-use crate::output::terminal;
+use crate::output::{TableStyle, terminal};
 
 /// The blank line above the summary, the summary, and the line that holds the cursor.
 const LINES_BELOW_TABLE: usize = 3;

@@ -8,8 +8,7 @@ use std::process::ExitCode;
 use harness::simulation::{self, Excuse, SeedFailure, SeedRun};
 
 use super::arguments::SeedArguments;
-use crate::output::progress::Progress;
-use crate::output::terminal::{self, Tone};
+use crate::output::{Progress, Tone, terminal};
 
 /// Runs the seeds in order. Exits with 1 if any fails.
 pub(crate) fn execute(arguments: &SeedArguments) -> anyhow::Result<ExitCode> {

@@ -23,8 +23,7 @@ use super::row::{self, Row};
 use super::setup;
 use super::welcome::{self, Welcome};
 use crate::manifest::{self, Manifest};
-use crate::output::progress::Progress;
-use crate::output::terminal;
+use crate::output::{Progress, terminal};
 use crate::process::signals::ShutdownSignals;
 
 /// The polling interval: short enough to appear live, long enough to use almost no CPU.

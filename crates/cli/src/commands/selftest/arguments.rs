@@ -7,8 +7,7 @@ use clap::builder::BoolishValueParser;
 use kinds::Kind;
 
 use crate::export::arguments::kind;
-use crate::flags::registry::zone;
-use crate::flags::text::trimmed;
+use crate::flags::{trimmed, zone};
 use crate::output::format::Format;
 
 /// Arguments of `kflare selftest`.

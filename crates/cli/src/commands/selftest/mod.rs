@@ -35,9 +35,7 @@ use crate::cloudflare::TOKEN;
 use crate::cloudflare::calls::Calls;
 use crate::failure::FAILED;
 use crate::flags::cloudflare_url;
-use crate::output::format::{self, Format};
-use crate::output::progress::{Progress, ProgressHandle};
-use crate::output::terminal;
+use crate::output::{Format, Progress, ProgressHandle, format, terminal};
 use crate::process::environment::random_number;
 use crate::process::signals::ShutdownSignals;
 

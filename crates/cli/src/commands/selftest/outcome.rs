@@ -8,8 +8,7 @@ use serde_json::{Value, json};
 use super::case;
 use super::guard::Exchange;
 use crate::cloudflare::{NO_ZERO_TRUST, NOT_ENABLED};
-use crate::output::table::{self, Cell, TableStyle};
-use crate::output::terminal::{Tone, harmless};
+use crate::output::{Cell, TableStyle, Tone, harmless, table};
 
 const PASSED: &str = "passed";
 const FAILED: &str = "failed";

@@ -12,8 +12,7 @@ use super::access;
 use super::hosts::{Entry, Hosts, WORKER_ROUTE, is_custom_domain, tunnel_address};
 use super::report::{Health, Link, State, Step};
 use super::trace::Probe;
-use crate::cluster::events::is_sync;
-use crate::cluster::snapshot::{EVENT, Snapshot, targets};
+use crate::cluster::{EVENT, Snapshot, is_sync, targets};
 
 /// Where DNS sends the requests for a host.
 #[derive(Default)]

@@ -28,12 +28,8 @@ pub use self::arguments::StatusArguments;
 use self::arguments::{Format, Request};
 use self::hosts::Hosts;
 use self::report::{Report, State};
-use crate::cluster::events::JUST_STARTED;
-use crate::cluster::installation::{Installation, Secrets};
-use crate::cluster::snapshot::Snapshot;
-use crate::output::format;
-use crate::output::page::Page;
-use crate::output::progress::Progress;
+use crate::cluster::{Installation, JUST_STARTED, Secrets, Snapshot};
+use crate::output::{Page, Progress, format};
 
 /// Reads the cluster and prints its status.
 ///

@@ -5,8 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use plan::model::message::listed;
 
 use super::report::{Access, Health, Host, Link, Node, Report, State, Trace};
-use crate::output::page::{OTHERS_IN_JSON, Page, counted, reason};
-use crate::output::terminal::Tone;
+use crate::output::{OTHERS_IN_JSON, Page, Tone, counted, reason};
 
 pub(super) fn render(report: &Report, is_trace: bool, page: Page) -> String {
     let mut out = Text(page);

@@ -3,12 +3,7 @@
 use clap::Args;
 use clap::builder::BoolishValueParser;
 
-use crate::flags::cluster::ClusterArguments;
-use crate::flags::deletion_policy::DeletionPolicy;
-use crate::flags::ingress::IngressArguments;
-use crate::flags::overrides::Overrides;
-use crate::flags::scope::ScopeArguments;
-use crate::flags::text::trimmed;
+use crate::flags::{ClusterArguments, DeletionPolicy, IngressArguments, Overrides, ScopeArguments, trimmed};
 
 /// Arguments of `kflare uninstall`.
 #[derive(Args, Debug)]

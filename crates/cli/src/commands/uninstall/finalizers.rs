@@ -21,9 +21,7 @@ use plan::routing::source::ingress::{INGRESS, INGRESS_CLASS};
 use serde_json::json;
 
 use super::ROUNDS_MAX;
-use crate::cluster::installation::Installation;
-use crate::cluster::snapshot::Snapshot;
-use crate::cluster::{leader, list};
+use crate::cluster::{Installation, Snapshot, leader, list};
 use crate::preview::leftovers::Coverage;
 
 const FINALIZERS: [&str; 3] =

@@ -31,11 +31,8 @@ pub use self::arguments::UninstallArguments;
 use self::finalizers::Finalizers;
 use self::removals::Removals;
 use crate::cluster::installation::{OperatorSettings, Search, Secrets};
-use crate::flags::cloudflare_url;
-use crate::flags::controllers::Controller;
-use crate::output::progress::Progress;
-use crate::output::prompt::{confirmed, print};
-use crate::output::terminal;
+use crate::flags::{Controller, cloudflare_url};
+use crate::output::{Progress, confirmed, print, terminal};
 use crate::preview::leftovers::{Cluster, Coverage, has_finalizers, leaving};
 use crate::process::environment;
 

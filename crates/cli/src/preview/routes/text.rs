@@ -16,9 +16,7 @@ use serde_json::Value;
 use super::{
     Difference, MatchedRule, RoutingPlan, difference, is_reordered, label, refusal, rerouted, service_in,
 };
-use crate::output::style::{Style, is_in_context};
-use crate::output::table::{Cell, TableStyle, lines};
-use crate::output::terminal::{Tone, harmless};
+use crate::output::{Cell, Style, TableStyle, Tone, harmless, is_in_context, lines};
 
 /// Indentation of table rows.
 const INDENT: &str = "  ";

@@ -9,11 +9,10 @@ use serde_json::{Value, json};
 
 use super::desired::{DesiredHost, DesiredHosts};
 use super::{HostOutcome, HostPlan};
-use crate::OwnerKey;
 use crate::audit::fields::bounded;
 use crate::audit::{Action, Cause, ChangeRecord, Fields, confirmation, created_id};
-use crate::model::act::Outcome;
 use crate::model::host_proof::Proof;
+use crate::model::{Outcome, OwnerKey};
 use crate::routing::model::record::{LiveRecord, RecordWrite};
 use crate::routing::source::subject;
 

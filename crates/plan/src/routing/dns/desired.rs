@@ -7,9 +7,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::OwnerKey;
-use crate::routing::model::exposure::{Exposed, OwnerState};
-use crate::routing::model::notice::Notice;
-use crate::routing::model::record::RecordAttributes;
+use crate::routing::model::{Exposed, Notice, OwnerState, RecordAttributes};
 
 /// The ID and name of a tunnel, as used in DNS records.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -9,14 +9,11 @@ use kinds::{Key, Reason};
 use serde_json::Value;
 
 use super::{Index, TunnelSource};
-use crate::routing::model::access::Application;
-use crate::routing::model::config::HostOwnership;
-use crate::routing::model::exposure::{Owner, OwnerState};
-use crate::routing::model::host::{covering, matches_pattern};
-use crate::routing::model::notice::{Notice, Severity};
-use crate::routing::model::resources::{Resources, account_kind};
-use crate::routing::model::wakes::Wakes;
-use crate::routing::model::watched::Role;
+use crate::routing::model::host::matches_pattern;
+use crate::routing::model::{
+    Application, HostOwnership, Notice, Owner, OwnerState, Resources, Role, Severity, Wakes, account_kind,
+    covering,
+};
 use crate::routing::source::gateway::GATEWAYS;
 use crate::routing::source::member_of;
 use crate::routing::tunnel::opened::{Opened, checked, opened, protected};

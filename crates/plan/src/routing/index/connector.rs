@@ -8,10 +8,7 @@ use kinds::{Key, Resource};
 use super::tunnels::tunnel_id;
 use super::{Index, TunnelSource};
 use crate::ownership::connector::waits_for_connector;
-use crate::routing::model::notice::Notice;
-use crate::routing::model::resources::Resources;
-use crate::routing::model::wakes::{Moment, Wakes};
-use crate::routing::model::watched::Selection;
+use crate::routing::model::{Moment, Notice, Resources, Selection, Wakes};
 use crate::{Lookup, MemberId};
 
 /// The token that cloudflared runs with. Its `Debug` output omits the value.

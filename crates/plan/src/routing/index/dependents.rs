@@ -12,12 +12,9 @@ use super::Index;
 use super::last_sync::ZoneInfo;
 use super::tunnels::{ManagedTunnel, TunnelSource};
 use super::view::{Routed, RoutingView};
-use crate::Member;
-use crate::model::unit::MemberId;
+use crate::model::{Member, MemberId};
 use crate::routing::dns::zone::{Zone, zone_of};
-use crate::routing::model::config::DefaultTunnelAccess;
-use crate::routing::model::resources::{Resources, account_kind, zone_kind};
-use crate::routing::model::sources::OWNERS;
+use crate::routing::model::{DefaultTunnelAccess, OWNERS, Resources, account_kind, zone_kind};
 
 /// The placeholder dependent that blocks a deletion until the routes have been listed.
 fn unlisted() -> Vec<String> {

@@ -12,13 +12,10 @@ use super::Index;
 use super::last_sync::{TunnelOwnership, ZoneInfo};
 use super::tunnels::TunnelSource;
 use super::view::{Routed, RoutingView};
-use crate::OwnerKey;
-use crate::model::unit::Projection;
+use crate::model::{OwnerKey, Projection};
 use crate::routing::dns::desired::{DesiredHost, DesiredHosts, TunnelName, desired_hosts};
 use crate::routing::dns::zone::{Zone, zone_of};
-use crate::routing::model::exposure::Exposed;
-use crate::routing::model::notice::Notice;
-use crate::routing::model::wakes::Wakes;
+use crate::routing::model::{Exposed, Notice, Wakes};
 
 impl Index {
     /// Changes the ownership of a tunnel's rules, and queues the reconciles that depend on it.

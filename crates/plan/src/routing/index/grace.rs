@@ -7,8 +7,7 @@ use kinds::Resource;
 
 use super::Index;
 use crate::OwnerKey;
-use crate::routing::model::wakes::{Moment, Wakes};
-use crate::routing::model::watched::Role;
+use crate::routing::model::{Moment, Role, Wakes};
 use crate::routing::source::RouteSource;
 
 /// How far the grace period of a deleted route has got. It begins again after a restart.

@@ -16,8 +16,7 @@ use crate::limits::HANDOVER_MAX;
 use crate::model::unit::Projection;
 use crate::routing::dns::desired::DesiredHosts;
 use crate::routing::dns::zone::zone_of;
-use crate::routing::model::exposure::Exposed;
-use crate::routing::model::wakes::{Moment, Wakes};
+use crate::routing::model::{Exposed, Moment, Wakes};
 use crate::routing::tunnel::handover::{Handover, PendingHost, RetainedRules, Tunnels, has_route};
 use crate::routing::tunnel::rules::Rule;
 

@@ -11,8 +11,7 @@ use crate::MemberId;
 use crate::limits::{
     DERIVED_DELETES_MIN, DERIVED_DELETES_SHARE, MASS_REMOVAL_CONFIRM_DELAY, NEW_GATEWAY_DELAY,
 };
-use crate::routing::model::sources::OWNERS;
-use crate::routing::model::wakes::Moment;
+use crate::routing::model::{Moment, OWNERS};
 
 /// Whether deleting `derived` of the `standing` existing items must first be confirmed by a second full list.
 const fn needs_relist(standing: usize, derived: usize) -> bool {

@@ -32,22 +32,18 @@ pub use self::applications::ForeignHosts;
 pub use self::connector::{CachedToken, ConnectorNeed, TunnelToken};
 pub use self::gateways::GatewayApi;
 use self::last_sync::{AccountZones, LastRecordsSync, Reported, TunnelOwnership};
+pub(crate) use self::last_sync::{LastRulesSync, LeftRules, OwnedTunnel, ZoneInfo};
 use self::mass_removal::PendingRemovals;
+pub(crate) use self::mass_removal::Removal;
 use self::predicted::Predicted;
 use self::store::{Row, Store, StoreChange};
 use self::tunnels::ManagedTunnel;
 pub use self::tunnels::TunnelSource;
-use super::model::config::RoutingConfig;
-use super::model::exposure::KnownRules;
-use super::model::notice::Notice;
-use super::model::resources::Resources;
-use super::model::wakes::{Moment, Wakes};
-use super::model::watched::{Objects, Role, Watched};
+pub(crate) use self::view::Routed;
+use super::model::{KnownRules, Moment, Notice, Objects, Resources, Role, RoutingConfig, Wakes, Watched};
 use super::source::{RouteSource, SOURCES, Topology, member_of};
-use crate::model::unit::Projection;
-use crate::model::version::Source;
+use crate::model::{MemberId, OwnerKey, Projection, Source};
 use crate::protective::{Attempt, on_namespace};
-use crate::{MemberId, OwnerKey};
 
 /// The state shared by all routing reconciles.
 #[derive(Debug)]

@@ -12,17 +12,11 @@ use serde_json::{Value, json};
 use super::Index;
 use super::preview::{LiveState, Routes, TunnelRoutes};
 use crate::limits::NOTE_BYTES_MAX;
-use crate::model::message::listed;
-use crate::model::policy;
-use crate::routing::model::exposure::Exposed;
-use crate::routing::model::notice::Notice;
-use crate::routing::model::protection::is_observed;
-use crate::routing::model::sources::SourceSettings;
-use crate::routing::model::watched::{Objects, Role, Watched};
+use crate::model::{Event, Lookup, OwnerKey, listed, policy};
+use crate::routing::model::{Exposed, Notice, Objects, Role, SourceSettings, Watched, is_observed};
 use crate::routing::source::RouteSource;
 use crate::routing::source::gateway::objects::GATEWAY;
 use crate::routing::tunnel::rules::{Change, Rule, Source, change};
-use crate::{Event, Lookup, OwnerKey};
 
 impl Index {
     /// Whether this is the operator's own index under `--observe-only`, which only holds the watched objects.

@@ -5,13 +5,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use kinds::Key;
 use serde_json::Value;
 
-use crate::model::snapshot::Lookup;
+use crate::model::{Lookup, MemberId, OwnerKey};
 use crate::routing::dns::HostPlan;
 use crate::routing::dns::desired::TunnelName;
 use crate::routing::model::notice::Notice;
 use crate::routing::tunnel::opened::Protected;
 use crate::routing::tunnel::rules::live_rules;
-use crate::{MemberId, OwnerKey};
 
 /// The details that the reconciles of a preview collect. The planned writes alone do not explain why a tunnel rule exists
 /// or a DNS record is kept.

@@ -17,26 +17,20 @@ use super::last_sync::TunnelOwnership;
 use super::predicted::Predicted;
 use super::tunnels::{ManagedTunnel, TunnelSource};
 use super::view::RoutingView;
-use crate::model::snapshot::Lookup;
-use crate::model::unit::Projection;
+use crate::model::{Act, CredId, Lookup, MemberId, OwnerKey, Projection};
 use crate::predict::placeholder_id;
 use crate::routing::dns::desired::{DesiredHost, TunnelName, desired_hosts};
 use crate::routing::dns::zone::zone_of;
 use crate::routing::dns::{HostOutcome, HostPlan};
-use crate::routing::model::backend::NOT_FOUND;
-use crate::routing::model::config::DefaultTunnelAccess;
-use crate::routing::model::exposure::Exposed;
-use crate::routing::model::host;
-use crate::routing::model::notice::Notice;
-use crate::routing::model::sources::{OWNER, OWNERS};
-use crate::routing::model::watched::Selection;
+use crate::routing::model::{
+    DefaultTunnelAccess, Exposed, NOT_FOUND, Notice, OWNER, OWNERS, Selection, host,
+};
 use crate::routing::source::gateway::GATEWAYS;
 use crate::routing::source::member_of;
 use crate::routing::tunnel::handover::RetainedRules;
 use crate::routing::tunnel::host_ownership;
 use crate::routing::tunnel::opened::{Opened, Protected, checked, opened, protected};
 use crate::routing::tunnel::rules::{Change, Rule, assemble, change, live_rules};
-use crate::{Act, CredId, MemberId, OwnerKey};
 
 /// The result of reading something from Cloudflare for a preview.
 #[derive(Clone, Debug, PartialEq)]

@@ -9,10 +9,7 @@ use std::hash::{DefaultHasher, Hash, Hasher};
 use kinds::{Key, Resource};
 
 use crate::model::version::{Source, is_newer};
-use crate::routing::model::backend::SERVICE;
-use crate::routing::model::protection::is_observed;
-use crate::routing::model::sources::SourceSettings;
-use crate::routing::model::watched::Watched;
+use crate::routing::model::{SERVICE, SourceSettings, Watched, is_observed};
 use crate::routing::source::RouteSource;
 use crate::routing::source::access::declared;
 use crate::routing::source::gateway::objects::GATEWAY;

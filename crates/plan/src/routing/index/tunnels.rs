@@ -10,15 +10,12 @@ use kinds::{Key, Resource, names};
 
 use super::last_sync::{LastRulesSync, OwnedTunnel, TunnelOwnership};
 use super::{CachedToken, GatewayApi, Index};
-use crate::MemberId;
-use crate::model::snapshot::{Claim, Lookup};
-use crate::model::unit::Projection;
+use crate::model::{Claim, Lookup, MemberId, Projection};
 use crate::routing::dns::desired::TunnelName;
-use crate::routing::model::config::{DefaultTunnel, DefaultTunnelAccess};
-use crate::routing::model::notice::Notice;
-use crate::routing::model::resources::{Resources, account_kind};
-use crate::routing::model::sources::{CLASS, CLASSES, OWNERS};
-use crate::routing::model::wakes::{Moment, Wakes};
+use crate::routing::model::{
+    CLASS, CLASSES, DefaultTunnel, DefaultTunnelAccess, Moment, Notice, OWNERS, Resources, Wakes,
+    account_kind,
+};
 
 /// Identifies a tunnel by how it is configured.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]

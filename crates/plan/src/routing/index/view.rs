@@ -13,17 +13,13 @@ use kinds::{Key, Resource};
 use super::Index;
 use super::store::Row;
 use super::tunnels::{ManagedTunnel, TunnelSource};
-use crate::OwnerKey;
-use crate::model::snapshot::Lookup;
+use crate::model::{Lookup, OwnerKey};
 use crate::protective::on_class;
-use crate::routing::model::backend::{SERVICE, Services};
-use crate::routing::model::config::HostOwnership;
-use crate::routing::model::exposure::{Exposed, ExposureContext, HoldReason, OwnerState};
 use crate::routing::model::host::covers;
-use crate::routing::model::notice::Notice;
-use crate::routing::model::parse;
-use crate::routing::model::protection::{self, is_frozen, is_observed};
-use crate::routing::model::watched::{Assignment, Selection};
+use crate::routing::model::{
+    Assignment, Exposed, ExposureContext, HoldReason, HostOwnership, Notice, OwnerState, SERVICE, Selection,
+    Services, is_frozen, is_observed, parse, protection,
+};
 use crate::routing::source::RouteSource;
 use crate::routing::source::access::declared;
 use crate::routing::source::gateway::GATEWAYS;

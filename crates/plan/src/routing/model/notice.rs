@@ -7,8 +7,7 @@ use kinds::names::routing::GATEWAY_KIND;
 use kinds::{Reason, names};
 
 use super::sources::{OWNER, OWNERS};
-use crate::OwnerKey;
-use crate::model::unit::MemberId;
+use crate::model::{MemberId, OwnerKey};
 
 /// The effect of a source's own notice.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -5,8 +5,7 @@ use std::collections::BTreeMap;
 use kinds::names::routing::{PARAMETERS_KIND, RECORD_KIND};
 use kinds::{Key, Resource};
 
-use crate::MemberId;
-use crate::model::snapshot::{Claim, Lookup};
+use crate::model::{Claim, Lookup, MemberId};
 
 /// A read-only view of the operator's watch cache. No method does I/O.
 pub trait Resources {

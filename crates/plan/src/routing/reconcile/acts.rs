@@ -7,12 +7,10 @@ use kinds::names::{TUNNEL_TAKEN, routing as names};
 use kinds::{Key, Resource};
 use serde_json::{Map, Value, json};
 
-use crate::model::act::{Act, CredId, Part, Patch, Proof, Request, Target, Verb, Write};
-use crate::model::unit::MemberId;
+use crate::model::{Act, CredId, MemberId, Part, Patch, Proof, Request, Target, Verb, Write};
 use crate::routing::dns::HostPlan;
 use crate::routing::index::last_sync::OwnedTunnel;
-use crate::routing::model::record::{RecordWrite, tunnel_target};
-use crate::routing::model::sources::SourceSettings;
+use crate::routing::model::{RecordWrite, SourceSettings, tunnel_target};
 use crate::routing::source::RouteSource;
 use crate::routing::source::interface::StatusForm;
 

@@ -9,8 +9,7 @@ use std::hash::{DefaultHasher, Hash, Hasher};
 use cf_api::error::Class as ErrorClass;
 
 use super::ReconcileError;
-use crate::Outcome;
-use crate::model::batch;
+use crate::model::{Outcome, batch};
 use crate::routing::dns::{HostOutcome, HostPlan};
 use crate::routing::index::last_sync::HostRejection;
 use crate::routing::model::record::RecordWrite;

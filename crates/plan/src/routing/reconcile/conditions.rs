@@ -23,11 +23,9 @@ use crate::limits::{
 use crate::routing::index::tunnels::ManagedTunnel;
 use crate::routing::index::view::{Destination, Routed, RoutingView};
 use crate::routing::index::{Index, TunnelSource};
-use crate::routing::model::exposure::OwnerState;
-use crate::routing::model::notice::{Notice, Severity};
-use crate::routing::model::protection::{is_frozen, is_observed};
-use crate::routing::model::record::tunnel_target;
-use crate::routing::model::watched::{Role, Selection};
+use crate::routing::model::{
+    Notice, OwnerState, Role, Selection, Severity, is_frozen, is_observed, tunnel_target,
+};
 use crate::routing::source::RouteSource;
 use crate::routing::source::gateway::{self, GATEWAYS};
 use crate::routing::source::interface::{Progress, Report, Reporter, Results};

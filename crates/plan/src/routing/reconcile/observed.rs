@@ -16,11 +16,9 @@ use serde_json::Value;
 use super::ReconcileError;
 use super::acts::{self, Writer};
 use super::step::{Flow, NextStep};
-use crate::model::read::ReadTarget;
-use crate::model::snapshot::ReadFault;
+use crate::model::{CredId, MemberId, Outcome, Read, ReadFault, ReadResponse, ReadTarget};
 use crate::registry::{self, Registry};
 use crate::routing::index::TunnelSource;
-use crate::{CredId, MemberId, Outcome, Read, ReadResponse};
 
 /// Cloudflare's error code for a tunnel that has never had a configuration.
 pub const NO_CONFIGURATION: i64 = 1055;

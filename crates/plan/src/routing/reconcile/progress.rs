@@ -11,8 +11,7 @@ use crate::routing::index::last_sync::AccountZones;
 use crate::routing::index::tunnels::ManagedTunnel;
 use crate::routing::index::view::RoutingView;
 use crate::routing::index::{Index, TunnelSource};
-use crate::routing::model::exposure::{Exposed, OwnerState};
-use crate::routing::model::notice::Notice;
+use crate::routing::model::{Exposed, Notice, OwnerState};
 
 /// The keys whose values differ between two maps.
 pub(super) fn changed<K: Ord + Clone, V: PartialEq>(

@@ -22,12 +22,9 @@ use crate::routing::dns::{HostOutcome, HostPlan};
 use crate::routing::index::last_sync::{LeftRules, TunnelOwnership};
 use crate::routing::index::tunnels::ManagedTunnel;
 use crate::routing::index::{Index, TunnelSource};
-use crate::routing::model::backend::NOT_FOUND;
-use crate::routing::model::exposure::Exposed;
-use crate::routing::model::notice::Notice;
-use crate::routing::model::record::RecordWrite;
-use crate::routing::model::resources::{Resources, account_kind, zone_kind};
-use crate::routing::model::wakes::Wakes;
+use crate::routing::model::{
+    Exposed, NOT_FOUND, Notice, RecordWrite, Resources, Wakes, account_kind, zone_kind,
+};
 use crate::routing::tunnel::attribution;
 use crate::routing::tunnel::live::LiveRule;
 use crate::routing::tunnel::rules::Rule;

@@ -12,19 +12,15 @@ use super::acts::{address, finalizer};
 use super::step::{Flow, NextStep, end, send};
 use super::unit::{Unit, UnitContext};
 use super::{Answers, ClusterQuery, remains};
+use crate::NextCheck;
 use crate::limits::{CATCH_UP_DELAY, CONTESTED_RETRY_FIRST, NOTE_BYTES_MAX, POLL_INTERVAL_MAX};
-use crate::model::gitops;
-use crate::model::version::Source;
+use crate::model::{Event, Outcome, OwnerKey, Reply, Source, gitops};
 use crate::routing::index::Index;
 use crate::routing::index::last_sync::{AddressWrites, Reported};
 use crate::routing::index::view::{Routed, RoutingView};
 use crate::routing::model::events::{replaces, resolved};
-use crate::routing::model::exposure::{Exposed, OwnerState};
-use crate::routing::model::notice::Notice;
-use crate::routing::model::protection::is_observed;
-use crate::routing::model::wakes::Moment;
+use crate::routing::model::{Exposed, Moment, Notice, OwnerState, is_observed};
 use crate::routing::source::RouteSource;
-use crate::{Event, NextCheck, Outcome, OwnerKey, Reply};
 
 /// The desired state of an Ingress, and the notices that apply to it.
 #[derive(Default)]

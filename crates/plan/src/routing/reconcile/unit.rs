@@ -10,11 +10,9 @@ use super::step::{Flow, end};
 use crate::audit::ChangeRecord;
 use crate::limits::{CATCH_UP_DELAY, PREDECESSOR_RECHECK};
 use crate::model::unit::Projection;
-use crate::routing::index::mass_removal::Removal;
 use crate::routing::index::view::RoutingView;
-use crate::routing::index::{Index, TunnelSource};
-use crate::routing::model::resources::Resources;
-use crate::routing::model::wakes::{Moment, Wakes};
+use crate::routing::index::{Index, Removal, TunnelSource};
+use crate::routing::model::{Moment, Resources, Wakes};
 use crate::{Event, MemberId, NextCheck, Outcome};
 
 /// The state that a reconcile decides from, other than its own reads.

@@ -2,6 +2,7 @@
 
 use cf_api::budget::Class;
 use kinds::hooks::domain_name::canonical;
+use kinds::json::{as_items, as_text};
 use serde_json::Value;
 
 use super::step::{Flow, end};
@@ -105,13 +106,12 @@ fn zone_info(item: &Value) -> Option<ZoneInfo> {
     Some(ZoneInfo {
         inactive: inactive(&zone.name, item),
         zone,
-        plan: item["plan"]["legacy_id"].as_str().unwrap_or_default().to_owned(),
+        plan: as_text(&item["plan"]["legacy_id"]).to_owned(),
     })
 }
 
 fn inactive(name: &str, item: &Value) -> Option<String> {
-    let servers: Vec<&str> =
-        item["name_servers"].as_array().into_iter().flatten().filter_map(Value::as_str).collect();
+    let servers: Vec<&str> = as_items(&item["name_servers"]).iter().filter_map(Value::as_str).collect();
     let (state, fix) = match item["status"].as_str()? {
         "active" if item["paused"] == true => ("paused", "resume it in Cloudflare".to_owned()),
         "active" => return None,

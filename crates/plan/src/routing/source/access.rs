@@ -9,13 +9,10 @@ use kinds::{Key, Resource};
 use super::Topology;
 use super::interface::Inputs;
 use crate::protective::{entries, letters, name_of, resembles};
-use crate::routing::model::access::{Access, Application, Requirement, TokenCheck, warning};
-use crate::routing::model::backend::UNAVAILABLE;
-use crate::routing::model::exposure::{DefaultBackend, Exposed, OwnerState};
-use crate::routing::model::host::is_dns_name;
-use crate::routing::model::options::OriginSettings;
-use crate::routing::model::path::Path;
-use crate::routing::model::watched::Watched;
+use crate::routing::model::{
+    Access, Application, DefaultBackend, Exposed, OriginSettings, OwnerState, Path, Requirement, TokenCheck,
+    UNAVAILABLE, Watched, is_dns_name, warning,
+};
 
 /// Holds the description of a misspelled annotation in kflare's copy of an owner. No real key can contain a space.
 pub(super) const MISTAKE: &str = "access mistake";

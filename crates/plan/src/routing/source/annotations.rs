@@ -10,13 +10,10 @@ use kinds::{Reason, Resource, duration};
 
 use super::{RouteSource, access};
 use crate::protective::on_class;
-use crate::routing::model::exposure::{Exposed, ExposureContext, ExternalTargets, HoldReason, OwnerState};
-use crate::routing::model::host::is_dns_name;
-use crate::routing::model::notice::{Notice, Severity};
-use crate::routing::model::options::{Options, OriginSettings};
-use crate::routing::model::protection::{self, is_frozen};
-use crate::routing::model::record::RecordAttributes;
-use crate::routing::model::sources::key;
+use crate::routing::model::{
+    Exposed, ExposureContext, ExternalTargets, HoldReason, Notice, Options, OriginSettings, OwnerState,
+    RecordAttributes, Severity, is_dns_name, is_frozen, key, protection,
+};
 use crate::unknown_annotation::{self, UnknownAnnotation};
 
 /// One second, in nanoseconds.

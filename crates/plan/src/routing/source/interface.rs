@@ -8,12 +8,10 @@ use kinds::{Key, Resource};
 use serde_json::Value;
 
 use super::Topology;
-use crate::model::unit::Projection;
-use crate::routing::model::exposure::{Exposed, ExposureContext, Owner};
-use crate::routing::model::notice::Notice;
-use crate::routing::model::sources::SourceSettings;
-use crate::routing::model::watched::{Assignment, Selection, Watched};
-use crate::{MemberId, OwnerKey};
+use crate::model::{MemberId, OwnerKey, Projection};
+use crate::routing::model::{
+    Assignment, Exposed, ExposureContext, Notice, Owner, Selection, SourceSettings, Watched,
+};
 
 /// A Kubernetes API through which users ask for routes.
 #[derive(Debug)]

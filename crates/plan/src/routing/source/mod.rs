@@ -14,11 +14,8 @@ use kinds::Key;
 
 pub use self::interface::RouteSource;
 pub use self::topology::Topology;
-use super::model::backend::SERVICE;
-use super::model::config::RoutingConfig;
-use super::model::watched::{Objects, Selection, Watched};
-use crate::model::unit::Projection;
-use crate::{MemberId, OwnerKey, UnitKey};
+use super::model::{Objects, RoutingConfig, SERVICE, Selection, Watched};
+use crate::model::{MemberId, OwnerKey, Projection, UnitKey};
 
 /// All sources.
 pub const SOURCES: &[&RouteSource] =

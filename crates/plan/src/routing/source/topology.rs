@@ -5,9 +5,7 @@ use std::collections::BTreeMap;
 use kinds::resource::Meta;
 use kinds::{Key, Resource};
 
-use crate::routing::model::access::Application;
-use crate::routing::model::sources::SourceSettings;
-use crate::routing::model::watched::{Objects, WatchScope, Watched};
+use crate::routing::model::{Application, Objects, SourceSettings, WatchScope, Watched};
 
 /// The classes, Gateways, grants and Namespaces of the cluster.
 #[derive(Debug, Default)]

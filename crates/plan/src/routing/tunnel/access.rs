@@ -13,12 +13,11 @@ use super::order::{Candidate, Shadowed, SortKey, settle};
 use super::retained::LastRule;
 use super::rules::{Assembled, Rule, Source};
 use crate::OwnerKey;
-use crate::routing::model::access::{forwards, warning};
-use crate::routing::model::backend::{FAILED, UNAVAILABLE};
-use crate::routing::model::exposure::{Exposed, ExternalTargets, HoldReason, OwnerState, Precedence};
-use crate::routing::model::host::{covering, covers};
-use crate::routing::model::notice::Notice;
-use crate::routing::model::path::{self, Path, matches_all};
+use crate::routing::model::host::covers;
+use crate::routing::model::{
+    Exposed, ExternalTargets, FAILED, HoldReason, Notice, OwnerState, Path, Precedence, UNAVAILABLE,
+    covering, forwards, matches_all, path, warning,
+};
 use crate::routing::source::gateway::objects::GATEWAY;
 
 /// The owners of a tunnel, of which at least one is protected.

@@ -12,9 +12,8 @@ use serde_json::Value;
 
 use super::live::LiveRule;
 use super::retained::may_be_of;
-use crate::routing::model::access::forwards;
-use crate::routing::model::exposure::{
-    Exposed, ExternalTargets, HoldReason, KnownRules, Owner, OwnerState, RuleId,
+use crate::routing::model::{
+    Exposed, ExternalTargets, HoldReason, KnownRules, Owner, OwnerState, RuleId, forwards,
 };
 use crate::routing::source::DEFAULT_SOURCE;
 

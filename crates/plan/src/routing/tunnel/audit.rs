@@ -10,13 +10,11 @@ use kinds::names::routing::{CONFIGURATION_KIND, PARAMETERS_KIND};
 use serde_json::{Value, json};
 
 use super::rules::{Rule, compared};
-use crate::OwnerKey;
 use crate::audit::fields::bounded;
 use crate::audit::{Action, Cause, ChangeRecord, Fields, confirmation, created_id};
-use crate::model::act::Outcome;
+use crate::model::{Outcome, OwnerKey};
 use crate::routing::dns::desired::TunnelName;
-use crate::routing::model::backend::NOT_FOUND;
-use crate::routing::model::exposure::Exposed;
+use crate::routing::model::{Exposed, NOT_FOUND};
 use crate::routing::source::subject;
 
 /// The object type of the rules of one host.

@@ -6,8 +6,7 @@ use serde_json::Value;
 
 use super::live::LiveRule;
 use super::order::Candidate;
-use crate::routing::model::backend::FAILED;
-use crate::routing::model::exposure::{Exposed, Precedence};
+use crate::routing::model::{Exposed, FAILED, Precedence};
 
 /// Adds an owner's paths that answer 500 to the `kept` rules, for the hosts that it already has rules for.
 ///

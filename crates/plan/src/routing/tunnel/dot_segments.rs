@@ -11,9 +11,7 @@ use serde_json::Value;
 use super::live::LiveRule;
 use super::order::Candidate;
 use crate::OwnerKey;
-use crate::routing::model::access::forwards;
-use crate::routing::model::exposure::Exposed;
-use crate::routing::model::path::matches_all;
+use crate::routing::model::{Exposed, forwards, matches_all};
 
 /// The path of the rule that rejects such requests. Some origins treat a backslash as a slash.
 pub const EXPRESSION: &str = r"[/\\]\.\.([/\\]|$)";

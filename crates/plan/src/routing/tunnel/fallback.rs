@@ -11,10 +11,8 @@ use serde_json::Value;
 use super::live::LiveRule;
 use super::order::Candidate;
 use crate::OwnerKey;
-use crate::routing::model::backend::NOT_FOUND;
-use crate::routing::model::exposure::{Exposed, OwnerState};
-use crate::routing::model::host::{covering, parents};
-use crate::routing::model::path::matches_all;
+use crate::routing::model::host::parents;
+use crate::routing::model::{Exposed, NOT_FOUND, OwnerState, covering, matches_all};
 
 /// The destination of a guard rule.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

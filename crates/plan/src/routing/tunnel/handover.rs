@@ -14,9 +14,8 @@ use super::rules::{Rule, Source};
 use crate::OwnerKey;
 use crate::routing::dns::HostPlan;
 use crate::routing::dns::desired::{DesiredHost, DesiredHosts, TunnelName};
-use crate::routing::model::exposure::{Exposed, Exposure, Owner};
-use crate::routing::model::path::{covers, is_incomparable};
-use crate::routing::model::record::{LiveRecord, tunnel_target};
+use crate::routing::model::path::covers;
+use crate::routing::model::{Exposed, Exposure, LiveRecord, Owner, is_incomparable, tunnel_target};
 
 /// The rules of one tunnel that have a host, keyed by host and path.
 pub type Routes = BTreeMap<Url, Route>;

@@ -14,10 +14,9 @@ use super::attribution::OF_OTHER_CLUSTERS;
 use super::dot_segments;
 use super::live::{LiveRule, namespace_of};
 use crate::OwnerKey;
-use crate::routing::model::backend::{FAILED, NOT_FOUND};
-use crate::routing::model::exposure::{Exposed, Exposure, Owner, OwnerState, Reach};
-use crate::routing::model::host::covering;
-use crate::routing::model::notice::Notice;
+use crate::routing::model::{
+    Exposed, Exposure, FAILED, NOT_FOUND, Notice, Owner, OwnerState, Reach, covering,
+};
 use crate::routing::source::DEFAULT_SOURCE;
 
 /// The hosts that a tunnel serves, each with a route that it serves there.

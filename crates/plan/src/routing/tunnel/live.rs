@@ -2,9 +2,7 @@
 
 use serde_json::Value;
 
-use crate::routing::model::backend::UNAVAILABLE;
-use crate::routing::model::exposure::Exposure;
-use crate::routing::model::path::matches_all;
+use crate::routing::model::{Exposure, UNAVAILABLE, matches_all};
 
 /// A rule of the live configuration.
 #[derive(Clone, Copy, Debug)]

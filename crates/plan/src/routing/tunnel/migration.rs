@@ -9,10 +9,8 @@ use serde_json::Value;
 use super::live::LiveRule;
 use crate::OwnerKey;
 use crate::limits::NAMES_SHOWN;
-use crate::routing::model::backend::NOT_FOUND;
-use crate::routing::model::exposure::{Exposed, Exposure};
-use crate::routing::model::path::{PathKind, matches_all};
 use crate::routing::model::sources::key::PATH_MATCH;
+use crate::routing::model::{Exposed, Exposure, NOT_FOUND, PathKind, matches_all};
 use crate::routing::tunnel::rules::{Rule, Source};
 
 /// A change in routing that needs no change to a manifest, with the way to keep the old behaviour.

@@ -8,9 +8,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 
-use crate::routing::model::exposure::{Exposed, Exposure, Owner, Precedence};
 use crate::routing::model::host::is_wildcard;
-use crate::routing::model::path::{Path, PathKind, matches_all};
+use crate::routing::model::{Exposed, Exposure, Owner, Path, PathKind, Precedence, matches_all};
 
 /// The position of a rule. Exact hosts come first, then wildcards (most dots first), then rules without a host. Ties
 /// are broken by hostname, path length (longest first), path and path type.

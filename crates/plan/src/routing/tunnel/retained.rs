@@ -14,12 +14,10 @@ use super::handover::{RetainedRules, Routes};
 use super::live::{LiveRule, Target, namespace_of, target};
 use super::order::{Candidate, SortKey};
 use super::{attribution, dot_segments};
-use crate::routing::model::access::forwards;
-use crate::routing::model::backend::{FAILED, NOT_FOUND};
-use crate::routing::model::exposure::{
-    DefaultBackend, Exposed, Exposure, ExternalTargets, HoldReason, Owner, OwnerState, Precedence, Reach,
+use crate::routing::model::{
+    DefaultBackend, Exposed, Exposure, ExternalTargets, FAILED, HoldReason, NOT_FOUND, Owner, OwnerState,
+    Path, Precedence, Reach, forwards,
 };
-use crate::routing::model::path::Path;
 
 /// Whether the rule may belong to this owner. If the origins of a held owner are unknown, a rule to any hostname
 /// outside the cluster may belong to it, provided that the owner may list the rule's host.

@@ -16,14 +16,11 @@ use super::handover::{RetainReason, RetainedRules, Routes};
 use super::live::LiveRule;
 use super::order::{Candidate, Shadowed, SortKey, settle};
 use super::retained::{LastRule, Retained, kept, kept_for_rejected};
-use crate::OwnerKey;
 use crate::limits::NAMES_SHOWN;
-use crate::model::snapshot::Lookup;
-use crate::routing::model::backend::NOT_FOUND;
-use crate::routing::model::exposure::{Exposed, Owner, Precedence};
-use crate::routing::model::notice::Notice;
-use crate::routing::model::options::OriginSettings;
-use crate::routing::model::path::{Path, matches_all};
+use crate::model::{Lookup, OwnerKey};
+use crate::routing::model::{
+    Exposed, NOT_FOUND, Notice, OriginSettings, Owner, Path, Precedence, matches_all,
+};
 use crate::routing::source::gateway::objects::HTTP_ROUTE;
 
 /// One ingress rule of a tunnel configuration.

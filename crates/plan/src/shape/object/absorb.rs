@@ -9,10 +9,8 @@ use serde_json::Value;
 
 use super::rejection::{deleted, refused, unanswered};
 use super::{rotation, sub_resource};
-use crate::model::act::Part;
-use crate::model::{batch, lag};
+use crate::model::{Act, Hold, Member, Observed, Outcome, Part, Reply, Request, Snapshot, Write, batch, lag};
 use crate::shape::{switches, upload};
-use crate::{Act, Hold, Member, Observed, Outcome, Reply, Request, Snapshot, Write};
 
 pub(crate) fn absorb(snapshot: &mut Snapshot, act: &Act, outcome: Outcome, now: Timestamp) {
     batch::record_failure(snapshot, act, &outcome, now);

@@ -10,20 +10,15 @@ use serde_json::Value;
 
 use super::sub_resource;
 use crate::limits::LOST_NAME_BYTES_MAX;
-use crate::model::api_error::hold_from_fault;
-use crate::model::message::{listed, shortened};
-use crate::model::policy::{self, Adoption};
-use crate::model::progress::Intent;
-use crate::model::request::{full_key, is_below, is_id_of, loose_key};
-use crate::model::snapshot::ReadFault;
-use crate::model::step::{ApplyTask, Step};
-use crate::model::{hosts, lag};
+use crate::model::{
+    Adoption, ApplyTask, Hold, Intent, Member, MemberId, Observed, ReadFault, Snapshot, Step, full_key,
+    hold_from_fault, hosts, is_below, is_id_of, lag, listed, loose_key, policy, shortened,
+};
 use crate::ownership::claim::{conflict, ensure_no_conflict};
 use crate::ownership::patches::adopt;
 use crate::ownership::read_only;
 use crate::shape::singleton;
 use crate::shape::switches::is_switches;
-use crate::{Hold, Member, MemberId, Observed, Snapshot};
 
 /// Returns a sample Cloudflare ID for error messages.
 const fn id_example(format: IdFormat) -> &'static str {

@@ -10,11 +10,10 @@ use super::delete::delete;
 use super::fold::ensure_complete;
 use super::rename::check_rename;
 use super::{parent_read, sub_resource};
-use crate::model::api_error::hold_from_fault;
-use crate::model::create_intent::CreateIntent;
-use crate::model::lag::recently_written;
-use crate::model::step::{ApplyTask, Step};
-use crate::model::{access, hosts, policy};
+use crate::model::{
+    ApplyTask, CreateIntent, Hold, Observed, Proof, Step, access, hold_from_fault, hosts, policy,
+    recently_written,
+};
 use crate::ownership::claim::{self, ensure_no_conflict, ensure_owned, named};
 use crate::ownership::creating::{duplicates, renew_after_clock_change};
 use crate::ownership::patches::{
@@ -22,7 +21,6 @@ use crate::ownership::patches::{
 };
 use crate::shape::object::update;
 use crate::shape::{singleton, upload};
-use crate::{Hold, Observed, Proof};
 
 /// Returns the step that brings the member's object closer to its spec.
 pub(crate) fn step(task: &ApplyTask<'_>) -> Result<Step, Hold> {

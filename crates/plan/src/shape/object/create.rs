@@ -9,20 +9,18 @@ use super::adoption::{recorded, take_over};
 use super::fold::ensure_complete;
 use super::identical;
 use super::read::{is_named, needs_no_lookup};
-use crate::model::api_error::hold_from_fault;
-use crate::model::create_intent::CreateIntent;
-use crate::model::difference::{create_body, request_body};
+use crate::limits;
 use crate::model::lag::no_create_in_flight;
-use crate::model::progress::Intent;
-use crate::model::request::{full_key, request, unusable_id};
-use crate::model::step::{ApplyTask, Planned, Step};
-use crate::model::{hosts, policy, secret_input};
+use crate::model::request::request;
+use crate::model::{
+    ApplyTask, CreateIntent, Hold, Intent, Member, Observed, Planned, Proof, Step, Write, create_body,
+    full_key, hold_from_fault, hosts, policy, request_body, secret_input, unusable_id,
+};
 use crate::ownership::creating::{await_create, duplicates, take_back_create_intent};
 use crate::ownership::fingerprint::fingerprint_of_create;
 use crate::ownership::patches::{claim, clear_create_intent, prepare};
 use crate::ownership::{issued_secret, registration};
 use crate::shape::{singleton, upload};
-use crate::{Hold, Member, Observed, Proof, Write, limits};
 
 /// Chooses the next step for a member that has no object yet: recover one that kflare created earlier, adopt an
 /// existing one, or create one.

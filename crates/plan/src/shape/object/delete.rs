@@ -8,19 +8,16 @@ use kinds::{Reason, names};
 use serde_json::Value;
 
 use super::{entries, losses, sub_resource};
-use crate::model::api_error::hold_from_fault;
-use crate::model::context::{self, Context};
-use crate::model::create_intent::CreateIntent;
-use crate::model::request::{is_id_of, request, unusable_id};
-use crate::model::snapshot::ReadFault;
-use crate::model::step::{DeleteTask, Planned, Step};
-use crate::model::{access, hosts, lag};
+use crate::model::request::request;
+use crate::model::{
+    Context, CreateIntent, DeleteTask, Hold, Member, Observed, Planned, Proof, ReadFault, Step, Write,
+    access, context, hold_from_fault, hosts, is_id_of, lag, unusable_id,
+};
 use crate::ownership::claim::{self, proof_of};
 use crate::ownership::connector;
 use crate::ownership::creating::{await_create, duplicates};
 use crate::ownership::patches::{annotate_deleting, clear_deleting, release};
 use crate::shape::{singleton, upload};
-use crate::{Hold, Member, Observed, Proof, Write};
 
 /// Returns the step that deletes the object, or removes the finalizer once nothing is left to delete.
 pub(crate) fn step(task: &DeleteTask<'_>, context: Result<Context<'_>, Hold>) -> Result<Step, Hold> {

@@ -7,12 +7,10 @@ use serde_json::{Value, json};
 use super::need::Need;
 use super::sub_resource;
 use super::update::method_of;
-use crate::model::context::Context;
-use crate::model::desired::Desired;
-use crate::model::difference::{differences, ensure_update_applied};
-use crate::model::step::{Planned, Step};
+use crate::model::{
+    Context, Desired, FieldDiff, Hold, Member, Planned, Step, Write, differences, ensure_update_applied,
+};
 use crate::ownership::claim::proof_of;
-use crate::{FieldDiff, Hold, Member, Write};
 
 pub(super) fn lists(member: &Member) -> impl Iterator<Item = &'static Field> {
     sub_resource::managed(member).filter(|(_, call, _)| call.entries.is_some()).map(|(field, ..)| field)

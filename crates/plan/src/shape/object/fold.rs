@@ -8,16 +8,14 @@ use serde_json::Value;
 
 use super::listing::exists;
 use super::sub_resource;
-use crate::model::create_intent::CreateIntent;
-use crate::model::read::{ReadTarget, unexpected_response};
-use crate::model::request::{full_key, is_below, loose_key, reading_context};
-use crate::model::snapshot::ReadFault;
-use crate::model::{context, lag};
+use crate::model::{
+    CreateIntent, Hold, Member, Observed, Read, ReadFault, ReadResponse, ReadTarget, Snapshot, context,
+    full_key, is_below, lag, loose_key, reading_context, unexpected_response,
+};
 use crate::ownership::issued_secret;
 use crate::shape::object::listing::List;
 use crate::shape::reading::shared_read_failed;
 use crate::shape::switches;
-use crate::{Hold, Member, Observed, Read, ReadResponse, Snapshot};
 
 /// Updates the snapshot with the response to a read that started at `began`.
 pub(crate) fn fold(snapshot: &mut Snapshot, read: &Read, mut answer: ReadResponse, began: Timestamp) {

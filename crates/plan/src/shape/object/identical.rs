@@ -5,17 +5,12 @@ use serde_json::Value;
 
 use super::need::Need;
 use super::sub_resource;
-use crate::model::api_error::hold_from_fault;
-use crate::model::context::Context;
-use crate::model::desired::Desired;
-use crate::model::difference::differences;
-use crate::model::policy::{self, Adoption};
-use crate::model::request::full_key;
-use crate::model::secret_input;
-use crate::model::step::{ApplyTask, Step};
+use crate::model::{
+    Adoption, ApplyTask, Context, Desired, Hold, Member, Observed, Snapshot, Step, differences, full_key,
+    hold_from_fault, policy, secret_input,
+};
 use crate::ownership::patches::adopt;
 use crate::shape::switches;
-use crate::{Hold, Member, Observed, Snapshot};
 
 /// Returns the only object with the member's key, if no resource has it. An upload's content cannot be compared.
 fn candidate<'m>(

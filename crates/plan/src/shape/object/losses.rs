@@ -10,17 +10,14 @@ use kinds::{Kind, Reason, names};
 use serde_json::Value;
 
 use super::delete::object_to_delete;
-use crate::model::context::Context;
-use crate::model::hold::next_poll_delay;
-use crate::model::message::NEEDS_PERMISSION;
-use crate::model::message::{listed, shortened};
-use crate::model::policy::{self, is_guarded};
-use crate::model::read::unexpected_response;
-use crate::model::request::{is_id_of, reading_context, request};
-use crate::model::snapshot::{DeletionState, ReadFault};
-use crate::model::step::{DeleteTask, Step};
+use crate::model::request::request;
+use crate::model::{
+    Context, DeleteTask, DeletionState, Hold, Member, NEEDS_PERMISSION, Observed, ReadFault, ReadResponse,
+    Snapshot, Step, is_guarded, is_id_of, listed, next_poll_delay, policy, reading_context, shortened,
+    unexpected_response,
+};
 use crate::shape::inventory::{self, ObjectList};
-use crate::{Hold, Member, Observed, ReadResponse, Snapshot, limits, registry};
+use crate::{limits, registry};
 
 /// One thing that is deleted together with an object.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -3,13 +3,12 @@
 
 use cf_api::request::Method;
 
-use crate::model::api_error::hold_from_parent_read;
-use crate::model::context;
-use crate::model::read::{ReadTarget, unexpected_response};
 use crate::model::request::request;
-use crate::model::step::Step;
+use crate::model::{
+    Hold, Member, Observed, Read, ReadTarget, Snapshot, Step, context, hold_from_parent_read,
+    unexpected_response,
+};
 use crate::shape::reading::is_idle;
-use crate::{Hold, Member, Observed, Read, Snapshot};
 
 /// Returns one read for all members that use the same token.
 pub(super) fn reads(snapshot: &Snapshot) -> Vec<Read> {

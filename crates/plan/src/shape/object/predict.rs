@@ -6,10 +6,8 @@ use kinds::table::{IdFormat, Update};
 use serde_json::{Map, Value};
 
 use super::rotation;
-use crate::model::act::Part;
-use crate::model::request::reading_context;
+use crate::model::{FieldDiff, Member, Part, Snapshot, Write, reading_context};
 use crate::shape::switches;
-use crate::{FieldDiff, Member, Snapshot, Write};
 
 pub(crate) fn predict(snapshot: &Snapshot, part: &Part, call: &Call, new_id: &str) -> Value {
     let Some(member) = snapshot.members.get(&part.member) else { return Value::Null };

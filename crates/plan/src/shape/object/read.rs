@@ -12,19 +12,16 @@ use super::listing::{filtered, of_parent};
 use super::need::Need;
 use super::rename::is_renaming;
 use super::{delete, entries, identical, losses, parent_read, sub_resource};
-use crate::model::context::{self, Context};
-use crate::model::create_intent::CreateIntent;
-use crate::model::desired::Desired;
-use crate::model::policy::{self, Adoption};
-use crate::model::progress::Intent;
-use crate::model::read::ReadTarget;
-use crate::model::request::{is_id_of, loose_key, reading_context, request};
-use crate::model::{access, hosts};
+use crate::limits;
+use crate::model::request::request;
+use crate::model::{
+    Adoption, Context, CreateIntent, Desired, Intent, Member, Observed, Read, ReadTarget, Snapshot, UnitKey,
+    access, context, hosts, is_id_of, loose_key, policy, reading_context,
+};
 use crate::ownership::claim::{self, ensure_no_conflict};
 use crate::ownership::issued_secret;
 use crate::shape::reading::is_idle;
 use crate::shape::{singleton, upload};
-use crate::{Member, Observed, Read, Snapshot, UnitKey, limits};
 
 pub(crate) fn reads(snapshot: &Snapshot) -> Vec<Read> {
     let mut single = Vec::new();

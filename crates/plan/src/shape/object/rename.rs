@@ -7,15 +7,12 @@
 use kinds::Reason;
 use serde_json::Value;
 
-use crate::model::api_error::hold_from_fault;
-use crate::model::context::{self, Context};
-use crate::model::policy;
-use crate::model::request::full_key;
-use crate::model::snapshot::holder;
-use crate::model::step::{ApplyTask, Step};
+use crate::model::{
+    ApplyTask, Context, Hold, Member, Observed, Snapshot, Step, context, full_key, hold_from_fault, holder,
+    policy,
+};
 use crate::ownership::claim::ensure_no_conflict;
 use crate::ownership::patches::claim;
-use crate::{Hold, Member, Observed, Snapshot};
 
 /// Returns true if the spec gives the member's object another key.
 pub(crate) fn changes_key(member: &Member, context: &Context<'_>, live: &Value) -> bool {

@@ -2,10 +2,9 @@
 
 use kinds::table::Shape;
 
-use crate::model::context::Context;
+use crate::model::{Context, Hold, Member, Snapshot};
 use crate::ownership::claim::ensure_no_conflict;
 use crate::shape::singleton;
-use crate::{Hold, Member, Snapshot};
 
 /// Fails if another resource manages the member's document, or claims its name. That claim also holds while its object is
 /// missing, or the member could take the name over.

@@ -8,17 +8,14 @@ use kinds::json::put;
 use serde_json::{Value, json};
 
 use super::{predict, renewal};
-use crate::model::act::Part;
-use crate::model::create_intent::CreateIntent;
-use crate::model::difference::ensure_update_applied;
-use crate::model::message::at_seconds;
-use crate::model::policy;
-use crate::model::progress::OneTimeSecret;
-use crate::model::request::{request, unusable_id};
-use crate::model::step::{ApplyTask, Step};
+use crate::limits;
+use crate::model::request::request;
+use crate::model::{
+    ApplyTask, CreateIntent, Event, FieldDiff, Hold, Member, OneTimeSecret, Part, Step, Write, at_seconds,
+    ensure_update_applied, policy, unusable_id,
+};
 use crate::ownership::claim::proof_of;
 use crate::ownership::{issued_secret, only_copy, registration};
-use crate::{Event, FieldDiff, Hold, Member, Write, limits};
 
 /// The field under which plans and logs show a rotation.
 const FIELD: &str = "secret";

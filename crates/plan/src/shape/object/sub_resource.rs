@@ -16,14 +16,12 @@ use kinds::table::{Field, Operation, OwnCall, OwnRead, WhenUnset};
 use serde_json::{Value, json};
 
 use super::need::Need;
-use crate::model::act::Part;
-use crate::model::api_error::{hold_from_fault, hold_from_own_read};
-use crate::model::difference::{is_set, remove};
-use crate::model::policy;
-use crate::model::read::unexpected_response;
-use crate::model::snapshot::ReadFault;
-use crate::model::step::{MemberCall, Step};
-use crate::{FieldDiff, Hold, Member, Observed, ReadResponse, Snapshot, Write, can_be_id, limits};
+use crate::model::api_error::hold_from_own_read;
+use crate::model::{
+    FieldDiff, Hold, Member, MemberCall, Observed, Part, ReadFault, ReadResponse, Snapshot, Step, Write,
+    hold_from_fault, is_set, policy, remove, unexpected_response,
+};
+use crate::{can_be_id, limits};
 
 /// Returns the separate fields that the member's spec manages, or has dropped and must clear.
 pub(super) fn managed(member: &Member) -> impl Iterator<Item = (&'static Field, OwnCall, OwnRead)> {

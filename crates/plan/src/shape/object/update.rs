@@ -9,16 +9,15 @@ use kinds::upload::Upload;
 use serde_json::{Value, json};
 
 use super::{entries, rotation, sub_resource};
-use crate::model::difference::{
-    differences, ensure_update_applied, remove, replacement_body, request_body, update_body,
-};
+use crate::model::difference::{replacement_body, update_body};
 use crate::model::request::request;
-use crate::model::step::{ApplyTask, Planned, Step};
-use crate::model::{merge_patch, policy, secret_input};
+use crate::model::{
+    ApplyTask, FieldDiff, Hold, Member, Planned, Step, Write, differences, ensure_update_applied,
+    merge_patch, policy, remove, request_body, secret_input,
+};
 use crate::ownership::claim::proof_of;
 use crate::ownership::{issued_secret, sharing};
 use crate::shape::{singleton, switches, upload};
-use crate::{FieldDiff, Hold, Member, Write};
 
 /// Returns true if a field's own request is a POST: by default for its first change, and the reverse after Cloudflare
 /// rejected that.

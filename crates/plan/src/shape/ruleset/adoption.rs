@@ -10,14 +10,10 @@ use kinds::{Reason, names};
 use serde_json::Value;
 
 use super::request::level;
-use crate::model::phase::Phase;
-use crate::model::policy::{self, Adoption};
-use crate::model::step::Step;
-use crate::model::{applied_list, context};
+use crate::model::{Adoption, Hold, Member, MemberId, Phase, Snapshot, Step, applied_list, context, policy};
 use crate::ownership::claim::conflict;
 use crate::ownership::patches::adopt;
 use crate::ownership::registration;
-use crate::{Hold, Member, MemberId, Snapshot};
 
 /// Returns the rule that the member has adopted, or else the one that it asks to adopt or had in another cluster.
 fn named<'r>(member: &Member, rules: &'r [Value]) -> Option<&'r Value> {

@@ -5,8 +5,7 @@ use kinds::hooks::rule::REF_PREFIX;
 use kinds::json::text;
 use serde_json::Value;
 
-use crate::model::step::ApplyTask;
-use crate::{Hold, Member, Snapshot};
+use crate::model::{ApplyTask, Hold, Member, Snapshot};
 
 /// The location of the billing plan in a Zone's status.
 const PLAN: &str = "/cloudflareMetadata/plan";

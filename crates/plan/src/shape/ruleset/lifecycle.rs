@@ -12,22 +12,16 @@ use super::difference::differences;
 use super::exception::ensure_default_stays;
 use super::lists::ensure_filled;
 use super::request::{Target, reading};
-use crate::model::api_error::hold_from_fault;
-use crate::model::context::Context;
-use crate::model::create_intent::CreateIntent;
-use crate::model::desired::Desired;
-use crate::model::difference::ensure_update_applied;
-use crate::model::lag::recently_written;
-use crate::model::progress::Intent;
-use crate::model::step::{ApplyTask, DeleteTask, Step};
-use crate::model::{applied_list, policy};
+use crate::model::{
+    ApplyTask, Context, CreateIntent, DeleteTask, Desired, Hold, Intent, Member, MemberId, Observed, Proof,
+    Snapshot, Step, Write, applied_list, ensure_update_applied, hold_from_fault, policy, recently_written,
+};
 use crate::ownership::claim::proof_of;
 use crate::ownership::creating::{await_create, take_back_create_intent};
 use crate::ownership::fingerprint::digest;
 use crate::ownership::patches::{clear_create_intent, prepare, release};
 use crate::ownership::read_only;
 use crate::ownership::synced::was_in_sync;
-use crate::{Hold, Member, MemberId, Observed, Proof, Snapshot, Write};
 
 /// Returns the step that gives the member's rule the content of its spec.
 pub(super) fn apply(task: &ApplyTask<'_>) -> Result<Step, Hold> {

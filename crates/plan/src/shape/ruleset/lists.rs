@@ -6,10 +6,8 @@ use kinds::{Kind, Reason, Resource};
 use super::arrange::spec_priority;
 use super::exception::is_exception;
 use crate::model::context::account_of;
-use crate::model::create_intent::CreateIntent;
-use crate::model::policy;
+use crate::model::{CreateIntent, Hold, Member, MemberId, Snapshot, policy};
 use crate::ownership::synced::{SYNCED_HASH, was_in_sync};
-use crate::{Hold, Member, MemberId, Snapshot};
 
 /// Returns true for a list resource whose status shows neither its current items nor those of an earlier spec.
 #[must_use]

@@ -11,17 +11,13 @@ use serde_json::{Value, json};
 
 use super::adoption;
 use super::request::{POSITION, Target, reading};
-use crate::model::act::Part;
-use crate::model::api_error::{call_of, hold_from_rejected_write};
-use crate::model::phase::EntryPoint;
-use crate::model::read::{ReadTarget, unexpected_response};
-use crate::model::request::reading_context;
-use crate::model::snapshot::ReadFault;
+use crate::model::{
+    Act, EntryPoint, Hold, Member, MemberId, Observed, Outcome, Part, Read, ReadFault, ReadResponse,
+    ReadTarget, Reply, Request, Snapshot, Write, call_of, hold_from_rejected_write, reading_context,
+    unexpected_response,
+};
 use crate::shape::object::rejection::{refused, unanswered};
 use crate::shape::reading::{is_idle, shared_read_failed};
-use crate::{
-    Act, Hold, Member, MemberId, Observed, Outcome, Read, ReadResponse, Reply, Request, Snapshot, Write,
-};
 
 /// The errors for a ref that exists and for an entry point that exists. kflare creates only what its read did not show,
 /// so these mean that the read is outdated.

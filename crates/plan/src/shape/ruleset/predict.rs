@@ -4,8 +4,7 @@ use cf_api::request::Request as Call;
 use serde_json::{Value, json};
 
 use super::request::POSITION;
-use crate::model::act::Part;
-use crate::{Snapshot, Write};
+use crate::model::{Part, Snapshot, Write};
 
 /// Returns Cloudflare's response to a write, if it accepts it.
 pub(super) fn predict(snapshot: &Snapshot, part: &Part, call: &Call, new_id: &str) -> Value {

@@ -8,15 +8,14 @@ use kinds::{Kind, Reason, Resource};
 use serde_json::{Value, json};
 
 use super::guard;
-use crate::model::api_error::hold_from_setting;
-use crate::model::desired::Desired;
-use crate::model::difference::{ensure_update_applied, is_set};
-use crate::model::policy;
+use crate::limits;
 use crate::model::request::request;
-use crate::model::step::{ApplyTask, Planned, Step};
+use crate::model::{
+    ApplyTask, Desired, FieldDiff, Hold, Member, Observed, Planned, Step, Write, ensure_update_applied,
+    hold_from_setting, is_set, policy,
+};
 use crate::ownership::claim::proof_of;
 use crate::ownership::patches::adopt;
-use crate::{FieldDiff, Hold, Member, Observed, Write, limits};
 
 pub(super) fn step(task: &ApplyTask<'_>) -> Result<Step, Hold> {
     let ApplyTask { member, context, desired, .. } = *task;

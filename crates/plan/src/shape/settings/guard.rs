@@ -6,13 +6,11 @@ use kinds::hooks::domain_name;
 use kinds::table::Paging;
 use serde_json::Value;
 
-use crate::model::api_error::hold_from_parent_read;
-use crate::model::context::Context;
-use crate::model::policy;
-use crate::model::read::{ReadTarget, unexpected_response};
 use crate::model::request::request;
+use crate::model::{
+    Context, Hold, Member, Observed, Read, ReadTarget, hold_from_parent_read, policy, unexpected_response,
+};
 use crate::shape::object::read::LOOKUP_PAGE;
-use crate::{Hold, Member, Observed, Read};
 
 fn is_turning_on(member: &Member, field: &str) -> bool {
     let live = || member.live.seen()?.pointer(member.kind.field(field)?.wire);

@@ -10,15 +10,13 @@ use kinds::{Kind, Reason};
 use serde_json::{Value, json};
 
 use super::guard;
-use crate::model::act::Part;
-use crate::model::api_error::hold_from_setting;
-use crate::model::context;
-use crate::model::read::{ReadTarget, unexpected_response};
 use crate::model::request::request;
-use crate::model::snapshot::ReadFault;
+use crate::model::{
+    Act, Member, Observed, Outcome, Part, Read, ReadFault, ReadResponse, ReadTarget, Reply, Snapshot, Write,
+    context, hold_from_setting, unexpected_response,
+};
 use crate::shape::object;
 use crate::shape::reading::is_idle;
-use crate::{Act, Member, Observed, Outcome, Read, ReadResponse, Reply, Snapshot, Write};
 
 pub(super) fn reads(snapshot: &Snapshot) -> Vec<Read> {
     let mut reads = Vec::new();

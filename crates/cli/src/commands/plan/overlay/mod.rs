@@ -9,6 +9,7 @@ mod prune;
 use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::Timestamp;
+use kinds::json::as_text;
 use kinds::table::Scope;
 use kinds::{Key, Kind, Resource, names};
 use operator::cache::object::Object;
@@ -153,7 +154,7 @@ impl<'c> Layer<'c> {
             self.location(&mut manifest);
             defined.insert(prune::name_of(&manifest));
             if intent == Intent::Apply {
-                let api_version = manifest.object["apiVersion"].as_str().unwrap_or_default().to_owned();
+                let api_version = as_text(&manifest.object["apiVersion"]).to_owned();
                 places.entry((api_version, manifest.title())).or_default().push(manifest.location.clone());
             }
             if validation::looks_like_kflare_resource(&manifest) {
@@ -217,7 +218,7 @@ impl<'c> Layer<'c> {
             .and_then(kinds::kind)
             .is_some_and(|kind| kind.scope == Scope::Cluster)
             || routing_objects::kind_of(manifest).is_some_and(|of| of.scope == Scope::Cluster);
-        let namespace = manifest.object["metadata"]["namespace"].as_str().unwrap_or_default().to_owned();
+        let namespace = as_text(&manifest.object["metadata"]["namespace"]).to_owned();
         if is_cluster_wide || !manifest.object["metadata"].is_object() {
             return;
         }
@@ -256,10 +257,9 @@ impl<'c> Layer<'c> {
     }
 
     fn namespace(&mut self, manifest: &Manifest, intent: Intent) {
-        let name = manifest.object["metadata"]["name"].as_str().unwrap_or_default().to_owned();
+        let name = as_text(&manifest.object["metadata"]["name"]).to_owned();
         let base = self.cluster.and_then(|cluster| cluster.bases.get(&name));
-        let text =
-            |live: &Value, field: &str| live["metadata"][field].as_str().unwrap_or_default().to_owned();
+        let text = |live: &Value, field: &str| as_text(&live["metadata"][field]).to_owned();
         if let Some(live) = base.filter(|_| intent == Intent::Apply)
             && !self.fits(manifest, &text(live, "uid"), &text(live, "resourceVersion"))
         {
@@ -335,7 +335,7 @@ impl<'c> Layer<'c> {
 
     /// Whether a new object can be created. Records an error if its namespace is being deleted.
     fn can_create(&mut self, manifest: &Manifest) -> bool {
-        let namespace = manifest.object["metadata"]["namespace"].as_str().unwrap_or_default();
+        let namespace = as_text(&manifest.object["metadata"]["namespace"]);
         let is_ending = self.cluster.is_some_and(|cluster| cluster.terminating.contains(namespace));
         if is_ending {
             let complaint = format!("namespace {namespace} is being deleted and accepts no new objects");
@@ -419,8 +419,7 @@ impl<'c> Layer<'c> {
         if base.is_none() && !self.can_create(manifest) {
             return Ok(());
         }
-        let text =
-            |base: &Value, field: &str| base["metadata"][field].as_str().unwrap_or_default().to_owned();
+        let text = |base: &Value, field: &str| as_text(&base["metadata"][field]).to_owned();
         if let Some(base) = &base
             && !self.fits(manifest, &text(base, "uid"), &text(base, "resourceVersion"))
         {
@@ -445,7 +444,7 @@ fn is(manifest: &Manifest, api_version: &str, kind: &str) -> bool {
 /// The ID of a manifest's resource, or `None` if its kind is not one of kflare's.
 fn member_of(manifest: &Manifest) -> Option<MemberId> {
     let kind = kinds::kind(manifest.object["kind"].as_str()?)?;
-    let text = |field: &str| manifest.object["metadata"][field].as_str().unwrap_or_default();
+    let text = |field: &str| as_text(&manifest.object["metadata"][field]);
     let namespace = if kind.scope == Scope::Cluster { "" } else { text("namespace") };
     Some(MemberId::new(kind, Key::new(namespace, text("name"))))
 }

@@ -10,12 +10,10 @@ use kinds::hooks::domain_name::in_zone;
 use kinds::names::ADOPT_ID;
 
 use super::{Records, UnitContext, deletes};
-use crate::MemberId;
-use crate::model::unit::Projection;
+use crate::model::{MemberId, Projection};
 use crate::routing::dns::HostPlan;
 use crate::routing::index::Index;
-use crate::routing::model::record::RecordWrite;
-use crate::routing::model::resources::Resources;
+use crate::routing::model::{RecordWrite, Resources};
 
 impl Records {
     /// Restricts this reconcile to the hosts that are being written. Returns its new name in the work queue.

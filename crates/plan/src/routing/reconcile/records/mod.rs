@@ -32,15 +32,12 @@ use crate::routing::dns::zone::{Zone, zone_of};
 use crate::routing::dns::{
     HostOutcome, HostPlan, ZoneScope, orphans, plan_zone, proves_ownership, unknown_tunnels,
 };
-use crate::routing::index::last_sync::{LastRecordsSync, TunnelOwnership, ZoneInfo};
-use crate::routing::index::mass_removal::Removal;
+use crate::routing::index::last_sync::{LastRecordsSync, TunnelOwnership};
 use crate::routing::index::tunnels::ManagedTunnel;
-use crate::routing::index::view::{Routed, RoutingView};
-use crate::routing::index::{Index, TunnelSource};
-use crate::routing::model::events::RECORDS_OF_ZONE;
-use crate::routing::model::record::{LiveRecord, reflected_in};
-use crate::routing::model::sources::OWNER;
-use crate::routing::model::wakes::Moment;
+use crate::routing::index::view::RoutingView;
+use crate::routing::index::{Index, Removal, Routed, TunnelSource, ZoneInfo};
+use crate::routing::model::record::reflected_in;
+use crate::routing::model::{LiveRecord, Moment, OWNER, RECORDS_OF_ZONE};
 use crate::routing::tunnel::handover::{LeavingHost, departures};
 use crate::{MemberId, NextCheck, Outcome};
 

@@ -22,14 +22,11 @@ use crate::limits::{CATCH_UP_DELAY, OVERWRITES_REPORTED, READS_MAY_LAG};
 use crate::model::unit::Projection;
 use crate::routing::dns::desired::TunnelName;
 use crate::routing::index::attribution::{of_served, unwatched, warning};
-use crate::routing::index::last_sync::{LastRulesSync, LeftRules, OwnedTunnel, TunnelOwnership};
-use crate::routing::index::mass_removal::Removal;
+use crate::routing::index::last_sync::TunnelOwnership;
 use crate::routing::index::tunnels::ManagedTunnel;
-use crate::routing::index::view::{Routed, RoutingView};
-use crate::routing::index::{Index, TunnelSource};
-use crate::routing::model::backend::{NOT_FOUND, UNAVAILABLE};
-use crate::routing::model::exposure::{Exposed, HoldReason, OwnerState};
-use crate::routing::model::notice::Notice;
+use crate::routing::index::view::RoutingView;
+use crate::routing::index::{Index, LastRulesSync, LeftRules, OwnedTunnel, Removal, Routed, TunnelSource};
+use crate::routing::model::{Exposed, HoldReason, NOT_FOUND, Notice, OwnerState, UNAVAILABLE};
 use crate::routing::tunnel::audit::{TunnelState, rule_changes};
 use crate::routing::tunnel::handover::{RetainedRules, Routes, live_routes, routes};
 use crate::routing::tunnel::rules::{

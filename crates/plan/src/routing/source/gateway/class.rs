@@ -8,9 +8,7 @@ use serde_json::{Value, json};
 
 use super::conditions::Problem;
 use super::objects::{GATEWAY, GATEWAY_CLASS, text};
-use crate::routing::model::protection::is_frozen;
-use crate::routing::model::resources::account_kind;
-use crate::routing::model::watched::Selection;
+use crate::routing::model::{Selection, account_kind, is_frozen};
 use crate::routing::source::Topology;
 
 /// What kflare does for a Gateway.

@@ -15,17 +15,13 @@ use super::conditions::Problem;
 use super::objects::{GATEWAY, HTTP_ROUTE};
 use super::rules::{self, Rule, RulePath};
 use super::{GATEWAYS, ROUTES, access, grant};
-use crate::routing::model::backend::{FAILED, SERVICE};
-use crate::routing::model::exposure::{
-    Exposed, Exposure, HoldReason, OwnerState, PathOutcome, PathReport, Precedence, Reach,
-};
 use crate::routing::model::host::covers;
-use crate::routing::model::notice::Notice;
 use crate::routing::model::notice::Severity::{Advisory, Blocking};
-use crate::routing::model::options::{Options, OriginSettings};
-use crate::routing::model::protection::{is_frozen, is_observed};
 use crate::routing::model::sources::key::forms;
-use crate::routing::model::watched::{Assignment, Role, Selection, Watched};
+use crate::routing::model::{
+    Assignment, Exposed, Exposure, FAILED, HoldReason, Notice, Options, OriginSettings, OwnerState,
+    PathOutcome, PathReport, Precedence, Reach, Role, SERVICE, Selection, Watched, is_frozen, is_observed,
+};
 use crate::routing::source::interface::Inputs;
 use crate::routing::source::{Topology, annotations};
 

@@ -11,8 +11,7 @@ use super::attach::{attach, parents};
 use super::class::{self, Mode};
 use super::objects::{GATEWAY, GATEWAY_CLASS, text};
 use super::{GATEWAYS, publish};
-use crate::routing::model::protection::is_frozen;
-use crate::routing::model::watched::Selection;
+use crate::routing::model::{Selection, is_frozen};
 use crate::routing::source::Topology;
 
 impl Topology {

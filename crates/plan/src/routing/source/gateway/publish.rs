@@ -14,19 +14,13 @@ use super::attach::{
 use super::class::{self, Mode};
 use super::objects::{GATEWAY, GATEWAY_CLASS, text};
 use super::{GATEWAYS, ROUTES, access, native, rules};
-use crate::routing::model::backend::{
-    BackendPort, Origin, Resolved, SERVICE, UNAVAILABLE, Unavailable, resolve,
-};
-use crate::routing::model::exposure::{
-    Exposed, Exposure, ExposureContext, ExternalTargets, HoldReason, OwnerState, PathOutcome, PathReport,
-    Reach,
-};
 use crate::routing::model::host::{self, covers};
-use crate::routing::model::notice::Notice;
 use crate::routing::model::notice::Severity::{Advisory, Blocking};
-use crate::routing::model::options::OriginSettings;
-use crate::routing::model::path::{Path, PathKind};
-use crate::routing::model::watched::{Assignment, Selection, Watched};
+use crate::routing::model::{
+    Assignment, BackendPort, Exposed, Exposure, ExposureContext, ExternalTargets, HoldReason, Notice, Origin,
+    OriginSettings, OwnerState, Path, PathKind, PathOutcome, PathReport, Reach, Resolved, SERVICE, Selection,
+    UNAVAILABLE, Unavailable, Watched, resolve,
+};
 use crate::routing::source::interface::Inputs;
 use crate::routing::source::{Topology, annotations};
 

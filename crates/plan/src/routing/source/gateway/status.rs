@@ -12,9 +12,8 @@ use super::class::{self, Mode};
 use super::conditions::{Conditions, Problem};
 use super::objects::{GATEWAY, HTTP_ROUTE};
 use super::{GATEWAYS, ROUTES, grant, native, publish, rules};
-use crate::routing::model::notice::Notice;
 use crate::routing::model::notice::Severity::{Advisory, Blocking};
-use crate::routing::model::protection::is_frozen;
+use crate::routing::model::{Notice, is_frozen};
 use crate::routing::source::interface::{Progress, Report, Results};
 use crate::routing::source::{Topology, annotations};
 

@@ -9,16 +9,12 @@ use kinds::{Key, Reason, Resource};
 use super::objects::{Backend, PathEntry, Rule, Spec};
 use super::paths::{self, PathError, PathNote, Syntax};
 use super::{SOURCE, foreign, status};
-use crate::routing::model::backend::{Resolved, UNAVAILABLE, Unavailable, resolve};
-use crate::routing::model::exposure::{
-    DefaultBackend, Exposed, Exposure, ExposureContext, ExternalTargets, HoldReason, OwnerState, PathOutcome,
-    PathReport,
-};
-use crate::routing::model::notice::Notice;
 use crate::routing::model::notice::Severity::{Advisory, Blocking, Normal};
-use crate::routing::model::options::{Options, OriginSettings};
-use crate::routing::model::path::{Matching, Path, matches_all};
-use crate::routing::model::{host, parse};
+use crate::routing::model::{
+    DefaultBackend, Exposed, Exposure, ExposureContext, ExternalTargets, HoldReason, Matching, Notice,
+    Options, OriginSettings, OwnerState, Path, PathOutcome, PathReport, Resolved, UNAVAILABLE, Unavailable,
+    host, matches_all, parse, resolve,
+};
 use crate::routing::source::annotations::{self, matches_anywhere};
 
 /// Resolves an Ingress. One that cannot be parsed is returned as held.

@@ -9,10 +9,7 @@ use serde_json::Value;
 
 use super::INGRESS_CLASS;
 use super::objects::{Spec, references};
-use crate::routing::model::access::Requirement;
-use crate::routing::model::parse;
-use crate::routing::model::sources::SourceSettings;
-use crate::routing::model::watched::{Objects, Selection};
+use crate::routing::model::{Objects, Requirement, Selection, SourceSettings, parse};
 use crate::routing::source::{Topology, access, annotations};
 
 #[derive(Default, Deserialize)]

@@ -6,8 +6,7 @@ use kinds::{Key, Resource};
 use serde::Deserialize;
 use serde::de::IgnoredAny;
 
-use crate::routing::model::backend::BackendPort;
-use crate::routing::model::watched::{Role, Watched};
+use crate::routing::model::{BackendPort, Role, Watched};
 
 #[derive(Default, Deserialize)]
 #[serde(rename_all = "camelCase", default)]
