@@ -15,9 +15,7 @@ use http::HeaderMap;
 use jiff::Timestamp;
 use kinds::Key;
 use kinds::table::Paging;
-use plan::CredId;
-use plan::model::read::unexpected_response;
-use plan::model::snapshot::ReadFault;
+use plan::model::{CredId, ReadFault, unexpected_response};
 use serde_json::Value;
 
 use crate::cloudflare::transport::Transport;

@@ -9,8 +9,7 @@ use kinds::Resource;
 use kube::Api;
 use kube::api::ListParams;
 use plan::registry::{Cluster, Identity, Registry, UNWRITTEN};
-use plan::routing::model::config::DefaultTunnelAccess;
-use plan::routing::model::resources::account_kind;
+use plan::routing::model::{DefaultTunnelAccess, account_kind};
 use tokio::time::Instant;
 
 use crate::cache::object::{self, Object};

@@ -5,9 +5,7 @@ pub(crate) mod calls;
 use kinds::hooks::domain_name;
 use kinds::table::Paging;
 use operator::reader::Reader;
-use plan::ReadResponse;
-use plan::model::read::unexpected_response;
-use plan::model::snapshot::ReadFault;
+use plan::model::{ReadFault, ReadResponse, unexpected_response};
 use plan::shape::inventory::ObjectList;
 use serde_json::Value;
 

@@ -76,8 +76,6 @@ Examples:
   kflare clusters --no-cluster --registry-zone example.com";
 
 /// Runs the command.
-///
-/// # Errors
 /// Fails if a registry cannot be read or written, or if the user does not confirm.
 pub fn execute(arguments: &ClustersArguments) -> anyhow::Result<()> {
     log::begin(log::Level::Error, log::Format::Text);

@@ -42,8 +42,6 @@ Examples:
   source <(kflare completions bash)";
 
 /// Prints the script.
-///
-/// # Errors
 /// Fails if standard output cannot be written.
 pub fn execute(arguments: &CompletionsArguments, command: &Command) -> anyhow::Result<()> {
     let script = script(arguments.shell, command);

@@ -56,8 +56,6 @@ Deleting a CRD deletes all resources of that kind. Their Cloudflare objects are 
 and the operator may get its CRDs.";
 
 /// Prints the CRDs to standard output, or writes their JSON schemas.
-///
-/// # Errors
 /// Fails if standard output or a file cannot be written.
 pub fn execute(arguments: &CrdsArguments) -> anyhow::Result<()> {
     if let Some(directory) = &arguments.json_schemas {

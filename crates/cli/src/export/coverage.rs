@@ -5,8 +5,7 @@ use kinds::json::{as_items, as_text};
 use kinds::names::routing::CONFIGURATION_KIND;
 use kinds::table::Paging;
 use operator::reader::Reader;
-use plan::model::read::unexpected_response;
-use plan::model::snapshot::ReadFault;
+use plan::model::{ReadFault, unexpected_response};
 use plan::shape::inventory::ObjectList;
 use serde_json::{Value, json};
 

@@ -15,9 +15,7 @@ use kinds::names::routing::CONFIGURATION_KIND;
 use kinds::table::{Lifecycle, Parents, UploadRoute};
 use kinds::{Kind, Resource};
 use operator::reader::{Reader, is_temporary};
-use plan::ReadResponse;
-use plan::model::read::unexpected_response;
-use plan::model::snapshot::ReadFault;
+use plan::model::{ReadFault, ReadResponse, unexpected_response};
 use plan::shape::inventory::ObjectList;
 use serde_json::{Value, json};
 

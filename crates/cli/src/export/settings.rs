@@ -1,8 +1,7 @@
 //! Reads the settings of a zone, which take one request each.
 
 use operator::reader::{Reader, is_temporary};
-use plan::model::read::unexpected_response;
-use plan::model::snapshot::ReadFault;
+use plan::model::{ReadFault, unexpected_response};
 
 use super::object::Object;
 

@@ -13,8 +13,7 @@ use sandbox::kubernetes::Status;
 use serde_json::{Value, json};
 
 use super::object::Object;
-use crate::manifest::admission::Admission;
-use crate::manifest::{Location, Manifest};
+use crate::manifest::{Admission, Location, Manifest};
 
 /// etcd's default limit on a request, and so on a resource.
 const RESOURCE_BYTES_MAX: usize = 1536 * 1024;

@@ -90,8 +90,6 @@ pub struct ConnectorArguments {
 
 impl ConnectorArguments {
     /// Builds the connector configuration. Returns `None` with `--no-connector`.
-    ///
-    /// # Errors
     /// Fails if the file in `--cloudflared-deployment-config` is unreadable or invalid.
     pub fn config(&self) -> anyhow::Result<Option<ConnectorConfig>> {
         if self.no_connector {

@@ -36,8 +36,6 @@ pub struct EnabledControllers {
 
 impl EnabledControllers {
     /// Selects the controllers from the flags.
-    ///
-    /// # Errors
     /// Fails if no controller would have work to do, or if a controller is enabled without one that it depends on.
     pub fn of(arguments: &RunArguments, namespace: &str) -> anyhow::Result<Self> {
         let asked: BTreeSet<Controller> = arguments.controllers.iter().copied().collect();

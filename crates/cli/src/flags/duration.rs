@@ -16,8 +16,6 @@ pub enum FlagError {
 }
 
 /// Parses a duration. `0` needs no unit.
-///
-/// # Errors
 /// Fails if the text is not a duration or is negative.
 pub fn parse(text: &str) -> Result<Duration, FlagError> {
     let nanoseconds = duration::nanoseconds(text.trim())?;

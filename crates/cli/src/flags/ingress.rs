@@ -113,8 +113,6 @@ impl IngressArguments {
     ///
     /// `is_asked_for` means that the user asked to plan Ingresses. If the flags then name no default tunnel, a
     /// placeholder is used, so that only its rules are shown.
-    ///
-    /// # Errors
     /// Fails like [`Self::config`], but only if `is_asked_for` and a tunnel name are set. Otherwise incomplete flags are
     /// ignored, because `kflare export` and other tools use the same environment variables.
     pub fn dry_run_config(&self, namespace: &str, is_asked_for: bool) -> anyhow::Result<RoutingConfig> {
@@ -127,8 +125,6 @@ impl IngressArguments {
     }
 
     /// Builds the Ingress configuration for the operator, including the default tunnel if the flags name one.
-    ///
-    /// # Errors
     /// Fails if the flags of the default tunnel are incomplete or conflict, or if the token is malformed.
     pub fn config(
         &self,

@@ -3,8 +3,6 @@
 use serde_json::{Value, json};
 
 /// Returns the selector in the form of the Kubernetes API. An empty text gives null, which matches everything.
-///
-/// # Errors
 /// Fails if a requirement is malformed.
 pub fn parse(text: &str) -> Result<Value, String> {
     if text.trim().is_empty() {

@@ -31,8 +31,6 @@ pub(crate) struct Admission {
 
 impl Admission {
     /// Creates a server with kflare's CRDs installed.
-    ///
-    /// # Errors
     /// Fails if the server rejects the CRDs, which is a bug.
     pub(crate) fn new(now: Timestamp) -> Result<Self, Status> {
         let server = ApiServer::new(Clock::starting_at(now), SEED);

@@ -21,7 +21,9 @@ use std::sync::Arc;
 
 use serde_json::Value;
 
+pub(crate) use self::admission::Admission;
 use self::document::Documents;
+pub(crate) use self::validation::ValidationError;
 use crate::flags::manifests::ManifestArguments;
 use crate::output::terminal;
 

@@ -58,9 +58,6 @@ impl Inventory {
 
     /// Like [`Self::read`], but accepts a cluster without kflare's CRDs, because routes work without them. Reads
     /// only the `watched` namespaces, or all if there are none.
-    ///
-    /// # Errors
-    /// Returns a [`ClusterError`] if the cluster cannot be read.
     pub(crate) async fn read_for_routes(
         client: Client,
         server: String,
@@ -150,9 +147,6 @@ impl Inventory {
     }
 
     /// Reads a Secret or ConfigMap, or returns `None` if it does not exist.
-    ///
-    /// # Errors
-    /// Returns a [`ClusterError`] if the request fails.
     pub(crate) async fn input(&self, source: Source, key: &Key) -> Result<Option<Value>, ClusterError> {
         let resource = match source {
             Source::ConfigMap => ApiResource::erase::<v1::ConfigMap>(&()),

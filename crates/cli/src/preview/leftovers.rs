@@ -13,9 +13,7 @@ use operator::preview::{Extent, Preview, Scope, World, preview};
 use operator::{Config, Transport};
 use plan::model::policy::is_paused;
 use plan::routing::index::preview::Routes;
-use plan::routing::model::config::RoutingConfig;
-use plan::routing::model::exposure::OwnerState;
-use plan::routing::model::watched::Selection;
+use plan::routing::model::{OwnerState, RoutingConfig, Selection};
 use plan::routing::source::gateway::objects::GATEWAY;
 use plan::routing::source::gateway::preview::is_deleted_with;
 use plan::routing::source::{RouteSource, Topology};
@@ -62,8 +60,6 @@ pub(crate) struct Leftovers {
 
 /// Plans the deletion of every Ingress, HTTPRoute and Gateway that kflare serves. With `keeps_records`, the CNAME records
 /// are retained.
-///
-/// # Errors
 /// Fails if the cluster cannot be read. Errors from Cloudflare are reported in `routes` instead.
 pub(crate) async fn leaving(
     cluster: Cluster<'_>,
@@ -131,9 +127,6 @@ fn needed_gateways(laid: &Overlaid, routes: &Routes) -> BTreeSet<Key> {
 }
 
 /// Plans the writes that finish the deletion of these resources. Drops those that are gone from `members`.
-///
-/// # Errors
-/// Returns a [`ClusterError`] if the cluster cannot be read.
 pub(crate) async fn finalizing(
     cluster: Cluster<'_>,
     cloudflare: Transport,
@@ -152,8 +145,6 @@ pub(crate) async fn finalizing(
 }
 
 /// Whether an object that the uninstall covers has kflare's finalizer.
-///
-/// # Errors
 /// Fails if the cluster cannot be read.
 pub(crate) async fn has_finalizers(
     cluster: Cluster<'_>,

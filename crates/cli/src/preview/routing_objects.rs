@@ -11,9 +11,7 @@ use kube::Client;
 use operator::cache::object::{self, Object};
 use operator::preview::{Extent, RoutingObjects};
 use plan::predict::placeholder_id;
-use plan::routing::model::backend::SERVICE;
-use plan::routing::model::config::RoutingConfig;
-use plan::routing::model::watched::{Objects, Role, Selection, Watched};
+use plan::routing::model::{Objects, Role, RoutingConfig, SERVICE, Selection, Watched};
 use plan::routing::source::gateway::objects::{GATEWAY, HTTP_ROUTE, REFERENCE_GRANT};
 use plan::routing::source::ingress::INGRESS_CLASS;
 use plan::routing::source::{RouteSource, Topology};
@@ -58,9 +56,6 @@ impl Live {
     }
 
     /// Lists them in these namespaces, or in all if there are none.
-    ///
-    /// # Errors
-    /// Returns a [`ClusterError`] if a list request fails.
     pub(crate) async fn read(
         client: &Client,
         server: &str,

@@ -14,8 +14,6 @@ pub(crate) struct ShutdownSignals {
 
 impl ShutdownSignals {
     /// Installs the handlers. Until then, each of the signals kills the process. Must be called inside a tokio runtime.
-    ///
-    /// # Errors
     /// Fails if the operating system rejects a signal handler.
     pub(crate) fn listen() -> io::Result<Self> {
         Ok(Self {

@@ -4,12 +4,11 @@
 use serde_json::{Value, json};
 
 use super::derived::{self, derived_hooks};
-use super::json_field::invalid;
 use super::{domain_name, hooks, nested};
 use crate::export::{Export, Exported};
 use crate::generated::access_application::KIND;
 use crate::json::{items, put, text};
-use crate::table::{Hooks, Parents, SpecError};
+use crate::table::{Hooks, Parents, SpecError, invalid};
 
 const SELF_HOSTED: &str = "self_hosted";
 

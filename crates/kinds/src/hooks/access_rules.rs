@@ -5,12 +5,11 @@ use std::net::IpAddr;
 
 use serde_json::{Value, json};
 
-use super::json_field::invalid;
 use super::nested;
 use crate::Kind;
 use crate::export::Export;
 use crate::json::items;
-use crate::table::{Parents, SpecError};
+use crate::table::{Parents, SpecError, invalid};
 
 const LISTS: [&str; 3] = ["include", "exclude", "require"];
 

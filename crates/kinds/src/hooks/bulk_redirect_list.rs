@@ -8,12 +8,11 @@ use super::derived::derived_hooks;
 use super::domain_name::url_host;
 use super::hooks;
 use super::ip_list::other_type;
-use super::json_field::invalid;
 use super::nested::{ensure_only, exported_fields};
 use crate::export::{Export, Exported};
 use crate::generated::bulk_redirect_list::KIND;
 use crate::json::{items, present, text};
-use crate::table::{Hooks, Parents, SpecError};
+use crate::table::{Hooks, Parents, SpecError, invalid};
 
 pub(crate) static HOOKS: Hooks = hooks! {
     derived_hooks!(KIND);

@@ -10,11 +10,8 @@ use crate::generated::bulk_redirect_rule::KIND;
 use crate::json::text;
 use crate::table::{Hooks, Parents, SpecError};
 
-pub(crate) static HOOKS: Hooks = hooks! {
-    rule_hooks!(KIND);
-    conversion { body, export }
-    tenancy { applied_list }
-};
+pub(crate) static HOOKS: Hooks =
+    hooks! { rule_hooks!(KIND); conversion { body, export } tenancy { applied_list } };
 
 fn body(spec: &Value, _parents: &Parents<'_>) -> Result<Value, SpecError> {
     ensure_only(

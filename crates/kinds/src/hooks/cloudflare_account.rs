@@ -4,15 +4,12 @@ use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
 
-use super::{hooks, json_field};
+use super::hooks;
 use crate::json;
-use crate::table::{Hooks, Parents, SpecError};
+use crate::table::{self, Hooks, Parents, SpecError};
 
 /// The hooks for CloudflareAccount.
-pub static HOOKS: Hooks = hooks! {
-    Hooks::NONE;
-    conversion { body, canonical, key, loose_key: key }
-};
+pub static HOOKS: Hooks = hooks! { Hooks::NONE; conversion { body, canonical, key, loose_key: key } };
 
 /// The length of every Cloudflare account ID.
 const ID_DIGITS: usize = 32;
@@ -24,7 +21,7 @@ fn body(spec: &Value, _parents: &Parents<'_>) -> Result<Value, SpecError> {
         let problem = format!(
             "must be {ID_DIGITS} lowercase hexadecimal digits; copy it from the account's overview page in the dashboard"
         );
-        return Err(json_field::invalid("accountID", problem));
+        return Err(table::invalid("accountID", problem));
     }
     Ok(json!({ "id": id }))
 }

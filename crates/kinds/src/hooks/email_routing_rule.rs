@@ -5,13 +5,12 @@ use std::collections::BTreeMap;
 use serde_json::{Value, json};
 
 use super::derived::{self, derived_hooks};
-use super::json_field::invalid;
 use super::{domain_name, hooks, nested};
 use crate::Resource;
 use crate::export::{Export, Exported};
 use crate::generated::email_routing_rule::KIND;
 use crate::json::{items, text};
-use crate::table::{Hooks, Parents, SpecError};
+use crate::table::{Hooks, Parents, SpecError, invalid};
 
 /// For each action with a destination: its type, its reference, the target's kind, and the target's spec field to send.
 const DESTINATIONS: [[&str; 4]; 2] = [

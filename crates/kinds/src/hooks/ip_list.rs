@@ -7,10 +7,9 @@ use serde_json::{Value, json};
 
 use super::derived::derived_hooks;
 use super::hooks;
-use super::json_field::invalid;
 use crate::generated::ip_list::KIND;
 use crate::json::{items, text};
-use crate::table::{Hooks, Parents, SpecError};
+use crate::table::{Hooks, Parents, SpecError, invalid};
 
 /// The hooks for IPList.
 pub static HOOKS: Hooks = hooks! {

@@ -3,7 +3,6 @@
 use serde_json::Value;
 
 use crate::json::present;
-use crate::table::SpecError;
 
 /// Largest float accepted as an integer. Up to 2^53, a float represents every integer exactly.
 const WHOLE_FLOAT_MAX: f64 = 9_007_199_254_740_992.0;
@@ -35,11 +34,6 @@ pub(super) fn rendered(value: Option<&Value>) -> String {
         Some(Value::String(text)) => text.clone(),
         Some(other) => other.to_string(),
     }
-}
-
-/// Builds a validation error for a spec field.
-pub(super) fn invalid(field: &str, problem: impl Into<String>) -> SpecError {
-    SpecError { field: field.to_owned(), problem: problem.into() }
 }
 
 #[cfg(test)]

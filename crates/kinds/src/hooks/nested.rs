@@ -2,11 +2,10 @@
 
 use serde_json::{Value, json};
 
-use super::json_field::invalid;
 use super::{derived, rule};
 use crate::Kind;
 use crate::export::Export;
-use crate::table::{Form, Parents, Reference, SpecError};
+use crate::table::{Form, Parents, Reference, SpecError, invalid};
 
 /// The spec fields that are not sent, besides the reference to the parent.
 const UNSENT: [&str; 1] = ["allowedNamespaces"];

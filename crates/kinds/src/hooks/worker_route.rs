@@ -10,11 +10,8 @@ use crate::json::text;
 use crate::table::{Hooks, Parents};
 
 /// The hooks for WorkerRoute.
-pub static HOOKS: Hooks = hooks! {
-    derived_hooks!(KIND);
-    conversion { canonical, preserve }
-    tenancy { host }
-};
+pub static HOOKS: Hooks =
+    hooks! { derived_hooks!(KIND); conversion { canonical, preserve } tenancy { host } };
 
 /// Splits a pattern into its scheme, host and path.
 fn parts(pattern: &str) -> [&str; 3] {

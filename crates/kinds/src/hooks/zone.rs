@@ -6,11 +6,10 @@ use std::time::Duration;
 
 use serde_json::{Value, json};
 
-use super::json_field::invalid;
 use super::{domain_name, hooks};
 use crate::export::{Export, Exported};
 use crate::json;
-use crate::table::{Hooks, Parents, SpecError};
+use crate::table::{Hooks, Parents, SpecError, invalid};
 
 /// The hooks for Zone. Cloudflare rejects a second zone with the same name in any account (error 1061).
 pub static HOOKS: Hooks = hooks! {

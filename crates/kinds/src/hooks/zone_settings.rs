@@ -9,11 +9,8 @@ use crate::generated::zone_settings::KIND;
 use crate::json::text;
 use crate::table::{Hooks, Parents};
 
-pub(crate) static HOOKS: Hooks = hooks! {
-    settings_hooks!(KIND);
-    conversion { canonical, export }
-    messages { waits_for }
-};
+pub(crate) static HOOKS: Hooks =
+    hooks! { settings_hooks!(KIND); conversion { canonical, export } messages { waits_for } };
 
 fn canonical(wire: &Value, _: &Parents<'_>) -> Value {
     let mut canonical = settings::canonical(&KIND, wire);

@@ -222,3 +222,8 @@ groups! {
         takes_from: for<'s> fn(spec: &'s Value, wire: &Value) -> Vec<&'s str> = |_, _| Vec::new(),
     }
 }
+
+/// Builds a validation error for a spec field.
+pub(crate) fn invalid(field: &str, problem: impl Into<String>) -> SpecError {
+    SpecError { field: field.to_owned(), problem: problem.into() }
+}

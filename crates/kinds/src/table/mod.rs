@@ -15,6 +15,7 @@ pub use self::field::{
     Entries, Field, Form, JsonType, Member, Operation, OwnCall, OwnMethod, OwnRead, Sent, StatusField,
     WhenUnset,
 };
+pub(crate) use self::hooks::invalid;
 pub use self::hooks::{Hooks, Parents, SpecError};
 pub use self::permission::{GrantedOn, Permission, Scope};
 pub use self::references::{Hosts, Input, IssuedSecret, Once, Reference, SecretReference, Source};

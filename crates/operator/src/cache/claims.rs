@@ -3,8 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use kinds::{Key, Kind};
-use plan::MemberId;
-use plan::model::snapshot::{Claim, Labelled};
+use plan::model::{Claim, Labelled, MemberId};
 
 use super::Cache;
 use super::row::Row;

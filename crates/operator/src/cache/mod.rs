@@ -18,11 +18,8 @@ use std::sync::Arc;
 
 use jiff::Timestamp;
 use kinds::{Key, Kind, Resource};
-use plan::MemberId;
-use plan::model::create_intent::CreateIntent;
-use plan::model::settings::Settings;
-use plan::model::snapshot::Lookup;
 pub use plan::model::version::{Source, is_newer};
+use plan::model::{CreateIntent, Lookup, MemberId, Settings};
 
 use self::inputs::InUse;
 use self::row::Row;

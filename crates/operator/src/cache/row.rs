@@ -4,8 +4,7 @@ use std::collections::BTreeSet;
 
 use jiff::Timestamp;
 use kinds::{Key, Kind, Resource, names, table};
-use plan::model::create_intent::CreateIntent;
-use plan::model::policy;
+use plan::model::{CreateIntent, policy};
 use plan::registry::Role;
 
 use super::ObjectSummary;

@@ -113,9 +113,6 @@ impl Cloudflare {
     }
 
     /// Sends one request, waiting first until the token's budget allows it.
-    ///
-    /// # Errors
-    /// [`CallError`].
     pub async fn call(
         &self,
         secret: &Secret,
@@ -126,9 +123,6 @@ impl Cloudflare {
     }
 
     /// Like [`Self::call`], for a request that returns a list or one page of a list.
-    ///
-    /// # Errors
-    /// [`CallError`].
     pub async fn list(
         &self,
         secret: &Secret,

@@ -16,9 +16,7 @@ use futures::FutureExt;
 use futures::future::{BoxFuture, Shared};
 use kinds::{Key, Resource};
 use kube::{Api, Client};
-use plan::CredId;
-use plan::model::namespace_owner;
-use plan::model::snapshot::{Credential, ExistingSecret, Lookup};
+use plan::model::{CredId, Credential, ExistingSecret, Lookup, namespace_owner};
 use tokio::task::JoinSet;
 use tokio::time::Instant;
 

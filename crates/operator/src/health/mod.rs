@@ -46,9 +46,6 @@ pub enum ListenError {
 }
 
 /// Binds the address given in a flag. Returns `None` for `0`, which disables the endpoint.
-///
-/// # Errors
-/// [`ListenError`].
 pub async fn listen(address: &str) -> Result<Option<TcpListener>, ListenError> {
     if address == OFF {
         return Ok(None);

@@ -23,12 +23,10 @@ use std::time::Duration;
 
 use kinds::{Key, Kind, Resource};
 use kube::Client;
-use plan::model::unit::Projection;
-use plan::routing::index::Index;
-use plan::routing::index::preview::Routes;
+use plan::model::{Act, MemberId, Projection, UnitKey};
 use plan::routing::index::view::RoutingView;
+use plan::routing::index::{Index, Routes};
 use plan::shape::Losses;
-use plan::{Act, MemberId, UnitKey};
 use tokio::time::Instant;
 
 pub use self::read_only::Secrets;

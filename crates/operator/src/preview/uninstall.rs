@@ -115,9 +115,6 @@ impl Uninstaller {
     }
 
     /// Sends the acts in order, using these tokens, and stops at the first failure.
-    ///
-    /// # Errors
-    /// [`UninstallError::Failed`].
     pub async fn send(&self, acts: &[Act], tokens: &Tokens) -> Result<(), UninstallError> {
         let time = ReconcileTimer::start(self.config.reconcile_timeout, Parked::default());
         for act in acts {
@@ -145,17 +142,11 @@ impl Uninstaller {
     }
 
     /// Deletes a connector object. Fails if the object was recreated after it was listed.
-    ///
-    /// # Errors
-    /// [`UninstallError::Failed`].
     pub async fn remove(&self, object: &ConnectorObject) -> Result<(), UninstallError> {
         self.delete(&connector_resource(object.target), &object.key, &object.uid).await
     }
 
     /// Like [`Self::remove`], for the Tunnel resource of a Gateway.
-    ///
-    /// # Errors
-    /// [`UninstallError::Failed`].
     pub async fn remove_tunnel(&self, tunnel: &Resource) -> Result<(), UninstallError> {
         let Some(kind) = kinds::kind(names::routing::PARAMETERS_KIND) else { return Ok(()) };
         self.delete(&object::api_resource(kind), &tunnel.key(), &tunnel.metadata.uid).await
@@ -222,9 +213,6 @@ async fn check_namespace(kube: &Client, leader: &LeaderConfig) -> Result<(), Uni
 /// because their Pods use the Secret.
 ///
 /// `secret` limits the list of Secrets to that name, which needs no permission for the namespace's other Secrets.
-///
-/// # Errors
-/// [`UninstallError::Failed`].
 pub async fn default_tunnel_connector(
     kube: &Client,
     namespace: &str,
@@ -241,9 +229,6 @@ pub async fn default_tunnel_connector(
 
 /// Lists the connector objects of Tunnels in the operator's namespaces: those with the Tunnel label
 /// and the connector name suffix.
-///
-/// # Errors
-/// [`UninstallError::Failed`].
 pub async fn connectors_of_tunnels(
     kube: &Client,
     config: &Config,

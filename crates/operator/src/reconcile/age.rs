@@ -4,8 +4,7 @@
 use std::collections::BTreeMap;
 
 use jiff::Timestamp;
-use plan::model::snapshot::{Credential, Snapshot};
-use plan::{CredId, MemberId};
+use plan::model::{CredId, Credential, MemberId, Snapshot};
 
 use crate::credentials::{Credentials, Tokens};
 use crate::state::State;

@@ -16,9 +16,8 @@ use k8s_openapi::apimachinery::pkg::apis::meta::v1::{MicroTime, ObjectMeta};
 use kinds::{Kind, Resource, names};
 use kube::core::ApiResource;
 use kube::{Api, Client};
-use plan::Event;
 use plan::limits::NOTE_BYTES_MAX;
-use plan::model::message::shortened;
+use plan::model::{Event, shortened};
 use tokio::sync::mpsc;
 use tokio::sync::mpsc::error::TrySendError;
 

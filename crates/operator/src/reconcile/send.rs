@@ -18,11 +18,10 @@ use k8s_openapi::{ByteString, NamespaceResourceScope};
 use kinds::{Resource, names};
 use kube::api::{DeleteParams, GetParams, Patch as KubePatch, PatchParams, PostParams, Preconditions};
 use kube::{Api, Client};
-use plan::model::act::{HIDDEN, Target, Verb};
-use plan::model::read::ReadTarget;
-use plan::model::snapshot::ReadFault;
+use plan::model::{
+    Act, HIDDEN, Outcome, Patch, Read, ReadFault, ReadResponse, ReadTarget, Reply, Request, Target, Verb,
+};
 use plan::routing::model::watched::Watched;
-use plan::{Act, Outcome, Patch, Read, ReadResponse, Reply, Request};
 use serde_json::{Value, json};
 
 use crate::cache::object::{self, Object, watched_resource};

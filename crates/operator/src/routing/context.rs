@@ -6,14 +6,10 @@ use std::sync::Arc;
 use cf_api::budget::Class;
 use kinds::names::routing::{CONFIGURATION_KIND, PARAMETERS_KIND, RECORD_KIND};
 use plan::audit::Action;
-use plan::model::act::Target;
-use plan::model::unit::Projection;
-use plan::routing::model::config::RoutingConfig;
-use plan::routing::model::resources::zone_kind;
-use plan::routing::model::watched::Watched;
+use plan::model::{Act, MemberId, Outcome, Projection, Request, Target, Write};
+use plan::routing::model::{RoutingConfig, Watched, zone_kind};
 use plan::routing::reconcile::{Effects, UnitContext};
 use plan::routing::source::RouteSource;
-use plan::{Act, MemberId, Outcome, Request, Write};
 
 use crate::cache::object::watched_resource;
 use crate::credentials::Tokens;

@@ -3,9 +3,8 @@
 use std::collections::BTreeSet;
 use std::pin::pin;
 
-use plan::model::unit::Projection;
+use plan::model::{Act, MemberId, Outcome, Projection};
 use plan::routing::reconcile::Reconcile;
-use plan::{Act, MemberId, Outcome};
 use tokio::time::{Instant, timeout};
 
 use super::context::ReconcileContext;

@@ -11,17 +11,14 @@ use kinds::{Key, Resource};
 use kube::Api;
 use kube::api::ListParams;
 use plan::connector::{inline_token, predecessor};
-use plan::model::snapshot::{Claim, ReadFault};
+use plan::model::{Claim, Lookup, MemberId, Read, ReadFault, ReadResponse};
 use plan::routing::index::TunnelSource;
-use plan::routing::model::config::DefaultTunnelAccess;
-use plan::routing::model::resources::{Resources, account_kind};
-use plan::routing::model::watched::{Role, Watched};
+use plan::routing::model::{DefaultTunnelAccess, Resources, Role, Watched, account_kind};
 use plan::routing::reconcile::{
-    Access, Answer, Answers, ClusterQuery, Endpoint, NO_CONFIGURATION, Query, ReconcileError, RegistryStage,
+    Access, Answer, Answers, ClusterQuery, Endpoint, Flow, NO_CONFIGURATION, NextStep, Query, ReconcileError,
+    RegistryStage,
 };
-use plan::routing::reconcile::{Flow, NextStep};
 use plan::routing::source::RouteSource;
-use plan::{Lookup, MemberId, Read, ReadResponse};
 use serde_json::{Value, json};
 use tokio::time::Instant;
 

@@ -12,10 +12,9 @@ pub mod predecessor;
 mod tests;
 
 use cf_api::budget::Class;
-use plan::model::unit::Projection;
-use plan::routing::reconcile::NextStep;
-use plan::routing::reconcile::Reconcile;
-use plan::{MemberId, NextCheck, UnitKey};
+use plan::NextCheck;
+use plan::model::{MemberId, Projection, UnitKey};
+use plan::routing::reconcile::{NextStep, Reconcile};
 
 use self::context::ReconcileContext;
 use crate::queue::{Requeue, Slice};

@@ -16,9 +16,8 @@ use cf_api::budget::Class;
 use jiff::Timestamp;
 use kinds::{Key, Kind, Resource};
 use memory::Memories;
-use plan::model::unit::Projection;
+use plan::model::{CredId, MemberId, Memory, Projection, UnitKey};
 use plan::routing::model::resources::account_kind;
-use plan::{CredId, MemberId, Memory, UnitKey};
 use tokio::sync::Notify;
 use tokio::time::Instant;
 

@@ -8,8 +8,7 @@ use k8s_openapi::api::core::v1::Namespace;
 use kinds::names::gateway::SERVES_GATEWAYS;
 use kube::api::ListParams;
 use kube::{Api, Client, ResourceExt};
-use plan::routing::model::config::RoutingConfig;
-use plan::routing::model::watched::Watched;
+use plan::routing::model::{RoutingConfig, Watched};
 use plan::routing::source::gateway::objects::GATEWAY;
 
 use super::informer::{watch_namespaces, watch_routing};

@@ -12,8 +12,7 @@ use crate::model::api_error::{credentials, hold_from_verifying, is_transient};
 use crate::model::{
     Event, Hold, Member, Observed, ReadFault, Step, access, at_seconds, context, hold_from_fault, remove,
 };
-use crate::ownership::patches::prepare;
-use crate::ownership::protection;
+use crate::ownership::{prepare, protection};
 
 /// JSON pointer to the token's state in the status.
 const TOKEN_STATUS: &str = "/tokenStatus";

@@ -7,9 +7,8 @@ use kinds::{Reason, names};
 
 use crate::decide::{account, deletion};
 use crate::model::{ApplyTask, DeleteTask, Hold, Member, MemberId, Snapshot, Step, context, gitops, policy};
-use crate::ownership::creating::take_back_create_intent;
-use crate::ownership::patches::{annotate, clear_deleting};
-use crate::ownership::{read_only, registration, synced};
+use crate::ownership::patches::annotate;
+use crate::ownership::{clear_deleting, read_only, registration, synced, take_back_create_intent};
 use crate::shape;
 
 /// Returns the next step for a member.

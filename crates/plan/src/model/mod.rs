@@ -35,37 +35,41 @@ pub mod step;
 pub mod unit;
 pub mod version;
 
-pub use self::act::{Act, CredId, Decision, FieldDiff, Outcome, Patch, Proof, Reply, Request, Write};
-pub(crate) use self::act::{HIDDEN, Part, Target, Verb};
+pub use self::act::{
+    Act, CredId, Decision, FieldDiff, HIDDEN, Outcome, Part, Patch, Proof, Reply, Request, Target, Verb,
+    Write,
+};
 pub(crate) use self::api_error::{
     call_of, hold_from_fault, hold_from_parent_read, hold_from_rejected_write, hold_from_setting,
 };
-pub(crate) use self::context::{Context, Teardown};
-pub(crate) use self::create_intent::{CreateIntent, FINGERPRINT_DIGITS};
+pub use self::context::{Context, Teardown};
+pub use self::create_intent::CreateIntent;
+pub(crate) use self::create_intent::FINGERPRINT_DIGITS;
 pub(crate) use self::desired::Desired;
 pub(crate) use self::difference::{
     create_body, differences, ensure_update_applied, is_set, remove, request_body, set_fields,
 };
 pub use self::hold::Hold;
 pub(crate) use self::hold::next_poll_delay;
+pub use self::host_owners::{HostZone, RouteHosts};
 pub(crate) use self::lag::recently_written;
-pub use self::message::Event;
-pub(crate) use self::message::{NEEDS_PERMISSION, at_seconds, listed, shortened};
+pub use self::message::{Event, listed, shortened};
+pub(crate) use self::message::{NEEDS_PERMISSION, at_seconds};
 pub use self::owner::OwnerKey;
-pub(crate) use self::phase::{EntryPoint, Phase};
-pub(crate) use self::policy::{Adoption, Deletion, is_guarded};
+pub use self::phase::{EntryPoint, ListedRule, Phase};
+pub(crate) use self::policy::is_guarded;
+pub use self::policy::{Adoption, Deletion, OBSERVE};
 pub(crate) use self::progress::{End, Intent, OneTimeSecret};
-pub use self::read::{Read, ReadResponse};
-pub(crate) use self::read::{ReadTarget, unexpected_response};
-pub use self::request::can_be_id;
+pub use self::read::{Read, ReadResponse, ReadTarget, unexpected_response};
 pub(crate) use self::request::{
-    STAND_IN, full_key, is_below, is_id_of, is_placeholder_id, loose_key, reading_context, unusable_id,
+    STAND_IN, full_key, is_below, is_id_of, loose_key, reading_context, unusable_id,
 };
-pub(crate) use self::snapshot::{
-    Claim, DeletionState, ExistingSecret, Labelled, ReadFault, Successor, holder,
+pub use self::request::{can_be_id, is_placeholder_id};
+pub use self::settings::Settings;
+pub use self::snapshot::{
+    Claim, Credential, DeletionState, ExistingSecret, Labelled, Lookup, Member, Memory, Observed, ReadFault,
+    SecretMetadata, Snapshot, Successor, holder,
 };
-pub use self::snapshot::{Lookup, Member, Memory, Observed, Snapshot};
 pub(crate) use self::step::{ApplyTask, DeleteTask, MemberCall, MemberStep, Planned, Step};
-pub(crate) use self::unit::Projection;
-pub use self::unit::{MemberId, UnitKey};
+pub use self::unit::{MemberId, Projection, UnitKey};
 pub(crate) use self::version::Source;

@@ -13,3 +13,8 @@ pub(crate) mod registration;
 pub(crate) mod sharing;
 pub mod successor;
 pub(crate) mod synced;
+
+pub(crate) use self::claim::{conflict, ensure_no_conflict, proof_of};
+pub(crate) use self::creating::{await_create, duplicates, take_back_create_intent};
+pub(crate) use self::patches::{adopt, clear_create_intent, clear_deleting, prepare, release};
+pub(crate) use self::synced::was_in_sync;

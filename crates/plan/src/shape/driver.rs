@@ -13,8 +13,6 @@ use crate::model::{
     Part, Read, ReadResponse, Snapshot, Step,
 };
 
-type NextStep = Result<Step, Hold>;
-
 /// The operations in which shapes differ.
 pub struct Driver {
     /// Returns the reads that the unit's members need next.
@@ -24,9 +22,9 @@ pub struct Driver {
     /// Applies the response to one of `reads`.
     pub(crate) fold: fn(&mut Snapshot, &Read, ReadResponse, began: Timestamp),
     /// Returns the step that brings a member's object closer to its spec.
-    pub(crate) apply: fn(&ApplyTask<'_>) -> NextStep,
+    pub(crate) apply: fn(&ApplyTask<'_>) -> Result<Step, Hold>,
     /// Returns the step that deletes a member's object, or removes its finalizer. That may not need the context.
-    pub(crate) delete: fn(&DeleteTask<'_>, Result<Context<'_>, Hold>) -> NextStep,
+    pub(crate) delete: fn(&DeleteTask<'_>, Result<Context<'_>, Hold>) -> Result<Step, Hold>,
     /// Adjusts the steps of a unit's members to each other.
     pub(crate) arrange: fn(&Snapshot, &mut [MemberStep<'_>]),
     /// Selects the calls that may be sent at the same time.

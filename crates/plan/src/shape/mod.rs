@@ -24,9 +24,9 @@ pub(crate) use self::object::losses::guarded_for_others;
 pub use self::object::losses::{Losses, Lost, losses};
 pub use self::object::read::is_about_to_create;
 pub(crate) use self::object::renewal;
-pub(crate) use self::object::reservation::ensure_may_manage;
 pub use self::object::sub_resource::means_empty;
 pub use self::ruleset::{POSITION, lacks_first_items, validation_request};
+pub(crate) use self::singleton::ensure_may_manage;
 pub(crate) use self::status::{record_last_seen, record_object};
 use crate::model::{Member, Part, Snapshot};
 

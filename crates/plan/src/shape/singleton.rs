@@ -33,12 +33,19 @@ pub(crate) fn is_of(member: &Member, context: &Context<'_>, external: &str) -> b
 
 /// Checks that this member may manage the document: either it holds the claim, or the document is unclaimed and this is
 /// the oldest eligible member.
-pub(super) fn ensure_may_manage(
+/// An object that is no document fails if another resource claims its name, even while the object is missing.
+pub(crate) fn ensure_may_manage(
     snapshot: &Snapshot,
     member: &Member,
     context: &Context<'_>,
 ) -> Result<(), Hold> {
     let id = &member.id();
+    if !matches!(member.kind.shape, Shape::Singleton(_) | Shape::Settings(_)) {
+        return member
+            .kind
+            .name_id(&member.object)
+            .map_or(Ok(()), |name| ensure_no_conflict(snapshot, id, name));
+    }
     ensure_no_conflict(snapshot, id, context.parent)?;
     if policy::is_observed(member)
         || snapshot.claims.get(context.parent).is_some_and(|claims| !claims.is_empty())

@@ -9,8 +9,7 @@ use kinds::{Key, Resource};
 use operator::cache::object::token_place;
 use operator::credentials::{Credentials, SecretRead};
 use operator::reader::is_temporary;
-use plan::routing::model::config::DefaultTunnelAccess;
-use plan::routing::model::watched::Selection;
+use plan::routing::model::{DefaultTunnelAccess, Selection};
 use plan::shape::inventory::children;
 
 use super::report::{Report, Verdict};

@@ -4,8 +4,7 @@ use std::collections::BTreeSet;
 
 use kinds::Resource;
 use plan::model::policy::{forbids_writes, is_paused};
-use plan::routing::model::config::RoutingConfig;
-use plan::routing::model::watched::Selection;
+use plan::routing::model::{RoutingConfig, Selection};
 use plan::routing::source::gateway::objects::{GATEWAY, GATEWAY_CLASS, HTTP_ROUTE};
 use plan::routing::source::{RouteSource, Topology};
 use serde_json::Value;

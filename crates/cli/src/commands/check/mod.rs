@@ -52,8 +52,6 @@ const ZONE: &str = "Zone";
 type Resources = BTreeMap<(&'static str, Key), (&'static Kind, Resource)>;
 
 /// Runs the checks and prints their results.
-///
-/// # Errors
 /// Fails if the flags or manifests are invalid, or the cluster cannot be reached.
 pub fn execute(arguments: &CheckArguments) -> anyhow::Result<ExitCode> {
     log::begin(log::Level::Error, log::Format::Text);

@@ -18,8 +18,7 @@ use super::{Resources, ZONE, ancestors, parameters, parent, traffic, zone_of};
 use crate::cloudflare::is_in_zone;
 use crate::cluster::installation::OperatorArguments;
 use crate::cluster::snapshot::selection;
-use crate::manifest::admission::Admission;
-use crate::manifest::{Manifest, validation};
+use crate::manifest::{Admission, Manifest, validation};
 use crate::output::{Cell, TableStyle, harmless, table};
 
 const DEFAULT_CLASS: &str = "ingressclass.kubernetes.io/is-default-class";

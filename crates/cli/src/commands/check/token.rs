@@ -10,10 +10,7 @@ use kinds::Kind;
 use kinds::json::as_text;
 use operator::reader::{Reader, is_temporary};
 use operator::{Config, Transport};
-use plan::ReadResponse;
-use plan::model::message::listed;
-use plan::model::read::unexpected_response;
-use plan::model::snapshot::ReadFault;
+use plan::model::{ReadFault, ReadResponse, listed, unexpected_response};
 use plan::shape::inventory::ObjectList;
 use serde_json::Value;
 

@@ -30,8 +30,6 @@ use crate::manifest::{self, source};
 use crate::output::{Progress, ProgressHandle, escaped};
 
 /// Writes the manifests, and a summary to standard error.
-///
-/// # Errors
 /// Fails, without writing anything, if the input cannot be read, nothing can be exported or a file already exists.
 pub fn execute(arguments: &ExportArguments) -> anyhow::Result<()> {
     log::begin(log::Level::Error, log::Format::Text);

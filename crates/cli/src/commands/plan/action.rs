@@ -1,8 +1,7 @@
 //! Turns the writes of a dry run into the actions that a plan shows for each resource.
 
 use kinds::names;
-use plan::model::act::Part;
-use plan::{Act, FieldDiff, Request, Write};
+use plan::model::{Act, FieldDiff, Part, Request, Write};
 use serde_json::Value;
 
 use super::overlay::Overlay;

@@ -1,8 +1,7 @@
 //! Handles manifests that were exported with `kubectl get -o yaml`. Reports a stale `uid` or `resourceVersion`, which
 //! would make `kubectl apply` fail.
 
-use crate::manifest::Manifest;
-use crate::manifest::validation::ValidationError;
+use crate::manifest::{Manifest, ValidationError};
 
 /// The error for a manifest whose `uid` differs from that of the object in the cluster.
 pub(super) fn uid_mismatch(manifest: &Manifest, live: &str) -> Option<ValidationError> {

@@ -5,9 +5,7 @@ use std::collections::BTreeMap;
 
 use kinds::Key;
 use operator::preview::{PhaseOrder, Preview};
-use plan::model::message::listed;
-use plan::model::policy::OBSERVE;
-use plan::{Act, MemberId, Request};
+use plan::model::{Act, MemberId, OBSERVE, Request, listed};
 
 use super::action::{self, Action};
 use super::losses::Losses;

@@ -4,10 +4,9 @@
 use cf_api::request::File;
 use kinds::names;
 use operator::preview::PhaseOrder;
-use plan::model::phase::ListedRule;
+use plan::model::{Act, FieldDiff, ListedRule, MemberId, Request};
 use plan::predict::{KNOWN_AFTER_APPLY, shown, shown_value};
 use plan::routing::source::RouteSource;
-use plan::{Act, FieldDiff, MemberId, Request};
 use serde_json::{Value, json};
 
 use super::action::Action;

@@ -66,8 +66,6 @@ const CHANGES: u8 = 2;
 const BLOCKED: u8 = 1;
 
 /// Computes the plan, prints it and returns the exit code.
-///
-/// # Errors
 /// Fails if the arguments or manifests are invalid, or if the cluster or Cloudflare cannot be read.
 pub fn execute(arguments: &PlanArguments) -> anyhow::Result<ExitCode> {
     arguments.check()?;

@@ -3,8 +3,7 @@
 use std::fmt::Write as _;
 
 use operator::preview::PhaseOrder;
-use plan::Act;
-use plan::model::phase::ListedRule;
+use plan::model::{Act, ListedRule};
 
 use super::phases::rows;
 use crate::output::{Style, Tone, harmless, is_in_context};

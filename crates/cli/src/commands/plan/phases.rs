@@ -4,10 +4,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use operator::preview::PhaseOrder;
-use plan::model::message::listed;
-use plan::model::phase::ListedRule;
+use plan::model::{Act, ListedRule, MemberId, Request, listed};
 use plan::shape::POSITION;
-use plan::{Act, MemberId, Request};
 use serde_json::json;
 
 use super::action::Action;

@@ -7,10 +7,8 @@ use kinds::names::routing::{APPLICATION_KIND, CONFIGURATION_KIND, PARAMETERS_KIN
 use operator::Config;
 use operator::cache::scope::EVERYWHERE;
 use operator::preview::Extent;
-use plan::routing::model::backend::SERVICE;
-use plan::routing::model::config::{DefaultTunnelAccess, RoutingConfig};
 use plan::routing::model::resources::names_tunnels;
-use plan::routing::model::watched::Role;
+use plan::routing::model::{DefaultTunnelAccess, Role, RoutingConfig, SERVICE};
 use serde_json::{Value, json};
 
 use super::PlanRequest;

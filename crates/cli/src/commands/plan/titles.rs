@@ -5,8 +5,7 @@ use std::collections::BTreeMap;
 
 use kinds::table::{IdFormat, Parents};
 use kinds::{Kind, Resource};
-use plan::MemberId;
-use plan::model::request::is_placeholder_id;
+use plan::model::{MemberId, is_placeholder_id};
 
 use crate::output::title::of_object;
 

@@ -31,8 +31,6 @@ const WORKERS: usize = 2;
 const INTERRUPTED: u8 = 130;
 
 /// Runs the operator until it receives a signal or loses the Lease.
-///
-/// # Errors
 /// Fails if the operator cannot start or loses the Lease.
 pub fn execute(arguments: &RunArguments) -> anyhow::Result<ExitCode> {
     crate::process::allocator::prefer_less_memory();

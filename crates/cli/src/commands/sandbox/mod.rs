@@ -53,8 +53,6 @@ pub fn edge_host(header: &str) -> Option<String> {
 }
 
 /// Runs the subcommand, or serves the sandbox if there is none.
-///
-/// # Errors
 /// Fails if the sandbox or the subcommand cannot run.
 pub fn execute(arguments: &SandboxArguments) -> anyhow::Result<ExitCode> {
     match &arguments.command {

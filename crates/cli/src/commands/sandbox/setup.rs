@@ -8,8 +8,7 @@ use sandbox::kubernetes::ApiServer;
 use serde_json::json;
 
 use super::{copied, registration};
-use crate::manifest::validation::{self, ValidationError};
-use crate::manifest::{self, Manifest, skipped};
+use crate::manifest::{self, Manifest, ValidationError, skipped, validation};
 use crate::output::progress::Progress;
 
 /// The most validation errors to print. More would scroll the first one off the screen.

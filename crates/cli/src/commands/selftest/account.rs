@@ -8,9 +8,7 @@ use http::Request;
 use kinds::Kind;
 use operator::Config;
 use operator::reader::Reader;
-use plan::ReadResponse;
-use plan::model::read::unexpected_response;
-use plan::model::snapshot::ReadFault;
+use plan::model::{ReadFault, ReadResponse, unexpected_response};
 use serde_json::Value;
 
 use super::SelftestArguments;

@@ -40,8 +40,6 @@ use crate::process::environment::random_number;
 use crate::process::signals::ShutdownSignals;
 
 /// Runs the test or the cleanup, and prints its result.
-///
-/// # Errors
 /// Fails if the zone cannot be read, the user does not confirm, or the output cannot be written.
 pub fn execute(arguments: &SelftestArguments) -> anyhow::Result<ExitCode> {
     crate::export::arguments::account_id(&arguments.account_id)?;

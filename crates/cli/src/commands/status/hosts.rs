@@ -11,12 +11,8 @@ use kinds::names::routing::{
 use kinds::{Kind, Reason, Resource, names};
 use plan::routing::index::TunnelSource;
 use plan::routing::index::view::{Routed, RoutingView};
-use plan::routing::model::backend::SERVICE;
 use plan::routing::model::events::concerns;
-use plan::routing::model::exposure::{HoldReason, OwnerState, PathReport};
-use plan::routing::model::host::covering;
-use plan::routing::model::notice::Notice;
-use plan::routing::model::resources::zone_kind;
+use plan::routing::model::{HoldReason, Notice, OwnerState, PathReport, SERVICE, covering, zone_kind};
 use plan::routing::source::ingress::INGRESS;
 use plan::routing::tunnel::rules::assemble;
 use plan::{MemberId, OwnerKey};

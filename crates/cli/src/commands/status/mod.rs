@@ -32,8 +32,6 @@ use crate::cluster::{Installation, JUST_STARTED, Secrets, Snapshot};
 use crate::output::{Page, Progress, format};
 
 /// Reads the cluster and prints its status.
-///
-/// # Errors
 /// Fails if the cluster cannot be reached, or if nothing in it names the requested host.
 pub fn execute(arguments: &StatusArguments) -> anyhow::Result<ExitCode> {
     log::begin(log::Level::Error, log::Format::Text);

@@ -8,9 +8,7 @@ use kinds::{Key, Reason};
 use plan::MemberId;
 use plan::connector::{self, Location};
 use plan::routing::index::TunnelSource;
-use plan::routing::model::backend::SERVICE;
-use plan::routing::model::exposure::PathOutcome;
-use plan::routing::model::path::Path;
+use plan::routing::model::{Path, PathOutcome, SERVICE};
 use plan::routing::source::gateway::objects::{GATEWAY, HTTP_ROUTE};
 use serde_json::Value;
 

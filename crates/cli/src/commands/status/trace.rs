@@ -2,8 +2,7 @@
 
 use kinds::cloudflared::PathExpression;
 use kinds::names::routing::CONFIGURATION_KIND;
-use plan::routing::model::backend::NOT_FOUND;
-use plan::routing::model::path::{Path, PathKind, matches_all};
+use plan::routing::model::{NOT_FOUND, Path, PathKind, matches_all};
 use plan::routing::source::gateway::objects::HTTP_ROUTE;
 use plan::routing::source::ingress::{INGRESS, INGRESS_CLASS};
 

@@ -9,8 +9,7 @@ use kinds::names::routing::PARAMETERS_KIND;
 use kinds::{Key, Resource};
 use operator::preview::uninstall::Uninstaller;
 use operator::watch::gateways::may_serve_gateways;
-use plan::MemberId;
-use plan::model::unit::Projection;
+use plan::model::{MemberId, Projection};
 use plan::routing::reconcile::acts::annotate_lease;
 
 use super::Uninstall;

@@ -46,8 +46,6 @@ const SCOPE_FLAGS: [&str; 4] =
     ["leader_election_id", "watch_namespaces", "watch_selector", "default_tunnel_only"];
 
 /// Shows what would be removed, asks for confirmation and removes it.
-///
-/// # Errors
 /// Fails if the user does not confirm, if removal is unsafe, or if a request fails.
 pub fn execute(arguments: &UninstallArguments) -> anyhow::Result<ExitCode> {
     log::begin(log::Level::Error, log::Format::Text);

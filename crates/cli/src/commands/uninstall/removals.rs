@@ -6,15 +6,13 @@ use std::collections::BTreeSet;
 use kinds::names::TUNNEL_TAKEN;
 use kinds::{Key, Resource};
 use operator::preview::uninstall::ConnectorObject;
-use plan::model::act::Target;
-use plan::model::unit::Projection;
+use plan::model::{Act, MemberId, OwnerKey, Projection, Request, Target, Write};
 use plan::routing::index::preview::{Routes, TunnelRoutes};
 use plan::routing::model::exposure::OwnerState;
 use plan::routing::reconcile::acts::taken;
 use plan::routing::source::ingress::INGRESS;
 use plan::routing::tunnel::attribution::OF_OTHER_CLUSTERS;
 use plan::routing::tunnel::rules::{Rule, Source};
-use plan::{Act, MemberId, OwnerKey, Request, Write};
 
 use crate::output::terminal;
 use crate::preview::leftovers::{Leftovers, shown};

@@ -6,15 +6,12 @@ pub(crate) mod text;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use plan::model::request::is_placeholder_id;
+use plan::model::{Act, OwnerKey, Write, is_placeholder_id};
 use plan::routing::index::preview::{LiveState, Routes, TunnelRoutes};
-use plan::routing::model::backend::UNAVAILABLE;
-use plan::routing::model::exposure::{Exposed, PathOutcome};
-use plan::routing::model::notice::Notice;
+use plan::routing::model::{Exposed, Notice, PathOutcome, UNAVAILABLE};
 use plan::routing::source::ingress::INGRESS;
 use plan::routing::tunnel::migration::{RoutingChange, routing_changes};
 use plan::routing::tunnel::rules::Rule;
-use plan::{Act, OwnerKey, Write};
 use serde_json::{Value, json};
 
 use super::counts::Counts;

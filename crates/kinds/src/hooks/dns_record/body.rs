@@ -9,10 +9,9 @@ use serde_json::{Map, Value};
 use super::canonical::TTL_AUTOMATIC;
 use super::target::{self, Naming};
 use super::{RecordType, TUNNEL, ZONE, address, encoding, settings, structured, text, zone_name};
-use crate::hooks::domain_name;
-use crate::hooks::json_field::{self, invalid};
+use crate::hooks::{domain_name, json_field};
 use crate::json;
-use crate::table::{Parents, SpecError};
+use crate::table::{Parents, SpecError, invalid};
 
 /// The TTL range across all plans (Cloudflare error 9021). Values below 60 require Enterprise.
 const TTL_SECONDS: RangeInclusive<u64> = 30..=86_400;

@@ -29,7 +29,7 @@ use serde_json::Value;
 use self::record_type::RecordType;
 use super::json_field;
 use crate::hooks::hooks;
-use crate::table::{Hooks, Parents, SpecError};
+use crate::table::{self, Hooks, Parents, SpecError};
 use crate::{Resource, json};
 
 /// The hooks for DNSRecord.
@@ -117,7 +117,7 @@ fn awaits(canonical: &Value) -> Option<&'static str> {
 fn uncreatable(body: &Value) -> Option<SpecError> {
     let lacks_priority = RecordType::of(body)?.has_priority() && body.get("priority").is_none();
     let problem = "is required to create an MX or URI record; set a number from 0 to 65535";
-    lacks_priority.then(|| json_field::invalid("priority", problem))
+    lacks_priority.then(|| table::invalid("priority", problem))
 }
 
 /// An unset `proxied` means false, which would publish the address of an origin that the proxy hides.

@@ -4,9 +4,8 @@
 use serde_json::{Map, Value};
 
 use super::RecordType;
-use crate::hooks::json_field::invalid;
 use crate::json;
-use crate::table::SpecError;
+use crate::table::{SpecError, invalid};
 
 /// Each setting's name in the spec and in the API.
 pub(super) const SETTINGS: [(&str, &str); 3] =

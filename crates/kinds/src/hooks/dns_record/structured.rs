@@ -4,9 +4,9 @@
 use serde_json::{Map, Value};
 
 use super::layout::{self, Layout, Line};
-use crate::hooks::json_field::{self, invalid};
+use crate::hooks::json_field;
 use crate::json;
-use crate::table::SpecError;
+use crate::table::{SpecError, invalid};
 
 /// Returns the record's normalized `data`. Unparsable content is returned as a string, so that it equals no valid
 /// record. Cloudflare sometimes returns `data` and `content` that disagree. In that case `data` wins.

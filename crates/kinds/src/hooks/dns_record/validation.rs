@@ -8,9 +8,8 @@ use serde_json::Value;
 
 use super::canonical::TTL_AUTOMATIC;
 use super::{RecordType, ZONE, encoding, structured, text};
-use crate::hooks::json_field::invalid;
 use crate::json;
-use crate::table::{Parents, SpecError};
+use crate::table::{Parents, SpecError, invalid};
 
 /// The record limits of a plan, from Cloudflare's table of record attributes and, for the TTL, error 9021.
 struct Limits {

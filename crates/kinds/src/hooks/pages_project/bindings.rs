@@ -5,10 +5,9 @@ use serde_json::{Value, json};
 use super::{CONFIGS, ENVIRONMENTS};
 use crate::Resource;
 use crate::export::Export;
-use crate::hooks::json_field::invalid;
 use crate::hooks::worker_script;
 use crate::json::{items, present, put, text, without};
-use crate::table::{Parents, SpecError};
+use crate::table::{Parents, SpecError, invalid};
 use crate::upload::APPLIED_ENTRIES;
 
 const VARIABLES: &str = "env_vars";

@@ -10,14 +10,14 @@ use serde_json::{Map, Value, json};
 
 use self::overrides::{compared, is_known, is_set, preserve};
 use super::domain_name;
-use super::json_field::{count, invalid};
+use super::json_field::count;
 use crate::Resource;
 use crate::cloudflared::{Configuration, ValidationError, is_beside_connector};
 use crate::export::{Export, Exported};
 use crate::hooks::hooks;
 use crate::json::{items, present, text};
 use crate::listing::abridged;
-use crate::table::{Hooks, Parents, SpecError};
+use crate::table::{Hooks, Parents, SpecError, invalid};
 
 /// The hooks for TunnelConfiguration. A tunnel has exactly one configuration, so duplicates are impossible.
 pub static HOOKS: Hooks = hooks! {

@@ -8,9 +8,8 @@ use super::applied::APPLIED_SECRETS;
 use super::migrations;
 use crate::Resource;
 use crate::hash::short_hash;
-use crate::hooks::json_field::invalid;
 use crate::json::{items, present, text, without};
-use crate::table::{Parents, Source, SpecError};
+use crate::table::{Parents, Source, SpecError, invalid};
 use crate::upload::{HIDDEN, Inputs};
 
 /// The binding type of a secret.

@@ -4,9 +4,8 @@ use serde_json::{Value, json};
 
 use crate::export::Export;
 use crate::generated::queue;
-use crate::hooks::json_field::invalid;
 use crate::json::{items, overlay, text, without, without_nulls};
-use crate::table::{Parents, SpecError};
+use crate::table::{Parents, SpecError, invalid};
 
 /// The names of the settings in the spec and in Cloudflare.
 const SETTINGS: [(&str, &str); 5] = [

@@ -4,9 +4,8 @@ use std::collections::BTreeSet;
 
 use serde_json::{Value, json};
 
-use crate::hooks::json_field::invalid;
 use crate::json::{items, present, text, without_nulls};
-use crate::table::SpecError;
+use crate::table::{SpecError, invalid};
 use crate::upload::Change;
 
 /// The word for a class in a list of losses.

@@ -24,14 +24,13 @@ use self::bindings::{binds, unmanaged};
 use self::export::export;
 use self::replace::{leftovers, replace};
 use super::derived::derived_hooks;
-use super::json_field::invalid;
 use crate::generated::worker_route;
 use crate::generated::worker_script::KIND;
 use crate::hash::hash;
 use crate::hooks::hooks;
 use crate::json::{items, present, sorted_texts, text, without_nulls};
 use crate::table::hooks::UploadHooks;
-use crate::table::{Hooks, Parents, SpecError};
+use crate::table::{Hooks, Parents, SpecError, invalid};
 use crate::upload::{Inputs, Upload};
 
 /// The hooks for WorkerScript.

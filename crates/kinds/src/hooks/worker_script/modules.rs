@@ -5,9 +5,8 @@ use std::sync::Arc;
 use serde_json::Value;
 
 use crate::hash::short_hash;
-use crate::hooks::json_field::invalid;
 use crate::json::{items, text};
-use crate::table::{Source, SpecError};
+use crate::table::{Source, SpecError, invalid};
 use crate::upload::{File, Inputs};
 
 /// The file name of a Worker that has only one file.

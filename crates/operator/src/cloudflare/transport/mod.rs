@@ -76,9 +76,6 @@ pub enum TransportBuildError {
 }
 
 /// Builds the production transport. The caller must have installed a process-wide rustls crypto provider.
-///
-/// # Errors
-/// [`TransportBuildError`].
 pub fn https(base_url: &str) -> Result<Transport, TransportBuildError> {
     let base = base_url.trim_end_matches('/').to_owned();
     let parsed: Result<Uri, _> = base.parse();

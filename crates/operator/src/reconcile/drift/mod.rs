@@ -10,8 +10,7 @@ use std::time::Duration;
 use cf_api::budget::sustainable_drift;
 use kinds::table::{Field, Grouping};
 use kinds::{Key, Kind, Reason, Resource};
-use plan::model::snapshot::Lookup;
-use plan::{CredId, Event, MemberId, UnitKey};
+use plan::model::{CredId, Event, Lookup, MemberId, UnitKey};
 use tokio::sync::watch;
 
 use crate::cache::{Cache, object};

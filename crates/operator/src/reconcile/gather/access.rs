@@ -6,8 +6,7 @@ use cf_api::budget::Class;
 use cf_api::token::Secret;
 use kinds::{Key, Kind, Reason};
 use plan::model::context::{account_of, usable};
-use plan::model::snapshot::{Lookup, Member};
-use plan::{CredId, Hold};
+use plan::model::{CredId, Hold, Lookup, Member};
 use tokio::time::Instant;
 
 use super::{CacheView, token_place};

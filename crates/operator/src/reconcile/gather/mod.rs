@@ -20,14 +20,11 @@ use k8s_openapi::api::core::v1;
 use kinds::table::IdFormat;
 use kinds::{Key, Kind, Resource, names};
 use kube::{Api, Client};
-use plan::model::context::{self, Teardown};
-use plan::model::create_intent::CreateIntent;
-use plan::model::phase::Phase;
-use plan::model::policy;
-use plan::model::snapshot::DeletionState;
-use plan::model::snapshot::{Claim, Credential, Lookup, Member, Observed, SecretMetadata, Snapshot};
+use plan::model::{
+    Claim, CreateIntent, CredId, Credential, DeletionState, Lookup, Member, MemberId, Observed, Phase,
+    ReadResponse, SecretMetadata, Snapshot, Teardown, UnitKey, context, policy,
+};
 use plan::ownership::{issued_secret, protection};
-use plan::{CredId, MemberId, ReadResponse, UnitKey};
 use serde_json::Value;
 use tokio::time::Instant;
 

@@ -2,8 +2,7 @@
 
 use std::sync::Arc;
 
-use plan::model::host_owners::RouteHosts;
-use plan::model::snapshot::{Lookup, Snapshot};
+use plan::model::{Lookup, RouteHosts, Snapshot};
 use plan::routing::index::{ForeignHosts, Index};
 
 #[derive(Debug)]

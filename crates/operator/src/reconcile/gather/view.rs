@@ -5,10 +5,7 @@ use std::sync::Arc;
 
 use cf_api::budget::Class;
 use kinds::{Key, Kind, Resource};
-use plan::MemberId;
-use plan::model::host_owners::HostZone;
-use plan::model::snapshot::{Claim, Lookup, Member, holder};
-use plan::model::{access, grants, namesakes};
+use plan::model::{Claim, HostZone, Lookup, Member, MemberId, access, grants, holder, namesakes};
 use plan::ownership::successor::Successors;
 
 use super::name_claims;

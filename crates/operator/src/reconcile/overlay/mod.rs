@@ -18,13 +18,12 @@ use json_patch::merge;
 use k8s_openapi::ByteString;
 use kinds::table::IdFormat;
 use kinds::{Key, Resource, names};
-use plan::model::act::{Patch, Target, Verb};
-use plan::model::read::ReadTarget;
-use plan::model::request::is_placeholder_id;
-use plan::model::snapshot::{Member, ReadFault};
+use plan::model::{
+    Act, Member, MemberId, Outcome, Patch, Read, ReadFault, ReadResponse, ReadTarget, Reply, Request,
+    Snapshot, Target, UnitKey, Verb, Write, is_placeholder_id,
+};
 use plan::ownership::issued_secret::namespace_owner;
 use plan::predict::{self, KNOWN_AFTER_APPLY};
-use plan::{Act, MemberId, Outcome, Read, ReadResponse, Reply, Request, Snapshot, UnitKey, Write};
 use serde_json::{Value, json};
 
 use self::neighbours::Neighbours;

@@ -7,8 +7,7 @@ use k8s_openapi::api::core::v1::Namespace;
 use kinds::Resource;
 use kube::Api;
 use plan::registry::{Holdings, Identity, Registry};
-use plan::routing::model::config::DefaultTunnelAccess;
-use plan::routing::model::resources::account_kind;
+use plan::routing::model::{DefaultTunnelAccess, account_kind};
 use plan::{CredId, MemberId};
 use tokio::time::Instant;
 

@@ -15,7 +15,6 @@ mod handover;
 pub(crate) mod last_sync;
 pub(crate) mod mass_removal;
 pub mod observation;
-mod predicted;
 pub mod preview;
 pub(crate) mod store;
 pub(crate) mod tunnels;
@@ -31,13 +30,14 @@ use kinds::{Key, Resource};
 pub use self::applications::ForeignHosts;
 pub use self::connector::{CachedToken, ConnectorNeed, TunnelToken};
 pub use self::gateways::GatewayApi;
-use self::last_sync::{AccountZones, LastRecordsSync, Reported, TunnelOwnership};
-pub(crate) use self::last_sync::{LastRulesSync, LeftRules, OwnedTunnel, ZoneInfo};
-use self::mass_removal::PendingRemovals;
-pub(crate) use self::mass_removal::Removal;
-use self::predicted::Predicted;
-use self::store::{Row, Store, StoreChange};
-use self::tunnels::ManagedTunnel;
+pub(crate) use self::last_sync::{
+    AccountZones, LastRecordsSync, LastRulesSync, LeftRules, OwnedTunnel, Predicted, Reported,
+    TunnelOwnership, ZoneInfo,
+};
+pub(crate) use self::mass_removal::{PendingRemovals, Removal};
+pub use self::preview::Routes;
+pub(crate) use self::store::{Row, Store, StoreChange};
+pub(crate) use self::tunnels::ManagedTunnel;
 pub use self::tunnels::TunnelSource;
 pub(crate) use self::view::Routed;
 use super::model::{KnownRules, Moment, Notice, Objects, Resources, Role, RoutingConfig, Wakes, Watched};

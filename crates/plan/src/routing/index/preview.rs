@@ -13,8 +13,7 @@ use serde_json::{Value, json};
 
 use super::Index;
 use super::attribution::unwatched;
-use super::last_sync::TunnelOwnership;
-use super::predicted::Predicted;
+use super::last_sync::{Predicted, TunnelOwnership};
 use super::tunnels::{ManagedTunnel, TunnelSource};
 use super::view::RoutingView;
 use crate::model::{Act, CredId, Lookup, MemberId, OwnerKey, Projection};

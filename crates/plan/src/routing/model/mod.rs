@@ -21,22 +21,24 @@ pub mod wakes;
 pub mod watched;
 
 pub(crate) use self::access::{Access, Application, Requirement, TokenCheck, forwards, warning};
-pub(crate) use self::backend::{
-    BackendPort, FAILED, NOT_FOUND, Origin, Resolved, SERVICE, Services, UNAVAILABLE, Unavailable, resolve,
-};
-pub(crate) use self::config::{DefaultTunnel, DefaultTunnelAccess, HostOwnership, RoutingConfig};
+pub(crate) use self::backend::{BackendPort, Origin, Resolved, resolve};
+pub use self::backend::{FAILED, NOT_FOUND, SERVICE, Services, UNAVAILABLE, Unavailable};
+pub use self::config::{DefaultTunnel, DefaultTunnelAccess, HostOwnership, RoutingConfig};
 pub(crate) use self::events::RECORDS_OF_ZONE;
-pub(crate) use self::exposure::{
-    DefaultBackend, Exposed, Exposure, ExposureContext, ExternalTargets, HoldReason, KnownRules, Owner,
-    OwnerState, PathOutcome, PathReport, Precedence, Reach, RuleId,
+pub use self::exposure::{
+    DefaultBackend, Exposed, Exposure, ExposureContext, ExternalTargets, HoldReason, Owner, OwnerState,
+    PathOutcome, PathReport,
 };
-pub(crate) use self::host::{covering, is_dns_name};
-pub(crate) use self::notice::{Notice, Severity};
+pub(crate) use self::exposure::{KnownRules, Precedence, Reach, RuleId};
+pub use self::host::covering;
+pub(crate) use self::host::is_dns_name;
+pub use self::notice::{Notice, Severity};
 pub(crate) use self::options::{Options, OriginSettings};
-pub(crate) use self::path::{Matching, Path, PathKind, is_incomparable, matches_all};
+pub(crate) use self::path::is_incomparable;
+pub use self::path::{Matching, Path, PathKind, matches_all};
 pub(crate) use self::protection::{is_frozen, is_observed};
 pub(crate) use self::record::{LiveRecord, RecordAttributes, RecordWrite, tunnel_target};
-pub(crate) use self::resources::{Resources, account_kind, zone_kind};
+pub use self::resources::{Resources, account_kind, zone_kind};
 pub(crate) use self::sources::{CLASS, CLASSES, OWNER, OWNERS, SourceSettings, key};
-pub(crate) use self::wakes::{Moment, Wakes};
-pub(crate) use self::watched::{Assignment, Objects, Role, Selection, WatchScope, Watched};
+pub use self::wakes::{Moment, Wakes};
+pub use self::watched::{Assignment, Objects, Role, Selection, WatchScope, Watched};

@@ -205,7 +205,7 @@ pub enum Notice {
         owner: OwnerKey,
     },
     /// A host was added to a route that is older than the one that already serves it, or a host below it.
-    #[error("host {host:?} is not served because this older {kind} would take over from {} {other}; put the host into a new {kind}", .other.kind)]
+    #[error("host {host:?} is not served because this older {kind} would take over from {} {other}; remove the host, or put it into a new {kind} if it is a wildcard", .other.kind)]
     HostAddedTooLate {
         /// The kind of the owner that gets the notice.
         kind: &'static str,

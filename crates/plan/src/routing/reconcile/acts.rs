@@ -49,8 +49,6 @@ impl Writer {
     }
 
     /// Creates a remotely managed tunnel. Cloudflare generates its secret.
-    ///
-    /// # Errors
     /// Fails if the account ID is not a valid URL path segment.
     pub fn tunnel(&self, name: &str) -> Result<Act, PathError> {
         let body = json!({"name": name, "config_src": "cloudflare"});
@@ -59,8 +57,6 @@ impl Writer {
     }
 
     /// Replaces a tunnel's configuration.
-    ///
-    /// # Errors
     /// Fails if an ID is not a valid URL path segment.
     pub fn configuration(&self, owned: &OwnedTunnel, config: Value) -> Result<Act, PathError> {
         let tunnel = owned.id();
@@ -73,8 +69,6 @@ impl Writer {
 
     /// Writes the DNS records of `hosts`. Several writes are sent as one atomic batch. A single write uses its own
     /// endpoint, so that any error is specific to that record. Returns `None` if there is nothing to write.
-    ///
-    /// # Errors
     /// Fails if an ID is not a valid URL path segment.
     pub fn records<'p>(
         &self,

@@ -14,9 +14,7 @@ use crate::model::{
     Adoption, ApplyTask, Hold, Intent, Member, MemberId, Observed, ReadFault, Snapshot, Step, full_key,
     hold_from_fault, hosts, is_below, is_id_of, lag, listed, loose_key, policy, shortened,
 };
-use crate::ownership::claim::{conflict, ensure_no_conflict};
-use crate::ownership::patches::adopt;
-use crate::ownership::read_only;
+use crate::ownership::{adopt, conflict, ensure_no_conflict, read_only};
 use crate::shape::singleton;
 use crate::shape::switches::is_switches;
 

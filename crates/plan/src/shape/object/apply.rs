@@ -14,11 +14,10 @@ use crate::model::{
     ApplyTask, CreateIntent, Hold, Observed, Proof, Step, access, hold_from_fault, hosts, policy,
     recently_written,
 };
-use crate::ownership::claim::{self, ensure_no_conflict, ensure_owned, named};
-use crate::ownership::creating::{duplicates, renew_after_clock_change};
-use crate::ownership::patches::{
-    claim, clear_create_intent, lacks_parent_finalizer, observe, renew_create_intent,
-};
+use crate::ownership::claim::{self, ensure_owned, named};
+use crate::ownership::creating::renew_after_clock_change;
+use crate::ownership::patches::{claim, lacks_parent_finalizer, observe, renew_create_intent};
+use crate::ownership::{clear_create_intent, duplicates, ensure_no_conflict};
 use crate::shape::object::update;
 use crate::shape::{singleton, upload};
 

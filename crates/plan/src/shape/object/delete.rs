@@ -13,10 +13,8 @@ use crate::model::{
     Context, CreateIntent, DeleteTask, Hold, Member, Observed, Planned, Proof, ReadFault, Step, Write,
     access, context, hold_from_fault, hosts, is_id_of, lag, unusable_id,
 };
-use crate::ownership::claim::{self, proof_of};
-use crate::ownership::connector;
-use crate::ownership::creating::{await_create, duplicates};
-use crate::ownership::patches::{annotate_deleting, clear_deleting, release};
+use crate::ownership::patches::annotate_deleting;
+use crate::ownership::{await_create, claim, clear_deleting, connector, duplicates, proof_of, release};
 use crate::shape::{singleton, upload};
 
 /// Returns the step that deletes the object, or removes the finalizer once nothing is left to delete.

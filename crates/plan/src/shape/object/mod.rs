@@ -17,7 +17,6 @@ pub(super) mod read;
 pub(super) mod rejection;
 mod rename;
 pub(crate) mod renewal;
-pub(super) mod reservation;
 mod rotation;
 pub(super) mod sub_resource;
 pub(super) mod update;

@@ -18,8 +18,7 @@ use crate::model::{
     Adoption, Context, CreateIntent, Desired, Intent, Member, Observed, Read, ReadTarget, Snapshot, UnitKey,
     access, context, hosts, is_id_of, loose_key, policy, reading_context,
 };
-use crate::ownership::claim::{self, ensure_no_conflict};
-use crate::ownership::issued_secret;
+use crate::ownership::{claim, ensure_no_conflict, issued_secret};
 use crate::shape::reading::is_idle;
 use crate::shape::{singleton, upload};
 
@@ -169,7 +168,7 @@ pub(crate) fn need(snapshot: &Snapshot, member: &Member, context: &Context<'_>) 
     if member.object.is_deleting() {
         return deletion_need(snapshot, member);
     }
-    if super::reservation::ensure_may_manage(snapshot, member, context).is_err() {
+    if singleton::ensure_may_manage(snapshot, member, context).is_err() {
         return Need::Nothing;
     }
     if member.kind.secret.is_some() && context::desired(member, context).is_err() {

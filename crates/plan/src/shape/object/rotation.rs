@@ -14,8 +14,7 @@ use crate::model::{
     ApplyTask, CreateIntent, Event, FieldDiff, Hold, Member, OneTimeSecret, Part, Step, Write, at_seconds,
     ensure_update_applied, policy, unusable_id,
 };
-use crate::ownership::claim::proof_of;
-use crate::ownership::{issued_secret, only_copy, registration};
+use crate::ownership::{issued_secret, only_copy, proof_of, registration};
 
 /// The field under which plans and logs show a rotation.
 const FIELD: &str = "secret";

@@ -15,8 +15,7 @@ use crate::model::{
     ApplyTask, FieldDiff, Hold, Member, Planned, Step, Write, differences, ensure_update_applied,
     merge_patch, policy, remove, request_body, secret_input,
 };
-use crate::ownership::claim::proof_of;
-use crate::ownership::{issued_secret, sharing};
+use crate::ownership::{issued_secret, proof_of, sharing};
 use crate::shape::{singleton, switches, upload};
 
 /// Returns true if a field's own request is a POST: by default for its first change, and the reverse after Cloudflare

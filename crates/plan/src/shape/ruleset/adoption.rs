@@ -11,9 +11,7 @@ use serde_json::Value;
 
 use super::request::level;
 use crate::model::{Adoption, Hold, Member, MemberId, Phase, Snapshot, Step, applied_list, context, policy};
-use crate::ownership::claim::conflict;
-use crate::ownership::patches::adopt;
-use crate::ownership::registration;
+use crate::ownership::{adopt, conflict, registration};
 
 /// Returns the rule that the member has adopted, or else the one that it asks to adopt or had in another cluster.
 fn named<'r>(member: &Member, rules: &'r [Value]) -> Option<&'r Value> {

@@ -16,12 +16,11 @@ use crate::model::{
     ApplyTask, Context, CreateIntent, DeleteTask, Desired, Hold, Intent, Member, MemberId, Observed, Proof,
     Snapshot, Step, Write, applied_list, ensure_update_applied, hold_from_fault, policy, recently_written,
 };
-use crate::ownership::claim::proof_of;
-use crate::ownership::creating::{await_create, take_back_create_intent};
 use crate::ownership::fingerprint::digest;
-use crate::ownership::patches::{clear_create_intent, prepare, release};
-use crate::ownership::read_only;
-use crate::ownership::synced::was_in_sync;
+use crate::ownership::{
+    await_create, clear_create_intent, prepare, proof_of, read_only, release, take_back_create_intent,
+    was_in_sync,
+};
 
 /// Returns the step that gives the member's rule the content of its spec.
 pub(super) fn apply(task: &ApplyTask<'_>) -> Result<Step, Hold> {

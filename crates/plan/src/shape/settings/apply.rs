@@ -14,8 +14,7 @@ use crate::model::{
     ApplyTask, Desired, FieldDiff, Hold, Member, Observed, Planned, Step, Write, ensure_update_applied,
     hold_from_setting, is_set, policy,
 };
-use crate::ownership::claim::proof_of;
-use crate::ownership::patches::adopt;
+use crate::ownership::{adopt, proof_of};
 
 pub(super) fn step(task: &ApplyTask<'_>) -> Result<Step, Hold> {
     let ApplyTask { member, context, desired, .. } = *task;

@@ -4,8 +4,7 @@ use kinds::Key;
 use kinds::listing::abridged;
 
 use crate::cluster::ClusterError;
-use crate::manifest::Location;
-use crate::manifest::validation::ValidationError;
+use crate::manifest::{Location, ValidationError};
 
 /// The maximum number of validation errors to print, so that the first ones do not scroll out of view.
 const ERRORS_SHOWN: usize = 20;

@@ -23,9 +23,7 @@ use serde_json::{Value, json};
 pub(super) use self::error::OverlayError;
 use super::{annotations, exported, notes};
 use crate::cluster::crds::OutdatedCrd;
-use crate::manifest::admission::Admission;
-use crate::manifest::validation::{self, ValidationError};
-use crate::manifest::{Location, Manifest, skipped};
+use crate::manifest::{Admission, Location, Manifest, ValidationError, skipped, validation};
 use crate::preview::inventory::Inventory;
 use crate::preview::routing_objects::{self, Live, Overlaid};
 
