@@ -158,7 +158,7 @@ fn verdict(snapshot: &Snapshot, application: &Resource) -> (Access, Health) {
             found = (access, State::Ok.because(format!("{POLICY_KIND} {name} {effect}")));
         }
     }
-    if policies.len() < as_items(&application.spec["policies"]).iter().count() && found.0 != Access::Public {
+    if policies.len() < as_items(&application.spec["policies"]).len() && found.0 != Access::Public {
         return (
             Access::Unknown,
             State::Unchecked.because("one of its policies is not in this cluster, and may be a bypass"),

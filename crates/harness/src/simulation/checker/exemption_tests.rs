@@ -147,7 +147,7 @@ fn served_ingress() -> String {
 }
 
 fn unserved(script: &str) -> String {
-    found(script, |world, facts| traffic::broken(world, facts))
+    found(script, traffic::broken)
 }
 
 #[test]

@@ -26,7 +26,6 @@ pub(super) mod request;
 pub use self::lists::lacks_first_items;
 pub use self::request::{POSITION, validation_request};
 use super::driver::Driver;
-use crate::shape::object;
 
 pub(super) const DRIVER: Driver = Driver {
     reads: |snapshot| observe::read(snapshot).into_iter().collect(),
@@ -47,5 +46,4 @@ pub(super) const DRIVER: Driver = Driver {
     differences: |kind, _, desired, live, parents| {
         difference::differences(kind, &(kind.hooks.conversion.canonical)(live, parents), &desired.canonical)
     },
-    ..object::DRIVER
 };
