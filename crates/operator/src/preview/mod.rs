@@ -24,8 +24,9 @@ use std::time::Duration;
 use kinds::{Key, Kind, Resource};
 use kube::Client;
 use plan::model::{Act, MemberId, Projection, UnitKey};
+use plan::routing::index::Index;
+use plan::routing::index::preview::Routes;
 use plan::routing::index::view::RoutingView;
-use plan::routing::index::{Index, Routes};
 use plan::shape::Losses;
 use tokio::time::Instant;
 

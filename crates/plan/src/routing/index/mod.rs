@@ -35,7 +35,6 @@ pub(crate) use self::last_sync::{
     TunnelOwnership, ZoneInfo,
 };
 pub(crate) use self::mass_removal::{PendingRemovals, Removal};
-pub use self::preview::Routes;
 pub(crate) use self::store::{Row, Store, StoreChange};
 pub(crate) use self::tunnels::ManagedTunnel;
 pub use self::tunnels::TunnelSource;
