@@ -1,10 +1,10 @@
-# Generated from kinds/access_identity_provider.toml (sha256 e910aa4985af255266b0ac48213647b20c1b91ee37fd90fcb844bd149c5cada7) by kindgen, do not edit.
+# Generated from kinds/access_identity_provider.toml (sha256 44d61f0c679238c5b5b0de07ac83f43dfdf391fd2ac7b4d4a228c7e838c20882) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/access_identity_provider.toml (sha256 e910aa4985af255266b0ac48213647b20c1b91ee37fd90fcb844bd149c5cada7) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/access_identity_provider.toml (sha256 44d61f0c679238c5b5b0de07ac83f43dfdf391fd2ac7b4d4a228c7e838c20882) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: accessidentityproviders.kflare.dev
 spec:
@@ -316,7 +316,7 @@ spec:
                 x-kubernetes-preserve-unknown-fields: true
               name:
                 default: ""
-                description: Name on the login page. Only `onetimepin` may omit it. An account has one provider of that type, whatever its name.
+                description: Name on the login page. Only `onetimepin` and `cloudflare` may omit it. An account has one provider of each of these types, whatever its name.
                 maxLength: 255
                 type: string
               type:
@@ -346,8 +346,8 @@ spec:
             - type
             type: object
             x-kubernetes-validations:
-            - message: "name: is required unless type is onetimepin; set the name to show on the login page"
-              rule: self.type == 'onetimepin' || size(self.name) > 0
+            - message: "name: is required unless type is onetimepin or cloudflare; set the name to show on the login page"
+              rule: self.type in ['onetimepin', 'cloudflare'] || size(self.name) > 0
             - message: "config: needs clientID for this type; set the client ID of your OAuth application"
               rule: self.type in ['onetimepin', 'saml', 'cloudflare'] || has(self.config) && has(self.config.clientID)
             - message: "clientSecretRef: this type has no client secret; remove the field"

@@ -1,10 +1,10 @@
-# Generated from kinds/access_policy.toml (sha256 b42d79b1d6b66dfc0346e0b06b6c956a90a479c66a43d81cdab5acae4774d08f) by kindgen, do not edit.
+# Generated from kinds/access_policy.toml (sha256 ef04d04d98284afcc3477ea8b1f150310e00977963d66e5a5559a501ea525ba7) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/access_policy.toml (sha256 b42d79b1d6b66dfc0346e0b06b6c956a90a479c66a43d81cdab5acae4774d08f) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/access_policy.toml (sha256 ef04d04d98284afcc3477ea8b1f150310e00977963d66e5a5559a501ea525ba7) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: accesspolicies.kflare.dev
 spec:
@@ -1819,13 +1819,13 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               sessionDuration:
-                description: How long a login through this policy lasts.
+                description: How long a login through this policy lasts. It takes precedence over the application's duration. An empty one follows the application, as a new policy does.
                 maxLength: 32
-                pattern: "^(0|([0-9]+([.][0-9]+)?(ns|us|µs|ms|s|m|h))+)$"
+                pattern: "^(0|([0-9]+([.][0-9]+)?(ns|us|µs|ms|s|m|h))*)$"
                 type: string
                 x-kubernetes-validations:
                 - message: "sessionDuration: must be a duration such as 30m or 24h"
-                  rule: self.matches("^(0|([0-9]+([.][0-9]+)?(ns|us|µs|ms|s|m|h))+)$")
+                  rule: self.matches("^(0|([0-9]+([.][0-9]+)?(ns|us|µs|ms|s|m|h))*)$")
             required:
             - accountRef
             - decision

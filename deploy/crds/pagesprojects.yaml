@@ -1,10 +1,10 @@
-# Generated from kinds/pages_project.toml (sha256 3507201adaf86da6debd7d59731028a5133541bd877c1959fda6b15dd9369fe3) by kindgen, do not edit.
+# Generated from kinds/pages_project.toml (sha256 90e45eba9bef8f9b9453952a2b1fbe00cb370f8da3d706f9f35e3600ea18adbf) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/pages_project.toml (sha256 3507201adaf86da6debd7d59731028a5133541bd877c1959fda6b15dd9369fe3) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/pages_project.toml (sha256 90e45eba9bef8f9b9453952a2b1fbe00cb370f8da3d706f9f35e3600ea18adbf) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: pagesprojects.kflare.dev
 spec:
@@ -256,7 +256,7 @@ spec:
                     - name
                     x-kubernetes-list-type: map
                   buildImageMajorVersion:
-                    description: The version of Cloudflare's build image.
+                    description: The version of Cloudflare's build image. Cloudflare moves projects from 2 to 3 on 2027-02-23, and kflare would write an older version back.
                     format: int32
                     maximum: 100
                     minimum: 1
@@ -440,7 +440,7 @@ spec:
                     - name
                     x-kubernetes-list-type: map
                   buildImageMajorVersion:
-                    description: The version of Cloudflare's build image.
+                    description: The version of Cloudflare's build image. Cloudflare moves projects from 2 to 3 on 2027-02-23, and kflare would write an older version back.
                     format: int32
                     maximum: 100
                     minimum: 1

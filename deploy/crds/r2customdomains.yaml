@@ -1,10 +1,10 @@
-# Generated from kinds/r2_custom_domain.toml (sha256 d353838a64266c0c92b7002693d92bd1e1d3892470ace6776ffc9b501260d7a4) by kindgen, do not edit.
+# Generated from kinds/r2_custom_domain.toml (sha256 16b9e9a09688a7d1a042c7103147f4e2f9f653acaad218794abb68dd12a774ad) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/r2_custom_domain.toml (sha256 d353838a64266c0c92b7002693d92bd1e1d3892470ace6776ffc9b501260d7a4) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/r2_custom_domain.toml (sha256 16b9e9a09688a7d1a042c7103147f4e2f9f653acaad218794abb68dd12a774ad) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: r2customdomains.kflare.dev
 spec:
@@ -84,7 +84,7 @@ spec:
                 type: array
                 x-kubernetes-list-type: set
               domain:
-                description: The full hostname, such as `media.example.com`, or the name of the zone. It must have no A, AAAA or CNAME record.
+                description: "The full hostname, such as `media.example.com`, or the name of the zone. With `kflare.dev/adoption-policy: adopt-or-create`, it replaces an A, AAAA or CNAME record, which needs DNS: Edit."
                 maxLength: 253
                 pattern: "^[a-z0-9][a-z0-9_-]*(\\.[a-z0-9_-]+)+$"
                 type: string

@@ -1,10 +1,10 @@
-# Generated from kinds/worker_custom_domain.toml (sha256 fea6881cf63feb3951194c98ab6156587cd95a89974c9116b3f9651e1533f3fd) by kindgen, do not edit.
+# Generated from kinds/worker_custom_domain.toml (sha256 195d74547cc4a8fff7736a445edb0c7bf5560056d39c06ac08501c60f941a128) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/worker_custom_domain.toml (sha256 fea6881cf63feb3951194c98ab6156587cd95a89974c9116b3f9651e1533f3fd) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/worker_custom_domain.toml (sha256 195d74547cc4a8fff7736a445edb0c7bf5560056d39c06ac08501c60f941a128) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: workercustomdomains.kflare.dev
 spec:
@@ -58,7 +58,7 @@ spec:
             description: The desired state of the WorkerCustomDomain.
             properties:
               hostname:
-                description: The full hostname, such as `app.example.com`, or the name of the zone. It must have no A, AAAA or CNAME record.
+                description: "The full hostname, such as `app.example.com`, or the name of the zone. With `kflare.dev/adoption-policy: adopt-or-create`, it replaces an A, AAAA or CNAME record, which needs DNS: Edit."
                 maxLength: 253
                 pattern: "^[^\\s/:?#@*.]+\\.[^\\s/:?#@*]+$"
                 type: string

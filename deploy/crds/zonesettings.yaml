@@ -1,10 +1,10 @@
-# Generated from kinds/zone_settings.toml (sha256 e7bee12e0a59186bf01a14643ea08c14ef4bdc1cf108359d003d06e364e170a2) by kindgen, do not edit.
+# Generated from kinds/zone_settings.toml (sha256 170f2ca7efdb37aa14f2147bb9bf4cb87b2f8f7cbce364987b6399db7e166ba3) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/zone_settings.toml (sha256 e7bee12e0a59186bf01a14643ea08c14ef4bdc1cf108359d003d06e364e170a2) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/zone_settings.toml (sha256 170f2ca7efdb37aa14f2147bb9bf4cb87b2f8f7cbce364987b6399db7e166ba3) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: zonesettings.kflare.dev
 spec:
@@ -281,8 +281,14 @@ spec:
               earlyHints:
                 description: Sends 103 responses with cached `Link` headers.
                 type: boolean
+              ech:
+                description: Offers Encrypted Client Hello, which hides the hostname in the TLS handshake.
+                type: boolean
               emailObfuscation:
                 description: Hides email addresses in pages from bots.
+                type: boolean
+              fonts:
+                description: Serves Google Fonts from the site's own host.
                 type: boolean
               h2Prioritization:
                 description: Reorders HTTP/2 responses. Needs a paid plan.
@@ -420,7 +426,7 @@ spec:
                     type: object
                 type: object
               securityLevel:
-                description: How readily visitors are challenged. If this is set, kflare also reverts Under Attack mode from the dashboard.
+                description: Whether visitors are challenged. `low`, `medium` and `high` have had no effect since March 2025. If this is set, kflare also reverts Under Attack mode from the dashboard.
                 enum:
                 - "off"
                 - essentially_off
@@ -432,13 +438,22 @@ spec:
               sortQueryStringForCache:
                 description: Ignores the order of query parameters when caching. Needs an Enterprise plan.
                 type: boolean
+              speedBrain:
+                description: Lets browsers prefetch the pages that a visitor is likely to open.
+                type: boolean
               ssl:
-                description: How Cloudflare connects to the origin. `strict` uses TLS and verifies the certificate.
+                description: How Cloudflare connects to the origin. `strict` uses TLS and verifies the certificate. Writing it ends the automatic mode.
                 enum:
                 - "off"
                 - flexible
                 - full
                 - strict
+                type: string
+              sslAutomaticMode:
+                description: With `auto`, Cloudflare raises `ssl` by itself when the origin allows it.
+                enum:
+                - auto
+                - custom
                 type: string
               sslRecommender:
                 description: Asks Cloudflare for mails that recommend an SSL mode.
@@ -504,6 +519,8 @@ spec:
             - zoneRef
             type: object
             x-kubernetes-validations:
+            - message: "ssl: Cloudflare chooses it while sslAutomaticMode is auto; remove one of the two"
+              rule: "!has(self.ssl) || !has(self.sslAutomaticMode) || self.sslAutomaticMode != 'auto'"
             - message: "zeroRTT: it needs TLS 1.3; set tls13 to true, or zeroRTT to false"
               rule: "!has(self.zeroRTT) || !self.zeroRTT || !has(self.tls13) || self.tls13"
           status:

@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 3b18472ad4d8ebcfff4ec2fdaba1206303c076b21082d0f5868ad4bbbb08d6fa) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 351a81999768ae5b8e0ed947258188747c4b49c82fb5f9bd85101f04d6e12b31) by kindgen, do not edit.
 apiVersion: v1
 kind: Namespace
 metadata:

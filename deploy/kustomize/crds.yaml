@@ -5,7 +5,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/access_application.toml (sha256
-      43d0a357fae6e069d42aea6583deff7fcd20024862d26388d6b9fdba6fdd6385) by kindgen,
+      191d79b275628a613aa99148f8b4777d7ed4a8cc63559d0dcaa46ce230a59f57) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -199,11 +199,42 @@ spec:
                 minLength: 1
                 type: string
               destinations:
-                description: Further addresses, besides `domain`.
+                description: Further addresses, besides `domain`. Private ones are
+                  managed only while the list has one.
                 items:
                   properties:
+                    cidr:
+                      description: A private range of addresses, such as `10.1.2.3/32`.
+                      maxLength: 64
+                      minLength: 1
+                      type: string
+                    hostname:
+                      description: A private hostname.
+                      maxLength: 253
+                      minLength: 1
+                      type: string
+                    l4Protocol:
+                      description: Its protocol. By default, both.
+                      enum:
+                      - tcp
+                      - udp
+                      type: string
+                    portRange:
+                      description: Its port or ports, such as `5432` or `8000-8080`.
+                        By default, all.
+                      maxLength: 11
+                      minLength: 1
+                      type: string
+                    type:
+                      description: '`public`, which is the default, or `private` for
+                        an address that users reach through Cloudflare''s client and
+                        a tunnel.'
+                      enum:
+                      - public
+                      - private
+                      type: string
                     uri:
-                      description: A hostname with an optional path, like `domain`.
+                      description: A public hostname with an optional path, like `domain`.
                       maxLength: 1024
                       pattern: ^[A-Za-z0-9*_-]+([.][A-Za-z0-9*_-]+)+(/[^\s?#]*)?$
                       type: string
@@ -211,16 +242,24 @@ spec:
                       - message: 'uri: must be an ASCII hostname with an optional
                           path and no scheme or port, such as app.example.com/admin'
                         rule: self.matches("^[A-Za-z0-9*_-]+([.][A-Za-z0-9*_-]+)+(/[^\\s?#]*)?$")
-                  required:
-                  - uri
+                    vnetID:
+                      description: ID of its virtual network. By default, all.
+                      maxLength: 36
+                      minLength: 1
+                      type: string
                   type: object
-                maxItems: 49
+                  x-kubernetes-validations:
+                  - message: 'destinations: set uri, or else type: private with cidr
+                      or hostname'
+                    rule: 'has(self.type) && self.type == ''private'' ? !has(self.uri)
+                      && (has(self.cidr) || has(self.hostname)) : has(self.uri)'
+                maxItems: 50
                 type: array
                 x-kubernetes-list-type: atomic
               domain:
                 description: The main hostname, with an optional path. Both may contain
                   `*`, which covers one level of a hostname. Changing it keeps the
-                  application.
+                  application. Omit it if all destinations are private.
                 maxLength: 1024
                 pattern: ^[A-Za-z0-9*_-]+([.][A-Za-z0-9*_-]+)+(/[^\s?#]*)?$
                 type: string
@@ -242,7 +281,7 @@ spec:
                 type: string
               name:
                 description: Name in the dashboard and on the login page. Defaults
-                  to `domain`.
+                  to `domain`, and identifies an application without one.
                 maxLength: 1024
                 minLength: 1
                 type: string
@@ -254,14 +293,1196 @@ spec:
                 description: Limits the cookie to the application's path.
                 type: boolean
               policies:
-                description: The policies, in order of precedence. Without any, every
-                  request is denied.
+                description: The policies, in order of precedence. Each refers to
+                  a reusable one, or has the fields of an [AccessPolicy](access-policy.md)
+                  and belongs to this application alone. Without any, every request
+                  is denied.
                 items:
                   properties:
+                    approvalGroups:
+                      description: The people who approve.
+                      items:
+                        properties:
+                          approvalsNeeded:
+                            description: The number of approvals.
+                            format: int32
+                            maximum: 1000
+                            minimum: 0
+                            type: integer
+                          emailAddresses:
+                            description: Their email addresses.
+                            items:
+                              maxLength: 1024
+                              type: string
+                            maxItems: 100
+                            type: array
+                            x-kubernetes-list-type: set
+                          emailListUUID:
+                            description: ID of a list of their email addresses.
+                            maxLength: 36
+                            minLength: 1
+                            type: string
+                        required:
+                        - approvalsNeeded
+                        type: object
+                      maxItems: 100
+                      type: array
+                      x-kubernetes-list-type: atomic
+                    approvalRequired:
+                      description: Requires an approval for each session.
+                      type: boolean
+                    decision:
+                      description: '`allow` and `deny` apply after a login. `non_identity`
+                        admits without one, such as by service token. `bypass` turns
+                        Access off and issues no token, so a protected route still
+                        refuses the request.'
+                      enum:
+                      - allow
+                      - deny
+                      - non_identity
+                      - bypass
+                      type: string
+                    exclude:
+                      description: A user must match none of these rules, which have
+                        the form of `include`.
+                      items:
+                        maxProperties: 1
+                        minProperties: 1
+                        properties:
+                          anyValidServiceToken:
+                            description: Every service token of the account. Write
+                              `{}`.
+                            maxProperties: 0
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
+                          authContext:
+                            description: A Microsoft Entra ID authentication context.
+                            properties:
+                              acID:
+                                description: Its ACID, such as `c1`.
+                                maxLength: 1024
+                                minLength: 1
+                                type: string
+                              id:
+                                description: ID of the context.
+                                maxLength: 1024
+                                minLength: 1
+                                type: string
+                              identityProviderID:
+                                description: ID of the identity provider.
+                                maxLength: 36
+                                pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
+                                type: string
+                              identityProviderRef:
+                                description: The AccessIdentityProvider, instead of
+                                  `identityProviderID`.
+                                properties:
+                                  name:
+                                    description: Its name.
+                                    maxLength: 253
+                                    minLength: 1
+                                    type: string
+                                  namespace:
+                                    description: Its namespace, if it is another one.
+                                    maxLength: 63
+                                    minLength: 1
+                                    type: string
+                                required:
+                                - name
+                                type: object
+                            required:
+                            - acID
+                            - id
+                            type: object
+                            x-kubernetes-validations:
+                            - message: 'identityProviderRef: set exactly one of identityProviderRef
+                                and identityProviderID'
+                              rule: has(self.identityProviderRef) != has(self.identityProviderID)
+                          authMethod:
+                            description: A method of authentication.
+                            properties:
+                              authMethod:
+                                description: Its name in RFC 8176, such as `mfa`.
+                                maxLength: 1024
+                                minLength: 1
+                                type: string
+                            required:
+                            - authMethod
+                            type: object
+                          azureAD:
+                            description: A Microsoft Entra ID group.
+                            properties:
+                              id:
+                                description: ID of the group.
+                                maxLength: 1024
+                                minLength: 1
+                                type: string
+                              identityProviderID:
+                                description: ID of the identity provider.
+                                maxLength: 36
+                                pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
+                                type: string
+                              identityProviderRef:
+                                description: The AccessIdentityProvider, instead of
+                                  `identityProviderID`.
+                                properties:
+                                  name:
+                                    description: Its name.
+                                    maxLength: 253
+                                    minLength: 1
+                                    type: string
+                                  namespace:
+                                    description: Its namespace, if it is another one.
+                                    maxLength: 63
+                                    minLength: 1
+                                    type: string
+                                required:
+                                - name
+                                type: object
+                            required:
+                            - id
+                            type: object
+                            x-kubernetes-validations:
+                            - message: 'identityProviderRef: set exactly one of identityProviderRef
+                                and identityProviderID'
+                              rule: has(self.identityProviderRef) != has(self.identityProviderID)
+                          certificate:
+                            description: Every valid client certificate. Write `{}`.
+                            maxProperties: 0
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
+                          cloudflareAccountMember:
+                            description: The members of a Cloudflare account.
+                            properties:
+                              accountID:
+                                description: ID of the account.
+                                maxLength: 32
+                                minLength: 1
+                                type: string
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
+                          commonName:
+                            description: A client certificate.
+                            properties:
+                              commonName:
+                                description: Its common name.
+                                maxLength: 1024
+                                minLength: 1
+                                type: string
+                            required:
+                            - commonName
+                            type: object
+                          devicePosture:
+                            description: A device that passes a posture check.
+                            properties:
+                              accountID:
+                                description: ID of the account that owns it.
+                                maxLength: 32
+                                minLength: 1
+                                type: string
+                              integrationUID:
+                                description: ID of the check.
+                                maxLength: 36
+                                minLength: 1
+                                type: string
+                            required:
+                            - integrationUID
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
+                          email:
+                            description: One email address.
+                            properties:
+                              email:
+                                description: The address.
+                                maxLength: 1024
+                                minLength: 1
+                                type: string
+                            required:
+                            - email
+                            type: object
+                          emailDomain:
+                            description: Every email address of a domain.
+                            properties:
+                              domain:
+                                description: The domain, such as `example.com`.
+                                maxLength: 1024
+                                minLength: 1
+                                type: string
+                            required:
+                            - domain
+                            type: object
+                          emailList:
+                            description: The email addresses in a Zero Trust list.
+                            properties:
+                              id:
+                                description: ID of the list.
+                                maxLength: 36
+                                minLength: 1
+                                type: string
+                            required:
+                            - id
+                            type: object
+                          everyone:
+                            description: Everyone. Write `{}`.
+                            maxProperties: 0
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
+                          externalEvaluation:
+                            description: A decision of your own API.
+                            properties:
+                              evaluateURL:
+                                description: The endpoint that decides.
+                                maxLength: 1024
+                                minLength: 1
+                                type: string
+                              keysURL:
+                                description: The endpoint with the keys that sign
+                                  its responses.
+                                maxLength: 1024
+                                minLength: 1
+                                type: string
+                            required:
+                            - evaluateURL
+                            - keysURL
+                            type: object
+                          geo:
+                            description: A country.
+                            properties:
+                              countryCode:
+                                description: Its two-letter code, such as `DE`.
+                                maxLength: 2
+                                minLength: 1
+                                type: string
+                            required:
+                            - countryCode
+                            type: object
+                          githubOrganization:
+                            description: A GitHub organization, or one of its teams.
+                            properties:
+                              identityProviderID:
+                                description: ID of the identity provider.
+                                maxLength: 36
+                                pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
+                                type: string
+                              identityProviderRef:
+                                description: The AccessIdentityProvider, instead of
+                                  `identityProviderID`.
+                                properties:
+                                  name:
+                                    description: Its name.
+                                    maxLength: 253
+                                    minLength: 1
+                                    type: string
+                                  namespace:
+                                    description: Its namespace, if it is another one.
+                                    maxLength: 63
+                                    minLength: 1
+                                    type: string
+                                required:
+                                - name
+                                type: object
+                              name:
+                                description: Name of the organization.
+                                maxLength: 1024
+                                minLength: 1
+                                type: string
+                              team:
+                                description: Name of the team.
+                                maxLength: 1024
+                                minLength: 1
+                                type: string
+                            required:
+                            - name
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
+                            x-kubernetes-validations:
+                            - message: 'identityProviderRef: set exactly one of identityProviderRef
+                                and identityProviderID'
+                              rule: has(self.identityProviderRef) != has(self.identityProviderID)
+                          group:
+                            description: The members of an Access group.
+                            properties:
+                              groupRef:
+                                description: The AccessGroup, instead of `id`.
+                                properties:
+                                  name:
+                                    description: Its name.
+                                    maxLength: 253
+                                    minLength: 1
+                                    type: string
+                                  namespace:
+                                    description: Its namespace, if it is another one.
+                                    maxLength: 63
+                                    minLength: 1
+                                    type: string
+                                required:
+                                - name
+                                type: object
+                              id:
+                                description: ID of the group.
+                                maxLength: 36
+                                pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
+                                type: string
+                            type: object
+                            x-kubernetes-validations:
+                            - message: 'groupRef: set exactly one of groupRef and
+                                id'
+                              rule: has(self.groupRef) != has(self.id)
+                          gsuite:
+                            description: A Google Workspace group.
+                            properties:
+                              email:
+                                description: Email address of the group.
+                                maxLength: 1024
+                                minLength: 1
+                                type: string
+                              identityProviderID:
+                                description: ID of the identity provider.
+                                maxLength: 36
+                                pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
+                                type: string
+                              identityProviderRef:
+                                description: The AccessIdentityProvider, instead of
+                                  `identityProviderID`.
+                                properties:
+                                  name:
+                                    description: Its name.
+                                    maxLength: 253
+                                    minLength: 1
+                                    type: string
+                                  namespace:
+                                    description: Its namespace, if it is another one.
+                                    maxLength: 63
+                                    minLength: 1
+                                    type: string
+                                required:
+                                - name
+                                type: object
+                            required:
+                            - email
+                            type: object
+                            x-kubernetes-validations:
+                            - message: 'identityProviderRef: set exactly one of identityProviderRef
+                                and identityProviderID'
+                              rule: has(self.identityProviderRef) != has(self.identityProviderID)
+                          ip:
+                            description: A range of IP addresses.
+                            properties:
+                              ip:
+                                description: An address or a CIDR range.
+                                maxLength: 64
+                                minLength: 1
+                                type: string
+                            required:
+                            - ip
+                            type: object
+                          ipList:
+                            description: The IP addresses in a list.
+                            properties:
+                              id:
+                                description: ID of the list.
+                                maxLength: 36
+                                minLength: 1
+                                type: string
+                            required:
+                            - id
+                            type: object
+                          linkedAppToken:
+                            description: The OAuth tokens of another Access application.
+                            properties:
+                              appUID:
+                                description: ID of the application.
+                                maxLength: 36
+                                minLength: 1
+                                type: string
+                            required:
+                            - appUID
+                            type: object
+                          loginMethod:
+                            description: Everyone who logs in through an identity
+                              provider.
+                            properties:
+                              id:
+                                description: ID of the identity provider.
+                                maxLength: 36
+                                pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
+                                type: string
+                              identityProviderRef:
+                                description: The AccessIdentityProvider, instead of
+                                  `id`.
+                                properties:
+                                  name:
+                                    description: Its name.
+                                    maxLength: 253
+                                    minLength: 1
+                                    type: string
+                                  namespace:
+                                    description: Its namespace, if it is another one.
+                                    maxLength: 63
+                                    minLength: 1
+                                    type: string
+                                required:
+                                - name
+                                type: object
+                            type: object
+                            x-kubernetes-validations:
+                            - message: 'identityProviderRef: set exactly one of identityProviderRef
+                                and id'
+                              rule: has(self.identityProviderRef) != has(self.id)
+                          oidc:
+                            description: An OIDC claim.
+                            properties:
+                              claimName:
+                                description: Its name.
+                                maxLength: 1024
+                                minLength: 1
+                                type: string
+                              claimValue:
+                                description: Its value.
+                                maxLength: 1024
+                                minLength: 1
+                                type: string
+                              identityProviderID:
+                                description: ID of the identity provider.
+                                maxLength: 36
+                                pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
+                                type: string
+                              identityProviderRef:
+                                description: The AccessIdentityProvider, instead of
+                                  `identityProviderID`.
+                                properties:
+                                  name:
+                                    description: Its name.
+                                    maxLength: 253
+                                    minLength: 1
+                                    type: string
+                                  namespace:
+                                    description: Its namespace, if it is another one.
+                                    maxLength: 63
+                                    minLength: 1
+                                    type: string
+                                required:
+                                - name
+                                type: object
+                            required:
+                            - claimName
+                            - claimValue
+                            type: object
+                            x-kubernetes-validations:
+                            - message: 'identityProviderRef: set exactly one of identityProviderRef
+                                and identityProviderID'
+                              rule: has(self.identityProviderRef) != has(self.identityProviderID)
+                          okta:
+                            description: An Okta group.
+                            properties:
+                              identityProviderID:
+                                description: ID of the identity provider.
+                                maxLength: 36
+                                pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
+                                type: string
+                              identityProviderRef:
+                                description: The AccessIdentityProvider, instead of
+                                  `identityProviderID`.
+                                properties:
+                                  name:
+                                    description: Its name.
+                                    maxLength: 253
+                                    minLength: 1
+                                    type: string
+                                  namespace:
+                                    description: Its namespace, if it is another one.
+                                    maxLength: 63
+                                    minLength: 1
+                                    type: string
+                                required:
+                                - name
+                                type: object
+                              name:
+                                description: Name of the group.
+                                maxLength: 1024
+                                minLength: 1
+                                type: string
+                            required:
+                            - name
+                            type: object
+                            x-kubernetes-validations:
+                            - message: 'identityProviderRef: set exactly one of identityProviderRef
+                                and identityProviderID'
+                              rule: has(self.identityProviderRef) != has(self.identityProviderID)
+                          saml:
+                            description: A SAML attribute.
+                            properties:
+                              attributeName:
+                                description: Its name.
+                                maxLength: 1024
+                                minLength: 1
+                                type: string
+                              attributeValue:
+                                description: Its value.
+                                maxLength: 1024
+                                minLength: 1
+                                type: string
+                              identityProviderID:
+                                description: ID of the identity provider.
+                                maxLength: 36
+                                pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
+                                type: string
+                              identityProviderRef:
+                                description: The AccessIdentityProvider, instead of
+                                  `identityProviderID`.
+                                properties:
+                                  name:
+                                    description: Its name.
+                                    maxLength: 253
+                                    minLength: 1
+                                    type: string
+                                  namespace:
+                                    description: Its namespace, if it is another one.
+                                    maxLength: 63
+                                    minLength: 1
+                                    type: string
+                                required:
+                                - name
+                                type: object
+                            required:
+                            - attributeName
+                            - attributeValue
+                            type: object
+                            x-kubernetes-validations:
+                            - message: 'identityProviderRef: set exactly one of identityProviderRef
+                                and identityProviderID'
+                              rule: has(self.identityProviderRef) != has(self.identityProviderID)
+                          serviceToken:
+                            description: One service token. It needs the decision
+                              `non_identity`.
+                            properties:
+                              tokenID:
+                                description: ID of the token, which is not its client
+                                  ID.
+                                maxLength: 36
+                                pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
+                                type: string
+                              tokenRef:
+                                description: The AccessServiceToken, instead of `tokenID`.
+                                properties:
+                                  name:
+                                    description: Its name.
+                                    maxLength: 253
+                                    minLength: 1
+                                    type: string
+                                  namespace:
+                                    description: Its namespace, if it is another one.
+                                    maxLength: 63
+                                    minLength: 1
+                                    type: string
+                                required:
+                                - name
+                                type: object
+                            type: object
+                            x-kubernetes-validations:
+                            - message: 'tokenRef: set exactly one of tokenRef and
+                                tokenID'
+                              rule: has(self.tokenRef) != has(self.tokenID)
+                          userRiskScore:
+                            description: A user with one of some risk scores.
+                            properties:
+                              userRiskScore:
+                                description: The scores.
+                                items:
+                                  enum:
+                                  - low
+                                  - medium
+                                  - high
+                                  - unscored
+                                  type: string
+                                maxItems: 4
+                                minItems: 1
+                                type: array
+                                x-kubernetes-list-type: set
+                            required:
+                            - userRiskScore
+                            type: object
+                        type: object
+                      maxItems: 1000
+                      type: array
+                      x-kubernetes-list-type: atomic
                     id:
                       description: ID of the policy.
                       maxLength: 36
                       pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
+                      type: string
+                    include:
+                      description: A user must match at least one of these rules.
+                        Each rule has exactly one field.
+                      items:
+                        maxProperties: 1
+                        minProperties: 1
+                        properties:
+                          anyValidServiceToken:
+                            description: Every service token of the account. Write
+                              `{}`.
+                            maxProperties: 0
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
+                          authContext:
+                            description: A Microsoft Entra ID authentication context.
+                            properties:
+                              acID:
+                                description: Its ACID, such as `c1`.
+                                maxLength: 1024
+                                minLength: 1
+                                type: string
+                              id:
+                                description: ID of the context.
+                                maxLength: 1024
+                                minLength: 1
+                                type: string
+                              identityProviderID:
+                                description: ID of the identity provider.
+                                maxLength: 36
+                                pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
+                                type: string
+                              identityProviderRef:
+                                description: The AccessIdentityProvider, instead of
+                                  `identityProviderID`.
+                                properties:
+                                  name:
+                                    description: Its name.
+                                    maxLength: 253
+                                    minLength: 1
+                                    type: string
+                                  namespace:
+                                    description: Its namespace, if it is another one.
+                                    maxLength: 63
+                                    minLength: 1
+                                    type: string
+                                required:
+                                - name
+                                type: object
+                            required:
+                            - acID
+                            - id
+                            type: object
+                            x-kubernetes-validations:
+                            - message: 'identityProviderRef: set exactly one of identityProviderRef
+                                and identityProviderID'
+                              rule: has(self.identityProviderRef) != has(self.identityProviderID)
+                          authMethod:
+                            description: A method of authentication.
+                            properties:
+                              authMethod:
+                                description: Its name in RFC 8176, such as `mfa`.
+                                maxLength: 1024
+                                minLength: 1
+                                type: string
+                            required:
+                            - authMethod
+                            type: object
+                          azureAD:
+                            description: A Microsoft Entra ID group.
+                            properties:
+                              id:
+                                description: ID of the group.
+                                maxLength: 1024
+                                minLength: 1
+                                type: string
+                              identityProviderID:
+                                description: ID of the identity provider.
+                                maxLength: 36
+                                pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
+                                type: string
+                              identityProviderRef:
+                                description: The AccessIdentityProvider, instead of
+                                  `identityProviderID`.
+                                properties:
+                                  name:
+                                    description: Its name.
+                                    maxLength: 253
+                                    minLength: 1
+                                    type: string
+                                  namespace:
+                                    description: Its namespace, if it is another one.
+                                    maxLength: 63
+                                    minLength: 1
+                                    type: string
+                                required:
+                                - name
+                                type: object
+                            required:
+                            - id
+                            type: object
+                            x-kubernetes-validations:
+                            - message: 'identityProviderRef: set exactly one of identityProviderRef
+                                and identityProviderID'
+                              rule: has(self.identityProviderRef) != has(self.identityProviderID)
+                          certificate:
+                            description: Every valid client certificate. Write `{}`.
+                            maxProperties: 0
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
+                          cloudflareAccountMember:
+                            description: The members of a Cloudflare account.
+                            properties:
+                              accountID:
+                                description: ID of the account.
+                                maxLength: 32
+                                minLength: 1
+                                type: string
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
+                          commonName:
+                            description: A client certificate.
+                            properties:
+                              commonName:
+                                description: Its common name.
+                                maxLength: 1024
+                                minLength: 1
+                                type: string
+                            required:
+                            - commonName
+                            type: object
+                          devicePosture:
+                            description: A device that passes a posture check.
+                            properties:
+                              accountID:
+                                description: ID of the account that owns it.
+                                maxLength: 32
+                                minLength: 1
+                                type: string
+                              integrationUID:
+                                description: ID of the check.
+                                maxLength: 36
+                                minLength: 1
+                                type: string
+                            required:
+                            - integrationUID
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
+                          email:
+                            description: One email address.
+                            properties:
+                              email:
+                                description: The address.
+                                maxLength: 1024
+                                minLength: 1
+                                type: string
+                            required:
+                            - email
+                            type: object
+                          emailDomain:
+                            description: Every email address of a domain.
+                            properties:
+                              domain:
+                                description: The domain, such as `example.com`.
+                                maxLength: 1024
+                                minLength: 1
+                                type: string
+                            required:
+                            - domain
+                            type: object
+                          emailList:
+                            description: The email addresses in a Zero Trust list.
+                            properties:
+                              id:
+                                description: ID of the list.
+                                maxLength: 36
+                                minLength: 1
+                                type: string
+                            required:
+                            - id
+                            type: object
+                          everyone:
+                            description: Everyone. Write `{}`.
+                            maxProperties: 0
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
+                          externalEvaluation:
+                            description: A decision of your own API.
+                            properties:
+                              evaluateURL:
+                                description: The endpoint that decides.
+                                maxLength: 1024
+                                minLength: 1
+                                type: string
+                              keysURL:
+                                description: The endpoint with the keys that sign
+                                  its responses.
+                                maxLength: 1024
+                                minLength: 1
+                                type: string
+                            required:
+                            - evaluateURL
+                            - keysURL
+                            type: object
+                          geo:
+                            description: A country.
+                            properties:
+                              countryCode:
+                                description: Its two-letter code, such as `DE`.
+                                maxLength: 2
+                                minLength: 1
+                                type: string
+                            required:
+                            - countryCode
+                            type: object
+                          githubOrganization:
+                            description: A GitHub organization, or one of its teams.
+                            properties:
+                              identityProviderID:
+                                description: ID of the identity provider.
+                                maxLength: 36
+                                pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
+                                type: string
+                              identityProviderRef:
+                                description: The AccessIdentityProvider, instead of
+                                  `identityProviderID`.
+                                properties:
+                                  name:
+                                    description: Its name.
+                                    maxLength: 253
+                                    minLength: 1
+                                    type: string
+                                  namespace:
+                                    description: Its namespace, if it is another one.
+                                    maxLength: 63
+                                    minLength: 1
+                                    type: string
+                                required:
+                                - name
+                                type: object
+                              name:
+                                description: Name of the organization.
+                                maxLength: 1024
+                                minLength: 1
+                                type: string
+                              team:
+                                description: Name of the team.
+                                maxLength: 1024
+                                minLength: 1
+                                type: string
+                            required:
+                            - name
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
+                            x-kubernetes-validations:
+                            - message: 'identityProviderRef: set exactly one of identityProviderRef
+                                and identityProviderID'
+                              rule: has(self.identityProviderRef) != has(self.identityProviderID)
+                          group:
+                            description: The members of an Access group.
+                            properties:
+                              groupRef:
+                                description: The AccessGroup, instead of `id`.
+                                properties:
+                                  name:
+                                    description: Its name.
+                                    maxLength: 253
+                                    minLength: 1
+                                    type: string
+                                  namespace:
+                                    description: Its namespace, if it is another one.
+                                    maxLength: 63
+                                    minLength: 1
+                                    type: string
+                                required:
+                                - name
+                                type: object
+                              id:
+                                description: ID of the group.
+                                maxLength: 36
+                                pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
+                                type: string
+                            type: object
+                            x-kubernetes-validations:
+                            - message: 'groupRef: set exactly one of groupRef and
+                                id'
+                              rule: has(self.groupRef) != has(self.id)
+                          gsuite:
+                            description: A Google Workspace group.
+                            properties:
+                              email:
+                                description: Email address of the group.
+                                maxLength: 1024
+                                minLength: 1
+                                type: string
+                              identityProviderID:
+                                description: ID of the identity provider.
+                                maxLength: 36
+                                pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
+                                type: string
+                              identityProviderRef:
+                                description: The AccessIdentityProvider, instead of
+                                  `identityProviderID`.
+                                properties:
+                                  name:
+                                    description: Its name.
+                                    maxLength: 253
+                                    minLength: 1
+                                    type: string
+                                  namespace:
+                                    description: Its namespace, if it is another one.
+                                    maxLength: 63
+                                    minLength: 1
+                                    type: string
+                                required:
+                                - name
+                                type: object
+                            required:
+                            - email
+                            type: object
+                            x-kubernetes-validations:
+                            - message: 'identityProviderRef: set exactly one of identityProviderRef
+                                and identityProviderID'
+                              rule: has(self.identityProviderRef) != has(self.identityProviderID)
+                          ip:
+                            description: A range of IP addresses.
+                            properties:
+                              ip:
+                                description: An address or a CIDR range.
+                                maxLength: 64
+                                minLength: 1
+                                type: string
+                            required:
+                            - ip
+                            type: object
+                          ipList:
+                            description: The IP addresses in a list.
+                            properties:
+                              id:
+                                description: ID of the list.
+                                maxLength: 36
+                                minLength: 1
+                                type: string
+                            required:
+                            - id
+                            type: object
+                          linkedAppToken:
+                            description: The OAuth tokens of another Access application.
+                            properties:
+                              appUID:
+                                description: ID of the application.
+                                maxLength: 36
+                                minLength: 1
+                                type: string
+                            required:
+                            - appUID
+                            type: object
+                          loginMethod:
+                            description: Everyone who logs in through an identity
+                              provider.
+                            properties:
+                              id:
+                                description: ID of the identity provider.
+                                maxLength: 36
+                                pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
+                                type: string
+                              identityProviderRef:
+                                description: The AccessIdentityProvider, instead of
+                                  `id`.
+                                properties:
+                                  name:
+                                    description: Its name.
+                                    maxLength: 253
+                                    minLength: 1
+                                    type: string
+                                  namespace:
+                                    description: Its namespace, if it is another one.
+                                    maxLength: 63
+                                    minLength: 1
+                                    type: string
+                                required:
+                                - name
+                                type: object
+                            type: object
+                            x-kubernetes-validations:
+                            - message: 'identityProviderRef: set exactly one of identityProviderRef
+                                and id'
+                              rule: has(self.identityProviderRef) != has(self.id)
+                          oidc:
+                            description: An OIDC claim.
+                            properties:
+                              claimName:
+                                description: Its name.
+                                maxLength: 1024
+                                minLength: 1
+                                type: string
+                              claimValue:
+                                description: Its value.
+                                maxLength: 1024
+                                minLength: 1
+                                type: string
+                              identityProviderID:
+                                description: ID of the identity provider.
+                                maxLength: 36
+                                pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
+                                type: string
+                              identityProviderRef:
+                                description: The AccessIdentityProvider, instead of
+                                  `identityProviderID`.
+                                properties:
+                                  name:
+                                    description: Its name.
+                                    maxLength: 253
+                                    minLength: 1
+                                    type: string
+                                  namespace:
+                                    description: Its namespace, if it is another one.
+                                    maxLength: 63
+                                    minLength: 1
+                                    type: string
+                                required:
+                                - name
+                                type: object
+                            required:
+                            - claimName
+                            - claimValue
+                            type: object
+                            x-kubernetes-validations:
+                            - message: 'identityProviderRef: set exactly one of identityProviderRef
+                                and identityProviderID'
+                              rule: has(self.identityProviderRef) != has(self.identityProviderID)
+                          okta:
+                            description: An Okta group.
+                            properties:
+                              identityProviderID:
+                                description: ID of the identity provider.
+                                maxLength: 36
+                                pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
+                                type: string
+                              identityProviderRef:
+                                description: The AccessIdentityProvider, instead of
+                                  `identityProviderID`.
+                                properties:
+                                  name:
+                                    description: Its name.
+                                    maxLength: 253
+                                    minLength: 1
+                                    type: string
+                                  namespace:
+                                    description: Its namespace, if it is another one.
+                                    maxLength: 63
+                                    minLength: 1
+                                    type: string
+                                required:
+                                - name
+                                type: object
+                              name:
+                                description: Name of the group.
+                                maxLength: 1024
+                                minLength: 1
+                                type: string
+                            required:
+                            - name
+                            type: object
+                            x-kubernetes-validations:
+                            - message: 'identityProviderRef: set exactly one of identityProviderRef
+                                and identityProviderID'
+                              rule: has(self.identityProviderRef) != has(self.identityProviderID)
+                          saml:
+                            description: A SAML attribute.
+                            properties:
+                              attributeName:
+                                description: Its name.
+                                maxLength: 1024
+                                minLength: 1
+                                type: string
+                              attributeValue:
+                                description: Its value.
+                                maxLength: 1024
+                                minLength: 1
+                                type: string
+                              identityProviderID:
+                                description: ID of the identity provider.
+                                maxLength: 36
+                                pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
+                                type: string
+                              identityProviderRef:
+                                description: The AccessIdentityProvider, instead of
+                                  `identityProviderID`.
+                                properties:
+                                  name:
+                                    description: Its name.
+                                    maxLength: 253
+                                    minLength: 1
+                                    type: string
+                                  namespace:
+                                    description: Its namespace, if it is another one.
+                                    maxLength: 63
+                                    minLength: 1
+                                    type: string
+                                required:
+                                - name
+                                type: object
+                            required:
+                            - attributeName
+                            - attributeValue
+                            type: object
+                            x-kubernetes-validations:
+                            - message: 'identityProviderRef: set exactly one of identityProviderRef
+                                and identityProviderID'
+                              rule: has(self.identityProviderRef) != has(self.identityProviderID)
+                          serviceToken:
+                            description: One service token. It needs the decision
+                              `non_identity`.
+                            properties:
+                              tokenID:
+                                description: ID of the token, which is not its client
+                                  ID.
+                                maxLength: 36
+                                pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
+                                type: string
+                              tokenRef:
+                                description: The AccessServiceToken, instead of `tokenID`.
+                                properties:
+                                  name:
+                                    description: Its name.
+                                    maxLength: 253
+                                    minLength: 1
+                                    type: string
+                                  namespace:
+                                    description: Its namespace, if it is another one.
+                                    maxLength: 63
+                                    minLength: 1
+                                    type: string
+                                required:
+                                - name
+                                type: object
+                            type: object
+                            x-kubernetes-validations:
+                            - message: 'tokenRef: set exactly one of tokenRef and
+                                tokenID'
+                              rule: has(self.tokenRef) != has(self.tokenID)
+                          userRiskScore:
+                            description: A user with one of some risk scores.
+                            properties:
+                              userRiskScore:
+                                description: The scores.
+                                items:
+                                  enum:
+                                  - low
+                                  - medium
+                                  - high
+                                  - unscored
+                                  type: string
+                                maxItems: 4
+                                minItems: 1
+                                type: array
+                                x-kubernetes-list-type: set
+                            required:
+                            - userRiskScore
+                            type: object
+                        type: object
+                      maxItems: 1000
+                      minItems: 1
+                      type: array
+                      x-kubernetes-list-type: atomic
+                    isolationRequired:
+                      description: Serves the application in an isolated browser.
+                      type: boolean
+                    name:
+                      description: Name in Cloudflare. Changing it renames the object.
+                      maxLength: 255
+                      minLength: 1
                       type: string
                     policyRef:
                       description: The AccessPolicy, instead of `id`.
@@ -279,10 +1500,596 @@ spec:
                       required:
                       - name
                       type: object
+                    purposeJustificationPrompt:
+                      description: The text of that question.
+                      maxLength: 2048
+                      minLength: 1
+                      type: string
+                    purposeJustificationRequired:
+                      description: Asks users why they need access.
+                      type: boolean
+                    require:
+                      description: A user must also match all of these rules, which
+                        have the form of `include`.
+                      items:
+                        maxProperties: 1
+                        minProperties: 1
+                        properties:
+                          anyValidServiceToken:
+                            description: Every service token of the account. Write
+                              `{}`.
+                            maxProperties: 0
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
+                          authContext:
+                            description: A Microsoft Entra ID authentication context.
+                            properties:
+                              acID:
+                                description: Its ACID, such as `c1`.
+                                maxLength: 1024
+                                minLength: 1
+                                type: string
+                              id:
+                                description: ID of the context.
+                                maxLength: 1024
+                                minLength: 1
+                                type: string
+                              identityProviderID:
+                                description: ID of the identity provider.
+                                maxLength: 36
+                                pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
+                                type: string
+                              identityProviderRef:
+                                description: The AccessIdentityProvider, instead of
+                                  `identityProviderID`.
+                                properties:
+                                  name:
+                                    description: Its name.
+                                    maxLength: 253
+                                    minLength: 1
+                                    type: string
+                                  namespace:
+                                    description: Its namespace, if it is another one.
+                                    maxLength: 63
+                                    minLength: 1
+                                    type: string
+                                required:
+                                - name
+                                type: object
+                            required:
+                            - acID
+                            - id
+                            type: object
+                            x-kubernetes-validations:
+                            - message: 'identityProviderRef: set exactly one of identityProviderRef
+                                and identityProviderID'
+                              rule: has(self.identityProviderRef) != has(self.identityProviderID)
+                          authMethod:
+                            description: A method of authentication.
+                            properties:
+                              authMethod:
+                                description: Its name in RFC 8176, such as `mfa`.
+                                maxLength: 1024
+                                minLength: 1
+                                type: string
+                            required:
+                            - authMethod
+                            type: object
+                          azureAD:
+                            description: A Microsoft Entra ID group.
+                            properties:
+                              id:
+                                description: ID of the group.
+                                maxLength: 1024
+                                minLength: 1
+                                type: string
+                              identityProviderID:
+                                description: ID of the identity provider.
+                                maxLength: 36
+                                pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
+                                type: string
+                              identityProviderRef:
+                                description: The AccessIdentityProvider, instead of
+                                  `identityProviderID`.
+                                properties:
+                                  name:
+                                    description: Its name.
+                                    maxLength: 253
+                                    minLength: 1
+                                    type: string
+                                  namespace:
+                                    description: Its namespace, if it is another one.
+                                    maxLength: 63
+                                    minLength: 1
+                                    type: string
+                                required:
+                                - name
+                                type: object
+                            required:
+                            - id
+                            type: object
+                            x-kubernetes-validations:
+                            - message: 'identityProviderRef: set exactly one of identityProviderRef
+                                and identityProviderID'
+                              rule: has(self.identityProviderRef) != has(self.identityProviderID)
+                          certificate:
+                            description: Every valid client certificate. Write `{}`.
+                            maxProperties: 0
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
+                          cloudflareAccountMember:
+                            description: The members of a Cloudflare account.
+                            properties:
+                              accountID:
+                                description: ID of the account.
+                                maxLength: 32
+                                minLength: 1
+                                type: string
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
+                          commonName:
+                            description: A client certificate.
+                            properties:
+                              commonName:
+                                description: Its common name.
+                                maxLength: 1024
+                                minLength: 1
+                                type: string
+                            required:
+                            - commonName
+                            type: object
+                          devicePosture:
+                            description: A device that passes a posture check.
+                            properties:
+                              accountID:
+                                description: ID of the account that owns it.
+                                maxLength: 32
+                                minLength: 1
+                                type: string
+                              integrationUID:
+                                description: ID of the check.
+                                maxLength: 36
+                                minLength: 1
+                                type: string
+                            required:
+                            - integrationUID
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
+                          email:
+                            description: One email address.
+                            properties:
+                              email:
+                                description: The address.
+                                maxLength: 1024
+                                minLength: 1
+                                type: string
+                            required:
+                            - email
+                            type: object
+                          emailDomain:
+                            description: Every email address of a domain.
+                            properties:
+                              domain:
+                                description: The domain, such as `example.com`.
+                                maxLength: 1024
+                                minLength: 1
+                                type: string
+                            required:
+                            - domain
+                            type: object
+                          emailList:
+                            description: The email addresses in a Zero Trust list.
+                            properties:
+                              id:
+                                description: ID of the list.
+                                maxLength: 36
+                                minLength: 1
+                                type: string
+                            required:
+                            - id
+                            type: object
+                          everyone:
+                            description: Everyone. Write `{}`.
+                            maxProperties: 0
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
+                          externalEvaluation:
+                            description: A decision of your own API.
+                            properties:
+                              evaluateURL:
+                                description: The endpoint that decides.
+                                maxLength: 1024
+                                minLength: 1
+                                type: string
+                              keysURL:
+                                description: The endpoint with the keys that sign
+                                  its responses.
+                                maxLength: 1024
+                                minLength: 1
+                                type: string
+                            required:
+                            - evaluateURL
+                            - keysURL
+                            type: object
+                          geo:
+                            description: A country.
+                            properties:
+                              countryCode:
+                                description: Its two-letter code, such as `DE`.
+                                maxLength: 2
+                                minLength: 1
+                                type: string
+                            required:
+                            - countryCode
+                            type: object
+                          githubOrganization:
+                            description: A GitHub organization, or one of its teams.
+                            properties:
+                              identityProviderID:
+                                description: ID of the identity provider.
+                                maxLength: 36
+                                pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
+                                type: string
+                              identityProviderRef:
+                                description: The AccessIdentityProvider, instead of
+                                  `identityProviderID`.
+                                properties:
+                                  name:
+                                    description: Its name.
+                                    maxLength: 253
+                                    minLength: 1
+                                    type: string
+                                  namespace:
+                                    description: Its namespace, if it is another one.
+                                    maxLength: 63
+                                    minLength: 1
+                                    type: string
+                                required:
+                                - name
+                                type: object
+                              name:
+                                description: Name of the organization.
+                                maxLength: 1024
+                                minLength: 1
+                                type: string
+                              team:
+                                description: Name of the team.
+                                maxLength: 1024
+                                minLength: 1
+                                type: string
+                            required:
+                            - name
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
+                            x-kubernetes-validations:
+                            - message: 'identityProviderRef: set exactly one of identityProviderRef
+                                and identityProviderID'
+                              rule: has(self.identityProviderRef) != has(self.identityProviderID)
+                          group:
+                            description: The members of an Access group.
+                            properties:
+                              groupRef:
+                                description: The AccessGroup, instead of `id`.
+                                properties:
+                                  name:
+                                    description: Its name.
+                                    maxLength: 253
+                                    minLength: 1
+                                    type: string
+                                  namespace:
+                                    description: Its namespace, if it is another one.
+                                    maxLength: 63
+                                    minLength: 1
+                                    type: string
+                                required:
+                                - name
+                                type: object
+                              id:
+                                description: ID of the group.
+                                maxLength: 36
+                                pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
+                                type: string
+                            type: object
+                            x-kubernetes-validations:
+                            - message: 'groupRef: set exactly one of groupRef and
+                                id'
+                              rule: has(self.groupRef) != has(self.id)
+                          gsuite:
+                            description: A Google Workspace group.
+                            properties:
+                              email:
+                                description: Email address of the group.
+                                maxLength: 1024
+                                minLength: 1
+                                type: string
+                              identityProviderID:
+                                description: ID of the identity provider.
+                                maxLength: 36
+                                pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
+                                type: string
+                              identityProviderRef:
+                                description: The AccessIdentityProvider, instead of
+                                  `identityProviderID`.
+                                properties:
+                                  name:
+                                    description: Its name.
+                                    maxLength: 253
+                                    minLength: 1
+                                    type: string
+                                  namespace:
+                                    description: Its namespace, if it is another one.
+                                    maxLength: 63
+                                    minLength: 1
+                                    type: string
+                                required:
+                                - name
+                                type: object
+                            required:
+                            - email
+                            type: object
+                            x-kubernetes-validations:
+                            - message: 'identityProviderRef: set exactly one of identityProviderRef
+                                and identityProviderID'
+                              rule: has(self.identityProviderRef) != has(self.identityProviderID)
+                          ip:
+                            description: A range of IP addresses.
+                            properties:
+                              ip:
+                                description: An address or a CIDR range.
+                                maxLength: 64
+                                minLength: 1
+                                type: string
+                            required:
+                            - ip
+                            type: object
+                          ipList:
+                            description: The IP addresses in a list.
+                            properties:
+                              id:
+                                description: ID of the list.
+                                maxLength: 36
+                                minLength: 1
+                                type: string
+                            required:
+                            - id
+                            type: object
+                          linkedAppToken:
+                            description: The OAuth tokens of another Access application.
+                            properties:
+                              appUID:
+                                description: ID of the application.
+                                maxLength: 36
+                                minLength: 1
+                                type: string
+                            required:
+                            - appUID
+                            type: object
+                          loginMethod:
+                            description: Everyone who logs in through an identity
+                              provider.
+                            properties:
+                              id:
+                                description: ID of the identity provider.
+                                maxLength: 36
+                                pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
+                                type: string
+                              identityProviderRef:
+                                description: The AccessIdentityProvider, instead of
+                                  `id`.
+                                properties:
+                                  name:
+                                    description: Its name.
+                                    maxLength: 253
+                                    minLength: 1
+                                    type: string
+                                  namespace:
+                                    description: Its namespace, if it is another one.
+                                    maxLength: 63
+                                    minLength: 1
+                                    type: string
+                                required:
+                                - name
+                                type: object
+                            type: object
+                            x-kubernetes-validations:
+                            - message: 'identityProviderRef: set exactly one of identityProviderRef
+                                and id'
+                              rule: has(self.identityProviderRef) != has(self.id)
+                          oidc:
+                            description: An OIDC claim.
+                            properties:
+                              claimName:
+                                description: Its name.
+                                maxLength: 1024
+                                minLength: 1
+                                type: string
+                              claimValue:
+                                description: Its value.
+                                maxLength: 1024
+                                minLength: 1
+                                type: string
+                              identityProviderID:
+                                description: ID of the identity provider.
+                                maxLength: 36
+                                pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
+                                type: string
+                              identityProviderRef:
+                                description: The AccessIdentityProvider, instead of
+                                  `identityProviderID`.
+                                properties:
+                                  name:
+                                    description: Its name.
+                                    maxLength: 253
+                                    minLength: 1
+                                    type: string
+                                  namespace:
+                                    description: Its namespace, if it is another one.
+                                    maxLength: 63
+                                    minLength: 1
+                                    type: string
+                                required:
+                                - name
+                                type: object
+                            required:
+                            - claimName
+                            - claimValue
+                            type: object
+                            x-kubernetes-validations:
+                            - message: 'identityProviderRef: set exactly one of identityProviderRef
+                                and identityProviderID'
+                              rule: has(self.identityProviderRef) != has(self.identityProviderID)
+                          okta:
+                            description: An Okta group.
+                            properties:
+                              identityProviderID:
+                                description: ID of the identity provider.
+                                maxLength: 36
+                                pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
+                                type: string
+                              identityProviderRef:
+                                description: The AccessIdentityProvider, instead of
+                                  `identityProviderID`.
+                                properties:
+                                  name:
+                                    description: Its name.
+                                    maxLength: 253
+                                    minLength: 1
+                                    type: string
+                                  namespace:
+                                    description: Its namespace, if it is another one.
+                                    maxLength: 63
+                                    minLength: 1
+                                    type: string
+                                required:
+                                - name
+                                type: object
+                              name:
+                                description: Name of the group.
+                                maxLength: 1024
+                                minLength: 1
+                                type: string
+                            required:
+                            - name
+                            type: object
+                            x-kubernetes-validations:
+                            - message: 'identityProviderRef: set exactly one of identityProviderRef
+                                and identityProviderID'
+                              rule: has(self.identityProviderRef) != has(self.identityProviderID)
+                          saml:
+                            description: A SAML attribute.
+                            properties:
+                              attributeName:
+                                description: Its name.
+                                maxLength: 1024
+                                minLength: 1
+                                type: string
+                              attributeValue:
+                                description: Its value.
+                                maxLength: 1024
+                                minLength: 1
+                                type: string
+                              identityProviderID:
+                                description: ID of the identity provider.
+                                maxLength: 36
+                                pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
+                                type: string
+                              identityProviderRef:
+                                description: The AccessIdentityProvider, instead of
+                                  `identityProviderID`.
+                                properties:
+                                  name:
+                                    description: Its name.
+                                    maxLength: 253
+                                    minLength: 1
+                                    type: string
+                                  namespace:
+                                    description: Its namespace, if it is another one.
+                                    maxLength: 63
+                                    minLength: 1
+                                    type: string
+                                required:
+                                - name
+                                type: object
+                            required:
+                            - attributeName
+                            - attributeValue
+                            type: object
+                            x-kubernetes-validations:
+                            - message: 'identityProviderRef: set exactly one of identityProviderRef
+                                and identityProviderID'
+                              rule: has(self.identityProviderRef) != has(self.identityProviderID)
+                          serviceToken:
+                            description: One service token. It needs the decision
+                              `non_identity`.
+                            properties:
+                              tokenID:
+                                description: ID of the token, which is not its client
+                                  ID.
+                                maxLength: 36
+                                pattern: ^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$
+                                type: string
+                              tokenRef:
+                                description: The AccessServiceToken, instead of `tokenID`.
+                                properties:
+                                  name:
+                                    description: Its name.
+                                    maxLength: 253
+                                    minLength: 1
+                                    type: string
+                                  namespace:
+                                    description: Its namespace, if it is another one.
+                                    maxLength: 63
+                                    minLength: 1
+                                    type: string
+                                required:
+                                - name
+                                type: object
+                            type: object
+                            x-kubernetes-validations:
+                            - message: 'tokenRef: set exactly one of tokenRef and
+                                tokenID'
+                              rule: has(self.tokenRef) != has(self.tokenID)
+                          userRiskScore:
+                            description: A user with one of some risk scores.
+                            properties:
+                              userRiskScore:
+                                description: The scores.
+                                items:
+                                  enum:
+                                  - low
+                                  - medium
+                                  - high
+                                  - unscored
+                                  type: string
+                                maxItems: 4
+                                minItems: 1
+                                type: array
+                                x-kubernetes-list-type: set
+                            required:
+                            - userRiskScore
+                            type: object
+                        type: object
+                      maxItems: 1000
+                      type: array
+                      x-kubernetes-list-type: atomic
+                    sessionDuration:
+                      description: How long a login through this policy lasts. It
+                        takes precedence over the application's duration. An empty
+                        one follows the application, as a new policy does.
+                      maxLength: 32
+                      pattern: ^(0|([0-9]+([.][0-9]+)?(ns|us|µs|ms|s|m|h))*)$
+                      type: string
+                      x-kubernetes-validations:
+                      - message: 'sessionDuration: must be a duration such as 30m
+                          or 24h'
+                        rule: self.matches("^(0|([0-9]+([.][0-9]+)?(ns|us|µs|ms|s|m|h))*)$")
                   type: object
+                  x-kubernetes-preserve-unknown-fields: true
                   x-kubernetes-validations:
-                  - message: 'policyRef: set exactly one of policyRef and id'
-                    rule: has(self.policyRef) != has(self.id)
+                  - message: 'policyRef: set exactly one of policyRef and id, or else
+                      name, decision and include'
+                    rule: has(self.policyRef) != has(self.id) || !has(self.id) &&
+                      has(self.decision) && has(self.name) && has(self.include)
                 maxItems: 100
                 type: array
                 x-kubernetes-list-type: atomic
@@ -304,7 +2111,8 @@ spec:
                   denies.
                 type: boolean
               sessionDuration:
-                description: How long a login lasts. The default is `24h`.
+                description: How long a login lasts, unless its policy has its own
+                  duration. The default is `24h`.
                 maxLength: 32
                 pattern: ^(0|([0-9]+([.][0-9]+)?(ns|us|µs|ms|s|m|h))+)$
                 type: string
@@ -314,11 +2122,53 @@ spec:
               skipInterstitial:
                 description: Skips the confirmation page of a login through cloudflared.
                 type: boolean
+              zoneRef:
+                description: Manages the application below this Zone instead of the
+                  account, like `zone_id` in Terraform. Most applications need none.
+                properties:
+                  name:
+                    description: Name of the Zone.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'name: is immutable; delete and recreate the resource
+                        to change it. That deletes its object in Cloudflare, which
+                        removes the login from its hostnames, so that only an origin
+                        that checks tokens stays closed. To keep the object, first
+                        set the annotation kflare.dev/deletion-policy: retain'
+                      rule: self == oldSelf
+                  namespace:
+                    description: Its namespace, if it is another one.
+                    maxLength: 63
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'namespace: is immutable; delete and recreate the resource
+                        to change it. That deletes its object in Cloudflare, which
+                        removes the login from its hostnames, so that only an origin
+                        that checks tokens stays closed. To keep the object, first
+                        set the annotation kflare.dev/deletion-policy: retain'
+                      rule: self == oldSelf
+                required:
+                - name
+                type: object
+                x-kubernetes-validations:
+                - message: 'namespace: is immutable; delete and recreate the resource
+                    to add or remove it. That deletes its object in Cloudflare, which
+                    removes the login from its hostnames, so that only an origin that
+                    checks tokens stays closed. To keep the object, first set the
+                    annotation kflare.dev/deletion-policy: retain'
+                  rule: has(self.__namespace__) == has(oldSelf.__namespace__)
             required:
             - accountRef
-            - domain
             type: object
             x-kubernetes-preserve-unknown-fields: true
+            x-kubernetes-validations:
+            - message: 'domain: is required, unless the application has a name and
+                only private destinations'
+              rule: has(self.domain) || has(self.name) && has(self.destinations) &&
+                size(self.destinations) > 0 && self.destinations.all(it, !has(it.uri))
           status:
             default:
               observedGeneration: -1
@@ -426,7 +2276,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/access_group.toml (sha256 44fb46b90dc9e4df97af9455fb1a4215a0b29eb3133eabe3d5126394b82374de)
+    kflare.dev/generated-from: Generated from kinds/access_group.toml (sha256 bfdafc32a3d254d9735d29df3ce27ad7b54e6d0246fd0ff080b2a9b099f3e7b8)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -2340,7 +4190,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/access_identity_provider.toml
-      (sha256 e910aa4985af255266b0ac48213647b20c1b91ee37fd90fcb844bd149c5cada7) by
+      (sha256 44d61f0c679238c5b5b0de07ac83f43dfdf391fd2ac7b4d4a228c7e838c20882) by
       kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -2693,8 +4543,9 @@ spec:
                 x-kubernetes-preserve-unknown-fields: true
               name:
                 default: ""
-                description: Name on the login page. Only `onetimepin` may omit it.
-                  An account has one provider of that type, whatever its name.
+                description: Name on the login page. Only `onetimepin` and `cloudflare`
+                  may omit it. An account has one provider of each of these types,
+                  whatever its name.
                 maxLength: 255
                 type: string
               type:
@@ -2728,9 +4579,10 @@ spec:
             - type
             type: object
             x-kubernetes-validations:
-            - message: 'name: is required unless type is onetimepin; set the name
-                to show on the login page'
-              rule: self.type == 'onetimepin' || size(self.name) > 0
+            - message: 'name: is required unless type is onetimepin or cloudflare;
+                set the name to show on the login page'
+              rule: self.type in ['onetimepin', 'cloudflare'] || size(self.name) >
+                0
             - message: 'config: needs clientID for this type; set the client ID of
                 your OAuth application'
               rule: self.type in ['onetimepin', 'saml', 'cloudflare'] || has(self.config)
@@ -2842,7 +4694,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/access_policy.toml (sha256 b42d79b1d6b66dfc0346e0b06b6c956a90a479c66a43d81cdab5acae4774d08f)
+    kflare.dev/generated-from: Generated from kinds/access_policy.toml (sha256 ef04d04d98284afcc3477ea8b1f150310e00977963d66e5a5559a501ea525ba7)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -4713,13 +6565,15 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               sessionDuration:
-                description: How long a login through this policy lasts.
+                description: How long a login through this policy lasts. It takes
+                  precedence over the application's duration. An empty one follows
+                  the application, as a new policy does.
                 maxLength: 32
-                pattern: ^(0|([0-9]+([.][0-9]+)?(ns|us|µs|ms|s|m|h))+)$
+                pattern: ^(0|([0-9]+([.][0-9]+)?(ns|us|µs|ms|s|m|h))*)$
                 type: string
                 x-kubernetes-validations:
                 - message: 'sessionDuration: must be a duration such as 30m or 24h'
-                  rule: self.matches("^(0|([0-9]+([.][0-9]+)?(ns|us|µs|ms|s|m|h))+)$")
+                  rule: self.matches("^(0|([0-9]+([.][0-9]+)?(ns|us|µs|ms|s|m|h))*)$")
             required:
             - accountRef
             - decision
@@ -4822,7 +6676,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/access_service_token.toml (sha256
-      021492b2f04aefe087f7be1db9d27d3699a0665dfa4c098ad7e762d0af1ed2cc) by kindgen,
+      dcddaabd8ec25500303ce74ace499be3d7c7d34680180e4b66a4bb92412e6398) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -9290,7 +11144,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/email_routing_rule.toml (sha256
-      386c202b95be7e95da3272d4195be8477779f82fc6c8aa58e92acf979cdb1390) by kindgen,
+      4d76233eb2f63c0efabe714a7cb4a466e6cdbe39a99502f312c87af85faa5489) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -11789,7 +13643,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/pages_domain.toml (sha256 a4abe124bbe7ee47e4ec1fb497d692f97fd5b884b1ef699f18f126a4e83ea4f5)
+    kflare.dev/generated-from: Generated from kinds/pages_domain.toml (sha256 9c4552c78fb7267434722789ad55ade7e8eb134abd7bb10f0ee4ebd037f53830)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -11989,7 +13843,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/pages_project.toml (sha256 3507201adaf86da6debd7d59731028a5133541bd877c1959fda6b15dd9369fe3)
+    kflare.dev/generated-from: Generated from kinds/pages_project.toml (sha256 90e45eba9bef8f9b9453952a2b1fbe00cb370f8da3d706f9f35e3600ea18adbf)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -12278,7 +14132,9 @@ spec:
                     - name
                     x-kubernetes-list-type: map
                   buildImageMajorVersion:
-                    description: The version of Cloudflare's build image.
+                    description: The version of Cloudflare's build image. Cloudflare
+                      moves projects from 2 to 3 on 2027-02-23, and kflare would write
+                      an older version back.
                     format: int32
                     maximum: 100
                     minimum: 1
@@ -12485,7 +14341,9 @@ spec:
                     - name
                     x-kubernetes-list-type: map
                   buildImageMajorVersion:
-                    description: The version of Cloudflare's build image.
+                    description: The version of Cloudflare's build image. Cloudflare
+                      moves projects from 2 to 3 on 2027-02-23, and kflare would write
+                      an older version back.
                     format: int32
                     maximum: 100
                     minimum: 1
@@ -13404,7 +15262,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/r2_custom_domain.toml (sha256
-      d353838a64266c0c92b7002693d92bd1e1d3892470ace6776ffc9b501260d7a4) by kindgen,
+      16b9e9a09688a7d1a042c7103147f4e2f9f653acaad218794abb68dd12a774ad) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -13496,8 +15354,9 @@ spec:
                 type: array
                 x-kubernetes-list-type: set
               domain:
-                description: The full hostname, such as `media.example.com`, or the
-                  name of the zone. It must have no A, AAAA or CNAME record.
+                description: 'The full hostname, such as `media.example.com`, or the
+                  name of the zone. With `kflare.dev/adoption-policy: adopt-or-create`,
+                  it replaces an A, AAAA or CNAME record, which needs DNS: Edit.'
                 maxLength: 253
                 pattern: ^[a-z0-9][a-z0-9_-]*(\.[a-z0-9_-]+)+$
                 type: string
@@ -15076,7 +16935,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/tunnel.toml (sha256 3fb636c2c244aabe97e05c9df7f3bf8903bc6f6d33d518daffa7edcab6cfdce2)
+    kflare.dev/generated-from: Generated from kinds/tunnel.toml (sha256 a3a75884b9bbad7e62a620ea35b0397b104854e7aa608e410921723a36eef822)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -15301,7 +17160,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/turnstile_widget.toml (sha256
-      1b6d0f5d5432157ad50a3719372c540b4c500634a6319cb32fde82969476d1df) by kindgen,
+      0676838808816650f36b4ac6db34e11c4e3ba97cff9116a8fcb47443188c279b) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -15998,7 +17857,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/worker_custom_domain.toml (sha256
-      fea6881cf63feb3951194c98ab6156587cd95a89974c9116b3f9651e1533f3fd) by kindgen,
+      195d74547cc4a8fff7736a445edb0c7bf5560056d39c06ac08501c60f941a128) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -16061,8 +17920,9 @@ spec:
             description: The desired state of the WorkerCustomDomain.
             properties:
               hostname:
-                description: The full hostname, such as `app.example.com`, or the
-                  name of the zone. It must have no A, AAAA or CNAME record.
+                description: 'The full hostname, such as `app.example.com`, or the
+                  name of the zone. With `kflare.dev/adoption-policy: adopt-or-create`,
+                  it replaces an A, AAAA or CNAME record, which needs DNS: Edit.'
                 maxLength: 253
                 pattern: ^[^\s/:?#@*.]+\.[^\s/:?#@*]+$
                 type: string
@@ -17587,7 +19447,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/zone_settings.toml (sha256 e7bee12e0a59186bf01a14643ea08c14ef4bdc1cf108359d003d06e364e170a2)
+    kflare.dev/generated-from: Generated from kinds/zone_settings.toml (sha256 170f2ca7efdb37aa14f2147bb9bf4cb87b2f8f7cbce364987b6399db7e166ba3)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -17883,8 +19743,15 @@ spec:
               earlyHints:
                 description: Sends 103 responses with cached `Link` headers.
                 type: boolean
+              ech:
+                description: Offers Encrypted Client Hello, which hides the hostname
+                  in the TLS handshake.
+                type: boolean
               emailObfuscation:
                 description: Hides email addresses in pages from bots.
+                type: boolean
+              fonts:
+                description: Serves Google Fonts from the site's own host.
                 type: boolean
               h2Prioritization:
                 description: Reorders HTTP/2 responses. Needs a paid plan.
@@ -18030,8 +19897,9 @@ spec:
                     type: object
                 type: object
               securityLevel:
-                description: How readily visitors are challenged. If this is set,
-                  kflare also reverts Under Attack mode from the dashboard.
+                description: Whether visitors are challenged. `low`, `medium` and
+                  `high` have had no effect since March 2025. If this is set, kflare
+                  also reverts Under Attack mode from the dashboard.
                 enum:
                 - "off"
                 - essentially_off
@@ -18044,14 +19912,26 @@ spec:
                 description: Ignores the order of query parameters when caching. Needs
                   an Enterprise plan.
                 type: boolean
+              speedBrain:
+                description: Lets browsers prefetch the pages that a visitor is likely
+                  to open.
+                type: boolean
               ssl:
                 description: How Cloudflare connects to the origin. `strict` uses
-                  TLS and verifies the certificate.
+                  TLS and verifies the certificate. Writing it ends the automatic
+                  mode.
                 enum:
                 - "off"
                 - flexible
                 - full
                 - strict
+                type: string
+              sslAutomaticMode:
+                description: With `auto`, Cloudflare raises `ssl` by itself when the
+                  origin allows it.
+                enum:
+                - auto
+                - custom
                 type: string
               sslRecommender:
                 description: Asks Cloudflare for mails that recommend an SSL mode.
@@ -18125,6 +20005,10 @@ spec:
             - zoneRef
             type: object
             x-kubernetes-validations:
+            - message: 'ssl: Cloudflare chooses it while sslAutomaticMode is auto;
+                remove one of the two'
+              rule: '!has(self.ssl) || !has(self.sslAutomaticMode) || self.sslAutomaticMode
+                != ''auto'''
             - message: 'zeroRTT: it needs TLS 1.3; set tls13 to true, or zeroRTT to
                 false'
               rule: '!has(self.zeroRTT) || !self.zeroRTT || !has(self.tls13) || self.tls13'

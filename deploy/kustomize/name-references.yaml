@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 3b18472ad4d8ebcfff4ec2fdaba1206303c076b21082d0f5868ad4bbbb08d6fa) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 351a81999768ae5b8e0ed947258188747c4b49c82fb5f9bd85101f04d6e12b31) by kindgen, do not edit.
 # Copy this file beside your kustomization.yaml, and list it there under `configurations`.
 nameReference:
   # kustomize does not know these references of routes either.
@@ -21,6 +21,9 @@ nameReference:
       - {group: kflare.dev, kind: AccessPolicy, path: spec/include/group/groupRef/name}
       - {group: kflare.dev, kind: AccessPolicy, path: spec/require/group/groupRef/name}
       - {group: kflare.dev, kind: AccessPolicy, path: spec/exclude/group/groupRef/name}
+      - {group: kflare.dev, kind: AccessApplication, path: spec/policies/include/group/groupRef/name}
+      - {group: kflare.dev, kind: AccessApplication, path: spec/policies/require/group/groupRef/name}
+      - {group: kflare.dev, kind: AccessApplication, path: spec/policies/exclude/group/groupRef/name}
   - kind: AccessIdentityProvider
     group: kflare.dev
     fieldSpecs:
@@ -72,6 +75,30 @@ nameReference:
       - {group: kflare.dev, kind: AccessPolicy, path: spec/exclude/okta/identityProviderRef/name}
       - {group: kflare.dev, kind: AccessPolicy, path: spec/exclude/oidc/identityProviderRef/name}
       - {group: kflare.dev, kind: AccessPolicy, path: spec/exclude/saml/identityProviderRef/name}
+      - {group: kflare.dev, kind: AccessApplication, path: spec/policies/include/loginMethod/identityProviderRef/name}
+      - {group: kflare.dev, kind: AccessApplication, path: spec/policies/include/azureAD/identityProviderRef/name}
+      - {group: kflare.dev, kind: AccessApplication, path: spec/policies/include/authContext/identityProviderRef/name}
+      - {group: kflare.dev, kind: AccessApplication, path: spec/policies/include/githubOrganization/identityProviderRef/name}
+      - {group: kflare.dev, kind: AccessApplication, path: spec/policies/include/gsuite/identityProviderRef/name}
+      - {group: kflare.dev, kind: AccessApplication, path: spec/policies/include/okta/identityProviderRef/name}
+      - {group: kflare.dev, kind: AccessApplication, path: spec/policies/include/oidc/identityProviderRef/name}
+      - {group: kflare.dev, kind: AccessApplication, path: spec/policies/include/saml/identityProviderRef/name}
+      - {group: kflare.dev, kind: AccessApplication, path: spec/policies/require/loginMethod/identityProviderRef/name}
+      - {group: kflare.dev, kind: AccessApplication, path: spec/policies/require/azureAD/identityProviderRef/name}
+      - {group: kflare.dev, kind: AccessApplication, path: spec/policies/require/authContext/identityProviderRef/name}
+      - {group: kflare.dev, kind: AccessApplication, path: spec/policies/require/githubOrganization/identityProviderRef/name}
+      - {group: kflare.dev, kind: AccessApplication, path: spec/policies/require/gsuite/identityProviderRef/name}
+      - {group: kflare.dev, kind: AccessApplication, path: spec/policies/require/okta/identityProviderRef/name}
+      - {group: kflare.dev, kind: AccessApplication, path: spec/policies/require/oidc/identityProviderRef/name}
+      - {group: kflare.dev, kind: AccessApplication, path: spec/policies/require/saml/identityProviderRef/name}
+      - {group: kflare.dev, kind: AccessApplication, path: spec/policies/exclude/loginMethod/identityProviderRef/name}
+      - {group: kflare.dev, kind: AccessApplication, path: spec/policies/exclude/azureAD/identityProviderRef/name}
+      - {group: kflare.dev, kind: AccessApplication, path: spec/policies/exclude/authContext/identityProviderRef/name}
+      - {group: kflare.dev, kind: AccessApplication, path: spec/policies/exclude/githubOrganization/identityProviderRef/name}
+      - {group: kflare.dev, kind: AccessApplication, path: spec/policies/exclude/gsuite/identityProviderRef/name}
+      - {group: kflare.dev, kind: AccessApplication, path: spec/policies/exclude/okta/identityProviderRef/name}
+      - {group: kflare.dev, kind: AccessApplication, path: spec/policies/exclude/oidc/identityProviderRef/name}
+      - {group: kflare.dev, kind: AccessApplication, path: spec/policies/exclude/saml/identityProviderRef/name}
       - {group: kflare.dev, kind: AccessApplication, path: spec/allowedIdps/identityProviderRef/name}
   - kind: AccessPolicy
     group: kflare.dev
@@ -86,6 +113,9 @@ nameReference:
       - {group: kflare.dev, kind: AccessPolicy, path: spec/include/serviceToken/tokenRef/name}
       - {group: kflare.dev, kind: AccessPolicy, path: spec/require/serviceToken/tokenRef/name}
       - {group: kflare.dev, kind: AccessPolicy, path: spec/exclude/serviceToken/tokenRef/name}
+      - {group: kflare.dev, kind: AccessApplication, path: spec/policies/include/serviceToken/tokenRef/name}
+      - {group: kflare.dev, kind: AccessApplication, path: spec/policies/require/serviceToken/tokenRef/name}
+      - {group: kflare.dev, kind: AccessApplication, path: spec/policies/exclude/serviceToken/tokenRef/name}
   - kind: CloudflareAccount
     group: kflare.dev
     fieldSpecs:
@@ -173,6 +203,7 @@ nameReference:
   - kind: Zone
     group: kflare.dev
     fieldSpecs:
+      - {group: kflare.dev, kind: AccessApplication, path: spec/zoneRef/name}
       - {group: kflare.dev, kind: BotManagement, path: spec/zoneRef/name}
       - {group: kflare.dev, kind: CacheResponseRule, path: spec/zoneRef/name}
       - {group: kflare.dev, kind: CacheRule, path: spec/zoneRef/name}

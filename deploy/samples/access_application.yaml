@@ -1,4 +1,4 @@
-# Generated from kinds/access_application.toml (sha256 43d0a357fae6e069d42aea6583deff7fcd20024862d26388d6b9fdba6fdd6385) by kindgen, do not edit.
+# Generated from kinds/access_application.toml (sha256 191d79b275628a613aa99148f8b4777d7ed4a8cc63559d0dcaa46ce230a59f57) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: AccessApplication
 metadata:

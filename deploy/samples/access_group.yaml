@@ -1,4 +1,4 @@
-# Generated from kinds/access_group.toml (sha256 44fb46b90dc9e4df97af9455fb1a4215a0b29eb3133eabe3d5126394b82374de) by kindgen, do not edit.
+# Generated from kinds/access_group.toml (sha256 bfdafc32a3d254d9735d29df3ce27ad7b54e6d0246fd0ff080b2a9b099f3e7b8) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: AccessGroup
 metadata:

@@ -1,4 +1,4 @@
-# Generated from kinds/access_identity_provider.toml (sha256 e910aa4985af255266b0ac48213647b20c1b91ee37fd90fcb844bd149c5cada7) by kindgen, do not edit.
+# Generated from kinds/access_identity_provider.toml (sha256 44d61f0c679238c5b5b0de07ac83f43dfdf391fd2ac7b4d4a228c7e838c20882) by kindgen, do not edit.
 apiVersion: v1
 kind: Secret
 metadata:

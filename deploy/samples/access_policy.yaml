@@ -1,4 +1,4 @@
-# Generated from kinds/access_policy.toml (sha256 b42d79b1d6b66dfc0346e0b06b6c956a90a479c66a43d81cdab5acae4774d08f) by kindgen, do not edit.
+# Generated from kinds/access_policy.toml (sha256 ef04d04d98284afcc3477ea8b1f150310e00977963d66e5a5559a501ea525ba7) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: AccessPolicy
 metadata:

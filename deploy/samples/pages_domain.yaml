@@ -1,4 +1,4 @@
-# Generated from kinds/pages_domain.toml (sha256 a4abe124bbe7ee47e4ec1fb497d692f97fd5b884b1ef699f18f126a4e83ea4f5) by kindgen, do not edit.
+# Generated from kinds/pages_domain.toml (sha256 9c4552c78fb7267434722789ad55ade7e8eb134abd7bb10f0ee4ebd037f53830) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: PagesDomain
 metadata:

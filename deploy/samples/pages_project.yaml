@@ -1,4 +1,4 @@
-# Generated from kinds/pages_project.toml (sha256 3507201adaf86da6debd7d59731028a5133541bd877c1959fda6b15dd9369fe3) by kindgen, do not edit.
+# Generated from kinds/pages_project.toml (sha256 90e45eba9bef8f9b9453952a2b1fbe00cb370f8da3d706f9f35e3600ea18adbf) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: PagesProject
 metadata:

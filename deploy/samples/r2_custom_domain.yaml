@@ -1,4 +1,4 @@
-# Generated from kinds/r2_custom_domain.toml (sha256 d353838a64266c0c92b7002693d92bd1e1d3892470ace6776ffc9b501260d7a4) by kindgen, do not edit.
+# Generated from kinds/r2_custom_domain.toml (sha256 16b9e9a09688a7d1a042c7103147f4e2f9f653acaad218794abb68dd12a774ad) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: R2CustomDomain
 metadata:

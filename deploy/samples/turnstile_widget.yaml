@@ -1,4 +1,4 @@
-# Generated from kinds/turnstile_widget.toml (sha256 1b6d0f5d5432157ad50a3719372c540b4c500634a6319cb32fde82969476d1df) by kindgen, do not edit.
+# Generated from kinds/turnstile_widget.toml (sha256 0676838808816650f36b4ac6db34e11c4e3ba97cff9116a8fcb47443188c279b) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: TurnstileWidget
 metadata:

@@ -1,4 +1,4 @@
-# Generated from kinds/worker_custom_domain.toml (sha256 fea6881cf63feb3951194c98ab6156587cd95a89974c9116b3f9651e1533f3fd) by kindgen, do not edit.
+# Generated from kinds/worker_custom_domain.toml (sha256 195d74547cc4a8fff7736a445edb0c7bf5560056d39c06ac08501c60f941a128) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: WorkerCustomDomain
 metadata:

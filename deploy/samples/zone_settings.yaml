@@ -1,4 +1,4 @@
-# Generated from kinds/zone_settings.toml (sha256 e7bee12e0a59186bf01a14643ea08c14ef4bdc1cf108359d003d06e364e170a2) by kindgen, do not edit.
+# Generated from kinds/zone_settings.toml (sha256 170f2ca7efdb37aa14f2147bb9bf4cb87b2f8f7cbce364987b6399db7e166ba3) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: ZoneSettings
 metadata:

@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 3b18472ad4d8ebcfff4ec2fdaba1206303c076b21082d0f5868ad4bbbb08d6fa) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 351a81999768ae5b8e0ed947258188747c4b49c82fb5f9bd85101f04d6e12b31) by kindgen, do not edit.
 # shellcheck shell=bash disable=SC2034
 
 REFERENCED_KINDS=cloudflareaccounts,accessidentityproviders,accessservicetokens,accessgroups,accesspolicies,d1databases,emailroutingaddresses,kvnamespaces,queues,r2buckets,pagesprojects,tunnels,workerscripts,zones
@@ -57,6 +57,8 @@ invalid_edits() {
     rejects zone/example-com '{"spec":{"name":"example.org"}}' 'is immutable'
     rejects accessapplication/grafana '{"spec":{"domain":"https://grafana.example.com"}}' 'spec.domain'
     rejects accessapplication/grafana '{"spec":{"policies":[{}]}}' 'set exactly one of policyRef and id'
+    rejects accessapplication/grafana '{"spec":{"domain":null}}' 'domain: is required'
+    rejects accessapplication/grafana '{"spec":{"destinations":[{"cidr":"10.1.2.3/32"}]}}' 'type: private'
     rejects botmanagement/example-com '{"spec":{"aiBotsProtection":"on"}}' 'Unsupported value'
     rejects bulkredirectlist/moved-pages '{"spec":{"defaults":{"statusCode":303}}}' 'Unsupported value'
     rejects bulkredirectrule/moved-pages '{"spec":{"key":"http.referer"}}' 'Unsupported value'

@@ -35,7 +35,8 @@ impl Items {
     }
 
     /// The text of one item.
-    pub(crate) fn text(&self, at: usize) -> Option<&str> {
+    #[must_use]
+    pub fn text(&self, at: usize) -> Option<&str> {
         let start = if at == 0 { 0 } else { *self.ends.get(at - 1)? };
         self.text.get(start..*self.ends.get(at)?)
     }

@@ -14,12 +14,39 @@ fields = [
 ]
 "#;
 
-pub(crate) fn table(table: &mut Table, source: &Source) -> Result<(), TableError> {
-    for at in 0..table.spec.len() {
-        if let Some(model) = table.spec.iter().find(|it| Some(&it.name) == table.spec[at].like.as_ref()) {
-            (table.spec[at].item, table.spec[at].fields) = (model.item.clone(), model.fields.clone());
+/// Gives each field with `like` the shape of the earlier field that it names.
+fn copy_shapes(fields: &mut [Field]) {
+    for at in 0..fields.len() {
+        if let Some(model) = fields.iter().find(|it| Some(&it.name) == fields[at].like.as_ref()) {
+            (fields[at].item, fields[at].fields) = (model.item.clone(), model.fields.clone());
         }
     }
+}
+
+/// Adds the sent fields of another kind to each list item that is `like` it. They become optional.
+fn embed(table: &mut Table, others: &[Table]) {
+    for item in table.spec.iter_mut().filter_map(|field| field.item.as_mut()) {
+        let Some(model) = others.iter().find(|it| Some(&it.kind) == item.like.as_ref()) else { continue };
+        let sent = model.spec.iter().filter(|it| it.wire.is_some()).cloned();
+        item.fields.extend(sent.map(|it| Field {
+            is_embedded: true,
+            required: false,
+            wire: None,
+            unset: None,
+            clear: None,
+            ..it
+        }));
+        copy_shapes(&mut item.fields);
+        let mut added = model.references.clone();
+        added.retain(|it| table.references.iter().all(|own| own.field != it.field));
+        table.references.extend(added);
+    }
+}
+
+/// Expands a table. `others` are all tables, as they were parsed.
+pub(crate) fn table(table: &mut Table, source: &Source, others: &[Table]) -> Result<(), TableError> {
+    copy_shapes(&mut table.spec);
+    embed(table, others);
     let is_setting = |it: &&mut Field| table.routes.settings.is_some() && !it.required;
     for field in table.spec.iter_mut().filter(is_setting) {
         field.wire.get_or_insert_with(|| format!("/{}", snake_case(&field.name)));
@@ -59,10 +86,13 @@ fn add_references(
         add_references(&mut inner, &place, template, declared, found)?;
         if let Some(name) = inner.or_reference.clone() {
             let reference = declared.iter().find(|it| it.field == name).ok_or(place)?.clone();
-            field.rules.push(Rule {
-                rule: format!("has(self.{name}) != has(self.{id})"),
-                message: format!("{name}: set exactly one of {name} and {id}"),
-            });
+            // An object with a third alternative has its own rule.
+            if field.rules.iter().all(|it| !it.rule.contains(&name)) {
+                field.rules.push(Rule {
+                    rule: format!("has(self.{name}) != has(self.{id})"),
+                    message: format!("{name}: set exactly one of {name} and {id}"),
+                });
+            }
             let doc = format!("The {}, instead of `{id}`.", reference.kind);
             found.push(Reference { field: format!("{path}.{name}"), by_id: Some(id), ..reference });
             field.fields.push(Field { name, doc, ..template.clone() });

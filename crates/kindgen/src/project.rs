@@ -59,11 +59,14 @@ impl Project {
         let mut kinds = Vec::new();
         let is_kind =
             |path: &str| path != MANAGER && path != reasons::PATH && !path.starts_with(include::HOME);
-        for source in sources.iter().filter(|source| is_kind(&source.path)) {
+        let tables = || sources.iter().filter(|source| is_kind(&source.path));
+        let parsed = tables().map(|source| Ok(include::table(source, sources)?.0));
+        let parsed = parsed.collect::<Result<Vec<_>, TableError>>()?;
+        for source in tables() {
             let stem =
                 source.path.rsplit('/').next().unwrap_or_default().trim_end_matches(".toml").to_owned();
             let (mut table, fragments) = include::table(source, sources)?;
-            expand::table(&mut table, source)?;
+            expand::table(&mut table, source, &parsed)?;
             let hash = hash([source].into_iter().chain(fragments).map(|source| source.text.as_str()));
             kinds.push(Kind { path: source.path.clone(), hash, stem, table });
         }

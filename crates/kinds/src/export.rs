@@ -81,3 +81,6 @@ impl From<Value> for Exported {
 pub fn secret_name(resource: &str) -> String {
     format!("{resource}-secrets")
 }
+
+/// The member that an export adds to an object which only the list of a zone shows. It has that zone's ID.
+pub const ZONE_SCOPE: &str = "kflare_zone";

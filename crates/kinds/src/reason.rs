@@ -156,6 +156,12 @@ reasons! {
     /// Cloudflare forwards mail only to a confirmed address. Create an EmailRoutingAddress for it, and open the link in
     /// the confirmation mail. kflare tries again every minute.
     AddressNotVerified => Wait,
+    /// The catch-all would drop the mail for an address whose EmailRoutingRule is not in place yet. See that rule's
+    /// condition.
+    EmailRoutingRuleNotReady => Wait,
+    /// The hostname is not published until the AccessApplication that is declared for it exists. See that application's
+    /// condition.
+    AccessApplicationNotReady => Wait,
     /// The Worker that the spec names does not exist in Cloudflare. Deploy it, or correct the name. kflare tries again
     /// every 30 seconds.
     WorkerNotFound => Wait,
@@ -202,7 +208,8 @@ reasons! {
     ApplicationRejected => Look,
     /// An update would destroy a part of the object that the spec cannot restore, such as a policy that exists only within
     /// an Access application. Add it to the spec, or delete it in Cloudflare. Or a rollback of the CRDs has removed fields
-    /// from the spec: upgrade them, and apply the manifest again.
+    /// from the spec: upgrade them, and apply the manifest again. Or the write would drop a restriction of an adopted
+    /// object, or delete stored data at once: the message says how to confirm that.
     UpdateBlocked => Look,
     /// The ConfigMap in `spec.scriptConfigMapRef` does not exist. Create it in the resource's namespace.
     ScriptConfigMapNotFound => Wait,
@@ -406,6 +413,18 @@ reasons! {
     /// Event on an Ingress, HTTPRoute or Gateway: it serves requests without a login that needed one before. If that is
     /// a mistake, restore the annotation `kflare.dev/access`.
     BecamePublic => None,
+    /// Event on an Ingress, HTTPRoute or Gateway: Access admits some requests that cloudflared then refuses with 403. The
+    /// message names the path and the application.
+    AccessTokenRefused => None,
+    /// Event on a published Gateway: a route that its controller serves is not published. The message says why.
+    RouteNotPublished => None,
+    /// Event on an Ingress, HTTPRoute or Gateway: external-dns has marked the DNS record of a host as its own, and may
+    /// revert or delete it. Delete the TXT record that the message names.
+    RecordShared => None,
+    /// Event on a deleted resource: its object was kept, so a bucket, Worker or site is still public.
+    StillPublic => None,
+    /// Event on a PagesProject: visitors notice the change only after the next deployment.
+    DeploymentNeeded => None,
 }
 
 #[cfg(test)]

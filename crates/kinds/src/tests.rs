@@ -73,7 +73,7 @@ fn a_put_repeats_unknown_members_but_none_that_is_managed_or_read_only() {
     let mut body = json!({ "name": "new" });
     let live = json!({ "name": "old", "region": "china", "later": [1], "sitekey": "0x4", "secret": "0x5" });
     (crate::kind("TurnstileWidget").unwrap().hooks.conversion.preserve)(&mut body, &live);
-    assert_eq!(body, json!({ "name": "new", "region": "china", "later": [1] }));
+    assert_eq!(body, json!({ "name": "new", "later": [1] }));
 }
 
 #[test]

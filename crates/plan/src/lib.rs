@@ -47,6 +47,7 @@ pub mod ownership;
 pub mod predict;
 pub mod protective;
 pub mod registry;
+mod remarks;
 pub mod report;
 pub mod routing;
 pub mod shape;

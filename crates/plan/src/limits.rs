@@ -42,6 +42,9 @@ pub const POLL_INTERVAL_MIN: Duration = Duration::from_secs(60);
 /// The longest polling interval for a resource that is waiting for a change in Cloudflare.
 pub const POLL_INTERVAL_MAX: Duration = Duration::from_secs(600);
 
+/// The length of each value in the warning about a stored form, so that both fit into an Event.
+pub(crate) const STORED_VALUE_BYTES_MAX: usize = 300;
+
 /// The maximum number of names or rules that a message lists. The rest are summarized as "and N more".
 pub const NAMES_SHOWN: usize = 5;
 

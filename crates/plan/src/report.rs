@@ -19,11 +19,11 @@ use crate::decide::lifecycle::step;
 use crate::decide::stage::steps;
 use crate::model::{
     CreateIntent, End, Event, Hold, Member, MemberId, MemberStep, Observed, Snapshot, Step, at_seconds,
-    context, gitops, lag, next_poll_delay, policy, shortened,
+    gitops, lag, next_poll_delay, policy, shortened,
 };
 use crate::ownership::synced::{SYNCED_HASH, synced_hash, was_in_sync};
-use crate::ownership::{claim, issued_secret, protection, registration, successor};
-use crate::{limits, shape};
+use crate::ownership::{claim, issued_secret, protection, registration, stored_form, successor};
+use crate::{limits, remarks, shape};
 
 /// Separates the message of a Ready resource from its warnings. A status field would not survive the released CRDs.
 const BEFORE_WARNING: &str = "; ";
@@ -105,7 +105,9 @@ fn member_report(snapshot: &Snapshot, id: &MemberId, member: &Member, step: Step
         |next| Report { status: None, event: None, notice: None, reason: None, next, token_rejected: false };
     if progress.end == Some(End::Gone) {
         return Report {
-            notice: successor::event(member).or_else(|| registration::event(member)),
+            notice: successor::event(member)
+                .or_else(|| registration::event(member))
+                .or_else(|| remarks::still_public(snapshot, member)),
             ..silent(NextCheck::Forget)
         };
     }
@@ -149,15 +151,19 @@ fn final_report(snapshot: &Snapshot, member: &Member, hold: Option<Hold>, now: T
     let mut status = if old.status.is_object() { old.status.clone() } else { json!({}) };
     record_object(member, hold, &mut status);
     shape::record_last_seen(snapshot, member, &mut status);
+    let stored = if hold.is_none() { shape::stored_forms(member) } else { Vec::new() };
+    let remark = hold.is_none().then(|| remarks::of(snapshot, member, &stored)).flatten();
     let (reason, event) = match hold.filter(|hold| stays_ready(member, hold)) {
         Some(hold) => (hold.reason, None),
-        None => record_conditions(snapshot, member, hold, &mut status, now),
+        None => record_conditions(member, hold, remark.as_deref(), &mut status, now),
     };
     // The hash alone does not justify a write to a status that has none, such as one stored by an earlier version.
     let is_applied =
         hold.is_none() && member.kind.lifecycle == Lifecycle::Managed && !policy::is_observed(member);
-    if is_applied && (status != old.status || status.get(SYNCED_HASH).is_some() && !was_in_sync(member)) {
-        status[SYNCED_HASH] = json!(synced_hash(member));
+    let suffix = stored_form::suffix(&stored);
+    let is_outdated = || !was_in_sync(member) || stored_form::recorded(member) != suffix;
+    if is_applied && (status != old.status || status.get(SYNCED_HASH).is_some() && is_outdated()) {
+        status[SYNCED_HASH] = json!(synced_hash(member) + &suffix);
     }
     let has_deadline = as_items(&status["conditions"]).iter().any(|it| it["type"] == names::AWAITING_PRUNE);
     Report {
@@ -165,7 +171,8 @@ fn final_report(snapshot: &Snapshot, member: &Member, hold: Option<Hold>, now: T
         notice: attempt_warning(member, &status)
             .or_else(|| member.progress.secret.event.as_deref().cloned())
             .or_else(|| account::token_warning(member, now))
-            .or_else(|| successor::event(member)),
+            .or_else(|| successor::event(member))
+            .or_else(|| remarks::follow_up(member)),
         reason: Some(reason),
         token_rejected: hold.is_some_and(|hold| hold.token_rejected),
         next: match next(member, hold, now) {
@@ -222,21 +229,16 @@ fn record_object(member: &Member, hold: Option<&Hold>, status: &mut Value) {
 
 /// Writes the conditions. Returns their reason, and an Event if they tell something new.
 fn record_conditions(
-    snapshot: &Snapshot,
     member: &Member,
     hold: Option<&Hold>,
+    remark: Option<&str>,
     status: &mut Value,
     now: Timestamp,
 ) -> (Reason, Option<Event>) {
     let old = &member.object;
-    let remark = (member.kind.hooks.messages.remark)(&old.spec, &context::found_parents(member))
-        .or_else(|| (shape::of(member.kind).remark)(snapshot, member))
-        .or_else(|| registration::remark(member));
-    let remark = remark.into_iter().chain(waits_for(member)).reduce(|one, other| format!("{one}; {other}"));
-    let remark = remark.filter(|_| hold.is_none());
     let (ready, reason, mut message) = match hold {
-        None if policy::is_observed(member) => ("True", Reason::InSync, synced(member, remark.as_deref())),
-        None => ("True", member.kind.ready, synced(member, remark.as_deref())),
+        None if policy::is_observed(member) => ("True", Reason::InSync, synced(member, remark)),
+        None => ("True", member.kind.ready, synced(member, remark)),
         Some(hold) if hold.reason == Reason::Paused => {
             (old.ready().unwrap_or("Unknown"), hold.reason, hold.message.clone())
         }
@@ -271,7 +273,7 @@ fn record_conditions(
     set_conditions(status, condition(names::READY, ready), others);
     let old_message = old.condition().and_then(|old| old["message"].as_str());
     let is_new_remark =
-        remark.as_ref().zip(old_message).is_some_and(|(remark, old)| old != message && !old.contains(remark));
+        remark.zip(old_message).is_some_and(|(remark, old)| old != message && !old.contains(remark));
     let normal = ready == "True" && remark.is_none()
         || matches!(
             reason,
@@ -280,11 +282,6 @@ fn record_conditions(
     let event = || Event { normal, reason, note: shortened(&message, limits::NOTE_BYTES_MAX) };
     let has_changed = old.ready() != Some(ready) || !old.has_reason(reason);
     (reason, (has_changed || is_new_remark).then(event))
-}
-
-/// Returns what a person must do before the member's object works.
-fn waits_for(member: &Member) -> Option<String> {
-    (member.kind.hooks.messages.waits_for)(member.live.seen()?, &context::found_parents(member))
 }
 
 fn synced(member: &Member, remark: Option<&str>) -> String {
@@ -317,7 +314,8 @@ fn next(member: &Member, hold: Option<&Hold>, now: Timestamp) -> NextCheck {
             Some(_) => NextCheck::After(limits::CREATE_INTENT_LIFETIME, Class::Drift),
             None => {
                 let recheck = member.live.seen().and_then(member.kind.hooks.messages.recheck);
-                let pending = recheck.or_else(|| waits_for(member).map(|_| limits::POLL_INTERVAL_MAX));
+                let pending =
+                    recheck.or_else(|| remarks::waits_for(member).map(|_| limits::POLL_INTERVAL_MAX));
                 let timed =
                     shape::renewal::next_check(member, now).or(account::next_token_check(member, now));
                 pending

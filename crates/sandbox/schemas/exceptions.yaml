@@ -780,3 +780,49 @@
   flaw: unknown
   why: The SDK's type has only what it needs for paging.
   source: Responses recorded in cloudflare/cf-terraforming
+- operation: "*/access/*"
+  side: answer
+  at: [
+    /result/*/*/github-organization/id, /result/*/*/*/github-organization/id,
+    /result/policies/*/*/*/github-organization/id, /result/*/policies/*/*/*/github-organization/id,
+    ]
+  flaw: unknown
+  why: Cloudflare adds the organization's ID to a GitHub rule.
+  source: linuxhq/ansible-collection-cloudflare
+- operation: "GET */pages/projects/{}/domains"
+  side: request
+  at: [/query]
+  flaw: unheard
+  why: The list has pages, although the SDK reads only one.
+  source: Recorded responses in cloudflare/cf-terraforming
+- operation: "GET */workers/workers/{}/versions/{}"
+  side: request
+  at: [/query/include]
+  flaw: enum
+  got: '"modules,sourcemaps"'
+  why: Source maps are returned only on request.
+  source: The schema of worker_version in Cloudflare's Terraform provider
+- operation: "*/settings/{}"
+  side: answer
+  at: [/result/id]
+  flaw: enum
+  why: The SDK's type lacks ech, fonts, speed_brain and ssl_automatic_mode.
+  source: Cloudflare's documentation, and version 4 of its Terraform provider
+- operation: "*/access/*"
+  side: answer
+  at: [/errors/*/error]
+  flaw: unknown
+  why: A write without the permission is refused with its text in this member.
+  source: Public measurements of tokens without Access permissions
+- operation: "*/access/apps*"
+  side: request
+  at: [/body/policies/*]
+  flaw: type
+  why: The SDK's type for an application's own policy lacks its name, decision and rules.
+  source: The resource zero_trust_access_application of Cloudflare's Terraform provider
+- operation: "*/access/apps*"
+  side: request
+  at: [/body/domain]
+  flaw: missing
+  why: An application with only private destinations has no domain.
+  source: Issues 4938 and 5529 of Cloudflare's Terraform provider

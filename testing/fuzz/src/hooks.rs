@@ -4,7 +4,7 @@
 //! The first input line names a kind. The rest is JSON, which is used both as a spec and as a Cloudflare object.
 
 use kinds::export::{Download, DownloadedFile, Export, Exported};
-use kinds::table::Parents;
+use kinds::table::{FieldUpdate, Parents};
 use kinds::{Kind, Resource};
 use serde_json::Value;
 
@@ -17,13 +17,24 @@ pub(crate) fn run(input: &[u8]) {
     check_object(kind, &value);
     if let Ok(body) = (kind.hooks.conversion.body)(&value, &Parents::new()) {
         check_object(kind, &body);
-        let _ = (
-            (kind.hooks.conversion.compared)(&value, &body),
-            (kind.hooks.checks.unsafe_to_update)(&body, &value),
-        );
+        let _ = (kind.hooks.conversion.compared)(&value, &body);
     }
-    let _ =
-        ((kind.hooks.messages.remark)(&value, &Parents::new()), (kind.hooks.messages.likely_refused)(&value));
+    let resource = &Resource { spec: value.clone(), ..Resource::default() };
+    for field in kind.fields {
+        let (field, wire, part) = (field.name, &value, &value[field.name]);
+        let update = FieldUpdate {
+            resource,
+            wire,
+            field,
+            from: part,
+            to: part,
+            is_adoption: true,
+            now: Default::default(),
+        };
+        let _ = ((kind.hooks.checks.blocks)(&update), (kind.hooks.exposure.widens)(field, part, part, wire));
+    }
+    let messages = &kind.hooks.messages;
+    let _ = ((messages.remark)(&value, &value, &Parents::new()), (messages.likely_refused)(&value));
     check_export(kind, &value);
 }
 
@@ -33,7 +44,7 @@ fn check_object(kind: &Kind, wire: &Value) {
     // A route's scheme in capitals is not recognised. Its CRD rejects one, and the manual lists the dashboard's as a limit.
     let scheme = wire["pattern"].as_str().and_then(|it| it.split_once("://")).unwrap_or_default().0;
     let has_capitals = kind.name == "WorkerRoute" && scheme != scheme.to_ascii_lowercase();
-    // An application's private destinations are left out, and an empty list would then stand for its domain.
+    // An application's Worker destinations are left out, and an empty list would then stand for its domain.
     if !has_capitals && canonical["destinations"].as_array().is_none_or(|all| !all.is_empty()) {
         assert_eq!((hooks.conversion.canonical)(&canonical, &parents), canonical, "{} {wire}", kind.name);
     }

@@ -280,7 +280,8 @@ fn message(entry: &Value, depth: usize) -> Option<ApiMessage> {
         |value: Option<&Value>| value.and_then(Value::as_str).map(|s| sanitize::one_line(s, MESSAGE_MAX));
     Some(ApiMessage {
         code: code.filter(|code| *code != 0),
-        message: string(entry.get("message")).unwrap_or_default(),
+        // Access puts the text of a refusal into `error`.
+        message: string(entry.get("message")).or_else(|| string(entry.get("error"))).unwrap_or_default(),
         pointer: string(entry.get("source").and_then(|source| source.get("pointer")))
             .filter(|p| !p.is_empty()),
         chain: messages(entry.get("error_chain"), depth - 1),

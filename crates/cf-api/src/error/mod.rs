@@ -208,7 +208,7 @@ impl ApiError {
         if any(RATE_LIMITED) {
             return Class::RateLimited;
         }
-        if self.status >= 500 {
+        if self.status >= 500 || self.misses_new_policy() {
             return Class::Transient;
         }
         match self.status {
@@ -237,6 +237,15 @@ impl ApiError {
         } else {
             Class::Invalid
         }
+    }
+
+    /// For some seconds after a policy is created or deleted, Access answers "policy ID not found", without a code of its own.
+    fn misses_new_policy(&self) -> bool {
+        let says_so = |error: &ApiMessage| {
+            let mut words = error.message.rsplit(' ');
+            [words.next(), words.next(), words.nth(1)] == ["found", "not", "policy"].map(Some)
+        };
+        self.status == 400 && self.errors.iter().any(says_so)
     }
 
     /// Returns true if Cloudflare rejected an ID as invalid (9109, 1001 in older products, or 7003). Cloudflare
@@ -274,7 +283,7 @@ impl ApiError {
     /// Returns true if a write may have taken effect despite this error. For example, a gateway's 502 or a truncated
     /// response does not show whether Cloudflare processed the request.
     pub fn may_have_happened(&self) -> bool {
-        self.class() == Class::Transient && !matches!(self.status, 408 | 425)
+        self.class() == Class::Transient && !matches!(self.status, 408 | 425) && !self.misses_new_policy()
     }
 
     /// Returns all error codes, including nested ones, in response order.

@@ -99,6 +99,10 @@ impl Pages {
         let fresh = self.keep(&answer.items, answer.ids);
         let next = match self.style {
             Style::Page => self.next_page(count, fresh, &info),
+            // A list that has no paging today may get pages.
+            Style::Cursor if info.cursor.is_none() && info.total_pages > Some(1) => {
+                self.next_page(count, fresh, &info)
+            }
             Style::Cursor => self.next_cursor(&info),
         };
         if next.is_none() {

@@ -2,6 +2,7 @@
 
 pub(crate) mod calls;
 
+use cf_api::error::Class;
 use kinds::hooks::domain_name;
 use kinds::table::Paging;
 use operator::reader::Reader;
@@ -43,5 +44,22 @@ pub(crate) async fn objects(reader: &Reader, list: &ObjectList) -> Result<Vec<Va
         }
         None => reader.one(&request).await.map(ReadResponse::One),
     };
-    list.objects(response.unwrap_or_else(ReadResponse::Failed))
+    let objects = list.objects(response.unwrap_or_else(ReadResponse::Failed))?;
+    if objects.is_empty() {
+        ensure_not_filtered(reader, list).await?;
+    }
+    Ok(objects)
+}
+
+/// Fails if a list is empty only because the token lacks its permission. A read of one object then gets 403 instead of 404.
+pub(crate) async fn ensure_not_filtered(reader: &Reader, list: &ObjectList) -> Result<(), ReadFault> {
+    const NO_SUCH_ID: &str = "00000000-0000-4000-8000-000000000000";
+    let routes = &list.kind.routes;
+    let Some(probe) = list.get(routes.item, NO_SUCH_ID).filter(|_| routes.list_is_filtered) else {
+        return Ok(());
+    };
+    match reader.one(&probe).await {
+        Err(ReadFault::Api(error)) if matches!(error.class(), Class::NotFound | Class::Invalid) => Ok(()),
+        result => result.map(drop),
+    }
 }

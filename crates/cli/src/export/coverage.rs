@@ -1,6 +1,7 @@
 //! Finds what an account has but no kind covers, so that an export does not look more complete than it is.
 
 use futures::{StreamExt, stream};
+use kinds::hooks::access_application::is_opaque;
 use kinds::json::{as_items, as_text};
 use kinds::names::routing::CONFIGURATION_KIND;
 use kinds::table::Paging;
@@ -63,8 +64,15 @@ pub(super) fn settings(object: &Object) -> Vec<&'static str> {
             .any(|it| is_set(&it["wrangler_config_hash"]))
             .then_some("the configuration from Wrangler's file"),
         entries("consumers").any(|it| it["type"] == "http_pull").then_some("its http_pull consumer"),
-        entries("policies").any(|it| it["reusable"] != true).then_some("a policy that is not reusable"),
-        entries("destinations").any(|it| it["uri"].is_null()).then_some("a destination that is not public"),
+        entries("policies")
+            .any(is_opaque)
+            .then_some("the rules of a policy that is not reusable and has an unknown rule"),
+        entries("policies")
+            .any(|it| it["reusable"] != true && is_set(&it["mfa_config"]))
+            .then_some("the mfa_config of a policy"),
+        entries("destinations")
+            .any(|it| it["uri"].is_null() && it["type"] != "private")
+            .then_some("a destination that is neither public nor private"),
     ];
     set.map(|(_, _, name)| *name).chain(parts.into_iter().flatten()).collect()
 }

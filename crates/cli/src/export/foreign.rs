@@ -2,17 +2,17 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use kinds::hooks::external_dns::{self, Claim, Records};
 use kinds::hooks::rule::REF_PREFIX;
 use kinds::json::text;
 use kinds::names::ingress::CONTROLLER;
 use plan::routing::dns::owner_record;
 use serde_json::Value;
 
-use super::external_dns::{self, Claim, Records};
 use super::object::{Inventory, Object, RECORD, TUNNEL};
 
 /// The members of `meta` that mark a record as belonging to another Cloudflare product, such as Email Routing.
-const READ_ONLY: [&str; 2] = ["read_only", "managed_by_apps"];
+const READ_ONLY: [&str; 3] = ["read_only", "managed_by_apps", "email_routing"];
 
 const EXTERNAL_DNS: &str = "external-dns owns it";
 pub(super) const INGRESS: &str = "an Ingress controller owns it";

@@ -3,7 +3,6 @@
 pub mod arguments;
 pub(crate) mod convert;
 pub(crate) mod coverage;
-pub(crate) mod external_dns;
 pub(crate) mod foreign;
 pub(crate) mod names;
 pub(crate) mod object;

@@ -7,9 +7,11 @@ use std::rc::Rc;
 
 use anyhow::{anyhow, bail};
 use cf_api::error::{ApiError, Class};
+use cf_api::items::Items;
 use futures::{StreamExt, TryStreamExt, stream};
 use http::header::CONTENT_TYPE;
-use kinds::export::{Download, DownloadedFile, Export};
+use kinds::export::{Download, DownloadedFile, Export, ZONE_SCOPE};
+use kinds::hooks::dns_record::is_of_email_routing;
 use kinds::json::put;
 use kinds::names::routing::CONFIGURATION_KIND;
 use kinds::table::{Lifecycle, Parents, UploadRoute};
@@ -56,6 +58,7 @@ pub(crate) async fn account(
             Lifecycle::Observed => reading.read_account(kind).await?,
             Lifecycle::Managed => reading.list(kind).await?,
         }
+        reading.read_zone_scopes(kind).await?;
         if kind.name == ZONE {
             reading.select_zones()?;
         }
@@ -126,9 +129,12 @@ impl Reading<'_> {
         while let Some((done, (parent, result, list))) = results.next().await {
             self.progress.set_message(|| format!("listing {}: {} of {total}", kind.plural, done + 1));
             let state = if is_selected { State::Selected } else { State::Unselected };
-            let object = |(wire, position)| {
+            // Nothing stands for the records that Email Routing has left behind.
+            let is_routed = |it: &Value| it["type"] == "MX" && it["meta"]["email_routing"] == true;
+            let has_routing = result.as_ref().is_ok_and(|all| all.iter().any(is_routed));
+            let object = |(wire, position): (Value, usize)| {
                 let mut list = Rc::clone(&list);
-                if !kind.covers(&wire) {
+                if !kind.covers(&wire) && (has_routing || !is_of_email_routing(&wire)) {
                     Rc::make_mut(&mut list).kind = sharing.iter().copied().find(|it| it.covers(&wire))?;
                 }
                 Some(Object::new(&list, Some(parent), position, wire, state.clone()))
@@ -140,6 +146,54 @@ impl Reading<'_> {
                     if error.has_code(NO_JURISDICTION) && done > 0 && !kind.routes.headers.is_empty() => {}
                 Err(ReadFault::Api(error)) if error.status == 403 && error.has_code(NO_ZERO_TRUST) => {}
                 Err(fault) => self.refused(&list, Some(parent), &fault)?,
+            }
+            self.look_again(kind).await?;
+        }
+        Ok(())
+    }
+
+    /// Clears the obstacle of each object that only seems to be unusable.
+    async fn look_again(&mut self, kind: &Kind) -> anyhow::Result<()> {
+        let Some((path, is_usable)) = kind.hooks.checks.usable_if else { return Ok(()) };
+        for object in self
+            .inventory
+            .objects
+            .iter_mut()
+            .filter(|it| it.kind().name == kind.name && it.obstacle.is_some())
+        {
+            match get(self.reader, &object.list, path, object.id()).await {
+                Ok(response) if is_usable(&response) => object.obstacle = None,
+                Ok(_) => {}
+                Err(fault) => drop(refusal(kind, &fault)?),
+            }
+        }
+        Ok(())
+    }
+
+    /// Adds the objects whose scope is a selected zone, unless the account's list has shown them.
+    async fn read_zone_scopes(&mut self, kind: &'static Kind) -> anyhow::Result<()> {
+        let Some(list) = ObjectList::all(kind, self.account, self.account).pop().map(Rc::new) else {
+            return Ok(());
+        };
+        let zones = self.inventory.objects.iter().filter(|it| it.kind().name == ZONE && it.is_exportable());
+        for (zone, (request, paging)) in
+            Vec::from_iter(zones.filter_map(|it| Some((it.id().to_owned(), list.in_zone(it.id())?))))
+        {
+            let found = match self.reader.list(&request, paging).await {
+                Ok(found) => found,
+                // The account's list has reported a missing permission.
+                Err(fault) => refusal(kind, &fault).map(|_| Items::default())?,
+            };
+            for (mut wire, position) in found.iter().zip(1..) {
+                if !self
+                    .inventory
+                    .objects
+                    .iter()
+                    .any(|it| it.kind().name == kind.name && Some(it.id()) == kind.id_of(&wire))
+                {
+                    wire[ZONE_SCOPE] = zone.as_str().into();
+                    self.inventory.objects.push(Object::new(&list, Some(0), position, wire, State::Selected));
+                }
             }
         }
         Ok(())

@@ -10,7 +10,8 @@ const CHARACTERS_SHOWN: usize = 120;
 
 /// Names a Cloudflare object.
 pub(crate) fn of_object(kind: &Kind, wire: &Value) -> String {
-    cut(&kind.title(wire))
+    let title = kind.title(wire);
+    cut(if title.is_empty() { kind.id_of(wire).unwrap_or_default() } else { &title })
 }
 
 /// Shortens a name.

@@ -51,6 +51,13 @@ fn set(switches: &mut Switches, name: &str, value: &str) -> Result<(), String> {
         ("record-quota", most) => switches.record_quota = Some(number_of(name, most)?),
         ("rule-quota", most) => switches.rule_quota = Some(number_of(name, most)?),
         ("route-lag", seconds) => switches.route_after_upload = seconds_of(name, seconds)?,
+        ("policy-lag", seconds) => switches.policy_after_create = seconds_of(name, seconds)?,
+        ("stores", "off") => switches.stored_forms.clear(),
+        ("stores", form) if form.contains('/') && form.contains(':') => {
+            let (place, value) = form.split_once(':').unwrap_or_default();
+            let (product, pointer) = place.split_at(place.find('/').unwrap_or_default());
+            switches.stored_forms.push((product.to_owned(), pointer.to_owned(), value.to_owned()));
+        }
         ("worker-size", most) => switches.worker_size_max = number_of(name, most)?,
         ("list-quota", most) => switches.list_quota = number_of(name, most)?,
         ("list-operation-fails", "off") => switches.list_operation_error = None,
@@ -76,7 +83,8 @@ fn set(switches: &mut Switches, name: &str, value: &str) -> Result<(), String> {
                  initializing (on, off), culprit=pointer, identical=81057, coexistence=specific, \
                  private-proxied=unproxied|accept, hang-record=NAME|off, zone-names=unicode|punycode, \
                  rate-limit-header=counting|constant, unknown-zone=404|400, rate-limit-code=971, record-quota=N, \
-                 lag=SECONDSs, access-lag=SECONDSs, route-lag=SECONDSs, worker-size=BYTES, list-quota=N, rule-quota=N, \
+                 lag=SECONDSs, access-lag=SECONDSs, route-lag=SECONDSs, policy-lag=SECONDSs, stores=PRODUCT/POINTER:VALUE|off, \
+                 worker-size=BYTES, list-quota=N, rule-quota=N, \
                  list-operation-fails=TEXT, list-operations-exclusive=on|off, upload-keeps-secrets=on|off, \
                  workers-subdomain=on|off, tunnel-unconfigured=not-found|version-0|version-1, \
                  hostless-rules=refused|accepted, zero-trust=on|off, team-name=NAME, access-needs-active-zone=on|off, \

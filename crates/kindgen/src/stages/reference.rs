@@ -134,7 +134,10 @@ fn spec_row(text: &mut String, above: &str, field: &Field) {
     }
     let _ = writeln!(text, "| `{path}` | {} | {default} | {meaning} |", describe(field));
     if field.like.is_none() {
-        inner(field).iter().for_each(|inner| spec_row(text, &below(&path, field), inner));
+        inner(field)
+            .iter()
+            .filter(|it| !it.is_embedded)
+            .for_each(|inner| spec_row(text, &below(&path, field), inner));
     }
 }
 

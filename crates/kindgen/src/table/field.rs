@@ -147,6 +147,9 @@ pub struct Field {
     pub or_reference: Option<String>,
     /// For a list: an earlier spec field whose `item` it shares.
     pub like: Option<String>,
+    /// It was copied from another kind, whose reference page describes it.
+    #[serde(skip)]
+    pub is_embedded: bool,
     /// Whether an object has exactly one of its fields.
     #[serde(default)]
     pub one_of: bool,

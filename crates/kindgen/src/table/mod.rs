@@ -355,6 +355,8 @@ pub enum Purpose {
     Create,
     /// Updates and deletes.
     Change,
+    /// Every write, besides the permission of its own purpose.
+    Write,
 }
 
 /// A CEL rule.

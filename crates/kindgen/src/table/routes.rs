@@ -73,6 +73,11 @@ pub struct Routes {
     /// Cloudflare answers 403 for an object that is gone.
     #[serde(default)]
     pub absent_is_forbidden: bool,
+    /// A token without the permission gets an empty list.
+    #[serde(default)]
+    pub list_is_filtered: bool,
+    /// The paths for a resource whose scope is a zone.
+    pub zone: Option<ZoneRoutes>,
     /// The members that Cloudflare sets itself. If they are given, a PUT repeats all others that the table lacks.
     #[serde(default)]
     pub read_only: Vec<String>,
@@ -291,6 +296,18 @@ impl super::Table {
     }
 }
 
+/// The paths below a zone that replace those below the account.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct ZoneRoutes {
+    /// The optional reference that selects them.
+    pub reference: String,
+    /// Path template for list and create.
+    pub collection: String,
+    /// Path template for read, update and delete.
+    pub item: String,
+}
+
 /// A document of the parent, which is read once for all its resources.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -301,4 +318,7 @@ pub struct ParentRead {
     pub doing: String,
     /// The name of one of the table's permissions.
     pub permission: String,
+    /// A failed read is no error.
+    #[serde(default)]
+    pub optional: bool,
 }

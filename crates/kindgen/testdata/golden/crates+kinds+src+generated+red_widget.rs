@@ -51,7 +51,9 @@ pub(crate) static KIND: Kind = Kind {
         before_delete: None,
         parent_in_body: None,
         absent_is_forbidden: false,
+        list_is_filtered: false,
         read_only: &[],
+        zone: None,
     },
     identity: Identity {
         wire: "/id",
@@ -78,6 +80,7 @@ pub(crate) static KIND: Kind = Kind {
         read: Permission { name: "Widgets: Read", on: GrantedOn::Zone },
         create: Some(Permission { name: "Widgets: Edit", on: GrantedOn::Zone }),
         change: Some(Permission { name: "Widgets: Edit", on: GrantedOn::Zone }),
+        write: None,
     },
     hosts: None,
     parent_read: None,

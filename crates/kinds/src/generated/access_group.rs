@@ -1,4 +1,4 @@
-// Generated from kinds/access_group.toml (sha256 44fb46b90dc9e4df97af9455fb1a4215a0b29eb3133eabe3d5126394b82374de) by kindgen, do not edit.
+// Generated from kinds/access_group.toml (sha256 bfdafc32a3d254d9735d29df3ce27ad7b54e6d0246fd0ff080b2a9b099f3e7b8) by kindgen, do not edit.
 //! The metadata of AccessGroup.
 
 use crate::Reason;
@@ -438,7 +438,9 @@ pub(crate) static KIND: Kind = Kind {
         before_delete: None,
         parent_in_body: None,
         absent_is_forbidden: false,
+        list_is_filtered: true,
         read_only: &["id", "uid", "account_id", "created_at", "updated_at"],
+        zone: None,
     },
     identity: Identity {
         wire: "/id",
@@ -493,6 +495,7 @@ pub(crate) static KIND: Kind = Kind {
             name: "Access: Organizations, Identity Providers, and Groups: Edit",
             on: GrantedOn::Account,
         }),
+        write: None,
     },
     hosts: None,
     parent_read: None,

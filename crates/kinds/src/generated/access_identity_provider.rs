@@ -1,4 +1,4 @@
-// Generated from kinds/access_identity_provider.toml (sha256 e910aa4985af255266b0ac48213647b20c1b91ee37fd90fcb844bd149c5cada7) by kindgen, do not edit.
+// Generated from kinds/access_identity_provider.toml (sha256 44d61f0c679238c5b5b0de07ac83f43dfdf391fd2ac7b4d4a228c7e838c20882) by kindgen, do not edit.
 //! The metadata of AccessIdentityProvider.
 
 use crate::Reason;
@@ -54,7 +54,9 @@ pub(crate) static KIND: Kind = Kind {
         before_delete: None,
         parent_in_body: None,
         absent_is_forbidden: false,
+        list_is_filtered: false,
         read_only: &["id", "uid", "version", "read_only", "saml_certificate_set", "created_at", "updated_at"],
+        zone: None,
     },
     identity: Identity {
         wire: "/id",
@@ -98,6 +100,7 @@ pub(crate) static KIND: Kind = Kind {
             name: "Access: Organizations, Identity Providers, and Groups: Edit",
             on: GrantedOn::Account,
         }),
+        write: None,
     },
     hosts: None,
     parent_read: None,

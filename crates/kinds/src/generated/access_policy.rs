@@ -1,4 +1,4 @@
-// Generated from kinds/access_policy.toml (sha256 b42d79b1d6b66dfc0346e0b06b6c956a90a479c66a43d81cdab5acae4774d08f) by kindgen, do not edit.
+// Generated from kinds/access_policy.toml (sha256 ef04d04d98284afcc3477ea8b1f150310e00977963d66e5a5559a501ea525ba7) by kindgen, do not edit.
 //! The metadata of AccessPolicy.
 
 use crate::Reason;
@@ -438,7 +438,9 @@ pub(crate) static KIND: Kind = Kind {
         before_delete: None,
         parent_in_body: None,
         absent_is_forbidden: false,
+        list_is_filtered: false,
         read_only: &["id", "uid", "account_id", "created_at", "updated_at", "app_count", "reusable"],
+        zone: None,
     },
     identity: Identity {
         wire: "/id",
@@ -484,6 +486,7 @@ pub(crate) static KIND: Kind = Kind {
         read: Permission { name: "Access: Apps and Policies: Edit", on: GrantedOn::Account },
         create: Some(Permission { name: "Access: Apps and Policies: Edit", on: GrantedOn::Account }),
         change: Some(Permission { name: "Access: Apps and Policies: Edit", on: GrantedOn::Account }),
+        write: None,
     },
     hosts: None,
     parent_read: None,
@@ -1184,7 +1187,7 @@ pub(crate) static KIND: Kind = Kind {
         Field {
             name: "sessionDuration",
             wire: "/session_duration",
-            unset: WhenUnset::Unmanaged { clear: "null" },
+            unset: WhenUnset::Unmanaged { clear: "\"\"" },
             initial: None,
             immutable: false,
             own_call: None,

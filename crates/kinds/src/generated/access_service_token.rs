@@ -1,4 +1,4 @@
-// Generated from kinds/access_service_token.toml (sha256 021492b2f04aefe087f7be1db9d27d3699a0665dfa4c098ad7e762d0af1ed2cc) by kindgen, do not edit.
+// Generated from kinds/access_service_token.toml (sha256 dcddaabd8ec25500303ce74ace499be3d7c7d34680180e4b66a4bb92412e6398) by kindgen, do not edit.
 //! The metadata of AccessServiceToken.
 
 use crate::Reason;
@@ -62,6 +62,7 @@ pub(crate) static KIND: Kind = Kind {
         before_delete: None,
         parent_in_body: None,
         absent_is_forbidden: false,
+        list_is_filtered: true,
         read_only: &[
             "id",
             "client_id",
@@ -73,6 +74,7 @@ pub(crate) static KIND: Kind = Kind {
             "client_secret_version",
             "previous_client_secret_expires_at",
         ],
+        zone: None,
     },
     identity: Identity {
         wire: "/id",
@@ -118,6 +120,7 @@ pub(crate) static KIND: Kind = Kind {
         read: Permission { name: "Access: Service Tokens: Edit", on: GrantedOn::Account },
         create: Some(Permission { name: "Access: Service Tokens: Edit", on: GrantedOn::Account }),
         change: Some(Permission { name: "Access: Service Tokens: Edit", on: GrantedOn::Account }),
+        write: None,
     },
     hosts: None,
     parent_read: None,

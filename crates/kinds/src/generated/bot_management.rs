@@ -57,7 +57,9 @@ pub(crate) static KIND: Kind = Kind {
         before_delete: None,
         parent_in_body: None,
         absent_is_forbidden: false,
+        list_is_filtered: false,
         read_only: &["id", "using_latest_model", "stale_zone_configuration"],
+        zone: None,
     },
     identity: Identity {
         wire: "/id",
@@ -92,6 +94,7 @@ pub(crate) static KIND: Kind = Kind {
         read: Permission { name: "Bot Management: Edit", on: GrantedOn::Zone },
         create: Some(Permission { name: "Bot Management: Edit", on: GrantedOn::Zone }),
         change: Some(Permission { name: "Bot Management: Edit", on: GrantedOn::Zone }),
+        write: None,
     },
     hosts: None,
     parent_read: None,

@@ -53,7 +53,9 @@ pub(crate) static KIND: Kind = Kind {
         before_delete: None,
         parent_in_body: None,
         absent_is_forbidden: false,
+        list_is_filtered: false,
         read_only: &[],
+        zone: None,
     },
     identity: Identity {
         wire: "/id",
@@ -88,6 +90,7 @@ pub(crate) static KIND: Kind = Kind {
         read: Permission { name: "Account Rulesets: Edit", on: GrantedOn::Account },
         create: Some(Permission { name: "Account Rulesets: Edit", on: GrantedOn::Account }),
         change: Some(Permission { name: "Account Rulesets: Edit", on: GrantedOn::Account }),
+        write: None,
     },
     hosts: Some(Hosts { kind: "Zone", grants: "allowedReferences" }),
     parent_read: None,

@@ -39,7 +39,9 @@ pub(crate) static KIND: Kind = Kind {
         before_delete: None,
         parent_in_body: None,
         absent_is_forbidden: false,
+        list_is_filtered: false,
         read_only: &[],
+        zone: None,
     },
     identity: Identity {
         wire: "/id",
@@ -66,6 +68,7 @@ pub(crate) static KIND: Kind = Kind {
         read: Permission { name: "Account Settings: Read", on: GrantedOn::Account },
         create: None,
         change: None,
+        write: None,
     },
     hosts: None,
     parent_read: None,

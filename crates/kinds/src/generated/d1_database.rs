@@ -46,7 +46,9 @@ pub(crate) static KIND: Kind = Kind {
         before_delete: None,
         parent_in_body: None,
         absent_is_forbidden: false,
+        list_is_filtered: false,
         read_only: &[],
+        zone: None,
     },
     identity: Identity {
         wire: "/uuid",
@@ -81,6 +83,7 @@ pub(crate) static KIND: Kind = Kind {
         read: Permission { name: "D1: Edit", on: GrantedOn::Account },
         create: Some(Permission { name: "D1: Edit", on: GrantedOn::Account }),
         change: Some(Permission { name: "D1: Edit", on: GrantedOn::Account }),
+        write: None,
     },
     hosts: None,
     parent_read: None,

@@ -95,7 +95,9 @@ pub(crate) static KIND: Kind = Kind {
         before_delete: None,
         parent_in_body: None,
         absent_is_forbidden: false,
+        list_is_filtered: false,
         read_only: &[],
+        zone: None,
     },
     identity: Identity {
         wire: "/id",
@@ -159,12 +161,14 @@ pub(crate) static KIND: Kind = Kind {
         read: Permission { name: "Zone Settings: Edit", on: GrantedOn::Zone },
         create: Some(Permission { name: "Zone Settings: Edit", on: GrantedOn::Zone }),
         change: Some(Permission { name: "Zone Settings: Edit", on: GrantedOn::Zone }),
+        write: None,
     },
     hosts: None,
     parent_read: Some(ParentRead {
         path: "/zones/{parent}/dns_records",
         doing: "check the zone's mail records",
         permission: Permission { name: "DNS: Read", on: GrantedOn::Zone },
+        optional: false,
     }),
     fields: &[
         Field {

@@ -1,4 +1,4 @@
-// Generated from kinds/email_routing_rule.toml (sha256 386c202b95be7e95da3272d4195be8477779f82fc6c8aa58e92acf979cdb1390) by kindgen, do not edit.
+// Generated from kinds/email_routing_rule.toml (sha256 4d76233eb2f63c0efabe714a7cb4a466e6cdbe39a99502f312c87af85faa5489) by kindgen, do not edit.
 //! The metadata of EmailRoutingRule.
 
 use crate::Reason;
@@ -74,7 +74,9 @@ pub(crate) static KIND: Kind = Kind {
         before_delete: None,
         parent_in_body: None,
         absent_is_forbidden: false,
+        list_is_filtered: false,
         read_only: &["id", "tag"],
+        zone: None,
     },
     identity: Identity {
         wire: "/id",
@@ -129,9 +131,15 @@ pub(crate) static KIND: Kind = Kind {
         read: Permission { name: "Email Routing Rules: Edit", on: GrantedOn::Zone },
         create: Some(Permission { name: "Email Routing Rules: Edit", on: GrantedOn::Zone }),
         change: Some(Permission { name: "Email Routing Rules: Edit", on: GrantedOn::Zone }),
+        write: None,
     },
     hosts: None,
-    parent_read: None,
+    parent_read: Some(ParentRead {
+        path: "/zones/{parent}/email/routing",
+        doing: "read the state of Email Routing",
+        permission: Permission { name: "Zone Settings: Read", on: GrantedOn::Zone },
+        optional: true,
+    }),
     fields: &[
         Field {
             name: "address",

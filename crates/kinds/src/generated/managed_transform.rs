@@ -46,7 +46,9 @@ pub(crate) static KIND: Kind = Kind {
         before_delete: None,
         parent_in_body: None,
         absent_is_forbidden: false,
+        list_is_filtered: false,
         read_only: &[],
+        zone: None,
     },
     identity: Identity {
         wire: "/id",
@@ -73,6 +75,7 @@ pub(crate) static KIND: Kind = Kind {
         read: Permission { name: "Managed Headers: Edit", on: GrantedOn::Zone },
         create: Some(Permission { name: "Managed Headers: Edit", on: GrantedOn::Zone }),
         change: Some(Permission { name: "Managed Headers: Edit", on: GrantedOn::Zone }),
+        write: None,
     },
     hosts: None,
     parent_read: None,

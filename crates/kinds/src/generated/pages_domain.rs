@@ -1,4 +1,4 @@
-// Generated from kinds/pages_domain.toml (sha256 a4abe124bbe7ee47e4ec1fb497d692f97fd5b884b1ef699f18f126a4e83ea4f5) by kindgen, do not edit.
+// Generated from kinds/pages_domain.toml (sha256 9c4552c78fb7267434722789ad55ade7e8eb134abd7bb10f0ee4ebd037f53830) by kindgen, do not edit.
 //! The metadata of PagesDomain.
 
 use crate::Reason;
@@ -36,7 +36,7 @@ pub(crate) static KIND: Kind = Kind {
         update: Update::Never,
         upsert: false,
         batch: None,
-        list: Some(Paging::Single),
+        list: Some(Paging::Pages(20)),
         read_by_list: false,
         headers: &[],
         lookup: &[],
@@ -46,7 +46,9 @@ pub(crate) static KIND: Kind = Kind {
         before_delete: None,
         parent_in_body: None,
         absent_is_forbidden: false,
+        list_is_filtered: false,
         read_only: &[],
+        zone: None,
     },
     identity: Identity {
         wire: "/name",
@@ -92,6 +94,7 @@ pub(crate) static KIND: Kind = Kind {
         read: Permission { name: "Cloudflare Pages: Edit", on: GrantedOn::Account },
         create: Some(Permission { name: "Cloudflare Pages: Edit", on: GrantedOn::Account }),
         change: Some(Permission { name: "Cloudflare Pages: Edit", on: GrantedOn::Account }),
+        write: None,
     },
     hosts: Some(Hosts { kind: "Zone", grants: "allowedReferences" }),
     parent_read: None,

@@ -1,4 +1,4 @@
-// Generated from kinds/pages_project.toml (sha256 3507201adaf86da6debd7d59731028a5133541bd877c1959fda6b15dd9369fe3) by kindgen, do not edit.
+// Generated from kinds/pages_project.toml (sha256 90e45eba9bef8f9b9453952a2b1fbe00cb370f8da3d706f9f35e3600ea18adbf) by kindgen, do not edit.
 //! The metadata of PagesProject.
 
 use crate::Reason;
@@ -171,7 +171,9 @@ pub(crate) static KIND: Kind = Kind {
         before_delete: None,
         parent_in_body: None,
         absent_is_forbidden: false,
+        list_is_filtered: false,
         read_only: &[],
+        zone: None,
     },
     identity: Identity {
         wire: "/name",
@@ -244,6 +246,7 @@ pub(crate) static KIND: Kind = Kind {
         read: Permission { name: "Cloudflare Pages: Edit", on: GrantedOn::Account },
         create: Some(Permission { name: "Cloudflare Pages: Edit", on: GrantedOn::Account }),
         change: Some(Permission { name: "Cloudflare Pages: Edit", on: GrantedOn::Account }),
+        write: None,
     },
     hosts: None,
     parent_read: None,

@@ -1,4 +1,4 @@
-// Generated from kinds/r2_custom_domain.toml (sha256 d353838a64266c0c92b7002693d92bd1e1d3892470ace6776ffc9b501260d7a4) by kindgen, do not edit.
+// Generated from kinds/r2_custom_domain.toml (sha256 16b9e9a09688a7d1a042c7103147f4e2f9f653acaad218794abb68dd12a774ad) by kindgen, do not edit.
 //! The metadata of R2CustomDomain.
 
 use crate::Reason;
@@ -61,7 +61,9 @@ pub(crate) static KIND: Kind = Kind {
         before_delete: None,
         parent_in_body: None,
         absent_is_forbidden: false,
+        list_is_filtered: false,
         read_only: &["domain", "status", "zoneId", "zoneName"],
+        zone: None,
     },
     identity: Identity {
         wire: "/domain",
@@ -84,7 +86,7 @@ pub(crate) static KIND: Kind = Kind {
             code: None,
             if_set: None,
             reason: Reason::HostnameConflict,
-            advice: Some("remove spec.domain from any other bucket, and delete its A, AAAA and CNAME records"),
+            advice: Some("remove spec.domain from any other bucket, and annotate the resource with kflare.dev/adoption-policy: adopt-or-create to replace the A, AAAA and CNAME records that no DNSRecord or route manages"),
             recheck: None,
         },
         ErrorRule {
@@ -107,6 +109,7 @@ pub(crate) static KIND: Kind = Kind {
         read: Permission { name: "Workers R2 Storage: Edit", on: GrantedOn::Account },
         create: Some(Permission { name: "Workers R2 Storage: Edit", on: GrantedOn::Account }),
         change: Some(Permission { name: "Workers R2 Storage: Edit", on: GrantedOn::Account }),
+        write: None,
     },
     hosts: Some(Hosts { kind: "Zone", grants: "allowedReferences" }),
     parent_read: None,

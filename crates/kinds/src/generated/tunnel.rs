@@ -1,4 +1,4 @@
-// Generated from kinds/tunnel.toml (sha256 3fb636c2c244aabe97e05c9df7f3bf8903bc6f6d33d518daffa7edcab6cfdce2) by kindgen, do not edit.
+// Generated from kinds/tunnel.toml (sha256 a3a75884b9bbad7e62a620ea35b0397b104854e7aa608e410921723a36eef822) by kindgen, do not edit.
 //! The metadata of Tunnel.
 
 use crate::Reason;
@@ -58,7 +58,9 @@ pub(crate) static KIND: Kind = Kind {
         }),
         parent_in_body: None,
         absent_is_forbidden: false,
+        list_is_filtered: true,
         read_only: &[],
+        zone: None,
     },
     identity: Identity {
         wire: "/id",
@@ -104,6 +106,7 @@ pub(crate) static KIND: Kind = Kind {
         read: Permission { name: "Cloudflare Tunnel: Read", on: GrantedOn::Account },
         create: Some(Permission { name: "Cloudflare Tunnel: Edit", on: GrantedOn::Account }),
         change: Some(Permission { name: "Cloudflare Tunnel: Edit", on: GrantedOn::Account }),
+        write: None,
     },
     hosts: None,
     parent_read: None,

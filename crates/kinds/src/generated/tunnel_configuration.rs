@@ -49,7 +49,9 @@ pub(crate) static KIND: Kind = Kind {
         before_delete: None,
         parent_in_body: None,
         absent_is_forbidden: false,
+        list_is_filtered: false,
         read_only: &[],
+        zone: None,
     },
     identity: Identity {
         wire: "/tunnel_id",
@@ -76,6 +78,7 @@ pub(crate) static KIND: Kind = Kind {
         read: Permission { name: "Cloudflare Tunnel: Read", on: GrantedOn::Account },
         create: Some(Permission { name: "Cloudflare Tunnel: Edit", on: GrantedOn::Account }),
         change: Some(Permission { name: "Cloudflare Tunnel: Edit", on: GrantedOn::Account }),
+        write: None,
     },
     hosts: None,
     parent_read: None,

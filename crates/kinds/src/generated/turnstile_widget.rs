@@ -1,4 +1,4 @@
-// Generated from kinds/turnstile_widget.toml (sha256 1b6d0f5d5432157ad50a3719372c540b4c500634a6319cb32fde82969476d1df) by kindgen, do not edit.
+// Generated from kinds/turnstile_widget.toml (sha256 0676838808816650f36b4ac6db34e11c4e3ba97cff9116a8fcb47443188c279b) by kindgen, do not edit.
 //! The metadata of TurnstileWidget.
 
 use crate::Reason;
@@ -55,7 +55,9 @@ pub(crate) static KIND: Kind = Kind {
         before_delete: None,
         parent_in_body: None,
         absent_is_forbidden: false,
+        list_is_filtered: false,
         read_only: &["sitekey", "secret", "created_on", "modified_on", "deployed_via", "last_modified_via"],
+        zone: None,
     },
     identity: Identity {
         wire: "/sitekey",
@@ -82,6 +84,7 @@ pub(crate) static KIND: Kind = Kind {
         read: Permission { name: "Turnstile Sites: Edit", on: GrantedOn::Account },
         create: Some(Permission { name: "Turnstile Sites: Edit", on: GrantedOn::Account }),
         change: Some(Permission { name: "Turnstile Sites: Edit", on: GrantedOn::Account }),
+        write: None,
     },
     hosts: None,
     parent_read: None,

@@ -1,4 +1,4 @@
-// Generated from kinds/worker_custom_domain.toml (sha256 fea6881cf63feb3951194c98ab6156587cd95a89974c9116b3f9651e1533f3fd) by kindgen, do not edit.
+// Generated from kinds/worker_custom_domain.toml (sha256 195d74547cc4a8fff7736a445edb0c7bf5560056d39c06ac08501c60f941a128) by kindgen, do not edit.
 //! The metadata of WorkerCustomDomain.
 
 use crate::Reason;
@@ -61,7 +61,9 @@ pub(crate) static KIND: Kind = Kind {
         before_delete: None,
         parent_in_body: Some("/zone_id"),
         absent_is_forbidden: false,
+        list_is_filtered: false,
         read_only: &["id", "cert_id", "zone_name"],
+        zone: None,
     },
     identity: Identity {
         wire: "/id",
@@ -93,7 +95,7 @@ pub(crate) static KIND: Kind = Kind {
             code: Some(100117),
             if_set: None,
             reason: Reason::HostnameConflict,
-            advice: Some("delete the A, AAAA and CNAME records of spec.hostname, or use a WorkerRoute to keep them"),
+            advice: Some("annotate the resource with kflare.dev/adoption-policy: adopt-or-create to replace the A, AAAA and CNAME records of spec.hostname that no DNSRecord or route manages, or use a WorkerRoute to keep them"),
             recheck: None,
         },
         ErrorRule {
@@ -125,6 +127,7 @@ pub(crate) static KIND: Kind = Kind {
         read: Permission { name: "Workers Scripts: Edit", on: GrantedOn::Account },
         create: Some(Permission { name: "Workers Scripts: Edit", on: GrantedOn::Account }),
         change: Some(Permission { name: "Workers Scripts: Edit", on: GrantedOn::Account }),
+        write: Some(Permission { name: "Workers Routes: Edit", on: GrantedOn::Zone }),
     },
     hosts: None,
     parent_read: None,

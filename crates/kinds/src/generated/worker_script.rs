@@ -155,7 +155,9 @@ pub(crate) static KIND: Kind = Kind {
         before_delete: None,
         parent_in_body: None,
         absent_is_forbidden: false,
+        list_is_filtered: false,
         read_only: &[],
+        zone: None,
     },
     identity: Identity {
         wire: "/id",
@@ -345,6 +347,7 @@ pub(crate) static KIND: Kind = Kind {
         read: Permission { name: "Workers Scripts: Edit", on: GrantedOn::Account },
         create: Some(Permission { name: "Workers Scripts: Edit", on: GrantedOn::Account }),
         change: Some(Permission { name: "Workers Scripts: Edit", on: GrantedOn::Account }),
+        write: None,
     },
     hosts: None,
     parent_read: None,

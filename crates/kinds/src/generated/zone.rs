@@ -46,7 +46,9 @@ pub(crate) static KIND: Kind = Kind {
         before_delete: None,
         parent_in_body: Some("/account/id"),
         absent_is_forbidden: true,
+        list_is_filtered: false,
         read_only: &[],
+        zone: None,
     },
     identity: Identity {
         wire: "/id",
@@ -73,6 +75,7 @@ pub(crate) static KIND: Kind = Kind {
         read: Permission { name: "Zone: Read", on: GrantedOn::Zone },
         create: Some(Permission { name: "Zone: Edit", on: GrantedOn::Account }),
         change: Some(Permission { name: "Zone: Edit", on: GrantedOn::Zone }),
+        write: None,
     },
     hosts: None,
     parent_read: None,

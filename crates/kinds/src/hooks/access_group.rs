@@ -13,4 +13,6 @@ pub static HOOKS: Hooks = hooks! {
         canonical: |wire, _| access_rules::canonical(&KIND, wire),
         export: |wire, export| Ok(Some(access_rules::spec(wire, export)?.into())),
     }
+    checks { blocks: access_rules::blocks }
+    exposure { widens: access_rules::widens }
 };

@@ -12,12 +12,12 @@ use super::nested::{ensure_only, exported_fields};
 use crate::export::{Export, Exported};
 use crate::generated::bulk_redirect_list::KIND;
 use crate::json::{items, present, text};
-use crate::table::{Hooks, Parents, SpecError, invalid};
+use crate::table::{FieldUpdate, Hooks, Parents, SpecError, invalid};
 
 pub(crate) static HOOKS: Hooks = hooks! {
     derived_hooks!(KIND);
     conversion { body, canonical, export }
-    checks { incompatible: |wire| other_type(wire, REDIRECT) }
+    checks { incompatible: |wire| other_type(wire, REDIRECT), uncreatable, blocks }
     tenancy { hosts }
 };
 
@@ -51,7 +51,7 @@ fn body(spec: &Value, _parents: &Parents<'_>) -> Result<Value, SpecError> {
         let source = normalize(text(entry, "sourceURL")).ok_or_else(|| {
             wrong("sourceURL", "must be like example.com/old or https://example.com/old, with no port, query, fragment or wildcard host")
         })?;
-        if let Some(first) = positions.insert(source.clone(), position) {
+        if let Some(first) = positions.insert(decoded(&source), position) {
             return Err(wrong(
                 "sourceURL",
                 &format!("is the same as items[{first}].sourceURL; remove one of the two"),
@@ -66,10 +66,38 @@ fn body(spec: &Value, _parents: &Parents<'_>) -> Result<Value, SpecError> {
     Ok(list(spec, REDIRECT, sent))
 }
 
+/// The escapes of `?`, `#` and `%`. Cloudflare stores them decoded, and then refuses that form in a write.
+const UNSTORABLE: [&str; 3] = ["%3F", "%23", "%25"];
+
+/// Refuses the first of these source URLs that Cloudflare cannot store.
+fn unstorable<'u>(mut sources: impl Iterator<Item = &'u str>) -> Option<SpecError> {
+    let source =
+        sources.find(|it| UNSTORABLE.iter().any(|escape| it.to_ascii_uppercase().contains(escape)))?;
+    let problem = format!(
+        "Cloudflare cannot store %3F, %23 or %25 in the sourceURL {source:?}; use a RedirectRule for it"
+    );
+    Some(invalid("items", problem))
+}
+
+fn uncreatable(body: &Value) -> Option<SpecError> {
+    unstorable(items(body, "items").iter().map(|it| text(&it[REDIRECT], "source_url")))
+}
+
+fn blocks(update: &FieldUpdate<'_>) -> Option<String> {
+    let sources = items(&update.resource.spec, "items").iter().map(|it| text(it, "sourceURL"));
+    unstorable(sources).filter(|_| update.field == "items").map(|error| error.to_string())
+}
+
+/// Decodes the escapes of a source URL, as Cloudflare does. That of `%` stays, so that decoding twice changes nothing.
+fn decoded(url: &str) -> String {
+    let parts = url.split("%25").map(|part| percent_encoding::percent_decode_str(part).decode_utf8().ok());
+    parts.collect::<Option<Vec<_>>>().map_or_else(|| url.to_owned(), |parts| parts.join("%25"))
+}
+
 fn canonical(wire: &Value, _parents: &Parents<'_>) -> Value {
     let mut all = Vec::from_iter(items(wire, "items").iter().map(|entry| {
         let (redirect, source) = (&entry[REDIRECT], text(&entry[REDIRECT], "source_url"));
-        let source = normalize(source).unwrap_or_else(|| source.to_owned());
+        let source = decoded(&normalize(source).unwrap_or_else(|| source.to_owned()));
         item(&source, text(redirect, "target_url"), entry, |_, name| present(redirect, name))
     }));
     all.sort_by_cached_key(|entry| text(&entry[REDIRECT], "source_url").to_owned());

@@ -9,7 +9,7 @@ use super::json_field::rendered;
 use crate::Kind;
 use crate::export::{Export, Exported};
 use crate::json::{present, put};
-use crate::table::{Field, Form, IdFormat, Parents, Sent, WhenUnset};
+use crate::table::{Field, Form, IdFormat, Parents, WhenUnset};
 
 /// Builds the [`Hooks`](crate::table::Hooks) that follow from the table in a `static` [`Kind`].
 macro_rules! derived_hooks {
@@ -73,7 +73,7 @@ pub(crate) fn preserve(kind: &Kind, body: &mut Value, wire: &Value) {
     let read_only = kind.routes.read_only;
     let Some(body) = body.as_object_mut().filter(|_| !read_only.is_empty()) else { return };
     for (name, value) in wire.as_object().into_iter().flatten() {
-        let is_managed = |it: &Field| it.sent != Sent::Create && it.wire.split('/').nth(1) == Some(name);
+        let is_managed = |it: &Field| it.wire.split('/').nth(1) == Some(name);
         if !read_only.contains(&name.as_str()) && !kind.fields.iter().any(is_managed) {
             body.insert(name.clone(), value.clone());
         }

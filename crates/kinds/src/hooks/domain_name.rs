@@ -137,6 +137,17 @@ fn quoted(text: &str) -> String {
     text.chars().take(QUOTED_CHARACTERS_MAX).collect()
 }
 
+/// Whether a text matches a pattern of Access, in which each part may have one `*` that does not cross a separator.
+#[must_use]
+pub fn matches_pattern(pattern: &str, text: &str, separator: char) -> bool {
+    let (patterns, parts) = (pattern.split(separator), text.split(separator));
+    let matches = |(pattern, part): (&str, &str)| match pattern.split_once('*') {
+        Some((start, end)) => part.strip_prefix(start).is_some_and(|rest| rest.ends_with(end)),
+        None => pattern == part,
+    };
+    patterns.clone().count() == parts.clone().count() && patterns.zip(parts).all(matches)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

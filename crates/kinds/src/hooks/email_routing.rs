@@ -10,11 +10,13 @@ use crate::export::{Export, Exported};
 use crate::generated::email_routing::KIND;
 use crate::json::text;
 use crate::table::{Hooks, Parents, SpecError};
+use crate::{Reason, Resource};
 
 pub(crate) static HOOKS: Hooks = hooks! {
     settings_hooks!(KIND);
     conversion { body, canonical, export }
-    checks { unsafe_to_update, incompatible }
+    checks { unsafe_to_turn_on, incompatible }
+    exposure { after: Some(("EmailRoutingRule", Reason::EmailRoutingRuleNotReady)), waits }
     messages { waits_for }
 };
 
@@ -49,7 +51,20 @@ fn canonical(wire: &Value, _: &Parents<'_>) -> Value {
 /// The SPF record that Cloudflare writes over any other when routing is turned on.
 pub(super) const SPF: &str = "v=spf1 include:_spf.mx.cloudflare.net ~all";
 
-fn unsafe_to_update(_: &Value, apex_records: &Value) -> Option<String> {
+/// Without a catch-all, mail for an address without a rule bounces, so that its sender finds out.
+fn waits(wanted: &Value, live: &Value, rule: &Resource) -> Option<String> {
+    let drops = |it: &Value| {
+        it["enabled"] == true
+            && it["catch_all"]["enabled"] == true
+            && it["catch_all"]["actions"][0]["type"] == "drop"
+    };
+    let delivers = rule.spec["enabled"] != false && rule.spec["actions"][0]["type"] != "drop";
+    let has_other_rule = rule.has_reason(Reason::AlreadyExists) || rule.has_reason(Reason::NameConflict);
+    (delivers && !has_other_rule && drops(wanted) && !drops(live))
+        .then(|| format!("spec.catchAll would drop the mail for {}", rule.spec["address"]))
+}
+
+fn unsafe_to_turn_on(apex_records: &Value) -> Option<String> {
     let contents = |of_type: &'static str| {
         let records = apex_records.as_array().into_iter().flatten().filter(move |it| it["type"] == of_type);
         records.map(|it| text(it, "content").trim_matches('"').to_ascii_lowercase())
@@ -68,7 +83,7 @@ fn unsafe_to_update(_: &Value, apex_records: &Value) -> Option<String> {
     ))
 }
 
-fn waits_for(wire: &Value, _: &Parents<'_>) -> Option<String> {
+fn waits_for(wire: &Value, _: &Value, _: &Parents<'_>) -> Option<String> {
     (wire["enabled"] == true && text(wire, "status").starts_with("misconfigured")).then(|| {
         "mail may not arrive, because the zone's MX or SPF records are missing or conflict; repair them under Email \
          Routing in Cloudflare's dashboard"
@@ -78,6 +93,11 @@ fn waits_for(wire: &Value, _: &Parents<'_>) -> Option<String> {
 
 fn export(wire: &Value, export: &Export<'_>) -> Result<Option<Exported>, String> {
     let rule = &wire["catch_all"];
+    if wire["enabled"] != true && rule["enabled"] == true {
+        return Err(
+            "Email Routing is off, so its catch-all has no effect; turn it on to export both".to_owned()
+        );
+    }
     let defaults = match incompatible(rule) {
         Some(_) => json!({ "catch_all": export.canonical(wire)["catch_all"] }),
         // An enabled catch-all needs its actions in the spec, even if they are the initial ones.

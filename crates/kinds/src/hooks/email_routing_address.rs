@@ -13,7 +13,7 @@ pub(crate) const HOOKS: Hooks = hooks! {
     conversion { canonical: |it, _| json!({ "email": text(it, "email").to_lowercase() }) }
     deletion { used_in_zones_by: |_| Some("EmailRoutingRule") }
     messages {
-        waits_for: |it, _| {
+        waits_for: |it, _, _| {
             let advice = "nothing is forwarded to it yet: open the link in the confirmation mail that Cloudflare sent to it";
             it["verified"].is_null().then(|| advice.to_owned())
         },

@@ -34,7 +34,7 @@ pub(crate) const HOOKS: Hooks = hooks! {
     }
     deletion { allows_no_gap: true, binds }
     tenancy { host: |it, _| domain(it), withdraws: |spec| spec["enabled"] == false }
-    messages { title: |rule| is_catch_all(rule).then(|| "catch-all".to_owned()) }
+    messages { title: |rule| is_catch_all(rule).then(|| "catch-all".to_owned()), waits_for }
 };
 
 /// The recipient in a spec or a rule.
@@ -44,6 +44,22 @@ fn address(object: &Value) -> &str {
 
 fn domain(object: &Value) -> Option<String> {
     domain_name::parse(address(object).rsplit_once('@')?.1).ok()
+}
+
+/// Cloudflare accepts a rule for a domain whose mail it does not receive.
+fn waits_for(rule: &Value, routing: &Value, _: &Parents<'_>) -> Option<String> {
+    let domain = domain(rule).filter(|_| rule["enabled"] != false && routing.is_object())?;
+    let mut all = items(routing, "subdomains").iter().chain([routing]);
+    if all.any(|it| domain_name::canonical(text(it, "name")) == domain && it["enabled"] != false) {
+        return None;
+    }
+    let step = match domain_name::canonical(text(routing, "name")) == domain {
+        true => "create an EmailRouting for the zone",
+        false => {
+            "add the subdomain in the settings of Email Routing in Cloudflare's dashboard, which creates its MX records"
+        }
+    };
+    Some(format!("the rule receives no mail yet, because Email Routing is off for {domain}: {step}"))
 }
 
 fn is_catch_all(rule: &Value) -> bool {

@@ -17,6 +17,7 @@ pub mod domain_name;
 pub(crate) mod email_routing;
 pub(crate) mod email_routing_address;
 pub(crate) mod email_routing_rule;
+pub mod external_dns;
 pub mod ip_list;
 mod json_field;
 pub mod managed_transform;

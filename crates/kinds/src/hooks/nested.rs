@@ -13,11 +13,8 @@ const UNSENT: [&str; 1] = ["allowedNamespaces"];
 /// Builds a request. A reference whose target is not given gets an empty ID, because a deletion or a rename needs only the
 /// key. Nothing is written until every target is Ready.
 pub(super) fn body(kind: &Kind, spec: &Value, parents: &Parents<'_>) -> Result<Value, SpecError> {
-    ensure_only(
-        spec,
-        "",
-        &kind.fields.iter().map(|field| field.name).chain(kind.parent().map(|it| it.field)).chain(UNSENT),
-    )?;
+    let scopes = kind.parent().map(|it| it.field).into_iter().chain(kind.routes.zone.map(|it| it.reference));
+    ensure_only(spec, "", &kind.fields.iter().map(|field| field.name).chain(scopes).chain(UNSENT))?;
     let mut resolved = spec.clone();
     for reference in kind.references {
         let (name, id) = names(reference);

@@ -2,6 +2,7 @@
 
 use serde_json::Value;
 
+use super::access_application::{AFTER_APPLICATION, awaited_login};
 use super::derived::derived_hooks;
 use super::{domain_name, hooks};
 use crate::generated::pages_domain::KIND;
@@ -10,11 +11,17 @@ use crate::table::{Hooks, Parents};
 
 pub(crate) const HOOKS: Hooks = hooks! {
     derived_hooks!(KIND);
+    exposure {
+        after: AFTER_APPLICATION,
+        waits: |wanted, live, other| awaited_login(text(wanted, "name"), text(live, "name"), other),
+        takes_host: true,
+        stays_public: |spec| Some(format!("the site is still public at https://{}", text(spec, "name"))),
+    }
     tenancy { hosts: |it| it["name"].as_str().map(domain_name::canonical).into_iter().collect() }
     messages { waits_for }
 };
 
-fn waits_for(domain: &Value, parents: &Parents<'_>) -> Option<String> {
+fn waits_for(domain: &Value, _: &Value, parents: &Parents<'_>) -> Option<String> {
     let target = parents.get("projectRef").and_then(|it| it.status_str("/cloudflareMetadata/subdomain"));
     let record = format!(
         "a CNAME record from {} to {}",

@@ -7,8 +7,9 @@ use super::derived::{self, derived_hooks};
 use super::{hooks, nested};
 use crate::export::{Export, Exported};
 use crate::generated::r2_bucket::KIND;
-use crate::json::{items, put, text};
-use crate::table::{Form, Hooks, Parents, SpecError};
+use crate::json::{as_items, items, put, text};
+use crate::names::CONFIRM_EXPIRY;
+use crate::table::{FieldUpdate, Form, Hooks, Parents, SpecError};
 
 const CORS: &str = "cors";
 const LIFECYCLE: &str = "lifecycle";
@@ -16,12 +17,13 @@ const LIFECYCLE: &str = "lifecycle";
 const DEFAULT_RULE: &str = "Default Multipart Abort Rule";
 /// The CRD refuses an earlier deletion, because the number is probably meant as days.
 const DELETION_SECONDS_MIN: u64 = 3_600;
+const HOUR_SECONDS: u64 = 3_600;
 const DAY_SECONDS: u64 = 86_400;
 
 pub(crate) static HOOKS: Hooks = hooks! {
     derived_hooks!(KIND);
     conversion { canonical: |it, _| canonical(it), compared, export }
-    checks { refused }
+    checks { refused, blocks }
     messages { expires }
 };
 
@@ -128,6 +130,30 @@ fn refused(bucket: &Value, _: &Parents<'_>) -> Option<SpecError> {
 fn deleting(rules: &Value) -> impl Iterator<Item = (&Value, &Value)> {
     let enabled = rules.as_array().into_iter().flatten().filter(|rule| rule["enabled"] == true);
     enabled.filter_map(|rule| Some((rule, deletion(rule)?)))
+}
+
+/// Returns the ages after which a rule deletes, moves or aborts anything.
+fn ages(rule: &Value) -> impl Iterator<Item = u64> {
+    let others = [&rule["deleteObjectsTransition"], &rule["abortMultipartUploadsTransition"]];
+    let all = items(rule, "storageClassTransitions").iter().chain(others).filter(|_| rule["enabled"] == true);
+    all.filter_map(|it| it["condition"]["maxAge"].as_u64())
+}
+
+/// Holds back a rule whose date or age is probably a mistake, unless it is confirmed or Cloudflare already has it.
+fn blocks(&FieldUpdate { resource, from, to, now, .. }: &FieldUpdate<'_>) -> Option<String> {
+    let confirmed = resource.annotation(CONFIRM_EXPIRY).unwrap_or_default();
+    as_items(to).iter().filter(|rule| !confirmed.split(',').any(|id| rule["id"] == id.trim())).find_map(|rule| {
+        let is_new = |age: &u64| !as_items(from).iter().flat_map(ages).any(|old| old == *age);
+        let days = ages(rule).filter(is_new).find(|age| *age < DAY_SECONDS && age % HOUR_SECONDS != 0);
+        let has_passed = deletion(rule).and_then(|it| time(&it["date"])).is_some_and(|date| date <= now);
+        let problem = match (days, expires(from, &json!([rule])).pop().filter(|_| has_passed)) {
+            (Some(age), _) => format!("maxAge {age} counts seconds; write {} for {age} days", age * DAY_SECONDS),
+            (_, Some(what)) => format!("its date has passed, so it would at once delete {what}, and every later one too; correct the date, or use an age"),
+            _ => return None,
+        };
+        let id = &rule["id"];
+        Some(format!("spec.lifecycle rule {id} is not written: {problem}; if it is meant so, annotate the R2Bucket with {CONFIRM_EXPIRY}: {id}"))
+    })
 }
 
 /// A rule that only narrows or postpones an earlier deletion loses nothing more.

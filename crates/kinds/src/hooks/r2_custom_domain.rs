@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use serde_json::Value;
 
+use super::access_application::{AFTER_APPLICATION, awaited_login};
 use super::derived::derived_hooks;
 use super::worker_custom_domain::host_in_zone;
 use super::{hooks, nested};
@@ -21,12 +22,25 @@ pub(crate) static HOOKS: Hooks = hooks! {
     derived_hooks!(KIND);
     conversion { export }
     checks { refused: |it, parents| host_in_zone(it, "domain", parents).err(), incomplete }
+    exposure {
+        after: AFTER_APPLICATION,
+        waits: |wanted, live, other| awaited_login(public_host(wanted), public_host(live), other),
+        takes_host: true,
+        brings_record: true,
+        stays_public: |spec| {
+            (spec["enabled"] == true).then(|| format!("the bucket is still public at https://{}", public_host(spec)))
+        },
+    }
     tenancy {
         hosts: |it| it["domain"].as_str().map(str::to_owned).into_iter().collect(),
         withdraws: |spec| spec["enabled"] == false,
     }
     messages { recheck, waits_for, publishes }
 };
+
+fn public_host(domain: &Value) -> &str {
+    if domain["enabled"] == true { text(domain, "domain") } else { "" }
+}
 
 fn states(domain: &Value) -> [&str; 2] {
     ["ownership", "ssl"].map(|name| text(&domain["status"], name))
@@ -45,7 +59,7 @@ fn recheck(domain: &Value) -> Option<Duration> {
     }
 }
 
-fn waits_for(domain: &Value, parents: &Parents<'_>) -> Option<String> {
+fn waits_for(domain: &Value, _: &Value, parents: &Parents<'_>) -> Option<String> {
     let zone = parents.get("zoneRef").and_then(|zone| zone.status_str("/cloudflareMetadata/status"));
     let step = match states(domain) {
         _ if domain["enabled"] == false => return None,

@@ -14,7 +14,11 @@ use crate::table::{Hooks, Parents, SpecError};
 pub static HOOKS: Hooks = hooks! {
     Hooks::NONE;
     conversion { body, canonical, key, loose_key: key }
-    checks { unusable }
+    checks {
+        unusable,
+        // Storing a configuration converts a tunnel that was created without `config_src`, as Terraform often does.
+        usable_if: Some(("/accounts/{account}/cfd_tunnel/{id}/configurations", |it| it["source"] == REMOTE)),
+    }
     messages { recheck }
 };
 

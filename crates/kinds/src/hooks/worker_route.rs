@@ -10,8 +10,12 @@ use crate::json::text;
 use crate::table::{Hooks, Parents};
 
 /// The hooks for WorkerRoute.
-pub static HOOKS: Hooks =
-    hooks! { derived_hooks!(KIND); conversion { canonical, preserve } tenancy { host } };
+pub static HOOKS: Hooks = hooks! {
+    derived_hooks!(KIND);
+    conversion { canonical, preserve }
+    exposure { stays_public: |spec| Some(format!("the route {} is still in effect", spec["pattern"])) }
+    tenancy { host }
+};
 
 /// Splits a pattern into its scheme, host and path.
 fn parts(pattern: &str) -> [&str; 3] {

@@ -68,7 +68,7 @@ fn unusable(wire: &Value) -> Option<String> {
 }
 
 /// It is no status field, because the operator cannot run with a CRD that lacks one.
-fn waits_for(wire: &Value, _: &Parents<'_>) -> Option<String> {
+fn waits_for(wire: &Value, _: &Value, _: &Parents<'_>) -> Option<String> {
     (wire["paused"] == true).then(|| crate::names::ZONE_IS_PAUSED.to_owned())
 }
 

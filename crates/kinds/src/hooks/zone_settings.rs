@@ -26,7 +26,7 @@ fn canonical(wire: &Value, _: &Parents<'_>) -> Value {
     canonical
 }
 
-fn waits_for(wire: &Value, _: &Parents<'_>) -> Option<String> {
+fn waits_for(wire: &Value, _: &Value, _: &Parents<'_>) -> Option<String> {
     let record = text(&wire["dnssec"], "ds");
     match text(&wire["dnssec"], "status") {
         "pending" => Some(format!(
@@ -45,12 +45,16 @@ fn waits_for(wire: &Value, _: &Parents<'_>) -> Option<String> {
 fn export(wire: &Value, export: &Export<'_>) -> Result<Option<Exported>, String> {
     let mut defaults = match export.parent.status_str("/cloudflareMetadata/plan") {
         Some("enterprise") => {
-            json!({ "replace_insecure_js": false, "origin_max_http_version": "1", "origin_h2_max_streams": 1 })
+            json!({ "replace_insecure_js": false, "speed_brain": false, "origin_max_http_version": "1", "origin_h2_max_streams": 1 })
         }
-        Some("pro" | "business") => json!({ "replace_insecure_js": false }),
+        Some("pro" | "business") => json!({ "replace_insecure_js": false, "speed_brain": false }),
         _ => json!({}),
     };
     // Development mode ends by itself, and a manifest would keep turning it on.
     defaults["development_mode"] = wire["development_mode"].clone();
+    // In the automatic mode Cloudflare raises `ssl` by itself, and a manifest would lower it again.
+    if wire["ssl_automatic_mode"] == "auto" {
+        defaults["ssl"] = wire["ssl"].clone();
+    }
     Ok(settings::export(wire, export, &defaults))
 }

@@ -3,7 +3,9 @@
 //! [`forms`].
 
 pub use super::routing::{CONTROLLER, DISABLE_DNS_MANAGEMENT, MARK_PREFIX, TUNNEL_DOMAIN, old_comment};
-pub use super::{ACCESS, ALLOW_DOT_SEGMENTS, ALLOWED_NAMESPACES, CA_POOL, DNS_COMMENT, DNS_TAGS, PATH_MATCH};
+pub use super::{
+    ACCESS, ALLOW_DOT_SEGMENTS, ALLOWED_NAMESPACES, CA_POOL, DNS_COMMENT, DNS_TAGS, PATH_MATCH, PUBLIC,
+};
 use crate::resource::Meta;
 
 /// The `spec.controller` of an IngressClass that the manual uses. It stands for [`CONTROLLER`], and is never stored.
@@ -65,7 +67,7 @@ pub const STRRL_ANNOTATIONS: &[&str] = &[
 
 /// The other annotations that only Ingresses have.
 pub const OWN_ANNOTATIONS: &[&str] =
-    &[ALLOWED_NAMESPACES, PATH_MATCH, ALLOW_DOT_SEGMENTS, CA_POOL, DNS_COMMENT, DNS_TAGS, ACCESS];
+    &[ALLOWED_NAMESPACES, PATH_MATCH, ALLOW_DOT_SEGMENTS, CA_POOL, DNS_COMMENT, DNS_TAGS, ACCESS, PUBLIC];
 
 /// The default template for DNS record comments, in Go template syntax.
 pub const COMMENT_TEMPLATE: &str =

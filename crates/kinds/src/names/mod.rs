@@ -43,6 +43,8 @@ pub const RULE_ID: &str = "kflare.dev/rule-id";
 pub const EXPORTED_HASH: &str = "kflare.dev/exported-hash";
 /// Annotation that decides whether the Cloudflare object is deleted with the resource: `delete` or `retain`.
 pub const DELETION_POLICY: &str = "kflare.dev/deletion-policy";
+/// Annotation with the IDs of the lifecycle rules, separated by commas, that are meant to delete data as early as they say.
+pub const CONFIRM_EXPIRY: &str = "kflare.dev/confirm-expiry";
 /// Annotation that users change to trigger a reconcile. kflare never reads the value: any metadata change triggers one.
 pub const RECONCILE_AT: &str = "kflare.dev/reconcile-at";
 /// Annotation written just before a create. It records the object to be created and the latest time at which the
@@ -66,6 +68,7 @@ pub const ANNOTATIONS: &[&str] = &[
     ADOPTED,
     EXPORTED_HASH,
     DELETION_POLICY,
+    CONFIRM_EXPIRY,
     RECONCILE_AT,
     CREATING,
     DELETING,
@@ -93,6 +96,8 @@ pub const PATH_MATCH: &str = "kflare.dev/path-match";
 pub const ALLOW_DOT_SEGMENTS: &str = "kflare.dev/allow-dot-segments";
 /// Ingress annotation with the name of the AccessApplication that protects it.
 pub const ACCESS: &str = "kflare.dev/access";
+/// Ingress annotation. If `true`, it is served although it asks another controller to restrict access.
+pub const PUBLIC: &str = "kflare.dev/public";
 /// Class annotation. If `true`, a route that no AccessApplication protects returns 503.
 pub const REQUIRE_ACCESS: &str = "kflare.dev/require-access";
 /// The part of a Zone's Ready message by which `kflare status` knows that Cloudflare proxies nothing.

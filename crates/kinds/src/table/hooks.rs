@@ -4,11 +4,12 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::time::Duration;
 
+use jiff::Timestamp;
 use serde_json::{Map, Value};
 
-use crate::Resource;
 use crate::export::{Export, Exported};
 use crate::upload::{Change, Existing, Inputs, Upload};
+use crate::{Reason, Resource};
 
 /// A spec validation error that the CRD's own validation cannot detect.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -29,6 +30,28 @@ impl fmt::Display for SpecError {
 /// `bindings[2].kvNamespaceRef`.
 pub type Parents<'a> = BTreeMap<&'a str, &'a Resource>;
 
+/// The write of one field that kflare is about to send.
+#[derive(Clone, Copy, Debug)]
+pub struct FieldUpdate<'u> {
+    /// The resource that asks for it.
+    pub resource: &'u Resource,
+    /// The object in Cloudflare.
+    pub wire: &'u Value,
+    /// The spec field.
+    pub field: &'u str,
+    /// Its normalized value in Cloudflare. A list with its own endpoint has only the entries that differ.
+    pub from: &'u Value,
+    /// The wanted value, in the same form.
+    pub to: &'u Value,
+    /// Whether the object was adopted, and has not matched the spec yet.
+    pub is_adoption: bool,
+    /// The current time.
+    pub now: Timestamp,
+}
+
+/// Lists the objects of a kind in Cloudflare, below the parent with this ID or else below the account.
+pub type Lister<'l> = dyn FnMut(&str, Option<&str>) -> Vec<Value> + 'l;
+
 /// Kind-specific logic that a kind table cannot express. All hooks are pure functions.
 #[derive(Clone, Copy, Debug)]
 #[expect(missing_docs, reason = "each group is described by its type")]
@@ -37,6 +60,7 @@ pub struct Hooks {
     pub checks: Checks,
     pub adoption: Adoption,
     pub deletion: Deletion,
+    pub exposure: Exposure,
     pub tenancy: Tenancy,
     pub messages: Messages,
 }
@@ -48,6 +72,7 @@ impl Hooks {
         checks: Checks::NONE,
         adoption: Adoption::NONE,
         deletion: Deletion::NONE,
+        exposure: Exposure::NONE,
         tenancy: Tenancy::NONE,
         messages: Messages::NONE,
     };
@@ -86,6 +111,8 @@ groups! {
         preserve: fn(body: &mut Value, wire: &Value) = |_, _| (),
         /// For [`super::Update::Merge`]: returns JSON pointers to the entries of a body that are removed when the spec drops them.
         named_entries: fn(body: &Value) -> Vec<String> = |_| Vec::new(),
+        /// Names a part of a field that the spec manages, for `status.appliedFields`.
+        applied: fn(spec: &Value) -> Option<&'static str> = |_| None,
         /// Returns the entries of the object `id` in one item of a separate list that has pages.
         entries: fn(item: Value, id: &str) -> Vec<Value> = |item, _| vec![item],
         /// Whether Cloudflare has accepted the wanted value of a field, but applies it later.
@@ -98,16 +125,16 @@ groups! {
         export: fn(wire: &Value, export: &Export<'_>) -> Result<Option<Exported>, String> = crate::hooks::derived::export,
     }
 
-    /// Refuses a spec or an object. The last four judge an existing object:
+    /// Refuses a spec or an object. These judge an existing object:
     ///
     /// | Hook | Runs | If it returns a message |
     /// | --- | --- | --- |
     /// | `incompatible` | On each object with the right key or ID that is read | It is not adopted, updated, deleted or exported |
     /// | `unusable` | On the object that a resource has | The resource is not Ready. The object is not exported |
     /// | `unsafe_to_adopt` | Once, before an adoption | The object is not adopted |
-    /// | `unsafe_to_update` | Before a managed object is compared | The object is not updated |
+    /// | `blocks` | Before each field is updated | The object is not updated |
     ///
-    /// For settings, only the first and the last run, and only before a write.
+    /// For settings, only the first and `unsafe_to_turn_on` run, and only before a write.
     struct Checks {
         /// Returns a validation error if Cloudflare or cloudflared would reject the object, so that no API call is made.
         refused: fn(canonical: &Value, parents: &Parents<'_>) -> Option<SpecError> = |_, _| None,
@@ -124,9 +151,12 @@ groups! {
         unusable: fn(wire: &Value) -> Option<String> = |_| None,
         /// Returns a message if the spec's defaults would harm this existing object, so that it must not be adopted.
         unsafe_to_adopt: fn(spec: &Value, wire: &Value) -> Option<String> = |_, _| None,
-        /// Returns a message if an update with this body would destroy a part of the object that no spec can restore.
-        /// For settings, `wire` is the list of [`super::Kind::parent_read`].
-        unsafe_to_update: fn(body: &Value, wire: &Value) -> Option<String> = |_, _| None,
+        /// A path template of the object, and whether its response shows that an `unusable` object can be used after all.
+        usable_if: Option<(&'static str, fn(&Value) -> bool)> = None,
+        /// Returns a message if a write would destroy data or widen access without the spec saying so.
+        blocks: fn(update: &FieldUpdate<'_>) -> Option<String> = |_| None,
+        /// For settings: returns a message if a toggle would overwrite one of the objects of [`super::Kind::parent_read`].
+        unsafe_to_turn_on: fn(objects: &Value) -> Option<String> = |_| None,
     }
 
     /// Decides about objects that kflare did not create.
@@ -141,6 +171,8 @@ groups! {
         may_be_taken_over: bool = false,
         /// Whether an item of the kind's list only reflects a setting of its parent. It is not exported, and is no loss.
         ignores: fn(wire: &Value) -> bool = |_| false,
+        /// Returns a warning, by ID, for each object that another tool has marked as its own. `list` has the JSON of all objects.
+        rivals: fn(list: &[&str], parents: &Parents<'_>) -> BTreeMap<String, String> = |_, _| BTreeMap::new(),
     }
 
     /// Finds what a deletion would destroy or break.
@@ -159,6 +191,25 @@ groups! {
         unmanaged: fn(resource: &Resource, wire: &Value) -> Vec<(&'static str, String)> = |_, _| Vec::new(),
         /// Whether an object, or an upload's settings, use the object `id` of a resource of `kind`.
         binds: fn(settings: &Value, kind: &str, resource: &Resource, id: &str) -> bool = |_, _, _, _| false,
+    }
+
+    /// Keeps a write or a deletion from letting in visitors, or dropping mail, by accident.
+    struct Exposure {
+        /// The kind whose resources may have to be in place first, and the reason to report until they are.
+        after: Option<(&'static str, Reason)> = None,
+        /// Returns a message if the change from `live`, which is null for a create, to `wanted` must wait for `other`. That is
+        /// a resource of the kind in `after` which is not in sync. Both objects are normalized.
+        waits: fn(wanted: &Value, live: &Value, other: &Resource) -> Option<String> = |_, _, _| None,
+        /// Whether Cloudflare admits more people with the value that it `stored` than with the `wanted` one.
+        widens: fn(field: &str, stored: &Value, wanted: &Value, spec: &Value) -> bool = |_, stored, _, _| *stored == true,
+        /// Whether only one object, of any kind with this flag, can have a hostname.
+        takes_host: bool = false,
+        /// Whether Cloudflare creates a DNS record for the hostname in the key, and refuses to replace another.
+        brings_record: bool = false,
+        /// Returns what the deletion of a resource's object would leave open to anyone. It may list zones and their records.
+        opens: Option<fn(resource: &Resource, list: &mut Lister<'_>) -> Option<String>> = None,
+        /// Says what is still public if the object outlives its resource.
+        stays_public: fn(spec: &Value) -> Option<String> = |_| None,
     }
 
     /// Names the hostnames and bindings that a namespace must be allowed to use.
@@ -185,13 +236,15 @@ groups! {
     struct Messages {
         /// Names a normalized object for people, if the values of its key do not.
         title: fn(canonical: &Value) -> Option<String> = |_| None,
-        /// Returns a warning about a spec that is valid and is still applied. The warning names the field.
-        remark: fn(spec: &Value, parents: &Parents<'_>) -> Option<String> = |_, _| None,
+        /// Returns a warning about a spec that is valid and is still applied. The warning names the field. `wire` is null in a plan.
+        remark: fn(spec: &Value, wire: &Value, parents: &Parents<'_>) -> Option<String> = |_, _, _| None,
         /// Returns a note for `kflare plan` about a spec that Cloudflare accepts only in some accounts, so that it is still sent.
         likely_refused: fn(spec: &Value) -> Option<&'static str> = |_| None,
         /// Says what a person must do before an object that is in sync works. The resource is Ready with this warning, and
-        /// is polled.
-        waits_for: fn(wire: &Value, parents: &Parents<'_>) -> Option<String> = |_, _| None,
+        /// is polled. `document` is null unless [`super::Kind::parent_read`] succeeded.
+        waits_for: fn(wire: &Value, document: &Value, parents: &Parents<'_>) -> Option<String> = |_, _, _| None,
+        /// Says which step must follow a write of a field, or without one a create, before visitors notice it.
+        follow_up: fn(field: Option<&str>, wire: &Value) -> Option<&'static str> = |_, _| None,
         /// Returns the longest requeue delay for an object that is in sync but still in a transitional state in Cloudflare.
         /// The first checks come sooner.
         recheck: fn(wire: &Value) -> Option<Duration> = |_| None,

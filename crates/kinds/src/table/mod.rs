@@ -16,10 +16,12 @@ pub use self::field::{
     WhenUnset,
 };
 pub(crate) use self::hooks::invalid;
-pub use self::hooks::{Hooks, Parents, SpecError};
+pub use self::hooks::{FieldUpdate, Hooks, Lister, Parents, SpecError};
 pub use self::permission::{GrantedOn, Permission, Scope};
 pub use self::references::{Hosts, Input, IssuedSecret, Once, Reference, SecretReference, Source};
-pub use self::routes::{Batch, BeforeDelete, Call, ErrorRule, Paging, ParentRead, Routes, Update, Usage};
+pub use self::routes::{
+    Batch, BeforeDelete, Call, ErrorRule, Paging, ParentRead, Routes, Update, Usage, ZoneRoutes,
+};
 pub use self::settings::{Endpoint, Settings};
 pub use self::shape::{Ruleset, Shape, Singleton, Traits, UploadRoute};
 use crate::upload::APPLIED_REFERENCES;
@@ -97,6 +99,8 @@ pub struct Permissions {
     pub create: Option<Permission>,
     /// Required to update or delete objects. `None` for read-only kinds.
     pub change: Option<Permission>,
+    /// Required for every write, besides the other two.
+    pub write: Option<Permission>,
 }
 
 /// The description of one custom resource kind, generated from its kind table.

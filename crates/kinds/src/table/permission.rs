@@ -28,11 +28,19 @@ impl Permission {
             .starts_with("Workers Scripts:")
             .then_some(["the Workers role Content Read-Only", "the Workers role Admin"])
     }
+
+    /// Returns another name under which the dashboard may list the permission with this name.
+    #[must_use]
+    pub fn alias(name: &str) -> Option<String> {
+        let aliases = [("Turnstile Sites", "Turnstile"), ("Account Rulesets", "Bulk URL Redirects")];
+        aliases.iter().find_map(|(own, other)| Some(format!("{other}{}", name.strip_prefix(own)?)))
+    }
 }
 
 impl fmt::Display for Permission {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{:?} on the {}", self.name, self.on)?;
+        let alias = Self::alias(self.name).map(|alias| format!(" or {alias:?}")).unwrap_or_default();
+        write!(f, "{:?}{alias} on the {}", self.name, self.on)?;
         self.roles().map_or(Ok(()), |[_, role]| write!(f, " or {role}"))
     }
 }

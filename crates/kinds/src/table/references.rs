@@ -231,15 +231,21 @@ fn named(
     })
 }
 
-/// Returns the values at a path of the form `field`, `outer.list[]` or `list[].outer.inner`, each with its concrete path.
+/// Returns the values at a path such as `field`, `outer.list[]` or `list[].inner[].field`, each with its concrete path.
 fn places<'s>(spec: &'s Value, path: &'static str) -> impl Iterator<Item = (Cow<'static, str>, &'s Value)> {
-    let listed = path.split_once("[]").into_iter().flat_map(move |(list, field)| {
-        let items = list.split('.').try_fold(spec, |outer, name| outer.get(name));
-        let items = items.and_then(Value::as_array).into_iter().flatten().enumerate();
-        items.filter_map(move |(at, item)| {
-            let value = field.split('.').skip(1).try_fold(item, |outer, name| outer.get(name))?;
-            Some((format!("{list}[{at}]{field}").into(), value))
-        })
-    });
+    let listed = if path.contains("[]") { in_lists(spec, path) } else { Vec::new() };
+    let listed = listed.into_iter().map(|(place, value)| (place.into(), value));
     spec.get(path).map(|value| (Cow::Borrowed(path), value)).into_iter().chain(listed)
+}
+
+fn in_lists<'s>(outer: &'s Value, path: &str) -> Vec<(String, &'s Value)> {
+    let at = |path: &str| path.split('.').filter(|name| !name.is_empty()).try_fold(outer, Value::get);
+    let Some((list, rest)) = path.split_once("[]") else {
+        return Vec::from_iter(at(path).map(|value| (path.to_owned(), value)));
+    };
+    let items = at(list).and_then(Value::as_array).into_iter().flatten().enumerate();
+    let found = items.flat_map(|(at, item)| {
+        in_lists(item, rest).into_iter().map(move |(place, value)| (format!("{list}[{at}]{place}"), value))
+    });
+    found.collect()
 }

@@ -22,6 +22,19 @@ pub struct ParentRead {
     pub doing: &'static str,
     /// The permission that the read requires.
     pub permission: super::Permission,
+    /// Whether the document only serves a warning, so that a failed read is no error.
+    pub optional: bool,
+}
+
+/// The paths below a zone, for a resource of an account that chooses a zone as its scope.
+#[derive(Clone, Copy, Debug)]
+pub struct ZoneRoutes {
+    /// The reference to the Zone, whose ID is `{parent}` in these paths.
+    pub reference: &'static str,
+    /// Replaces [`Routes::collection`].
+    pub collection: &'static str,
+    /// Replaces [`Routes::item`].
+    pub item: &'static str,
 }
 
 /// The way in which updates are sent to Cloudflare.
@@ -101,6 +114,10 @@ pub struct Routes {
     /// Whether Cloudflare returns 403 instead of 404 for a deleted object (zones). If so, a 403 on delete does not show
     /// whether the object exists.
     pub absent_is_forbidden: bool,
+    /// Whether a token without the permission gets an empty list instead of an error.
+    pub list_is_filtered: bool,
+    /// The paths for a resource whose scope is a zone.
+    pub zone: Option<ZoneRoutes>,
     /// The members that Cloudflare sets itself. If they are given, a PUT repeats all others that the table lacks.
     pub read_only: &'static [&'static str],
 }

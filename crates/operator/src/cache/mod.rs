@@ -5,6 +5,7 @@ pub mod census;
 mod chain;
 mod claims;
 mod holdings;
+mod hosts;
 mod inputs;
 mod names;
 pub mod object;
@@ -42,6 +43,8 @@ pub struct ObjectSummary {
     pub lists: Box<[String]>,
     /// The name of its Cloudflare object if that is its ID, or else of the object that it uses by plain name.
     pub name: Option<Box<str>>,
+    /// Whether kflare has yet to bring its object in sync.
+    pub is_awaited: bool,
     /// Whether it is a list that rules must wait for.
     pub lacks_first_items: bool,
 }
@@ -370,7 +373,10 @@ impl Cache {
                 above.extend(self.stores.get(kind).into_iter().flat_map(|store| store.kind.needed_kinds()));
             }
         }
+        let awaited =
+            self.stores.get(kind).and_then(|store| self.stores.get(store.kind.hooks.exposure.after?.0));
         self.namespaces_synced
+            && awaited.is_none_or(|store| store.synced)
             && looked_at.into_iter().chain(self.kinds_sharing(kind)).all(synced)
             && children.into_iter().all(|store| store.synced)
     }

@@ -167,11 +167,13 @@ pub fn wants(kind: &Kind, resource: &Resource) -> u64 {
 }
 
 /// Returns true if the status reports a conflicting Cloudflare object, that there is none to adopt, or that the object
-/// awaits a successor. Another resource with the same name can resolve each.
+/// awaits a successor. Another resource with the same name can resolve each, and also a wait for its hostname.
 #[must_use]
 pub fn is_blocked_by_cloudflare(kind: &Kind, resource: &Resource) -> bool {
     let odds = [kind.identity.conflict, Reason::AlreadyExists, Reason::NotFound, Reason::AwaitingSuccessor];
-    odds.into_iter().any(|odds| resource.has_reason(odds))
+    let exposure = &kind.hooks.exposure;
+    let waits = [exposure.after.map(|(_, reason)| reason), exposure.opens.map(|_| Reason::InUse)];
+    odds.into_iter().chain(waits.into_iter().flatten()).any(|odds| resource.has_reason(odds))
 }
 
 /// Returns `base` with `patch`, a JSON merge patch of the whole object, applied.

@@ -69,6 +69,7 @@ impl Row {
         };
         let secrets = secrets.chain(issued).chain(inputs(table::Source::Secret));
         let ready = resource.ready() == Some("True");
+        let is_in_place = ready && resource.observed_generation() == Some(resource.metadata.generation);
         let external = kind.shown_id(resource).map(Box::from);
         let is_unlabelled = kind.identity.label.is_some_and(|label| resource.label(label).is_none());
         // An observed resource records the object in its status without keeping others from managing it.
@@ -97,6 +98,7 @@ impl Row {
                     .name_id(resource)
                     .or_else(|| kind.named_reference()?.plain_name(resource))
                     .map(Box::from),
+                is_awaited: plan::model::awaited::is_expected(resource) && !is_in_place,
                 lacks_first_items: plan::shape::lacks_first_items(kind, resource),
             },
             phase: kind.phase(resource),

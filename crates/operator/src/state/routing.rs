@@ -6,7 +6,7 @@ use cf_api::budget::Class;
 use kinds::Key;
 use kinds::names::routing::{APPLICATION_KIND, CONFIGURATION_KIND, RECORD_KIND};
 use plan::routing::index::Index;
-use plan::routing::model::{Wakes, zone_kind};
+use plan::routing::model::{Wakes, account_kind, zone_kind};
 use plan::routing::reconcile::{Effects, UnitContext};
 use plan::routing::source::unit_of;
 use plan::{Lookup, MemberId, UnitKey};
@@ -42,6 +42,7 @@ impl State {
         let waiting =
             zones.values().flatten().flat_map(|zone| cache.unready_children(zone_kind(), &zone.member.key));
         wakes.extend(waiting.filter(|child| child.kind == RECORD_KIND).cloned());
+        wakes.extend(effects.freed_zone.iter().flat_map(|_| cache.waiting_for_a_host(true)));
         let mut resources = BTreeSet::new();
         for member in wakes {
             match unit_of(&member) {
@@ -73,10 +74,18 @@ impl State {
 
     /// Enqueues the tunnels and zones that are affected by a resource's claim on a Cloudflare object.
     pub(super) fn wake_routes(&mut self, change: &Change) {
-        if change.member.kind == APPLICATION_KIND {
+        // The decision of a policy shows only in its own spec.
+        let is_edited =
+            change.foreign && change.member.kind != account_kind() && change.member.kind != zone_kind();
+        let users = self.cache.children(change.member.kind, &change.member.key).take_while(|_| is_edited);
+        let applications = users.chain([&change.member]).filter(|it| it.kind == APPLICATION_KIND);
+        for application in Vec::from_iter(applications.cloned()) {
             self.routing_step(false, &mut Effects::default(), |cx| {
-                cx.index.application_changed(&change.member, cx.resources, cx.wakes)
+                cx.index.application_changed(&application, cx.resources, cx.wakes)
             });
+        }
+        if change.frees_host() && change.member.kind != RECORD_KIND {
+            self.update_routing_index(|index, wakes| index.host_freed(wakes));
         }
         let state = |seen: &ObjectSummary| Some((seen.claim.clone()?, seen.ready_generation));
         let (before, after) = (change.before.as_ref().and_then(state), change.after.as_ref().and_then(state));

@@ -33,6 +33,7 @@ pub fn changes(snapshot: &Snapshot, act: &Act, outcome: &Outcome) -> Vec<ChangeR
                 (bounded(id), known(id), None)
             }
             Write::DeleteEntryPoint(id) => return Some(entry_point_deleted(member, part, id, is_confirmed)),
+            Write::Displace(record) => return displaced(part, record, is_confirmed),
             _ => return None,
         };
         let all_fields = || all_fields(member, before.as_ref(), after.as_ref());
@@ -64,6 +65,20 @@ fn entry_point_deleted(member: &Member, part: &Part, id: &str, is_confirmed: boo
         cause: Cause::Deletion,
         is_confirmed,
     }
+}
+
+fn displaced(part: &Part, record: &Value, is_confirmed: bool) -> Option<ChangeRecord> {
+    let kind = kinds::kind(kinds::names::routing::RECORD_KIND)?;
+    Some(ChangeRecord {
+        resource: part.member.clone(),
+        action: Action::Delete,
+        object_type: "record".to_owned(),
+        object: bounded(&kind.title(record)),
+        id: bounded(kind.id_of(record)?),
+        fields: Fields::default(),
+        cause: Cause::Adoption,
+        is_confirmed,
+    })
 }
 
 fn cause(snapshot: &Snapshot, member: &Member, part: &Part) -> Cause {

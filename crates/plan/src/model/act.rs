@@ -210,6 +210,8 @@ pub enum Write {
     /// Makes the call that must precede the deletion of the object with this ID, such as disconnecting a tunnel's
     /// connectors. The text describes the call and follows "cannot" in error messages.
     BeforeDelete(String, &'static str),
+    /// Deletes this DNS record, whose hostname the resource takes over.
+    Displace(Value),
     /// Creates the Cloudflare object from this body.
     Create(Value),
     /// Updates the Cloudflare object with this ID, using this body.
@@ -315,6 +317,7 @@ impl Write {
             Self::CheckSecret => "complete a dry run of creating its Secret",
             Self::Withdraw => "delete its Secret",
             Self::BeforeDelete(..) => "prepare for deletion",
+            Self::Displace(_) => "delete the DNS record in its way",
             Self::Create(_) => "create",
             Self::Update(..) => "update",
             Self::Delete(_) => "delete",
@@ -328,6 +331,7 @@ impl Write {
     pub fn doing(&self) -> String {
         match self {
             Self::DeleteEntryPoint(_)
+            | Self::Displace(_)
             | Self::Issue
             | Self::CheckSecret
             | Self::Withdraw

@@ -68,6 +68,15 @@ pub(crate) fn hold_from_parent_read(member: &Member, fault: &ReadFault, read: Pa
     Hold { token_rejected: false, ..from_fault(member, fault, &tried) }
 }
 
+/// Builds the hold for the failed read of the DNS records that are in the way of an object.
+pub(crate) fn hold_from_record_read(member: &Member, fault: &ReadFault, records: &kinds::Kind) -> Hold {
+    let (doing, needs) = ("read the DNS records to replace", records.permissions.change);
+    Hold {
+        token_rejected: false,
+        ..from_fault(member, fault, &FailedCall { call: None, doing, needs, advice: None })
+    }
+}
+
 /// Builds the hold for a failed token verification, which requires no permission.
 pub(crate) fn hold_from_verifying(member: &Member, fault: &ReadFault) -> Hold {
     let tried = FailedCall { call: None, doing: "verify the token", needs: None, advice: None };
@@ -97,6 +106,13 @@ pub(crate) fn hold_from_rejected_write(
         .filter(|it| it.separate_call().is_some());
     let doing = list.map_or_else(|| doing(member, &part.write), |list| format!("update the {}", list.name));
     let call = call_of(&part.write);
+    // Nothing else has the content of a record that was deleted in vain.
+    let lost = part
+        .why
+        .iter()
+        .filter(|_| !member.progress.create.displaced.is_empty() && call == Some(Call::Create));
+    let doing =
+        lost.fold(doing, |doing, record| format!("{doing} after deleting the DNS record {}", record.from));
     from_error(member, error, &FailedCall { call, doing: &doing, needs: needed(member, part), advice })
 }
 
@@ -173,6 +189,7 @@ fn needed(member: &Member, part: &Part) -> Option<Permission> {
     match part.write {
         Write::Create(_) => permissions.create,
         Write::Update(..) => own_call().map(|call| call.permission).or(permissions.change),
+        Write::Displace(_) => kinds::kind(kinds::names::routing::RECORD_KIND)?.permissions.change,
         _ => permissions.change,
     }
 }
@@ -213,6 +230,10 @@ fn message(member: &Member, error: &ApiError, tried: &FailedCall<'_>) -> String 
         let _ = write!(message, " with the token of {}", credentials(member));
         if let Some(permission) = tried.needs.filter(|_| error.may_lack_permission()) {
             let _ = write!(message, "{NEEDS_PERMISSION}{permission}");
+            let is_write = tried.call.is_some_and(|call| call != Call::Read);
+            message.extend(
+                member.kind.permissions.write.filter(|_| is_write).map(|also| format!(", and {also}")),
+            );
         }
     }
     if is_transient(member, error) {

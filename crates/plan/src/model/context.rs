@@ -8,7 +8,7 @@ use std::borrow::Cow;
 use std::sync::Arc;
 
 use jiff::Timestamp;
-use kinds::table::{Parents, Reference, SpecError};
+use kinds::table::{Parents, Reference, Routes, SpecError};
 use kinds::{Key, Kind, Reason, Resource, names};
 
 use super::desired::Desired;
@@ -33,6 +33,8 @@ pub struct Context<'m> {
     pub parents: Parents<'m>,
     /// The headers that every request for the member needs.
     pub headers: Vec<(&'static str, &'m str)>,
+    /// The kind's routes and the ID of the zone, if the member has chosen one as its scope.
+    pub(crate) zone: Option<(&'static Routes, &'m str)>,
 }
 
 impl<'m> Context<'m> {
@@ -40,7 +42,12 @@ impl<'m> Context<'m> {
         let (account, parent) = (account_id(account).unwrap_or_default(), parent_id(member.kind, &parents));
         let inherited = member.named_parent().into_iter().flat_map(|(kind, parent)| kind.headers(parent));
         let headers = member.kind.headers(&member.object).chain(inherited).collect();
-        Self { cred, account, parent, parents, headers }
+        let routes = &member.kind.routes;
+        let zone = routes.zone.and_then(|zone| {
+            let reference = member.kind.references.iter().find(|it| it.field == zone.reference)?;
+            Some((routes, external_id(reference, member.references.get(zone.reference)?.found()?)?))
+        });
+        Self { cred, account, parent, parents, headers, zone }
     }
 }
 

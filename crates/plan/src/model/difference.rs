@@ -109,6 +109,10 @@ pub(crate) fn replacement_body(
         let is_changed = diffs.iter().any(|diff| diff.field == field.name);
         let value = match desired.body.pointer(field.wire) {
             _ if is_changed => wanted(resource, desired, field),
+            // The body may have a value for new objects, which must not replace that of an existing one.
+            given if matches!(field.unset, WhenUnset::Unmanaged { .. }) && !is_set(resource, field.name) => {
+                live.pointer(field.wire).filter(|it| !it.is_null()).or(given).cloned().unwrap_or_default()
+            }
             given => given.or_else(|| live.pointer(field.wire)).cloned().unwrap_or_default(),
         };
         if !value.is_null() {

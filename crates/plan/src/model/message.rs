@@ -47,6 +47,7 @@ pub(crate) const NEEDS_PERMISSION: &str = ", which needs the permission ";
 #[must_use]
 pub fn missing_permission(message: &str) -> Option<(&str, GrantedOn)> {
     let (name, rest) = message.split_once(NEEDS_PERMISSION)?.1.strip_prefix('"')?.split_once('"')?;
+    let rest = rest.strip_prefix(" or \"").and_then(|alias| Some(alias.split_once('"')?.1)).unwrap_or(rest);
     let mut places = [GrantedOn::Zone, GrantedOn::Account].into_iter();
     Some((name, places.find(|on| rest.starts_with(&format!(" on the {on}")))?))
 }

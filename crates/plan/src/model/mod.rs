@@ -5,6 +5,7 @@ pub mod access;
 pub mod act;
 pub(crate) mod api_error;
 pub(crate) mod applied_list;
+pub mod awaited;
 pub(crate) mod batch;
 pub mod context;
 pub mod create_intent;
@@ -40,7 +41,8 @@ pub use self::act::{
     Write,
 };
 pub(crate) use self::api_error::{
-    call_of, hold_from_fault, hold_from_parent_read, hold_from_rejected_write, hold_from_setting,
+    call_of, hold_from_fault, hold_from_parent_read, hold_from_record_read, hold_from_rejected_write,
+    hold_from_setting,
 };
 pub use self::context::{Context, Teardown};
 pub use self::create_intent::CreateIntent;

@@ -30,6 +30,8 @@ pub struct Progress {
     pub rejected_batch_size: Option<usize>,
     /// The type of the last failed write, if it definitely had no effect: Cloudflare rejected it, or it was not sent.
     pub(crate) rejected: Option<Call>,
+    /// The warnings about the listed objects that it may have adopted and that another tool has marked, by ID.
+    pub(crate) rivals: BTreeMap<String, String>,
     /// The progress towards a new object.
     pub create: CreateProgress,
     pub(crate) update: UpdateProgress,
@@ -73,6 +75,10 @@ pub struct CreateProgress {
     /// The time at which this reconcile created the object, if other kinds can depend on it. The new object may not
     /// have propagated within Cloudflare yet.
     pub new_parent_at: Option<Timestamp>,
+    /// Cloudflare has refused the create because the hostname is taken, and the resource asks to take it over.
+    pub(crate) is_obstructed: bool,
+    /// The DNS records that were deleted to make room for the object.
+    pub(crate) displaced: Vec<serde_json::Value>,
 }
 
 impl CreateProgress {

@@ -67,7 +67,12 @@ pub(crate) fn request(
     context: &Context<'_>,
     id: &str,
 ) -> Option<Request> {
-    let request = fill(method, template, [context.account, context.parent, id])?;
+    let in_zone = context.zone.and_then(|(routes, zone)| {
+        let paths = [(routes.collection, routes.zone?.collection), (routes.item, routes.zone?.item)];
+        paths.into_iter().find_map(|(usual, own)| (usual == template).then_some((own, zone)))
+    });
+    let (template, parent) = in_zone.unwrap_or((template, context.parent));
+    let request = fill(method, template, [context.account, parent, id])?;
     Some(context.headers.iter().fold(request, |request, (name, value)| request.header(name, *value)))
 }
 

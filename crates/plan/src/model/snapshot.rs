@@ -209,6 +209,7 @@ pub struct Member {
     /// The CloudflareAccount of each referenced resource that must be in the member's own account, by the same path.
     pub accounts: BTreeMap<Cow<'static, str>, Lookup<Arc<Resource>>>,
     /// For a kind with bindings or a named parent: the claims on the objects of the referenced resources, by Cloudflare ID.
+    /// For a kind that brings a DNS record, also those on the records in its way.
     pub bound_claims: BTreeMap<String, Vec<Claim>>,
     /// The resources that manage the objects in [`grants::used_ids`](super::grants::used_ids), by Cloudflare ID.
     pub managers: BTreeMap<String, Arc<Resource>>,
@@ -218,6 +219,8 @@ pub struct Member {
     pub host_owners: HostOwners,
     /// For a rule: the list resources of each name that it uses, if one of them lacks its first items.
     pub lists: Vec<Arc<Member>>,
+    /// The resources that are not in sync, of the kind that this one may have to wait for.
+    pub awaited: Arc<[Member]>,
     /// The ConfigMaps and Secrets whose data the spec uses, by type and name.
     pub inputs: BTreeMap<(Source, String), Lookup<Arc<Data>>>,
     /// The CloudflareAccount at the end of the chain of parents. For a CloudflareAccount, the resource itself.
@@ -302,6 +305,7 @@ impl Member {
             cycle: Vec::new(),
             host_owners: HostOwners::default(),
             lists: Vec::new(),
+            awaited: Arc::default(),
             inputs: BTreeMap::new(),
             account: Lookup::Unread,
             namespace: Lookup::Unread,

@@ -11,6 +11,7 @@ pub mod protection;
 pub(crate) mod read_only;
 pub(crate) mod registration;
 pub(crate) mod sharing;
+pub(crate) mod stored_form;
 pub mod successor;
 pub(crate) mod synced;
 

@@ -52,6 +52,13 @@ impl ObjectList {
         }
     }
 
+    /// Returns the request for the objects whose scope is this zone, if the kind can have such.
+    #[must_use]
+    pub fn in_zone(&self, zone: &str) -> Option<(Request, Paging)> {
+        let routes = &self.kind.routes;
+        fill(Method::Get, routes.zone?.collection, [&self.account, zone, ""]).zip(routes.list)
+    }
+
     /// Adds the headers of the parent, such as a bucket's jurisdiction.
     #[must_use]
     pub fn inheriting<'h>(self, headers: impl Iterator<Item = (&'static str, &'h str)>) -> Self {

@@ -27,7 +27,7 @@ pub(crate) use self::object::renewal;
 pub use self::object::sub_resource::means_empty;
 pub use self::ruleset::{POSITION, lacks_first_items, validation_request};
 pub(crate) use self::singleton::ensure_may_manage;
-pub(crate) use self::status::{record_last_seen, record_object};
+pub(crate) use self::status::{record_last_seen, record_object, stored_forms};
 use crate::model::{Member, Part, Snapshot};
 
 /// Returns the driver for a kind.

@@ -10,9 +10,10 @@ use serde_json::{Value, json};
 
 use crate::model::difference::{remove, set_fields};
 use crate::model::request::reading_context;
-use crate::model::{lag, merge_patch, policy, secret_input};
+use crate::model::{FieldDiff, context, lag, merge_patch, policy, secret_input};
+use crate::ownership::stored_form;
 use crate::shape::object::{parent_read, sub_resource};
-use crate::shape::{self, settings, upload};
+use crate::shape::{self, settings, switches, upload};
 use crate::{Hold, Member, Observed, Snapshot, limits};
 
 pub(crate) fn record_object(member: &Member, hold: Option<&Hold>, status: &mut Value) {
@@ -46,6 +47,27 @@ pub(crate) fn record_object(member: &Member, hold: Option<&Hold>, status: &mut V
         record_applied_fields(member, status);
     }
     sub_resource::record_operation(member, status);
+}
+
+/// Returns the differences that are left in a member whose reconcile has succeeded. They are all [`stored_form`]s.
+pub(crate) fn stored_forms(member: &Member) -> Vec<FieldDiff> {
+    let may_have_some = !member.progress.update.fields.is_empty()
+        || !stored_form::recorded(member).is_empty()
+        || sub_resource::has_operation(member);
+    let find = || {
+        let context = context::for_apply(member).ok()?;
+        let desired = context::desired(member, &context).ok()?;
+        let live = sub_resource::merged(member, member.live.seen()?).ok()??;
+        let live = switches::compared(member.kind, desired, &live).ok()?;
+        Some((shape::of(member.kind).differences)(
+            member.kind,
+            &member.object,
+            desired,
+            &live,
+            &context.parents,
+        ))
+    };
+    may_have_some.then(find).flatten().unwrap_or_default()
 }
 
 /// Whether the first update of an adopted object was rejected. Its label proves ownership only until the key is edited, so
@@ -117,6 +139,7 @@ fn record_applied_fields(member: &Member, status: &mut Value) {
     if member.kind.lifecycle == Lifecycle::Managed && member.live.seen().is_some() {
         let mut set = upload::applied_fields(member);
         set.extend(set_fields(member.kind, &member.object));
+        set.extend((member.kind.hooks.conversion.applied)(&member.object.spec));
         match set.is_empty() {
             true => drop(remove(status, "/appliedFields")),
             false => put(status, "/appliedFields", json!(set)),

@@ -97,8 +97,8 @@ live:
             stage
               POST /zones/z1/subscription {"rate_plan":{"id":"pro"}} as kflare/token/CF_API_TOKEN
                 Zone apps/example-com update [plan: "free" -> "pro"] (status records z1)
-            status: Zone apps/example-com Ready=False TerminalError: Cloudflare accepted plan but did not apply it: it is still "free" instead of "pro"
-            next: Zone apps/example-com Resync
+            status: Zone apps/example-com Ready=True Synced: Zone is in sync with Cloudflare; Cloudflare stores plan as "free" instead of "pro", and kflare leaves that until the spec changes
+            next: Zone apps/example-com Drift
         "#]],
     );
 }

@@ -9,8 +9,8 @@ use http::HeaderMap;
 use http::header::AUTHORIZATION;
 use jiff::Timestamp;
 
-use super::call::Actor;
-use super::envelope::ApiErrors;
+use super::call::{Actor, Call};
+use super::envelope::{ACCESS_FORBIDDEN, ApiErrors, PageInfo, Reply};
 use super::gateway::{BadHeader, Gateway, bad_header};
 use super::products;
 use super::route::Row;
@@ -108,7 +108,25 @@ pub(super) fn authorise(world: &World, now: Timestamp, actor: &Actor, row: &Row)
     let is_owned = matches!(actor.token.as_deref().map(|token| &token.kind), Some(TokenKind::Account { .. }));
     match row.permission {
         Some(_) if for_users && is_owned => Err(Gateway::Unauthorized.into()),
+        Some(_) if is_filtered(row) => Ok(()),
+        Some(permission) if row.method != "GET" && row.template.contains("/access/") => {
+            actor.require(permission).map_err(|_| ApiErrors::single(403, ACCESS_FORBIDDEN, "auth.forbidden"))
+        }
         Some(permission) => actor.require(permission),
         None => Ok(()),
     }
+}
+
+/// Whether the route is a list that shows nothing, instead of refusing, without its permission.
+fn is_filtered(row: &Row) -> bool {
+    let lists = ["/cfd_tunnel", "/access/apps", "/access/groups", "/access/service_tokens"];
+    row.method == "GET" && lists.iter().any(|end| row.template.ends_with(end))
+}
+
+/// The answer to a filtered list, if the token lacks its permission.
+pub(super) fn hidden_list(call: &Call) -> Option<Reply> {
+    let row = call.routed.row;
+    let info = PageInfo { page: 1, per_page: 20, count: 0, total_count: 0, total_pages: Some(0) };
+    (is_filtered(row) && row.permission.is_some_and(|it| !call.actor.grants(it)))
+        .then(|| Reply::page("[]".to_owned(), info))
 }

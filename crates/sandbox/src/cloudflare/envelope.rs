@@ -10,6 +10,9 @@ use serde::Serialize;
 /// The code of an error that has none.
 pub(super) const NO_CODE: u32 = 0;
 
+/// The code with which Access refuses a write. Its text is in `error` instead of `message`.
+pub(super) const ACCESS_FORBIDDEN: u32 = 1010;
+
 fn is_no_code(code: &u32) -> bool {
     *code == NO_CODE
 }
@@ -114,7 +117,10 @@ impl ApiErrors {
     }
 
     pub(super) fn body(&self) -> String {
-        let errors = serde_json::to_string(&self.errors).unwrap_or_else(|_| "[]".to_owned());
+        let mut errors = serde_json::to_string(&self.errors).unwrap_or_else(|_| "[]".to_owned());
+        if (self.status, self.code()) == (403, ACCESS_FORBIDDEN) {
+            errors = errors.replace(r#""message":"#, r#""error":"#);
+        }
         format!(r#"{{"success":false,"errors":{errors},"messages":[],"result":null}}"#)
     }
 }

@@ -282,7 +282,7 @@ fn carry_out(world: &mut World, now: Timestamp, arrived: &Arrived, path: &str) -
     if dns::hang::affects(world, &call) {
         return Answer { delay: dns::hang::DURATION, ..page(504, "text/html", GATEWAY_TIMEOUT_PAGE) };
     }
-    let mut answer = match call::perform(world, now, &call) {
+    let mut answer = match access::hidden_list(&call).map_or_else(|| call::perform(world, now, &call), Ok) {
         Ok(reply) => answered(reply, left),
         Err(errors) => refused(errors, left),
     };

@@ -260,6 +260,12 @@ pub struct Switches {
     /// A new destination address cannot be deleted for a while.
     #[serde(default)]
     pub email_address_cooldown: bool,
+    /// For this long after a policy is created, an application that names it is refused with "policy ID not found".
+    #[serde(default)]
+    pub policy_after_create: Duration,
+    /// Values that a collection stores whatever a request says: the product, a JSON pointer, and JSON or a text.
+    #[serde(default)]
+    pub stored_forms: Vec<(String, String, String)>,
     /// Eventual consistency.
     pub lag: Lag,
 }
@@ -321,6 +327,8 @@ impl Default for Switches {
             access_needs_active_zone: false,
             email_needs_active_zone: false,
             email_address_cooldown: false,
+            policy_after_create: Duration::ZERO,
+            stored_forms: Vec::new(),
             lag: Lag::default(),
         }
     }

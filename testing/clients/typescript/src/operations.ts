@@ -535,10 +535,16 @@ export interface Operations {
     answer: Ruleset;
   };
   'GET /accounts/{}/rulesets/phases/{}/entrypoint': { answer: Ruleset };
-  'GET /zones/{}/access/apps': { answer: Page<Application> };
-  'POST /zones/{}/access/apps': { answer: Single<Application> };
+  'GET /zones/{}/access/apps': { query: Unscoped<Applications.ApplicationListParams>; answer: Page<Application> };
+  'POST /zones/{}/access/apps': {
+    body: Unscoped<Applications.ApplicationCreateParams.SelfHostedApplication>;
+    answer: Single<Application>;
+  };
   'GET /zones/{}/access/apps/{}': { answer: Single<Application> };
-  'PUT /zones/{}/access/apps/{}': { answer: Single<Application> };
+  'PUT /zones/{}/access/apps/{}': {
+    body: Unscoped<Applications.ApplicationUpdateParams.SelfHostedApplication>;
+    answer: Single<Application>;
+  };
   'DELETE /zones/{}/access/apps/{}': { answer: Single<Applications.ApplicationDeleteResponse> };
   'POST /zones/{}/email/routing/enable': { answer: Single<Email.Settings> };
   'POST /zones/{}/email/routing/disable': { answer: Single<Email.Settings> };

@@ -203,7 +203,8 @@ impl Needs {
         for rows in rows.chunk_by(|a, b| a.0.0 == b.0.0) {
             let cells = rows.iter().map(|((_, name), lists)| {
                 let [places, kinds] = lists.clone().map(|it| Vec::from_iter(it).join(", "));
-                [*name, &places, &kinds].map(Cell::from)
+                let alias = Permission::alias(name).map(|it| format!(" (or {it})")).unwrap_or_default();
+                [&*format!("{name}{alias}"), &places, &kinds].map(Cell::from)
             });
             let lines = table::lines(
                 ["PERMISSION", "ON", "FOR"],
@@ -261,7 +262,7 @@ fn token_of(resources: &Resources, id: &(&'static str, Key)) -> String {
 
 /// Returns the permissions of one resource, each with whether it is used for writes.
 fn of_resource(kind: &'static Kind, resource: &Resource, is_observed: bool) -> Vec<(Permission, bool)> {
-    let Permissions { read, create, change } = kind.permissions;
+    let Permissions { read, create, change, write } = kind.permissions;
     let named = || kind.fields.iter().filter(|it| !resource.spec[it.name].is_null());
     let is_adopted = matches!(adoption(resource), Ok(Adoption::Adopt));
     let deletes =
@@ -279,12 +280,13 @@ fn of_resource(kind: &'static Kind, resource: &Resource, is_observed: bool) -> V
     if !is_observed {
         // A zone is often adopted only to be referred to.
         let is_only_named = kind.name == ZONE && !deletes && named().all(|it| it.immutable);
-        let writes = [create.filter(|_| !is_adopted), change.filter(|_| !is_only_named)];
+        let writes = [create.filter(|_| !is_adopted), change.filter(|_| !is_only_named), write];
         needs.extend(writes.into_iter().flatten().map(|it| (it, true)));
     }
     if deletes {
         let users =
             (kind.hooks.deletion.used_in_zones_by)(&Value::Null).into_iter().flat_map(|it| [it, ZONE]);
+        let users = users.chain(kind.hooks.exposure.opens.into_iter().flat_map(|_| [RECORD_KIND, ZONE]));
         let guarded = children(kind).filter(|it| it.must_be_read).chain(users.filter_map(kinds::kind));
         needs.extend(guarded.map(|it| (it.permissions.read, false)));
     }

@@ -16,7 +16,7 @@ use serde_json::Value;
 
 use super::ZONE;
 use super::report::{Report, Verdict};
-use crate::cloudflare::objects;
+use crate::cloudflare::{ensure_not_filtered, objects};
 
 /// How long before its expiry a token gets a warning. It is the operator's default too.
 const EXPIRY_WARNING: SignedDuration = SignedDuration::from_hours(14 * 24);
@@ -180,11 +180,11 @@ impl TokenCheck {
         let list = self.list(kind, parent).ok_or_else(unexpected_response)?;
         let list = list.inheriting(headers.iter().map(|(name, value)| (*name, value.as_str())));
         let (request, _) = list.request().ok_or_else(unexpected_response)?;
-        self.reader
-            .one(&request)
-            .await
-            .map(drop)
-            .or_else(|fault| list.objects(ReadResponse::Failed(fault)).map(drop))
+        match self.reader.one(&request).await {
+            Ok(Value::Array(objects)) if objects.is_empty() => ensure_not_filtered(&self.reader, &list).await,
+            Ok(_) => Ok(()),
+            Err(fault) => list.objects(ReadResponse::Failed(fault)).map(drop),
+        }
     }
 
     /// Reads the first page of each product.

@@ -297,7 +297,8 @@ fn remark(member: &MemberId, after: &kinds::Resource, titles: Titles<'_>) -> Opt
     let kind = kinds::kind(member.kind)?;
     let targets = titles.targets(kind, after);
     let parents = targets.iter().map(|(at, target)| (at.as_ref(), *target)).collect();
-    (kind.hooks.messages.remark)(&after.spec, &parents).map(|remark| format!("{member}: {remark}"))
+    (kind.hooks.messages.remark)(&after.spec, &serde_json::Value::Null, &parents)
+        .map(|remark| format!("{member}: {remark}"))
 }
 
 /// Reads the resource's Ready condition after the dry run. Returns the blocker if it is not ready, or the message if it

@@ -136,10 +136,14 @@ impl Guard {
     }
 
     /// Sends a write that is not the operator's.
-    pub(super) async fn write(&self, mut request: Request<Bytes>) -> anyhow::Result<()> {
+    pub(super) async fn write(&self, request: Request<Bytes>) -> anyhow::Result<()> {
+        Ok(self.send(request).await?.map(drop)?)
+    }
+
+    /// Sends a call that is not the operator's, and returns Cloudflare's answer.
+    pub(super) async fn send(&self, mut request: Request<Bytes>) -> anyhow::Result<Result<Value, ApiError>> {
         request.headers_mut().insert(AUTHORIZATION, self.secret.header_value());
-        self.result(&self.clone().exchange(request).await?)?;
-        Ok(())
+        Ok(self.result(&self.clone().exchange(request).await?))
     }
 
     fn result(&self, response: &Response<Bytes>) -> Result<Value, ApiError> {

@@ -5,6 +5,7 @@
 
 mod account;
 mod arguments;
+mod assumptions;
 mod case;
 mod cluster;
 mod guard;

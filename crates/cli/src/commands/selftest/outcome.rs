@@ -5,6 +5,7 @@ use kinds::Kind;
 use serde::Serialize;
 use serde_json::{Value, json};
 
+use super::assumptions::Assumption;
 use super::case;
 use super::guard::Exchange;
 use crate::cloudflare::{NO_ZERO_TRUST, NOT_ENABLED};
@@ -98,6 +99,8 @@ pub(super) fn listed(objects: &[Leftover]) -> String {
 #[derive(Default, Serialize)]
 pub(super) struct Outcome {
     pub(super) kinds: Vec<Row>,
+    /// What kflare assumes about the API, and whether Cloudflare agrees.
+    pub(super) assumptions: Vec<Assumption>,
     /// The test objects that may still exist.
     pub(super) left: Vec<Leftover>,
     /// The objects that `--cleanup` deleted.
@@ -126,6 +129,10 @@ impl Outcome {
             text = table::lines(["KIND", "RESULT", "DETAILS"], &rows, TableStyle { columns: None, colour })
                 .join("\n")
                 + "\n\n";
+        }
+        if self.assumptions.iter().any(|it| it.result != "untested") {
+            let lines = self.assumptions.iter().map(|it| format!("  {:<11}{}\n", it.result, it.statement));
+            text += &format!("Assumptions about the API:\n{}\n", String::from_iter(lines));
         }
         let count =
             |result| format!("{} {result}", self.kinds.iter().filter(|it| it.result == result).count());

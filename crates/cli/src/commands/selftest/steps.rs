@@ -78,6 +78,7 @@ impl Test<'_> {
             self.kind(kind).await;
             ensure!(!account.guard.lock().is_exhausted(), exhausted());
         }
+        Box::pin(super::assumptions::test(account, &mut self.outcome, &mut self.open)).await;
         // A token that was revoked meanwhile would look like one that lacks permissions.
         account.zone().await?;
         let last = if account.kinds.iter().any(|it| case::of(it).is_some()) { "delete" } else { "read" };

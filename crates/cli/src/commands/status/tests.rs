@@ -259,9 +259,12 @@ fn a_host_is_behind_access_only_if_every_request_needs_a_login() {
                   │    not exist: create it, or correct spec.policies[0].policyRef
             warn  ├─ Zone default/site: initializing, which the sandbox ignores; for a real zone, set its name
                   │    servers at the registrar to dan.ns.cloudflare.com, iris.ns.cloudflare.com
+            FAIL  │  ├─ DNSRecord default/r7: AccessApplicationNotReady: typo.example.com would be public
+                  │  │    without its login, so it waits for AccessApplication default/stuff7: see its Ready
+                  │  │    condition
             FAIL  │  ├─ WorkerRoute default/api: WorkerScriptNotFound: WorkerScript default/gone does not
                   │  │    exist: create it, or correct spec.workerScriptRef
-            ok    │  └─ 8 DNSRecord
+            ok    │  └─ 7 DNSRecord
             ok    └─ 7 AccessApplication, 2 AccessPolicy
 
             Hosts: 3 public, 3 partly public, 1 behind Access, 1 protection unknown
@@ -273,8 +276,9 @@ fn a_host_is_behind_access_only_if_every_request_needs_a_login() {
                   └─ Access (AccessApplication default/staff6): it has no effect, because the DNSRecord is not
                        proxied; set its spec.proxied to true
             FAIL  typo.example.com
-                  └─ Access (AccessApplication default/stuff7): AccessPolicyNotFound: AccessPolicy
-                       default/stuff does not exist: create it, or correct spec.policies[0].policyRef
+                  └─ DNS (DNSRecord default/r7): AccessApplicationNotReady: typo.example.com would be public
+                       without its login, so it waits for AccessApplication default/stuff7: see its Ready
+                       condition
             FAIL  whole.example.com
                   └─ Worker (WorkerRoute default/api): WorkerScriptNotFound: WorkerScript default/gone does
                        not exist: create it, or correct spec.workerScriptRef

@@ -66,7 +66,7 @@ fn hosts(served: &RoutingPlan) -> Vec<Value> {
 
 fn host(zone: &str, plan: &HostPlan) -> Value {
     let (outcome, why) = match &plan.outcome {
-        HostOutcome::Served => ("served", None),
+        HostOutcome::Served | HostOutcome::Shared(_) => ("served", None),
         HostOutcome::Conflict(why) | HostOutcome::Rejected(why) => ("conflict", Some(why)),
         HostOutcome::Claimed { .. } => ("claimed", None),
         HostOutcome::Frozen => ("frozen", None),

@@ -165,8 +165,10 @@ fn zone_rows(rows: &mut Vec<[Cell; 5]>, zone: &str, hosts: &[HostPlan], style: S
         let cells = |sign, name: &str, kind: &str, what: &str| {
             [sign, shown(name).into_owned().into(), kind.into(), zone.into(), shown(what).into_owned().into()]
         };
-        let is_unchanged =
-            matches!(host.outcome, HostOutcome::Served | HostOutcome::Claimed { is_elsewhere: false });
+        let is_unchanged = matches!(
+            host.outcome,
+            HostOutcome::Served | HostOutcome::Shared(_) | HostOutcome::Claimed { is_elsewhere: false }
+        );
         if let Some((tone, what)) = outcome(host).filter(|_| style.verbose || !is_unchanged) {
             let mark = if matches!(host.outcome, HostOutcome::Conflict(_) | HostOutcome::Rejected(_)) {
                 "!"
@@ -199,14 +201,16 @@ fn outcome(host: &HostPlan) -> Option<(Tone, String)> {
     let said = match &host.outcome {
         HostOutcome::Conflict(why) => (Tone::Unsure, why.clone()),
         HostOutcome::Rejected(why) => (Tone::Unsure, format!("Cloudflare rejected the request: {why}")),
-        HostOutcome::Served if host.writes.is_empty() => (Tone::Faint, "in sync".to_owned()),
+        HostOutcome::Served | HostOutcome::Shared(_) if host.writes.is_empty() => {
+            (Tone::Faint, "in sync".to_owned())
+        }
         HostOutcome::Claimed { is_elsewhere: false } => (Tone::Faint, "managed by a DNSRecord".to_owned()),
         HostOutcome::Claimed { is_elsewhere: true } => {
             (Tone::Unsure, "managed by a DNSRecord that points elsewhere".to_owned())
         }
         HostOutcome::Frozen => (Tone::Faint, "left unchanged".to_owned()),
         HostOutcome::Waiting => (Tone::Faint, "deletion postponed: some state could not be read".to_owned()),
-        HostOutcome::Served | HostOutcome::LetGo { .. } => return None,
+        HostOutcome::Served | HostOutcome::Shared(_) | HostOutcome::LetGo { .. } => return None,
     };
     Some(said)
 }

@@ -29,6 +29,7 @@ pub(super) fn unmanaged_writes(facts: &History) -> Vec<String> {
             places.retain(|place| match place.as_str() {
                 // Cloudflare changes these together.
                 "/tls_1_3" | "/0rtt" => !asks("/tls_1_3") && !asks("/0rtt"),
+                "/ssl_automatic_mode" => !asks("/ssl") && !asks(place),
                 _ if place.starts_with("/dnssec/") && !place.contains("/dnssec_") => !asks("/dnssec/status"),
                 // These writes repeat what kflare has read, so they can undo a later edit.
                 _ if model.kind == "BotManagement"

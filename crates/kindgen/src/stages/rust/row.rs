@@ -195,7 +195,8 @@ fn routes(routes: &Routes) -> Code {
         read_by_list: (routes.read == ReadBy::List).code(),
         headers, lookup, filter, tombstone, generated,
         before_delete: Code::option(before_delete),
-        parent_in_body, absent_is_forbidden, read_only,
+        parent_in_body, absent_is_forbidden, list_is_filtered, read_only,
+        zone: Code::option(routes.zone.as_ref().map(|it| literal!(it => ZoneRoutes { reference, collection, item }))),
     })
 }
 
@@ -225,7 +226,7 @@ fn permission(permission: &Permission) -> Code {
 fn parent_read(table: &Table) -> Option<Code> {
     let read = table.parent_read.as_ref()?;
     let needed = table.permissions.iter().find(|it| it.name == read.permission)?;
-    Some(literal!(read => ParentRead { path, doing, permission: permission(needed) }))
+    Some(literal!(read => ParentRead { path, doing, permission: permission(needed), optional }))
 }
 
 fn permissions(table: &Table) -> Code {
@@ -233,7 +234,11 @@ fn permissions(table: &Table) -> Code {
     // The check saw that there is one for reads.
     let read = of(Purpose::Read).unwrap_or_else(|| Code::atom("None"));
     let (create, change) = (Code::option(of(Purpose::Create)), Code::option(of(Purpose::Change)));
-    Code::Struct("Permissions", vec![("read", read), ("create", create), ("change", change)])
+    let write = Code::option(of(Purpose::Write));
+    Code::Struct(
+        "Permissions",
+        vec![("read", read), ("create", create), ("change", change), ("write", write)],
+    )
 }
 
 fn field(table: &Table, field: &Field) -> Option<Code> {

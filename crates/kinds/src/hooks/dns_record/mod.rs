@@ -27,7 +27,8 @@ use std::collections::BTreeMap;
 use serde_json::Value;
 
 use self::record_type::RecordType;
-use super::json_field;
+use super::access_application::{AFTER_APPLICATION, awaited_login};
+use super::{external_dns, json_field};
 use crate::hooks::hooks;
 use crate::table::{self, Hooks, Parents, SpecError};
 use crate::{Resource, json};
@@ -41,6 +42,12 @@ pub static HOOKS: Hooks = hooks! {
         rejects_duplicates,
         may_overwrite,
         ignores: |record| is_of_email_routing(record) || is_of_registry(record),
+        rivals: |list, parents| external_dns::rivals(list, &zone_name(parents).unwrap_or_default()),
+    }
+    exposure {
+        after: AFTER_APPLICATION,
+        waits: |wanted, live, other| awaited_login(proxied_name(wanted), proxied_name(live), other),
+        takes_host: true,
     }
     deletion {
         made_by: |record| {
@@ -58,7 +65,7 @@ pub static HOOKS: Hooks = hooks! {
         excludes,
     }
     messages {
-        remark: |spec, parents| {
+        remark: |spec, _, parents| {
             unproxied_tunnel(spec).or_else(|| other_domain::remark(spec, &zone_name(parents)?))
         },
         likely_refused: address::likely_refused,
@@ -67,9 +74,15 @@ pub static HOOKS: Hooks = hooks! {
 };
 
 /// Email Routing adds these records. Its SPF record has no mark, and is known by its unchanged content.
-fn is_of_email_routing(record: &Value) -> bool {
+#[must_use]
+pub fn is_of_email_routing(record: &Value) -> bool {
     let content = record["content"].as_str().unwrap_or_default().trim_matches('"');
     record["meta"]["email_routing"] == true || content == super::email_routing::SPF
+}
+
+/// Access applies only to a proxied record.
+fn proxied_name(record: &Value) -> &str {
+    if record["proxied"] == true { json::text(record, "name") } else { "" }
 }
 
 fn is_of_registry(record: &Value) -> bool {

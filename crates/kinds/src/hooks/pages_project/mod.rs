@@ -5,16 +5,19 @@ mod bindings;
 use serde_json::{Value, json};
 
 use super::derived::derived_hooks;
-use super::{nested, rule};
+use super::{domain_name, nested, rule};
+use crate::Resource;
 use crate::export::{Export, Exported};
 use crate::generated::pages_project::KIND;
 use crate::hooks::hooks;
-use crate::json::{present, put};
-use crate::table::{Hooks, Parents, SpecError};
+use crate::json::{present, put, text};
+use crate::table::{Hooks, Lister, Parents, SpecError};
 
 /// The deployment configurations, which have the same names in the spec and in Cloudflare.
 const ENVIRONMENTS: [&str; 2] = ["production", "preview"];
 const CONFIGS: &str = "deployment_configs";
+/// Cloudflare moves projects from older build images to this one by itself.
+const CURRENT_BUILD_IMAGE: u64 = 3;
 
 pub(crate) const HOOKS: Hooks = hooks! {
     derived_hooks!(KIND);
@@ -27,6 +30,8 @@ pub(crate) const HOOKS: Hooks = hooks! {
         export,
     }
     deletion { binds: bindings::binds, unmanaged: bindings::unmanaged }
+    exposure { opens: Some(opens) }
+    messages { waits_for, follow_up }
     tenancy { privileged: |spec, _, project| bindings::privileged(spec, project) }
 };
 
@@ -43,6 +48,45 @@ fn body(spec: &Value, parents: &Parents<'_>) -> Result<Value, SpecError> {
     }
     body.as_object_mut().into_iter().for_each(|members| members.retain(|_, it| *it != json!({})));
     Ok(body)
+}
+
+/// Connecting a repository does not build it.
+fn waits_for(project: &Value, _: &Value, _: &Parents<'_>) -> Option<String> {
+    (project["source"].is_object() && project["latest_deployment"].is_null()).then(|| {
+        format!(
+            "the site is empty until its first deployment: push to the branch {}, or start one in Cloudflare's dashboard",
+            project["production_branch"]
+        )
+    })
+}
+
+fn follow_up(field: Option<&str>, project: &Value) -> Option<&'static str> {
+    match field {
+        None if project["source"].is_null() => {
+            Some("the site is empty until its first deployment, for example with `wrangler pages deploy`")
+        }
+        Some(_) if project["latest_deployment"].is_object() => {
+            Some("the change reaches visitors with the next deployment; push a commit, or deploy again")
+        }
+        _ => None,
+    }
+}
+
+/// Anyone can create a project with the name of a deleted one, and so gets the hosts that point at it.
+fn opens(project: &Resource, list: &mut Lister<'_>) -> Option<String> {
+    let name = project.status_str("/cloudflareMetadata/subdomain")?;
+    let records =
+        list("Zone", None).iter().flat_map(|zone| list("DNSRecord", zone["id"].as_str())).collect::<Vec<_>>();
+    let points_there = |it: &&Value| {
+        it["type"] == "CNAME" && domain_name::is_below(&domain_name::canonical(text(it, "content")), name)
+    };
+    let hosts = Vec::from_iter(records.iter().filter(points_there).map(|it| text(it, "name")));
+    (!hosts.is_empty()).then(|| {
+        format!(
+            "anyone could take {name}, at which the CNAME record of {} still points; delete that record",
+            hosts.join(", ")
+        )
+    })
 }
 
 /// Cloudflare documents only that variables are merged, so the other members of what an update names are repeated.
@@ -84,6 +128,7 @@ fn export(project: &Value, export: &Export<'_>) -> Result<Option<Exported>, Stri
             members.insert("bindings".to_owned(), own.filter_map(|it| it.export(export)).collect());
             members.retain(|name, it| match name.as_str() {
                 "failOpen" => !omits_fail_open,
+                "buildImageMajorVersion" => it.as_u64() >= Some(CURRENT_BUILD_IMAGE),
                 "alwaysUseLatestCompatibilityDate" => *it == true,
                 _ => !unset.contains(it),
             });

@@ -14,6 +14,7 @@ use super::json_field::count;
 use crate::Resource;
 use crate::cloudflared::{Configuration, ValidationError, is_beside_connector};
 use crate::export::{Export, Exported};
+use crate::hooks::access_application::{AFTER_APPLICATION, awaited_login};
 use crate::hooks::hooks;
 use crate::json::{items, present, text};
 use crate::listing::abridged;
@@ -26,7 +27,17 @@ pub static HOOKS: Hooks = hooks! {
     checks { refused }
     adoption { described }
     deletion { unmanaged }
-    messages { remark: |spec, _| remark(spec) }
+    exposure {
+        // Any other difference can send a request to another rule than the one that checks its token.
+        widens: |_, _, wanted, _| wanted.to_string().contains("\"access\""),
+        after: AFTER_APPLICATION,
+        waits: |wanted, live, other| {
+            let hosts = |it| items(it, "ingress").iter().map(|rule| text(rule, "hostname"));
+            let mut added = hosts(&wanted["config"]).filter(|new| hosts(&live["config"]).all(|old| old != *new));
+            added.find_map(|host| awaited_login(host, "", other))
+        },
+    }
+    messages { remark: |spec, _, _| remark(spec) }
 };
 
 /// The spec field that references the Tunnel.

@@ -45,7 +45,7 @@ pub static HOOKS: Hooks = hooks! {
         used_in_zones_by: |it| items(it, "handlers").contains(&json!("email")).then_some("EmailRoutingRule"),
     }
     tenancy { privileged: privileged::privileged }
-    messages { remark: |spec, _| remark(spec) }
+    messages { remark: |spec, _, _| remark(spec) }
 };
 
 /// The hooks for uploading a Worker.

@@ -182,8 +182,11 @@ fn a_raw_binding_takes_its_secret_only_from_a_secret() {
 #[test]
 fn only_a_numeric_weekday_gets_a_warning() {
     for (day, warns) in [("1-5", true), ("MON,6L", true), ("0", true), ("MON#2", false), ("*/2", false)] {
-        let remark =
-            (HOOKS.messages.remark)(&json!({ "crons": [format!("0 9 1 * {day}")] }), &Parents::new());
+        let remark = (HOOKS.messages.remark)(
+            &json!({ "crons": [format!("0 9 1 * {day}")] }),
+            &Value::Null,
+            &Parents::new(),
+        );
         assert_eq!(remark.is_some_and(|it| it.contains("Sunday")), warns, "{day}");
     }
 }

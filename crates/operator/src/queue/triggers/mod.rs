@@ -7,6 +7,7 @@ use std::collections::BTreeSet;
 use cf_api::budget::Class;
 use kinds::Key;
 use kinds::table::Grouping;
+use plan::routing::model::zone_kind;
 use plan::{MemberId, UnitKey};
 use tokio::time::Instant;
 
@@ -21,6 +22,8 @@ pub fn unit_of(cache: &Cache, member: &MemberId) -> UnitKey {
     let Some(kind) = kinds::kind(member.kind) else { return alone() };
     let grouped = match kind.grouping {
         Grouping::Object => None,
+        // The list of the account may lack an object whose scope is a zone.
+        _ if kind.routes.zone.is_some() && references(cache, member).any(|it| it.kind == zone_kind()) => None,
         Grouping::ParentList | Grouping::ParentDocument => kind.parent(),
     };
     let parent = grouped.and_then(|parent| {
@@ -130,6 +133,7 @@ pub fn route(cache: &Cache, queue: &mut Queue, change: &Change, awaited: bool, n
     }
     woken.extend(cache.waiting_on_lists(change));
     woken.extend(cache.affected_by_name(change));
+    woken.extend(cache.waiting_on_hosts(change));
     if change.after.is_none() {
         queue.forget(&change.member, now);
         woken.remove(&change.member);

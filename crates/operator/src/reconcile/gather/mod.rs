@@ -114,6 +114,7 @@ pub fn from_caches<'d>(
         if kind.references.iter().any(|reference| reference.kind == kind.name) {
             member.cycle = cache.chain(kind.name, &id.key, &id.key);
         }
+        member.awaited = known.awaited(kind);
         member.namesakes = known.namesakes(&member).unwrap_or_default();
         member.sharers = known.sharers(&member, kind.external_id(&member.object));
         if kind.secret.is_some() {
@@ -185,6 +186,11 @@ pub fn claims_of_answer(cache: &Cache, snapshot: &mut Snapshot, answer: &ReadRes
         ReadResponse::Failed(_) => return,
     };
     claims_of(cache, snapshot, ids.iter().map(String::as_str));
+    if let (true, ReadResponse::Many { items, .. }) = (kind.hooks.exposure.brings_record, answer) {
+        let records = Vec::from_iter(items.iter().filter_map(|item| Some(item["id"].as_str()?.to_owned())));
+        let claims = cache.claims(names::routing::RECORD_KIND, records.iter().map(String::as_str));
+        snapshot.members.values_mut().for_each(|member| member.bound_claims.extend(claims.clone()));
+    }
     if kind.is_shared() {
         let mut known = CacheView::new(cache);
         // Only members that might adopt one of these objects need this. A member being deleted already has its ID.

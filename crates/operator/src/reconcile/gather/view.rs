@@ -26,11 +26,18 @@ pub(super) struct CacheView<'c> {
     objects: BTreeMap<(&'static str, Key), Lookup<Arc<Resource>>>,
     zones: BTreeMap<&'static str, Arc<[HostZone]>>,
     lists: BTreeMap<MemberId, Option<Arc<Member>>>,
+    awaited: BTreeMap<&'static str, Arc<[Member]>>,
 }
 
 impl<'c> CacheView<'c> {
     pub(super) fn new(cache: &'c Cache) -> Self {
-        Self { cache, objects: BTreeMap::new(), zones: BTreeMap::new(), lists: BTreeMap::new() }
+        Self {
+            cache,
+            objects: BTreeMap::new(),
+            zones: BTreeMap::new(),
+            lists: BTreeMap::new(),
+            awaited: BTreeMap::new(),
+        }
     }
 
     /// Returns a cached resource as a member with its references, if it exists.
@@ -118,6 +125,17 @@ impl<'c> CacheView<'c> {
                 member.lists = self.lists(&member.kind.lists(&member.object));
             }
         }
+    }
+
+    /// Returns the [`Member::awaited`] for a kind.
+    pub(super) fn awaited(&mut self, kind: &Kind) -> Arc<[Member]> {
+        let Some(kind) = kind.hooks.exposure.after.and_then(|(name, _)| kinds::kind(name)) else {
+            return Arc::default();
+        };
+        let all = self.awaited.remove(kind.name).unwrap_or_else(|| {
+            self.cache.awaited(kind.name).filter_map(|key| self.member(kind, key)).collect()
+        });
+        Arc::clone(self.awaited.entry(kind.name).or_insert(all))
     }
 
     /// Returns the list resources that have one of these names in Cloudflare.

@@ -41,7 +41,7 @@ impl SyncedHosts {
     pub(crate) fn applied<'p>(&mut self, plans: impl Iterator<Item = &'p HostPlan>, desired: &DesiredHosts) {
         for HostPlan { host, outcome, .. } in plans {
             match (outcome, desired.hosts.get(host)) {
-                (HostOutcome::Served, Some(state)) => {
+                (HostOutcome::Served | HostOutcome::Shared(_), Some(state)) => {
                     self.0.insert(host.clone(), (state.clone(), oldest_owner(desired, host).cloned()));
                 }
                 (HostOutcome::LetGo { .. } | HostOutcome::Claimed { .. }, _) => drop(self.0.remove(host)),
@@ -120,7 +120,7 @@ impl<'a> ZoneState<'a> {
             None => plan.is_owned && plan.writes.iter().any(|write| undoes_an_external_edit(write, live)),
         };
         let cause = match plan.outcome {
-            HostOutcome::Served if is_drift() => Cause::Drift,
+            HostOutcome::Served | HostOutcome::Shared(_) if is_drift() => Cause::Drift,
             HostOutcome::LetGo { .. } if owner.is_none_or(self.is_deleted) => Cause::Deletion,
             _ => Cause::Spec,
         };

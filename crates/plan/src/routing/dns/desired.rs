@@ -7,7 +7,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::OwnerKey;
-use crate::routing::model::{Exposed, Notice, OwnerState, RecordAttributes};
+use crate::routing::model::{Exposed, Notice, OptOut, OwnerState, RecordAttributes};
 
 /// The ID and name of a tunnel, as used in DNS records.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -115,12 +115,19 @@ fn desired_host(exposed: &Exposed, host: &str, tunnel: &TunnelName) -> DesiredHo
         OwnerState::Going if exposed.retains => DesiredHost::Retain,
         OwnerState::Going => DesiredHost::LetGo,
         OwnerState::Served => match &exposed.options {
-            Some(desired_hosts) if desired_hosts.manages_dns => DesiredHost::Serve {
-                tunnel: tunnel.clone(),
-                adopter: (desired_hosts.adopts || exposed.adopted_hosts.contains(host))
-                    .then(|| exposed.owner.key.clone()),
-                attributes: desired_hosts.attributes.clone(),
-            },
+            Some(options)
+                if options.manages_dns && exposed.without_dns.get(host) == Some(&OptOut::Foreign) =>
+            {
+                DesiredHost::Freeze
+            }
+            Some(desired_hosts) if desired_hosts.manages_dns && !exposed.without_dns.contains_key(host) => {
+                DesiredHost::Serve {
+                    tunnel: tunnel.clone(),
+                    adopter: (desired_hosts.adopts || exposed.adopted_hosts.contains(host))
+                        .then(|| exposed.owner.key.clone()),
+                    attributes: desired_hosts.attributes.clone(),
+                }
+            }
             Some(_) if exposed.retains => DesiredHost::Retain,
             Some(_) => DesiredHost::LetGo,
             None => DesiredHost::Freeze,

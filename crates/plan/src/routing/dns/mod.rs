@@ -5,20 +5,22 @@
 
 pub(crate) mod audit;
 pub mod desired;
+mod notices;
 pub mod owner_record;
 pub mod zone;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
+use kinds::hooks::external_dns;
 use kinds::names::routing as names;
 use serde_json::{Map, Value};
 
 use self::desired::{DesiredHost, DesiredHosts, TunnelName};
+pub use self::notices::host_notices;
 use self::owner_record::OwnerRecord;
-use self::zone::{Zone, is_deeper_than_certificate, zone_of};
+use self::zone::{Zone, zone_of};
 use super::model::comment::{Template, Variables, truncated};
-use super::model::notice::Notice;
 use super::model::record::{DesiredRecord, LiveRecord, RecordAttributes, RecordWrite, tunnel_target};
 use super::model::sources::OWNER;
 use super::model::watched::Watched;
@@ -52,6 +54,8 @@ pub struct ZoneScope<'a> {
 pub enum HostOutcome {
     /// The records are in sync once the writes are applied.
     Served,
+    /// The same, but another tool regards the record as its own, as this warning says.
+    Shared(String),
     /// A record that kflare does not manage blocks the host, and is left unchanged.
     Conflict(String),
     /// Cloudflare rejected the writes, with this error message.
@@ -111,47 +115,33 @@ pub fn proves_ownership(live: &[LiveRecord], zone: &str, tunnel: &TunnelName) ->
         })
 }
 
-/// Returns the DNS warnings for each route, given the planned outcome of each host.
-#[must_use]
-pub fn host_notices<'p>(
-    desired_hosts: &DesiredHosts,
-    zones: &[Zone],
-    outcome: impl Fn(&Zone, &str) -> Option<&'p HostOutcome>,
-) -> Vec<(OwnerKey, Notice)> {
-    let served = desired_hosts
-        .hosts
-        .iter()
-        .filter(|(_, desired_host)| matches!(desired_host, DesiredHost::Serve { .. }));
-    let mut notices = Vec::new();
-    for (host, _) in served {
-        let zone = zone_of(host, zones);
-        let outcome = zone.and_then(|zone| outcome(zone, host));
-        for key in desired_hosts.named_by.get(host).into_iter().flatten() {
-            let (kind, host) = (key.kind, host.clone());
-            let notice = match (zone, outcome) {
-                (None, _) => Notice::NoZone { host },
-                (_, Some(HostOutcome::Conflict(why))) => Notice::DnsConflict { kind, host, why: why.clone() },
-                (_, Some(HostOutcome::Rejected(why))) => Notice::DnsRejected { host, why: why.clone() },
-                (_, Some(HostOutcome::Claimed { is_elsewhere: true })) => Notice::HostClaimed { kind, host },
-                (Some(zone), _) if is_deeper_than_certificate(&host, zone) => {
-                    Notice::CertificateDepth { host, zone: zone.name.clone() }
-                }
-                (Some(_), _) => continue,
-            };
-            notices.push((key.clone(), notice));
-        }
-    }
-    notices.extend(desired_hosts.beaten.iter().cloned());
-    notices
-}
-
 /// Plans every host of the zone that a route lists or that has a record owned by kflare, sorted by name.
 #[must_use]
 pub fn plan_zone(scope: &ZoneScope<'_>, live: &[LiveRecord]) -> Vec<HostPlan> {
     let standing = LiveRecords::new(scope, live);
     let wanted = scope.desired_hosts.hosts.keys().filter(|host| scope.is_here(host));
     let hosts: BTreeSet<&String> = wanted.chain(&standing.owned).collect();
-    hosts.into_iter().map(|host| HostPlanner { scope, standing: &standing, host }.plan()).collect()
+    let shared = shared_hosts(scope, live.iter().filter(|_| !standing.of_external_dns.is_empty()));
+    let plan = |host: &String| {
+        let mut plan = HostPlanner { scope, standing: &standing, host }.plan();
+        if let Some(why) = shared.get(host.as_str()).filter(|_| plan.outcome == HostOutcome::Served) {
+            plan.outcome = HostOutcome::Shared(why.clone());
+        }
+        plan
+    };
+    hosts.into_iter().map(plan).collect()
+}
+
+/// Returns a warning for each host with an address record that external-dns has marked as its own.
+fn shared_hosts<'r>(
+    scope: &ZoneScope<'_>,
+    live: impl Iterator<Item = &'r LiveRecord>,
+) -> BTreeMap<&'r str, String> {
+    let all = Vec::from_iter(live.map(|it| [&*it.name, &it.kind, &it.content]));
+    let of_host = |(at, why)| {
+        all.get(at).filter(|[_, kind, _]: &&[&str; 3]| *kind != "TXT").map(|[name, ..]| (*name, why))
+    };
+    external_dns::warnings(&all, &scope.zone.name).into_iter().filter_map(of_host).collect()
 }
 
 /// Returns the lowercase IDs of unknown tunnels that the CNAMEs of owned hosts point at. The caller must look them up,
@@ -215,7 +205,7 @@ impl<'a> LiveRecords<'a> {
                     }
                     standing.addresses.entry(&record.name).or_default().push(record);
                 }
-                "TXT" if record.content.contains("heritage=external-dns") => {
+                "TXT" if record.content.contains(external_dns::HERITAGE) => {
                     standing.of_external_dns.push(&record.name)
                 }
                 "TXT" if !record.is_claimed => {
@@ -462,7 +452,7 @@ fn delete(record: &LiveRecord, proof: Proof) -> RecordWrite {
 impl fmt::Display for HostPlan {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match &self.outcome {
-            HostOutcome::Served => write!(f, "{} served", self.host),
+            HostOutcome::Served | HostOutcome::Shared(_) => write!(f, "{} served", self.host),
             HostOutcome::Conflict(why) => write!(f, "{} conflict: {why}", self.host),
             HostOutcome::Rejected(why) => write!(f, "{} rejected: {why}", self.host),
             HostOutcome::Claimed { is_elsewhere: false } => write!(f, "{} claimed by a DNSRecord", self.host),

@@ -8,6 +8,7 @@ use kinds::names::{ACCESS, ALLOWED_NAMESPACES};
 use kinds::{Key, Reason};
 use serde_json::Value;
 
+use super::store::Row;
 use super::{Index, TunnelSource};
 use crate::routing::model::host::matches_pattern;
 use crate::routing::model::{
@@ -45,7 +46,22 @@ impl ForeignHosts {
 fn read(member: &MemberId, cache: &dyn Resources) -> Option<Application> {
     let account = cache.references(member).iter().find(|(kind, _)| *kind == account_kind());
     let account = account.and_then(|(kind, key)| cache.external_id(kind, key));
-    Some(Application::of(cache.get(member.kind, &member.key).found()?, account))
+    let referenced = cache.references(member).iter().filter(|(kind, _)| *kind != account_kind());
+    let referenced =
+        Vec::from_iter(referenced.filter_map(|(kind, key)| cache.get(kind, key).found().cloned()));
+    Some(Application::of(cache.get(member.kind, &member.key).found()?, account, &referenced))
+}
+
+/// Returns texts of which a route's JSON has one if the route may serve a host of this application.
+fn host_texts(application: &Application) -> impl Iterator<Item = String> {
+    let hosts = application
+        .addresses()
+        .map(|(host, _)| host)
+        .chain(application.unprotected.iter().map(String::as_str));
+    hosts.flat_map(|host| {
+        let own = host.rsplit_once('*').map_or_else(|| format!("\"{host}"), |(_, end)| end.to_owned());
+        covering(host).skip(1).chain([own]).map(|text| text + "\"")
+    })
 }
 
 impl Index {
@@ -65,11 +81,16 @@ impl Index {
         if all.get(key) == now.as_ref() {
             return;
         }
-        all.remove(key);
+        let texts = BTreeSet::from_iter(all.remove(key).iter().chain(&now).flat_map(host_texts));
+        let names_host =
+            |row: &Row| str::from_utf8(&row.bytes).is_ok_and(|json| texts.iter().any(|it| json.contains(it)));
         all.extend(now.map(|now| (key.clone(), now)));
         let mut affected = Vec::new();
         for (from, owner, row) in self.owners() {
-            if owner.namespace == key.namespace && row.application.as_deref() == Some(&key.name) {
+            let is_near = owner.namespace == key.namespace;
+            if is_near && row.application.as_deref() == Some(&key.name)
+                || (is_near || row.application.is_some()) && names_host(row)
+            {
                 affected.push((from, owner.clone()));
                 affected.extend(row.parents.iter().map(|parent| (&GATEWAYS, parent.clone())));
                 if from.owner.role == Role::Parent {
@@ -123,7 +144,7 @@ impl Index {
     /// The Warnings about Access from the rules of all tunnels. Held and published routes get them too.
     pub(crate) fn access_notices(&self, key: &OwnerKey) -> impl Iterator<Item = &Notice> {
         let all = self.served.values().filter_map(|one| one.rules.notices.get(key)).flatten();
-        all.filter(|notice| notice.reason() == Reason::AccessNotReady)
+        all.filter(|notice| matches!(notice.reason(), Reason::AccessNotReady | Reason::AccessTokenRefused))
     }
 
     /// The hosts that belong to a namespace. `None` until the routes have been listed.

@@ -13,6 +13,7 @@ use super::last_sync::{TunnelOwnership, ZoneInfo};
 use super::tunnels::TunnelSource;
 use super::view::{Routed, RoutingView};
 use crate::model::{OwnerKey, Projection};
+use crate::routing::dns::HostOutcome;
 use crate::routing::dns::desired::{DesiredHost, DesiredHosts, TunnelName, desired_hosts};
 use crate::routing::dns::zone::{Zone, zone_of};
 use crate::routing::model::{Exposed, Notice, Wakes};
@@ -109,6 +110,16 @@ impl Index {
     /// changed or released it.
     pub fn record_changed(&self, id: &str, wakes: &mut Wakes) {
         let zones = self.records.iter().filter(|(_, seen)| seen.addresses.contains(id));
+        wakes.extend(zones.map(|(zone, _)| Projection::HostRecords.member(Key::new("", zone))));
+    }
+
+    /// Queues the zones in which another record is in the way of a route's host.
+    pub fn host_freed(&self, wakes: &mut Wakes) {
+        let zones = self.records.iter().filter(|(_, seen)| {
+            seen.conflicts
+                .values()
+                .any(|it| matches!(it, HostOutcome::Conflict(_) | HostOutcome::Rejected(_)))
+        });
         wakes.extend(zones.map(|(zone, _)| Projection::HostRecords.member(Key::new("", zone))));
     }
 

@@ -12,7 +12,7 @@ use crate::model::{MemberId, Projection};
 use crate::routing::model::{HostOwnership, Role, Wakes, Watched};
 use crate::routing::source::RouteSource;
 use crate::routing::source::access::declared;
-use crate::routing::source::gateway::objects::{GATEWAY, HTTP_ROUTE};
+use crate::routing::source::gateway::objects::{GATEWAY, HTTP_ROUTE, LISTENER_SET};
 use crate::routing::source::gateway::{self, Effect, GATEWAYS, ROUTES};
 use crate::routing::source::interface::Children;
 
@@ -36,6 +36,13 @@ impl Children for Index {
 
     fn any_protected(&self, parent: Key) -> bool {
         self.children(parent).any(|(.., row)| row.application.is_some())
+    }
+
+    fn on_listener_sets(&self) -> Vec<Resource> {
+        let rows = self.rows(HTTP_ROUTE).map(|(_, row)| row);
+        rows.filter(|row| str::from_utf8(&row.bytes).is_ok_and(|json| json.contains(LISTENER_SET)))
+            .map(Row::object)
+            .collect()
     }
 }
 

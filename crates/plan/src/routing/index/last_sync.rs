@@ -151,7 +151,7 @@ pub(crate) struct LastRecordsSync {
     pub(crate) postponed: Vec<LeavingHost>,
     /// A write sent by the previous kflare process may still take effect in this zone.
     pub(crate) may_inherit_a_write: bool,
-    /// Hosts that are not served, each with the conflict that blocks it.
+    /// Hosts that are not served, each with the conflict that blocks it, and those that another tool also claims.
     pub(crate) conflicts: BTreeMap<String, HostOutcome>,
     /// The IDs of the records at the hosts of owners.
     pub(crate) addresses: BTreeSet<String>,

@@ -232,6 +232,7 @@ impl RoutingView {
         let object = lingering.as_ref().unwrap_or(object);
         let account = tunnel.and_then(|tunnel| tunnel.account.as_deref());
         let mut exposed = (from.expose)(object, assignment, &Inputs { account, ..*inputs });
+        exposed.check_applications(inputs.topology);
         // Most owners have one path, and a vector starts with room for four.
         exposed.exposures.shrink_to_fit();
         exposed.paths.shrink_to_fit();

@@ -5,6 +5,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use kinds::hooks::access_application::unprotected_hosts;
+use kinds::json::items;
 use kinds::names::PAUSED;
 use kinds::{Key, Reason, Resource};
 use serde::Serialize;
@@ -16,6 +18,7 @@ use super::notice::{Notice, Severity};
 use super::options::OriginSettings;
 use super::path::Path;
 use crate::OwnerKey;
+use crate::model::awaited;
 
 /// The `originRequest.access` setting of a tunnel rule.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
@@ -38,6 +41,18 @@ pub(crate) struct Application {
     domains: Vec<String>,
     /// Whether its spec is about to be reconciled for the first time.
     pub(crate) is_pending: bool,
+    /// The host patterns that it is expected to protect, but does not yet.
+    pub(crate) unprotected: BTreeSet<String>,
+    /// The setting through which it admits requests without a token.
+    pub(crate) bypass: Option<&'static str>,
+}
+
+/// Requests that Access admits without the token that their route requires.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Refusal {
+    pub(crate) host: String,
+    pub(crate) path: Path,
+    pub(crate) notice: Notice,
 }
 
 /// What the assembly of rules needs to know about an owner that is protected, or publishes a protected route.
@@ -54,10 +69,19 @@ pub(crate) struct Access {
     pub(crate) paths: BTreeMap<String, BTreeSet<Path>>,
     /// The Warnings for the HTTPRoutes of a published Gateway.
     pub(crate) notices: Vec<(OwnerKey, Notice)>,
+    /// What cloudflared refuses, unless a rule of another route serves it.
+    pub(crate) refusals: Vec<Refusal>,
 }
 
 impl Application {
-    pub(crate) fn of(object: &Resource, account: Option<&str>) -> Self {
+    /// `policies` are the resources that it refers to.
+    pub(crate) fn of(object: &Resource, account: Option<&str>, policies: &[Resource]) -> Self {
+        let mut policies = policies.iter().map(|one| &one.spec).chain(items(&object.spec, "policies"));
+        let bypass = match policies.any(|one| one["decision"] == "bypass") {
+            true => Some("a policy with the decision bypass; use non_identity, which issues a token"),
+            false => (object.spec["optionsPreflightBypass"] == true)
+                .then_some("optionsPreflightBypass; use corsHeaders instead"),
+        };
         let check = match (object.status_str("/teamName"), object.status_str("/aud")) {
             // An application whose deletion waits still shows its login.
             _ if object.is_deleting() && !object.has_finalizer() => {
@@ -77,15 +101,25 @@ impl Application {
             is_pending: reported < Some(object.metadata.generation)
                 && !object.is_deleting()
                 && object.annotation(PAUSED) != Some("true"),
+            unprotected: if awaited::is_expected(object) {
+                unprotected_hosts(object)
+            } else {
+                BTreeSet::new()
+            },
+            bypass,
         }
+    }
+
+    /// The host pattern and the path, without a final wildcard, of each address.
+    pub(crate) fn addresses(&self) -> impl Iterator<Item = (&str, &str)> {
+        let all = self.domains.iter().map(|domain| domain.split_at(domain.find('/').unwrap_or(domain.len())));
+        all.map(|(host, path)| (host, path.trim_end_matches("/*").trim_end_matches('/')))
     }
 
     pub(crate) fn covers(&self, host: &str, path: &Path) -> bool {
         let start = path.literal_start().to_ascii_lowercase();
-        self.domains.iter().any(|domain| {
-            let (name, own) = domain.split_at(domain.find('/').unwrap_or(domain.len()));
+        self.addresses().any(|(name, own)| {
             let mut parents = start.match_indices('/').map(|(end, _)| &start[..end]).chain([&*start]);
-            let own = own.trim_end_matches("/*").trim_end_matches('/');
             matches_pattern(name, host, '.')
                 && (own.is_empty() || parents.any(|parent| matches_pattern(own, parent, '/')))
         })

@@ -14,7 +14,7 @@ use super::access::Access;
 use super::backend::{Origin, Services, Unavailable};
 use super::host::covers;
 use super::notice::{Notice, Severity};
-use super::options::{Options, OriginSettings};
+use super::options::{OptOut, Options, OriginSettings};
 use super::path::{Compiles, Path};
 use super::record::tunnel_target;
 use crate::OwnerKey;
@@ -221,6 +221,10 @@ pub struct Exposed {
     pub(crate) isolated_hosts: BTreeSet<String>,
     /// The hosts whose existing DNS records it may replace, even without an adoption policy.
     pub(crate) adopted_hosts: BTreeSet<String>,
+    /// The hosts of a published Gateway whose routes ask for no DNS record.
+    pub(crate) without_dns: BTreeMap<String, OptOut>,
+    /// The hosts, or all for `None`, whose paths return 503 unless the tunnel already serves them, each with its Warning.
+    pub(crate) withheld: Vec<(Option<String>, Option<Notice>)>,
     pub(crate) reach: Reach,
     pub(crate) access: Option<Box<Access>>,
     /// Its candidate for the tunnel's last rule: a rule that matches every request, or its default backend if it names
@@ -256,6 +260,8 @@ impl Exposed {
             claimants: BTreeMap::new(),
             isolated_hosts: BTreeSet::new(),
             adopted_hosts: BTreeSet::new(),
+            without_dns: BTreeMap::new(),
+            withheld: Vec::new(),
             reach: Reach::Namespace,
             access: None,
             catch_all: None,

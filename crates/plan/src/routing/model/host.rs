@@ -1,5 +1,7 @@
 //! Validates the hostnames of routes and matches them against wildcard hosts.
 
+pub use kinds::hooks::domain_name::matches_pattern;
+
 use std::net::Ipv4Addr;
 
 /// The maximum length of a DNS name.
@@ -37,16 +39,6 @@ pub(crate) fn covers(outer: Option<&str>, inner: &str) -> bool {
     outer.is_none_or(|outer| {
         outer == inner || outer.strip_prefix('*').is_some_and(|suffix| inner.ends_with(suffix))
     })
-}
-
-/// Whether a text matches a pattern of Access, in which each part may have one `*` that does not cross a separator.
-pub fn matches_pattern(pattern: &str, text: &str, separator: char) -> bool {
-    let (patterns, parts) = (pattern.split(separator), text.split(separator));
-    let matches = |(pattern, part): (&str, &str)| match pattern.split_once('*') {
-        Some((start, end)) => part.strip_prefix(start).is_some_and(|rest| rest.ends_with(end)),
-        None => pattern == part,
-    };
-    patterns.clone().count() == parts.clone().count() && patterns.zip(parts).all(matches)
 }
 
 /// The domains whose wildcards match a different `host`. As in cloudflared and DNS, a wildcard matches at any depth.

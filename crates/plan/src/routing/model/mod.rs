@@ -20,6 +20,7 @@ pub mod sources;
 pub mod wakes;
 pub mod watched;
 
+pub(crate) use self::access::Refusal;
 pub(crate) use self::access::{Access, Application, Requirement, TokenCheck, forwards, warning};
 pub(crate) use self::backend::{BackendPort, Origin, Resolved, resolve};
 pub use self::backend::{FAILED, NOT_FOUND, SERVICE, Services, UNAVAILABLE, Unavailable};
@@ -33,6 +34,7 @@ pub(crate) use self::exposure::{KnownRules, Precedence, Reach, RuleId};
 pub use self::host::covering;
 pub(crate) use self::host::is_dns_name;
 pub use self::notice::{Notice, Severity};
+pub(crate) use self::options::OptOut;
 pub(crate) use self::options::{Options, OriginSettings};
 pub(crate) use self::path::is_incomparable;
 pub use self::path::{Matching, Path, PathKind, matches_all};

@@ -66,6 +66,17 @@ pub struct Options {
     pub adopts: bool,
     /// Whether requests with a `..` segment may reach its paths.
     pub allows_dot_segments: bool,
+    /// Whether it is served although it asks another controller to restrict access.
+    pub is_public: bool,
     /// The comment and tags for the DNS records of its hosts.
     pub attributes: RecordAttributes,
+}
+
+/// The way in which a route of a published Gateway stays out of DNS.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum OptOut {
+    /// With an annotation of external-dns. That may only be meant to leave the host to kflare, so an existing record stays.
+    Foreign,
+    /// With kflare's annotation.
+    Own,
 }

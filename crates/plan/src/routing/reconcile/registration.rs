@@ -218,7 +218,7 @@ impl ZoneHosts<'_> {
         for HostPlan { host, outcome, .. } in plans {
             let own = || entry(registry, self.zone, registry.host(host), self.take_from(host).as_deref());
             match (outcome, self.desired.hosts.get(host)) {
-                (HostOutcome::Served, Some(DesiredHost::Serve { tunnel, .. })) => {
+                (HostOutcome::Served | HostOutcome::Shared(_), Some(DesiredHost::Serve { tunnel, .. })) => {
                     entries.push(Entry { name: registry.name(&tunnel.id), ..own() });
                 }
                 (HostOutcome::Frozen | HostOutcome::Waiting, _) => {
@@ -259,7 +259,8 @@ impl ZoneHosts<'_> {
             let rival = objects.iter().find_map(|it| {
                 registry.rival(*it, None).and_then(|_| registry.rival(*it, take_from().as_deref()))
             });
-            if matches!(plan.outcome, HostOutcome::Served | HostOutcome::Conflict(_)) {
+            if matches!(plan.outcome, HostOutcome::Served | HostOutcome::Shared(_) | HostOutcome::Conflict(_))
+            {
                 let of_rival = |it: &Cluster| {
                     format!("{it} holds it, so adopting it also needs annotation {TAKE_FROM}: {}", it.owner)
                 };

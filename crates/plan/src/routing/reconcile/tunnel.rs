@@ -82,7 +82,7 @@ impl Tunnel {
         let listed = seen.list(source, Endpoint::Tunnels(name.to_string()), "look up the tunnel")?;
         let (live, deleted) = of_name(listed, name);
         // Cloudflare rejects duplicate names, so creating the tunnel again after a lost response is safe.
-        let Some((tunnel, unusable)) = live.or_else(|| Some((self.created.clone()?, None))) else {
+        let Some((tunnel, mut unusable)) = live.or_else(|| Some((self.created.clone()?, None))) else {
             if let Some(served) = cx.index.of(source).filter(|served| !served.rules.is_deleted)
                 && let (Some(tunnel), Some(created)) = (&served.tunnel, served.created)
                 && cx.now < created + READS_MAY_LAG
@@ -92,6 +92,15 @@ impl Tunnel {
             }
             return send(seen.writer(source)?.tunnel(name)?);
         };
+        let is_usable = kinds::kind(PARAMETERS_KIND).and_then(|kind| kind.hooks.checks.usable_if);
+        if let Some((_, is_usable)) = is_usable.filter(|_| unusable.is_some()) {
+            let stored = seen.get(
+                source,
+                Endpoint::Configuration(tunnel.id.clone()),
+                "read the tunnel's configuration",
+            )?;
+            unusable = unusable.filter(|_| !stored.is_some_and(is_usable));
+        }
         let recorded = if unusable.is_none() { takeover::recorded(source, seen, cx)? } else { None };
         let Some(served) = cx.index.served.get_mut(source) else { return Ok(NextCheck::Forget) };
         served.deleted_tunnels = deleted;

@@ -164,7 +164,8 @@ fn options(metadata: &Meta, default_scheme: &str) -> Result<Options, AnnotationE
     matches_anywhere(metadata)?;
     let attributes = RecordAttributes { comment: comment(metadata)?, tags: tags(metadata)? };
     let allows_dot_segments = policy(metadata, key::ALLOW_DOT_SEGMENTS, ["true", "false"])? == Some(true);
-    Ok(Options { scheme, origin, manages_dns, adopts, allows_dot_segments, attributes })
+    let is_public = policy(metadata, key::PUBLIC, ["true", "false"])? == Some(true);
+    Ok(Options { scheme, origin, manages_dns, adopts, allows_dot_segments, is_public, attributes })
 }
 
 /// Neither form takes precedence, because a wrong guess could delete DNS records or turn off TLS verification.

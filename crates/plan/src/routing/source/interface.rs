@@ -73,6 +73,8 @@ pub(crate) trait Children {
     fn of(&self, parent: Key) -> Box<dyn Iterator<Item = Resource> + '_>;
     /// Whether one of them asks for Access.
     fn any_protected(&self, parent: Key) -> bool;
+    /// The owners that may reference a ListenerSet.
+    fn on_listener_sets(&self) -> Vec<Resource>;
 }
 
 /// What the conditions of an object are computed from.

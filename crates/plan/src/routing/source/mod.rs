@@ -2,6 +2,7 @@
 
 pub(super) mod access;
 mod annotations;
+mod applications;
 pub mod gateway;
 pub mod ingress;
 pub(super) mod interface;

@@ -15,7 +15,7 @@ use super::rules::{Assembled, Rule, Source};
 use crate::OwnerKey;
 use crate::routing::model::host::covers;
 use crate::routing::model::{
-    Exposed, ExternalTargets, FAILED, HoldReason, Notice, OwnerState, Path, Precedence, UNAVAILABLE,
+    Exposed, ExternalTargets, FAILED, HoldReason, Notice, OwnerState, Path, Precedence, Refusal, UNAVAILABLE,
     covering, forwards, matches_all, path, warning,
 };
 use crate::routing::source::gateway::objects::GATEWAY;
@@ -215,6 +215,22 @@ impl<'a> Protection<'a> {
                     public.member()
                 );
                 self.notices.extend([protected, public].map(|to| (to.clone(), warning(text.clone()))));
+            }
+        }
+    }
+
+    /// Warns of the requests that Access admits, but that reach a rule which refuses their token.
+    pub(super) fn warn_of_refusals(&mut self, winners: &[Candidate]) {
+        for owner in self.owners.values().flatten() {
+            for Refusal { host, path, notice } in owner.access.iter().flat_map(|access| &access.refusals) {
+                let serves = |rule: &&Candidate| {
+                    covers(rule.host.as_deref(), host)
+                        && (rule.path == *path
+                            || path::covers(rule.expression.as_deref(), path.expression().as_deref()))
+                };
+                let rule =
+                    winners.iter().find(serves).filter(|rule| rule.owner == owner.owner && rule.is_protected);
+                self.notices.extend(rule.map(|rule| (rule.owner.key.clone(), notice.clone())));
             }
         }
     }

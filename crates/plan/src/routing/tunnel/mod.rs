@@ -14,3 +14,4 @@ pub mod opened;
 pub(crate) mod order;
 pub(crate) mod retained;
 pub mod rules;
+mod withheld;

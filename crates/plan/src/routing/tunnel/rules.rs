@@ -10,12 +10,12 @@ use kinds::listing::abridged;
 use serde_json::{Map, Value, json};
 
 use super::access::{Protection, close_in_place, close_last, without_additions};
-use super::dot_segments;
 use super::fallback::{Guard, guards, whole_hosts};
 use super::handover::{RetainReason, RetainedRules, Routes};
 use super::live::LiveRule;
 use super::order::{Candidate, Shadowed, SortKey, settle};
 use super::retained::{LastRule, Retained, kept, kept_for_rejected};
+use super::{dot_segments, withheld};
 use crate::limits::NAMES_SHOWN;
 use crate::model::{Lookup, OwnerKey};
 use crate::routing::model::{
@@ -112,9 +112,11 @@ fn assemble_with(
     live: &[Value],
     Retained { rules: kept_rules, last: kept_last }: Retained,
 ) -> Assembled {
+    let mut notices = Vec::new();
+    let all = &withheld::closed(all, live, &mut notices)[..];
     let wanted = all.iter().flat_map(|one| one.served().iter().map(|exposure| Candidate::of(one, exposure)));
     let mut candidates: Vec<Candidate> = wanted.chain(kept_rules).collect();
-    let mut notices = drop_canaries(&mut candidates);
+    notices.append(&mut drop_canaries(&mut candidates));
     let mut protection = Protection::of(all);
     if let Some(protection) = &mut protection {
         protection.close_kept(&mut candidates);
@@ -128,6 +130,7 @@ fn assemble_with(
     if let Some(mut protection) = protection {
         protection.close_contested(&mut winners, &beaten);
         protection.reorder(&mut winners);
+        protection.warn_of_refusals(&winners);
         notices.append(&mut protection.notices);
     }
     let whole = whole_hosts(winners.iter().filter(|rule| !rule.is_default));

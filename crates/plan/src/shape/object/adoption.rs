@@ -87,13 +87,19 @@ pub(crate) fn take_over(task: &ApplyTask<'_>, candidates: &[Value]) -> Result<Op
         return Err(read_only::not_found(member, &desired.key));
     }
     if step.is_none() && adoption == Adoption::Adopt {
+        let hidden = member
+            .kind
+            .routes
+            .list_is_filtered
+            .then(|| format!("; a token also sees none without {}", member.kind.permissions.read));
         return Err(Hold::new(
             Reason::NotFound,
             format!(
-                "found no {} to adopt that matches {}; to create it, remove annotation {}",
+                "found no {} to adopt that matches {}; to create it, remove annotation {}{}",
                 member.kind.name,
                 desired.key,
-                if adopt_id.is_some() { names::ADOPT_ID } else { names::ADOPTION_POLICY }
+                if adopt_id.is_some() { names::ADOPT_ID } else { names::ADOPTION_POLICY },
+                hidden.unwrap_or_default()
             ),
         ));
     }

@@ -70,18 +70,20 @@ fn owned(task: &ApplyTask<'_>, live: &Value, external: &str) -> Result<Step, Hol
         ensure_complete(member, live)?;
     }
     if let Some(why) = (member.kind.hooks.checks.unusable)(live) {
-        return Err(Hold::new(Reason::TerminalError, why));
+        match member.kind.hooks.checks.usable_if.map(|(path, is_usable)| (member.detail(path), is_usable)) {
+            Some((Observed::Unread, _)) => return Ok(Step::Reading),
+            Some((Observed::Seen(response, _), is_usable)) if is_usable(response) => {}
+            Some((Observed::Failed(fault), _)) => {
+                return Err(hold_from_fault(member, fault, "read its configuration"));
+            }
+            _ => return Err(Hold::new(Reason::TerminalError, why)),
+        }
     }
     if let Some(why) = (member.kind.hooks.checks.incompatible)(live) {
         return Err(Hold::new(member.kind.identity.conflict, why));
     }
     if let Some(step) = check_rename(task, live)? {
         return Ok(step);
-    }
-    if let Some(why) = (member.kind.hooks.checks.unsafe_to_update)(&desired.body, live)
-        .filter(|_| !policy::is_observed(member))
-    {
-        return Err(Hold::new(Reason::UpdateBlocked, why));
     }
     let update = if member.kind.content_routes().is_some() { upload::update } else { update::step };
     match update(task, live, external)? {

@@ -7,14 +7,14 @@ use serde_json::Value;
 
 use super::adoption::{recorded, take_over};
 use super::fold::ensure_complete;
-use super::identical;
 use super::read::{is_named, needs_no_lookup};
+use super::{displace, identical};
 use crate::limits;
 use crate::model::lag::no_create_in_flight;
 use crate::model::request::request;
 use crate::model::{
-    ApplyTask, CreateIntent, Hold, Intent, Member, Observed, Planned, Proof, Step, Write, create_body,
-    full_key, hold_from_fault, hosts, policy, request_body, secret_input, unusable_id,
+    ApplyTask, CreateIntent, Hold, Intent, Member, Observed, Planned, Proof, Step, Write, awaited,
+    create_body, full_key, hold_from_fault, hosts, policy, request_body, secret_input, unusable_id,
 };
 use crate::ownership::creating::{await_create, duplicates, take_back_create_intent};
 use crate::ownership::fingerprint::fingerprint_of_create;
@@ -89,11 +89,12 @@ fn create(
         return take_back_create_intent(member).ok_or_else(|| Hold::clone(conflict));
     }
     if member.progress.create.has_begun() {
-        return send_create(task);
+        return displace::step(task)?.map_or_else(|| send_create(task), Ok);
     }
     if let Some(missing) = (member.kind.hooks.checks.uncreatable)(&desired.body) {
         return Err(Hold::new(Reason::InvalidSpec, missing.to_string()));
     }
+    awaited::ensure_in_place(member, &desired.canonical, &Value::Null, &context.parents)?;
     issued_secret::is_free(member)?;
     secret_input::ensure_given(member, &desired.body, &[])?;
     upload::ensure_may_create(task)?;
@@ -135,7 +136,8 @@ fn send_create(task: &ApplyTask<'_>) -> Result<Step, Hold> {
         .generated(routes.generated);
     let call = secret_input::attach(member, call);
     let (write, batchable) = (Write::Create(body), method == Method::Post);
-    let planned = Planned { write, call, batchable, why: Vec::new(), proof: Proof::NotNeeded };
+    let planned =
+        Planned { write, call, batchable, why: displace::differences(member), proof: Proof::NotNeeded };
     Ok(Step::Cloudflare(context.cred.clone(), vec![planned]))
 }
 

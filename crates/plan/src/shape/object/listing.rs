@@ -4,8 +4,9 @@
 //! Each resource keeps only its own items, so the list can be dropped afterwards. [`read`](super::read) decides when to
 //! request a list, and `shape::reading` handles a failed request.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
+use std::sync::OnceLock;
 
 use cf_api::error::Class as ErrorClass;
 use cf_api::items::Items;
@@ -15,9 +16,9 @@ use kinds::Kind;
 use serde_json::Value;
 
 use super::rename::{changes_key, is_renaming};
-use crate::model::context;
 use crate::model::create_intent::CreateIntent;
 use crate::model::request::{full_key, loose_key, reading_context};
+use crate::model::{Adoption, context, policy};
 use crate::ownership::registration;
 use crate::{Act, Member, Observed, Outcome, Snapshot, Write};
 
@@ -48,6 +49,8 @@ pub struct List {
     /// Lacks the items that a write has replaced or deleted.
     by_id: Positions,
     by_key: Positions,
+    /// The warnings about items that another tool has marked, by ID.
+    rivals: OnceLock<BTreeMap<String, String>>,
 }
 
 /// The positions of items, by a hash of their ID or key. The texts would take as much memory as the items.
@@ -69,8 +72,14 @@ impl List {
     /// Indexes the items of a list that was read for members of this snapshot.
     #[must_use]
     pub fn of(snapshot: &Snapshot, items: Items, one_page: bool, began: Timestamp) -> Self {
-        let mut list =
-            Self { one_page, began, items, by_id: Positions::default(), by_key: Positions::default() };
+        let mut list = Self {
+            one_page,
+            began,
+            items,
+            by_id: Positions::default(),
+            by_key: Positions::default(),
+            rivals: OnceLock::new(),
+        };
         if let Some(member) = snapshot.members.values().find(|member| reading_context(member).is_ok()) {
             list.index(member, 0);
         }
@@ -130,7 +139,22 @@ impl List {
         for member in snapshot.members.values_mut() {
             member.progress.listed = true;
             self.show_to(member);
+            self.show_rivals(member);
         }
+    }
+
+    fn show_rivals(&self, member: &mut Member) {
+        let Member { kind, object, .. } = &*member;
+        if !policy::is_adopted(kind, object) && policy::adoption(object) == Ok(Adoption::Never) {
+            return;
+        }
+        let all = self.rivals.get_or_init(|| {
+            let texts = Vec::from_iter((0..self.items.len()).filter_map(|at| self.items.text(at)));
+            (kind.hooks.adoption.rivals)(&texts, &context::found_parents(member))
+        });
+        let found = member.found.seen().into_iter().flatten().filter_map(|it| kind.id_of(it));
+        let ids = found.chain(kind.external_id(object)).chain(object.annotation(kinds::names::ADOPT_ID));
+        member.progress.rivals = ids.filter_map(|id| Some((id.to_owned(), all.get(id)?.clone()))).collect();
     }
 
     fn show_to(&self, member: &mut Member) {

@@ -45,6 +45,8 @@ pub struct Losses {
     pub users: Vec<String>,
     /// The kinds and names of the objects that have its ID in their settings.
     referrers: Vec<String>,
+    /// What would be left open to anyone.
+    opened: Option<String>,
     /// The failed reads, each with the name of the kind that is therefore unknown.
     pub unread: Vec<(&'static str, ReadFault)>,
     /// The reads that must be made before the result is complete.
@@ -92,6 +94,7 @@ fn find(
     if with_users {
         search.add_users();
         search.add_referrers();
+        search.add_opened();
         search.add_users_in_zones(live.seen().unwrap_or(&Value::Null));
     }
     search.losses.objects.sort();
@@ -259,6 +262,29 @@ impl Search<'_> {
         }
     }
 
+    fn add_opened(&mut self) {
+        let (Member { kind, object: resource, .. }, account) = (self.member, self.context.account);
+        let Some(opens) = kind.hooks.exposure.opens else { return };
+        let known = self.losses.unread.len();
+        let opened = opens(resource, &mut |kind, parent| {
+            let lists =
+                kinds::kind(kind).map(|kind| ObjectList::all(kind, account, parent.unwrap_or(account)));
+            let mut objects = Vec::new();
+            for list in lists.into_iter().flatten() {
+                let (kind, found) = (list.kind, self.list(&list));
+                let stays = |it: &Value| {
+                    kind.traits().is_part_of_parent || !kind.id_of(it).is_some_and(|id| self.is_written(id))
+                };
+                objects.extend(found.into_iter().filter(stays));
+            }
+            objects
+        });
+        // A token often sees zones whose records it may not read.
+        let is_refused = |(_, fault): &mut (_, ReadFault)| matches!(fault, ReadFault::Api(error) if error.may_lack_permission());
+        self.losses.unread.extract_if(known.., is_refused).for_each(drop);
+        self.losses.opened = opened.map(|why| shortened(&why, limits::NOTE_BYTES_MAX));
+    }
+
     fn add_users(&mut self) {
         let (Member { kind, object: resource, .. }, account) = (self.member, self.context.account);
         // Cloudflare refuses to delete a bound Worker, but by then its entries would be gone.
@@ -304,7 +330,7 @@ pub fn losses(snapshot: &Snapshot, member: &Member) -> Losses {
 pub(crate) fn guarded_for_others<'m>(snapshot: &Snapshot, member: &'m Member) -> Option<&'m str> {
     let is_used = || {
         let losses = losses(snapshot, member);
-        !(losses.users.is_empty() && losses.referrers.is_empty())
+        !(losses.users.is_empty() && losses.referrers.is_empty() && losses.opened.is_none())
     };
     member.recorded_id().filter(|external| {
         (!member.wanted_by.is_empty()
@@ -381,7 +407,7 @@ fn objection(deleted: &Kind, losses: &Losses) -> Option<Hold> {
     if !losses.referrers.is_empty() {
         return in_use(format!("the object is still used in Cloudflare by {}", listed(&losses.referrers)));
     }
-    losses.unread.iter().find_map(|(name, fault)| {
+    let unread = losses.unread.iter().find_map(|(name, fault)| {
         let doing = format!("check which {name} objects the deletion would affect");
         match fault {
             // Few tokens may read every product, but every zone in use has DNS records, and an object that exists
@@ -404,5 +430,6 @@ fn objection(deleted: &Kind, losses: &Losses) -> Option<Hold> {
             }
             ReadFault::Cause(cause) => Some(Hold::from_cause(cause, &doing)),
         }
-    })
+    });
+    unread.or_else(|| in_use(losses.opened.clone()?))
 }

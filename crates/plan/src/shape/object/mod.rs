@@ -5,6 +5,7 @@ mod adoption;
 mod apply;
 mod create;
 mod delete;
+mod displace;
 pub(super) mod entries;
 pub(super) mod fold;
 mod identical;

@@ -48,6 +48,7 @@ pub(crate) fn finish(member: &Member) -> Result<Step, Hold> {
     let Some(read) = member.kind.parent_read else { return Ok(Step::Done) };
     match member.detail(read.path) {
         Observed::Unread => Ok(Step::Reading),
+        _ if read.optional => Ok(Step::Done),
         Observed::Seen(document, _) if document.is_object() => Ok(Step::Done),
         Observed::Failed(fault) => Err(hold_from_parent_read(member, fault, read)),
         Observed::Seen(..) | Observed::Absent(_) => {

@@ -11,7 +11,7 @@ use super::adoption::replaces_own;
 use super::listing::{filtered, of_parent};
 use super::need::Need;
 use super::rename::is_renaming;
-use super::{delete, entries, identical, losses, parent_read, sub_resource};
+use super::{delete, displace, entries, identical, losses, parent_read, sub_resource};
 use crate::limits;
 use crate::model::request::request;
 use crate::model::{
@@ -67,6 +67,9 @@ fn single_request(
         Some(paging) => Some((what, request(Method::Get, routes.collection, context, "")?, Some(paging))),
         None => Some((what, request(Method::Get, routes.item, context, external)?, None)),
     };
+    if let Some(read) = displace::read(snapshot, member, context).filter(|_| !is_idle(snapshot, member)) {
+        return Some(read);
+    }
     Some(match need(snapshot, member, context) {
         Need::Nothing => return None,
         Need::Item(external) => item(ReadTarget::Item, &external)?,
@@ -95,7 +98,7 @@ fn single_request(
         ),
         Need::Build(path, id) => {
             let request = Request::new(Method::Get, path, &[context.parent, &id, "latest"]).ok()?;
-            (ReadTarget::Detail(path), request.query("include", "modules"), None)
+            (ReadTarget::Detail(path), request.query("include", "modules,sourcemaps"), None)
         }
         Need::Issued(external) => {
             let path = member.kind.issued?.path;
@@ -269,8 +272,13 @@ fn detail_need(
     external: &str,
 ) -> Option<Need> {
     let desired = context::desired(member, context).ok()?;
-    let need =
-        upload::need(member, desired, live, external).or_else(|| sub_resource::need(member, external))?;
+    let checks = &member.kind.hooks.checks;
+    let second_look = checks.usable_if.filter(|(path, _)| *member.detail(path) == Observed::Unread);
+    let need = second_look
+        .filter(|_| (checks.unusable)(live).is_some())
+        .map(|(path, _)| Need::Detail(path, external.to_owned(), None))
+        .or_else(|| upload::need(member, desired, live, external))
+        .or_else(|| sub_resource::need(member, external))?;
     let identity = &member.kind.identity;
     let needs_no_label = identity.label.is_none() || policy::is_observed(member) || member.kind.lists_hosts();
     let is_owned = live.pointer(identity.wire).and_then(Value::as_str) == Some(external)

@@ -53,6 +53,16 @@ pub(crate) fn refused(snapshot: &mut Snapshot, part: &Part, error: &ApiError, pa
             member.progress.update.rename_rejected = Some(error.text());
             member.found = Observed::Unread;
         }
+        (Write::Create(_), _)
+            if rule.is_some_and(|rule| rule.reason == Reason::HostnameConflict)
+                && super::displace::is_wanted(member)
+                && !member.progress.create.is_obstructed =>
+        {
+            (member.progress.create.is_obstructed, member.progress.rejected) = (true, None);
+        }
+        (Write::Displace(record), ErrorClass::NotFound) => {
+            member.progress.create.displaced.push(record.clone())
+        }
         _ if rule.is_some() => {
             member.progress.hold = Some(hold_from_rejected_write(member, part, error, None));
             if member.kind.routes.batch.is_some() {

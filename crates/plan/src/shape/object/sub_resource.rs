@@ -11,7 +11,7 @@ use cf_api::error::Class as ErrorClass;
 use cf_api::sanitize::one_line;
 use jiff::Timestamp;
 use kinds::Reason;
-use kinds::json::put;
+use kinds::json::{as_items, put};
 use kinds::table::{Field, Operation, OwnCall, OwnRead, WhenUnset};
 use serde_json::{Value, json};
 
@@ -254,17 +254,31 @@ pub(crate) fn end_turn(snapshot: &mut Snapshot) {
     snapshot.memory.operating.take_if(|id| snapshot.members.get(id).is_some_and(has_ended));
 }
 
-/// Holds the member if a list still differs after the operation that wrote it. Otherwise a list that Cloudflare stores
-/// in an unexpected form would be written again every few seconds.
+/// Whether an operation has written this field for the current spec.
+fn was_written(member: &Member, diff: &FieldDiff) -> bool {
+    operation(member).is_some_and(|(field, operation)| {
+        field.name == diff.field
+            && matches!(state(member, &operation), State::Completed)
+            && is_for_current_spec(member, &operation)
+    })
+}
+
+/// Whether a list that was just written has another item in place of each one that it lacks.
+pub(crate) fn is_stored_form(member: &Member, diff: &FieldDiff) -> bool {
+    was_written(member, diff) && as_items(&diff.from).len() == as_items(&diff.to).len()
+}
+
+/// Holds the member if a list still differs after the operation that wrote it. Otherwise it would be written again every
+/// few seconds.
 pub(crate) fn ensure_applied(member: &Member, diffs: &[FieldDiff]) -> Result<(), Hold> {
-    let Some((field, operation)) = operation(member) else { return Ok(()) };
-    let is_done =
-        matches!(state(member, &operation), State::Completed) && is_for_current_spec(member, &operation);
-    if !is_done || diffs.iter().all(|diff| diff.field != field.name) {
-        return Ok(());
-    }
-    let message = format!("Cloudflare replaced the {}, but they still differ from the spec", field.name);
+    let Some(diff) = diffs.iter().find(|diff| was_written(member, diff)) else { return Ok(()) };
+    let message = format!("Cloudflare replaced the {}, but they still differ from the spec", diff.field);
     Err(Hold { retry_after: Some(limits::READS_MAY_LAG), ..Hold::new(Reason::APIError, message) })
+}
+
+/// Whether the status or this reconcile has an operation.
+pub(crate) fn has_operation(member: &Member) -> bool {
+    operation(member).is_some_and(|(_, operation)| !matches!(state(member, &operation), State::None))
 }
 
 /// Records an operation that has just started in the status, or removes one that has ended.

@@ -4,18 +4,19 @@
 use cf_api::request::Method;
 use kinds::Reason;
 use kinds::json::put;
-use kinds::table::{OwnCall, OwnMethod, Sent, Update};
+use kinds::table::{FieldUpdate, OwnCall, OwnMethod, Sent, Update};
 use kinds::upload::Upload;
 use serde_json::{Value, json};
 
 use super::{entries, rotation, sub_resource};
 use crate::model::difference::{replacement_body, update_body};
 use crate::model::request::request;
+use crate::model::snapshot::has_managed;
 use crate::model::{
-    ApplyTask, FieldDiff, Hold, Member, Planned, Step, Write, differences, ensure_update_applied,
+    ApplyTask, FieldDiff, Hold, Member, Planned, Step, Write, awaited, differences, ensure_update_applied,
     merge_patch, policy, remove, request_body, secret_input,
 };
-use crate::ownership::{issued_secret, proof_of, sharing};
+use crate::ownership::{issued_secret, proof_of, sharing, stored_form};
 use crate::shape::{singleton, switches, upload};
 
 /// Returns true if a field's own request is a POST: by default for its first change, and the reverse after Cloudflare
@@ -40,6 +41,8 @@ pub(crate) fn step(task: &ApplyTask<'_>, live: &Value, external: &str) -> Result
     let compared = switches::compared(member.kind, desired, live)?;
     let applied = snapshot.memory.applied.get(id).map_or(&[][..], Vec::as_slice);
     let mut diffs = differences(member.kind, &member.object, applied, desired, &compared, &context.parents);
+    stored_form::tolerate(member, &mut diffs);
+    diffs.retain(|diff| !sub_resource::is_stored_form(member, diff));
     diffs.extend(secret_input::differences(member));
     let secret = match member.kind.once() {
         _ if policy::is_observed(member) => Ok(None),
@@ -60,11 +63,26 @@ pub(crate) fn step(task: &ApplyTask<'_>, live: &Value, external: &str) -> Result
     }
     sharing::ensure_specs_agree(id, member, &diffs)?;
     ensure_update_applied(member, &diffs)?;
+    if !policy::is_observed(member) {
+        ensure_not_blocked(task, live, &diffs)?;
+        awaited::ensure_in_place(member, &desired.canonical, live, &context.parents)?;
+    }
     sub_resource::ensure_applied(member, &diffs)?;
     if sub_resource::starts_operation(member, &diffs) {
         sub_resource::await_turn(snapshot, member)?;
     }
     Ok(Step::Cloudflare(context.cred.clone(), updates(task, live, external, diffs)?))
+}
+
+/// Fails if the kind holds back the write of a field.
+fn ensure_not_blocked(task: &ApplyTask<'_>, wire: &Value, diffs: &[FieldDiff]) -> Result<(), Hold> {
+    let (Member { kind, object: resource, .. }, now) = (task.member, task.now);
+    let is_adoption = policy::is_adopted(kind, resource)
+        && (!has_managed(kind, resource) || task.member.recorded_id() != kind.id_of(wire));
+    let why = diffs.iter().find_map(|FieldDiff { field, from, to }| {
+        (kind.hooks.checks.blocks)(&FieldUpdate { resource, wire, field, from, to, is_adoption, now })
+    });
+    why.map_or(Ok(()), |why| Err(Hold::new(Reason::UpdateBlocked, why)))
 }
 
 /// Returns a warning if a hint that counts only at creation has been edited to something that the object is not.
@@ -126,7 +144,8 @@ fn separately(
     // The difference of a set holds only some of its entries.
     let set = member.kind.field(diff.field).filter(|field| field.is_separate_set());
     let compared = (member.kind.hooks.conversion.compared)(live, &desired.body);
-    let wanted = compared.as_ref().map_or(&desired.canonical, |[_, wanted]| wanted);
+    let plain = if route.operation.is_some() { &desired.body } else { &desired.canonical };
+    let wanted = compared.as_ref().map_or(plain, |[_, wanted]| wanted);
     let value = set.map_or(Some(&diff.to), |field| wanted.pointer(field.wire))?;
     // The endpoint's other settings are repeated, so that they are not reset.
     let mut body = member.detail(route.path).seen().filter(|_| set.is_none()).cloned().unwrap_or_default();

@@ -46,7 +46,8 @@ pub(super) fn apply(task: &ApplyTask<'_>) -> Result<Step, Hold> {
         return create(task, target);
     };
     let canonical = (member.kind.hooks.conversion.canonical)(live, &context.parents);
-    let why = differences(member.kind, &canonical, &desired.canonical);
+    let mut why = differences(member.kind, &canonical, &desired.canonical);
+    crate::ownership::stored_form::tolerate(member, &mut why);
     if why.is_empty() {
         return anchored.and_then(|()| ensure_default_stays(task)).map(|()| Step::Done);
     }

@@ -11,10 +11,10 @@ use super::guard;
 use crate::limits;
 use crate::model::request::request;
 use crate::model::{
-    ApplyTask, Desired, FieldDiff, Hold, Member, Observed, Planned, Step, Write, ensure_update_applied,
-    hold_from_setting, is_set, policy,
+    ApplyTask, Desired, FieldDiff, Hold, Member, Observed, Planned, Step, Write, awaited,
+    ensure_update_applied, hold_from_setting, is_set, policy,
 };
-use crate::ownership::{adopt, proof_of};
+use crate::ownership::{adopt, proof_of, stored_form};
 
 pub(super) fn step(task: &ApplyTask<'_>) -> Result<Step, Hold> {
     let ApplyTask { member, context, desired, .. } = *task;
@@ -30,14 +30,16 @@ pub(super) fn step(task: &ApplyTask<'_>) -> Result<Step, Hold> {
         return Ok(Step::Reading);
     }
     let live = member.live.seen().unwrap_or(&Value::Null);
-    let diffs = differences(member.kind, &member.object, desired, live, &context.parents);
+    let mut diffs = differences(member.kind, &member.object, desired, live, &context.parents);
+    stored_form::tolerate(member, &mut diffs);
     let (mut open, mut failures) = (Vec::new(), Vec::new());
     for (endpoint, fields) in member.kind.named_settings(&member.object.spec) {
         let names = Vec::from_iter(fields.iter().map(|field| field.name));
         match member.detail(endpoint.path) {
             Observed::Seen(response, _) => {
                 for diff in diffs.iter().filter(|diff| names.contains(&diff.field)) {
-                    match ensure_writable(member, response, diff) {
+                    match ensure_writable(member, response, diff).and_then(|()| ensure_turn(task, live, diff))
+                    {
                         Ok(()) => open.push((endpoint, diff)),
                         Err(hold) => failures.push((diff.field, hold)),
                     }
@@ -108,6 +110,16 @@ fn ensure_writable(member: &Member, response: &Value, diff: &FieldDiff) -> Resul
     guard::ensure_safe(member, diff.field)?;
     ensure_update_applied(member, std::slice::from_ref(diff))?;
     member.progress.settings.failed.get(diff.field).cloned().map_or(Ok(()), Err)
+}
+
+/// Fails while the write of this one setting must wait for another resource.
+fn ensure_turn(task: &ApplyTask<'_>, live: &Value, diff: &FieldDiff) -> Result<(), Hold> {
+    let Some(field) = task.member.kind.field(diff.field).filter(|_| !task.member.awaited.is_empty()) else {
+        return Ok(());
+    };
+    let mut wanted = live.clone();
+    put(&mut wanted, field.wire, diff.to.clone());
+    awaited::ensure_in_place(task.member, &wanted, live, &task.context.parents)
 }
 
 /// Plans the next write to one endpoint.

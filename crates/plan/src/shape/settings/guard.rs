@@ -45,7 +45,7 @@ pub(super) fn read(member: &Member, context: &Context<'_>) -> Option<Read> {
 pub(super) fn ensure_safe(member: &Member, field: &str) -> Result<(), Hold> {
     let Some(read) = member.kind.parent_read.filter(|_| is_turning_on(member, field)) else { return Ok(()) };
     match member.detail(read.path) {
-        Observed::Seen(objects, _) => (member.kind.hooks.checks.unsafe_to_update)(&Value::Null, objects)
+        Observed::Seen(objects, _) => (member.kind.hooks.checks.unsafe_to_turn_on)(objects)
             .map_or(Ok(()), |why| Err(Hold::new(Reason::UpdateBlocked, why))),
         Observed::Failed(fault) => Err(hold_from_parent_read(member, fault, read)),
         Observed::Unread | Observed::Absent(_) => {

@@ -42,6 +42,18 @@ impl Collection {
         Ok(self.table(world).get(scope, id).or_else(by_key).ok_or(self.not_found)?)
     }
 
+    /// Whether the object with this ID was created less than `lag` ago.
+    pub(super) fn is_younger(
+        &self,
+        world: &World,
+        context: &Context<'_>,
+        id: &str,
+        lag: std::time::Duration,
+    ) -> bool {
+        let stored = self.table(world).get(context.scope, id);
+        stored.is_some_and(|it| is_younger(it.created, context.now, lag, context.actor))
+    }
+
     pub(super) fn read(&self, world: &World, scope: &str, json: &Value) -> Value {
         self.redacted(self.view(world, scope, json))
     }
@@ -134,6 +146,16 @@ impl Collection {
         let write = Write { context, method, before: old.as_ref().map(|old| &old.json), body };
         let mut json = self.validated(&write)?;
         (self.prepare)(world, &write, &mut json)?;
+        for (product, pointer, value) in world.switches.stored_forms.iter().filter(|_| method.is_some()) {
+            if let Some((place, name)) = pointer.rsplit_once('/').filter(|_| product == self.name)
+                && let Some(Value::Object(members)) = json.pointer_mut(place)
+            {
+                members.insert(
+                    name.to_owned(),
+                    serde_json::from_str(value).unwrap_or_else(|_| value.as_str().into()),
+                );
+            }
+        }
         let key = self.key_of(&json);
         if let Some(exists) = self.exists
             && self

@@ -85,6 +85,9 @@ impl Object for Project {
 
     fn json(&self) -> Value {
         let mut json = merged(self.view(), &json!({ "deployments": null }));
+        if self.0["deployments"].as_u64() > Some(0) {
+            json["latest_deployment"] = deployment(&self.0);
+        }
         for environment in ENVIRONMENTS {
             let variables =
                 json["deployment_configs"][environment]["env_vars"].as_object_mut().into_iter().flatten();
@@ -224,4 +227,24 @@ fn delete(world: &mut World, context: &Context<'_>, name: &str) -> Outcome<()> {
     }
     table::remove::<Project>(world, context, name);
     Ok(())
+}
+
+/// A deployment with the members that every one has. It stands for the latest of a project that has any.
+fn deployment(project: &Value) -> Value {
+    let source = json!({
+        "deployments_enabled": true, "production_deployments_enabled": true, "pr_comments_enabled": false,
+        "owner": "", "owner_id": "", "repo_id": "", "repo_name": "", "production_branch": project["production_branch"],
+        "path_includes": [], "path_excludes": [], "preview_branch_includes": [], "preview_branch_excludes": [],
+        "preview_deployment_setting": "all",
+    });
+    let commit = json!({ "branch": project["production_branch"], "commit_dirty": false, "commit_hash": "", "commit_message": "" });
+    json!({
+        "id": project["id"], "short_id": "", "project_id": project["id"], "project_name": project["name"], "url": "",
+        "created_on": project["created_on"], "modified_on": project["created_on"], "environment": "production",
+        "aliases": null, "env_vars": null, "is_skipped": false, "stages": [],
+        "build_config": { "web_analytics_tag": null, "web_analytics_token": null },
+        "deployment_trigger": { "type": "ad_hoc", "metadata": commit },
+        "latest_stage": { "name": "deploy", "status": "success", "started_on": null, "ended_on": null },
+        "source": { "type": "github", "config": source },
+    })
 }

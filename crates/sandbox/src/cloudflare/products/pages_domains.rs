@@ -8,11 +8,14 @@ use super::table::{self, Object, Table};
 use super::{Context, Outcome, Product, Tables, is_dns_label, route};
 use crate::cloudflare::call::Call;
 use crate::cloudflare::envelope::Reply;
+use crate::cloudflare::query::{Page, PageBounds};
 use crate::cloudflare::state::{World, stamp};
+use crate::cloudflare::switches::TooLarge;
 use crate::cloudflare::tunnel::uuid_of;
 
 const DOMAINS: &str = "/accounts/{account_id}/pages/projects/{project_name}/domains";
 const DOMAIN: &str = "/accounts/{account_id}/pages/projects/{project_name}/domains/{domain_name}";
+const PAGES: PageBounds = PageBounds { default: 20, min: 1, max: 20 };
 const EXISTS: Error = Error(400, 8_000_018, "You have already added this custom domain.");
 const NOT_FOUND: Error = Error(404, 8_000_021, "The domain you have requested does not exist.");
 
@@ -98,7 +101,11 @@ fn serve(world: &mut World, context: &Context<'_>, call: &Call) -> Outcome {
     let all = Vec::from_iter(of_project(world, context.scope, project).map(|it| read(world, it)));
     let addressed = all.iter().find(|it| it["name"] == name).cloned().ok_or(NOT_FOUND);
     Ok(Reply::value(&match call.routed.row.method {
-        "GET" if name.is_empty() => all.into(),
+        "GET" if name.is_empty() => {
+            let page = Page::of(&call.query, PAGES, TooLarge::Refuse).or(Err(INVALID.about("per_page")))?;
+            let (rows, info) = page.cut(&all);
+            return Ok(Reply::page(json!(rows).to_string(), info));
+        }
         "GET" => addressed?,
         "POST" => {
             let domain = create(world, context, project, &call.json()?)?;

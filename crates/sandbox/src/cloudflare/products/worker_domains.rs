@@ -12,6 +12,7 @@ use crate::cloudflare::call::Call;
 use crate::cloudflare::dns::error::DnsRefusal;
 use crate::cloudflare::envelope::{Extra, Reply};
 use crate::cloudflare::state::{World, digest_of};
+use crate::cloudflare::token::Permission;
 use crate::cloudflare::tunnel::uuid_of;
 use crate::cloudflare::zone::Zone;
 
@@ -38,6 +39,7 @@ pub(super) const PRODUCT: Product = Product {
     routes: &[
         route(GROUP, "GET", DOMAINS, list),
         route(GROUP, "PUT", DOMAINS, |world, context, call| {
+            call.actor.require(Permission::Edit(&super::worker_routes::ROUTES.permission))?;
             let body = call.json()?;
             let domain = prepare(world, context.scope, &body, body["override_existing_origin"] == true)?;
             Ok(Reply::value(&attach(world, context, domain)?))

@@ -68,6 +68,11 @@ async fn every_operation_fits_and_every_exception_stands_for_something() {
     assert_eq!(scene.ask("DELETE", &account, Value::Null).await.status, 403);
     assert_eq!(scene.get("/nothing").await.status, 404);
     refusals(&mut scene).await;
+    cloudflare.add_token("powerless", Token { permissions: Default::default(), ..Token::all(ACCOUNT) });
+    scene.secret = "powerless".to_owned();
+    let groups = format!("{account}/access/groups");
+    assert!(scene.get(&groups).await.text.contains(r#""result":[]"#));
+    assert!(scene.ask("POST", &groups, json!({})).await.text.contains(r#""error":"auth.forbidden""#));
     let owned = Token { kind: TokenKind::Account { account_id: ACCOUNT.to_owned() }, ..Token::all(ACCOUNT) };
     cloudflare.add_token("cfat_owned", owned);
     scene.secret = "cfat_owned".to_owned();

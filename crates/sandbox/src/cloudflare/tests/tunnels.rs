@@ -143,7 +143,7 @@ async fn reading_and_writing_need_their_permissions() {
         for part in ["", "/token", "/connections"] {
             assert_eq!(scene.get(&format!("{tunnel}{part}")).await.status, read, "{permissions:?} {part}");
         }
-        assert_eq!(scene.get(&tunnels()).await.status, read, "{permissions:?}");
+        assert_eq!(scene.get(&tunnels()).await.text.contains("web"), read == 200, "{permissions:?}");
         let got = scene.ask("PATCH", &tunnel, json!({ "name": "web" })).await;
         assert_eq!(got.status, write, "{permissions:?}");
     }

@@ -39,7 +39,8 @@ impl Configuration {
             "tunnel_id": tunnel.id,
             "version": self.version,
             "config": self.config,
-            "source": tunnel.source.name(),
+            // A stored configuration converts the tunnel. No recording shows whether the tunnel's own object follows.
+            "source": if self.config["ingress"].is_array() { "cloudflare" } else { tunnel.source.name() },
             "created_at": stamp(self.created_at),
         })
     }

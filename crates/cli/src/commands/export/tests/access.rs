@@ -68,7 +68,7 @@ fn every_rule_is_adopted_without_a_write_and_can_be_created_elsewhere() {
     });
 }
 
-fn assert_ready(world: &World) {
+pub(super) fn assert_ready(world: &World) {
     for (_, resource) in world.resources() {
         assert_eq!(resource["status"]["conditions"][0]["status"], "True", "{resource:#}");
     }

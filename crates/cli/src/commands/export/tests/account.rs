@@ -301,7 +301,7 @@ fn many_zones_take_one_list_per_product_within_the_rate_limit() {
         let lists = std::collections::BTreeSet::from_iter(lists.map(|it| it.request().unwrap().0.uri()));
         let settings = kinds::KINDS.iter().map(|kind| kind.settings().endpoints.len().saturating_sub(1));
         let lists = (lists.len() + settings.sum::<usize>()) as u64;
-        assert_eq!((of_zones.len(), distinct as u64), (distinct, (lists + 1) * ZONES));
+        assert_eq!((of_zones.len(), distinct as u64), (distinct, (lists + 2) * ZONES));
         assert!(
             lines.len() as u64 > cf_api::limits::RATE_LIMIT && lines.iter().all(|line| line.status != 429)
         );

@@ -8,6 +8,7 @@ mod coverage;
 mod external_dns;
 pub(crate) mod fill;
 mod logins;
+mod real_answers;
 mod round_trip;
 mod zone_file;
 

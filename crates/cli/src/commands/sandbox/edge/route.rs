@@ -183,13 +183,14 @@ impl Route {
 
     fn find_rule(&mut self, cloudflare: &Cloudflare) -> Result<MatchedRule, End> {
         let tunnel = self.tunnel.as_ref().ok_or(End::NoConfiguration)?;
-        if text(tunnel, "config_src") != FROM_CLOUDFLARE {
+        let config = cloudflare.tunnel_configuration(text(tunnel, "id"));
+        if config.as_ref().map_or(text(tunnel, "config_src"), |it| text(it, "source")) != FROM_CLOUDFLARE {
             self.notes.push(
                 "the tunnel uses cloudflared's local configuration file, unless a configuration is stored in Cloudflare"
                     .to_owned(),
             );
         }
-        let config = cloudflare.tunnel_configuration(text(tunnel, "id")).ok_or(End::NoConfiguration)?;
+        let config = config.ok_or(End::NoConfiguration)?;
         let config = &config["config"];
         let configuration = Configuration::read(config).map_err(End::Refused)?;
         let url = format!("https://{}{}", self.asked.host, self.asked.path);

@@ -100,9 +100,12 @@ impl Records {
     ) -> Vec<OwnerKey> {
         let conflicts = plans.filter_map(|(plan, rejection)| match (&plan.outcome, rejection) {
             (_, Some(why)) => Some((plan.host.clone(), HostOutcome::Rejected(why))),
-            (HostOutcome::Conflict(_) | HostOutcome::Claimed { is_elsewhere: true }, None) => {
-                Some((plan.host.clone(), plan.outcome.clone()))
-            }
+            (
+                HostOutcome::Conflict(_)
+                | HostOutcome::Shared(_)
+                | HostOutcome::Claimed { is_elsewhere: true },
+                None,
+            ) => Some((plan.host.clone(), plan.outcome.clone())),
             _ => None,
         });
         let mut beaten: BTreeMap<OwnerKey, Vec<Notice>> = BTreeMap::new();

@@ -9,7 +9,7 @@ use kinds::{Key, Resource};
 use super::attach::Listener;
 use super::class::{self, Mode};
 use super::objects::{GATEWAY, GATEWAY_CLASS, HTTP_ROUTE};
-use super::{GATEWAYS, native, publish};
+use super::{GATEWAYS, native, opt_out, publish};
 use crate::routing::model::watched::Watched;
 use crate::routing::source::Topology;
 use crate::routing::source::access::declared;
@@ -47,7 +47,8 @@ pub(crate) fn effect(
         let has_other_hosts = |gateway: &&Resource| {
             let [before, after] = versions.map(|route| {
                 let all = route.into_iter().flat_map(|route| publish::hosts(route, gateway, topology));
-                all.map(|(host, listener)| (host, listener.name())).collect::<BTreeSet<_>>()
+                all.map(|(host, listener)| (host, listener.name(), route.and_then(opt_out::of)))
+                    .collect::<BTreeSet<_>>()
             });
             // Beside a protected route, the paths of every route count.
             let has_access = || any(&|one| declared(one).is_some()) || children.any_protected(gateway.key());

@@ -22,6 +22,7 @@ mod effect;
 mod grant;
 mod native;
 pub mod objects;
+mod opt_out;
 pub mod preview;
 mod publish;
 mod rules;

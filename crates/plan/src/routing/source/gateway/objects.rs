@@ -24,6 +24,9 @@ pub const HTTP_ROUTE: Watched = Watched {
 pub const GATEWAY: Watched =
     Watched { kind: GATEWAY_KIND, plural: "Gateways", role: Role::Parent, ..HTTP_ROUTE };
 
+/// The end of the kinds ListenerSet and XListenerSet, which are not watched.
+pub(crate) const LISTENER_SET: &str = "ListenerSet";
+
 /// The kind GatewayClass.
 pub const GATEWAY_CLASS: Watched = Watched {
     kind: "GatewayClass",
@@ -44,7 +47,9 @@ pub const REFERENCE_GRANT: Watched = Watched {
 };
 
 fn prune(object: &mut Resource) {
-    gitops::prune(&mut object.metadata, annotations::is_relevant);
+    gitops::prune(&mut object.metadata, |key| {
+        annotations::is_relevant(key) || super::opt_out::is_relevant(key)
+    });
 }
 
 /// A string field, or its default in the CRD. Manifests in a preview have not been given their defaults.

@@ -12,14 +12,15 @@ use super::attach::{
     Attachment, Listener, attach, attachments, gateway_of, has_hostnames, parents, possible_hosts,
 };
 use super::class::{self, Mode};
-use super::objects::{GATEWAY, GATEWAY_CLASS, text};
-use super::{GATEWAYS, ROUTES, access, native, rules};
+use super::objects::{GATEWAY, GATEWAY_CLASS, LISTENER_SET, text};
+use super::{GATEWAYS, ROUTES, access, native, opt_out, rules};
 use crate::routing::model::host::{self, covers};
+use crate::routing::model::key::DISABLE_DNS_MANAGEMENT;
 use crate::routing::model::notice::Severity::{Advisory, Blocking};
 use crate::routing::model::{
-    Assignment, BackendPort, Exposed, Exposure, ExposureContext, ExternalTargets, HoldReason, Notice, Origin,
-    OriginSettings, OwnerState, Path, PathKind, PathOutcome, PathReport, Reach, Resolved, SERVICE, Selection,
-    UNAVAILABLE, Unavailable, Watched, resolve,
+    Assignment, BackendPort, Exposed, Exposure, ExposureContext, ExternalTargets, HoldReason, Notice, OptOut,
+    Origin, OriginSettings, OwnerState, Path, PathKind, PathOutcome, PathReport, Reach, Resolved, SERVICE,
+    Selection, UNAVAILABLE, Unavailable, Watched, resolve,
 };
 use crate::routing::source::interface::Inputs;
 use crate::routing::source::{Topology, annotations};
@@ -99,7 +100,7 @@ fn listeners<'g>(
     gateway: &'g Resource,
     Inputs { topology, children, .. }: &Inputs<'_>,
 ) -> BTreeMap<String, Listener<'g>> {
-    let mut listeners = BTreeMap::new();
+    let (mut listeners, mut opt_outs) = (BTreeMap::new(), Vec::new());
     for route in children.of(gateway.key()) {
         let (its, owner) = (hosts(&route, gateway, topology), ROUTES.owner_of(&route));
         if its.is_empty() && attachments(&route, gateway, topology).is_empty() {
@@ -114,8 +115,34 @@ fn listeners<'g>(
             if exposed.claimants.get(&host).is_none_or(|other| owner < *other) {
                 exposed.claimants.insert(host.clone(), owner.clone());
             }
+            opt_outs.extend(
+                opt_out::of(&route).map(|(how, key)| (host.clone(), route.key(), how, key.to_owned())),
+            );
             let best = listeners.entry(host).or_insert(listener);
             *best = std::cmp::min_by_key(*best, listener, |one| !one.is_https());
+        }
+    }
+    for (host, route, how, key) in opt_outs {
+        let owner = &exposed.claimant(&host).key.namespace;
+        let effect = match how {
+            _ if route.namespace != *owner => {
+                format!("has no effect on host {host:?}, which belongs to namespace {owner}")
+            }
+            OptOut::Foreign => format!(
+                "keeps host {host:?} from getting a DNS record, but one that exists stays; set {DISABLE_DNS_MANAGEMENT} to \
+                 \"true\" to remove it, or to \"false\" to publish the host"
+            ),
+            OptOut::Own => String::new(),
+        };
+        if route.namespace == *owner {
+            exposed.without_dns.entry(host).and_modify(|other| *other = how.max(*other)).or_insert(how);
+        }
+        if !effect.is_empty() {
+            exposed.notice(
+                Advisory,
+                Reason::RouteNotPublished,
+                format!("annotation {key} of HTTPRoute {route} {effect}"),
+            );
         }
     }
     listeners
@@ -217,6 +244,52 @@ fn origin(
         "listener {:?} has no origin: {why}; set annotation {ORIGIN_SERVICE} to a Service with port {port}, or with a port of the listener's name",
         listener.name()
     ))
+}
+
+/// Warns of the routes that the Gateway's controller serves, but that get no rule. kflare does not read ListenerSets, so
+/// it names the routes of all that the Gateway allows and that its controller has accepted.
+pub(super) fn left_out(gateway: &Resource, Inputs { topology, children, .. }: &Inputs<'_>) -> Vec<Notice> {
+    let from = text(&gateway.spec["allowedListeners"]["namespaces"], "from", "None");
+    let controller = class::own_class(gateway, topology).map(class::controller);
+    let is_unpublished =
+        |route: &Resource| !route.is_deleting() && hosts(route, gateway, topology).is_empty();
+    let on_set = |route: Resource| {
+        let entry = as_items(&route.status["parents"]).iter().find(|entry| {
+            let parent = &entry["parentRef"];
+            text(parent, "kind", "").ends_with(LISTENER_SET)
+                && (from != "Same"
+                    || gateway.metadata.namespace == text(parent, "namespace", &route.metadata.namespace))
+                && controller == entry["controllerName"].as_str()
+                && as_items(&entry["conditions"])
+                    .iter()
+                    .any(|one| one["type"] == "Accepted" && one["status"] == "True")
+        })?;
+        let why = format!(
+            "it is attached to {LISTENER_SET} {}; also attach it to a listener of the Gateway",
+            entry["parentRef"]["name"]
+        );
+        is_unpublished(&route).then(|| (route.key(), why))
+    };
+    let is_wildcard = |route: &Resource| {
+        let has_backends =
+            as_items(&route.spec["rules"]).iter().any(|rule| !as_items(&rule["backendRefs"]).is_empty());
+        has_backends
+            && !has_hostnames(route)
+            && is_unpublished(route)
+            && !accepted(route, gateway, topology).is_empty()
+    };
+    let wildcards = children.of(gateway.key()).filter(is_wildcard);
+    let wildcards = wildcards.map(|route| {
+        (route.key(), "it does not inherit a listener's wildcard; give it hostnames".to_owned())
+    });
+    let all = (from != "None")
+        .then(|| children.on_listener_sets())
+        .into_iter()
+        .flatten()
+        .filter_map(on_set)
+        .chain(wildcards);
+    let notice = |(route, why)| format!("HTTPRoute {route} is not published, because {why}");
+    all.map(|one| Notice::OfSource(Advisory, Reason::RouteNotPublished, notice(one))).collect()
 }
 
 /// Warns of routes on unpublished Gateways that the same proxy may serve for a published host.

@@ -68,7 +68,10 @@ pub(super) fn of_gateway(gateway: &Resource, results: &Results<'_>) -> Report {
     let (inputs, topology) = (results.inputs, results.inputs.topology);
     let mode = class::mode(gateway, topology);
     if mode == Mode::Published {
-        return Report { notices: publish::leaks(gateway, inputs), ..Report::default() };
+        return Report {
+            notices: [publish::leaks(gateway, inputs), publish::left_out(gateway, inputs)].concat(),
+            ..Report::default()
+        };
     }
     let (mut own, _) = annotations::begin(&GATEWAYS, gateway, inputs.around);
     annotations::warn_of_unknown(&mut own, &gateway.metadata, ANNOTATIONS);

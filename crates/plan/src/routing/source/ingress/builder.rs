@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use kinds::names::ingress::BACKEND_PROTOCOL;
+use kinds::names::ingress::{ACCESS, BACKEND_PROTOCOL, PUBLIC};
 use kinds::resource::Meta;
 use kinds::{Key, Reason, Resource};
 
@@ -13,7 +13,7 @@ use crate::routing::model::notice::Severity::{Advisory, Blocking, Normal};
 use crate::routing::model::{
     DefaultBackend, Exposed, Exposure, ExposureContext, ExternalTargets, HoldReason, Matching, Notice,
     Options, OriginSettings, OwnerState, Path, PathOutcome, PathReport, Resolved, UNAVAILABLE, Unavailable,
-    host, matches_all, parse, resolve,
+    host, matches_all, parse, resolve, warning,
 };
 use crate::routing::source::annotations::{self, matches_anywhere};
 
@@ -61,6 +61,13 @@ impl<'a> ExposureBuilder<'a> {
         annotations::warn_of_unknown(&mut self.exposed, metadata, &[]);
         if let Some(unenforced) = foreign::unenforced(metadata, &self.options) {
             self.exposed.notice(Blocking, Reason::AnnotationNotEnforced, unenforced);
+        }
+        if let Some(key) = foreign::restriction(metadata, &self.options).filter(|_| !self.options.is_public) {
+            let text = format!(
+                "requests return 503, because kflare cannot enforce annotation {key}; set annotation {ACCESS} to the name of \
+                 an AccessApplication, or {PUBLIC} to \"true\" if anyone may reach the Service"
+            );
+            self.exposed.withheld.push((None, Some(warning(text))));
         }
         if let Some(why) = self.unknown {
             self.exposed.outside = ExternalTargets::Unknown;

@@ -126,6 +126,42 @@ const FEATURES: [(Feature, &str); 18] = [
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Unenforced(BTreeMap<Feature, Vec<String>>);
 
+/// The starts of the words in the name of a middleware, plugin or TLS option that only tunes a proxy.
+const TUNING: &str =
+    "redirect https compress gzip header strip rewrite prefix cors buffer retry rate hsts tls modern";
+
+/// The parts of a snippet or a name that may keep visitors out.
+const RESTRICTING: [&str; 9] =
+    ["auth", "deny", "allow ", "allowlist", "whitelist", "internal", "ssl_verify", "ssl_client", "return 40"];
+
+/// The words of a name that show a restriction, whatever else it says.
+const RESTRICTING_WORDS: [&str; 10] =
+    ["sso", "oidc", "jwt", "login", "client", "mtls", "acl", "vpn", "ip", "key"];
+
+/// Returns the first annotation that keeps some visitors out, or may do so.
+pub(super) fn restriction<'m>(metadata: &'m Meta, options: &Options) -> Option<&'m str> {
+    let restricts = |(key, value): &(&String, &String)| {
+        let value = value.trim().to_ascii_lowercase();
+        let may_restrict =
+            |text: &str| RESTRICTING.iter().any(|word| text.replace("authorization", "").contains(word));
+        let tunes = |name: &str| {
+            let mut words = name.split(|c: char| !c.is_ascii_alphanumeric());
+            !words.clone().any(|word| RESTRICTING_WORDS.contains(&word))
+                && words.any(|word| TUNING.split(' ').any(|it| word.starts_with(it)))
+                && !may_restrict(name)
+        };
+        let is_opaque = key.ends_with("router.tls.options");
+        feature_of(key).filter(|it| !it.is_satisfied(&value, options)).is_some_and(|feature| match feature {
+            Feature::Authentication if !is_opaque => true,
+            Feature::SourceAddresses | Feature::EntryPoints => true,
+            Feature::Authentication | Feature::Middleware => !value.split(',').all(tunes),
+            Feature::Snippets => may_restrict(&value),
+            _ => false,
+        })
+    };
+    metadata.annotations.iter().find(restricts).map(|(key, _)| key.as_str())
+}
+
 /// Whether kflare reads the annotation or may warn about it.
 pub(super) fn is_relevant(key: &str) -> bool {
     name_of(key) == Some(USE_REGEX) || feature_of(key).is_some()
@@ -187,7 +223,11 @@ impl Feature {
                 (Self::BackendProtocol, "http" | "auto_http" | "h1") => true,
                 (Self::BackendProtocol, "grpc" | "grpcs" | "h2" | "h2c") => origin.http2_origin == Some(true),
                 (Self::BackendProtocol, _) => is_https,
-                (Self::SourceAddresses, "internet-facing") => true,
+                (
+                    Self::SourceAddresses,
+                    "internet-facing" | "0.0.0.0/0" | "0.0.0.0/0,::/0" | "0.0.0.0/0, ::/0",
+                )
+                | (Self::Authentication, "none") => true,
                 (Self::BackendCertificate, "on") => origin.no_tls_verify == Some(false),
                 (Self::HostHeader, _) => origin.http_host_header.is_some(),
                 // These are the conventional names of Traefik's public ports. Any other may be a private one.

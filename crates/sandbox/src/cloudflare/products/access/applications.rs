@@ -10,7 +10,7 @@ use super::super::shape::Shape::{Any, Array, Bool, NonEmptyText, Text, Word};
 use super::super::shape::items;
 use super::policies::{self, POLICIES};
 use super::providers::PROVIDERS;
-use super::{APPS, COMMON, DURATION, INVALID, OBJECT, REFUSED, TEXTS};
+use super::{APPS, COMMON, CONFLICT, DURATION, INVALID, OBJECT, REFUSED, TEXTS};
 use super::{all, optional, require_known, require_room, required, set_times, text};
 use crate::cloudflare::state::World;
 use crate::cloudflare::tunnel::uuid_of;
@@ -108,6 +108,9 @@ fn prepare(world: &mut World, write: &Write<'_>, json: &mut Value) -> Outcome<()
     if json["options_preflight_bypass"] == true && json["cors_headers"].is_object() {
         return Err(REFUSED.about("options_preflight_bypass cannot be used with cors_headers"));
     }
+    if let Some(cors) = json.get_mut("cors_headers").filter(|it| it["max_age"] == 0) {
+        json_patch::merge(cors, &json!({ "max_age": null }));
+    }
     // Unlike other fields, the policies survive a PUT that omits them. The Terraform provider works around that.
     json["policies"] = match json["policies"].as_array() {
         Some(given) => links(world, write, given)?.into(),
@@ -181,8 +184,18 @@ fn check_destinations(world: &World, write: &Write<'_>, json: &Value) -> Outcome
         return Err(REFUSED.about("domain does not belong to zone"));
     }
     let own: Vec<&str> = uris(json).collect();
-    let mut taken = all(APPLICATIONS, world, scope).filter(|it| it["id"] != json["id"]).flat_map(uris);
-    if taken.any(|uri| own.contains(&uri)) { Err(EXISTS.into()) } else { Ok(()) }
+    let others = all(APPLICATIONS, world, scope).filter(|it| it["id"] != json["id"]);
+    let shared = others.flat_map(|it| items(&it["destinations"])).find(|it| match it["uri"].as_str() {
+        Some(uri) => own.contains(&uri),
+        None => items(&json["destinations"]).contains(it),
+    });
+    match shared {
+        Some(destination) if destination["uri"].is_null() => {
+            Err(CONFLICT.about("destination belongs to another application"))
+        }
+        Some(_) => Err(EXISTS.into()),
+        None => Ok(()),
+    }
 }
 
 fn is_in_account(world: &World, account: &str, uri: &str) -> bool {
@@ -221,6 +234,9 @@ fn link(world: &mut World, write: &Write<'_>, entry: &Value) -> Outcome<Value> {
     match current.find(|policy| policy["id"] == *id && policy["reusable"] == false) {
         Some(own) if entry["decision"].is_null() => Ok(own.clone()),
         None if !id.is_null() => {
+            if POLICIES.is_younger(world, write.context, text(id), world.switches.policy_after_create) {
+                return Err(REFUSED.about(&format!("policy {} not found", text(id))));
+            }
             require_known(POLICIES, world, write.context.scope, id).map(|()| json!({ "id": id }))
         }
         before => {

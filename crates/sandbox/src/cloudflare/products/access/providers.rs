@@ -59,9 +59,10 @@ pub(super) const PROVIDERS: &Collection = &Collection {
 
 fn prepare(world: &mut World, write: &Write<'_>, json: &mut Value) -> Outcome<()> {
     require_room(PROVIDERS, world, write, PROVIDERS_MAX)?;
-    let is_other_pin = |other: &Value| other["type"] == "onetimepin" && other["id"] != json["id"];
-    if json["type"] == "onetimepin" && all(PROVIDERS, world, write.context.scope).any(is_other_pin) {
-        return Err(CONFLICT.about("a onetimepin connection already exists"));
+    let is_same_type = |other: &Value| other["type"] == json["type"] && other["id"] != json["id"];
+    let is_built_in = matches!(text(&json["type"]), "onetimepin" | "cloudflare");
+    if is_built_in && all(PROVIDERS, world, write.context.scope).any(is_same_type) {
+        return Err(CONFLICT.about(&format!("a {} connection already exists", text(&json["type"]))));
     }
     if json["type"] == "azureAD" {
         let mut config = json!({ "azure_cloud": "default", "conditional_access_enabled": false });

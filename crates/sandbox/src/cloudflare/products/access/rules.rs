@@ -13,7 +13,7 @@ use super::policies::{GROUPS, POLICIES};
 use super::providers::PROVIDERS;
 use super::tokens::TOKENS;
 use super::{all, require_known, text};
-use crate::cloudflare::state::World;
+use crate::cloudflare::state::{World, digest_of};
 
 const LISTS: [&str; 3] = ["include", "exclude", "require"];
 
@@ -39,7 +39,10 @@ pub(super) const RULE: Shape = OneOf(&[
     optional("everyone", Object(&[])),
     optional("external_evaluation", Object(&[word("evaluate_url"), word("keys_url")])),
     optional("geo", Object(&[word("country_code")])),
-    optional("github-organization", Object(&[word("name"), optional("team", Text), PROVIDER])),
+    optional(
+        "github-organization",
+        Object(&[word("name"), optional("team", Text), optional("id", Text), PROVIDER]),
+    ),
     optional("group", Object(&[word("id")])),
     optional("gsuite", Object(&[word("email"), PROVIDER])),
     optional("ip", Object(&[required("ip", TextThat(|it| network(it).is_some()))])),
@@ -53,12 +56,18 @@ pub(super) const RULE: Shape = OneOf(&[
     optional("user_risk_score", Object(&[required("user_risk_score", RISKS)])),
 ]);
 
-/// An address or network, always with its prefix length.
+/// The network of an address or range, always with its prefix length.
 fn network(text: &str) -> Option<String> {
     let (address, length) = text.split_once('/').map_or((text, None), |(it, length)| (it, Some(length)));
-    let bits: u8 = if address.parse::<IpAddr>().ok()?.is_ipv4() { 32 } else { 128 };
+    let address: IpAddr = address.parse().ok()?;
+    let bits: u32 = if address.is_ipv4() { 32 } else { 128 };
     let length = length.map_or(Ok(bits), str::parse).ok()?;
-    (length <= bits).then(|| format!("{address}/{length}"))
+    let host_bits = bits.checked_sub(length)?;
+    let network = match address {
+        IpAddr::V4(it) => IpAddr::V4((it.to_bits() & u32::MAX.unbounded_shl(host_bits)).into()),
+        IpAddr::V6(it) => IpAddr::V6((it.to_bits() & u128::MAX.unbounded_shl(host_bits)).into()),
+    };
+    Some(format!("{network}/{length}"))
 }
 
 /// Zero Trust lists and posture checks are not simulated, so their IDs are left out.
@@ -78,9 +87,13 @@ fn references(holder: &Value) -> impl Iterator<Item = (&'static Collection, &Val
 pub(super) fn prepare(world: &World, scope: &str, holder: &mut Value) -> Outcome<()> {
     references(holder).try_for_each(|(target, id)| require_known(target, world, scope, id))?;
     for list in LISTS {
-        let rules = holder[list].as_array_mut().into_iter().flatten();
-        for ip in rules.filter_map(|rule| rule.pointer_mut("/ip/ip")) {
-            *ip = network(text(ip)).into();
+        for rule in holder[list].as_array_mut().into_iter().flatten() {
+            if let Some(ip) = rule.pointer_mut("/ip/ip") {
+                *ip = network(text(ip)).into();
+            }
+            if let Some(organization) = rule.get_mut("github-organization") {
+                organization["id"] = digest_of(&[text(&organization["name"]).as_bytes()])[..8].into();
+            }
         }
     }
     Ok(())

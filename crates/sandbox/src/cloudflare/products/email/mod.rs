@@ -1,4 +1,4 @@
-//! Email Routing of a zone, with its catch-all rule. Mail, subdomains and unlocking its records are not simulated.
+//! Email Routing of a zone, with its catch-all rule. Mail, the records of subdomains and unlocking its records are not simulated.
 
 mod addresses;
 mod rules;
@@ -67,7 +67,7 @@ fn is_address(text: &str) -> bool {
 
 fn defaults(_: &Zone) -> Value {
     json!({
-        "enabled": false, "skip_wizard": false, "support_subaddress": false,
+        "enabled": false, "skip_wizard": false, "support_subaddress": false, "subdomains": [],
         "catch_all": { "name": "", "enabled": false, "matchers": [{ "type": "all" }], "actions": [{ "type": "drop" }] },
     })
 }
@@ -75,7 +75,14 @@ fn defaults(_: &Zone) -> Value {
 fn settings(world: &mut World, context: &Context<'_>, call: &Call) -> Outcome {
     match call.routed.row.action() {
         ("POST", "dns") if !call.json()?["name"].is_null() => {
-            return Err(INVALID.about("name must be a subdomain"));
+            let (name, zone) = (call.json()?["name"].take(), format!(".{}", world.zones[context.scope].name));
+            name.as_str()
+                .filter(|it| it.ends_with(&zone))
+                .ok_or(INVALID.about("name must be a subdomain"))?;
+            let mut all =
+                ROUTING.read(world, context.scope)["subdomains"].as_array().cloned().unwrap_or_default();
+            all.push(json!({ "name": name, "enabled": true, "status": "ready" }));
+            set(world, context, "subdomains", all.into());
         }
         ("DELETE", _) | ("POST", "disable") => switch(world, context, false)?,
         ("POST", _) => switch(world, context, true)?,
@@ -92,7 +99,7 @@ fn settings(world: &mut World, context: &Context<'_>, call: &Call) -> Outcome {
         (if json["enabled"] == true { "ready" } else { "unconfigured" }, stamp(zone.created_on));
     let rest = json!({
         "id": zone.id, "tag": zone.id, "name": *zone.name, "status": status, "created": at, "modified": at,
-        "synced": true, "admin_locked": false, "subdomains": [], "catch_all": null,
+        "synced": true, "admin_locked": false, "catch_all": null,
     });
     json_patch::merge(&mut json, &rest);
     Ok(Reply::value(&json))
@@ -102,6 +109,7 @@ fn edit(world: &mut World, context: &Context<'_>, changes: &Map<String, Value>) 
     for (name, value) in changes {
         match (name.as_str(), value.as_bool()) {
             ("enabled", Some(is_on)) => switch(world, context, is_on)?,
+            ("subdomains", _) => set(world, context, name, value.clone()),
             ("catch_all", _) => set(world, context, name, rules::catch_all(world, context, value)?),
             (name, Some(is_on)) if OPTIONS.contains(&name) => set(world, context, name, is_on.into()),
             _ => return Err(INVALID.about(name)),

@@ -78,9 +78,8 @@ fn redirect(given: &Value) -> Result<Value, ListError> {
     if !matches!(stored["status_code"].as_u64(), Some(301 | 302 | 307 | 308)) {
         return Err(ListError::Invalid("status_code"));
     }
-    if host == rest {
-        stored["source_url"] = format!("{source}/").into();
-    }
+    let decoded = percent_encoding::percent_decode_str(source).decode_utf8_lossy();
+    stored["source_url"] = format!("{decoded}{}", if host == rest { "/" } else { "" }).into();
     Ok(stored)
 }
 

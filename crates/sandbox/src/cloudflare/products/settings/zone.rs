@@ -57,7 +57,7 @@ pub(super) const SETTINGS: Document = Document {
 fn defaults(zone: &Zone) -> Value {
     let mut json: Value = catalogue::ALL.iter().map(|(id, default, ..)| (*id, default())).collect();
     if zone.plan > Plan::Free {
-        json["replace_insecure_js"] = json!("off");
+        (json["replace_insecure_js"], json["speed_brain"]) = (json!("off"), json!("off"));
     }
     if zone.plan == Plan::Enterprise {
         (json["origin_max_http_version"], json["origin_h2_max_streams"]) = (json!("1"), json!(1));
@@ -142,6 +142,8 @@ fn set(zone: &Zone, json: &mut Value, id: &str, value: &Value) -> Outcome<()> {
         "0rtt" if json["tls_1_3"] != "off" => {
             json["tls_1_3"] = json!(if value == "on" { "zrt" } else { "on" })
         }
+        // Choosing a mode ends the automatic one.
+        "ssl" => json["ssl_automatic_mode"] = json!("custom"),
         _ => {}
     }
     Ok(())

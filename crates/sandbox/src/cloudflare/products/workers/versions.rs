@@ -67,8 +67,13 @@ pub(super) fn get_beta(world: &mut World, context: &Context<'_>, call: &Call) ->
     let id = if call.id(2) == "latest" { &script.latest().id } else { call.id(2) };
     let Version { number, created, code, runtime, .. } = script.version_with(id)?;
     let mut result = json!({ "id": id, "number": number, "created_on": stamp(*created), "urls": [], "main_module": code.entry });
-    if call.query.get("include") == Some("modules") {
-        let modules = code.modules.iter().map(|(name, part)| {
+    let includes = |part| call.query.get("include").is_some_and(|all| all.split(',').any(|it| it == part));
+    if includes("modules") {
+        let shown = code
+            .modules
+            .iter()
+            .filter(|(_, part)| includes("sourcemaps") || part.content_type != "application/source-map");
+        let modules = shown.map(|(name, part)| {
             json!({ "name": name, "content_type": part.content_type, "content_base64": STANDARD.encode(&part.content) })
         });
         result["modules"] = modules.collect();

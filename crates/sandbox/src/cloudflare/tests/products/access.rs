@@ -38,6 +38,15 @@ pub(super) async fn applications(scene: &Scene) {
     for (path, id, status) in &used {
         assert_eq!(scene.delete(&access(&format!("{path}/{id}"))).await.status, *status);
     }
+    let private = json!({ "type": "self_hosted", "name": "Database", "destinations": [{ "type": "private", "cidr": "10.0.0.1/32" }],
+        "policies": [{ "name": "Own", "decision": "deny", "include": [{ "everyone": {} }] }] });
+    assert_eq!(scene.ask("POST", &access("apps"), private.clone()).await.status, 201);
+    assert_eq!(scene.ask("POST", &access("apps"), private).await.refusal(), (409, 12132));
+    scene.cloudflare.delete_object("access-application", "").unwrap();
+    let github = scene.put("access-identity-provider", json!({ "name": "GitHub", "type": "github" }));
+    let rule = json!({ "github-organization": { "name": "example", "identity_provider_id": github } });
+    let members = scene.ask("POST", &access("groups"), json!({ "name": "Members", "include": [rule] })).await;
+    assert!(members.result()["include"][0]["github-organization"]["id"].is_string());
     let own = json!({ "policies": [{ "name": "Own" }] });
     scene.cloudflare.set_object("access-application", "a.example.com", &own).unwrap();
     assert_eq!(scene.get(&access("apps")).await.ok()[0]["policies"][0]["reusable"], false);

@@ -123,15 +123,19 @@ async fn each_product_needs_its_own_permission() {
     for (granted, own) in &groups {
         scene.grant(&format!("{granted} Edit"));
         for (group, path) in &groups {
+            let is_filtered = ["/apps", "/groups", "/service_tokens"].iter().any(|end| path.ends_with(end));
             assert_eq!(
                 scene.get(path).await.status,
-                if group == granted { 200 } else { 403 },
+                if group == granted || is_filtered { 200 } else { 403 },
                 "{granted}: {path}"
             );
         }
         scene.grant(&format!("{granted} Read"));
         let id = if own.contains("/access/") { "0a1b2c3d-0a1b-4c2d-8a1b-0a1b2c3d4e5f" } else { ACCOUNT };
-        assert_eq!(scene.delete(&format!("{own}/{id}")).await.refusal(), (403, 10000));
+        assert_eq!(
+            scene.delete(&format!("{own}/{id}")).await.refusal(),
+            (403, if own.contains("/access/") { 1010 } else { 10000 })
+        );
     }
 }
 

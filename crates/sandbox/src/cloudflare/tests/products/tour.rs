@@ -39,6 +39,10 @@ pub(in crate::cloudflare::tests) async fn as_kflare(scene: &Scene) {
     items(scene).await;
     pages(scene).await;
     worker(scene).await;
+    assert_eq!(
+        scene.get(&account("workers/workers/none/versions/latest?include=modules,sourcemaps")).await.status,
+        404
+    );
     worker_domains::life_cycle(scene).await;
     rules(scene).await;
     scene.set_transform("add_true_client_ip_headers", true).await.ok();
@@ -149,6 +153,8 @@ async fn pages(scene: &Scene) {
     scene.put("pages-project", project);
     let domain = json!({ "name": "site.example.com" });
     life_cycle(scene, &account("pages/projects/site/domains"), "name", domain, &[]).await;
+    scene.get(&account("pages/projects/site/domains?per_page=20")).await.ok();
+    assert_eq!(scene.get(&account("pages/projects/site/domains?per_page=21")).await.status, 400);
 }
 
 async fn items(scene: &Scene) {
@@ -227,7 +233,8 @@ pub(in crate::cloudflare::tests) async fn as_wrangler(scene: &Scene) {
     let version =
         scene.form("POST", &format!("{script}/versions"), json!({ "main_module": "new.js" }), &modules).await;
     assert_eq!(scene.view("worker", "app")["main_module"], "main.js", "an uploaded version does not run yet");
-    let latest = scene.get(&account("workers/workers/app/versions/latest?include=modules")).await.ok();
+    let latest =
+        scene.get(&account("workers/workers/app/versions/latest?include=modules,sourcemaps")).await.ok();
     assert_eq!(latest["modules"][0]["name"], "new.js");
     let deployment = json!({ "versions": [{ "version_id": version.id(), "percentage": 100 }] });
     scene.ask("POST", &format!("{script}/deployments"), deployment).await.ok();

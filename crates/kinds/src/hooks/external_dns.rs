@@ -2,12 +2,21 @@
 //!
 //! For the host `LABEL.REST`, that record is named `PREFIX TYPE-LABEL SUFFIX.REST`. Users choose the prefix or the suffix,
 //! which may contain dots and may hold the type instead, and a word that replaces the label `*`. Before version 0.12
-//! there was no type. The export does not know these settings, so it tries every reading of a name that leads to an
+//! there was no type. kflare does not know these settings, so it tries every reading of a name that leads to an
 //! existing record, and prefers the affix that explains the most names of the same owner.
 
 use std::collections::BTreeMap;
 
 use base64::Engine as _;
+use serde_json::Value;
+
+use crate::json::text;
+
+/// The label that every unencrypted ownership record has.
+pub const HERITAGE: &str = "heritage=external-dns";
+
+/// The start of the warning about a record that external-dns regards as its own.
+pub const WARNING: &str = "external-dns may revert or delete the record";
 
 /// The types that can be in a name.
 const TYPES: [&str; 9] = ["a", "aaaa", "cname", "mx", "naptr", "ns", "ptr", "srv", "txt"];
@@ -25,23 +34,27 @@ const WILDCARD_WORDS: [&str; 7] = ["wildcard", "wild", "wc", "star", "asterisk",
 const ENCRYPTED_BYTES_MIN: usize = 72;
 
 /// The type, in lower case, and the index of each record of a name. Ownership records are not among them.
-pub(super) type Records = BTreeMap<String, Vec<(String, usize)>>;
+pub type Records = BTreeMap<String, Vec<(String, usize)>>;
 
 /// An ownership record.
-pub(super) struct Claim {
-    pub(super) at: usize,
-    pub(super) name: String,
+pub struct Claim {
+    /// Its index among the records.
+    pub at: usize,
+    /// Its name as external-dns meant it.
+    pub name: String,
     /// The ID of its instance of external-dns, or `None` if it only looks encrypted.
-    pub(super) owner: Option<String>,
+    pub owner: Option<String>,
     /// Whether it has an owner, or a type in its name. Every version that can encrypt writes such a name.
-    pub(super) is_credible: bool,
+    pub is_credible: bool,
 }
 
 impl Claim {
-    pub(super) fn read(at: usize, name: &str, content: &str, zone: &str) -> Option<Self> {
+    /// Returns `None` for the content of any other record.
+    #[must_use]
+    pub fn read(at: usize, name: &str, content: &str, zone: &str) -> Option<Self> {
         let labels = || content.trim_matches('"').split(',');
         let owner = labels().find_map(|it| it.strip_prefix("external-dns/owner=")).unwrap_or_default();
-        let owner = labels().any(|it| it == "heritage=external-dns").then(|| owner.to_owned());
+        let owner = labels().any(|it| it == HERITAGE).then(|| owner.to_owned());
         let bytes = || base64::engine::general_purpose::STANDARD.decode(content).map_or(0, |it| it.len());
         // The name for an apex can be outside the zone, as in `a-example.com`, and Cloudflare then appends the zone.
         let name = name.strip_suffix(&format!(".{zone}")).filter(|it| it.ends_with(zone)).unwrap_or(name);
@@ -86,7 +99,8 @@ struct Support<'r> {
 }
 
 /// Returns the records of each claim of one owner, and whether that is certain.
-pub(super) fn owned(claims: &[Claim], records: &Records, zones: &[String]) -> Vec<(Vec<usize>, bool)> {
+#[must_use]
+pub fn owned(claims: &[Claim], records: &Records, zones: &[String]) -> Vec<(Vec<usize>, bool)> {
     let mut support: BTreeMap<Affix, Support<'_>> = BTreeMap::new();
     for claim in claims {
         let mut readings = readings(&claim.name, records, zones);
@@ -122,12 +136,54 @@ pub(super) fn owned(claims: &[Claim], records: &Records, zones: &[String]) -> Ve
     claims.iter().map(resolve).collect()
 }
 
+/// Returns a warning, by index, for each record that an ownership record stands for. A record is its name, type and content.
+#[must_use]
+pub fn warnings(all: &[[&str; 3]], zone: &str) -> BTreeMap<usize, String> {
+    let (mut records, mut claims) = (Records::new(), Vec::new());
+    for (at, [name, record_type, content]) in all.iter().enumerate() {
+        match content.contains(HERITAGE) {
+            true => claims.extend(Claim::read(at, name, content, zone)),
+            false => {
+                records.entry((*name).to_owned()).or_default().push((record_type.to_ascii_lowercase(), at))
+            }
+        }
+    }
+    claims.sort_by(|one, other| one.owner.cmp(&other.owner));
+    let mut names: BTreeMap<usize, Vec<&str>> = BTreeMap::new();
+    for claims in claims.chunk_by(|one, other| one.owner == other.owner) {
+        for (claim, (owned, _)) in claims.iter().zip(owned(claims, &records, &[zone.to_owned()])) {
+            owned
+                .iter()
+                .for_each(|at| names.entry(*at).or_default().extend(all.get(claim.at).map(|it| it[0])));
+        }
+    }
+    let warning =
+        |names: Vec<&str>| format!("{WARNING} until you delete its TXT record {}", names.join(" and "));
+    names.into_iter().map(|(at, names)| (at, warning(names))).collect()
+}
+
+/// Returns the [`warnings`] by ID, for the JSON of a zone's records.
+pub(super) fn rivals(list: &[&str], zone: &str) -> BTreeMap<String, String> {
+    if !list.iter().any(|it| it.contains(HERITAGE)) {
+        return BTreeMap::new();
+    }
+    let fields = |it: Value| ["id", "name", "type", "content"].map(|name| text(&it, name).to_owned());
+    let records = Vec::from_iter(list.iter().filter_map(|it| serde_json::from_str(it).ok()).map(fields));
+    let all = Vec::from_iter(records.iter().map(|[_, rest @ ..]| rest.each_ref().map(String::as_str)));
+    warnings(&all, zone)
+        .into_iter()
+        .filter_map(|(at, text)| Some((records.get(at)?[0].clone(), text)))
+        .collect()
+}
+
 /// The types that are words of a text. `txt` is more often a part of the affix.
 fn named_types(text: &str) -> Vec<&str> {
     text.split(SEPARATORS).filter(|word| TYPES.contains(word) && *word != "txt").collect()
 }
 
-pub(super) fn of_types(records: &[(String, usize)], types: &[&str]) -> Vec<usize> {
+/// Returns the indexes of the records that have one of these types.
+#[must_use]
+pub fn of_types(records: &[(String, usize)], types: &[&str]) -> Vec<usize> {
     records
         .iter()
         .filter(|(record_type, _)| types.contains(&record_type.as_str()))

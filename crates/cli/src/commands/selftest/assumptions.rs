@@ -1,0 +1,238 @@
+//! Tests what kflare assumes about Cloudflare's API, with objects that reveal it.
+//!
+//! These calls do not pass through the operator, which copes with either answer. A refuted assumption fails no test.
+
+use anyhow::Context;
+use bytes::Bytes;
+use http::Request;
+use http::header::CONTENT_TYPE;
+use kinds::json::{as_items, as_text};
+use serde::Serialize;
+use serde_json::{Value, json};
+
+use super::account::{Account, PAUSES, pause};
+use super::outcome::Outcome;
+
+/// An assumption's ID and statement, and whether the responses of its probe confirm it.
+type Check = (&'static str, &'static str, fn(&[Value]) -> bool);
+
+/// Calls that make at most one test object, and what their responses show.
+struct Probe {
+    /// The kind whose test must have passed, and whose cleanup deletes the object.
+    kind: &'static str,
+    /// Each method and path, and a body. `{id}` is the ID in the first response, or else that of its GitHub provider.
+    calls: &'static [(&'static str, &'static str)],
+    checks: &'static [Check],
+}
+
+const POLICIES: &str = "POST /accounts/{account}/access/policies";
+const APPLICATIONS: &str = "POST /accounts/{account}/access/apps";
+const PROVIDERS: (&str, &str) = ("GET /accounts/{account}/access/identity_providers", "");
+const APPLICATION: &str = r#"{"type": "self_hosted", "domain": "{name}.{zone}", "app_launcher_visible": false,
+    "destinations": [{"type": "public", "uri": "{name}.{zone}"}, {"type": "private", "cidr": "192.0.2.17/32", "port_range": "9"}],
+    "cors_headers": {"allow_all_methods": true, "allowed_origins": ["https://example.net"], "max_age": 0},
+    "policies": [{"name": "{name}", "decision": "deny", "include": [{"everyone": {}}], "precedence": 1}]}"#;
+const WORKER: &str = "--part\r\nContent-Disposition: form-data; name=\"metadata\"\r\n\r\n{\"main_module\": \"a.js\"}\r\n\
+    --part\r\nContent-Disposition: form-data; name=\"a.js\"; filename=\"a.js\"\r\n\
+    Content-Type: application/javascript+module\r\n\r\nexport default { fetch() {} }\n//# sourceMappingURL=a.js.map\r\n\
+    --part\r\nContent-Disposition: form-data; name=\"a.js.map\"; filename=\"a.js.map\"\r\n\
+    Content-Type: application/source-map\r\n\r\n{\"version\": 3, \"file\": \"a.js\", \"sources\": [\"a.ts\"], \"names\": [], \"mappings\": \"AAAA\"}\r\n\
+    --part--\r\n";
+
+const PROBES: &[Probe] = &[
+    Probe {
+        kind: "AccessPolicy",
+        calls: &[(
+            POLICIES,
+            r#"{"name": "{name}", "decision": "deny", "include": [{"ip": {"ip": "192.0.2.17/24"}}]}"#,
+        )],
+        checks: &[
+            ("ip-network", "an ip rule is stored without its host bits", |it| {
+                it[0]["include"][0]["ip"]["ip"] == "192.0.2.0/24"
+            }),
+            ("policy-duration", "a policy without a session duration gets 24h", |it| {
+                it[0]["session_duration"] == "24h"
+            }),
+        ],
+    },
+    Probe {
+        kind: "AccessPolicy",
+        calls: &[(
+            POLICIES,
+            r#"{"name": "{name}", "decision": "allow", "include": [{"email": {"email": "a@example.invalid"}}], "session_duration": ""}"#,
+        )],
+        checks: &[("empty-duration", "an empty session duration stays empty", |it| {
+            as_text(&it[0]["session_duration"]).is_empty()
+        })],
+    },
+    Probe {
+        kind: "AccessPolicy",
+        calls: &[
+            PROVIDERS,
+            (
+                POLICIES,
+                r#"{"name": "{name}", "decision": "deny", "include": [{"github-organization": {"name": "cloudflare", "identity_provider_id": "{id}"}}]}"#,
+            ),
+        ],
+        checks: &[("github-id", "a GitHub rule gets an id", |it| {
+            !it[1]["include"][0]["github-organization"]["id"].is_null()
+        })],
+    },
+    Probe {
+        kind: "AccessApplication",
+        calls: &[(APPLICATIONS, APPLICATION), (APPLICATIONS, APPLICATION)],
+        checks: &[
+            ("cors-max-age", "a CORS max_age of 0 is omitted", |it| {
+                it[0]["cors_headers"]["max_age"].is_null()
+            }),
+            ("own-policy", "an application returns its own policy whole, as not reusable", |it| {
+                it[0]["policies"][0]["reusable"] != true
+                    && it[0]["policies"][0]["include"] == json!([{ "everyone": {} }])
+            }),
+            ("private-destination", "a private destination is stored as it is sent", |it| {
+                as_items(&it[0]["destinations"])
+                    .iter()
+                    .any(|it| it["cidr"] == "192.0.2.17/32" && it["port_range"] == "9")
+            }),
+            ("taken-destination", "a taken destination is refused with 11010 or 12132", |it| {
+                as_items(&it[1]["refused"]).iter().any(|code| *code == 11_010 || *code == 12_132)
+            }),
+        ],
+    },
+    Probe {
+        kind: "TunnelConfiguration",
+        calls: &[
+            ("POST /accounts/{account}/cfd_tunnel", r#"{"name": "{name}"}"#),
+            (
+                "PUT /accounts/{account}/cfd_tunnel/{id}/configurations",
+                r#"{"config": {"ingress": [{"service": "http_status:404"}]}}"#,
+            ),
+            ("GET /accounts/{account}/cfd_tunnel/{id}/configurations", ""),
+        ],
+        checks: &[("tunnel-source", "a stored configuration converts a tunnel without config_src", |it| {
+            it[2]["source"] == "cloudflare"
+        })],
+    },
+    Probe {
+        kind: "BulkRedirectList",
+        calls: &[
+            ("POST /accounts/{account}/rules/lists", r#"{"name": "{list}_urls", "kind": "redirect"}"#),
+            (
+                "PUT /accounts/{account}/rules/lists/{id}/items",
+                r#"[{"redirect": {"source_url": "{name}.{zone}/a%20b", "target_url": "https://example.net/"}}]"#,
+            ),
+            ("GET /accounts/{account}/rules/lists/{id}/items", ""),
+        ],
+        checks: &[("redirect-escapes", "the escapes of a source URL are decoded", |it| {
+            as_text(&it[2][0]["redirect"]["source_url"]).ends_with("/a b")
+        })],
+    },
+    Probe {
+        kind: "WorkerScript",
+        calls: &[
+            ("PUT /accounts/{account}/workers/scripts/{name}", WORKER),
+            ("GET /accounts/{account}/workers/workers/{name}/versions/latest?include=modules,sourcemaps", ""),
+        ],
+        checks: &[("source-maps", "include=modules,sourcemaps returns a Worker's source maps", |it| {
+            as_items(&it[1]["modules"]).len() == 2
+        })],
+    },
+    Probe {
+        kind: "ZoneSettings",
+        calls: &[("GET /zones/{zone_id}/settings/ssl_automatic_mode", "")],
+        checks: &[("ssl-mode", "ssl_automatic_mode is auto or custom", |it| {
+            matches!(as_text(&it[0]["value"]), "auto" | "custom")
+        })],
+    },
+    Probe {
+        kind: "EmailRouting",
+        calls: &[("GET /zones/{zone_id}/email/routing", "")],
+        checks: &[("email-subdomains", "the settings of Email Routing list its subdomains", |it| {
+            it[0].get("subdomains").is_some()
+        })],
+    },
+    Probe {
+        kind: "AccessApplication",
+        calls: &[PROVIDERS],
+        checks: &[(
+            "built-in-provider",
+            "an account has at most one identity provider of the type cloudflare",
+            |it| as_items(&it[0]).iter().filter(|it| it["type"] == "cloudflare").count() <= 1,
+        )],
+    },
+];
+
+/// What became of one assumption.
+#[derive(Serialize)]
+pub(super) struct Assumption {
+    id: &'static str,
+    pub(super) statement: &'static str,
+    /// `confirmed`, `refuted` or `untested`.
+    pub(super) result: &'static str,
+}
+
+/// Runs the probes of the kinds that have passed. `open` has the kind whose object may exist.
+pub(super) async fn test(account: &Account, outcome: &mut Outcome, open: &mut Vec<&'static kinds::Kind>) {
+    for Probe { kind, calls, checks } in PROBES {
+        let has_passed = outcome.kinds.iter().any(|row| row.kind == *kind && row.reason.is_none());
+        // A document is deleted with its parent.
+        let kind = kinds::kind(kind).and_then(|it| {
+            kinds::kind(super::case::needs(it).filter(|_| it.traits().is_part_of_parent).unwrap_or(it.name))
+        });
+        let mut responses = None;
+        if let Some(kind) = kind.filter(|_| has_passed && outcome.left.is_empty()) {
+            open.push(kind);
+            responses = send(account, calls).await.ok();
+            let ledger = |test: fn(&super::ledger::Ledger, &kinds::Kind) -> bool| {
+                test(&account.guard.lock().ledger, kind)
+            };
+            if ledger(|it, kind| !it.remaining(kind).is_empty() || it.unconfirmed.contains(kind.name)) {
+                account.guard.lock().is_cleaning = true;
+                outcome.left.extend(account.sweep(kind).await);
+                account.guard.lock().is_cleaning = false;
+            }
+            open.pop();
+        }
+        outcome.assumptions.extend(checks.iter().map(|(id, statement, holds)| {
+            let result =
+                responses.as_ref().map_or("untested", |it| if holds(it) { "confirmed" } else { "refuted" });
+            Assumption { id, statement, result }
+        }));
+    }
+}
+
+/// Returns the result of each call. Only a repeated call may be refused, and its result is then the error's codes.
+async fn send(account: &Account, calls: &[(&str, &str)]) -> anyhow::Result<Vec<Value>> {
+    let (target, mut responses) = (&account.target, Vec::<Value>::new());
+    for (at, call @ (line, body)) in calls.iter().enumerate() {
+        let first = responses.first().unwrap_or(&Value::Null);
+        let id = as_items(first).iter().find(|it| it["type"] == "github").unwrap_or(first)["id"].as_str();
+        let id =
+            id.or((!format!("{line}{body}").contains("{id}")).then_some("")).context("no such object")?;
+        let fill = |text: &str| {
+            let text = target.fill(text).replace("{account}", &target.account);
+            text.replace("{zone_id}", as_text(&target.zone_object["id"])).replace("{id}", id)
+        };
+        let (method, path) = line.split_once(' ').context("a call has no path")?;
+        let format = if body.starts_with("--part") {
+            "multipart/form-data; boundary=part"
+        } else {
+            "application/json"
+        };
+        let request = Request::builder().method(method).uri(fill(path)).header(CONTENT_TYPE, format);
+        let request = request.body(Bytes::from(fill(body)))?;
+        let mut result = account.guard.send(request.clone()).await?;
+        // The items of a list appear once their operation has ended.
+        for seconds in PAUSES.into_iter().skip(1).filter(|_| method == "GET" && at > 0) {
+            if result.as_ref().is_ok_and(|it| *it == json!([])) {
+                pause(seconds).await;
+                result = account.guard.send(request.clone()).await?;
+            }
+        }
+        responses.push(match result {
+            Err(error) if calls[..at].contains(call) => json!({ "refused": error.codes() }),
+            result => result?,
+        });
+    }
+    Ok(responses)
+}

@@ -1,0 +1,129 @@
+//! Keeps a hostname from being served without its login: before its application exists, and after it is deleted.
+
+use std::collections::BTreeSet;
+
+use serde_json::Value;
+
+use super::addresses::{split, uris};
+use crate::generated::access_application::KIND;
+use crate::hooks::domain_name::{canonical, is_below, matches_pattern};
+use crate::json::{as_text, items, text};
+use crate::names::routing::{CONFIGURATION_KIND, RECORD_KIND, TUNNEL_DOMAIN};
+use crate::table::Lister;
+use crate::{Reason, Resource};
+
+/// What a kind that publishes a hostname waits for.
+pub(crate) const AFTER_APPLICATION: Option<(&str, Reason)> =
+    Some((crate::names::routing::APPLICATION_KIND, Reason::AccessApplicationNotReady));
+
+/// The addresses that an application had in Cloudflare when it was last read.
+fn stored(application: &Resource) -> impl Iterator<Item = &str> {
+    items(&application.status["cloudflareMetadata"], "domains").iter().map(as_text)
+}
+
+/// Returns the host patterns that an application should protect, but does not yet.
+#[must_use]
+pub fn unprotected_hosts(application: &Resource) -> BTreeSet<String> {
+    // After a conflict, another application has one of the addresses, but nothing says which.
+    let has_conflict =
+        application.has_reason(Reason::AlreadyExists) || application.has_reason(Reason::HostnameConflict);
+    if has_conflict && items(&application.spec, "destinations").is_empty() {
+        return BTreeSet::new();
+    }
+    let missing = uris(&application.spec)
+        .into_iter()
+        .filter(|uri| stored(application).all(|it| !it.eq_ignore_ascii_case(uri)));
+    missing.map(|uri| split(&uri).0.to_owned()).collect()
+}
+
+/// Whether a pattern of Access matches a name that a host serves. The host may be a wildcard, which covers any depth.
+#[must_use]
+pub fn overlaps(pattern: &str, host: &str) -> bool {
+    matches_pattern(pattern, host, '.') || host.strip_prefix('*').is_some_and(|end| pattern.ends_with(end))
+}
+
+/// Returns a message if a write publishes `host` in place of `before`, and the application does not protect it yet.
+pub(crate) fn awaited_login(host: &str, before: &str, application: &Resource) -> Option<String> {
+    (host != before && unprotected_hosts(application).iter().any(|pattern| overlaps(pattern, host)))
+        .then(|| format!("{host} would be public without its login"))
+}
+
+/// Names the hosts that only this application puts behind a login.
+pub(super) fn opens(application: &Resource, list: &mut Lister<'_>) -> Option<String> {
+    let mut others = list(KIND.name, None);
+    others.retain(|it| {
+        KIND.id_of(it) != KIND.external_id(application) && it["type"] != "bookmark" && !admits_everyone(it)
+    });
+    let others = Vec::from_iter(others.iter().flat_map(uris));
+    let mut open = BTreeSet::new();
+    for (pattern, path) in stored(application).map(split) {
+        let is_wider = |(host, own): (&str, &str)| {
+            matches_pattern(host, pattern, '.') && format!("{path}/").starts_with(&format!("{own}/"))
+        };
+        if others.iter().map(|it| split(it)).any(is_wider) {
+            continue;
+        }
+        open.extend(served_outside_zones(pattern, list));
+        for zone in list("Zone", None).iter().filter(|zone| is_below(pattern, &canonical(text(zone, "name"))))
+        {
+            let mut records = list(RECORD_KIND, zone["id"].as_str());
+            records.retain(|it| overlaps(pattern, text(it, "name")));
+            // A wildcard record applies only to a name without records of its own.
+            let has_own = records.iter().any(|it| it["name"] == pattern) && !pattern.contains('*');
+            for record in
+                records.iter().filter(|it| it["proxied"] == true && (!has_own || it["name"] == pattern))
+            {
+                let name = text(record, "name");
+                let tunnel =
+                    text(record, "content").strip_suffix(TUNNEL_DOMAIN).map(|id| id.trim_end_matches('.'));
+                let configuration = tunnel.and_then(|id| list(CONFIGURATION_KIND, Some(id)).pop());
+                let host = if name.starts_with('*') { pattern } else { name };
+                if !configuration.is_some_and(|it| is_closed(items(&it["config"], "ingress"), host, path)) {
+                    open.insert(format!("the DNS record of {name}"));
+                }
+            }
+        }
+    }
+    let hosts = Vec::from_iter(open).join(", ");
+    (!hosts.is_empty()).then(|| format!("{hosts} would be left without a login; delete what serves it first"))
+}
+
+fn admits_everyone(application: &Value) -> bool {
+    let mut bypasses = items(application, "policies").iter().filter(|it| it["decision"] == "bypass");
+    bypasses.any(|policy| items(policy, "include").iter().any(|rule| rule.get("everyone").is_some()))
+}
+
+/// Names the Pages project or Worker that has this host below one of Cloudflare's own domains.
+fn served_outside_zones(host: &str, list: &mut Lister<'_>) -> Option<String> {
+    let is_served = if is_below(host, "pages.dev") {
+        list("PagesProject", None).iter().any(|it| is_below(host, text(it, "subdomain")))
+    } else {
+        is_below(host, "workers.dev")
+            && list("WorkerScript", None).iter().any(|it| it["id"].as_str() == host.split('.').next())
+    };
+    is_served.then(|| host.to_owned())
+}
+
+/// Whether a tunnel with these rules passes on no request for the address without a token.
+fn is_closed(rules: &[Value], host: &str, path: &str) -> bool {
+    let path = path.trim_end_matches(['*', '/']);
+    for rule in rules {
+        let name = text(rule, "hostname");
+        let covers_host =
+            name.is_empty() || name == host || name.strip_prefix('*').is_some_and(|end| host.ends_with(end));
+        let expression = text(rule, "path").replace('\\', "");
+        let start = expression.trim_start_matches('^').split(['(', '$', '[']).next().unwrap_or_default();
+        let covers_path =
+            matches!(&*expression, "" | "/" | "^/") || start.len() > 1 && path.starts_with(start);
+        let is_checked = rule["originRequest"]["access"]["required"] == true;
+        let is_open = !is_checked && !text(rule, "service").starts_with("http_status:");
+        let is_reached = covers_path || !start.starts_with('/') || start.starts_with(path);
+        if is_open && is_reached && (covers_host || matches_pattern(host, name, '.')) {
+            return false;
+        }
+        if covers_host && covers_path {
+            return true;
+        }
+    }
+    false
+}

@@ -1,0 +1,64 @@
+//! Connects the resources of different kinds that wait for each other through a hostname or a mail address.
+
+use kinds::{Key, Kind, Reason};
+use plan::MemberId;
+
+use super::{Cache, Change, ObjectSummary};
+
+impl Change {
+    /// Whether the resource has given up an object that had a hostname to itself.
+    #[must_use]
+    pub fn frees_host(&self) -> bool {
+        let claim = |seen: &Option<ObjectSummary>| seen.as_ref().and_then(|seen| seen.claim.clone());
+        kinds::kind(self.member.kind).is_some_and(|kind| kind.hooks.exposure.takes_host)
+            && claim(&self.before).is_some_and(|before| claim(&self.after) != Some(before))
+    }
+}
+
+impl Cache {
+    /// Returns the resources of a kind whose objects kflare has yet to bring in sync.
+    pub(crate) fn awaited(&self, kind: &str) -> impl Iterator<Item = &Key> + use<'_> {
+        let rows = self.stores.get(kind).into_iter().flat_map(|store| &store.rows);
+        rows.filter(|(_, row)| row.seen.is_awaited).map(|(key, _)| key)
+    }
+
+    /// Returns the resources that a change may unblock, because they waited for this one or for its hostname.
+    pub(crate) fn waiting_on_hosts(&self, change: &Change) -> Vec<MemberId> {
+        let mut woken = Vec::new();
+        if change.before.as_ref().is_some_and(|seen| seen.is_awaited) && change.before != change.after {
+            for kind in self.kinds() {
+                let after = kind.hooks.exposure.after.filter(|(name, _)| *name == change.member.kind);
+                woken.extend(after.into_iter().flat_map(|(_, reason)| self.blocked(kind, reason)));
+            }
+        }
+        if change.frees_host() {
+            woken.extend(self.waiting_for_a_host(
+                kinds::kind(change.member.kind).is_some_and(|it| it.routes.batch.is_some()),
+            ));
+        }
+        woken
+    }
+
+    /// Returns the resources whose hostname is taken, and the deletions that wait for a DNS record to go. A deleted record
+    /// wakes the other records of its zone by itself, and there may be thousands.
+    pub(crate) fn waiting_for_a_host(&self, is_record: bool) -> Vec<MemberId> {
+        let taking = self
+            .kinds()
+            .filter(|it| it.hooks.exposure.takes_host && !(is_record && it.routes.batch.is_some()));
+        let taking = taking.flat_map(|it| {
+            self.blocked(it, it.identity.conflict).chain(self.blocked(it, Reason::AlreadyExists))
+        });
+        let opening = self.kinds().filter(|it| it.hooks.exposure.opens.is_some());
+        taking.chain(opening.flat_map(|it| self.blocked(it, Reason::InUse))).collect()
+    }
+
+    fn blocked(&self, kind: &'static Kind, reason: Reason) -> impl Iterator<Item = MemberId> {
+        self.stores.get(kind.name).into_iter().flat_map(move |store| {
+            let keys = store.blocked_by_cloudflare.iter().map(|(_, key)| key);
+            let has_reason = move |key: &&Key| {
+                store.rows.get(*key).is_some_and(|row| row.readiness.reason() == reason.name())
+            };
+            keys.filter(has_reason).map(move |key| MemberId::new(kind, key.clone()))
+        })
+    }
+}

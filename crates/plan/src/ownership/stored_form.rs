@@ -1,0 +1,64 @@
+//! Tolerates a value that Cloudflare accepted but stores in another form, so that it blocks nothing and is not written again.
+//!
+//! The status keeps a hash of these differences. Any other difference, such as a later edit in the dashboard, is written.
+
+use kinds::json::as_items;
+use serde_json::{Value, json};
+
+use crate::limits::STORED_VALUE_BYTES_MAX;
+use crate::model::snapshot::SYNCED_HASH;
+use crate::model::{FieldDiff, Member, policy, shortened};
+use crate::ownership::fingerprint::digest;
+
+/// Starts the last part of the status's hash.
+const MARK: &str = "-stored.";
+
+/// Returns what the status's hash ends with while these differences are tolerated.
+pub(crate) fn suffix(diffs: &[FieldDiff]) -> String {
+    if diffs.is_empty() { String::new() } else { format!("{MARK}{}", digest(&json!(diffs))) }
+}
+
+/// Returns the [`suffix`] in the status.
+pub(crate) fn recorded(member: &Member) -> &str {
+    let hash = member.object.status[SYNCED_HASH].as_str().unwrap_or_default();
+    hash.find(MARK).map_or("", |at| &hash[at..])
+}
+
+/// Drops the differences that are recorded, or that remain after this reconcile has written their field.
+pub(crate) fn tolerate(member: &Member, diffs: &mut Vec<FieldDiff>) {
+    if !diffs.is_empty() && !policy::is_observed(member) {
+        let is_recorded = !recorded(member).is_empty() && recorded(member) == suffix(diffs);
+        diffs.retain(|diff| {
+            !(is_recorded
+                || member.progress.update.fields.contains(diff.field) && is_other_form(member, diff))
+        });
+    }
+}
+
+/// A switch, a number or a choice has only one form, so Cloudflare has ignored its write. That stays an error unless other
+/// resources would have to wait for it.
+fn is_other_form(member: &Member, FieldDiff { field, from, to }: &FieldDiff) -> bool {
+    let Member { kind, object, .. } = member;
+    let has_one_form =
+        to.is_boolean() || to.is_number() || kind.spec_schema()["properties"][field]["enum"].is_array();
+    (!has_one_form || kind.is_referenced() && !kind.traits().is_ordered)
+        && !(kind.hooks.exposure.widens)(field, from, to, &object.spec)
+}
+
+/// Returns the warning for the tolerated differences.
+pub(crate) fn remark(diffs: &[FieldDiff]) -> Option<String> {
+    let describe = |FieldDiff { field, from, to }: &FieldDiff| {
+        let [from, to] = [(from, to), (to, from)].map(|(own, other)| {
+            let differing =
+                own.as_array().map(|all| all.iter().filter(|it| !as_items(other).contains(it)).cloned());
+            shortened(
+                &differing.map_or_else(|| own.clone(), Value::from_iter).to_string(),
+                STORED_VALUE_BYTES_MAX,
+            )
+        });
+        format!("{field} as {from} instead of {to}")
+    };
+    let all = Vec::from_iter(diffs.iter().map(describe)).join(", and ");
+    (!diffs.is_empty())
+        .then(|| format!("Cloudflare stores {all}, and kflare leaves that until the spec changes"))
+}

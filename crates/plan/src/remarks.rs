@@ -1,0 +1,65 @@
+//! Collects the warnings about a resource whose reconcile has succeeded.
+
+use kinds::hooks::external_dns;
+use kinds::{Reason, names};
+use serde_json::Value;
+
+use crate::model::{Event, FieldDiff, Member, Snapshot, context, policy};
+use crate::ownership::{registration, stored_form};
+use crate::shape;
+
+/// Returns the warnings for the Ready message of a member that is in sync, apart from these `stored` forms.
+pub(crate) fn of(snapshot: &Snapshot, member: &Member, stored: &[FieldDiff]) -> Option<String> {
+    let live = member.live.seen().unwrap_or(&Value::Null);
+    let remark =
+        (member.kind.hooks.messages.remark)(&member.object.spec, live, &context::found_parents(member))
+            .or_else(|| (shape::of(member.kind).remark)(snapshot, member))
+            .or_else(|| registration::remark(member));
+    let all = [remark, waits_for(member), stored_form::remark(stored), rival(member)];
+    all.into_iter().flatten().reduce(|one, other| format!("{one}; {other}"))
+}
+
+/// Returns what a person must do before the member's object works.
+pub(crate) fn waits_for(member: &Member) -> Option<String> {
+    let document = member.kind.parent_read.and_then(|read| member.detail(read.path).seen());
+    let parents = context::found_parents(member);
+    (member.kind.hooks.messages.waits_for)(member.live.seen()?, document.unwrap_or(&Value::Null), &parents)
+}
+
+/// Only the whole list shows that another tool has marked an adopted object, so without it the last warning stands.
+fn rival(member: &Member) -> Option<String> {
+    if member.progress.listed {
+        return member.progress.rivals.get(member.external_id()?).cloned();
+    }
+    let mut warnings = member.object.condition()?["message"].as_str()?.split("; ");
+    warnings.find(|it| it.starts_with(external_dns::WARNING)).map(str::to_owned)
+}
+
+/// Returns the Event for a write that visitors notice only after a further step.
+pub(crate) fn follow_up(member: &Member) -> Option<Event> {
+    let (progress, live) = (&member.progress, member.live.seen()?);
+    let mut written = progress
+        .create
+        .done
+        .then_some(None)
+        .into_iter()
+        .chain(progress.update.fields.iter().copied().map(Some));
+    let note = written.find_map(|field| (member.kind.hooks.messages.follow_up)(field, live))?;
+    Some(Event { normal: false, reason: Reason::DeploymentNeeded, note: note.to_owned() })
+}
+
+/// Returns the Event for a deleted resource whose object stays public.
+pub(crate) fn still_public(snapshot: &Snapshot, member: &Member) -> Option<Event> {
+    let is_kept = member.object.is_deleting()
+        && member.recorded_id().is_some()
+        && !policy::is_observed(member)
+        && policy::retains_object(member, snapshot.deletion_default) == Ok(true);
+    let what = (member.kind.hooks.exposure.stays_public)(&member.object.spec).filter(|_| is_kept)?;
+    let note = format!(
+        "{what}, because the object was retained; remove it in Cloudflare's dashboard, or apply the resource again with {}: \
+         adopt and {}: delete, and then delete it",
+        names::ADOPTION_POLICY,
+        names::DELETION_POLICY
+    );
+    Some(Event { normal: false, reason: Reason::StillPublic, note })
+}

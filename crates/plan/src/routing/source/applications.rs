@@ -1,0 +1,99 @@
+//! Holds a route against the applications that it does not name, but that are declared for its hosts.
+
+use kinds::hooks::access_application::overlaps;
+use kinds::names::ACCESS;
+use kinds::names::routing::APPLICATION_KIND;
+use kinds::{Key, Reason};
+
+use super::Topology;
+use crate::routing::model::host::matches_pattern;
+use crate::routing::model::{
+    Application, Exposed, Exposure, Notice, Path, PathKind, Refusal, Severity, forwards, path, warning,
+};
+
+impl Exposed {
+    /// Notes the hosts whose login does not exist yet, and the requests that cloudflared would refuse after a login.
+    pub(crate) fn check_applications(&mut self, topology: &Topology) {
+        let Some(all) = topology.applications.as_ref().filter(|all| !all.is_empty()) else { return };
+        let (mut withheld, mut refusals) = (Vec::new(), Vec::new());
+        for exposure in self.exposures.iter().filter(|one| forwards(&one.service)) {
+            let Some(host) = &exposure.host else { continue };
+            if exposure.is_protected {
+                refusals.extend(all.iter().flat_map(|other| refused(host, exposure, other, all.values())));
+                continue;
+            }
+            // An application of another namespace could hold up a host that it may not even use.
+            let namespace = &self.claimant(host).key.namespace;
+            let mut own =
+                all.range(Key::new(namespace, "")..).take_while(|(key, _)| key.namespace == *namespace);
+            if let Some((key, one)) = own.find(|(_, one)| one.unprotected.iter().any(|it| overlaps(it, host)))
+            {
+                let text = format!(
+                    "host {host:?} returns 503 until {APPLICATION_KIND} {key} protects it; see its Ready condition"
+                );
+                withheld.push((Some(host.clone()), (!one.is_pending).then(|| warning(text))));
+            }
+        }
+        self.withheld.append(&mut withheld);
+        refusals.dedup();
+        self.access.iter_mut().for_each(|access| access.refusals.append(&mut refusals));
+    }
+}
+
+/// Returns the requests of a protected path that an application admits without the token that the path requires. The most
+/// specific application decides.
+fn refused<'a>(
+    host: &str,
+    exposure: &Exposure,
+    (key, other): (&Key, &Application),
+    mut all: impl Iterator<Item = &'a Application>,
+) -> Vec<Refusal> {
+    let is_required = |one: &Application| one.check.as_ref().ok() == exposure.origin.access.as_deref();
+    let refusal = |host: &str, path: Path, text: String| {
+        let text = format!(
+            "cloudflared answers 403 for {:?}, because {APPLICATION_KIND} {key} {text}",
+            format!("{host}{}", path.text)
+        );
+        Refusal {
+            host: host.to_owned(),
+            path,
+            notice: Notice::OfSource(Severity::Advisory, Reason::AccessTokenRefused, text),
+        }
+    };
+    if is_required(other) {
+        let text = other.bypass.map(|why| format!("admits some requests without a token, through {why}"));
+        return Vec::from_iter(text.map(|text| refusal(host, exposure.path.clone(), text)));
+    }
+    let mut addresses = other.addresses().filter(|(name, _)| overlaps(name, host)).peekable();
+    let Some(own) = addresses
+        .peek()
+        .and_then(|_| all.find(|one| is_required(one)))
+        .filter(|own| own.account == other.account)
+    else {
+        return Vec::new();
+    };
+    let wins = |(name, text): (&str, &str)| {
+        let (host, path) = (
+            if name.contains('*') { host } else { name },
+            Path::new(PathKind::Prefix, &text.replace('*', "")),
+        );
+        let path = if other.covers(host, &exposure.path) && text.len() <= exposure.path.text.len() {
+            exposure.path.clone()
+        } else {
+            Some(path)
+                .filter(|it| path::covers(exposure.expression.as_deref(), it.expression().as_deref()))?
+        };
+        let start = path.literal_start().to_ascii_lowercase();
+        let mut rivals =
+            own.addresses().filter(|(its, at)| matches_pattern(its, host, '.') && start.starts_with(at));
+        let is_beaten =
+            rivals.any(|(its, at)| (at.len(), !its.contains('*')) >= (text.len(), !name.contains('*')));
+        let text = format!(
+            "decides there, and its token is not the route's; give the path its own route, with annotation {ACCESS}: {} \
+             or, for a bypass, without it",
+            key.name
+        );
+        (!is_beaten).then(|| refusal(host, path, text))
+    };
+    addresses.filter_map(wins).collect()
+}

@@ -1,0 +1,33 @@
+//! Reads whether a route of a published Gateway asks to stay out of DNS.
+
+use kinds::Resource;
+
+use crate::routing::model::OptOut;
+use crate::routing::model::key::{DISABLE_DNS_MANAGEMENT, forms};
+
+/// The annotation prefixes of external-dns.
+const PREFIXES: [&str; 2] = ["external-dns.alpha.kubernetes.io/", "external-dns.kubernetes.io/"];
+
+/// Whether a key may belong to an [`OptOut::Foreign`].
+pub(super) fn is_relevant(key: &str) -> bool {
+    matches!(name(key), Some("controller" | "exclude" | "gateway-hostname-source"))
+}
+
+fn name(key: &str) -> Option<&str> {
+    PREFIXES.iter().find_map(|prefix| key.strip_prefix(prefix))
+}
+
+/// Returns how a route opts out, and with which annotation. A mistyped value of kflare's removes no record, and adds none.
+pub(super) fn of(route: &Resource) -> Option<(OptOut, &str)> {
+    let own = forms(&route.metadata, DISABLE_DNS_MANAGEMENT).find(|(_, value)| *value != "false");
+    let own = own.map(|(key, value)| (if value == "true" { OptOut::Own } else { OptOut::Foreign }, key));
+    let is_foreign = |(key, value): &(&String, &String)| match name(key) {
+        Some("controller") => *value != "dns-controller",
+        Some("exclude") => *value != "false",
+        Some("gateway-hostname-source") => *value == "annotation-only",
+        _ => false,
+    };
+    let says_no = forms(&route.metadata, DISABLE_DNS_MANAGEMENT).next().is_some();
+    let foreign = route.metadata.annotations.iter().find(is_foreign).filter(|_| !says_no);
+    own.or(foreign.map(|(key, _)| (OptOut::Foreign, key.as_str())))
+}
