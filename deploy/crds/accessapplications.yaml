@@ -1,10 +1,10 @@
-# Generated from kinds/access_application.toml (sha256 191d79b275628a613aa99148f8b4777d7ed4a8cc63559d0dcaa46ce230a59f57) by kindgen, do not edit.
+# Generated from kinds/access_application.toml (sha256 e7cbe6aafa332124389dcc3bbe54d85621591425d0359c825865003a0d2f7c9d) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/access_application.toml (sha256 191d79b275628a613aa99148f8b4777d7ed4a8cc63559d0dcaa46ce230a59f57) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/access_application.toml (sha256 e7cbe6aafa332124389dcc3bbe54d85621591425d0359c825865003a0d2f7c9d) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: accessapplications.kflare.dev
 spec:

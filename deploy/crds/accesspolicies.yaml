@@ -1,10 +1,10 @@
-# Generated from kinds/access_policy.toml (sha256 ef04d04d98284afcc3477ea8b1f150310e00977963d66e5a5559a501ea525ba7) by kindgen, do not edit.
+# Generated from kinds/access_policy.toml (sha256 440fa86a525f59d57a838508d60773478625fefef7c68b4a6dea266eae750dce) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/access_policy.toml (sha256 ef04d04d98284afcc3477ea8b1f150310e00977963d66e5a5559a501ea525ba7) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/access_policy.toml (sha256 440fa86a525f59d57a838508d60773478625fefef7c68b4a6dea266eae750dce) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: accesspolicies.kflare.dev
 spec:

@@ -1,10 +1,10 @@
-# Generated from kinds/email_routing.toml (sha256 93f8af68b2df54862d4166044665b64f41ff09b92609aeeba825be81173fa2b4) by kindgen, do not edit.
+# Generated from kinds/email_routing.toml (sha256 7942c424308ca56977b94d3aff0df0a0a6db6d3a6aefb09b6a83e65d72f18005) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/email_routing.toml (sha256 93f8af68b2df54862d4166044665b64f41ff09b92609aeeba825be81173fa2b4) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/email_routing.toml (sha256 7942c424308ca56977b94d3aff0df0a0a6db6d3a6aefb09b6a83e65d72f18005) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: emailroutings.kflare.dev
 spec:

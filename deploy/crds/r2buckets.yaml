@@ -1,10 +1,10 @@
-# Generated from kinds/r2_bucket.toml (sha256 b6db5be6477b79f5d8e414d9913d38c2ca08f4598636dc0414c72ac787932562) by kindgen, do not edit.
+# Generated from kinds/r2_bucket.toml (sha256 fd8f071e8665118d3413039971593046c7466b7e50b5bd4440d26b4bb583efb7) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/r2_bucket.toml (sha256 b6db5be6477b79f5d8e414d9913d38c2ca08f4598636dc0414c72ac787932562) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/r2_bucket.toml (sha256 fd8f071e8665118d3413039971593046c7466b7e50b5bd4440d26b4bb583efb7) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: r2buckets.kflare.dev
 spec:

@@ -5,7 +5,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/access_application.toml (sha256
-      191d79b275628a613aa99148f8b4777d7ed4a8cc63559d0dcaa46ce230a59f57) by kindgen,
+      e7cbe6aafa332124389dcc3bbe54d85621591425d0359c825865003a0d2f7c9d) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -2276,7 +2276,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/access_group.toml (sha256 bfdafc32a3d254d9735d29df3ce27ad7b54e6d0246fd0ff080b2a9b099f3e7b8)
+    kflare.dev/generated-from: Generated from kinds/access_group.toml (sha256 2a181ca9c91570e2e67f079ed264fb865848ecf5c155588dcc64bd3a76f3f0d5)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -4190,7 +4190,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/access_identity_provider.toml
-      (sha256 44d61f0c679238c5b5b0de07ac83f43dfdf391fd2ac7b4d4a228c7e838c20882) by
+      (sha256 ed91261b09f6f3164a7db2576d249f95cc4b0778f0b7d941d206f2a1186cd0c4) by
       kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -4694,7 +4694,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/access_policy.toml (sha256 ef04d04d98284afcc3477ea8b1f150310e00977963d66e5a5559a501ea525ba7)
+    kflare.dev/generated-from: Generated from kinds/access_policy.toml (sha256 440fa86a525f59d57a838508d60773478625fefef7c68b4a6dea266eae750dce)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -7301,7 +7301,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/bulk_redirect_list.toml (sha256
-      0e29f4f44e869f6ef49c8e666d4432ecc4561e86e51f0de3c751ebfb2d3942bf) by kindgen,
+      0006b063b38abea50cd11e2730bf32ccc7d6d65b2adbcff4c37663e27f631788) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -10539,7 +10539,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/dns_record.toml (sha256 6813924442338a509cba96004fca6f88b22be944035875ecc093b41e9a65337a)
+    kflare.dev/generated-from: Generated from kinds/dns_record.toml (sha256 bc67bd53d98d9bbbcf3b3b041ff26a4443f9ba641e7ce09b99ddb4adb6dd7a95)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -11435,7 +11435,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/email_routing.toml (sha256 93f8af68b2df54862d4166044665b64f41ff09b92609aeeba825be81173fa2b4)
+    kflare.dev/generated-from: Generated from kinds/email_routing.toml (sha256 7942c424308ca56977b94d3aff0df0a0a6db6d3a6aefb09b6a83e65d72f18005)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -13643,7 +13643,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/pages_domain.toml (sha256 9c4552c78fb7267434722789ad55ade7e8eb134abd7bb10f0ee4ebd037f53830)
+    kflare.dev/generated-from: Generated from kinds/pages_domain.toml (sha256 1d7f3d77732a2e0adea0661552f166293de75b69efd70d5ac9d1a5b4ef20c3e2)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -14805,7 +14805,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/r2_bucket.toml (sha256 b6db5be6477b79f5d8e414d9913d38c2ca08f4598636dc0414c72ac787932562)
+    kflare.dev/generated-from: Generated from kinds/r2_bucket.toml (sha256 fd8f071e8665118d3413039971593046c7466b7e50b5bd4440d26b4bb583efb7)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -15262,7 +15262,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/r2_custom_domain.toml (sha256
-      16b9e9a09688a7d1a042c7103147f4e2f9f653acaad218794abb68dd12a774ad) by kindgen,
+      d8ab569d151db5483b9d946bea5f82afccdc8bee0a691fa3c7cb5eae8544507c) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -16523,7 +16523,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/tunnel_configuration.toml (sha256
-      bc4e9cacbd5777231f7a7306d88c182f6fbdc75370cb1d993499c3224b9d1f88) by kindgen,
+      7fa7b758b1978e5c96d057b1f4d425056021260243bda3b5fe432ba747afbafb) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -17857,7 +17857,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/worker_custom_domain.toml (sha256
-      195d74547cc4a8fff7736a445edb0c7bf5560056d39c06ac08501c60f941a128) by kindgen,
+      959230657f340035c8f6f993c41805156800a4cb03aaae63d7685ebfae8e775c) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:

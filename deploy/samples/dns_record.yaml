@@ -1,4 +1,4 @@
-# Generated from kinds/dns_record.toml (sha256 6813924442338a509cba96004fca6f88b22be944035875ecc093b41e9a65337a) by kindgen, do not edit.
+# Generated from kinds/dns_record.toml (sha256 bc67bd53d98d9bbbcf3b3b041ff26a4443f9ba641e7ce09b99ddb4adb6dd7a95) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: DNSRecord
 metadata:

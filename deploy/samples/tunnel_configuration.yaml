@@ -1,4 +1,4 @@
-# Generated from kinds/tunnel_configuration.toml (sha256 bc4e9cacbd5777231f7a7306d88c182f6fbdc75370cb1d993499c3224b9d1f88) by kindgen, do not edit.
+# Generated from kinds/tunnel_configuration.toml (sha256 7fa7b758b1978e5c96d057b1f4d425056021260243bda3b5fe432ba747afbafb) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: TunnelConfiguration
 metadata:

@@ -1,4 +1,4 @@
-# Generated from kinds/worker_custom_domain.toml (sha256 195d74547cc4a8fff7736a445edb0c7bf5560056d39c06ac08501c60f941a128) by kindgen, do not edit.
+# Generated from kinds/worker_custom_domain.toml (sha256 959230657f340035c8f6f993c41805156800a4cb03aaae63d7685ebfae8e775c) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: WorkerCustomDomain
 metadata:

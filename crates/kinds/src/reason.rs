@@ -425,6 +425,8 @@ reasons! {
     StillPublic => None,
     /// Event on a PagesProject: visitors notice the change only after the next deployment.
     DeploymentNeeded => None,
+    /// Event on a WorkerCustomDomain or R2CustomDomain: it took its hostname over. The message has the deleted DNS records.
+    RecordReplaced => None,
 }
 
 #[cfg(test)]

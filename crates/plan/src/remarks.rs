@@ -48,6 +48,13 @@ pub(crate) fn follow_up(member: &Member) -> Option<Event> {
     Some(Event { normal: false, reason: Reason::DeploymentNeeded, note: note.to_owned() })
 }
 
+/// Returns the Event that lets a person restore the DNS records that a create has replaced.
+pub(crate) fn replaced(member: &Member) -> Option<Event> {
+    let records = Vec::from_iter(member.progress.create.displaced_records()).join(", ");
+    let note = format!("took over the hostname, and deleted the DNS record {records}");
+    (!records.is_empty()).then_some(Event { normal: true, reason: Reason::RecordReplaced, note })
+}
+
 /// Returns the Event for a deleted resource whose object stays public.
 pub(crate) fn still_public(snapshot: &Snapshot, member: &Member) -> Option<Event> {
     let is_kept = member.object.is_deleting()

@@ -347,6 +347,7 @@ fn reasons(text: &mut String, project: &Project, kind: &Kind) {
     names.extend(kind.table.errors.iter().map(|rule| rule.reason.as_str()));
     let operations = kind.table.spec.iter().filter_map(|field| field.own_call.as_ref()?.operation.as_ref());
     names.extend(operations.map(|operation| operation.reason.as_str()));
+    names.extend(kind.table.hook_reasons.iter().map(String::as_str));
     names.extend(kind.table.issued.iter().map(|issued| issued.conflict.as_str()));
     if kind.table.lifecycle == Lifecycle::Managed {
         names.push(if kind.table.original_reasons { "NamespaceNotAllowed" } else { "AccountNotAllowed" });

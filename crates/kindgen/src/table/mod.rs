@@ -54,6 +54,9 @@ pub struct Table {
     /// Whether the kind reports `NamespaceNotAllowed` and `APIError` where later kinds have more specific reasons.
     #[serde(default)]
     pub original_reasons: bool,
+    /// The reasons that only its hooks report, for the reference.
+    #[serde(default)]
+    pub hook_reasons: Vec<String>,
     /// Whether the kind has a module in `kinds::hooks`. Otherwise its hooks follow from the table.
     #[serde(default)]
     pub hooks: bool,

@@ -1,4 +1,4 @@
-// Generated from kinds/access_application.toml (sha256 191d79b275628a613aa99148f8b4777d7ed4a8cc63559d0dcaa46ce230a59f57) by kindgen, do not edit.
+// Generated from kinds/access_application.toml (sha256 e7cbe6aafa332124389dcc3bbe54d85621591425d0359c825865003a0d2f7c9d) by kindgen, do not edit.
 //! The metadata of AccessApplication.
 
 use crate::Reason;

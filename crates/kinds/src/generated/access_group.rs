@@ -1,4 +1,4 @@
-// Generated from kinds/access_group.toml (sha256 bfdafc32a3d254d9735d29df3ce27ad7b54e6d0246fd0ff080b2a9b099f3e7b8) by kindgen, do not edit.
+// Generated from kinds/access_group.toml (sha256 2a181ca9c91570e2e67f079ed264fb865848ecf5c155588dcc64bd3a76f3f0d5) by kindgen, do not edit.
 //! The metadata of AccessGroup.
 
 use crate::Reason;

@@ -1,4 +1,4 @@
-// Generated from kinds/access_identity_provider.toml (sha256 44d61f0c679238c5b5b0de07ac83f43dfdf391fd2ac7b4d4a228c7e838c20882) by kindgen, do not edit.
+// Generated from kinds/access_identity_provider.toml (sha256 ed91261b09f6f3164a7db2576d249f95cc4b0778f0b7d941d206f2a1186cd0c4) by kindgen, do not edit.
 //! The metadata of AccessIdentityProvider.
 
 use crate::Reason;

@@ -1,4 +1,4 @@
-// Generated from kinds/access_policy.toml (sha256 ef04d04d98284afcc3477ea8b1f150310e00977963d66e5a5559a501ea525ba7) by kindgen, do not edit.
+// Generated from kinds/access_policy.toml (sha256 440fa86a525f59d57a838508d60773478625fefef7c68b4a6dea266eae750dce) by kindgen, do not edit.
 //! The metadata of AccessPolicy.
 
 use crate::Reason;

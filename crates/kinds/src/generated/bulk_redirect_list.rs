@@ -1,4 +1,4 @@
-// Generated from kinds/bulk_redirect_list.toml (sha256 0e29f4f44e869f6ef49c8e666d4432ecc4561e86e51f0de3c751ebfb2d3942bf) by kindgen, do not edit.
+// Generated from kinds/bulk_redirect_list.toml (sha256 0006b063b38abea50cd11e2730bf32ccc7d6d65b2adbcff4c37663e27f631788) by kindgen, do not edit.
 //! The metadata of BulkRedirectList.
 
 use crate::Reason;

@@ -1,4 +1,4 @@
-// Generated from kinds/email_routing.toml (sha256 93f8af68b2df54862d4166044665b64f41ff09b92609aeeba825be81173fa2b4) by kindgen, do not edit.
+// Generated from kinds/email_routing.toml (sha256 7942c424308ca56977b94d3aff0df0a0a6db6d3a6aefb09b6a83e65d72f18005) by kindgen, do not edit.
 //! The metadata of EmailRouting.
 
 use crate::Reason;

@@ -1,4 +1,4 @@
-// Generated from kinds/pages_domain.toml (sha256 9c4552c78fb7267434722789ad55ade7e8eb134abd7bb10f0ee4ebd037f53830) by kindgen, do not edit.
+// Generated from kinds/pages_domain.toml (sha256 1d7f3d77732a2e0adea0661552f166293de75b69efd70d5ac9d1a5b4ef20c3e2) by kindgen, do not edit.
 //! The metadata of PagesDomain.
 
 use crate::Reason;

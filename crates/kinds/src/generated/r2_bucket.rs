@@ -1,4 +1,4 @@
-// Generated from kinds/r2_bucket.toml (sha256 b6db5be6477b79f5d8e414d9913d38c2ca08f4598636dc0414c72ac787932562) by kindgen, do not edit.
+// Generated from kinds/r2_bucket.toml (sha256 fd8f071e8665118d3413039971593046c7466b7e50b5bd4440d26b4bb583efb7) by kindgen, do not edit.
 //! The metadata of R2Bucket.
 
 use crate::Reason;

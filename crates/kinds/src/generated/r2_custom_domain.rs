@@ -1,4 +1,4 @@
-// Generated from kinds/r2_custom_domain.toml (sha256 16b9e9a09688a7d1a042c7103147f4e2f9f653acaad218794abb68dd12a774ad) by kindgen, do not edit.
+// Generated from kinds/r2_custom_domain.toml (sha256 d8ab569d151db5483b9d946bea5f82afccdc8bee0a691fa3c7cb5eae8544507c) by kindgen, do not edit.
 //! The metadata of R2CustomDomain.
 
 use crate::Reason;

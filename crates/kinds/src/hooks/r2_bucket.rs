@@ -141,18 +141,20 @@ fn ages(rule: &Value) -> impl Iterator<Item = u64> {
 
 /// Holds back a rule whose date or age is probably a mistake, unless it is confirmed or Cloudflare already has it.
 fn blocks(&FieldUpdate { resource, from, to, now, .. }: &FieldUpdate<'_>) -> Option<String> {
+    // The annotation names the value rather than the rule, so that it confirms no later edit.
     let confirmed = resource.annotation(CONFIRM_EXPIRY).unwrap_or_default();
-    as_items(to).iter().filter(|rule| !confirmed.split(',').any(|id| rule["id"] == id.trim())).find_map(|rule| {
+    let is_confirmed = |value: &str| confirmed.split(',').any(|it| it.trim() == value);
+    as_items(to).iter().find_map(|rule| {
         let is_new = |age: &u64| !as_items(from).iter().flat_map(ages).any(|old| old == *age);
-        let days = ages(rule).filter(is_new).find(|age| *age < DAY_SECONDS && age % HOUR_SECONDS != 0);
-        let has_passed = deletion(rule).and_then(|it| time(&it["date"])).is_some_and(|date| date <= now);
-        let problem = match (days, expires(from, &json!([rule])).pop().filter(|_| has_passed)) {
-            (Some(age), _) => format!("maxAge {age} counts seconds; write {} for {age} days", age * DAY_SECONDS),
-            (_, Some(what)) => format!("its date has passed, so it would at once delete {what}, and every later one too; correct the date, or use an age"),
-            _ => return None,
+        let is_odd = |age: &u64| *age < DAY_SECONDS && !age.is_multiple_of(HOUR_SECONDS) && !is_confirmed(&age.to_string());
+        let date = deletion(rule).map(|it| &it["date"]).filter(|it| time(it).is_some_and(|date| date <= now));
+        let (value, problem) = if let Some(age) = ages(rule).filter(is_new).find(is_odd) {
+            (age.to_string(), format!("maxAge {age} counts seconds; write {} for {age} days", age * DAY_SECONDS))
+        } else {
+            let date = date?.as_str().filter(|it| !is_confirmed(it) && !expires(from, &json!([rule])).is_empty())?;
+            (date.to_owned(), "its date has passed, so it would delete all existing and future objects that it matches; correct the date, or use an age".to_owned())
         };
-        let id = &rule["id"];
-        Some(format!("spec.lifecycle rule {id} is not written: {problem}; if it is meant so, annotate the R2Bucket with {CONFIRM_EXPIRY}: {id}"))
+        Some(format!("spec.lifecycle rule {} is not written: {problem}; if you mean it, annotate the R2Bucket with {CONFIRM_EXPIRY}: {value:?}", rule["id"]))
     })
 }
 

@@ -43,7 +43,7 @@ pub const RULE_ID: &str = "kflare.dev/rule-id";
 pub const EXPORTED_HASH: &str = "kflare.dev/exported-hash";
 /// Annotation that decides whether the Cloudflare object is deleted with the resource: `delete` or `retain`.
 pub const DELETION_POLICY: &str = "kflare.dev/deletion-policy";
-/// Annotation with the IDs of the lifecycle rules, separated by commas, that are meant to delete data as early as they say.
+/// Annotation with the ages and dates of lifecycle rules, separated by commas, that are meant as early as they are.
 pub const CONFIRM_EXPIRY: &str = "kflare.dev/confirm-expiry";
 /// Annotation that users change to trigger a reconcile. kflare never reads the value: any metadata change triggers one.
 pub const RECONCILE_AT: &str = "kflare.dev/reconcile-at";

@@ -82,6 +82,13 @@ pub struct CreateProgress {
 }
 
 impl CreateProgress {
+    /// Returns the type, name and content of each DNS record that was deleted for the create.
+    pub(crate) fn displaced_records(&self) -> impl Iterator<Item = String> {
+        self.displaced
+            .iter()
+            .map(|it| ["type", "name", "content"].map(|name| kinds::json::text(it, name)).join(" "))
+    }
+
     pub(crate) fn has_begun(&self) -> bool {
         self.intent != Intent::Unwritten
     }

@@ -47,7 +47,7 @@ const PROBES: &[Probe] = &[
             r#"{"name": "{name}", "decision": "deny", "include": [{"ip": {"ip": "192.0.2.17/24"}}]}"#,
         )],
         checks: &[
-            ("ip-network", "an ip rule is stored without its host bits", |it| {
+            ("ip-network", "the range of an ip rule is stored without its host bits", |it| {
                 it[0]["include"][0]["ip"]["ip"] == "192.0.2.0/24"
             }),
             ("policy-duration", "a policy without a session duration gets 24h", |it| {
@@ -85,7 +85,7 @@ const PROBES: &[Probe] = &[
             ("cors-max-age", "a CORS max_age of 0 is omitted", |it| {
                 it[0]["cors_headers"]["max_age"].is_null()
             }),
-            ("own-policy", "an application returns its own policy whole, as not reusable", |it| {
+            ("own-policy", "a policy of its own is returned with its rules, as not reusable", |it| {
                 it[0]["policies"][0]["reusable"] != true
                     && it[0]["policies"][0]["include"] == json!([{ "everyone": {} }])
             }),
@@ -94,7 +94,7 @@ const PROBES: &[Probe] = &[
                     .iter()
                     .any(|it| it["cidr"] == "192.0.2.17/32" && it["port_range"] == "9")
             }),
-            ("taken-destination", "a taken destination is refused with 11010 or 12132", |it| {
+            ("taken-destination", "a hostname in use is refused with error 11010 or 12132", |it| {
                 as_items(&it[1]["refused"]).iter().any(|code| *code == 11_010 || *code == 12_132)
             }),
         ],
@@ -109,7 +109,7 @@ const PROBES: &[Probe] = &[
             ),
             ("GET /accounts/{account}/cfd_tunnel/{id}/configurations", ""),
         ],
-        checks: &[("tunnel-source", "a stored configuration converts a tunnel without config_src", |it| {
+        checks: &[("tunnel-source", "writing rules makes a local tunnel remotely managed", |it| {
             it[2]["source"] == "cloudflare"
         })],
     },
@@ -123,7 +123,7 @@ const PROBES: &[Probe] = &[
             ),
             ("GET /accounts/{account}/rules/lists/{id}/items", ""),
         ],
-        checks: &[("redirect-escapes", "the escapes of a source URL are decoded", |it| {
+        checks: &[("redirect-escapes", "the percent escapes of a source URL are decoded", |it| {
             as_text(&it[2][0]["redirect"]["source_url"]).ends_with("/a b")
         })],
     },
@@ -133,7 +133,7 @@ const PROBES: &[Probe] = &[
             ("PUT /accounts/{account}/workers/scripts/{name}", WORKER),
             ("GET /accounts/{account}/workers/workers/{name}/versions/latest?include=modules,sourcemaps", ""),
         ],
-        checks: &[("source-maps", "include=modules,sourcemaps returns a Worker's source maps", |it| {
+        checks: &[("source-maps", "its source maps can be read back", |it| {
             as_items(&it[1]["modules"]).len() == 2
         })],
     },
@@ -154,11 +154,9 @@ const PROBES: &[Probe] = &[
     Probe {
         kind: "AccessApplication",
         calls: &[PROVIDERS],
-        checks: &[(
-            "built-in-provider",
-            "an account has at most one identity provider of the type cloudflare",
-            |it| as_items(&it[0]).iter().filter(|it| it["type"] == "cloudflare").count() <= 1,
-        )],
+        checks: &[("built-in-provider", "an account has at most one built-in login method", |it| {
+            as_items(&it[0]).iter().filter(|it| it["type"] == "cloudflare").count() <= 1
+        })],
     },
 ];
 
@@ -166,6 +164,7 @@ const PROBES: &[Probe] = &[
 #[derive(Serialize)]
 pub(super) struct Assumption {
     id: &'static str,
+    pub(super) kind: &'static str,
     pub(super) statement: &'static str,
     /// `confirmed`, `refuted` or `untested`.
     pub(super) result: &'static str,
@@ -173,10 +172,10 @@ pub(super) struct Assumption {
 
 /// Runs the probes of the kinds that have passed. `open` has the kind whose object may exist.
 pub(super) async fn test(account: &Account, outcome: &mut Outcome, open: &mut Vec<&'static kinds::Kind>) {
-    for Probe { kind, calls, checks } in PROBES {
-        let has_passed = outcome.kinds.iter().any(|row| row.kind == *kind && row.reason.is_none());
+    for Probe { kind: name, calls, checks } in PROBES {
+        let has_passed = outcome.kinds.iter().any(|row| row.kind == *name && row.reason.is_none());
         // A document is deleted with its parent.
-        let kind = kinds::kind(kind).and_then(|it| {
+        let kind = kinds::kind(name).and_then(|it| {
             kinds::kind(super::case::needs(it).filter(|_| it.traits().is_part_of_parent).unwrap_or(it.name))
         });
         let mut responses = None;
@@ -196,7 +195,7 @@ pub(super) async fn test(account: &Account, outcome: &mut Outcome, open: &mut Ve
         outcome.assumptions.extend(checks.iter().map(|(id, statement, holds)| {
             let result =
                 responses.as_ref().map_or("untested", |it| if holds(it) { "confirmed" } else { "refuted" });
-            Assumption { id, statement, result }
+            Assumption { id, kind: name, statement, result }
         }));
     }
 }

@@ -131,7 +131,10 @@ impl Outcome {
                 + "\n\n";
         }
         if self.assumptions.iter().any(|it| it.result != "untested") {
-            let lines = self.assumptions.iter().map(|it| format!("  {:<11}{}\n", it.result, it.statement));
+            let lines = self
+                .assumptions
+                .iter()
+                .map(|it| format!("  {:<11}{}: {}\n", it.result, it.kind, it.statement));
             text += &format!("Assumptions about the API:\n{}\n", String::from_iter(lines));
         }
         let count =

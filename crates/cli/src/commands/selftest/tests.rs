@@ -149,20 +149,20 @@ fn every_kind_passes_and_foreign_objects_stay_as_they_are() {
             ZoneSettings             passed  read
 
             Assumptions about the API:
-              confirmed  an ip rule is stored without its host bits
-              confirmed  a policy without a session duration gets 24h
-              confirmed  an empty session duration stays empty
-              untested   a GitHub rule gets an id
-              confirmed  a CORS max_age of 0 is omitted
-              confirmed  an application returns its own policy whole, as not reusable
-              confirmed  a private destination is stored as it is sent
-              confirmed  a taken destination is refused with 11010 or 12132
-              confirmed  a stored configuration converts a tunnel without config_src
-              confirmed  the escapes of a source URL are decoded
-              confirmed  include=modules,sourcemaps returns a Worker's source maps
-              confirmed  ssl_automatic_mode is auto or custom
-              confirmed  the settings of Email Routing list its subdomains
-              confirmed  an account has at most one identity provider of the type cloudflare
+              confirmed  AccessPolicy: the range of an ip rule is stored without its host bits
+              confirmed  AccessPolicy: a policy without a session duration gets 24h
+              confirmed  AccessPolicy: an empty session duration stays empty
+              untested   AccessPolicy: a GitHub rule gets an id
+              confirmed  AccessApplication: a CORS max_age of 0 is omitted
+              confirmed  AccessApplication: a policy of its own is returned with its rules, as not reusable
+              confirmed  AccessApplication: a private destination is stored as it is sent
+              confirmed  AccessApplication: a hostname in use is refused with error 11010 or 12132
+              confirmed  TunnelConfiguration: writing rules makes a local tunnel remotely managed
+              confirmed  BulkRedirectList: the percent escapes of a source URL are decoded
+              confirmed  WorkerScript: its source maps can be read back
+              confirmed  ZoneSettings: ssl_automatic_mode is auto or custom
+              confirmed  EmailRouting: the settings of Email Routing list its subdomains
+              confirmed  AccessApplication: an account has at most one built-in login method
 
             43 passed, 0 failed, 0 skipped; 531 API calls.
             No test object is left.

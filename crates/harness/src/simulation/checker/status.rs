@@ -68,10 +68,13 @@ pub(super) fn repeated_events(facts: &History) -> Vec<String> {
         let others = [
             Reason::ConnectorConflict.name(),
             Reason::ConnectorUnavailable.name(),
+            Reason::DeploymentNeeded.name(),
             Reason::DriftCorrected.name(),
             Reason::FieldConflict.name(),
             Reason::HandedOff.name(),
+            Reason::RecordReplaced.name(),
             Reason::SecretRotated.name(),
+            Reason::StillPublic.name(),
             Reason::TokenDisabled.name(),
             Reason::TokenExpired.name(),
             Reason::TokenExpiresSoon.name(),

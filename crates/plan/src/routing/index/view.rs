@@ -201,6 +201,12 @@ impl Index {
     }
 }
 
+/// Most owners have one path, and a vector starts with room for four.
+fn shrink(exposed: &mut Exposed) {
+    exposed.exposures.shrink_to_fit();
+    exposed.paths.shrink_to_fit();
+}
+
 impl RoutingView {
     fn add(
         &mut self,
@@ -233,9 +239,7 @@ impl RoutingView {
         let account = tunnel.and_then(|tunnel| tunnel.account.as_deref());
         let mut exposed = (from.expose)(object, assignment, &Inputs { account, ..*inputs });
         exposed.check_applications(inputs.topology);
-        // Most owners have one path, and a vector starts with room for four.
-        exposed.exposures.shrink_to_fit();
-        exposed.paths.shrink_to_fit();
+        shrink(&mut exposed);
         self.awaited.extend(exposed.awaited_hosts.iter().cloned());
         self.withdrawn.extend(exposed.withdrawn_hosts.iter().cloned());
         let before = index.previous_tunnel(&exposed, None).cloned();

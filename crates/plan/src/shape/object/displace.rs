@@ -87,9 +87,7 @@ pub(super) fn step(task: &ApplyTask<'_>) -> Result<Option<Step>, Hold> {
 
 /// Describes the deleted records for the plan and the log of the create.
 pub(super) fn differences(member: &Member) -> Vec<FieldDiff> {
-    let describe = |record: &Value| {
-        let from = ["type", "name", "content"].map(|name| text(record, name)).join(" ").into();
-        FieldDiff { field: "replaced DNS record", from, to: Value::Null }
-    };
-    member.progress.create.displaced.iter().map(describe).collect()
+    let describe =
+        |to: String| FieldDiff { field: "deletes the DNS record", from: Value::Null, to: to.into() };
+    member.progress.create.displaced_records().map(describe).collect()
 }

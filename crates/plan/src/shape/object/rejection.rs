@@ -53,16 +53,10 @@ pub(crate) fn refused(snapshot: &mut Snapshot, part: &Part, error: &ApiError, pa
             member.progress.update.rename_rejected = Some(error.text());
             member.found = Observed::Unread;
         }
-        (Write::Create(_), _)
-            if rule.is_some_and(|rule| rule.reason == Reason::HostnameConflict)
-                && super::displace::is_wanted(member)
-                && !member.progress.create.is_obstructed =>
-        {
+        (Write::Create(_), _) if rule.is_some_and(|rule| may_displace(member, rule.reason)) => {
             (member.progress.create.is_obstructed, member.progress.rejected) = (true, None);
         }
-        (Write::Displace(record), ErrorClass::NotFound) => {
-            member.progress.create.displaced.push(record.clone())
-        }
+        (Write::Displace(it), ErrorClass::NotFound) => member.progress.create.displaced.push(it.clone()),
         _ if rule.is_some() => {
             member.progress.hold = Some(hold_from_rejected_write(member, part, error, None));
             if member.kind.routes.batch.is_some() {
@@ -95,6 +89,13 @@ pub(crate) fn refused(snapshot: &mut Snapshot, part: &Part, error: &ApiError, pa
             }
         }
     }
+}
+
+/// Whether a create that was refused for this reason is tried again once the hostname's records are deleted.
+fn may_displace(member: &Member, reason: Reason) -> bool {
+    reason == Reason::HostnameConflict
+        && super::displace::is_wanted(member)
+        && !member.progress.create.is_obstructed
 }
 
 /// Whether a rejected write of a field, such as a zone's plan, may succeed with the other of POST and PUT. The object

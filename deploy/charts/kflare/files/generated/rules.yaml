@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 351a81999768ae5b8e0ed947258188747c4b49c82fb5f9bd85101f04d6e12b31) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 443eed129e8056bb766b880ee92a6d552cbbd4f8ca06ec95e17a49efe25b51d7) by kindgen, do not edit.
 managerCluster:
 # Watch kflare resources, and patch their finalizers, labels and annotations
 - apiGroups: [kflare.dev]

@@ -66,6 +66,26 @@ fn the_samples_are_one_creation_each_and_need_no_change_once_applied() {
 }
 
 #[test]
+fn a_custom_domain_that_takes_a_hostname_over_names_the_record_that_it_deletes() {
+    in_world(Options::default(), async |world| {
+        deploy(world, &samples()).await;
+        let zone = world.cloudflare.objects_of("zone").remove(0).id;
+        let record = json!({ "type": "CNAME", "name": "app.example.com", "content": "old.example.net" });
+        world.cloudflare.put_record(&zone, record).unwrap();
+        let domain = json!({
+            "apiVersion": "kflare.dev/v1alpha1", "kind": "WorkerCustomDomain",
+            "metadata": { "name": "app", "annotations": { "kflare.dev/adoption-policy": "adopt-or-create" } },
+            "spec": { "zoneRef": { "name": "example-com" }, "hostname": "app.example.com", "workerName": "counter" },
+        });
+        let plan = changes(world, Ask::apply(&domain.to_string())).await;
+        assert!(
+            plan.contains(r#"deletes the DNS record: "CNAME app.example.com old.example.net""#),
+            "{plan}"
+        );
+    });
+}
+
+#[test]
 fn requests_name_their_headers_and_files() {
     in_world(Options::default(), async |world| {
         let plan = json::render(&ask(world, Ask::apply(&samples())).await.unwrap());

@@ -101,6 +101,9 @@ pub(super) const APPLICATION: Model = Model {
     },
     matches: application_matches,
     explains: explains_application,
+    undeletable: |subject, own| {
+        undeletable(subject, own).or(guards_a_record(subject, own).then_some("InUse"))
+    },
     ..COMMON
 };
 
@@ -233,6 +236,19 @@ fn explains_application(subject: &Subject<'_>, reason: &str) -> bool {
         || reason == "ZoneReferenceNotAllowed"
             && !subject.foreign_zones(|zone| is_in_zone(subject, zone), is_ready).is_empty()
         || explains_reference(subject, reason)
+}
+
+/// Whether a proxied record serves one of the application's hosts, and its manifest does not say to delete it anyway.
+fn guards_a_record(subject: &Subject<'_>, own: &CloudObject) -> bool {
+    let covers = |pattern: &str, name: &str| {
+        pattern == name || pattern.strip_prefix('*').is_some_and(|end| name.ends_with(end))
+    };
+    let records = subject.live.iter().filter(|it| it.product == "record" && it.json["proxied"] == true);
+    let is_served = records.map(|it| text(&it.json, "/name")).any(|name| {
+        let uris = items(&own.json, "/destinations").iter().map(|it| text(it, "/uri"));
+        uris.filter_map(|uri| uri.split('/').next()).any(|host| covers(host, name) || covers(name, host))
+    });
+    is_served && annotation(subject.object, names::DELETION_POLICY) != "delete"
 }
 
 /// The provider's client secret, or the reason why it may not be sent.

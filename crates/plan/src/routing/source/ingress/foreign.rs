@@ -288,8 +288,8 @@ impl fmt::Display for Unenforced {
         let keys: Vec<&str> = self.0.values().flatten().map(String::as_str).collect();
         write!(
             f,
-            "not enforced: {}; requests reach the Service directly, so route the tunnel to the ingress controller \
-             that implements these annotations, or remove them: {}",
+            "not enforced: {}; route the tunnel to the ingress controller that implements these annotations, \
+             or remove them if you can do without: {}",
             features.join(", "),
             keys.join(", ")
         )
