@@ -96,6 +96,12 @@ impl Layer<'_> {
                 self.end(&member, location.clone());
             }
         }
+        // Without a finalizer, the Tunnel of a Gateway that is already being deleted goes before anything is created.
+        self.objects.retain(|member, (_, tunnel)| {
+            let gateway = laid.objects.get(&(GATEWAY.kind, member.key.clone())).filter(|it| it.is_deleting());
+            !tunnel.metadata.finalizers.is_empty()
+                || !gateway.is_some_and(|it| preview::is_deleted_with(tunnel, it))
+        });
     }
 }
 
