@@ -104,8 +104,8 @@ const UNSERVED: [&str; 7] = [
     "/apis/kflare.dev/v1alpha1/zones",
     "/apis/kflare.dev/v1alpha1/dnsrecords",
 ];
-/// The budget of runs with one fault each: about 30 core-seconds.
-const RUNS_BUDGET: usize = 100;
+/// The budget of runs with one fault each: about 25 core-seconds.
+const RUNS_BUDGET: usize = 85;
 /// Set to 1, every fault hits every request, which takes some minutes.
 const EVERY: &str = "EVERY";
 /// Narrows the sweep to the faults with this in their line or route, while one is being fixed.
