@@ -47,6 +47,7 @@ pub(super) fn unmanaged_writes(facts: &History) -> Vec<String> {
         .filter(|change| {
             !facts.was_asked(change.at, |seconds| super::ingress::asked_for(facts, change, seconds))
         })
+        .filter(|change| !is_replaced_on_request(facts, change))
         .filter(|change| !Excuse::ConcurrentCreate.covers(may_be_ours(facts, change)))
         .map(|change| {
             let what = change.before.as_ref().unwrap_or(&Value::Null);
@@ -80,6 +81,23 @@ pub(super) fn may_touch(facts: &History, claim: &Claim<'_>, change: &Change) -> 
     };
     // A label or status that a person wrote is a claim, too.
     allows(first.author == Author::Scene) || allows(true) && life.was_edited(first.at, change.at)
+}
+
+/// Whether an address record was deleted for a custom domain that asked to take its hostname over.
+fn is_replaced_on_request(facts: &History, change: &Change) -> bool {
+    let Some(record) = change.before.as_ref().filter(|_| change.kind == ChangeKind::Delete) else {
+        return false;
+    };
+    let asks = |(kind, host): (&str, &str)| {
+        facts.of_kind(kind).filter_map(|life| life.at(change.at)).any(|domain| {
+            annotation(domain, names::ADOPTION_POLICY) == "adopt-or-create"
+                && text(domain, host) == text(record, "/name")
+        })
+    };
+    ["A", "AAAA", "CNAME"].contains(&text(record, "/type"))
+        && [("WorkerCustomDomain", "/spec/hostname"), ("R2CustomDomain", "/spec/domain")]
+            .into_iter()
+            .any(asks)
 }
 
 /// A zone has nothing that tells whose create made it: one that others made while ours was open may be either.

@@ -118,6 +118,7 @@ fn turns(life: &Versions) -> usize {
         "has a newer format",
         "counts only at creation",
         "no policy admits anyone",
+        "whatever spec.sessionDuration says",
     ];
     let count = |version: &Version, phrase: &str| ready(&version.object).2.matches(phrase).count();
     let has_new_misspelling = |pair: &[Version]| {

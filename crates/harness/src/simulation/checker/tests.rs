@@ -121,6 +121,23 @@ fn a_write_to_a_foreign_object_is_detected_unless_a_resource_adopted_it() {
 }
 
 #[test]
+fn a_record_that_no_custom_domain_asked_to_replace_is_detected() {
+    let broken = |policy: &str, hostname: &str, record_type: &str| {
+        let mut deletion = change(50, "r1", TOKEN_ID, Some("x"), None);
+        deletion.before.as_mut().unwrap()["type"] = json!(record_type);
+        let mut domain = annotated("kflare.dev/adoption-policy", policy);
+        merge(&mut domain, &json!({ "metadata": { "uid": "u2" }, "spec": { "hostname": hostname } }));
+        let versions = vec![version(10, Author::Scene, "WorkerCustomDomain", domain)];
+        let changes = vec![change(0, "r1", OUT_OF_BAND, None, Some("x")), deletion];
+        ownership::unmanaged_writes(&History::new(versions, changes)).len()
+    };
+    assert_eq!(broken("adopt-or-create", "a.example.com", "A"), 0);
+    assert_eq!(broken("adopt", "a.example.com", "A"), 1);
+    assert_eq!(broken("adopt-or-create", "b.example.com", "A"), 1);
+    assert_eq!(broken("adopt-or-create", "a.example.com", "MX"), 1);
+}
+
+#[test]
 fn a_second_identical_record_is_detected() {
     let made = |seconds, id| change(seconds, id, TOKEN_ID, None, Some("x"));
     let facts = History::new(vec![], vec![zone_made(), made(0, "r1"), made(5, "r2")]);
