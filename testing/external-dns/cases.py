@@ -44,10 +44,12 @@ CASES = {
     "upsert-only": Case(ALL, policy="upsert-only"),
     "proxied": Case(f"{ALL} --cloudflare-proxied --txt-prefix=k8s. --txt-owner-id=home"),
     "comment": Case(f"{ALL} --cloudflare-record-comment=cluster"),
+    "changed-annotations": Case(ALL, objects="changed_annotations"),
     "gateway-name": Case(f"{ROUTES} --gateway-name=external"),
     "gateway-namespace": Case(f"{ROUTES} --gateway-namespace=network"),
     "gateway-label-filter": Case(f"{ROUTES} --gateway-label-filter=scope=public"),
     "annotation-filter": Case(f"{ALL} --annotation-filter=example.com/scope=public"),
+    "annotation-filter-prefix": Case(f"{ALL} --enable-legacy-annotation-prefix --annotation-filter={NEW}target", prefix=OLD),
     "label-filter": Case(f"{ALL} --label-filter=scope!=private"),
     "ingress-class": Case("--source=ingress --ingress-class=external --ignore-ingress-tls-spec"),
     "namespace": Case(f"{ALL} --namespace=default"),
@@ -182,7 +184,7 @@ class Objects:
             self.ingress("both", "ingress-spec", hostname="ingress-a.example.com,Ingress-B.example.com."),
             self.ingress("annotated", "ingress-unused", hostname="ingress-only.example.com", ingress_hostname_source="annotation-only"),
             self.ingress("defined", "ingress-defined", hostname="ingress-unused.example.com", ingress_hostname_source="defined-hosts-only"),
-            self.ingress("comment", "ingress-comment", cloudflare_record_comment=pick("first", "second"), cloudflare_tags="team:web,app:shop"),
+            self.ingress("comment", "ingress-comment", cloudflare_record_comment="shop", cloudflare_tags="team:web,app:shop"),
             self.ingress("theirs", "ingress-theirs", controller="none"),
             self.ingress("pending", "ingress-pending", pick("", "203.0.113.16")),
             self.ingress("no-zone", "shop.example.net"),
@@ -217,6 +219,17 @@ class Objects:
         both = self.ingress("prefixes", "prefixes", target="new.example.net")
         both["metadata"]["annotations"] |= {f"{OLD}target": "old.example.net", f"{OLD}ttl": "120"}
         return [*Objects(OLD, self.edited).common(), both]
+
+    def changed_annotations(self) -> list[Object]:
+        ttl = self.ingress("ttl", "ttl", self.pick("203.0.113.10", "203.0.113.11"), ttl="300")
+        if self.edited:
+            # In a merge patch, null removes the key.
+            ttl["metadata"]["annotations"][f"{NEW}ttl"] = None
+        return [
+            ttl,
+            self.ingress("comment", "comment", cloudflare_record_comment=self.pick("first", "second")),
+            self.ingress("tags", "tags", cloudflare_tags=self.pick("team:web", "team:shop")),
+        ]
 
     def without_targets(self) -> list[Object]:
         return [*self.common(), self.endpoints("defaulted", endpoint("default-a", "A"), endpoint("default-cname", "CNAME"))]
