@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 443eed129e8056bb766b880ee92a6d552cbbd4f8ca06ec95e17a49efe25b51d7) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 5604d4411832f31a046c54a835dc25b37ea1765d449f18f8d8475f2e219a1720) by kindgen, do not edit.
 # Argo CD health checks for kflare's resources. Merge them into the existing ConfigMap:
 #   kubectl -n argocd patch configmap argocd-cm --patch-file deploy/argocd/argocd-cm.yaml
 apiVersion: v1
@@ -132,6 +132,31 @@ data:
     end
     return { status = "Progressing", message = ready.reason .. ": " .. ready.message }
   resource.customizations.health.kflare.dev_D1Database: |
+    local status = obj.status or {}
+    local conditions = {}
+    for _, condition in ipairs(status.conditions or {}) do
+      conditions[condition.type] = condition
+    end
+    local ready, stalled = conditions.Ready, conditions.Stalled
+    -- A paused resource keeps its old observedGeneration, so this check comes first.
+    if ready and ready.reason == "Paused" then
+      return { status = "Suspended", message = ready.message }
+    end
+    if not ready or status.observedGeneration ~= obj.metadata.generation then
+      return { status = "Progressing", message = "Waiting for kflare to reconcile the resource" }
+    end
+    -- Argo CD may prune the resource that is in the way only once this one is healthy.
+    if conditions.AwaitingPrune and conditions.AwaitingPrune.message == ready.message then
+      return { status = "Healthy", message = ready.reason .. ": " .. ready.message }
+    end
+    if stalled and stalled.status == "True" then
+      return { status = "Degraded", message = stalled.reason .. ": " .. stalled.message }
+    end
+    if ready.status == "True" then
+      return { status = "Healthy", message = ready.message }
+    end
+    return { status = "Progressing", message = ready.reason .. ": " .. ready.message }
+  resource.customizations.health.kflare.dev_DNSPublisher: |
     local status = obj.status or {}
     local conditions = {}
     for _, condition in ipairs(status.conditions or {}) do

@@ -1,10 +1,10 @@
-# Generated from kinds/dns_record.toml (sha256 bc67bd53d98d9bbbcf3b3b041ff26a4443f9ba641e7ce09b99ddb4adb6dd7a95) by kindgen, do not edit.
+# Generated from kinds/dns_record.toml (sha256 a4e7f5579b67102868032f9f2bf3d9c2061edb9b2e1fcaacd57d6d58500c1298) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/dns_record.toml (sha256 bc67bd53d98d9bbbcf3b3b041ff26a4443f9ba641e7ce09b99ddb4adb6dd7a95) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/dns_record.toml (sha256 a4e7f5579b67102868032f9f2bf3d9c2061edb9b2e1fcaacd57d6d58500c1298) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: dnsrecords.kflare.dev
 spec:
@@ -34,6 +34,10 @@ spec:
       type: string
     - jsonPath: .spec['content','tunnelRef.name','data.value','data.target','data']
       name: Content
+      type: string
+    - jsonPath: .status.content
+      name: Followed
+      priority: 1
       type: string
     - jsonPath: .spec.proxied
       name: Proxied
@@ -75,15 +79,79 @@ spec:
                 description: Comment on the record. Cloudflare allows 100 characters in Free zones and 500 in other zones. If you remove this field, kflare clears the comment. If the field was never set, kflare leaves an existing comment unchanged.
                 type: string
               content:
-                description: Value of the record, such as an IP address, a hostname or text. For types that support `data`, you can instead give the value here in zone file syntax, such as `10 5 5060 sip.example.com` for SRV. Set exactly one of `content`, `data` and `tunnelRef`.
+                description: Value of the record, such as an IP address, a hostname or text. For types that support `data`, you can instead give the value here in zone file syntax, such as `10 5 5060 sip.example.com` for SRV. Set exactly one of `content`, `contentFrom`, `data` and `tunnelRef`.
                 maxLength: 8192
                 minLength: 1
                 type: string
+              contentFrom:
+                description: Takes the content from elsewhere, and follows its changes. Set exactly one field. While the source is missing, the record stays as it is. See [Let a record follow an address](../dynamic-dns.md).
+                maxProperties: 1
+                minProperties: 1
+                properties:
+                  configMapKeyRef:
+                    description: A value of a ConfigMap in the same namespace.
+                    properties:
+                      key:
+                        description: Key of the value.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                      name:
+                        description: Name of the ConfigMap.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                    required:
+                    - key
+                    - name
+                    type: object
+                  gatewayRef:
+                    description: The first address of the record's type in the status of a Gateway in the same namespace.
+                    properties:
+                      name:
+                        description: Name of the object.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                    required:
+                    - name
+                    type: object
+                  ingressRef:
+                    description: The first address of the record's type in the status of an Ingress in the same namespace.
+                    properties:
+                      name:
+                        description: Name of the object.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                    required:
+                    - name
+                    type: object
+                  publicIP:
+                    description: Set it to `{}` for the cluster's public address, which the operator asks `--public-ipv4-url` or `--public-ipv6-url` for.
+                    maxProperties: 0
+                    type: object
+                    x-kubernetes-preserve-unknown-fields: true
+                  serviceRef:
+                    description: The first address of the record's type in the status of a Service of type LoadBalancer in the same namespace.
+                    properties:
+                      name:
+                        description: Name of the object.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                    required:
+                    - name
+                    type: object
+                type: object
               data:
                 description: Structured value for record types that have several fields, such as SRV or CAA. The keys are those of Cloudflare's API. The DNSRecord reference page lists them for each type.
                 maxProperties: 32
                 type: object
                 x-kubernetes-preserve-unknown-fields: true
+              ignoreContentChanges:
+                description: Leaves the content to another updater, such as a router's dynamic DNS client. kflare uses `content` only to create the record.
+                type: boolean
               name:
                 description: "Name of the record: relative to the zone (`www`), fully qualified (`www.example.com`), or `@` for the zone apex. A name that does not end in the zone's name is treated as relative, even `app.example.net`. A name with a trailing dot is absolute and must be inside the zone. `status.name` shows the resulting full name."
                 maxLength: 255
@@ -208,8 +276,14 @@ spec:
             - zoneRef
             type: object
             x-kubernetes-validations:
-            - message: "content, data, tunnelRef: set exactly one of these fields"
-              rule: "(has(self.content) ? 1 : 0) + (has(self.data) ? 1 : 0) + (has(self.tunnelRef) ? 1 : 0) == 1"
+            - message: "content, contentFrom, data, tunnelRef: set exactly one of these fields"
+              rule: "(has(self.content) ? 1 : 0) + (has(self.data) ? 1 : 0) + (has(self.tunnelRef) ? 1 : 0) + (has(self.contentFrom) ? 1 : 0) == 1"
+            - message: "contentFrom: an IP address needs type A or AAAA, and a load balancer's hostname type CNAME; change type"
+              rule: |-
+                !has(self.contentFrom) || has(self.contentFrom.configMapKeyRef) || self.type in ['A', 'AAAA']
+                || self.type == 'CNAME' && !has(self.contentFrom.publicIP)
+            - message: "ignoreContentChanges: needs type A, AAAA, CNAME or TXT, and content as the first value; set them, or remove this field"
+              rule: "!has(self.ignoreContentChanges) || !self.ignoreContentChanges || has(self.content) && self.type in ['A', 'AAAA', 'CNAME', 'TXT']"
             - message: "tunnelRef: only a CNAME record can point to a tunnel; set type to CNAME"
               rule: "!has(self.tunnelRef) || self.type == 'CNAME'"
             - message: "proxied: a record that points to a tunnel is always proxied; set proxied to true or omit it"
@@ -301,6 +375,9 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
+              content:
+                description: The content that the record last got from `spec.contentFrom`.
+                type: string
               name:
                 description: Fully qualified name of the record in Cloudflare.
                 type: string

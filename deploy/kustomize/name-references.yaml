@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 443eed129e8056bb766b880ee92a6d552cbbd4f8ca06ec95e17a49efe25b51d7) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 5604d4411832f31a046c54a835dc25b37ea1765d449f18f8d8475f2e219a1720) by kindgen, do not edit.
 # Copy this file beside your kustomization.yaml, and list it there under `configurations`.
 nameReference:
   # kustomize does not know these references of routes either.
@@ -124,6 +124,7 @@ nameReference:
       - {group: kflare.dev, kind: AccessGroup, path: spec/accountRef/name}
       - {group: kflare.dev, kind: AccessPolicy, path: spec/accountRef/name}
       - {group: kflare.dev, kind: D1Database, path: spec/accountRef/name}
+      - {group: kflare.dev, kind: DNSPublisher, path: spec/accountRef/name}
       - {group: kflare.dev, kind: EmailRoutingAddress, path: spec/accountRef/name}
       - {group: kflare.dev, kind: IPList, path: spec/accountRef/name}
       - {group: kflare.dev, kind: KVNamespace, path: spec/accountRef/name}
@@ -142,6 +143,7 @@ nameReference:
     version: v1
     fieldSpecs:
       - {group: kflare.dev, kind: WorkerScript, path: spec/scriptConfigMapRef/name}
+      - {group: kflare.dev, kind: DNSRecord, path: spec/contentFrom/configMapKeyRef/name}
   - kind: D1Database
     group: kflare.dev
     fieldSpecs:

@@ -53,6 +53,7 @@ rules:
     - accessgroups
     - accesspolicies
     - d1databases
+    - dnspublishers
     - emailroutingaddresses
     - iplists
     - kvnamespaces
@@ -103,6 +104,7 @@ rules:
     - accessgroups/status
     - accesspolicies/status
     - d1databases/status
+    - dnspublishers/status
     - emailroutingaddresses/status
     - iplists/status
     - kvnamespaces/status
@@ -151,6 +153,7 @@ rules:
     - accessgroups.kflare.dev
     - accesspolicies.kflare.dev
     - d1databases.kflare.dev
+    - dnspublishers.kflare.dev
     - emailroutingaddresses.kflare.dev
     - iplists.kflare.dev
     - kvnamespaces.kflare.dev
@@ -258,6 +261,22 @@ rules:
     - list
     - watch
   - apiGroups:
+    - gateway.networking.k8s.io
+    resources:
+    - gateways
+    - grpcroutes
+    - httproutes
+    verbs:
+    - list
+    - watch
+  - apiGroups:
+    - externaldns.k8s.io
+    resources:
+    - dnsendpoints
+    verbs:
+    - list
+    - watch
+  - apiGroups:
     - apps
     resources:
     - deployments
@@ -326,6 +345,7 @@ rules:
     - accessgroups
     - accesspolicies
     - d1databases
+    - dnspublishers
     - emailroutingaddresses
     - iplists
     - kvnamespaces

@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 443eed129e8056bb766b880ee92a6d552cbbd4f8ca06ec95e17a49efe25b51d7) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 5604d4411832f31a046c54a835dc25b37ea1765d449f18f8d8475f2e219a1720) by kindgen, do not edit.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

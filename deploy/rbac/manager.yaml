@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 443eed129e8056bb766b880ee92a6d552cbbd4f8ca06ec95e17a49efe25b51d7) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 5604d4411832f31a046c54a835dc25b37ea1765d449f18f8d8475f2e219a1720) by kindgen, do not edit.
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -17,16 +17,16 @@ metadata:
 rules:
 # Watch kflare resources, and patch their finalizers, labels and annotations
 - apiGroups: [kflare.dev]
-  resources: [cloudflareaccounts, accessidentityproviders, accessservicetokens, accessgroups, accesspolicies, d1databases, emailroutingaddresses, iplists, kvnamespaces, queues, r2buckets, pagesprojects, tunnels, tunnelconfigurations, turnstilewidgets, workerscripts, zones, accessapplications, botmanagements, bulkredirectlists, bulkredirectrules, cacheresponserules, cacherules, compressionrules, configurationrules, customerrorrules, dnsrecords, emailroutings, emailroutingrules, logfieldsrules, managedrulesets, managedrulesetexceptions, managedtransforms, originrules, pagesdomains, r2customdomains, ratelimitrules, redirectrules, transformrules, wafcustomrules, workercustomdomains, workerroutes, zonesettings]
+  resources: [cloudflareaccounts, accessidentityproviders, accessservicetokens, accessgroups, accesspolicies, d1databases, dnspublishers, emailroutingaddresses, iplists, kvnamespaces, queues, r2buckets, pagesprojects, tunnels, tunnelconfigurations, turnstilewidgets, workerscripts, zones, accessapplications, botmanagements, bulkredirectlists, bulkredirectrules, cacheresponserules, cacherules, compressionrules, configurationrules, customerrorrules, dnsrecords, emailroutings, emailroutingrules, logfieldsrules, managedrulesets, managedrulesetexceptions, managedtransforms, originrules, pagesdomains, r2customdomains, ratelimitrules, redirectrules, transformrules, wafcustomrules, workercustomdomains, workerroutes, zonesettings]
   verbs: [list, watch, patch]
 # Update the status of kflare resources
 - apiGroups: [kflare.dev]
-  resources: [cloudflareaccounts/status, accessidentityproviders/status, accessservicetokens/status, accessgroups/status, accesspolicies/status, d1databases/status, emailroutingaddresses/status, iplists/status, kvnamespaces/status, queues/status, r2buckets/status, pagesprojects/status, tunnels/status, tunnelconfigurations/status, turnstilewidgets/status, workerscripts/status, zones/status, accessapplications/status, botmanagements/status, bulkredirectlists/status, bulkredirectrules/status, cacheresponserules/status, cacherules/status, compressionrules/status, configurationrules/status, customerrorrules/status, dnsrecords/status, emailroutings/status, emailroutingrules/status, logfieldsrules/status, managedrulesets/status, managedrulesetexceptions/status, managedtransforms/status, originrules/status, pagesdomains/status, r2customdomains/status, ratelimitrules/status, redirectrules/status, transformrules/status, wafcustomrules/status, workercustomdomains/status, workerroutes/status, zonesettings/status]
+  resources: [cloudflareaccounts/status, accessidentityproviders/status, accessservicetokens/status, accessgroups/status, accesspolicies/status, d1databases/status, dnspublishers/status, emailroutingaddresses/status, iplists/status, kvnamespaces/status, queues/status, r2buckets/status, pagesprojects/status, tunnels/status, tunnelconfigurations/status, turnstilewidgets/status, workerscripts/status, zones/status, accessapplications/status, botmanagements/status, bulkredirectlists/status, bulkredirectrules/status, cacheresponserules/status, cacherules/status, compressionrules/status, configurationrules/status, customerrorrules/status, dnsrecords/status, emailroutings/status, emailroutingrules/status, logfieldsrules/status, managedrulesets/status, managedrulesetexceptions/status, managedtransforms/status, originrules/status, pagesdomains/status, r2customdomains/status, ratelimitrules/status, redirectrules/status, transformrules/status, wafcustomrules/status, workercustomdomains/status, workerroutes/status, zonesettings/status]
   verbs: [patch]
 # Keep the Cloudflare objects of resources that are deleted because their CRD is
 - apiGroups: [apiextensions.k8s.io]
   resources: [customresourcedefinitions]
-  resourceNames: [cloudflareaccounts.kflare.dev, accessidentityproviders.kflare.dev, accessservicetokens.kflare.dev, accessgroups.kflare.dev, accesspolicies.kflare.dev, d1databases.kflare.dev, emailroutingaddresses.kflare.dev, iplists.kflare.dev, kvnamespaces.kflare.dev, queues.kflare.dev, r2buckets.kflare.dev, pagesprojects.kflare.dev, tunnels.kflare.dev, tunnelconfigurations.kflare.dev, turnstilewidgets.kflare.dev, workerscripts.kflare.dev, zones.kflare.dev, accessapplications.kflare.dev, botmanagements.kflare.dev, bulkredirectlists.kflare.dev, bulkredirectrules.kflare.dev, cacheresponserules.kflare.dev, cacherules.kflare.dev, compressionrules.kflare.dev, configurationrules.kflare.dev, customerrorrules.kflare.dev, dnsrecords.kflare.dev, emailroutings.kflare.dev, emailroutingrules.kflare.dev, logfieldsrules.kflare.dev, managedrulesets.kflare.dev, managedrulesetexceptions.kflare.dev, managedtransforms.kflare.dev, originrules.kflare.dev, pagesdomains.kflare.dev, r2customdomains.kflare.dev, ratelimitrules.kflare.dev, redirectrules.kflare.dev, transformrules.kflare.dev, wafcustomrules.kflare.dev, workercustomdomains.kflare.dev, workerroutes.kflare.dev, zonesettings.kflare.dev]
+  resourceNames: [cloudflareaccounts.kflare.dev, accessidentityproviders.kflare.dev, accessservicetokens.kflare.dev, accessgroups.kflare.dev, accesspolicies.kflare.dev, d1databases.kflare.dev, dnspublishers.kflare.dev, emailroutingaddresses.kflare.dev, iplists.kflare.dev, kvnamespaces.kflare.dev, queues.kflare.dev, r2buckets.kflare.dev, pagesprojects.kflare.dev, tunnels.kflare.dev, tunnelconfigurations.kflare.dev, turnstilewidgets.kflare.dev, workerscripts.kflare.dev, zones.kflare.dev, accessapplications.kflare.dev, botmanagements.kflare.dev, bulkredirectlists.kflare.dev, bulkredirectrules.kflare.dev, cacheresponserules.kflare.dev, cacherules.kflare.dev, compressionrules.kflare.dev, configurationrules.kflare.dev, customerrorrules.kflare.dev, dnsrecords.kflare.dev, emailroutings.kflare.dev, emailroutingrules.kflare.dev, logfieldsrules.kflare.dev, managedrulesets.kflare.dev, managedrulesetexceptions.kflare.dev, managedtransforms.kflare.dev, originrules.kflare.dev, pagesdomains.kflare.dev, r2customdomains.kflare.dev, ratelimitrules.kflare.dev, redirectrules.kflare.dev, transformrules.kflare.dev, wafcustomrules.kflare.dev, workercustomdomains.kflare.dev, workerroutes.kflare.dev, zonesettings.kflare.dev]
   verbs: [get]
 # Create Secrets for credentials that Cloudflare issues; delete the old one after a name change
 - apiGroups: [""]
@@ -36,7 +36,7 @@ rules:
 - apiGroups: [""]
   resources: [secrets]
   verbs: [get, list, watch, patch]
-# Read the code of Workers on demand (list and watch fetch metadata only, and start with the first WorkerScript)
+# Read the code of Workers and the content of DNSRecords on demand (list and watch fetch metadata only, and start with the first resource that uses a ConfigMap)
 - apiGroups: [""]
   resources: [configmaps]
   verbs: [get, list, watch]
@@ -63,6 +63,14 @@ rules:
 # Watch Services, to resolve the names and ports of Ingress backends
 - apiGroups: [""]
   resources: [services]
+  verbs: [list, watch]
+# Watch Gateways and their routes, from the time that a DNSPublisher or a DNSRecord takes hosts or addresses from them
+- apiGroups: [gateway.networking.k8s.io]
+  resources: [gateways, grpcroutes, httproutes]
+  verbs: [list, watch]
+# Watch DNSEndpoints, from the time that a DNSPublisher has them as a source
+- apiGroups: [externaldns.k8s.io]
+  resources: [dnsendpoints]
   verbs: [list, watch]
 # Manage a cloudflared Deployment for each Tunnel that an IngressClass references, in the Tunnel's namespace. Also list Deployments in kflare's namespace, to find its own and that of STRRL's ingress controller
 - apiGroups: [apps]

@@ -1,4 +1,4 @@
-# Generated from kinds/dns_record.toml (sha256 bc67bd53d98d9bbbcf3b3b041ff26a4443f9ba641e7ce09b99ddb4adb6dd7a95) by kindgen, do not edit.
+# Generated from kinds/dns_record.toml (sha256 a4e7f5579b67102868032f9f2bf3d9c2061edb9b2e1fcaacd57d6d58500c1298) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: DNSRecord
 metadata:

@@ -404,12 +404,13 @@ class Scope(unittest.TestCase):
         for own in (values("tunnel"), ("--set", "ingressClass.controllerValue=example.com/team")):
             self.assertEqual(quick(*selector, *own).env["CONTROLLERS"], "resources,ingress,connector")
 
-    def test_without_ingresses_it_has_no_rights_for_them(self) -> None:
-        unused = {"ingresses", "ingresses/status", "ingressclasses", "services", "deployments", "poddisruptionbudgets"}
+    def test_without_ingresses_it_only_reads_them(self) -> None:
+        unused = {"ingresses/status", "ingressclasses", "deployments", "poddisruptionbudgets"}
         for scope in ("", ",watchNamespaces={a}", ",secretNamespaces={a}"):
             grants = quick("--set", f"serveIngresses=false{scope}").grants()
             self.assertEqual({each for each in grants if each.resource in unused or STRRL in each.name or "cloudflared" in each.name}, set())
             self.assertEqual({each.verb for each in grants if each.resource == "leases"}, {"create", "get", "update"})
+            self.assertEqual({each.verb for each in grants if each.resource in {"ingresses", "services"}}, {"list", "watch"})
 
     def test_an_observer_cannot_disturb_another_ingress_controller(self) -> None:
         release = quick(*values("tunnel"), "--set", "observeOnly=true,customResources=false,cloudflared.replicaCount=2")

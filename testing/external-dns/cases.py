@@ -221,7 +221,7 @@ class Objects:
         return [*Objects(OLD, self.edited).common(), both]
 
     def changed_annotations(self) -> list[Object]:
-        ttl = self.ingress("ttl", "ttl", self.pick("203.0.113.10", "203.0.113.11"), ttl="300")
+        ttl = self.ingress("ttl", "ttl", ttl="300")
         if self.edited:
             # In a merge patch, null removes the key.
             ttl["metadata"]["annotations"][f"{NEW}ttl"] = None
@@ -232,7 +232,9 @@ class Objects:
         ]
 
     def without_targets(self) -> list[Object]:
-        return [*self.common(), self.endpoints("defaulted", endpoint("default-a", "A"), endpoint("default-cname", "CNAME"))]
+        """Without the entries of other types, which external-dns would turn into A records when it forces the default targets."""
+        common = [item for item in self.common() if item["metadata"]["name"] != "mail"]
+        return [*common, self.endpoints("defaulted", endpoint("default-a", "A"))]
 
     def wildcards(self) -> list[Object]:
         return [

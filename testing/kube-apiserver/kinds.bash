@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 443eed129e8056bb766b880ee92a6d552cbbd4f8ca06ec95e17a49efe25b51d7) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 5604d4411832f31a046c54a835dc25b37ea1765d449f18f8d8475f2e219a1720) by kindgen, do not edit.
 # shellcheck shell=bash disable=SC2034
 
 REFERENCED_KINDS=cloudflareaccounts,accessidentityproviders,accessservicetokens,accessgroups,accesspolicies,d1databases,emailroutingaddresses,kvnamespaces,queues,r2buckets,pagesprojects,tunnels,workerscripts,zones
@@ -38,6 +38,7 @@ invalid_edits() {
     rejects accesspolicy/staff '{"spec":{"include":[{"everyone":{},"geo":{"countryCode":"DE"}}]}}' 'spec.include[0]'
     rejects accesspolicy/staff '{"spec":{"include":[{"certificate":{"commonName":"ci"}}]}}' 'spec.include[0].certificate'
     rejects d1database/orders '{"spec":{"jurisdiction":"eu"}}' 'jurisdiction'
+    rejects dnspublisher/load-balancers '{"spec":{"registry":{"suffix":"-k8s"}}}' 'exclude each other'
     rejects emailroutingaddress/owner '{"spec":{"email":"owner"}}' 'spec.email'
     rejects iplist/office '{"spec":{"items":[{"ip":"192.0.2.5/24"}]}}' 'without host bits'
     rejects iplist/office '{"spec":{"items":[{"ip":"192.0.2.256"}]}}' 'must be an IP address'

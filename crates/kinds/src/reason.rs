@@ -211,6 +211,9 @@ reasons! {
     /// from the spec: upgrade them, and apply the manifest again. Or the write would drop a restriction of an adopted
     /// object, or delete stored data at once: the message says how to confirm that.
     UpdateBlocked => Look,
+    /// The source of a DNSRecord's content is missing or has no address, or a DNSPublisher cannot list one of its sources.
+    /// Existing records stay. On a published object, it means that the object has lost its address.
+    SourceUnavailable => Wait,
     /// The ConfigMap in `spec.scriptConfigMapRef` does not exist. Create it in the resource's namespace.
     ScriptConfigMapNotFound => Wait,
     /// The ConfigMap in `spec.scriptConfigMapRef` lacks a key that the spec names. Add the key or correct the spec.

@@ -54,7 +54,10 @@ fn every_field_of_a_row_is_in_its_schema() {
 
 #[test]
 fn the_id_is_among_what_the_status_shows() {
-    for kind in KINDS.iter().filter(|kind| kind.identity.spec.is_none()) {
+    for kind in KINDS
+        .iter()
+        .filter(|kind| kind.identity.spec.is_none() && kind.lifecycle != crate::table::Lifecycle::Publishing)
+    {
         let shown = kind.status.iter().find(|field| field.status == kind.identity.status);
         assert_eq!(shown.map(|field| field.wire), Some(kind.identity.wire), "{}", kind.name);
     }

@@ -1,5 +1,6 @@
 //! Defines the operator's configuration.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -10,6 +11,7 @@ use plan::routing::model::config::RoutingConfig;
 use crate::cache::scope::Scope;
 use crate::clock::Clock;
 use crate::cloudflare::budgets::Budgets;
+use crate::cloudflare::transport::Transport;
 use crate::credentials::entropy::Entropy;
 use crate::leader::LeaderConfig;
 use crate::limits::{CONCURRENCY, OUT_OF_SYNC_MAX, PORTION};
@@ -52,6 +54,8 @@ pub struct Config {
     pub routing: Option<RoutingConfig>,
     /// The settings of the ownership registry. `None` disables it.
     pub registry: Option<RegistryConfig>,
+    /// The service that tells the cluster's public address, by record type.
+    pub public_address: BTreeMap<&'static str, Transport>,
     /// The source of randomness for the secrets that kflare generates.
     pub entropy: Entropy,
 }
@@ -78,6 +82,7 @@ impl Config {
             portions: Portions::default(),
             routing: None,
             registry: None,
+            public_address: BTreeMap::new(),
             entropy: Entropy::default(),
         }
     }

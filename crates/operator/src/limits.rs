@@ -215,5 +215,12 @@ pub mod metrics_endpoint {
     const _: () = assert!(CONNECTIONS_MAX as u128 * REVIEW_SPACING.as_millis() < REVIEW_TIMEOUT.as_millis());
 }
 
+/// The failures in a row after which the resources that use a kind report that it cannot be listed. One may be a restart of
+/// the API server.
+pub(crate) const SOURCE_FAILURES_MAX: u32 = 4;
+
+/// The time between two lookups of the public address, and the timeout of one. It equals the shortest TTL.
+pub(crate) const PUBLIC_ADDRESS_INTERVAL: Duration = Duration::from_secs(60);
+
 const _: () = assert!(SLICE_FULL <= SLICE_MAX);
 const _: () = assert!(EVENT_NAME_MAX + 1 + 16 <= 253);

@@ -37,7 +37,7 @@ use crate::state::connector::ConnectorWatch;
 use crate::telemetry::metrics::Metrics;
 use crate::timings::deadline::Parked;
 use crate::watch::timeout::bounded;
-use crate::watch::{gateways, informer};
+use crate::watch::{gateways, informer, sources};
 
 /// The reporting instance of Events when leader election is disabled.
 const INSTANCE: &str = "kflare";
@@ -145,7 +145,7 @@ impl Operator {
         state.queue.advance(Instant::now());
         let depth = state.queue.depth();
         Activity {
-            synced: state.is_synced(),
+            synced: state.is_synced() && state.cache.sources.is_synced(),
             leadership: self.leadership.as_ref().map(|leadership| *leadership.borrow()),
             ready: depth.ready,
             running: depth.running,
@@ -246,6 +246,7 @@ fn watch_all(kube: &Client, config: &Config, shared: &Arc<Shared>, tasks: &mut J
         tasks.spawn(informer::watch_secrets(kube.clone(), Arc::clone(shared), timings.clone(), seed));
         tasks.spawn(informer::watch_namespaces(kube.clone(), Arc::clone(shared), timings.clone(), seed));
         tasks.spawn(informer::watch_config_maps(kube.clone(), Arc::clone(shared), timings.clone(), seed));
+        tasks.spawn(sources::watch(kube.clone(), config.clone(), Arc::clone(shared)));
     }
 }
 

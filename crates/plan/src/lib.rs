@@ -35,7 +35,7 @@
 //! outcome from [`predict()`] instead of sending the act.
 //!
 //! Start in [`decide`](mod@decide) to follow a DNSRecord edit. ARCHITECTURE.md lists the modules in their order.
-//! [`routing`] and [`connector`] have their own entry points and do not use the loop above.
+//! [`routing`], [`publisher`] and [`connector`] have their own entry points and do not use the loop above.
 
 pub mod audit;
 pub mod connector;
@@ -46,6 +46,7 @@ pub mod observe;
 pub mod ownership;
 pub mod predict;
 pub mod protective;
+pub mod publisher;
 pub mod registry;
 mod remarks;
 pub mod report;

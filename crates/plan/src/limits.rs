@@ -232,3 +232,9 @@ pub(crate) const REGISTRY_ENTRIES_PER_RECORD: usize = 72;
 /// How long a conflict counts as healthy for Argo CD. A sync sees that within seconds, and a conflict that no prune
 /// ends must not stay hidden.
 pub const AWAITING_PRUNE_MAX: Duration = Duration::from_secs(600);
+
+/// The warnings that a DNSPublisher's status lists. With more, a status write would grow with the cluster.
+pub const PROBLEMS_SHOWN: usize = 50;
+
+/// The longest value that a selector can match. Longer annotations are not cached.
+pub(crate) const SELECTED_VALUE_MAX: usize = 63;

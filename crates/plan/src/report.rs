@@ -19,7 +19,7 @@ use crate::decide::lifecycle::step;
 use crate::decide::stage::steps;
 use crate::model::{
     CreateIntent, End, Event, Hold, Member, MemberId, MemberStep, Observed, Snapshot, Step, at_seconds,
-    gitops, lag, next_poll_delay, policy, shortened,
+    followed, gitops, lag, next_poll_delay, policy, shortened,
 };
 use crate::ownership::synced::{SYNCED_HASH, synced_hash, was_in_sync};
 use crate::ownership::{claim, issued_secret, protection, registration, stored_form, successor};
@@ -213,6 +213,8 @@ fn stays_ready(member: &Member, hold: &Hold) -> bool {
 /// Writes what the status says about the Cloudflare object and the member's Secrets.
 fn record_object(member: &Member, hold: Option<&Hold>, status: &mut Value) {
     shape::record_object(member, hold, status);
+    shape::record_publication(member, status);
+    followed::record(member, hold, status);
     if policy::is_observed(member) {
         return;
     }
@@ -288,10 +290,10 @@ fn record_conditions(
 fn synced(member: &Member, remark: Option<&str>) -> String {
     let synced = match member.kind.lifecycle {
         Lifecycle::Observed => "the API token is valid and can read the account".to_owned(),
-        Lifecycle::Managed if policy::is_observed(member) => {
+        _ if policy::is_observed(member) => {
             format!("{} matches Cloudflare, and is only observed", member.kind.name)
         }
-        Lifecycle::Managed => format!("{} is in sync with Cloudflare", member.kind.name),
+        _ => format!("{} is in sync with Cloudflare", member.kind.name),
     };
     remark.map_or_else(|| synced.clone(), |remark| format!("{synced}{BEFORE_WARNING}{remark}"))
 }

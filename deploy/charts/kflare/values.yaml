@@ -122,6 +122,10 @@ reconcileTimeout: 5m
 # -- How long a deleted resource waits for a renamed successor to take over its Cloudflare object.
 # @schema duration
 renameGracePeriod: 30s
+# -- URL that tells the cluster's public IPv4 address, for DNSRecords with `contentFrom.publicIP`, such as `https://1.1.1.1/cdn-cgi/trace`.
+publicIPv4URL: ""
+# -- The same for IPv6.
+publicIPv6URL: ""
 # -- Time between checks of each account's token. 0 turns them off.
 # @schema duration
 tokenCheckInterval: 1h

@@ -4,13 +4,13 @@
 use cf_api::sanitize::one_line;
 use cf_api::token::Secret;
 use cli::commands::sandbox::edge_host;
-use cli::flags::selector;
 use cli::output::terminal::{escaped, harmless};
 use kinds::hooks::domain_name;
 use kinds::{Resource, duration, names};
 use plan::connector::{Customization, quantity};
 use plan::model::access;
 use plan::model::create_intent::CreateIntent;
+use plan::model::selector;
 use plan::routing::dns::owner_record;
 use plan::routing::model::comment::{Template, Variables};
 use plan::routing::model::domain_filter::{Domain, DomainFilter};

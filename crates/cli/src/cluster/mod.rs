@@ -15,6 +15,7 @@ pub(super) mod list;
 pub(super) mod optional;
 mod preflight;
 pub(super) mod snapshot;
+pub(super) mod sources;
 
 use std::path::Path;
 

@@ -6,12 +6,13 @@ use k8s_openapi::api::apps::v1::Deployment;
 use k8s_openapi::api::core::v1::Namespace;
 use k8s_openapi::api::discovery::v1::EndpointSlice;
 use kinds::json::as_items;
-use kinds::names::routing::PARAMETERS_KIND;
+use kinds::names::routing::{PARAMETERS_KIND, PUBLISHER_KIND};
 use kinds::{Key, Kind, Reason, Resource};
 use kube::core::NamespaceResourceScope;
 use kube::{Api, Client, ResourceExt};
 use operator::cache::object::namespace_labels;
 use operator::preview::{RoutingObjects, World, routing_view};
+use plan::publisher::Sources;
 use plan::routing::index::view::RoutingView;
 use plan::routing::model::{DefaultTunnel, DefaultTunnelAccess, Objects, RoutingConfig, Selection, Watched};
 use plan::routing::source::gateway::objects::{GATEWAY, HTTP_ROUTE};
@@ -23,6 +24,7 @@ use super::events::Events;
 use super::gateways::Gateways;
 use super::installation::Installation;
 use super::list::{self, list};
+use super::sources::Used;
 use super::{ClusterError, timed_request};
 use crate::flags::controllers::Controller;
 
@@ -52,6 +54,8 @@ pub(crate) struct Snapshot {
     /// By Service.
     pub(crate) endpoints: BTreeMap<Key, Vec<EndpointSlice>>,
     pub(crate) events: Events,
+    /// The objects that DNSPublishers publish.
+    pub(crate) sources: Sources,
     /// The kinds that could not be listed, and so are unknown rather than empty.
     pub(crate) unread: BTreeMap<&'static str, ClusterError>,
 }
@@ -116,7 +120,7 @@ impl Snapshot {
         objects.extend(gateways.objects.iter().map(|(id, it)| (id.clone(), it.clone().into())));
         let namespaces =
             noted(&mut unread, NAMESPACE, list(&[Api::all(client.clone())], server, "namespaces").await)?;
-        let (deployments, endpoints, events) = Default::default();
+        let (deployments, endpoints, events, sources) = Default::default();
         Ok(Self {
             installation,
             is_sandbox,
@@ -128,11 +132,12 @@ impl Snapshot {
             deployments,
             endpoints,
             events,
+            sources,
             unread,
         })
     }
 
-    /// Also reads what shows whether routes work: connectors, endpoints and Events.
+    /// Also reads what shows whether routes work: connectors, endpoints, Events and published objects.
     pub(crate) async fn with_health(mut self, client: &Client, server: &str) -> Result<Self, ClusterError> {
         let (lease, watched) = (&self.installation.lease, &self.installation.config.scope.namespaces);
         let tunnels = self.objects.keys().filter(|(kind, _)| *kind == PARAMETERS_KIND).map(|(_, key)| key);
@@ -149,6 +154,11 @@ impl Snapshot {
         }
         let found = Events::read(client, server, &apis(client, watched), lease).await;
         self.events = noted(&mut self.unread, EVENT, found)?;
+        let publishers = kinds::kind(PUBLISHER_KIND)
+            .into_iter()
+            .flat_map(|kind| self.all(kind.name).map(move |it| (kind, it)));
+        let found = Used::read(Some((client, server)), watched, &Vec::from_iter(publishers)).await;
+        self.sources = noted(&mut self.unread, PUBLISHER_KIND, found)?.sources;
         Ok(self)
     }
 
@@ -174,16 +184,16 @@ impl Snapshot {
                 .iter()
                 .flat_map(|kind| self.all(kind.name).map(|it| (*kind, it.clone())))
                 .collect(),
-            namespaces: self
-                .namespaces
-                .iter()
-                .map(|it| (it.name_any(), namespace_labels(&it.metadata)))
-                .collect(),
+            namespaces: self.namespace_labels(),
             complete: true,
             traffic: Some(RoutingObjects { objects, ..RoutingObjects::default() }),
             ..World::default()
         };
         routing_view(world, &config).unwrap_or_default()
+    }
+
+    pub(crate) fn namespace_labels(&self) -> BTreeMap<String, BTreeMap<String, String>> {
+        self.namespaces.iter().map(|it| (it.name_any(), namespace_labels(&it.metadata))).collect()
     }
 
     pub(crate) fn routing(&self) -> Option<&RoutingConfig> {

@@ -66,6 +66,13 @@ pub struct ExportArguments {
     #[arg(long, env = "KFLARE_FROM_ZONE_FILE", value_name = "FILE", conflicts_with_all = ["kinds", "account_ref"])]
     pub from_zone_file: Option<PathBuf>,
 
+    /// Convert the Deployment of external-dns in this file, or - for standard input, to a DNSPublisher
+    ///
+    /// This needs no account and no token. The DNSPublisher only observes, and refers to the CloudflareAccount `main`
+    /// unless --account-ref names another.
+    #[arg(long, env = "KFLARE_FROM_EXTERNAL_DNS", value_name = "FILE", conflicts_with_all = ["kinds", "zone", "output", "from_zone_file"])]
+    pub from_external_dns: Option<PathBuf>,
+
     /// Base URL of the Cloudflare API
     #[arg(long, env = "CLOUDFLARE_API_URL", value_name = "URL", default_value = operator::cloudflare::transport::BASE_URL, value_parser = trimmed)]
     pub cloudflare_api_url: String,
@@ -74,7 +81,9 @@ pub struct ExportArguments {
 impl ExportArguments {
     pub(crate) fn account_id(&self) -> anyhow::Result<&str> {
         let id = self.account_id.as_deref();
-        let id = id.context("nothing to export: pass --account-id ID, or --from-zone-file FILE")?;
+        let id = id.context(
+            "nothing to export: pass --account-id ID, --from-zone-file FILE or --from-external-dns FILE",
+        )?;
         account_id(id)
     }
 
@@ -151,8 +160,7 @@ fn directory(text: &str) -> Result<PathBuf, &'static str> {
     }
 }
 
-const USAGE: &str =
-    "kflare export --account-id <ID> [OPTIONS]\n       kflare export --from-zone-file <FILE> [OPTIONS]";
+const USAGE: &str = "kflare export --account-id <ID> [OPTIONS]\n       kflare export --from-zone-file <FILE> [OPTIONS]\n       kflare export --from-external-dns <FILE> [OPTIONS]";
 
 const EXAMPLES: &str = "\
 kflare export only reads from Cloudflare, and needs no cluster. Applying the manifests of an account changes nothing
@@ -169,4 +177,7 @@ Examples:
   kflare export --account-id ID --kinds DNSRecord --account-ref main
 
   # Convert the zone file of another DNS provider
-  kflare export --from-zone-file example.com.zone > records.yaml";
+  kflare export --from-zone-file example.com.zone > records.yaml
+
+  # Convert a running external-dns
+  kubectl get deploy/external-dns -o yaml | kflare export --from-external-dns -";

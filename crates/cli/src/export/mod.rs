@@ -1,8 +1,9 @@
-//! Reads the objects of a Cloudflare account or a zone file, and converts them to manifests.
+//! Reads the objects of a Cloudflare account, a zone file or the flags of external-dns, and converts them to manifests.
 
 pub mod arguments;
 pub(crate) mod convert;
 pub(crate) mod coverage;
+pub(crate) mod external_dns;
 pub(crate) mod foreign;
 pub(crate) mod names;
 pub(crate) mod object;

@@ -57,6 +57,7 @@ pub(crate) async fn account(
         match kind.lifecycle {
             Lifecycle::Observed => reading.read_account(kind).await?,
             Lifecycle::Managed => reading.list(kind).await?,
+            Lifecycle::Publishing => {}
         }
         reading.read_zone_scopes(kind).await?;
         if kind.name == ZONE {

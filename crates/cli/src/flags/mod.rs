@@ -15,7 +15,6 @@ pub mod ownership;
 pub mod registry;
 pub mod run;
 pub mod scope;
-pub mod selector;
 pub(crate) mod text;
 
 pub(crate) use self::cluster::ClusterArguments;

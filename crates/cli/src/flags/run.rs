@@ -123,6 +123,16 @@ pub struct RunArguments {
     #[arg(long, hide_short_help = true, env = "CLOUDFLARE_RATE_LIMIT", value_name = "CALLS", default_value_t = cf_api::limits::OWN_LIMIT)]
     pub cloudflare_rate_limit: u64,
 
+    /// URL that answers with the cluster's public IPv4 address, for DNSRecords with contentFrom.publicIP
+    ///
+    /// For example https://1.1.1.1/cdn-cgi/trace. kflare requests it once a minute, and only while such a record exists.
+    #[arg(long, hide_short_help = true, env = "PUBLIC_IPV4_URL", value_name = "URL", value_parser = trimmed)]
+    pub public_ipv4_url: Option<String>,
+
+    /// The same for IPv6, for example https://[2606:4700:4700::1111]/cdn-cgi/trace
+    #[arg(long, hide_short_help = true, env = "PUBLIC_IPV6_URL", value_name = "URL", value_parser = trimmed)]
+    pub public_ipv6_url: Option<String>,
+
     /// Factor that shortens the operator's delays, for tests. Delays that ownership checks rely on are not shortened
     #[arg(long, hide = true, value_name = "FACTOR", default_value = "1", value_parser = factor)]
     pub timings_factor: f64,

@@ -265,10 +265,10 @@ fn records_of_every_type_pass_the_schema() {
 fn the_schema_refuses_what_no_record_can_have_and_says_the_fix() {
     let schema = Schema::new();
     for (spec, message) in [
-        (json!({ "type": "A" }), "content, data, tunnelRef: set exactly one of these fields"),
+        (json!({ "type": "A" }), "content, contentFrom, data, tunnelRef: set exactly one of these fields"),
         (
             json!({ "type": "DS", "content": "1 13 2 ab", "data": {} }),
-            "content, data, tunnelRef: set exactly one",
+            "content, contentFrom, data, tunnelRef: set exactly one",
         ),
         (json!({ "type": "SPF", "content": "x" }), "spec.type"),
         (json!({ "type": "PTR", "content": "*.example.net" }), "content: the target cannot be a wildcard"),
@@ -296,7 +296,7 @@ fn the_schema_refuses_what_no_record_can_have_and_says_the_fix() {
         (json!({ "type": "A", "content": "192.0.2.1", "settings": { "ipv4only": true } }), "ipv4only"),
         (
             json!({ "type": "CNAME", "content": "x.example.net", "tunnelRef": { "name": "edge" } }),
-            "content, data, tunnelRef: set exactly one",
+            "content, contentFrom, data, tunnelRef: set exactly one",
         ),
         (json!({ "type": "A", "tunnelRef": { "name": "edge" } }), "tunnelRef: only a CNAME"),
         (json!({ "type": "CNAME", "tunnelRef": {} }), "spec.tunnelRef.name"),

@@ -4,7 +4,9 @@ use std::convert::Infallible;
 use std::path::Path;
 use std::sync::atomic::{AtomicU64, Ordering};
 
-use harness::simulation::{FIRST_ACCESS_SEED, FIRST_CLUSTERS_SEED, in_order, request_log, run_seed, sweep};
+use harness::simulation::{
+    FIRST_ACCESS_SEED, FIRST_CLUSTERS_SEED, FIRST_PUBLISHER_SEED, in_order, request_log, run_seed, sweep,
+};
 
 use crate::budget;
 
@@ -61,6 +63,7 @@ fn seeds_converge_and_keep_every_promise() {
     let kept = kept_seeds();
     let seeds: Vec<u64> = (1..=budget::runs(SEEDS_BUDGET, SEEDS))
         .chain(FIRST_ACCESS_SEED..FIRST_ACCESS_SEED + budget::runs(ACCESS_BUDGET, SEEDS))
+        .chain(FIRST_PUBLISHER_SEED..FIRST_PUBLISHER_SEED + budget::runs(SEEDS_BUDGET, SEEDS))
         .chain(FIRST_CLUSTERS_SEED..FIRST_CLUSTERS_SEED + budget::runs(CLUSTERS_BUDGET, SEEDS))
         .chain(budget::sample(&kept, KEPT_BUDGET).into_iter().copied())
         .collect();

@@ -24,7 +24,9 @@ pub use self::crash_sweep::{Sweep, sweep};
 pub use self::end_state::EndState;
 pub use self::excuses::Excuse;
 pub use self::fault_sweep::{Covered, FaultPlan, FaultSweep, InjectedFault, WATCHES, fault_plan, faults};
-pub use self::generate::{FIRST_ACCESS_SEED, FIRST_CLUSTERS_SEED, GeneratedWorld, draw};
+pub use self::generate::{
+    FIRST_ACCESS_SEED, FIRST_CLUSTERS_SEED, FIRST_PUBLISHER_SEED, GeneratedWorld, draw,
+};
 pub(crate) use self::history::is_of_registry;
 pub use self::load::{
     LoadError, LoadOptions, LoadProgress, LoadRun, RECORDS_MAX, RECORDS_MIN, Recovery, run_load,

@@ -33,6 +33,19 @@ pub(super) async fn quiet_phase(world: &mut World, is_repaired: bool) -> Vec<Str
     problems
 }
 
+/// The same for a scenario about a DNSPublisher.
+pub(super) async fn published_phase(world: &mut World) -> Vec<String> {
+    heal(world, false);
+    calm(world).await;
+    look(world);
+    let end = calm(world).await;
+    let mut problems = restless(world, end, "");
+    problems.extend(checker::unpublished(world));
+    let writes = world.advance(idle(world)).await.writes;
+    problems.extend((writes.total() > 0).then(|| format!("at rest {writes:?} were made")));
+    [problems, checker::promises(world)].concat()
+}
+
 /// Ends the faults, makes the tokens work and starts the operator.
 pub(super) fn heal(world: &mut World, is_repaired: bool) {
     world.disarm();

@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 use std::path::Path;
 
 use super::excuses::{self, Excuse};
-use super::generate::{FIRST_CLUSTERS_SEED, GeneratedWorld, draw};
-use super::phases::{end_phase, quiet_phase};
+use super::generate::{FIRST_CLUSTERS_SEED, FIRST_PUBLISHER_SEED, GeneratedWorld, draw};
+use super::phases::{end_phase, published_phase, quiet_phase};
 use super::{checker, log_watch, replacement, shrink};
 use crate::scenario::{Mode, Runner, Script, simulate};
 use crate::world::World;
@@ -94,7 +94,9 @@ fn attempt_with<R>(
         let world = &mut runner.world;
         plant(world).await;
         let mut problems;
-        if drawn.seed >= FIRST_CLUSTERS_SEED {
+        if drawn.seed >= FIRST_PUBLISHER_SEED {
+            problems = Box::pin(published_phase(world)).await;
+        } else if drawn.seed >= FIRST_CLUSTERS_SEED {
             problems = Box::pin(replacement::run(world, drawn.seed)).await.map_err(|it| vec![it.message])?;
             problems.extend(checker::promises(world));
         } else {
@@ -166,6 +168,42 @@ mod tests {
         let path = format!("/accounts/{ACCOUNT_ID}/access/service_tokens");
         let problems = with_creates(&draw(2), &path, &[token.clone(), token]);
         assert!(problems.contains("kflare made two of access-service-token planted"), "{problems}");
+    }
+
+    #[test]
+    fn a_seed_fails_if_the_publisher_takes_or_leaves_too_much() {
+        let problems = |from: &str, to: &str| {
+            let mut drawn = draw(FIRST_PUBLISHER_SEED);
+            drawn.lines.truncate(8);
+            drawn.lines[7] = drawn.lines[7].replace(from, to);
+            attempt(&drawn, |_| ()).err().unwrap_or_default().join("\n")
+        };
+        assert_eq!(problems("", ""), "");
+        assert!(problems("Sync", "UpsertOnly").contains("but the zone has {\"taken.example.com"));
+        let mut drawn = draw(FIRST_PUBLISHER_SEED);
+        drawn.lines.truncate(8);
+        let delete_theirs = async |world: &World| {
+            let (_, record) = world
+                .cloudflare
+                .records_anywhere()
+                .into_iter()
+                .find(|it| it.1["name"] == "theirs.example.com")
+                .unwrap();
+            let zone = world.cloudflare.zones()[0]["id"].as_str().unwrap().to_owned();
+            let request = http::Request::delete(format!(
+                "/zones/{zone}/dns_records/{}",
+                record["id"].as_str().unwrap()
+            ));
+            let request =
+                request.header("authorization", format!("Bearer {TOKEN}")).body(Default::default()).unwrap();
+            assert!(world.ways().1.oneshot(request).await.unwrap().status().is_success());
+        };
+        assert!(
+            attempt_with(&drawn, delete_theirs, |_| ())
+                .unwrap_err()
+                .concat()
+                .contains("a foreign object was touched")
+        );
     }
 
     #[test]

@@ -12,7 +12,7 @@ use serde_json::json;
 
 /// The kinds that routes and their applications read. Renewing the watches of all others is a third of a small simulation.
 static ROUTING_KINDS: LazyLock<Vec<&kinds::Kind>> = LazyLock::new(|| {
-    let names = ["CloudflareAccount", "Zone", "DNSRecord", "Tunnel", "TunnelConfiguration"];
+    let names = ["CloudflareAccount", "Zone", "DNSRecord", "DNSPublisher", "Tunnel", "TunnelConfiguration"];
     kinds::KINDS
         .iter()
         .copied()

@@ -66,6 +66,7 @@ pub(crate) fn config(options: &Options, clock: &Clock, number: u32) -> Config {
     config.drift_check_interval = options.drift_interval.map(|interval| interval.mul_f64(options.factor));
     config.portions = options.portions;
     options.operator.apply(&mut config, options.factor);
+    Arc::make_mut(&mut config.settings).has_tenants = options.own_hosts;
     if options.retain {
         config.default_deletion = Deletion::Retain;
     }

@@ -124,6 +124,7 @@ fn identity(kind: &Kind, manager: &Manager) -> Result<(), TableError> {
     match (&identity.spec, &identity.status) {
         (Some(pointer), None) => spec_path(kind, "identity.spec", pointer)?,
         (None, Some(pointer)) => status_path(kind, "identity.status", pointer)?,
+        (None, None) if kind.table.lifecycle == Lifecycle::Publishing => {}
         _ => {
             let fix = "say either where the status records the ID or where users write it (`spec`)";
             return Err(TableError::Missing { file: kind.path.clone(), place, missing: "status", fix });
@@ -183,7 +184,7 @@ fn places(kind: &Kind) -> Result<(), TableError> {
 fn permissions(kind: &Kind) -> Result<(), TableError> {
     let table = &kind.table;
     let (file, place) = (|| kind.path.clone(), || "permissions".to_owned());
-    let managed = table.lifecycle == Lifecycle::Managed;
+    let managed = table.lifecycle != Lifecycle::Observed;
     let purposes = [
         ("read", Purpose::Read, true),
         ("create", Purpose::Create, managed),

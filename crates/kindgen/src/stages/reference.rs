@@ -236,11 +236,11 @@ fn field_rules<'f>(fields: &'f [Field], messages: &mut Vec<&'f str>) {
 fn ownership(text: &mut String, project: &Project, kind: &Kind) {
     let identity = &kind.table.identity;
     text.push_str("\n## Ownership and deletion\n\n");
-    if kind.table.lifecycle == Lifecycle::Observed {
-        text.push_str(
-            "This kind is read-only: kflare does not create, update or delete anything in Cloudflare.\n",
-        );
-    }
+    text.push_str(match kind.table.lifecycle {
+        Lifecycle::Observed => "This kind is read-only: kflare does not create, update or delete anything in Cloudflare.\n",
+        Lifecycle::Publishing => "kflare changes or deletes a record only if its TXT record names `spec.registry.ownerID`, or `kflare.dev/adopt-hosts` lists its host.\n",
+        Lifecycle::Managed => "",
+    });
     if kind.table.is_rule() {
         text.push_str(
             "kflare finds this resource's rule by its ref, which is derived from the kind, namespace and name. It never \
@@ -353,6 +353,8 @@ fn reasons(text: &mut String, project: &Project, kind: &Kind) {
         names.push(if kind.table.original_reasons { "NamespaceNotAllowed" } else { "AccountNotAllowed" });
         names.extend((!kind.table.original_reasons).then_some("RateLimited"));
         names.extend(shared.managed.iter().map(String::as_str));
+    } else if kind.table.lifecycle == Lifecycle::Publishing {
+        names.extend(["InvalidSpec", "RateLimited"]);
     } else {
         names.push("InvalidAllowedNamespaces");
     }

@@ -168,6 +168,8 @@ pub enum Lifecycle {
     Observed,
     /// Creates, changes and deletes it.
     Managed,
+    /// Has none, and writes DNS records for Kubernetes objects.
+    Publishing,
 }
 
 /// What is read and written together.

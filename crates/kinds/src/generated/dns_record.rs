@@ -1,4 +1,4 @@
-// Generated from kinds/dns_record.toml (sha256 bc67bd53d98d9bbbcf3b3b041ff26a4443f9ba641e7ce09b99ddb4adb6dd7a95) by kindgen, do not edit.
+// Generated from kinds/dns_record.toml (sha256 a4e7f5579b67102868032f9f2bf3d9c2061edb9b2e1fcaacd57d6d58500c1298) by kindgen, do not edit.
 //! The metadata of DNSRecord.
 
 use crate::Reason;
@@ -41,7 +41,15 @@ pub(crate) static KIND: Kind = Kind {
             not_ready: Reason::TunnelNotReady,
         },
     ],
-    inputs: &[],
+    inputs: &[Input {
+        field: "contentFrom.configMapKeyRef",
+        source: Source::ConfigMap,
+        keys: None,
+        wire: None,
+        required_with: None,
+        not_found: Reason::SourceUnavailable,
+        key_missing: Reason::SourceUnavailable,
+    }],
     secret: None,
     issued: None,
     shape: Shape::Object,

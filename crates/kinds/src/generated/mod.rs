@@ -1,4 +1,4 @@
-// Generated from kinds/*.toml (sha256 443eed129e8056bb766b880ee92a6d552cbbd4f8ca06ec95e17a49efe25b51d7) by kindgen, do not edit.
+// Generated from kinds/*.toml (sha256 5604d4411832f31a046c54a835dc25b37ea1765d449f18f8d8475f2e219a1720) by kindgen, do not edit.
 //! The metadata and CRD of every kind.
 
 pub(crate) mod access_application;
@@ -16,6 +16,7 @@ pub(crate) mod compression_rule;
 pub(crate) mod configuration_rule;
 pub(crate) mod custom_error_rule;
 pub(crate) mod d1_database;
+pub(crate) mod dns_publisher;
 pub(crate) mod dns_record;
 pub(crate) mod email_routing;
 pub(crate) mod email_routing_address;
@@ -55,6 +56,7 @@ pub static KINDS: &[&Kind] = &[
     &access_group::KIND,
     &access_policy::KIND,
     &d1_database::KIND,
+    &dns_publisher::KIND,
     &email_routing_address::KIND,
     &ip_list::KIND,
     &kv_namespace::KIND,
@@ -102,6 +104,7 @@ pub static CRDS: &[&str] = &[
     include_str!("crds/accessgroups.json"),
     include_str!("crds/accesspolicies.json"),
     include_str!("crds/d1databases.json"),
+    include_str!("crds/dnspublishers.json"),
     include_str!("crds/emailroutingaddresses.json"),
     include_str!("crds/iplists.json"),
     include_str!("crds/kvnamespaces.json"),

@@ -15,6 +15,9 @@ use crate::json::text;
 /// The label that every unencrypted ownership record has.
 pub const HERITAGE: &str = "heritage=external-dns";
 
+/// The prefixes of its annotations. The first wins.
+pub const PREFIXES: [&str; 2] = ["external-dns.kubernetes.io/", "external-dns.alpha.kubernetes.io/"];
+
 /// The start of the warning about a record that external-dns regards as its own.
 pub const WARNING: &str = "external-dns may revert or delete the record";
 
@@ -136,9 +139,9 @@ pub fn owned(claims: &[Claim], records: &Records, zones: &[String]) -> Vec<(Vec<
     claims.iter().map(resolve).collect()
 }
 
-/// Returns a warning, by index, for each record that an ownership record stands for. A record is its name, type and content.
+/// Returns the ownership records of each record that has any, all by index. A record is its name, type and content.
 #[must_use]
-pub fn warnings(all: &[[&str; 3]], zone: &str) -> BTreeMap<usize, String> {
+pub fn marks(all: &[[&str; 3]], zone: &str) -> BTreeMap<usize, Vec<usize>> {
     let (mut records, mut claims) = (Records::new(), Vec::new());
     for (at, [name, record_type, content]) in all.iter().enumerate() {
         match content.contains(HERITAGE) {
@@ -149,17 +152,23 @@ pub fn warnings(all: &[[&str; 3]], zone: &str) -> BTreeMap<usize, String> {
         }
     }
     claims.sort_by(|one, other| one.owner.cmp(&other.owner));
-    let mut names: BTreeMap<usize, Vec<&str>> = BTreeMap::new();
+    let mut marks: BTreeMap<usize, Vec<usize>> = BTreeMap::new();
     for claims in claims.chunk_by(|one, other| one.owner == other.owner) {
         for (claim, (owned, _)) in claims.iter().zip(owned(claims, &records, &[zone.to_owned()])) {
-            owned
-                .iter()
-                .for_each(|at| names.entry(*at).or_default().extend(all.get(claim.at).map(|it| it[0])));
+            owned.iter().for_each(|at| marks.entry(*at).or_default().push(claim.at));
         }
     }
-    let warning =
-        |names: Vec<&str>| format!("{WARNING} until you delete its TXT record {}", names.join(" and "));
-    names.into_iter().map(|(at, names)| (at, warning(names))).collect()
+    marks
+}
+
+/// Returns a warning for each record that has [`marks`].
+#[must_use]
+pub fn warnings(all: &[[&str; 3]], zone: &str) -> BTreeMap<usize, String> {
+    let warning = |marks: Vec<usize>| {
+        let names = Vec::from_iter(marks.iter().filter_map(|at| Some(all.get(*at)?[0])));
+        format!("{WARNING} until you delete its TXT record {}", names.join(" and "))
+    };
+    marks(all, zone).into_iter().map(|(at, marks)| (at, warning(marks))).collect()
 }
 
 /// Returns the [`warnings`] by ID, for the JSON of a zone's records.

@@ -12,6 +12,7 @@ pub(crate) mod bulk_redirect_list;
 pub(crate) mod bulk_redirect_rule;
 pub mod cloudflare_account;
 pub(crate) mod derived;
+pub mod dns_publisher;
 pub mod dns_record;
 pub mod domain_name;
 pub(crate) mod email_routing;

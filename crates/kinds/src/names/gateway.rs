@@ -14,10 +14,15 @@ pub const SYNCED: &str = "kflare.dev/Synced";
 pub const PUBLISH_THROUGH: &str = "kflare.dev/publish-through";
 /// On a published Gateway: the Service in its namespace to connect to, instead of the address in its status.
 pub const ORIGIN_SERVICE: &str = "kflare.dev/origin-service";
-/// On a Gateway: the hosts, separated by commas, whose existing DNS records kflare may replace.
+/// On a Gateway or a DNSPublisher: the hosts, separated by commas, whose existing DNS records kflare may replace.
 pub const ADOPT_HOSTS: &str = "kflare.dev/adopt-hosts";
+/// On a published Gateway: a label selector for the routes to publish.
+pub const ROUTE_LABEL_FILTER: &str = "kflare.dev/route-label-filter";
+/// The same for the routes' annotations.
+pub const ROUTE_ANNOTATION_FILTER: &str = "kflare.dev/route-annotation-filter";
 /// The annotations that only Gateways have.
-pub const ANNOTATIONS: &[&str] = &[PUBLISH_THROUGH, ORIGIN_SERVICE, ADOPT_HOSTS];
+pub const ANNOTATIONS: &[&str] =
+    &[PUBLISH_THROUGH, ORIGIN_SERVICE, ADOPT_HOSTS, ROUTE_LABEL_FILTER, ROUTE_ANNOTATION_FILTER];
 
 /// The label of a Tunnel that kflare created for a Gateway, with that Gateway's UID.
 pub const TUNNEL_LABEL: &str = "kflare.dev/gateway-uid";

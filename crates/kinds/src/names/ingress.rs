@@ -2,7 +2,9 @@
 //! change. An annotation that comes from STRRL's ingress controller also has that controller's key, so read it with
 //! [`forms`].
 
-pub use super::routing::{CONTROLLER, DISABLE_DNS_MANAGEMENT, MARK_PREFIX, TUNNEL_DOMAIN, old_comment};
+pub use super::routing::{
+    ADOPT_EXTERNAL_DNS, CONTROLLER, DISABLE_DNS_MANAGEMENT, MARK_PREFIX, TUNNEL_DOMAIN, old_comment,
+};
 pub use super::{
     ACCESS, ALLOW_DOT_SEGMENTS, ALLOWED_NAMESPACES, CA_POOL, DNS_COMMENT, DNS_TAGS, PATH_MATCH, PUBLIC,
 };
@@ -66,8 +68,17 @@ pub const STRRL_ANNOTATIONS: &[&str] = &[
 ];
 
 /// The other annotations that only Ingresses have.
-pub const OWN_ANNOTATIONS: &[&str] =
-    &[ALLOWED_NAMESPACES, PATH_MATCH, ALLOW_DOT_SEGMENTS, CA_POOL, DNS_COMMENT, DNS_TAGS, ACCESS, PUBLIC];
+pub const OWN_ANNOTATIONS: &[&str] = &[
+    ALLOWED_NAMESPACES,
+    PATH_MATCH,
+    ALLOW_DOT_SEGMENTS,
+    CA_POOL,
+    DNS_COMMENT,
+    DNS_TAGS,
+    ACCESS,
+    PUBLIC,
+    ADOPT_EXTERNAL_DNS,
+];
 
 /// The default template for DNS record comments, in Go template syntax.
 pub const COMMENT_TEMPLATE: &str =

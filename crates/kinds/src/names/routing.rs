@@ -2,6 +2,8 @@
 
 /// The kind that manages DNS records, in the same zones as the records of Ingress hosts.
 pub const RECORD_KIND: &str = "DNSRecord";
+/// The kind that publishes hosts without a tunnel.
+pub const PUBLISHER_KIND: &str = "DNSPublisher";
 /// The kind that manages a tunnel's entire list of rules.
 pub const CONFIGURATION_KIND: &str = "TunnelConfiguration";
 /// The kind that an IngressClass may reference in `spec.parameters`.
@@ -13,6 +15,8 @@ pub const APPLICATION_KIND: &str = "AccessApplication";
 pub const CONTROLLER: &str = "strrl.dev/cloudflare-tunnel-ingress-controller";
 /// If `true`, kflare does not manage the host's DNS records.
 pub const DISABLE_DNS_MANAGEMENT: &str = "kflare.dev/disable-dns-management";
+/// The owner ID of an external-dns whose records a route may take over.
+pub const ADOPT_EXTERNAL_DNS: &str = "kflare.dev/adopt-external-dns";
 /// Prefix added to a hostname to form the name of its ownership TXT record.
 pub const MARK_PREFIX: &str = "_ctic_managed.";
 /// The domain of tunnel hostnames, which have the form `<tunnel ID>.cfargotunnel.com`.

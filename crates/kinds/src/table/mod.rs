@@ -34,6 +34,8 @@ pub enum Lifecycle {
     Observed,
     /// kflare creates, updates and deletes the object.
     Managed,
+    /// The resource has no object of its own. kflare writes DNS records for the Kubernetes objects that it selects.
+    Publishing,
 }
 
 /// Determines which resources of a kind are reconciled together.

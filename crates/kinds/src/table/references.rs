@@ -233,7 +233,7 @@ fn named(
 
 /// Returns the values at a path such as `field`, `outer.list[]` or `list[].inner[].field`, each with its concrete path.
 fn places<'s>(spec: &'s Value, path: &'static str) -> impl Iterator<Item = (Cow<'static, str>, &'s Value)> {
-    let listed = if path.contains("[]") { in_lists(spec, path) } else { Vec::new() };
+    let listed = if path.contains(['[', '.']) { in_lists(spec, path) } else { Vec::new() };
     let listed = listed.into_iter().map(|(place, value)| (place.into(), value));
     spec.get(path).map(|value| (Cow::Borrowed(path), value)).into_iter().chain(listed)
 }

@@ -1,7 +1,11 @@
 //! Connects the resources of different kinds that wait for each other through a hostname or a mail address.
 
+use std::collections::BTreeSet;
+
+use kinds::names::routing::RECORD_KIND;
 use kinds::{Key, Kind, Reason};
 use plan::MemberId;
+use plan::routing::model::zone_kind;
 
 use super::{Cache, Change, ObjectSummary};
 
@@ -50,6 +54,31 @@ impl Cache {
         });
         let opening = self.kinds().filter(|it| it.hooks.exposure.opens.is_some());
         taking.chain(opening.flat_map(|it| self.blocked(it, Reason::InUse))).collect()
+    }
+
+    /// Returns the resources that may be waiting for a record in this zone to be deleted.
+    pub(crate) fn waiting_in_zone(&self, zone: &str) -> Vec<MemberId> {
+        let zones = self.claims(zone_kind(), [zone]);
+        let children =
+            zones.values().flatten().flat_map(|zone| self.unready_children(zone_kind(), &zone.member.key));
+        children.filter(|it| it.kind == RECORD_KIND).cloned().chain(self.waiting_for_a_host(true)).collect()
+    }
+
+    /// Returns the name and type of each DNSRecord that another record is in the way of.
+    pub(crate) fn blocked_records(&self) -> BTreeSet<(String, String)> {
+        let Some(kind) = kinds::kind(RECORD_KIND) else { return BTreeSet::new() };
+        let named = |id: MemberId| {
+            let ((of, zone), record) = (self.references(&id).first()?, self.get(id.kind, &id.key));
+            let spec = &record.found()?.spec;
+            Some((
+                (kind.hooks.tenancy.host)(spec, self.get(of, zone).found()?)?,
+                spec["type"].as_str()?.to_owned(),
+            ))
+        };
+        self.blocked(kind, kind.identity.conflict)
+            .chain(self.blocked(kind, Reason::AlreadyExists))
+            .filter_map(named)
+            .collect()
     }
 
     fn blocked(&self, kind: &'static Kind, reason: Reason) -> impl Iterator<Item = MemberId> {

@@ -21,6 +21,7 @@ use jiff::Timestamp;
 use kinds::{Key, Kind, Resource};
 pub use plan::model::version::{Source, is_newer};
 use plan::model::{CreateIntent, Lookup, MemberId, Settings};
+use plan::publisher::sources::{Sources, uses};
 
 use self::inputs::InUse;
 use self::row::Row;
@@ -83,6 +84,8 @@ pub struct Cache {
     pub(crate) unlisted: Vec<&'static Kind>,
     /// The part of the cluster that is cached.
     pub scope: Scope,
+    /// The objects and addresses that DNSPublishers and DNSRecords use.
+    pub(crate) sources: Sources,
     /// The flags that apply to every resource.
     pub(crate) settings: Arc<Settings>,
     /// The watched resources that the scope excludes.
@@ -164,6 +167,7 @@ impl Cache {
         self.forget_unwatched(&member);
         let before = self.remove_row(&member);
         self.insert_row(&member, row);
+        self.sources.set_uses(&member, uses(kind, resource));
         let left = before.iter().flat_map(|before| &before.secrets).filter(|key| !secrets.contains(*key));
         left.for_each(|secret| self.secrets.unused(secret, &member));
         let left =
@@ -189,6 +193,7 @@ impl Cache {
         }
         let member = MemberId { kind: kind.name, key: key.clone() };
         let before = self.remove_row(&member)?;
+        self.sources.set_uses(&member, Vec::new());
         before.secrets.iter().for_each(|secret| self.secrets.unused(secret, &member));
         before.config_maps.iter().for_each(|key| self.config_maps.unused(key, &member));
         Some(Change { member, foreign: true, before: Some(before.seen), after: None })

@@ -23,7 +23,9 @@ use std::time::Duration;
 
 use kinds::{Key, Kind, Resource};
 use kube::Client;
+use plan::audit::ChangeRecord;
 use plan::model::{Act, MemberId, Projection, UnitKey};
+use plan::publisher::Sources;
 use plan::routing::index::Index;
 use plan::routing::index::preview::Routes;
 use plan::routing::index::view::RoutingView;
@@ -65,6 +67,8 @@ pub struct World {
     pub complete: bool,
     /// The routes, classes and Services, if the preview depends on them.
     pub traffic: Option<RoutingObjects>,
+    /// The objects and addresses that DNSPublishers and DNSRecords use. A resource keeps its status if its kinds are missing.
+    pub sources: Sources,
     /// Whether Cloudflare validates each new or changed rule, which needs a token that may write rules.
     pub validates_rules: bool,
 }
@@ -103,6 +107,8 @@ pub struct Preview {
     pub clashes: BTreeMap<MemberId, String>,
     /// The deleted resources whose objects stay for another cluster, each with the explanation.
     pub kept: BTreeMap<MemberId, String>,
+    /// The changes that DNSPublishers would make, each with its publisher.
+    pub published: Vec<(MemberId, ChangeRecord)>,
 }
 
 /// Runs a dry run and returns the planned changes. `cluster` is used only to read Secrets.
@@ -167,8 +173,22 @@ pub async fn preview(
     let (phases, unvalidated) = (overlay.phases(), overlay.unvalidated());
     let (reads, restless, lost, clashes) =
         (count.get(), reconciles.restless, overlay.lost(), overlay.clashes());
-    let kept = overlay.predicted(|predicted| predicted.kept.clone());
-    Preview { objects, acts, tokens, reads, restless, routes, phases, unvalidated, lost, clashes, kept }
+    let (kept, published) =
+        overlay.predicted(|predicted| (predicted.kept.clone(), predicted.published.clone()));
+    Preview {
+        objects,
+        acts,
+        tokens,
+        reads,
+        restless,
+        routes,
+        phases,
+        unvalidated,
+        lost,
+        clashes,
+        kept,
+        published,
+    }
 }
 
 /// Assigns the routes to their tunnels, without any request.
@@ -273,6 +293,7 @@ impl Run {
 fn shared(world: World, config: &Config) -> Arc<Shared> {
     let mut cache = Cache::new(kinds::KINDS);
     (cache.scope, cache.settings) = (config.scope.clone(), Arc::clone(&config.settings));
+    cache.sources = world.sources;
     let mut held: BTreeMap<&str, BTreeSet<Key>> = BTreeMap::new();
     for (kind, resource) in
         world.objects.iter().filter(|(_, it)| config.scope.has_namespace(&it.metadata.namespace))

@@ -62,7 +62,7 @@ impl MemberState {
 /// Returns true for units that batch their changes: a list of records, the rules of a phase, or a document that is written as a whole.
 pub(super) fn is_batched(unit: &UnitKey) -> bool {
     match unit {
-        UnitKey::Object(_) => false,
+        UnitKey::Object(member) => member.kind == kinds::names::routing::PUBLISHER_KIND,
         UnitKey::Children { .. } | UnitKey::Phase { .. } => true,
         UnitKey::Projection { of, .. } => {
             of.beside().is_some() || *of == plan::model::unit::Projection::Registry

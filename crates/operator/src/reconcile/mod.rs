@@ -15,6 +15,7 @@ pub mod events;
 pub mod gather;
 pub(crate) mod overlay;
 mod portions;
+mod publisher;
 pub(crate) mod registry;
 pub mod send;
 pub mod status;

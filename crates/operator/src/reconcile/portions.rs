@@ -38,6 +38,7 @@ impl Reconcile<'_> {
         let mut rest = self.gather(&due).await;
         self.has_backlog = !rest.is_empty();
         self.add_detached_rules(detached);
+        Box::pin(self.publish()).await;
         self.rounds().await;
         while !rest.is_empty() && self.may_go_on(began) {
             let unstarted =

@@ -5,6 +5,7 @@
 
 pub mod connector;
 pub mod memory;
+mod publishers;
 mod routing;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -39,6 +40,10 @@ pub struct State {
     pub routing: Option<plan::routing::index::Index>,
     /// The fingerprints and the history of the connectors.
     pub(crate) connectors: Fingerprints,
+    /// What each DNSPublisher remembers. A reconcile takes it out while it runs.
+    pub(crate) publishers: BTreeMap<MemberId, plan::publisher::Memory>,
+    /// Counts the events other than their sources that may affect the hosts of publishers.
+    disturbances: u64,
     /// The request budgets, whose limits follow the accounts.
     pub(crate) budgets: Arc<Budgets>,
     /// The number of running reconciles of each kind that count towards `--max-concurrent-reconciles`.
@@ -70,6 +75,8 @@ pub struct Shared {
     changed: Notify,
     /// Notified when a resource uses a ConfigMap, to start the watch of ConfigMaps.
     pub(crate) config_map_used: Notify,
+    /// The same for the kinds and addresses that DNSPublishers and DNSRecords use.
+    pub(crate) source_used: Notify,
     alive: AtomicBool,
     /// The operator's metrics.
     pub metrics: Arc<Metrics>,
@@ -89,6 +96,8 @@ impl Shared {
             queue,
             routing,
             connectors: Fingerprints::default(),
+            publishers: BTreeMap::new(),
+            disturbances: 0,
             budgets: Arc::default(),
             running: BTreeMap::new(),
             has_registry: false,
@@ -106,6 +115,7 @@ impl Shared {
             state: Mutex::new(state),
             changed: Notify::new(),
             config_map_used: Notify::new(),
+            source_used: Notify::new(),
             alive: AtomicBool::new(true),
             metrics,
         }
@@ -169,6 +179,11 @@ impl State {
     #[must_use]
     pub fn is_synced(&self) -> bool {
         self.cache.is_synced() && self.routing.as_ref().is_none_or(plan::routing::index::Index::is_synced)
+    }
+
+    /// The current time, as routing and publishers count it.
+    pub(crate) fn age(&self) -> Duration {
+        self.queue.timings().age(self.started.elapsed())
     }
 
     /// Enqueues resources with the priority of a user's change.
@@ -277,6 +292,7 @@ impl State {
         self.update_routing_index(|index, wakes| index.take_namespace(name, labels.as_ref(), wakes));
         let woken = triggers::namespace_changed(&self.cache, &mut self.queue, name, Instant::now());
         self.count(woken);
+        self.wake_publishers();
         self.survey();
     }
 
@@ -428,6 +444,7 @@ impl State {
         // Do this after enqueueing the resources that reference a zone, so that they get a hostname before a route
         // does.
         self.wake_routes(change);
+        self.tell_publishers(change);
         self.wake_registry();
     }
 

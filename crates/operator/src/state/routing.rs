@@ -23,9 +23,9 @@ impl State {
         effects: &mut Effects,
         step: impl FnOnce(&mut UnitContext<'_>) -> T,
     ) -> Option<T> {
-        let Self { routing, queue, cache, started, .. } = self;
-        let (now, is_running) =
-            (queue.timings().age(started.elapsed()), &|member: &MemberId| queue.is_running(member));
+        let now = self.age();
+        let Self { routing, queue, cache, .. } = self;
+        let is_running = &|member: &MemberId| queue.is_running(member);
         let mut wakes = Wakes::new();
         let result = routing.as_mut()?.update(cache, &mut wakes, |index, wakes| {
             step(&mut UnitContext {
@@ -38,11 +38,7 @@ impl State {
                 effects,
             })
         });
-        let zones = cache.claims(zone_kind(), effects.freed_zone.as_deref());
-        let waiting =
-            zones.values().flatten().flat_map(|zone| cache.unready_children(zone_kind(), &zone.member.key));
-        wakes.extend(waiting.filter(|child| child.kind == RECORD_KIND).cloned());
-        wakes.extend(effects.freed_zone.iter().flat_map(|_| cache.waiting_for_a_host(true)));
+        wakes.extend(effects.freed_zone.iter().flat_map(|zone| cache.waiting_in_zone(zone)));
         let mut resources = BTreeSet::new();
         for member in wakes {
             match unit_of(&member) {
@@ -51,6 +47,9 @@ impl State {
             };
         }
         self.wake_all(resources);
+        if !effects.changes.is_empty() {
+            self.disturb_publishers();
+        }
         Some(result)
     }
 

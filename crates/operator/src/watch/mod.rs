@@ -3,4 +3,5 @@
 pub mod gateways;
 pub mod informer;
 pub mod missing_crd;
+pub(crate) mod sources;
 pub mod timeout;

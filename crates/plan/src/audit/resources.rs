@@ -6,6 +6,7 @@ use serde_json::Value;
 
 use super::fields::bounded;
 use super::{Action, Cause, ChangeRecord, Fields, confirmation};
+use crate::model::followed;
 use crate::model::{Act, Member, Outcome, Part, Request, Snapshot, Write, policy};
 use crate::ownership::synced::{is_applied, was_in_sync};
 use crate::shape;
@@ -121,7 +122,7 @@ fn last_known(member: &Member, id: &str, parents: &Parents<'_>) -> Option<Value>
     let read = read.find(|wire| member.kind.id_of(wire) == Some(id));
     read.cloned().or_else(|| {
         is_applied(member)
-            .then(|| (member.kind.hooks.conversion.body)(&member.object.spec, parents).ok())
+            .then(|| (member.kind.hooks.conversion.body)(&*followed::spec(member).ok()?, parents).ok())
             .flatten()
     })
 }
@@ -145,7 +146,7 @@ fn describe(member: &Member, canonical: Option<&Value>, parents: &Parents<'_>) -
     let (kind, object) = (member.kind, &member.object);
     let hooks = &kind.hooks;
     let of_spec = || {
-        (hooks.conversion.body)(&object.spec, parents)
+        (hooks.conversion.body)(&followed::with_placeholder(&object.spec), parents)
             .ok()
             .map(|body| (hooks.conversion.canonical)(&body, parents))
     };

@@ -47,7 +47,7 @@ fn object_step(task: &DeleteTask<'_>) -> Result<Step, Hold> {
         }
         return Ok(protection::unprotect(member)?.unwrap_or_else(|| release(member)));
     }
-    if policy::is_observed(member) {
+    if policy::is_observed(member) || member.kind.lifecycle == Lifecycle::Publishing {
         return Ok(release(member));
     }
     let context = match context::for_deletion(member) {

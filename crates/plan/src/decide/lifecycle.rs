@@ -64,6 +64,9 @@ fn apply(snapshot: &Snapshot, id: &MemberId, member: &Member, now: Timestamp) ->
     }
     policy::ensure_valid_management(member)?;
     let context = context::for_apply(member)?;
+    if member.kind.lifecycle == Lifecycle::Publishing {
+        return member.published.as_ref().and_then(|it| it.hold.clone()).map_or(Ok(Step::Done), Err);
+    }
     let driver = shape::of(member.kind);
     shape::ensure_may_manage(snapshot, member, &context)?;
     let desired = context::desired(member, &context)?;

@@ -18,7 +18,7 @@ pub fn is_expected(resource: &Resource) -> bool {
 }
 
 /// Whether another resource has a say. One in another namespace must be admitted, or any tenant could hold up a host.
-fn counts(member: &Member, other: &Member) -> bool {
+pub(crate) fn counts(member: &Member, other: &Member) -> bool {
     let parent = |it: &Member| {
         let reference = it.kind.parent()?;
         let id = kinds::kind(reference.kind)?.shown_id(found_parents(it).get(reference.field)?)?;

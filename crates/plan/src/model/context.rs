@@ -18,7 +18,7 @@ use crate::model::act::CredId;
 use crate::model::create_intent::CreateIntent;
 use crate::model::hold::Hold;
 use crate::model::snapshot::{Credential, Lookup, Member, Snapshot, has_managed, holder};
-use crate::model::{applied_list, grants, hosts, inputs, namesakes, policy, secret_input};
+use crate::model::{applied_list, followed, grants, hosts, inputs, namesakes, policy, secret_input};
 
 /// The values that every Cloudflare request for a member needs.
 #[derive(Clone, Debug)]
@@ -217,7 +217,7 @@ pub fn flag_recent_members(snapshot: &mut Snapshot, now: Timestamp) {
 pub fn desired<'m>(member: &'m Member, context: &Context<'_>) -> Result<&'m Desired, Hold> {
     let derive = || {
         let invalid = |invalid: SpecError| Hold::new(Reason::InvalidSpec, invalid.to_string());
-        let (kind, spec) = (member.kind, &member.object.spec);
+        let (kind, spec) = (member.kind, &*followed::spec(member)?);
         let mut desired = Desired::of(kind, spec, &context.parents).map_err(invalid)?;
         if kind.traits().has_opaque_content && !member.object.is_deleting() {
             let built = (kind.upload_hooks().upload)(spec, &context.parents, &inputs::resolve(member)?);

@@ -13,6 +13,7 @@ use serde_json::{Map, Value};
 
 use super::desired::Desired;
 use crate::model::act::{FieldDiff, GENERATED};
+use crate::model::followed::{CONTENT, IGNORES_CONTENT};
 use crate::model::hold::Hold;
 use crate::model::snapshot::Member;
 
@@ -41,6 +42,7 @@ pub fn differences(
         let has = canonical.pointer(field.wire).cloned().unwrap_or_default();
         let is_set = is_set(resource, field.name);
         let wants = match field.unset {
+            _ if field.name == CONTENT && resource.spec[IGNORES_CONTENT] == true => continue,
             WhenUnset::Kept if !is_set => continue,
             WhenUnset::Unmanaged { .. } if !is_set && !applied.contains(field.name) => continue,
             WhenUnset::Unmanaged { clear } if !is_set && !field.is_separate_set() => {

@@ -1,5 +1,6 @@
 //! Defines [`Event`], and formats the parts of Events and condition messages.
 
+use cf_api::sanitize::one_line;
 use jiff::Timestamp;
 use kinds::Reason;
 use kinds::listing::abridged;
@@ -16,6 +17,14 @@ pub struct Event {
     pub reason: Reason,
     /// The condition's message, truncated to the size limit of an Event.
     pub note: String,
+}
+
+impl Event {
+    /// A Warning whose text may be untrusted.
+    pub(crate) fn warning(reason: Reason, text: &str) -> Self {
+        let note = shortened(&one_line(text, limits::NOTE_BYTES_MAX), limits::NOTE_BYTES_MAX);
+        Self { normal: false, reason, note }
+    }
 }
 
 /// Formats a time with whole seconds, like `metav1.Time`. A fraction would be truncated when stored, so the status

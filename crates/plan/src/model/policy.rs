@@ -82,7 +82,7 @@ pub fn forbids_writes(management_policy: Option<&str>) -> bool {
 /// Returns true if kflare must not write the member's Cloudflare object.
 #[must_use]
 pub fn is_observed(member: &Member) -> bool {
-    member.kind.lifecycle == Lifecycle::Managed
+    member.kind.lifecycle != Lifecycle::Observed
         && (member.settings.observes_only
             || forbids_writes(member.object.annotation(names::MANAGEMENT_POLICY))
             || attempt_to_forbid_writes(member).is_some())

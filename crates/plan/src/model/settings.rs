@@ -14,6 +14,8 @@ pub struct Settings {
     pub protects_data: bool,
     /// Whether an object that equals its spec is adopted without an adoption policy.
     pub adopts_identical: bool,
+    /// Whether `--host-ownership` gives each host to one namespace. Routing has its own copy, and may be turned off.
+    pub has_tenants: bool,
     /// How long the object of a deleted resource waits for a successor.
     pub rename_grace: Duration,
     /// The time between two checks of an account's token.

@@ -24,6 +24,7 @@ use crate::model::create_intent::CreateIntent;
 use crate::model::hold::Hold;
 use crate::model::phase::Phase;
 pub use crate::model::progress::{Memory, Progress};
+use crate::model::published::Published;
 use crate::model::read::ReadResponse;
 use crate::model::settings::Settings;
 use crate::model::unit::{MemberId, UnitKey};
@@ -223,6 +224,10 @@ pub struct Member {
     pub awaited: Arc<[Member]>,
     /// The ConfigMaps and Secrets whose data the spec uses, by type and name.
     pub inputs: BTreeMap<(Source, String), Lookup<Arc<Data>>>,
+    /// The address that the spec's `contentFrom` stands for.
+    pub followed: Lookup<String>,
+    /// For a DNSPublisher: the result of publishing its records.
+    pub published: Option<Box<Published>>,
     /// The CloudflareAccount at the end of the chain of parents. For a CloudflareAccount, the resource itself.
     pub account: Lookup<Arc<Resource>>,
     /// The labels of the resource's namespace.
@@ -307,6 +312,8 @@ impl Member {
             lists: Vec::new(),
             awaited: Arc::default(),
             inputs: BTreeMap::new(),
+            followed: Lookup::Unread,
+            published: None,
             account: Lookup::Unread,
             namespace: Lookup::Unread,
             parent_namespace: Lookup::Unread,

@@ -13,7 +13,7 @@ use crate::limits;
 use crate::model::context::{account_id, is_barred};
 use crate::model::{
     CreateIntent, DeleteTask, Deletion, Event, Hold, Member, MemberId, Patch, Snapshot, Step, Successor,
-    Target, Write, access, applied_list, is_guarded, policy,
+    Target, Write, access, applied_list, followed, is_guarded, policy,
 };
 use crate::ownership::claim::ensure_no_conflict;
 use crate::ownership::fingerprint::digest;
@@ -154,7 +154,9 @@ fn described(member: &Member) -> Option<String> {
         let key = kind.identity.key.iter().map(|field| (*field, object.spec[field].clone())).collect();
         (kind.hooks.conversion.body)(&key, &parents).ok().filter(|_| kind.identity.key.len() == 1)
     };
-    let body = (kind.hooks.conversion.body)(&object.spec, &parents).ok().or_else(of_key)?;
+    let body = (kind.hooks.conversion.body)(&followed::with_placeholder(&object.spec), &parents)
+        .ok()
+        .or_else(of_key)?;
     let canonical = (kind.hooks.conversion.canonical)(&body, &parents);
     // The key of a CNAME lacks its content, which must be equal too.
     let fields = kind.identity.key.iter().filter_map(|name| canonical.pointer(kind.field(name)?.wire));
@@ -162,8 +164,14 @@ fn described(member: &Member) -> Option<String> {
     // A rule has no key, and switches that a successor does not list would stay on.
     let content = (!kind.hands_over() || kind.traits().is_partly_managed).then_some(&canonical);
     Some(
-        json!([place, (kind.hooks.conversion.key)(&canonical), fields.collect::<Vec<_>>(), content])
-            .to_string(),
+        json!([
+            place,
+            (kind.hooks.conversion.key)(&canonical),
+            fields.collect::<Vec<_>>(),
+            content,
+            object.spec[followed::CONTENT_FROM]
+        ])
+        .to_string(),
     )
 }
 

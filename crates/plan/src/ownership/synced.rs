@@ -6,11 +6,11 @@ use kinds::Reason;
 use serde_json::{Value, json};
 
 pub(crate) use crate::model::snapshot::SYNCED_HASH;
-use crate::model::{Hold, Member, is_set, secret_input};
+use crate::model::{Hold, Member, followed, is_set, secret_input};
 use crate::ownership::fingerprint::digest;
 
 /// Hashes everything that the desired state depends on: the spec, through its generation, the Cloudflare IDs of the
-/// referenced resources, secret inputs, and the content of an upload.
+/// referenced resources, secret inputs, a followed address, and the content of an upload.
 /// While the hash equals the one in the status, any difference in Cloudflare is drift.
 ///
 /// The generation and the number of values in the spec follow it. A status field of their own would be lost in the very
@@ -68,6 +68,8 @@ fn hash_at(member: &Member, generation: i64) -> String {
     ids.extend(receipt);
     let secrets = secret_input::values(member).unwrap_or_default();
     ids.extend(secrets.iter().map(|secret| secret.hash.as_str()));
+    let followed = followed::content(member).unwrap_or_default();
+    ids.extend(followed.as_deref());
     digest(&json!([generation, ids]))
 }
 

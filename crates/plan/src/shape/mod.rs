@@ -6,6 +6,7 @@
 mod driver;
 pub mod inventory;
 mod object;
+mod publisher;
 mod reading;
 mod ruleset;
 mod settings;
@@ -15,7 +16,7 @@ mod switches;
 mod upload;
 
 use kinds::Kind;
-use kinds::table::Shape;
+use kinds::table::{Lifecycle, Shape};
 use serde_json::Value;
 
 use self::driver::Driver;
@@ -25,6 +26,7 @@ pub use self::object::losses::{Losses, Lost, losses};
 pub use self::object::read::is_about_to_create;
 pub(crate) use self::object::renewal;
 pub use self::object::sub_resource::means_empty;
+pub(crate) use self::publisher::record as record_publication;
 pub use self::ruleset::{POSITION, lacks_first_items, validation_request};
 pub(crate) use self::singleton::ensure_may_manage;
 pub(crate) use self::status::{record_last_seen, record_object, stored_forms};
@@ -34,6 +36,7 @@ use crate::model::{Member, Part, Snapshot};
 #[must_use]
 pub const fn of(kind: &Kind) -> &'static Driver {
     match kind.shape {
+        _ if matches!(kind.lifecycle, Lifecycle::Publishing) => &publisher::DRIVER,
         Shape::Object | Shape::Singleton(_) => &object::DRIVER,
         Shape::Settings(_) => &settings::DRIVER,
         Shape::Ruleset(_) => &ruleset::DRIVER,

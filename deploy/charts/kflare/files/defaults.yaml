@@ -42,6 +42,8 @@ protectData: false
 adoptIdentical: false
 reconcileTimeout: 5m
 renameGracePeriod: 30s
+publicIPv4URL: ""
+publicIPv6URL: ""
 tokenCheckInterval: 1h
 tokenExpiryWarning: 336h
 cloudflareRateLimit: 900

@@ -35,6 +35,8 @@ that a flag in extraArgs overrides a value instead of repeating a flag.
     "DRIFT_CHECK_INTERVAL" (toString $v.driftCheckInterval)
     "RECONCILE_TIMEOUT" (toString $v.reconcileTimeout)
     "RENAME_GRACE_PERIOD" (toString $v.renameGracePeriod)
+    "PUBLIC_IPV4_URL" $v.publicIPv4URL
+    "PUBLIC_IPV6_URL" $v.publicIPv6URL
     "TOKEN_CHECK_INTERVAL" (toString $v.tokenCheckInterval)
     "TOKEN_EXPIRY_WARNING" (toString $v.tokenExpiryWarning)
     "CLOUDFLARE_RATE_LIMIT" (int $v.cloudflareRateLimit | toString)

@@ -34,7 +34,7 @@ of resolved.roleNamespaces, and `secrets` for each of resolved.secretNamespaces.
 {{- $rules := index . 1 -}}
 {{- $rule := last . -}}
 {{- /* Events about a CloudflareAccount or a GatewayClass go to the namespace `default`. */ -}}
-{{- $clusterWide := list "cloudflareaccounts" "customresourcedefinitions" "events" "gatewayclasses" "ingressclasses" "namespaces" -}}
+{{- $clusterWide := list "cloudflareaccounts" "customresourcedefinitions" "dnspublishers" "events" "gatewayclasses" "ingressclasses" "namespaces" -}}
 {{- $parts := dict -}}
 {{- range $resource := $rule.resources -}}
   {{- $place := ternary "cluster" "watched" (or (empty $resolved.roleNamespaces) (has (splitList "/" $resource | first) $clusterWide)) -}}
@@ -90,7 +90,9 @@ own:
 {{- define "kflare.rulesWithoutIngresses" -}}
 {{- $kept := list -}}
 {{- range . -}}
-  {{- $resources := without .resources "ingresses" "ingresses/status" "ingressclasses" "services" "deployments" "poddisruptionbudgets" -}}
+  {{- $resources := without .resources "ingresses/status" "ingressclasses" "deployments" "poddisruptionbudgets" -}}
+  {{- /* A DNSPublisher or a DNSRecord may still read Ingresses and Services. */ -}}
+  {{- if has "ingresses" $resources }}{{ $_ := set . "verbs" (without .verbs "patch") }}{{ end -}}
   {{- /* The Lease is patched only to record the default tunnel. */ -}}
   {{- if has "leases" $resources }}{{ $_ := set . "verbs" (without .verbs "patch") }}{{ end -}}
   {{- if and $resources (not (has "cloudflare-tunnel-ingress-controller.strrl.dev" (.resourceNames | default list))) -}}

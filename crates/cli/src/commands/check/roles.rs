@@ -11,6 +11,7 @@ use kinds::{Kind, names};
 use kube::Api;
 use kube::api::PostParams;
 use plan::model::message::listed;
+use plan::publisher::sources;
 
 use super::report::{Report, Verdict};
 use super::{Check, Resources};
@@ -143,6 +144,17 @@ fn needed(operator: &Installation, installed: &[&Kind], resources: &Resources) -
             &optional::crd_name(kinds::KINDS[0]),
             "get",
             cluster,
+        );
+    }
+    let used =
+        BTreeSet::from_iter(resources.values().flat_map(|(kind, it)| sources::uses(kind, it)).map(|it| it.0));
+    for of in used.into_iter().filter_map(sources::kind) {
+        add(
+            of.api_version.rsplit_once('/').map_or("", |it| it.0),
+            &of.plural.to_lowercase(),
+            "",
+            "list watch",
+            watched,
         );
     }
     let tunnels = resources.keys().filter(|(kind, _)| *kind == names::routing::PARAMETERS_KIND);

@@ -24,8 +24,9 @@ use crate::cloudflare::TOKEN;
 use crate::cloudflare::calls::Calls;
 use crate::export::arguments::ExportArguments;
 use crate::export::object::Inventory;
-use crate::export::{convert, read, zone_file};
+use crate::export::{convert, external_dns, read, zone_file};
 use crate::flags::cloudflare_url;
+use crate::flags::manifests::ManifestArguments;
 use crate::manifest::{self, source};
 use crate::output::{Progress, ProgressHandle, escaped};
 
@@ -33,6 +34,9 @@ use crate::output::{Progress, ProgressHandle, escaped};
 /// Fails, without writing anything, if the input cannot be read, nothing can be exported or a file already exists.
 pub fn execute(arguments: &ExportArguments) -> anyhow::Result<()> {
     log::begin(log::Level::Error, log::Format::Text);
+    if let Some(path) = &arguments.from_external_dns {
+        return publishers(path, arguments.account_ref.as_deref().unwrap_or("main"));
+    }
     if let Some(directory) = arguments.output.as_ref().filter(|_| !arguments.force) {
         files::ensure_new(directory, [files::KUSTOMIZATION])?;
     }
@@ -62,6 +66,23 @@ pub fn execute(arguments: &ExportArguments) -> anyhow::Result<()> {
         }
     }
     eprint!("{summary}");
+    Ok(())
+}
+
+fn publishers(path: &std::path::Path, account: &str) -> anyhow::Result<()> {
+    let manifests = manifest::read(&[path.to_owned()], &ManifestArguments::default())?;
+    let objects = Vec::from_iter(manifests.into_iter().map(|it| it.object));
+    let text = external_dns::publishers(&objects, account)?;
+    io::stdout().lock().write_all(text.as_bytes()).context("cannot write to standard output")?;
+    if objects.iter().any(|it| it.to_string().contains("\"envFrom\"")) {
+        eprintln!(
+            "The variables in envFrom were not read. If one starts with EXTERNAL_DNS_, add its setting to the spec."
+        );
+    }
+    eprintln!(
+        "The DNSPublisher only observes. Apply it and wait until it is Ready, then stop external-dns, and remove the annotation {}.",
+        kinds::names::MANAGEMENT_POLICY
+    );
     Ok(())
 }
 

@@ -117,7 +117,12 @@ fn left_out(inventory: &Inventory, arguments: &ExportArguments) -> String {
         unselected.entry(object.kind().name).or_default().push(inventory.title(object));
     }
     let unselected = unselected.iter().map(|(kind, titles)| format!("{kind} {}", titles.join(", ")));
-    let kinds = Vec::from_iter(kinds::KINDS.iter().filter(|it| !arguments.includes(it)).map(|it| it.name));
+    let kinds = Vec::from_iter(
+        kinds::KINDS
+            .iter()
+            .filter(|it| !arguments.includes(it) && it.lifecycle != kinds::table::Lifecycle::Publishing)
+            .map(|it| it.name),
+    );
     let kinds =
         (!arguments.kinds.is_empty()).then(|| [kinds, vec!["rules in other phases"]].concat().join(", "));
     let found = inventory.uncovered.iter().map(|(what, places)| format!("In {}: {what}", places.join(", ")));

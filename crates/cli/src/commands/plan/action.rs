@@ -1,6 +1,7 @@
 //! Turns the writes of a dry run into the actions that a plan shows for each resource.
 
 use kinds::names;
+use plan::audit::ChangeRecord;
 use plan::model::{Act, FieldDiff, Part, Request, Write};
 use serde_json::Value;
 
@@ -17,6 +18,8 @@ pub(super) enum Action {
     Change(Vec<FieldDiff>),
     /// Delete the Cloudflare object with this ID.
     Delete(String),
+    /// Create, update or delete one of a DNSPublisher's records. A create comes with its request body.
+    Record(Box<ChangeRecord>, Value),
     /// Adopt the Cloudflare object with this ID, which kflare did not create.
     Adopt(String),
     /// Record the ID of a Cloudflare object that the resource already owns.
@@ -61,6 +64,16 @@ fn header_fields<'a>(act: &'a Act, part: &Part) -> impl Iterator<Item = FieldDif
         let (_, value) = sent.iter().find(|(name, _)| name == header)?;
         Some(FieldDiff { field, from: Value::Null, to: value.as_str().into() })
     })
+}
+
+/// Returns the action for a DNSPublisher's write. Placeholder IDs are dropped, so that two plans can be compared.
+pub(super) fn record(change: &ChangeRecord, part: &Part) -> Action {
+    match &part.write {
+        Write::Create(body) => {
+            Action::Record(Box::new(ChangeRecord { id: String::new(), ..change.clone() }), body.clone())
+        }
+        _ => Action::Record(Box::new(change.clone()), Value::Null),
+    }
 }
 
 /// Adds the action for one resource's part of a planned write.

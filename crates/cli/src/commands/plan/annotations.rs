@@ -48,7 +48,9 @@ pub(super) fn notes(manifest: &Manifest) -> Vec<String> {
     let attempts: Vec<Attempt> = protective::attempts(&operator::cache::object::meta(metadata)).collect();
     let others = text.filter(|(name, _)| !attempts.iter().any(|attempt| attempt.key == *name));
     let said = others.filter_map(|(name, value)| {
-        let said = match UnknownAnnotation::check(name, names::ANNOTATIONS.iter().copied()) {
+        let own = (manifest.object["kind"] == names::routing::PUBLISHER_KIND)
+            .then_some(names::gateway::ADOPT_HOSTS);
+        let said = match UnknownAnnotation::check(name, names::ANNOTATIONS.iter().copied().chain(own)) {
             Some(unknown) => unknown.to_string(),
             None => format!("annotation {name} {}", invalid_value(name, value)?),
         };

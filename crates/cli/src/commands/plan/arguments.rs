@@ -9,7 +9,7 @@ use url::Url;
 
 use crate::flags::{
     DeletionPolicy, IngressArguments, ManifestArguments, Overrides, OwnershipArguments, ScopeArguments,
-    selector, trimmed,
+    trimmed,
 };
 
 /// Arguments of `kflare plan`.
@@ -38,7 +38,7 @@ pub struct PlanArguments {
     pub prune: bool,
 
     /// Label selector for --prune, such as app.kubernetes.io/part-of=cloudflare
-    #[arg(long, short = 'l', env = "KFLARE_SELECTOR", value_name = "SELECTOR", value_parser = selector::parse)]
+    #[arg(long, short = 'l', env = "KFLARE_SELECTOR", value_name = "SELECTOR", value_parser = plan::model::selector::parse)]
     pub selector: Option<Value>,
 
     /// Plan the deletion of the resources in the manifests

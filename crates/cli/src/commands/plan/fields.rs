@@ -1,7 +1,9 @@
 //! Formats the fields of a created or changed Cloudflare object for the text output of a plan.
 
 use kinds::Kind;
+use kinds::hooks::external_dns::HERITAGE;
 use plan::FieldDiff;
+use plan::audit::{Action, ChangeRecord};
 use plan::predict::{KNOWN_AFTER_APPLY, shown_value};
 use serde_json::Value;
 
@@ -38,6 +40,28 @@ pub(super) fn created(kind: Option<&Kind>, body: &Value, more: &[FieldDiff]) -> 
         }
     }
     lines.into_iter().map(|line| format!("  {line}")).collect()
+}
+
+/// Formats the write of a DNSPublisher, for example `+ A www.example.com: 192.0.2.1, proxied`.
+pub(super) fn record(change: &ChangeRecord, body: &Value) -> String {
+    let (sign, details) = match change.action {
+        _ if change.fields.text.contains(HERITAGE) && change.action != Action::Update => {
+            (if body.is_null() { '-' } else { '+' }, " (ownership)".to_owned())
+        }
+        Action::Create => {
+            let proxied = if body["proxied"] == true { ", proxied" } else { "" };
+            (
+                '+',
+                format!(
+                    ": {}{proxied}",
+                    body["content"].as_str().map_or_else(|| body["data"].to_string(), str::to_owned)
+                ),
+            )
+        }
+        Action::Update => ('~', format!(": {}", change.fields.text)),
+        Action::Delete => ('-', String::new()),
+    };
+    format!("{sign} {} {}{details}", change.object_type, change.object)
 }
 
 /// Formats a changed field, for example `ttl: 120 -> 300`. A set gets one line per entry that differs.

@@ -1,10 +1,11 @@
 //! Groups the result of a dry run by resource: the actions planned for each resource, and the reason if it is blocked.
 //! The `text` and `json` modules render the result.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, VecDeque};
 
 use kinds::Key;
 use operator::preview::{PhaseOrder, Preview};
+use plan::audit;
 use plan::model::{Act, MemberId, OBSERVE, Request, listed};
 
 use super::action::{self, Action};
@@ -155,10 +156,18 @@ impl Findings {
     /// Builds the plan from the result of a dry run.
     pub(super) fn of(preview: Preview, overlay: &Overlay) -> Self {
         let mut actions: BTreeMap<&MemberId, Vec<Action>> = BTreeMap::new();
+        let mut records: BTreeMap<&MemberId, VecDeque<_>> = BTreeMap::new();
+        preview
+            .published
+            .iter()
+            .for_each(|(member, change)| records.entry(member).or_default().push_back(change));
         for act in &preview.acts {
             for part in &act.parts {
                 let known = actions.entry(&part.member).or_default();
-                action::add(known, act, part, overlay);
+                match records.get_mut(&part.member).and_then(VecDeque::pop_front) {
+                    Some(change) => known.push(action::record(change, part)),
+                    None => action::add(known, act, part, overlay),
+                }
             }
         }
         phases::renumber(&mut actions, &preview.phases, &preview.acts);
@@ -174,9 +183,15 @@ impl Findings {
         let remarks = preview.objects.iter().filter(|(member, _)| overlay.named.contains_key(member));
         let remarks: Vec<String> =
             remarks.filter_map(|(member, after)| remark(member, after.as_ref()?, titles)).collect();
+        let problems = Vec::from_iter(
+            preview
+                .objects
+                .iter()
+                .flat_map(|(member, after)| notes::problems(member, after.as_ref(), overlay)),
+        );
         let Preview { mut acts, reads, phases, unvalidated, .. } = preview;
         let (mut notes, has_cluster) = (overlay.notes.clone(), overlay.has_cluster);
-        notes.extend(remarks.into_iter().chain(phases::unvalidated_note(&unvalidated)));
+        notes.extend(remarks.into_iter().chain(problems).chain(phases::unvalidated_note(&unvalidated)));
         if !has_cluster {
             // Writes to Kubernetes depend on the cluster's state, which is unknown.
             acts.retain(|act| matches!(act.request, Request::Cloudflare { .. }));
@@ -190,10 +205,17 @@ impl Findings {
         let count =
             |wanted: fn(&Action) -> bool| self.objects.iter().filter(|object| object.has(wanted)).count();
         let calls = self.acts.iter().filter(|act| matches!(act.request, Request::Cloudflare { .. })).count();
+        let records = |wanted| {
+            let all = self.objects.iter().flat_map(|object| &object.actions);
+            all.filter(|deed| matches!(deed, Action::Record(change, _) if change.action == wanted)).count()
+        };
         let mut counts = Counts {
-            create: count(|deed| matches!(deed, Action::Create(..))),
-            change: self.objects.iter().filter(|object| object.is_changed()).count(),
-            delete: self.has_cluster.then(|| count(|deed| matches!(deed, Action::Delete(_)))),
+            create: count(|deed| matches!(deed, Action::Create(..))) + records(audit::Action::Create),
+            change: self.objects.iter().filter(|object| object.is_changed()).count()
+                + records(audit::Action::Update),
+            delete: self
+                .has_cluster
+                .then(|| count(|deed| matches!(deed, Action::Delete(_))) + records(audit::Action::Delete)),
             adopt: count(|deed| matches!(deed, Action::Adopt(_) | Action::Claim(_))),
             observe: count(|deed| matches!(deed, Action::Observe(_))),
             release: self.has_cluster.then(|| count(|deed| matches!(deed, Action::Release))),

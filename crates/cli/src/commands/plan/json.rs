@@ -112,6 +112,13 @@ fn action(deed: &Action, object: &Finding) -> Value {
             object.losses.add_to(&mut action);
             action
         }
+        Action::Record(change, body) => {
+            let action = json!({
+                "action": format!("{}-record", change.action.name()), "type": change.object_type, "name": change.object,
+                "for": name(&change.resource), "changes": change.fields.text,
+            });
+            with(action, "object", Some(body.clone()).filter(Value::is_object))
+        }
         Action::Adopt(id) => with_id("adopt", id),
         Action::Claim(id) => with_id("claim", id),
         Action::Assume(id) => with_id("assume", id),

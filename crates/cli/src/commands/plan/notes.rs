@@ -1,5 +1,7 @@
 //! Builds the notes that a plan prints about repeated, oversized and risky manifests, and about unread kinds.
 
+use super::overlay::Overlay;
+use kinds::json::{as_items, as_text};
 use kinds::{Kind, Resource, names};
 use plan::MemberId;
 
@@ -80,4 +82,22 @@ pub(super) fn forbidden(unlisted: &[Unlisted]) -> Option<String> {
             names.join(", ")
         )
     })
+}
+
+/// The warnings of a DNSPublisher: all if it is among the manifests, and otherwise those that they cause.
+pub(super) fn problems(member: &MemberId, after: Option<&Resource>, overlay: &Overlay) -> Vec<String> {
+    let of = |it: Option<&Resource>| it.map_or(&[][..], |it| as_items(&it.status["problems"])).to_vec();
+    let known = of(overlay.before.get(member).filter(|_| !overlay.named.contains_key(member)));
+    let new = of(after).into_iter().filter(|it| !known.contains(it));
+    new.map(|it| {
+        format!(
+            "{}: {}",
+            it["object"]
+                .as_str()
+                .filter(|it| !it.is_empty())
+                .map_or_else(|| member.to_string(), str::to_owned),
+            as_text(&it["message"])
+        )
+    })
+    .collect()
 }

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use kinds::names::gateway::CONTROLLER_PREFIX;
-use kinds::names::routing::{APPLICATION_KIND, CONFIGURATION_KIND, PARAMETERS_KIND};
+use kinds::names::routing::{APPLICATION_KIND, CONFIGURATION_KIND, PARAMETERS_KIND, PUBLISHER_KIND};
 use operator::Config;
 use operator::cache::scope::EVERYWHERE;
 use operator::preview::Extent;
@@ -40,7 +40,8 @@ fn need(
     let named: BTreeSet<&str> = named.collect();
     let is_about_tunnels = |kind: &str| [PARAMETERS_KIND, CONFIGURATION_KIND].contains(&kind);
     let there = inventory.into_iter().flat_map(|inventory| inventory.objects.keys());
-    let has_tunnels = there.map(|member| member.kind).chain(named.iter().copied()).any(is_about_tunnels);
+    let present = BTreeSet::from_iter(there.map(|member| member.kind).chain(named.iter().copied()));
+    let has_tunnels = present.iter().copied().any(is_about_tunnels);
     let access = ingress.flags.as_ref().map(|flags| &flags.access);
     let is_served = access.is_some_and(|access| !matches!(access, DefaultTunnelAccess::Unsaid));
     let mut kinds = question.manifests.iter().filter_map(kind_of);
@@ -56,7 +57,11 @@ fn need(
     let is_used = has_tunnels
         || matches!(access, Some(DefaultTunnelAccess::Account(_)))
         || is_served && named.iter().any(is_beneath);
-    (is_used && named.iter().any(speaks) || question.prune.is_some() || question.all)
+    // A DNSPublisher leaves the hosts of tunnels alone.
+    (is_used && named.iter().any(speaks)
+        || present.contains(PUBLISHER_KIND)
+        || question.prune.is_some()
+        || question.all)
         .then_some(Extent::OwnershipOnly)
 }
 

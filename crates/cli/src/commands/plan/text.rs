@@ -107,7 +107,7 @@ fn sign(object: &Finding) -> (char, Tone) {
         _ if object.has(|deed| matches!(deed, Action::Delete(_))) => ('-', Tone::Bad),
         _ if object.has(|deed| matches!(deed, Action::Create(..))) => ('+', Tone::Good),
         _ if object.has(|deed| matches!(deed, Action::Adopt(_) | Action::Claim(_))) => ('=', Tone::Good),
-        _ if object.has(|deed| matches!(deed, Action::Change(_))) => ('~', Tone::Unsure),
+        _ if object.has(|deed| matches!(deed, Action::Change(_) | Action::Record(..))) => ('~', Tone::Unsure),
         _ => (' ', Tone::Faint),
     }
 }
@@ -173,6 +173,7 @@ fn lines(deed: &Action, object: &Finding, style: Style) -> Vec<String> {
             .chain(object.deletion_warning())
             .chain(object.losses.lines(style.verbose))
             .collect(),
+        Action::Record(change, body) => vec![harmless(&fields::record(change, body)).into_owned()],
         Action::Adopt(id) if traits.has_settings => {
             vec![format!("will manage the named settings of {}", title(id))]
         }

@@ -3,7 +3,9 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use anyhow::Context;
 use operator::cloudflare::budgets::Budgets;
+use operator::cloudflare::transport;
 use operator::{Config, LeaderConfig};
 use plan::model::settings::Settings;
 
@@ -31,11 +33,23 @@ pub(super) fn config(arguments: &RunArguments, namespace: &str) -> anyhow::Resul
     }
     config.settings = Arc::new(Settings {
         events_expire: true,
+        has_tenants: arguments.ingress.host_ownership == "namespace",
         rename_grace: arguments.rename_grace_period,
         token_check_interval: arguments.token_check_interval,
         token_expiry_warning: arguments.token_expiry_warning,
         ..arguments.ownership.settings()
     });
+    for (record_type, flag, url) in [
+        ("A", "--public-ipv4-url", &arguments.public_ipv4_url),
+        ("AAAA", "--public-ipv6-url", &arguments.public_ipv6_url),
+    ] {
+        let Some(url) = url.as_ref().filter(|it| !it.is_empty()) else { continue };
+        let invalid = || {
+            format!("invalid {flag}: use a URL without a user name, such as https://1.1.1.1/cdn-cgi/trace")
+        };
+        let url = url.parse().ok().filter(|_| !url.contains('@')).with_context(invalid)?;
+        config.public_address.insert(record_type, transport::fixed(&url).with_context(invalid)?);
+    }
     arguments.scope.apply(&mut config, namespace);
     let registry = &arguments.scope.registry;
     if registry.owner_id.is_none() && registry.registry_zone.is_some() {

@@ -50,7 +50,10 @@ pub(super) fn selected(asked: &[&Kind]) -> Vec<&'static Kind> {
     let chains =
         asked.iter().flat_map(|it| std::iter::successors(Some(it.name), |it| needs(kinds::kind(it)?)));
     let names = Vec::from_iter(chains);
-    let all = kinds::KINDS.iter().copied().filter(|it| ![ACCOUNT, ZONE].contains(&it.name));
+    let all = kinds::KINDS
+        .iter()
+        .copied()
+        .filter(|it| ![ACCOUNT, ZONE, kinds::names::routing::PUBLISHER_KIND].contains(&it.name));
     all.filter(|it| names.is_empty() || names.contains(&it.name)).collect()
 }
 

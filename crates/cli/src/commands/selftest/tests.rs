@@ -168,7 +168,8 @@ fn every_kind_passes_and_foreign_objects_stay_as_they_are() {
             No test object is left.
         "#]]
         .assert_eq(&outcome.text(false));
-        assert!(outcome.has_passed() && outcome.kinds.len() == kinds::KINDS.len());
+        // A DNSPublisher makes the same requests as a DNSRecord.
+        assert!(outcome.has_passed() && outcome.kinds.len() == kinds::KINDS.len() - 1);
     });
 }
 

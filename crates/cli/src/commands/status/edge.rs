@@ -1,5 +1,7 @@
 //! The links within Cloudflare: a host's zone, its DNS record and its Worker routes.
 
+use std::collections::BTreeSet;
+
 use kinds::hooks::domain_name::canonical;
 use kinds::json::{as_items, as_text};
 use kinds::names::routing::{PARAMETERS_KIND, RECORD_KIND, TUNNEL_DOMAIN};
@@ -61,7 +63,10 @@ fn find(reports: &[(&str, &str)], reasons: &[Reason], state: State) -> Option<He
 pub(super) fn resolve(hosts: &Hosts<'_>, host: &str) -> Resolution {
     let (snapshot, none) = (hosts.snapshot, Entry::default());
     let with_record = hosts.covering(host).find(|(_, it)| {
-        !it.records.is_empty() || !it.domains.is_empty() || it.owners.iter().any(|it| it.manages_dns)
+        !it.records.is_empty()
+            || !it.publications.is_empty()
+            || !it.domains.is_empty()
+            || it.owners.iter().any(|it| it.manages_dns)
     });
     let found = with_record.or_else(|| hosts.covering(host).next());
     let (name, entry) = found.map_or((host, &none), |(name, it)| (name.as_str(), it));
@@ -149,6 +154,7 @@ fn dns(hosts: &Hosts<'_>, host: &str, entry: &Entry<'_>, reported: &Reported<'_>
         to.is_proxied = (!hosts.held.contains_key(&owner.id)).then_some(true);
         to.tunnel = Some(owner.tunnel.clone());
     }
+    published(hosts, entry, &mut to);
     for (kind, domain) in &entry.domains {
         let mut link = custom_domain(snapshot, kind, domain);
         // Cloudflare creates the record for a domain that names its zone.
@@ -182,12 +188,30 @@ fn dns(hosts: &Hosts<'_>, host: &str, entry: &Entry<'_>, reported: &Reported<'_>
     to
 }
 
+/// Adds the records of DNSPublishers. Beside a record that takes precedence, they only show their problems.
+fn published(hosts: &Hosts<'_>, entry: &Entry<'_>, to: &mut Resolution) {
+    let all = entry.publications.iter();
+    if !to.links.is_empty() {
+        let problems = all.map(|it| it.link.clone()).filter(|it| it.health.state == State::Broken);
+        return to
+            .links
+            .extend(problems.map(|it| Link { health: State::Warning.because(&it.health.message), ..it }));
+    }
+    to.links.extend(all.clone().map(|it| it.link.clone()));
+    let sets = all.filter(|it| it.link.health.state < State::Broken).flat_map(|it| &it.sets);
+    let targets = BTreeSet::from_iter(sets.clone().flat_map(|it| &it.targets).map(String::as_str));
+    to.is_proxied = sets.map(|it| it.proxied).reduce(|all, it| all && it);
+    to.tunnel = targets.iter().find_map(|it| hosts.tunnels.get(*it)).cloned();
+    let name = if targets.is_empty() { "unknown".to_owned() } else { Vec::from_iter(targets).join(", ") };
+    to.origin = (!to.links.is_empty()).then(|| Step::Origin.link(name, State::Unchecked.because("")));
+}
+
 fn records(hosts: &Hosts<'_>, entry: &Entry<'_>) -> Resolution {
     let (snapshot, mut to) = (hosts.snapshot, Resolution { is_proxied: Some(true), ..Resolution::default() });
     let mut contents = Vec::new();
     for record in &entry.records {
-        let (key, content) =
-            (targets(RECORD_KIND, record, PARAMETERS_KIND).pop(), as_text(&record.spec["content"]));
+        let key = targets(RECORD_KIND, record, PARAMETERS_KIND).pop();
+        let content = record.spec_str("/content").or(record.status_str("/content")).unwrap_or_default();
         let is_proxied = record.spec["proxied"].as_bool().unwrap_or(key.is_some());
         let address = key.as_ref().and_then(|it| tunnel_address(snapshot.get(PARAMETERS_KIND, it)?));
         let tunnel = hosts
@@ -278,7 +302,7 @@ pub(super) fn worker(
 impl Resolution {
     /// The warning for an application or Worker route that requests do not pass.
     pub(super) fn without_proxy(&self) -> Option<Health> {
-        let why = "it has no effect, because the DNSRecord is not proxied; set its spec.proxied to true";
+        let why = "it has no effect, because the record is not proxied; set spec.proxied or the annotation cloudflare-proxied to true";
         (self.is_proxied == Some(false)).then(|| State::Warning.because(why))
     }
 }

@@ -19,6 +19,7 @@ use plan::{MemberId, OwnerKey};
 use serde_json::{Value, json};
 
 use super::health::NOT_RECONCILED;
+use super::published::{self, Publication};
 use super::report::{Health, Link, State, Step};
 use super::{access, unserved};
 use crate::cluster::snapshot::{Snapshot, targets};
@@ -34,6 +35,7 @@ pub(super) struct Entry<'s> {
     /// Whether kflare is meant to serve the host. Otherwise it is traced only on request.
     pub(super) is_listed: bool,
     pub(super) records: Vec<&'s Resource>,
+    pub(super) publications: Vec<Publication>,
     pub(super) domains: Vec<(&'static Kind, &'s Resource)>,
     /// Each with one of its addresses.
     pub(super) applications: Vec<(String, &'s Resource)>,
@@ -103,6 +105,7 @@ impl<'s> Hosts<'s> {
         }
         hosts.add_configurations();
         hosts.add_owners(snapshot.view());
+        published::add(&mut hosts);
         unserved::add(&mut hosts);
         hosts
     }
@@ -123,7 +126,7 @@ impl<'s> Hosts<'s> {
         self.covering(host).map(|(_, it)| it).chain(self.entries.get(ANY))
     }
 
-    fn entry(&mut self, host: &str) -> &mut Entry<'s> {
+    pub(super) fn entry(&mut self, host: &str) -> &mut Entry<'s> {
         let entry =
             self.entries.entry(if host.is_empty() { ANY } else { host }.to_ascii_lowercase()).or_default();
         entry.is_listed = true;

@@ -10,6 +10,7 @@ mod health;
 mod hosts;
 mod html;
 mod origin;
+mod published;
 mod report;
 #[cfg(test)]
 mod tests;

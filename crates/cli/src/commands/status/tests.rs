@@ -273,8 +273,8 @@ fn a_host_is_behind_access_only_if_every_request_needs_a_login() {
                   └─ Zone (example.com): initializing, which the sandbox ignores; for a real zone, set its
                        name servers at the registrar to dan.ns.cloudflare.com, iris.ns.cloudflare.com
             warn  direct.example.com
-                  └─ Access (AccessApplication default/staff6): it has no effect, because the DNSRecord is not
-                       proxied; set its spec.proxied to true
+                  └─ Access (AccessApplication default/staff6): it has no effect, because the record is not
+                       proxied; set spec.proxied or the annotation cloudflare-proxied to true
             FAIL  typo.example.com
                   └─ DNS (DNSRecord default/r7): AccessApplicationNotReady: typo.example.com would be public
                        without its login, so it waits for AccessApplication default/stuff7: see its Ready
@@ -327,4 +327,32 @@ async fn a_paused_zone_protects_nothing(world: &mut World) {
     run(world).await;
     let text = traced(&read(world, world.ways().0).await, "whole.example.com").unwrap();
     assert!(text.contains("(protection unknown)\nFAIL  Zone") && text.contains("is paused"), "{text}");
+}
+
+#[test]
+fn a_published_host_is_traced_to_its_target() {
+    use crate::commands::plan::tests::publishers::{PUBLISHER, service};
+    in_world(Options::default(), async |world| {
+        apply(world, &resource("Zone", "it", "accountRef: {name: main}, name: example.com"));
+        apply(
+            world,
+            &[PUBLISHER, &service("web", "@hostname: 'web.example.com,web.example.org', @target: 192.0.2.1")]
+                .concat(),
+        );
+        run(world).await;
+        let snapshot = read(world, world.ways().0).await;
+        expect![[r#"
+            web.example.com/ (public)
+            warn  Zone       example.com: initializing, which the sandbox ignores; for a real zone, set its name servers at the registrar to dan.ns.cloudflare.com, iris.ns.cloudflare.com
+            ok    DNS        DNSPublisher edge for Service default/web: not proxied
+            -     Origin     192.0.2.1
+            web.example.org/ (public)
+            -     Zone       no Zone resource
+            FAIL  DNS        DNSPublisher edge for Service default/web: ZoneNotFound: host "web.example.org": it is in no zone that the token can access; correct it, or leave it out with spec.domains of the DNSPublisher
+                  ^ first broken link
+            -     Origin     unknown
+        "#]].assert_eq(
+            &["web.example.com", "web.example.org"].map(|it| traced(&snapshot, it).unwrap()).concat(),
+        );
+    });
 }

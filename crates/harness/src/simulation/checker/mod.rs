@@ -17,6 +17,7 @@ mod oracle;
 mod ownership;
 mod paused;
 mod products;
+mod publisher;
 mod ready;
 mod reasons;
 mod rules;
@@ -42,6 +43,7 @@ pub(super) use self::oracle::{
     Draw, INBOX, INPUT_NAME, LIST, MANAGED_TRANSFORM, MODELS, Model, Planned, RULE_MODELS, RuleModel,
     SETTINGS_MODELS, SettingsModel, TRANSFORMS, UNBALANCED, config_map, redirects_manifest, ref_of, secret,
 };
+pub(super) use self::publisher::unpublished;
 use super::history::History;
 use super::object::{self, text};
 use crate::world::{FIRST_CLUSTER, World, violations};

@@ -12,6 +12,7 @@ use serde_json::Value;
 
 use super::super::object::{annotation, is_going, text};
 use super::ingress_model::{declaring, hosts};
+use super::publisher::is_published;
 use crate::simulation::excuses::Excuse;
 use crate::simulation::history::{
     Claim, History, RecordKey, UNHEARD, Versions, after, before, has_finalizer, named_ids,
@@ -47,7 +48,7 @@ pub(super) fn unmanaged_writes(facts: &History) -> Vec<String> {
         .filter(|change| {
             !facts.was_asked(change.at, |seconds| super::ingress::asked_for(facts, change, seconds))
         })
-        .filter(|change| !is_replaced_on_request(facts, change))
+        .filter(|change| !is_replaced_on_request(facts, change) && !is_published(facts, change))
         .filter(|change| !Excuse::ConcurrentCreate.covers(may_be_ours(facts, change)))
         .map(|change| {
             let what = change.before.as_ref().unwrap_or(&Value::Null);
@@ -189,7 +190,7 @@ pub(super) fn surplus(facts: &History) -> Vec<String> {
         let Some(place) = facts.place(change).filter(|_| is_ours) else { continue };
         let here = standing.entry(place.clone()).or_default();
         here.push(change);
-        if here.len() > 1 && is_surplus(facts, &place, here, change.at) {
+        if here.len() > 1 && !is_published(facts, change) && is_surplus(facts, &place, here, change.at) {
             let problem = format!("{} records stood at {} {} at {}", here.len(), place.1, place.2, change.at);
             broken.entry(place).or_insert(problem);
         }

@@ -126,7 +126,11 @@ fn turns(life: &Versions) -> usize {
         notes.any(|note| note.ends_with(phrases[0]) && count(&pair[0], note) == 0)
     };
     let warns = |pair: &&[Version]| {
-        has_new_misspelling(pair) || phrases.iter().any(|it| count(&pair[0], it) < count(&pair[1], it))
+        // A publisher's message is the first of its problems.
+        let is_other_problem = pair[0].object["status"]["problems"] != pair[1].object["status"]["problems"];
+        is_other_problem
+            || has_new_misspelling(pair)
+            || phrases.iter().any(|it| count(&pair[0], it) < count(&pair[1], it))
     };
     turned.count() + life.versions.windows(2).filter(warns).count()
 }

@@ -10,6 +10,7 @@ mod gateway;
 mod ingress;
 mod objects;
 mod products;
+mod publisher;
 mod rules;
 mod settings;
 mod value;
@@ -20,6 +21,7 @@ pub use self::clusters::FIRST_CLUSTERS_SEED;
 pub(super) use self::clusters::SECOND_CLUSTER;
 use self::objects::{Account, Record, Zone};
 pub(super) use self::objects::{SECOND_TOKEN, THIRD_TOKEN, secret_manifest};
+pub use self::publisher::FIRST_PUBLISHER_SEED;
 use crate::random::Random;
 
 /// Things that happen after the first manifests.
@@ -68,6 +70,7 @@ impl GeneratedWorld {
 #[must_use]
 pub fn draw(seed: u64) -> GeneratedWorld {
     match seed {
+        FIRST_PUBLISHER_SEED.. => publisher::draw(seed),
         FIRST_CLUSTERS_SEED.. => clusters::add(one_cluster(seed)),
         FIRST_ACCESS_SEED.. => access::draw(seed),
         _ => one_cluster(seed),

@@ -94,6 +94,18 @@ pub fn https(base_url: &str) -> Result<Transport, TransportBuildError> {
     Ok(over(client, base))
 }
 
+/// Builds a transport that sends every request to one URL, which may have a query.
+pub fn fixed(url: &Uri) -> Result<Transport, TransportBuildError> {
+    let (scheme, authority) =
+        (url.scheme_str().unwrap_or_default(), url.authority().map_or("", |it| it.as_str()));
+    let path = url.path_and_query().cloned().map(Uri::from).unwrap_or_default();
+    let to_path = move |mut request: Request<Bytes>| {
+        request.uri_mut().clone_from(&path);
+        request
+    };
+    Ok(BoxCloneSyncService::new(https(&format!("{scheme}://{authority}"))?.map_request(to_path)))
+}
+
 fn over(client: reqwest::Client, base: String) -> Transport {
     BoxCloneSyncService::new(tower::service_fn(move |request| {
         exchange(client.clone(), base.clone(), request)

@@ -174,3 +174,26 @@ async fn the_standard_proxy_variables_are_honoured() {
     serving.await.unwrap();
     assert!(child.unwrap().status.success());
 }
+
+#[tokio::test(start_paused = true)]
+async fn the_public_address_is_asked_at_the_whole_url() {
+    provider();
+    for (answer, expected) in [("ip=203.0.113.7\n", "203.0.113.7"), ("10.0.0.1", "not a public address")] {
+        let (address, serving) = server(move |connection| {
+            let mut lines = BufReader::new(&*connection).lines().map(Result::unwrap);
+            assert_eq!(lines.next().unwrap(), "GET /trace?format=text HTTP/1.1");
+            lines.find(String::is_empty);
+            write!(connection, "HTTP/1.1 200 OK\r\ncontent-length: {}\r\n\r\n{answer}", answer.len())
+                .unwrap();
+            // Returning would let the clock run before the client has read the answer.
+            let _ = connection.read(&mut [0]);
+        });
+        let mut config = crate::Config::new(std::sync::Arc::new(|| jiff::Timestamp::UNIX_EPOCH));
+        let url = format!("http://{address}/trace?format=text").parse().unwrap();
+        config.public_address.insert("A", fixed(&url).unwrap());
+        let found = crate::watch::sources::look_up("A", &config).await.unwrap_or_else(|why| why);
+        assert!(found.contains(expected), "{found}");
+        drop(config);
+        serving.await.unwrap();
+    }
+}

@@ -111,6 +111,7 @@ pub fn from_caches<'d>(
         let mut member = Member::new(kind, object, due.class);
         member.is_due = !due.is_joined || !kind.traits().is_ordered;
         known.fill(&mut member);
+        cache.sources.fill(&mut member);
         if kind.references.iter().any(|reference| reference.kind == kind.name) {
             member.cycle = cache.chain(kind.name, &id.key, &id.key);
         }

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use plan::MemberId;
+use plan::audit::ChangeRecord;
 
 use super::Overlay;
 use crate::credentials::Tokens;
@@ -18,6 +19,8 @@ pub(crate) struct PredictedState {
     pub(crate) unvalidated: BTreeSet<MemberId>,
     /// The deleted resources whose objects stay for another cluster, each with the Event's note.
     pub(crate) kept: BTreeMap<MemberId, String>,
+    /// The changes that DNSPublishers would make, each with its publisher.
+    pub(crate) published: Vec<(MemberId, ChangeRecord)>,
 }
 
 impl Overlay {

@@ -18,7 +18,7 @@ use kube::{Api, Client, ResourceExt};
 use plan::routing::model::watched::Watched;
 use tokio::time::Instant;
 
-use self::sinks::{ConfigMaps, Connectors, Namespaces, Objects, RoutingSink, Secrets};
+use self::sinks::{ConfigMaps, Connectors, Namespaces, Objects, RoutingSink, Secrets, SourceSink};
 use crate::cache::Source;
 use crate::cache::scope::{EVERYWHERE, kind_apis, metadata_apis, routing_apis};
 use crate::limits::KUBERNETES_PAGE;
@@ -46,6 +46,11 @@ trait Sink<K>: Send {
     fn applied(&mut self, object: K, source: Source);
     fn deleted(&mut self, object: K);
     fn listed(&mut self, held: &BTreeSet<Key>);
+
+    /// Called after a failure, with their number in a row. Returns true if the objects are unknown until the next list.
+    fn failed(&mut self, _: &watcher::Error, _failures: u32) -> bool {
+        false
+    }
 }
 
 /// Watches all objects of one of kflare's kinds until the future is dropped.
@@ -66,6 +71,19 @@ pub async fn watch_routing(client: Client, of: Watched, shared: Arc<Shared>, tim
     let apis = routing_apis(&client, of, &shared.lock().cache.scope.namespaces);
     let sink = RoutingSink { of, shared: Arc::clone(&shared) };
     watch(apis, of.kind, watcher::Config::default(), sink, &shared, &timings, seed).await;
+}
+
+/// Watches a kind that DNSPublishers or DNSRecords use.
+pub(super) async fn watch_source(
+    client: Client,
+    of: Watched,
+    shared: &Arc<Shared>,
+    timings: &Timings,
+    seed: u64,
+) {
+    let apis = routing_apis(&client, of, &shared.lock().cache.scope.namespaces);
+    let sink = SourceSink { of, shared: Arc::clone(shared) };
+    watch(apis, of.kind, watcher::Config::default(), sink, shared, timings, seed).await;
 }
 
 /// Watches the metadata of the Kubernetes objects that run cloudflared.
@@ -215,11 +233,13 @@ async fn watch_one<K, S: Sink<K>>(
                     _ => false,
                 };
                 let missing_crd_after = proved.then_some(timings.missing_crd_after);
+                let is_lost = lock(merged).sink.failed(&error, failures);
+                shared.notify();
                 let was_removed = failures > 1
                     && is_not_found_error(&error)
-                    && Watched::of(name).is_some_and(|of| of.is_optional);
+                    && (is_lost || Watched::of(name).is_some_and(|of| of.is_optional));
                 log_failure(name, failures, &error, missing_crd_after, unserved.proved || was_removed);
-                if is_not_found_error(&error) {
+                if is_lost || is_not_found_error(&error) {
                     // Restart with a fresh list. A resumed watch would neither signal that the kind is served again nor
                     // return the objects that exist by then.
                     events = begin();

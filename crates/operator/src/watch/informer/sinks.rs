@@ -6,12 +6,14 @@ use std::sync::Arc;
 use kinds::{Key, Kind, Resource, names};
 use kube::ResourceExt;
 use kube::core::PartialObjectMeta;
+use kube::runtime::watcher;
+use plan::publisher::sources::unlisted;
 use plan::routing::model::watched::Watched;
 
 use super::{Sink, key_of};
 use crate::cache::Source;
 use crate::cache::object::{self, Object};
-use crate::limits::CONFIG_MAP_PAGE;
+use crate::limits::{CONFIG_MAP_PAGE, SOURCE_FAILURES_MAX};
 use crate::state::Shared;
 use crate::state::connector::ConnectorWatch;
 
@@ -35,6 +37,9 @@ impl Sink<Object> for Objects {
         state.take(self.kind, &resource, source);
         if state.cache.uses_config_maps() {
             self.shared.config_map_used.notify_one();
+        }
+        if !state.cache.sources.is_synced() {
+            self.shared.source_used.notify_waiters();
         }
     }
 
@@ -73,6 +78,38 @@ impl Sink<Object> for RoutingSink {
 
     fn listed(&mut self, held: &BTreeSet<Key>) {
         self.shared.lock().update_routing_index(|known, wakes| known.take_list(self.of, held, wakes));
+    }
+}
+
+pub(super) struct SourceSink {
+    pub(super) of: Watched,
+    pub(super) shared: Arc<Shared>,
+}
+
+impl Sink<Object> for SourceSink {
+    fn applied(&mut self, object: Object, _: Source) {
+        self.shared.lock().update_sources(|it| it.take(self.of.kind, &key_of(&object), Some(object.into())));
+    }
+
+    fn deleted(&mut self, object: Object) {
+        self.shared.lock().update_sources(|it| it.take(self.of.kind, &key_of(&object), None));
+    }
+
+    fn listed(&mut self, held: &BTreeSet<Key>) {
+        self.shared.lock().update_sources(|it| it.listed(self.of.kind, Ok(held)));
+    }
+
+    fn failed(&mut self, error: &watcher::Error, failures: u32) -> bool {
+        let code = match error {
+            watcher::Error::InitialListFailed(kube::Error::Api(status))
+            | watcher::Error::WatchStartFailed(kube::Error::Api(status)) => status.code,
+            _ => 0,
+        };
+        let is_lost = [403, 404].contains(&code) || failures >= SOURCE_FAILURES_MAX;
+        if is_lost {
+            self.shared.lock().update_sources(|it| it.listed(self.of.kind, Err(unlisted(self.of, code))));
+        }
+        is_lost
     }
 }
 

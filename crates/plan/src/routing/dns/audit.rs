@@ -12,12 +12,13 @@ use super::{HostOutcome, HostPlan};
 use crate::audit::fields::bounded;
 use crate::audit::{Action, Cause, ChangeRecord, Fields, confirmation, created_id};
 use crate::model::host_proof::Proof;
-use crate::model::{Outcome, OwnerKey};
+use crate::model::{MemberId, Outcome, OwnerKey};
 use crate::routing::model::record::{LiveRecord, RecordWrite};
 use crate::routing::source::subject;
 
 /// The fields that kflare sets in the records of a host.
-const FIELDS: [&str; 7] = ["name", "type", "content", "ttl", "proxied", "comment", "tags"];
+const FIELDS: [&str; 9] =
+    ["name", "type", "content", "data", "priority", "ttl", "proxied", "comment", "tags"];
 
 /// The hosts of one zone whose records have been in sync, each with its desired state at that time and its oldest route.
 #[derive(Clone, Debug, Default)]
@@ -66,17 +67,32 @@ pub(crate) struct ZoneState<'a> {
 /// Returns the changes made by the request that wrote the records of `hosts`.
 #[must_use]
 pub(crate) fn changes(zone: &ZoneState<'_>, hosts: &[&HostPlan], outcome: &Outcome) -> Vec<ChangeRecord> {
+    describe(zone.live, hosts, outcome, |plan, live| {
+        let (owner, cause) = zone.cause(plan, live);
+        (subject(owner), cause)
+    })
+}
+
+/// The records of a zone by ID.
+type ById<'r> = BTreeMap<&'r str, &'r LiveRecord>;
+
+/// The same for any writer. `cause` returns the resource that is responsible for a host's writes, and their cause.
+pub(crate) fn describe<'p>(
+    live: &[LiveRecord],
+    hosts: &[&'p HostPlan],
+    outcome: &Outcome,
+    cause: impl Fn(&'p HostPlan, &ById<'_>) -> (MemberId, Cause),
+) -> Vec<ChangeRecord> {
     let Some(is_confirmed) = confirmation(outcome) else { return Vec::new() };
-    let live: BTreeMap<&str, &LiveRecord> =
-        zone.live.iter().map(|record| (record.id.as_str(), record)).collect();
+    let live: ById<'_> = live.iter().map(|record| (record.id.as_str(), record)).collect();
     let mut writes = Vec::new();
     for plan in hosts {
-        let (owner, cause) = zone.cause(plan, &live);
-        writes.extend(plan.writes.iter().map(|write| (write, owner, cause)));
+        let (resource, cause) = cause(plan, &live);
+        writes.extend(plan.writes.iter().map(|write| (write, resource.clone(), cause)));
     }
     writes.sort_by_key(|(write, ..)| write.batch_order());
     let old = |id: &str| live.get(id).map(|record| to_json(record)).unwrap_or_default();
-    let record = |(position, (write, owner, cause)): (usize, (&RecordWrite, Option<&OwnerKey>, Cause))| {
+    let record = |(position, (write, resource, cause)): (usize, (&RecordWrite, MemberId, Cause))| {
         let (action, id, kind, name, before, after) = match write {
             RecordWrite::Create(wanted) => {
                 let id = created_id(outcome, position, "/id");
@@ -93,16 +109,7 @@ pub(crate) fn changes(zone: &ZoneState<'_>, hosts: &[&HostPlan], outcome: &Outco
         };
         let fields = Fields::of(FIELDS.map(|field| (field, &before[field], &after[field])));
         let (object_type, object) = (bounded(kind), bounded(name));
-        ChangeRecord {
-            resource: subject(owner),
-            action,
-            object_type,
-            object,
-            id,
-            fields,
-            cause,
-            is_confirmed,
-        }
+        ChangeRecord { resource, action, object_type, object, id, fields, cause, is_confirmed }
     };
     writes.into_iter().enumerate().map(record).collect()
 }
@@ -142,11 +149,7 @@ fn undoes_an_external_edit(write: &RecordWrite, live: &BTreeMap<&str, &LiveRecor
 }
 
 fn adopter(write: &RecordWrite) -> Option<&OwnerKey> {
-    match write {
-        RecordWrite::Update { proof: Proof::Adoption(key), .. }
-        | RecordWrite::Delete { proof: Proof::Adoption(key), .. } => Some(key),
-        _ => None,
-    }
+    if let Proof::Adoption(key) = write.proof()? { Some(key) } else { None }
 }
 
 fn oldest_owner<'d>(desired: &'d DesiredHosts, host: &str) -> Option<&'d OwnerKey> {
@@ -155,7 +158,7 @@ fn oldest_owner<'d>(desired: &'d DesiredHosts, host: &str) -> Option<&'d OwnerKe
 
 fn to_json(record: &LiveRecord) -> Value {
     let LiveRecord { kind, name, content, proxied, ttl, comment, tags, .. } = record;
-    let mut json = json!({ "name": name, "type": kind, "content": content, "ttl": ttl, "proxied": proxied, "comment": comment });
+    let mut json = json!({ "name": name, "type": kind, "content": content, "ttl": ttl, "proxied": proxied, "comment": comment, "priority": record.priority });
     if !tags.is_empty() {
         json["tags"] = json!(tags);
     }

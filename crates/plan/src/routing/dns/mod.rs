@@ -5,6 +5,7 @@
 
 pub(crate) mod audit;
 pub mod desired;
+pub(crate) mod external_dns;
 mod notices;
 pub mod owner_record;
 pub mod zone;
@@ -12,9 +13,9 @@ pub mod zone;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
-use kinds::hooks::external_dns;
+use kinds::hooks::external_dns::{HERITAGE, warnings};
 use kinds::names::routing as names;
-use serde_json::{Map, Value};
+use serde_json::Map;
 
 use self::desired::{DesiredHost, DesiredHosts, TunnelName};
 pub use self::notices::host_notices;
@@ -141,7 +142,7 @@ fn shared_hosts<'r>(
     let of_host = |(at, why)| {
         all.get(at).filter(|[_, kind, _]: &&[&str; 3]| *kind != "TXT").map(|[name, ..]| (*name, why))
     };
-    external_dns::warnings(&all, &scope.zone.name).into_iter().filter_map(of_host).collect()
+    warnings(&all, &scope.zone.name).into_iter().filter_map(of_host).collect()
 }
 
 /// Returns the lowercase IDs of unknown tunnels that the CNAMEs of owned hosts point at. The caller must look them up,
@@ -205,9 +206,7 @@ impl<'a> LiveRecords<'a> {
                     }
                     standing.addresses.entry(&record.name).or_default().push(record);
                 }
-                "TXT" if record.content.contains(external_dns::HERITAGE) => {
-                    standing.of_external_dns.push(&record.name)
-                }
+                "TXT" if record.content.contains(HERITAGE) => standing.of_external_dns.push(&record.name),
                 "TXT" if !record.is_claimed => {
                     let Some((host, txt)) =
                         owner_record::read(&record.name, &record.content, &scope.zone.name)
@@ -329,6 +328,7 @@ impl<'a> HostPlanner<'a> {
             proxied: true,
             comment: self.comment(tunnel, self.host),
             tags: self.tags(),
+            other: Map::new(),
         };
         let cname = self.addresses().iter().find(|record| record.kind == "CNAME");
         let mut writes = Vec::new();
@@ -338,7 +338,7 @@ impl<'a> HostPlanner<'a> {
                 Ok(proof) => {
                     let points_there = cname.tunnel().as_deref() == Some(&tunnel.id.to_ascii_lowercase());
                     let fields = wanted.difference(cname, points_there);
-                    writes.extend(update(cname, fields, &proof));
+                    writes.extend(RecordWrite::update(cname, fields, &proof));
                     proof
                 }
             },
@@ -366,7 +366,8 @@ impl<'a> HostPlanner<'a> {
         match (adopter, addresses.first(), foreign_owner_record) {
             (Some(key), ..) => {
                 let proof = Proof::Adoption(key.clone());
-                let removals = addresses.iter().map(|record| delete(record, proof.clone())).collect();
+                let removals =
+                    addresses.iter().map(|record| RecordWrite::delete(record, proof.clone())).collect();
                 Ok((proof, removals))
             }
             (None, Some(address), _) => {
@@ -386,7 +387,15 @@ impl<'a> HostPlanner<'a> {
         let name = owner_record::name(self.host, &self.scope.zone.name, hashed);
         let content = owner_record::content(&name, self.host, &tunnel.name);
         let comment = self.comment(tunnel, &name);
-        let wanted = DesiredRecord { kind: "TXT", name, content, proxied: false, comment, tags: self.tags() };
+        let wanted = DesiredRecord {
+            kind: "TXT",
+            name,
+            content,
+            proxied: false,
+            comment,
+            tags: self.tags(),
+            other: Map::new(),
+        };
         let fields = |record: &LiveRecord, txt: &OwnerRecord| {
             wanted.difference(record, txt.tunnel == tunnel.name && record.name == wanted.name)
         };
@@ -400,21 +409,21 @@ impl<'a> HostPlanner<'a> {
         let Some((kept, txt)) = best else { return vec![RecordWrite::Create(wanted)] };
         let why = if own(txt) { &Proof::OwnerRecord } else { proof };
         let others = self.own_owner_records().filter(|record| record.id != kept.id);
-        update(kept, fields(kept, txt), why)
+        RecordWrite::update(kept, fields(kept, txt), why)
             .into_iter()
-            .chain(others.map(|record| delete(record, Proof::OwnerRecord)))
+            .chain(others.map(|record| RecordWrite::delete(record, Proof::OwnerRecord)))
             .collect()
     }
 
     fn delete_owner_records(&self) -> Vec<RecordWrite> {
-        self.own_owner_records().map(|record| delete(record, Proof::OwnerRecord)).collect()
+        self.own_owner_records().map(|record| RecordWrite::delete(record, Proof::OwnerRecord)).collect()
     }
 
     fn let_go(&self) -> Vec<RecordWrite> {
         let cname = self.addresses().iter().find(|record| record.kind == "CNAME");
         let proven = cname.and_then(|cname| {
             let proof = Proof::Unneeded(self.ownership(cname)?, self.aim(cname)?);
-            Some(delete(cname, proof))
+            Some(RecordWrite::delete(cname, proof))
         });
         proven.into_iter().chain(self.delete_owner_records()).collect()
     }
@@ -437,16 +446,6 @@ impl<'a> HostPlanner<'a> {
         let variables = Variables { tunnel_name: &tunnel.name, tunnel_id: &tunnel.id, hostname: name };
         self.scope.comments.map(|template| template.render(variables, self.scope.comment_characters_max))
     }
-}
-
-fn update(record: &LiveRecord, fields: Map<String, Value>, proof: &Proof) -> Option<RecordWrite> {
-    let LiveRecord { id, kind, name, .. } = record.clone();
-    (!fields.is_empty()).then(|| RecordWrite::Update { id, kind, name, fields, proof: proof.clone() })
-}
-
-fn delete(record: &LiveRecord, proof: Proof) -> RecordWrite {
-    let LiveRecord { id, kind, name, .. } = record.clone();
-    RecordWrite::Delete { id, kind, name, proof }
 }
 
 impl fmt::Display for HostPlan {

@@ -9,7 +9,7 @@ use kinds::hooks::domain_name::{canonical, is_below};
 use kinds::names::routing::PARAMETERS_KIND;
 
 use super::Index;
-use super::last_sync::ZoneInfo;
+use super::ZoneInfo;
 use super::tunnels::{ManagedTunnel, TunnelSource};
 use super::view::{Routed, RoutingView};
 use crate::model::{Member, MemberId};

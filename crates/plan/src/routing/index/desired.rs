@@ -9,7 +9,8 @@ use kinds::Key;
 use kinds::hooks::domain_name::is_below;
 
 use super::Index;
-use super::last_sync::{TunnelOwnership, ZoneInfo};
+use super::ZoneInfo;
+use super::last_sync::TunnelOwnership;
 use super::tunnels::TunnelSource;
 use super::view::{Routed, RoutingView};
 use crate::model::{OwnerKey, Projection};

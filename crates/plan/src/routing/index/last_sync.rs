@@ -8,10 +8,10 @@ use std::sync::Arc;
 use kinds::Key;
 use serde_json::Value;
 
+use super::ZoneInfo;
 use crate::model::Lookup;
 use crate::routing::dns::audit::SyncedHosts;
 use crate::routing::dns::desired::{DesiredHost, DesiredHosts, TunnelName};
-use crate::routing::dns::zone::Zone;
 use crate::routing::dns::{HostOutcome, HostPlan};
 use crate::routing::model::{Moment, Notice, RecordWrite};
 use crate::routing::tunnel::handover::{LeavingHost, PendingHost, Routes};
@@ -20,23 +20,6 @@ use crate::routing::tunnel::live::Url;
 use crate::routing::tunnel::opened::Protected;
 use crate::routing::tunnel::rules::{Rule, live_rules};
 use crate::{MemberId, OwnerKey};
-
-/// A Cloudflare zone and its plan.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct ZoneInfo {
-    pub(crate) zone: Zone,
-    /// The zone's Cloudflare plan, which limits batch size and comment length.
-    pub(crate) plan: String,
-    /// The warning for its hosts if Cloudflare does not proxy it.
-    pub(crate) inactive: Option<String>,
-}
-
-impl ZoneInfo {
-    /// Whether records can have tags. Cloudflare rejects a tagged record in a Free zone.
-    pub(crate) fn allows_tags(&self) -> bool {
-        self.plan != "free"
-    }
-}
 
 /// The zones of an account.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -14,7 +14,7 @@ use crate::limits::{
 use crate::routing::model::{Moment, OWNERS};
 
 /// Whether deleting `derived` of the `standing` existing items must first be confirmed by a second full list.
-const fn needs_relist(standing: usize, derived: usize) -> bool {
+pub(crate) const fn needs_relist(standing: usize, derived: usize) -> bool {
     derived >= DERIVED_DELETES_MIN && derived.saturating_mul(DERIVED_DELETES_SHARE) > standing
 }
 

@@ -19,12 +19,13 @@ pub mod preview;
 pub(crate) mod store;
 pub(crate) mod tunnels;
 pub mod view;
+mod zone_info;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 
-use kinds::names::routing::{APPLICATION_KIND, PARAMETERS_KIND};
+use kinds::names::routing::{APPLICATION_KIND, PARAMETERS_KIND, PUBLISHER_KIND};
 use kinds::{Key, Resource};
 
 pub use self::applications::ForeignHosts;
@@ -32,13 +33,14 @@ pub use self::connector::{CachedToken, ConnectorNeed, TunnelToken};
 pub use self::gateways::GatewayApi;
 pub(crate) use self::last_sync::{
     AccountZones, LastRecordsSync, LastRulesSync, LeftRules, OwnedTunnel, Predicted, Reported,
-    TunnelOwnership, ZoneInfo,
+    TunnelOwnership,
 };
 pub(crate) use self::mass_removal::{PendingRemovals, Removal};
 pub(crate) use self::store::{Row, Store, StoreChange};
 pub(crate) use self::tunnels::ManagedTunnel;
 pub use self::tunnels::TunnelSource;
 pub(crate) use self::view::Routed;
+pub(crate) use self::zone_info::ZoneInfo;
 use super::model::{KnownRules, Moment, Notice, Objects, Resources, Role, RoutingConfig, Wakes, Watched};
 use super::source::{RouteSource, SOURCES, Topology, member_of};
 use crate::model::{MemberId, OwnerKey, Projection, Source};
@@ -187,6 +189,7 @@ impl Index {
     pub fn is_ready_to_reconcile(&self, cache: &dyn Resources) -> bool {
         let knows_tunnels = !cache.has_kinds() || cache.is_ready_for(PARAMETERS_KIND);
         self.is_synced()
+            && (!cache.watches(PUBLISHER_KIND) || cache.is_ready_for(PUBLISHER_KIND))
             && knows_tunnels
             && (self.topology.applications.is_some() || !cache.watches(APPLICATION_KIND))
     }

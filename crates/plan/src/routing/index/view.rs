@@ -85,6 +85,19 @@ impl RoutingView {
         let exposed = self.exposed.iter().filter_map(|one| one.exposed.hosts.as_ref());
         exposed.chain(self.released.values()).flatten().map(String::as_str).collect()
     }
+
+    /// The hosts that routes want DNS records for, each with the oldest route that names it.
+    pub(crate) fn claimants(&self) -> BTreeMap<&str, &OwnerKey> {
+        let mut all = Vec::new();
+        for one in self.exposed.iter().map(|one| &one.exposed).filter(|it| it.standing != OwnerState::Going) {
+            let has_dns = |host: &&String| {
+                one.options.as_ref().is_none_or(|it| it.manages_dns) && !one.without_dns.contains_key(*host)
+            };
+            all.extend(one.hosts.iter().flatten().filter(has_dns).map(|host| (one.claimant(host), &**host)));
+        }
+        all.sort();
+        all.into_iter().rev().map(|(owner, host)| (host, &owner.key)).collect()
+    }
 }
 
 impl Index {
@@ -99,6 +112,12 @@ impl Index {
             host_ownership::restrict(&mut all, &view.grants, &served);
         }
         Some(view)
+    }
+
+    /// The hosts that routes serve through a tunnel, each with its oldest route.
+    pub(crate) fn tunnel_hosts(&self) -> BTreeMap<String, OwnerKey> {
+        let view = (!self.served.is_empty()).then(|| self.view()).flatten().unwrap_or_default();
+        view.claimants().into_iter().map(|(host, route)| (host.to_owned(), route.clone())).collect()
     }
 
     /// Like [`Self::view`], but shares the unchanged routes with the view of a reconcile that is still running.

@@ -5,10 +5,14 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
-use kinds::names::routing::TUNNEL_DOMAIN;
+use cf_api::items::Items;
+use kinds::hooks::domain_name::canonical;
+use kinds::names::routing::{RECORD_KIND, TUNNEL_DOMAIN};
 use serde_json::{Map, Value, json};
 
+use super::resources::Resources;
 use crate::model::host_proof::{CnameTarget, Ownership, Proof};
+use crate::model::remove;
 
 /// The content of a CNAME to this tunnel.
 #[must_use]
@@ -23,12 +27,18 @@ pub struct RecordAttributes {
     pub comment: Option<String>,
     /// The tags. `None` leaves the existing tags unchanged.
     pub tags: Option<BTreeSet<String>>,
+    /// The owner ID of the external-dns whose records may be taken over.
+    pub predecessor: Option<String>,
 }
 
 impl RecordAttributes {
     /// Takes each attribute that is not set from `other`.
     pub(crate) fn or(self, other: Self) -> Self {
-        Self { comment: self.comment.or(other.comment), tags: self.tags.or(other.tags) }
+        Self {
+            comment: self.comment.or(other.comment),
+            tags: self.tags.or(other.tags),
+            predecessor: self.predecessor.or(other.predecessor),
+        }
     }
 }
 
@@ -51,6 +61,8 @@ pub struct LiveRecord {
     pub comment: String,
     /// The tags, each as `name:value`.
     pub tags: BTreeSet<String>,
+    /// The priority of an MX or SRV record.
+    pub priority: Option<u16>,
     /// Whether a DNSRecord resource manages this record. If so, it is never modified for a route.
     pub is_claimed: bool,
 }
@@ -70,8 +82,13 @@ impl LiveRecord {
             ttl: item.get("ttl").and_then(Value::as_u64).unwrap_or(1),
             comment: text("comment").unwrap_or_default(),
             tags: tags.filter_map(Value::as_str).map(str::to_owned).collect(),
+            priority: item.get("priority").and_then(|it| it.as_u64()?.try_into().ok()),
             is_claimed,
         })
+    }
+
+    pub(crate) fn is_address(&self) -> bool {
+        is_address(&self.kind)
     }
 
     /// The ID of the tunnel that the record points at, if any.
@@ -84,10 +101,28 @@ impl LiveRecord {
     }
 }
 
+/// Whether records of this type decide where a host's requests go.
+pub(crate) fn is_address(kind: &str) -> bool {
+    ["A", "AAAA", "CNAME"].contains(&kind)
+}
+
+/// Parses the listed records, and flags those that a DNSRecord manages.
+pub(crate) fn parse_records(listed: &Items, resources: &dyn Resources) -> Vec<LiveRecord> {
+    let mut live: Vec<LiveRecord> = listed.iter().filter_map(|item| LiveRecord::read(&item, false)).collect();
+    let claims = resources.claims(RECORD_KIND, &live.iter().map(|record| &*record.id).collect::<Vec<_>>());
+    for record in &mut live {
+        record.is_claimed = claims.contains_key(&record.id);
+        if !record.name.is_ascii() {
+            record.name = canonical(&record.name);
+        }
+    }
+    live
+}
+
 /// The desired state of a DNS record.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DesiredRecord {
-    /// `CNAME` or `TXT`.
+    /// The record type.
     pub kind: &'static str,
     /// The fully qualified name.
     pub name: String,
@@ -99,6 +134,8 @@ pub struct DesiredRecord {
     pub comment: Option<String>,
     /// The tags. `None` leaves the existing tags unchanged.
     pub tags: Option<BTreeSet<String>>,
+    /// The `ttl`, `priority` or `data`, which only a DNSPublisher sets.
+    pub other: Map<String, Value>,
 }
 
 /// The automatic TTL, used for both the CNAME and the ownership TXT record.
@@ -117,7 +154,20 @@ impl DesiredRecord {
         if let Some(tags) = &self.tags {
             body["tags"] = json!(tags);
         }
+        self.other.iter().for_each(|(field, value)| body[field] = value.clone());
+        if self.other.contains_key("data") {
+            remove(&mut body, "/content");
+        }
         body
+    }
+
+    /// Like [`Self::difference`] for the same content, but a TTL that is not set stays unless the record gets proxied.
+    pub(crate) fn changes(&self, live: &LiveRecord) -> Map<String, Value> {
+        let mut fields = self.difference(live, true);
+        fields.retain(|field, _| field != "ttl" || self.proxied);
+        let ttl = self.other.get("ttl").filter(|it| **it != live.ttl);
+        fields.extend(ttl.map(|it| ("ttl".to_owned(), it.clone())));
+        fields
     }
 
     /// Returns the fields to patch in the live record. The caller compares the contents and passes the result as
@@ -185,6 +235,46 @@ pub enum RecordWrite {
 }
 
 impl RecordWrite {
+    /// Returns the update of these fields, if there are any.
+    pub(crate) fn update(record: &LiveRecord, fields: Map<String, Value>, proof: &Proof) -> Option<Self> {
+        let LiveRecord { id, kind, name, .. } = (!fields.is_empty()).then(|| record.clone())?;
+        Some(Self::Update { id, kind, name, fields, proof: proof.clone() })
+    }
+
+    pub(crate) fn delete(record: &LiveRecord, proof: Proof) -> Self {
+        let LiveRecord { id, kind, name, .. } = record.clone();
+        Self::Delete { id, kind, name, proof }
+    }
+
+    pub(crate) const fn proof(&self) -> Option<&Proof> {
+        match self {
+            Self::Create(_) => None,
+            Self::Update { proof, .. } | Self::Delete { proof, .. } => Some(proof),
+        }
+    }
+
+    pub(crate) fn name(&self) -> &str {
+        match self {
+            Self::Create(DesiredRecord { name, .. })
+            | Self::Update { name, .. }
+            | Self::Delete { name, .. } => name,
+        }
+    }
+
+    /// Describes the write to a user.
+    pub(crate) fn summary(&self) -> String {
+        match self {
+            Self::Create(wanted) => format!("create {} {}", wanted.kind, wanted.name),
+            Self::Update { kind, name, fields, .. } => {
+                format!(
+                    "change {} of {kind} {name}",
+                    Vec::from_iter(fields.keys().map(String::as_str)).join(" and ")
+                )
+            }
+            Self::Delete { kind, name, .. } => format!("delete {kind} {name}"),
+        }
+    }
+
     /// The sort key for the order in which Cloudflare executes a batch and reports its results.
     pub(crate) const fn batch_order(&self) -> u8 {
         match self {
@@ -202,10 +292,10 @@ pub fn reflected_in(live: &[LiveRecord]) -> impl Fn(&RecordWrite) -> bool {
     move |write| match write {
         RecordWrite::Create(wanted) => names.contains(wanted.name.as_str()),
         RecordWrite::Delete { id, .. } => !by_id.contains_key(id.as_str()),
-        // Compare only CNAME contents. Cloudflare reformats TXT contents, and an ownership TXT record changes only
-        // together with its CNAME.
+        // Compare only addresses. Cloudflare reformats TXT contents, and an ownership TXT record changes only together
+        // with its address.
         RecordWrite::Update { id, kind, fields, .. } => by_id.get(id.as_str()).is_some_and(|record| {
-            kind != "CNAME" || fields.get("content").is_none_or(|content| *content == record.content)
+            !is_address(kind) || fields.get("content").is_none_or(|content| *content == record.content)
         }),
     }
 }

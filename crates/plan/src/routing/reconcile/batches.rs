@@ -15,28 +15,28 @@ use crate::routing::index::last_sync::HostRejection;
 use crate::routing::model::record::RecordWrite;
 
 /// The writes of one zone: those still to send, and the results so far.
-#[derive(Default)]
-pub(super) struct Batches {
+#[derive(Debug, Default)]
+pub(crate) struct Batches {
     /// The groups of plans to send, last first. Each may have a number of writes, of which a batch takes half.
     open: Vec<(Vec<HostPlan>, Option<usize>)>,
     /// The plans in the request that is being sent.
-    pub(super) sending: Vec<HostPlan>,
+    pub(crate) sending: Vec<HostPlan>,
     /// The hosts whose writes Cloudflare rejected.
-    pub(super) refused: BTreeMap<String, HostRejection>,
+    pub(crate) refused: BTreeMap<String, HostRejection>,
     /// For each host, the hash of writes that were rejected in a way that suggests the record list was stale.
-    pub(super) doubted: BTreeMap<String, u64>,
+    pub(crate) doubted: BTreeMap<String, u64>,
     /// Whether Cloudflare rejected a host during this reconcile, as opposed to an earlier one.
-    pub(super) is_asked: bool,
+    pub(crate) is_asked: bool,
     /// Whether Cloudflare rejected a wildcard host, possibly for the `*` inside the name of its TXT record.
-    pub(super) star_refused: bool,
+    pub(crate) star_refused: bool,
     /// For each host whose last batch hung, the number of writes in that batch.
-    pub(super) hung: BTreeMap<String, usize>,
-    pub(super) failure: Option<ReconcileError>,
+    pub(crate) hung: BTreeMap<String, usize>,
+    pub(crate) failure: Option<ReconcileError>,
 }
 
 impl Batches {
     /// Selects the plans to send: those not rejected before, then those rejected for quota if a delete may free space.
-    pub(super) fn select<'p>(&mut self, plans: impl Iterator<Item = &'p HostPlan>) {
+    pub(crate) fn select<'p>(&mut self, plans: impl Iterator<Item = &'p HostPlan>) {
         let before = std::mem::take(&mut self.refused);
         let rejection =
             |plan: &HostPlan| before.get(&plan.host).filter(|rejection| rejection.writes == hash_of(plan));
@@ -61,7 +61,7 @@ impl Batches {
     }
 
     /// Returns the plans for the next request, which has at most `most` writes. Empty if there are none.
-    pub(super) fn next(&mut self, most: usize) -> &[HostPlan] {
+    pub(crate) fn next(&mut self, most: usize) -> &[HostPlan] {
         self.open.retain(|(plans, _)| !plans.is_empty());
         let take = |(plans, rejected): &mut (Vec<HostPlan>, _)| {
             batch::take(plans, batch::limit(most, *rejected), |plan| plan.writes.len())
@@ -71,13 +71,13 @@ impl Batches {
     }
 
     /// Leaves every host that is not in the current request to another reconcile.
-    pub(super) fn keep_only_sending(&mut self) {
+    pub(crate) fn keep_only_sending(&mut self) {
         self.open.clear();
         self.failure = None;
     }
 
     /// Applies the outcome of a request that failed with `error`.
-    pub(super) fn failed(&mut self, outcome: &Outcome, error: ReconcileError) {
+    pub(crate) fn failed(&mut self, outcome: &Outcome, error: ReconcileError) {
         let plans = std::mem::take(&mut self.sending);
         let (refusal, plan) = match (outcome, plans.as_slice()) {
             (Outcome::Refused(refusal), [plan]) if batch::may_concern_one_part(refusal) => (refusal, plan),
@@ -109,7 +109,7 @@ impl Batches {
 }
 
 /// Whether a plan deletes a record.
-pub(super) fn deletes(plan: &HostPlan) -> bool {
+pub(crate) fn deletes(plan: &HostPlan) -> bool {
     plan.writes.iter().any(|write| matches!(write, RecordWrite::Delete { .. }))
 }
 

@@ -18,7 +18,7 @@
 //! the unit runs again with the answer.
 
 pub mod acts;
-mod batches;
+pub(crate) mod batches;
 mod conditions;
 mod error;
 mod marker;
@@ -45,6 +45,7 @@ pub use self::error::ReconcileError;
 pub use self::observed::{
     Access, Answer, Answers, ClusterQuery, Endpoint, NO_CONFIGURATION, Query, RegistryStage,
 };
+pub(crate) use self::observed::{PAGE, RECORDS_PAGE};
 pub use self::step::{Flow, NextStep};
 use self::step::{end, may_land};
 use self::unit::Unit;

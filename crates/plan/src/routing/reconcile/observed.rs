@@ -24,10 +24,10 @@ use crate::routing::index::TunnelSource;
 pub const NO_CONFIGURATION: i64 = 1055;
 
 /// The page size for tunnels and zones, which is the API's maximum for zones.
-const PAGE: u32 = 50;
+pub(crate) const PAGE: u32 = 50;
 
 /// The page size for DNS records, so that nearly every zone takes one request.
-const RECORDS_PAGE: u32 = 5_000;
+pub(crate) const RECORDS_PAGE: u32 = 5_000;
 
 /// Something that a reconcile needs to read.
 #[derive(Debug)]

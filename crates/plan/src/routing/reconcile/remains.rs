@@ -10,11 +10,12 @@ use kinds::names::routing::TUNNEL_DOMAIN;
 
 use super::step::Flow;
 use super::unit::UnitContext;
-use super::{Answers, Endpoint, records};
+use super::{Answers, Endpoint};
 use crate::routing::dns::desired::TunnelName;
 use crate::routing::index::last_sync::TunnelOwnership;
 use crate::routing::index::tunnels::ManagedTunnel;
 use crate::routing::index::view::RoutingView;
+use crate::routing::model::record::parse_records;
 use crate::routing::model::sources::key::disables_dns;
 use crate::routing::model::{LiveRecord, Notice, RECORDS_OF_ZONE, tunnel_target};
 use crate::routing::source::RouteSource;
@@ -94,7 +95,7 @@ pub(super) fn find(
             Endpoint::Records(zone.id),
             &format!("list the {RECORDS_OF_ZONE} {}", zone.name),
         )?;
-        if let Some(LiveRecord { name, .. }) = records::parse(listed, cx).into_iter().find(is_its) {
+        if let Some(LiveRecord { name, .. }) = parse_records(listed, cx.resources).into_iter().find(is_its) {
             return Ok(Some(format!(
                 "CNAME {name} still points at a tunnel that kflare does not manage; {ADVICE}"
             )));

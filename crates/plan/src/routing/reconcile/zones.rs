@@ -1,18 +1,15 @@
 //! Lists the zones of a Cloudflare account, so that each host of a route can be matched to its zone.
 
 use cf_api::budget::Class;
-use kinds::hooks::domain_name::canonical;
-use kinds::json::{as_items, as_text};
-use serde_json::Value;
 
 use super::step::{Flow, end};
 use super::unit::{Unit, UnitContext};
 use super::{Answers, Endpoint, ReconcileError};
 use crate::NextCheck;
 use crate::limits::POLL_INTERVAL_MAX;
-use crate::routing::dns::zone::{Zone, zone_of};
+use crate::routing::dns::zone::zone_of;
 use crate::routing::index::TunnelSource;
-use crate::routing::index::last_sync::{AccountZones, ZoneInfo};
+use crate::routing::index::{AccountZones, ZoneInfo};
 use crate::routing::source::member_of;
 
 pub(super) struct Zones {
@@ -44,12 +41,7 @@ impl Unit for Zones {
     ) -> Flow<NextCheck> {
         let account = &self.account;
         let listed = seen.list(&self.source, Endpoint::Zones, "list the zones of the account")?;
-        // An account can list several zones of one name. The last gets the records, and the others are only cleaned up.
-        let mut listed: Vec<Value> = listed.iter().collect();
-        listed.sort_by_key(|item| {
-            (item["status"] == "active", item["status"] != "moved", item["id"].to_string())
-        });
-        let mut zones: Vec<ZoneInfo> = listed.iter().filter_map(zone_info).collect();
+        let mut zones = ZoneInfo::parse(listed);
         zones.retain(|one| index.config.domains.overlaps(&one.zone.name));
         let before = index.zones.insert(account.clone(), AccountZones { zones: zones.clone(), at: self.at });
         index.unlisted.remove(account);
@@ -98,27 +90,4 @@ impl Unit for Zones {
             cx.index.wake_owners([], cx.wakes);
         }
     }
-}
-
-fn zone_info(item: &Value) -> Option<ZoneInfo> {
-    // Cloudflare lists an international zone in Unicode, while hosts are in punycode.
-    let zone = Zone { id: item["id"].as_str()?.to_owned(), name: canonical(item["name"].as_str()?) };
-    Some(ZoneInfo {
-        inactive: inactive(&zone.name, item),
-        zone,
-        plan: as_text(&item["plan"]["legacy_id"]).to_owned(),
-    })
-}
-
-fn inactive(name: &str, item: &Value) -> Option<String> {
-    let servers: Vec<&str> = as_items(&item["name_servers"]).iter().filter_map(Value::as_str).collect();
-    let (state, fix) = match item["status"].as_str()? {
-        "active" if item["paused"] == true => ("paused", "resume it in Cloudflare".to_owned()),
-        "active" => return None,
-        status if servers.is_empty() || item["type"] == "partial" => {
-            (status, "finish its setup in Cloudflare".to_owned())
-        }
-        status => (status, format!("set its name servers at the registrar to {}", servers.join(", "))),
-    };
-    Some(format!("zone {name:?} is {state}, so visitors do not reach the tunnel; {fix}"))
 }

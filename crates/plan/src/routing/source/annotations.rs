@@ -162,7 +162,8 @@ fn options(metadata: &Meta, default_scheme: &str) -> Result<Options, AnnotationE
     let is_list = |list: &str| list.split(',').map(str::trim).all(is_namespace);
     checked(metadata, key::ALLOWED_NAMESPACES, is_list, "names of namespaces separated by commas, or \"*\"")?;
     matches_anywhere(metadata)?;
-    let attributes = RecordAttributes { comment: comment(metadata)?, tags: tags(metadata)? };
+    let predecessor = text(names::routing::ADOPT_EXTERNAL_DNS);
+    let attributes = RecordAttributes { comment: comment(metadata)?, tags: tags(metadata)?, predecessor };
     let allows_dot_segments = policy(metadata, key::ALLOW_DOT_SEGMENTS, ["true", "false"])? == Some(true);
     let is_public = policy(metadata, key::PUBLIC, ["true", "false"])? == Some(true);
     Ok(Options { scheme, origin, manages_dns, adopts, allows_dot_segments, is_public, attributes })

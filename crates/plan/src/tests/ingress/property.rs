@@ -241,6 +241,7 @@ fn record() -> impl Strategy<Value = LiveRecord> {
                 ttl: 1,
                 comment,
                 tags: BTreeSet::new(),
+                priority: None,
                 is_claimed,
             }
         })

@@ -90,6 +90,7 @@ impl ShortRecord {
             ttl: 1,
             comment: self.comment.clone(),
             tags: self.tags.clone(),
+            priority: None,
             is_claimed: self.claimed,
         }
     }

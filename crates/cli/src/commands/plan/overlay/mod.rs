@@ -5,6 +5,7 @@ mod error;
 mod gateways;
 mod inputs;
 mod prune;
+mod sources;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -48,7 +49,7 @@ pub(super) struct Overlay {
     pub(super) before: BTreeMap<MemberId, Resource>,
     /// The resources in the manifests, each with its location.
     pub(super) named: BTreeMap<MemberId, Location>,
-    /// The resources that read a Secret or ConfigMap among the manifests.
+    /// The resources that use a Secret, a ConfigMap or another object that the manifests change.
     pub(super) readers: BTreeSet<MemberId>,
     /// Resources that are assumed to own the matching Cloudflare object, because there is no cluster to check.
     pub(super) assumed: BTreeSet<MemberId>,
@@ -75,6 +76,8 @@ pub(super) struct Layer<'c> {
     overlay: Overlay,
     objects: BTreeMap<MemberId, (&'static Kind, Resource)>,
     refused: Vec<ValidationError>,
+    /// The namespaces that are deleted.
+    ended: BTreeSet<String>,
     /// The names of skipped objects of unrelated kinds.
     others: Vec<String>,
 }
@@ -96,6 +99,7 @@ impl<'c> Layer<'c> {
             overlay: Overlay::default(),
             objects: BTreeMap::new(),
             refused: Vec::new(),
+            ended: BTreeSet::new(),
             others: Vec::new(),
         };
         let Some(cluster) = cluster else { return Ok(layer) };
@@ -146,11 +150,12 @@ impl<'c> Layer<'c> {
             self.namespace(&manifest, intent);
         }
         let mut places: BTreeMap<(String, String), Vec<Location>> = BTreeMap::new();
-        let mut inputs = Vec::new();
+        let (mut inputs, mut given) = (Vec::new(), Vec::new());
         for mut manifest in rest {
             let other = skipped::title(&manifest);
             self.location(&mut manifest);
             defined.insert(prune::name_of(&manifest));
+            given.extend(sources::kind_of(&manifest).map(|of| (of, manifest.clone(), other.clone())));
             if intent == Intent::Apply {
                 let api_version = as_text(&manifest.object["apiVersion"]).to_owned();
                 places.entry((api_version, manifest.title())).or_default().push(manifest.location.clone());
@@ -186,6 +191,7 @@ impl<'c> Layer<'c> {
         self.prune(&defined);
         self.complete_gateways();
         self.inputs(inputs, intent).await?;
+        self.sources(&given, intent).await?;
         if !self.refused.is_empty() {
             return Err(OverlayError::Invalid(self.refused));
         }
@@ -285,6 +291,7 @@ impl<'c> Layer<'c> {
     }
 
     fn delete_namespace(&mut self, name: &str, location: &Location) {
+        self.ended.insert(name.to_owned());
         let within: Vec<MemberId> =
             self.objects.keys().filter(|member| member.key.namespace == name).cloned().collect();
         for member in within {

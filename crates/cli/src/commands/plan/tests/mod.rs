@@ -10,6 +10,7 @@ mod hostile;
 mod ingresses;
 mod limits;
 mod output;
+pub(crate) mod publishers;
 mod pull_request;
 mod rejected;
 mod requests;
@@ -86,7 +87,7 @@ async fn ask_as(client: kube::Client, world: &World, ask: Ask<'_>) -> anyhow::Re
         config,
         routing_objects::is_asked_for(&manifests) || !ask.urls.is_empty() || ask.prune.is_some(),
     );
-    let prune = ask.prune.map(|selector| crate::flags::selector::parse(selector).unwrap());
+    let prune = ask.prune.map(|selector| plan::model::selector::parse(selector).unwrap());
     let urls: Vec<String> = ask.urls.iter().map(|url| (*url).to_owned()).collect();
     let question = PlanRequest {
         manifests,

@@ -75,6 +75,8 @@ fn found(lines: &str, check: impl FnOnce(&World, &History) -> Vec<String>) -> St
 #[test]
 fn every_kind_has_an_oracle() {
     let missing = kinds::KINDS.iter().map(|kind| kind.name).filter(|kind| Oracle::of(kind).is_none());
+    // It has no object to compare with. `checker::publisher` checks its records.
+    let missing = missing.filter(|kind| *kind != kinds::names::routing::PUBLISHER_KIND);
     assert_eq!(missing.collect::<Vec<_>>(), [""; 0], "add a Model in harness/src/simulation/checker/oracle");
     for model in MODELS {
         assert!(sandbox::cloudflare::PRODUCTS.contains(&model.product), "{}", model.kind);

@@ -4,6 +4,7 @@
 //! is read again, and writes that might cut off traffic wait.
 
 mod detach;
+mod external_dns;
 mod finish;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -11,11 +12,10 @@ use std::sync::Arc;
 
 use cf_api::budget::Class;
 use cf_api::error::Class as ErrorClass;
-use cf_api::items::Items;
-use kinds::hooks::domain_name::{canonical, is_below};
+use kinds::hooks::domain_name::is_below;
 use kinds::limits::{dns_batch, dns_comment};
-use kinds::names::routing::RECORD_KIND;
 
+use self::external_dns::Takeovers;
 use super::batches::{Batches, deletes};
 use super::registration::ZoneHosts;
 use super::step::{Flow, NextStep, end, send};
@@ -36,7 +36,7 @@ use crate::routing::index::last_sync::{LastRecordsSync, TunnelOwnership};
 use crate::routing::index::tunnels::ManagedTunnel;
 use crate::routing::index::view::RoutingView;
 use crate::routing::index::{Index, Removal, Routed, TunnelSource, ZoneInfo};
-use crate::routing::model::record::reflected_in;
+use crate::routing::model::record::{parse_records, reflected_in};
 use crate::routing::model::{LiveRecord, Moment, OWNER, RECORDS_OF_ZONE};
 use crate::routing::tunnel::handover::{LeavingHost, departures};
 use crate::{MemberId, NextCheck, Outcome};
@@ -255,7 +255,7 @@ impl Records {
             {
                 Vec::new()
             }
-            listed => parse(listed?, cx),
+            listed => parse_records(listed?, cx.resources),
         };
         // A list that lacks a recent write may be stale. After `READS_MAY_LAG`, the write counts as undone by others.
         let (written, is_shown) = (&mut self.last(cx.index).written, reflected_in(&live));
@@ -317,7 +317,11 @@ impl Records {
             deleted.extend(seen.is_deleted(&self.source, &id)?.then_some(id));
         }
         let unknown: BTreeSet<String> = unknown.collect();
-        let mut plans = plan_zone(&ZoneScope { deleted_tunnels: &deleted, ..scope }, live);
+        let takeovers = Takeovers::of(self, live, cx);
+        let adopting = takeovers.adopting(&self.desired);
+        let desired_hosts = adopting.as_ref().unwrap_or(&self.desired);
+        let mut plans = plan_zone(&ZoneScope { deleted_tunnels: &deleted, desired_hosts, ..scope }, live);
+        takeovers.apply(&mut plans);
         plans.retain(|plan| index.config.domains.includes(&plan.host));
         let (account, zone, desired, tunnels) =
             (&self.account, &self.facts.zone.id, &self.desired, &self.tunnels);
@@ -401,17 +405,4 @@ impl Records {
 
 fn hosts_of<'r>(all: &[&'r Routed]) -> BTreeSet<&'r String> {
     all.iter().flat_map(|one| one.exposed.hosts.iter().flatten()).collect()
-}
-
-/// Parses the listed records, and flags those that a DNSRecord manages.
-pub(super) fn parse(listed: &Items, cx: &UnitContext<'_>) -> Vec<LiveRecord> {
-    let mut live: Vec<LiveRecord> = listed.iter().filter_map(|item| LiveRecord::read(&item, false)).collect();
-    let claims = cx.resources.claims(RECORD_KIND, &live.iter().map(|record| &*record.id).collect::<Vec<_>>());
-    for record in &mut live {
-        record.is_claimed = claims.contains_key(&record.id);
-        if !record.name.is_ascii() {
-            record.name = canonical(&record.name);
-        }
-    }
-    live
 }

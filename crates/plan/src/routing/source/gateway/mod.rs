@@ -19,6 +19,7 @@ mod attach;
 mod class;
 mod conditions;
 mod effect;
+mod filter;
 mod grant;
 mod native;
 pub mod objects;

@@ -5,7 +5,7 @@ use kinds::names::routing::GATEWAY_KIND;
 use kinds::table::Scope;
 use serde_json::Value;
 
-use crate::model::gitops;
+use crate::model::{gitops, selector};
 use crate::routing::model::watched::{Role, Watched};
 use crate::routing::source::annotations;
 
@@ -17,12 +17,13 @@ pub const HTTP_ROUTE: Watched = Watched {
     scope: Scope::Namespaced,
     role: Role::Owner,
     is_optional: true,
-    prune,
+    // A published Gateway may select its routes by any label or annotation.
+    prune: |route| selector::prune(&mut route.metadata, is_relevant),
 };
 
 /// The kind Gateway.
 pub const GATEWAY: Watched =
-    Watched { kind: GATEWAY_KIND, plural: "Gateways", role: Role::Parent, ..HTTP_ROUTE };
+    Watched { kind: GATEWAY_KIND, plural: "Gateways", role: Role::Parent, prune, ..HTTP_ROUTE };
 
 /// The end of the kinds ListenerSet and XListenerSet, which are not watched.
 pub(crate) const LISTENER_SET: &str = "ListenerSet";
@@ -43,13 +44,15 @@ pub const REFERENCE_GRANT: Watched = Watched {
     plural: "ReferenceGrants",
     api_version: "gateway.networking.k8s.io/v1beta1",
     role: Role::Class,
-    ..HTTP_ROUTE
+    ..GATEWAY
 };
 
 fn prune(object: &mut Resource) {
-    gitops::prune(&mut object.metadata, |key| {
-        annotations::is_relevant(key) || super::opt_out::is_relevant(key)
-    });
+    gitops::prune(&mut object.metadata, is_relevant);
+}
+
+fn is_relevant(key: &str) -> bool {
+    annotations::is_relevant(key) || super::opt_out::is_relevant(key)
 }
 
 /// A string field, or its default in the CRD. Manifests in a preview have not been given their defaults.

@@ -1,12 +1,10 @@
 //! Reads whether a route of a published Gateway asks to stay out of DNS.
 
 use kinds::Resource;
+use kinds::hooks::external_dns::PREFIXES;
 
 use crate::routing::model::OptOut;
 use crate::routing::model::key::{DISABLE_DNS_MANAGEMENT, forms};
-
-/// The annotation prefixes of external-dns.
-const PREFIXES: [&str; 2] = ["external-dns.alpha.kubernetes.io/", "external-dns.kubernetes.io/"];
 
 /// Whether a key may belong to an [`OptOut::Foreign`].
 pub(super) fn is_relevant(key: &str) -> bool {

@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 use super::attach::{attach, parents};
 use super::class::{self, Mode};
 use super::objects::{GATEWAY, GATEWAY_CLASS, text};
-use super::{GATEWAYS, publish};
+use super::{GATEWAYS, filter, publish};
 use crate::routing::model::{Selection, is_frozen};
 use crate::routing::source::Topology;
 
@@ -103,6 +103,9 @@ pub fn route_notes(route: &Resource, topology: &Topology) -> Vec<String> {
         }
         Some(match attach(route, reference, gateway, topology) {
             Err(problem) => format!("is not published: {}", problem.1),
+            Ok(_) if !filter::admits(gateway, route) => {
+                format!("is not published, because the filter of Gateway {key} excludes it")
+            }
             Ok(_) => format!(
                 "is not published through Gateway {key}; check that it names its hosts and is accepted"
             ),

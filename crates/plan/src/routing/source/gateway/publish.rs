@@ -1,5 +1,6 @@
 //! Puts another controller's Gateway behind a tunnel, with one rule for each host of its accepted routes.
 
+use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::{IpAddr, Ipv6Addr};
 
@@ -13,8 +14,8 @@ use super::attach::{
 };
 use super::class::{self, Mode};
 use super::objects::{GATEWAY, GATEWAY_CLASS, LISTENER_SET, text};
-use super::{GATEWAYS, ROUTES, access, native, opt_out, rules};
-use crate::routing::model::host::{self, covers};
+use super::{GATEWAYS, ROUTES, access, filter, native, opt_out, rules};
+use crate::routing::model::host::{self, covering, covers};
 use crate::routing::model::key::DISABLE_DNS_MANAGEMENT;
 use crate::routing::model::notice::Severity::{Advisory, Blocking};
 use crate::routing::model::{
@@ -89,6 +90,14 @@ pub(super) fn hosts<'g>(
     gateway: &'g Resource,
     topology: &Topology,
 ) -> Vec<(String, Listener<'g>)> {
+    if filter::admits(gateway, route) { unfiltered_hosts(route, gateway, topology) } else { Vec::new() }
+}
+
+fn unfiltered_hosts<'g>(
+    route: &Resource,
+    gateway: &'g Resource,
+    topology: &Topology,
+) -> Vec<(String, Listener<'g>)> {
     let all = accepted(route, gateway, topology).into_iter().filter(|one| !one.is_shadowed(gateway));
     let all = all.filter_map(|one| Some((one.host?, one.listener)));
     all.filter(|(host, _)| has_hostnames(route) || !host::is_wildcard(host)).collect()
@@ -101,9 +110,17 @@ fn listeners<'g>(
     Inputs { topology, children, .. }: &Inputs<'_>,
 ) -> BTreeMap<String, Listener<'g>> {
     let (mut listeners, mut opt_outs) = (BTreeMap::new(), Vec::new());
+    if let Err(why) = filter::of(gateway) {
+        exposed.notices.push(Notice::Invalid(why));
+        if exposed.standing == OwnerState::Served {
+            exposed.standing = OwnerState::Held(HoldReason::BadAnnotation);
+        }
+    }
     for route in children.of(gateway.key()) {
         let (its, owner) = (hosts(&route, gateway, topology), ROUTES.owner_of(&route));
-        if its.is_empty() && attachments(&route, gateway, topology).is_empty() {
+        if its.is_empty()
+            && (!filter::admits(gateway, &route) || attachments(&route, gateway, topology).is_empty())
+        {
             exposed.withdrawn_hosts.extend(possible_hosts(&route, [gateway]));
         } else if its.is_empty()
             && !route.is_deleting()
@@ -251,8 +268,9 @@ fn origin(
 pub(super) fn left_out(gateway: &Resource, Inputs { topology, children, .. }: &Inputs<'_>) -> Vec<Notice> {
     let from = text(&gateway.spec["allowedListeners"]["namespaces"], "from", "None");
     let controller = class::own_class(gateway, topology).map(class::controller);
-    let is_unpublished =
-        |route: &Resource| !route.is_deleting() && hosts(route, gateway, topology).is_empty();
+    let is_unpublished = |route: &Resource| {
+        !route.is_deleting() && filter::admits(gateway, route) && hosts(route, gateway, topology).is_empty()
+    };
     let on_set = |route: Resource| {
         let entry = as_items(&route.status["parents"]).iter().find(|entry| {
             let parent = &entry["parentRef"];
@@ -292,21 +310,30 @@ pub(super) fn left_out(gateway: &Resource, Inputs { topology, children, .. }: &I
     all.map(|one| Notice::OfSource(Advisory, Reason::RouteNotPublished, notice(one))).collect()
 }
 
-/// Warns of routes on unpublished Gateways that the same proxy may serve for a published host.
+/// Warns of excluded routes, and of those on unpublished Gateways, that the same proxy may serve for a published host.
 pub(super) fn leaks(gateway: &Resource, Inputs { topology, children, .. }: &Inputs<'_>) -> Vec<Notice> {
     let is_own =
         |one: &Value| as_items(&gateway.status["addresses"]).iter().any(|own| own["value"] == one["value"]);
     let shares_address = |other: &Resource| as_items(&other.status["addresses"]).iter().any(is_own);
+    let public = LazyCell::new(|| {
+        let all = children.of(gateway.key()).flat_map(|route| hosts(&route, gateway, topology));
+        BTreeSet::from_iter(all.map(|(host, _)| host))
+    });
     let mut notices = Vec::new();
+    for route in children.of(gateway.key()).filter(|route| !filter::admits(gateway, route)) {
+        let is_public = |(host, _): &(String, _)| covering(host).any(|name| public.contains(&*name));
+        if let Some((host, _)) = unfiltered_hosts(&route, gateway, topology).into_iter().find(is_public) {
+            let text = format!(
+                "HTTPRoute {} is public at host {host:?} although the Gateway's filter excludes it, because another route publishes that host; give it a host of its own",
+                route.key()
+            );
+            notices.push(Notice::OfSource(Advisory, Reason::SharedAddress, text));
+        }
+    }
     for other in topology
         .all(GATEWAY)
         .filter(|other| other.annotation(PUBLISH_THROUGH).is_none() && shares_address(other))
     {
-        let public: BTreeSet<String> = children
-            .of(gateway.key())
-            .flat_map(|route| hosts(&route, gateway, topology))
-            .map(|(host, _)| host)
-            .collect();
         for route in children.of(other.key()).filter(|route| accepted(route, gateway, topology).is_empty()) {
             let only_redirects = as_items(&route.spec["rules"])
                 .iter()

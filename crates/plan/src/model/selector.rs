@@ -1,6 +1,16 @@
 //! Parses a label selector in kubectl's syntax, such as `team=a,tier in (web,api),!legacy`.
 
+use kinds::resource::Meta;
 use serde_json::{Value, json};
+
+use crate::limits::SELECTED_VALUE_MAX;
+
+/// Shortens the annotations that no selector can match by value, unless they `are_read` otherwise.
+pub(crate) fn prune(metadata: &mut Meta, are_read: impl Fn(&str) -> bool) {
+    let long =
+        metadata.annotations.iter_mut().filter(|(key, it)| it.len() > SELECTED_VALUE_MAX && !are_read(key));
+    long.for_each(|(_, value)| *value = "…".to_owned());
+}
 
 /// Returns the selector in the form of the Kubernetes API. An empty text gives null, which matches everything.
 /// Fails if a requirement is malformed.
@@ -15,7 +25,7 @@ pub fn parse(text: &str) -> Result<Value, String> {
     };
     let checked = |text: &str| {
         let is_valid =
-            |expression: &Value| plan::model::access::is_valid(&json!({ "matchExpressions": [expression] }));
+            |expression: &Value| super::access::is_valid(&json!({ "matchExpressions": [expression] }));
         requirement(text.trim()).filter(is_valid).ok_or_else(|| {
             format!("{text:?} is not a label requirement; write one such as team=a, team!=a, team in (a,b), team or !team")
         })
@@ -44,7 +54,7 @@ fn requirement(text: &str) -> Option<Value> {
 
 #[cfg(test)]
 mod tests {
-    use plan::model::access::selects;
+    use crate::model::access::selects;
 
     use super::*;
 

@@ -1,0 +1,72 @@
+//! Connects DNSPublishers to the cache and the work queue.
+
+use std::collections::BTreeSet;
+
+use kinds::names::routing::{PUBLISHER_KIND, RECORD_KIND};
+use plan::MemberId;
+use plan::publisher::{Sources, Surroundings};
+use plan::routing::model::zone_kind;
+
+use super::State;
+use crate::cache::{Change, ObjectSummary};
+
+impl State {
+    /// What a publisher plans from.
+    pub(crate) fn surroundings(&self, is_preview: bool) -> Surroundings<'_> {
+        Surroundings {
+            sources: &self.cache.sources,
+            resources: &self.cache,
+            routing: self.active_index(),
+            namespaces: self.cache.namespaces(),
+            scope: self.cache.scope.for_routing(),
+            blocked: self.cache.blocked_records(),
+            disturbances: self.disturbances,
+            now: self.age(),
+            is_preview,
+        }
+    }
+
+    /// Changes the sources, and queues the resources that `change` returns.
+    pub(crate) fn update_sources(&mut self, change: impl FnOnce(&mut Sources) -> BTreeSet<MemberId>) {
+        let users = change(&mut self.cache.sources);
+        self.wake_all(users);
+    }
+
+    /// Queues every publisher. It reads only the zones whose inputs have changed.
+    pub(super) fn wake_publishers(&mut self) {
+        let all = BTreeSet::from_iter(self.cache.all(PUBLISHER_KIND));
+        if !all.is_empty() {
+            self.wake_all(all);
+        }
+    }
+
+    /// Makes every publisher read its zones again.
+    pub(crate) fn disturb_publishers(&mut self) {
+        self.disturbances += 1;
+        self.wake_publishers();
+    }
+
+    /// Queues what waits for a record that a publisher has deleted in this zone.
+    pub(crate) fn zone_freed(&mut self, zone: &str) {
+        self.wake_all(self.cache.waiting_in_zone(zone).into_iter().collect());
+        self.update_routing_index(|index, wakes| index.host_freed(wakes));
+    }
+
+    pub(super) fn tell_publishers(&mut self, change: &Change) {
+        let claim = |seen: &Option<ObjectSummary>| seen.as_ref().and_then(|seen| seen.claim.clone());
+        match change.member.kind {
+            kind if [RECORD_KIND, zone_kind()].contains(&kind)
+                && claim(&change.before) != claim(&change.after) =>
+            {
+                self.disturb_publishers()
+            }
+            RECORD_KIND if !self.cache.is_ready(&change.member) => self.wake_publishers(),
+            PUBLISHER_KIND if change.foreign => {
+                self.publishers.retain(|id, _| self.cache.contains(id));
+                self.wake_publishers();
+                self.update_routing_index(|index, wakes| index.host_freed(wakes));
+            }
+            _ => {}
+        }
+    }
+}

@@ -1,0 +1,83 @@
+//! Completes a spec whose content comes from elsewhere, through `contentFrom`.
+
+use std::borrow::Cow;
+
+use kinds::Reason;
+use kinds::json::as_text;
+use kinds::table::Source;
+use serde_json::Value;
+
+use super::difference::remove;
+use super::hold::Hold;
+use super::inputs;
+use super::snapshot::{Lookup, Member};
+
+/// The spec field that names the source.
+pub const CONTENT_FROM: &str = "contentFrom";
+
+/// The spec field that it stands for, and the status field that shows the result.
+pub const CONTENT: &str = "content";
+
+/// The spec field that leaves the content to another updater.
+pub(crate) const IGNORES_CONTENT: &str = "ignoreContentChanges";
+
+/// Returns the member's spec, with the content of its source if it has one.
+pub(crate) fn spec(member: &Member) -> Result<Cow<'_, Value>, Hold> {
+    let mut spec = Cow::Borrowed(&member.object.spec);
+    if let Some(content) = content(member)? {
+        spec.to_mut()[CONTENT] = content.into();
+    }
+    Ok(spec)
+}
+
+/// Returns a spec with a placeholder for the content of its source, which is enough to name its object.
+#[must_use]
+pub fn with_placeholder(spec: &Value) -> Cow<'_, Value> {
+    let mut spec = Cow::Borrowed(spec);
+    if spec.get(CONTENT_FROM).is_some() {
+        spec.to_mut()[CONTENT] = placeholder(as_text(&spec["type"])).into();
+    }
+    spec
+}
+
+/// Returns a content that is reserved for documentation.
+#[must_use]
+pub fn placeholder(record_type: &str) -> &'static str {
+    match record_type {
+        "A" => "192.0.2.0",
+        "AAAA" => "2001:db8::",
+        _ => "unknown.invalid",
+    }
+}
+
+/// Shows the content of the member's source once its object has it.
+pub(crate) fn record(member: &Member, hold: Option<&Hold>, status: &mut Value) {
+    match content(member) {
+        Ok(Some(content)) if hold.is_none() => status[CONTENT] = content.into(),
+        Ok(None) if member.kind.field(CONTENT).is_some() => drop(remove(status, &format!("/{CONTENT}"))),
+        _ => {}
+    }
+}
+
+/// Returns the content of the member's source, or `None` if it has no source.
+pub(crate) fn content(member: &Member) -> Result<Option<String>, Hold> {
+    let Some(from) = member.object.spec.get(CONTENT_FROM) else { return Ok(None) };
+    let unavailable = |why: &str| {
+        Hold::new(Reason::SourceUnavailable, format!("the record is left as it is, because {why}"))
+    };
+    match (&member.followed, from.get("configMapKeyRef")) {
+        (Lookup::Found(content), _) => Ok(Some(content.clone())),
+        (Lookup::Unknown(why), _) => Err(unavailable(why)),
+        (_, None) => Err(unavailable("its source has not been read yet")),
+        (_, Some(reference)) => {
+            let (all, key) = (inputs::resolve(member)?, as_text(&reference["key"]));
+            let data = all.get(&(Source::ConfigMap, as_text(&reference["name"]).to_owned()));
+            let text =
+                data.and_then(|it| str::from_utf8(it.entries.get(key)?).ok()).unwrap_or_default().trim();
+            match text {
+                "" => Err(unavailable(&format!("key {key:?} of the ConfigMap has no text; give it a value"))),
+                text => Ok(Some(text.to_owned())),
+            }
+        }
+    }
+}

@@ -1,0 +1,33 @@
+//! Defines the result of publishing the records of a DNSPublisher.
+
+use std::time::Duration;
+
+use kinds::Reason;
+
+use super::hold::Hold;
+use super::unit::MemberId;
+
+/// What `publisher` has found and done in one reconcile.
+#[derive(Clone, Debug, Default)]
+pub struct Published {
+    /// Why the resource is not Ready.
+    pub(crate) hold: Option<Hold>,
+    /// The number of hosts that are published. `None` unless every zone was read.
+    pub(crate) hosts: Option<usize>,
+    pub(crate) problems: Vec<Problem>,
+    /// The delay until a zone must be read again.
+    pub(crate) recheck: Option<Duration>,
+}
+
+/// A warning about a host or an object. It does not keep the DNSPublisher from being Ready.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Problem {
+    /// The object that gets it as an Event.
+    pub object: Option<MemberId>,
+    /// The host. Empty if it concerns the whole object.
+    pub host: String,
+    /// The reason of the Event.
+    pub reason: Reason,
+    /// The cause and its fix.
+    pub message: String,
+}

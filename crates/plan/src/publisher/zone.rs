@@ -1,0 +1,356 @@
+//! Takes one zone from its list of records to its writes. A write waits or is dropped if another cluster holds its host,
+//! if an Access application is not ready, if a removal is not confirmed, or if the publisher only observes.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
+
+use cf_api::budget::Class;
+use kinds::limits::dns_batch;
+use kinds::names::TAKE_FROM;
+use kinds::{Reason, names};
+use serde_json::{Value, json};
+
+use super::endpoints::Source;
+use super::publication::{Publication, digest};
+use super::records::{Planned, plan};
+use crate::audit::{Cause, ChangeRecord};
+use crate::limits::{
+    CATCH_UP_DELAY, CREATE_COMPLETES_WITHIN, HOST_BATCH_MAX, MASS_REMOVAL_CONFIRM_DELAY, POLL_INTERVAL_MAX,
+    READS_MAY_LAG, REJECTED_HOST_RETRY,
+};
+use crate::model::api_error::hold_from_rejected_write;
+use crate::model::host_proof::Proof;
+use crate::model::published::Problem;
+use crate::model::{Act, Hold, Member, Outcome};
+use crate::ownership::registration::kept_for;
+use crate::registry::{Entry, Registry, Request};
+use crate::routing::dns::{HostOutcome, HostPlan, audit};
+use crate::routing::index::ZoneInfo;
+use crate::routing::index::mass_removal::needs_relist;
+use crate::routing::model::record::reflected_in;
+use crate::routing::model::{LiveRecord, Moment, RecordWrite};
+use crate::routing::reconcile::ReconcileError;
+use crate::routing::reconcile::batches::{Batches, deletes};
+
+/// What is known of a zone from its last passes.
+#[derive(Debug, Default)]
+pub(super) struct ZoneMemory {
+    /// The digest of the inputs with which the zone is in sync.
+    pub(super) digest: Option<u64>,
+    /// When the zone must be read again, even if its inputs are the same.
+    pub(super) due: Option<Moment>,
+    /// The hosts that the publisher has, each with the digest of what its object asked for when it was last in sync.
+    pub(super) held: BTreeMap<String, u64>,
+    pub(super) published: usize,
+    pub(super) problems: Vec<Problem>,
+    /// The writes that only observing has kept back.
+    pub(super) differences: Vec<String>,
+    /// Since when each host has been unwanted.
+    leaving: BTreeMap<String, Moment>,
+    /// The recent writes, which a list may not show yet.
+    written: Vec<(Moment, RecordWrite)>,
+    /// Until when a write may take effect late, or a list may hide a change.
+    unsettled: Moment,
+    batches: Batches,
+    refused_at: Moment,
+}
+
+/// The reconcile of one zone.
+pub struct ZonePass<'p> {
+    of: &'p Publication,
+    member: &'p Member,
+    zone: &'p ZoneInfo,
+    memory: &'p mut ZoneMemory,
+    live: Vec<LiveRecord>,
+    planned: Planned<'p>,
+    failure: Option<Hold>,
+}
+
+impl<'p> ZonePass<'p> {
+    /// Plans the zone. Returns `None` if the list lacks a recent write, and must be read again.
+    pub(super) fn begin(
+        of: &'p Publication,
+        member: &'p Member,
+        zone: &'p ZoneInfo,
+        memory: &'p mut ZoneMemory,
+        live: Vec<LiveRecord>,
+    ) -> Option<Self> {
+        memory.written.retain(|(at, _)| of.now < *at + READS_MAY_LAG);
+        let is_shown = reflected_in(&live);
+        if let Some(age) = memory
+            .written
+            .iter()
+            .filter(|(_, it)| !is_shown(it))
+            .map(|(at, _)| of.now.saturating_sub(*at))
+            .min()
+        {
+            memory.due = Some(of.now + age.min(READS_MAY_LAG.saturating_sub(age)).max(CATCH_UP_DELAY));
+            return None;
+        }
+        drop(is_shown);
+        (memory.due, memory.digest) = (Some(memory.unsettled).filter(|it| of.now < *it), None);
+        let planned = plan(of, zone, &live);
+        let mut pass = Self { of, member, zone, memory, live, planned, failure: None };
+        pass.wait_for_logins();
+        Some(pass)
+    }
+
+    fn recheck(&mut self, after: Duration) {
+        self.memory.due = self.memory.due.into_iter().chain([self.of.now + after]).min();
+    }
+
+    /// Drops the writes of each host for which `refuse` returns a warning.
+    fn withhold(
+        &mut self,
+        mut refuse: impl FnMut(&mut HostPlan, Option<&Source>) -> Option<(Reason, String)>,
+    ) {
+        for (plan, source) in &mut self.planned.hosts {
+            let Some((reason, why)) = refuse(plan, *source) else { continue };
+            let (object, host) = (source.map(|it| it.key.member()), plan.host.clone());
+            self.planned.problems.push(Problem {
+                object,
+                message: format!("host {host:?}: {why}"),
+                host,
+                reason,
+            });
+            plan.writes.clear();
+            plan.outcome = if plan.is_owned && reason != Reason::ObjectKept && reason != Reason::OwnerConflict
+            {
+                HostOutcome::Frozen
+            } else {
+                HostOutcome::Conflict(why)
+            };
+        }
+    }
+
+    fn wait_for_logins(&mut self) {
+        let member = self.member;
+        self.withhold(|plan, _| {
+            let is_proxied = |write: &RecordWrite| match write {
+                RecordWrite::Create(wanted) => wanted.proxied && !plan.is_owned,
+                RecordWrite::Update { fields, .. } => fields.get("proxied") == Some(&Value::Bool(true)),
+                RecordWrite::Delete { .. } => false,
+            };
+            let wanted =
+                plan.writes.iter().any(is_proxied).then(|| json!({ "name": plan.host, "proxied": true }))?;
+            let waits = |other: &Member| {
+                Some((other.id(), (member.kind.hooks.exposure.waits)(&wanted, &Value::Null, &other.object)?))
+            };
+            let (other, why) = member
+                .awaited
+                .iter()
+                .filter(|it| crate::model::awaited::counts(member, it))
+                .find_map(waits)?;
+            Some((
+                Reason::AccessApplicationNotReady,
+                format!("waiting for {other} to be Ready, because {why}"),
+            ))
+        });
+    }
+
+    /// The request that registers the zone's hosts and reads the ownership registry, if either is needed.
+    #[must_use]
+    pub fn registration(&self, registry: &Registry) -> Option<Request> {
+        let hosts = || self.planned.hosts.iter().map(|(plan, _)| plan);
+        let served = hosts().filter(|it| it.outcome == HostOutcome::Served && !self.of.is_observed);
+        let add = Vec::from_iter(
+            served.map(|it| self.of.entry(registry, &it.host)).filter(|it: &Entry| !registry.has(it)),
+        );
+        (!add.is_empty() || hosts().any(changes_a_record)).then(|| Request { add, ..Request::fresh() })
+    }
+
+    /// Drops the writes that other clusters forbid.
+    pub fn respect(&mut self, registry: &Registry) {
+        let (doubt, take_from) = (registry.doubt(), self.member.object.annotation(TAKE_FROM));
+        self.withhold(|plan, _| {
+            let (object, is_removal) = (registry.host(&plan.host), plan.outcome != HostOutcome::Served);
+            let keeper = || {
+                registry.others().find(|it| registry.keeps_routes_of(it) && it.about(object).next().is_some())
+            };
+            match registry.rival(object, take_from) {
+                _ if is_removal && plan.writes.is_empty() => None,
+                Some(other) => Some((
+                    Reason::OwnerConflict,
+                    format!(
+                        "{other} holds it; to take it, annotate the DNSPublisher with {TAKE_FROM}: {}",
+                        other.owner
+                    ),
+                )),
+                None if doubt.is_some() && changes_a_record(plan) && (is_removal || !plan.is_owned) => {
+                    Some((Reason::RegistryUnavailable, doubt.clone()?))
+                }
+                None if is_removal => Some((Reason::ObjectKept, kept_for(keeper()?, "DNS records stay"))),
+                None => None,
+            }
+        });
+    }
+
+    /// Lets removals wait for the grace period, and a large one for a minute. Returns whether any is due, which an
+    /// uncached list of the sources must then confirm.
+    pub fn delay_removals(&mut self) -> bool {
+        let (now, hosts) = (self.of.now, &mut self.planned.hosts);
+        let before = std::mem::take(&mut self.memory.leaving);
+        if self.of.is_preview || self.of.is_observed {
+            return false;
+        }
+        let leaving = hosts.iter().filter(|(it, _)| it.is_derived()).map(|(it, _)| it.host.clone());
+        self.memory.leaving = leaving
+            .map(|host| (before.get(&host).copied().unwrap_or(now), host))
+            .map(|(since, host)| (host, since))
+            .collect();
+        let is_large =
+            needs_relist(hosts.iter().filter(|(it, _)| it.is_owned).count(), self.memory.leaving.len());
+        let grace = self.member.settings.rename_grace;
+        let last = self
+            .memory
+            .leaving
+            .values()
+            .max()
+            .filter(|_| is_large)
+            .map(|since| *since + MASS_REMOVAL_CONFIRM_DELAY);
+        let mut next = None;
+        for (plan, _) in hosts.iter_mut().filter(|(it, _)| it.is_derived()) {
+            let until = self
+                .memory
+                .leaving
+                .get(&plan.host)
+                .map(|since| *since + grace)
+                .max(last)
+                .filter(|it| now < *it);
+            if until.is_some() {
+                (plan.outcome, plan.writes, next) =
+                    (HostOutcome::Waiting, Vec::new(), next.into_iter().chain(until).min());
+            }
+        }
+        let is_due = hosts.iter().any(|(it, _)| it.is_derived());
+        next.into_iter().for_each(|until: Moment| self.recheck(until - now));
+        is_due
+    }
+
+    /// Postpones the removals, because the sources have changed or could not be listed.
+    pub fn postpone_removals(&mut self) {
+        for (plan, _) in self.planned.hosts.iter_mut().filter(|(it, _)| it.is_derived()) {
+            (plan.outcome, plan.writes) = (HostOutcome::Waiting, Vec::new());
+        }
+        let waited = self.memory.leaving.values().min().map(|since| self.of.now.saturating_sub(*since));
+        self.recheck(waited.unwrap_or_default().clamp(CATCH_UP_DELAY, READS_MAY_LAG));
+    }
+
+    /// Chooses the writes to send.
+    pub fn select(&mut self) {
+        let (is_observed, mut differences) = (self.of.is_observed, Vec::new());
+        for (plan, _) in self.planned.hosts.iter_mut().filter(|_| is_observed) {
+            differences.extend(plan.writes.drain(..).map(|it| it.summary()));
+        }
+        self.memory.differences = differences;
+        self.withhold(|plan, source| {
+            let write = plan.writes.first().filter(|_| source.is_some_and(|it| it.is_observed))?;
+            Some((
+                Reason::DriftDetected,
+                format!(
+                    "kflare would {}, but annotation {} forbids that",
+                    write.summary(),
+                    names::MANAGEMENT_POLICY
+                ),
+            ))
+        });
+        let batches = &mut self.memory.batches;
+        if self.member.class == Class::Drift && self.memory.refused_at + REJECTED_HOST_RETRY <= self.of.now {
+            batches.refused.clear();
+        }
+        batches.select(self.planned.hosts.iter().map(|(plan, _)| plan));
+    }
+
+    /// Returns the next batch.
+    pub fn next_act(&mut self) -> Option<Act> {
+        let batch = self.memory.batches.next(dns_batch(&self.zone.plan).min(HOST_BATCH_MAX));
+        self.of.writer.records(&self.zone.zone.id, batch).ok()?
+    }
+
+    /// Applies the outcome of a batch at this time, and returns its entries for the change log.
+    pub fn absorb(&mut self, act: &Act, outcome: &Outcome, now: Moment) -> Vec<ChangeRecord> {
+        let (memory, hosts) = (&mut *self.memory, &self.planned.hosts);
+        let cause = |plan: &HostPlan, _: &BTreeMap<&str, &LiveRecord>| {
+            let source =
+                hosts.binary_search_by(|(it, _)| it.host.cmp(&plan.host)).ok().and_then(|at| hosts[at].1);
+            let is_adoption = plan.writes.iter().any(|it| matches!(it.proof(), Some(Proof::Adoption(_))));
+            let cause = match source {
+                _ if is_adoption => Cause::Adoption,
+                None => Cause::Deletion,
+                Some(_)
+                    if plan.outcome == HostOutcome::Served
+                        && memory.held.get(&plan.host) == Some(&self.of.asked(&plan.host)) =>
+                {
+                    Cause::Drift
+                }
+                Some(_) => Cause::Spec,
+            };
+            (source.map_or_else(|| self.member.id(), |it| it.key.member()), cause)
+        };
+        let changes = audit::describe(&self.live, &Vec::from_iter(&memory.batches.sending), outcome, cause);
+        let doing = format!("write the DNS records of zone {}", self.zone.zone.name);
+        let (hold, lasts) = match (outcome, act.parts.first()) {
+            (Outcome::Done(_), _) => (None, READS_MAY_LAG),
+            (Outcome::Refused(error), Some(part)) => {
+                (Some(hold_from_rejected_write(self.member, part, error, None)), READS_MAY_LAG)
+            }
+            (Outcome::NotSent(cause) | Outcome::Unknown(cause), _) => {
+                (Some(Hold::from_cause(cause, &doing)), CREATE_COMPLETES_WITHIN + READS_MAY_LAG)
+            }
+            _ => (Some(Hold::new(Reason::InternalError, format!("cannot {doing}"))), Duration::ZERO),
+        };
+        memory.unsettled = memory.unsettled.max(now + lasts);
+        match hold {
+            None => {
+                let writes = memory.batches.sending.iter().flat_map(|it| &it.writes);
+                let names = BTreeSet::from_iter(writes.clone().map(RecordWrite::name));
+                memory.written.retain(|(_, it)| !names.contains(it.name()));
+                memory.written.extend(writes.map(|it| (now, it.clone())));
+            }
+            Some(hold) => {
+                memory.batches.failed(outcome, ReconcileError::fault(""));
+                memory.refused_at = now;
+                // A rejection that points to an outdated list is retried, whatever its class.
+                let hold = if hold.reason.stalls() && !hold.token_rejected {
+                    Hold::new(Reason::APIError, hold.message)
+                } else {
+                    hold
+                };
+                self.failure = memory.batches.failure.take().map(|_| hold).or(self.failure.take());
+            }
+        }
+        changes
+    }
+
+    /// Stores the result. Returns whether records were deleted, or why the zone is not in sync.
+    pub fn finish(mut self) -> Result<bool, Hold> {
+        let refused = self.memory.batches.refused.clone();
+        self.withhold(|plan, _| {
+            Some((
+                Reason::CloudflareSyncFailed,
+                format!("Cloudflare rejected its records: {}", refused.get(&plan.host)?.why),
+            ))
+        });
+        let lasts = self.memory.unsettled.saturating_sub(self.of.now);
+        // No event signals that a conflicting record was deleted in the dashboard.
+        let polls = self.planned.problems.iter().any(|it| it.reason != Reason::AnnotationNotEnforced);
+        let delays = [(!lasts.is_zero()).then_some(lasts), polls.then_some(POLL_INTERVAL_MAX)];
+        delays.into_iter().flatten().for_each(|after| self.recheck(after));
+        let Self { of, zone, memory, planned: Planned { hosts, problems }, failure, .. } = self;
+        failure.map_or(Ok(()), Err)?;
+        let held = hosts.iter().filter_map(|(plan, _)| match plan.outcome {
+            HostOutcome::Served => Some((plan.host.clone(), of.asked(&plan.host))),
+            HostOutcome::Frozen | HostOutcome::Waiting if plan.is_owned => {
+                Some((plan.host.clone(), digest(&())))
+            }
+            _ => None,
+        });
+        memory.published = hosts.iter().filter(|(it, _)| it.outcome == HostOutcome::Served).count();
+        (memory.held, memory.problems, memory.digest) = (held.collect(), problems, Some(of.digest(zone)));
+        Ok(hosts.iter().any(|(it, _)| deletes(it)))
+    }
+}
+
+fn changes_a_record(plan: &HostPlan) -> bool {
+    plan.writes.iter().any(|it| it.proof().is_some())
+}

@@ -1,0 +1,123 @@
+//! Reads and names the TXT records with which external-dns, or a DNSPublisher, marks a record as its own.
+
+use std::collections::BTreeMap;
+
+use kinds::hooks::external_dns::HERITAGE;
+use serde::Deserialize;
+
+use crate::OwnerKey;
+use crate::routing::model::LiveRecord;
+
+/// Stands for the record's type in a prefix or suffix.
+const TYPE: &str = "%{record_type}";
+
+/// The types that external-dns reads from the start of a name.
+const TYPES: [&str; 11] = ["a", "aaaa", "cname", "dname", "mx", "naptr", "ns", "ptr", "srv", "tlsa", "txt"];
+
+/// An ownership TXT record.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Mark<'r> {
+    pub(crate) record: &'r LiveRecord,
+    pub(crate) owner: &'r str,
+    /// The object that the record was made for, as `source/namespace/name`.
+    pub(crate) resource: &'r str,
+}
+
+impl<'r> Mark<'r> {
+    pub(crate) fn read(record: &'r LiveRecord) -> Option<Self> {
+        let labels = || record.content.trim_matches('"').split(',');
+        let label = |name| labels().find_map(|it| it.strip_prefix(name)).unwrap_or_default();
+        (record.kind == "TXT" && labels().any(|it| it == HERITAGE)).then(|| Self {
+            record,
+            owner: label("external-dns/owner="),
+            resource: label("external-dns/resource="),
+        })
+    }
+
+    pub(crate) fn namespace(&self) -> &'r str {
+        self.resource.split('/').nth(1).unwrap_or_default()
+    }
+}
+
+/// The word for a kind in a [`Mark::resource`].
+pub(crate) fn source_name(kind: &str) -> String {
+    if kind == "DNSEndpoint" { "crd".to_owned() } else { kind.to_ascii_lowercase() }
+}
+
+/// The [`Mark::resource`] of an object.
+pub(crate) fn resource(key: &OwnerKey) -> String {
+    format!("{}/{key}", source_name(key.kind))
+}
+
+/// The settings of one owner's TXT records.
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(rename_all = "camelCase", default, deny_unknown_fields)]
+pub(crate) struct TxtRegistry {
+    #[serde(rename = "ownerID")]
+    pub(crate) owner: String,
+    prefix: String,
+    suffix: String,
+    wildcard_replacement: String,
+}
+
+impl TxtRegistry {
+    /// The content of a mark. external-dns finds the record to delete by this exact text, with its quotes.
+    pub(crate) fn content(&self, resource: &str) -> String {
+        format!("\"{HERITAGE},external-dns/owner={},external-dns/resource={resource}\"", self.owner)
+    }
+
+    /// The name of the mark for a host's records of one type. Without a type, it is the name before version 0.12.
+    pub(crate) fn name(&self, host: &str, kind: &str) -> String {
+        let (label, rest) = host.split_once('.').unwrap_or((host, ""));
+        let label = if label == "*" && !self.wildcard_replacement.is_empty() {
+            &self.wildcard_replacement
+        } else {
+            label
+        };
+        let [prefix, suffix] = [&self.prefix, &self.suffix].map(|affix| affix.replace(TYPE, kind));
+        let has_type = kind.is_empty() || self.prefix.contains(TYPE) || self.suffix.contains(TYPE);
+        let typed = if has_type { String::new() } else { format!("{kind}-") };
+        format!("{prefix}{typed}{label}{suffix}.{rest}").to_ascii_lowercase()
+    }
+
+    /// The marks for a host's records of one type, the deciding one first. `all` has a zone's marks by name.
+    pub(crate) fn find<'r>(
+        &self,
+        all: &BTreeMap<&str, Vec<Mark<'r>>>,
+        host: &str,
+        kind: &str,
+    ) -> Vec<Mark<'r>> {
+        // The old name of the host `a-www` is the new name for the A records of `www`.
+        let is_typed = host.split_once('-').is_some_and(|(word, _)| TYPES.contains(&word));
+        let old = (["A", "CNAME"].contains(&kind) && !is_typed).then_some("");
+        let named = |kind| {
+            let mut marks = all.get(&*self.name(host, kind)).cloned().unwrap_or_default();
+            marks.sort_by_key(|it| it.owner == self.owner);
+            marks
+        };
+        [kind].into_iter().chain(old).flat_map(named).collect()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    #[test]
+    fn names_are_those_of_external_dns() {
+        for (settings, host, kind, name) in [
+            (json!({}), "app.example.com", "A", "a-app.example.com"),
+            (json!({}), "example.com", "AAAA", "aaaa-example.com"),
+            (json!({"prefix": "k8s."}), "app.example.com", "CNAME", "k8s.cname-app.example.com"),
+            (json!({"prefix": "K8s."}), "app.example.com", "", "k8s.app.example.com"),
+            (json!({"prefix": "k8s.%{record_type}-"}), "app.example.com", "A", "k8s.a-app.example.com"),
+            (json!({"prefix": "k8s-%{record_type}."}), "example.com", "MX", "k8s-mx.example.com"),
+            (json!({"suffix": "-txt"}), "a.b.example.com", "A", "a-a-txt.b.example.com"),
+            (json!({"wildcardReplacement": "any"}), "*.example.com", "A", "a-any.example.com"),
+        ] {
+            assert_eq!(serde_json::from_value::<TxtRegistry>(settings).unwrap().name(host, kind), name);
+        }
+    }
+}

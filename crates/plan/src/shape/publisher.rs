@@ -1,0 +1,36 @@
+//! Reports the result of a DNSPublisher, whose reads and writes `publisher` has planned before.
+
+use serde_json::{Value, json};
+
+use super::driver::Driver;
+use super::object;
+use crate::limits::PROBLEMS_SHOWN;
+use crate::model::published::Problem;
+use crate::model::{Member, Snapshot};
+
+pub(super) const DRIVER: Driver = Driver {
+    reads: |_| Vec::new(),
+    remark,
+    recheck: |snapshot| snapshot.members.values().find_map(|it| it.published.as_ref()?.recheck),
+    ..object::DRIVER
+};
+
+fn remark(_: &Snapshot, member: &Member) -> Option<String> {
+    let (first, others) = member.published.as_ref()?.problems.split_first()?;
+    let object = first.object.as_ref().map(|it| format!("{it}: ")).unwrap_or_default();
+    let more = (!others.is_empty()).then(|| format!(" (and {} more in status.problems)", others.len()));
+    Some(format!("{object}{}{}", first.message, more.unwrap_or_default()))
+}
+
+/// Writes the number of hosts and the warnings.
+pub(crate) fn record(member: &Member, status: &mut Value) {
+    let Some((published, hosts)) = member.published.as_ref().and_then(|it| Some((it, it.hosts?))) else {
+        return;
+    };
+    let shown = |Problem { object, host, reason, message }: &Problem| {
+        let object = object.as_ref().map(ToString::to_string).unwrap_or_default();
+        json!({ "object": object, "host": host, "reason": reason.name(), "message": message })
+    };
+    status["hosts"] = json!(hosts);
+    status["problems"] = published.problems.iter().take(PROBLEMS_SHOWN).map(shown).collect();
+}
