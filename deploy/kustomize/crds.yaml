@@ -10539,7 +10539,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/dns_publisher.toml (sha256 1746aecfb867ec10b628b4f055b1796eca7ede8851141c4b18f2d80de50f53fd)
+    kflare.dev/generated-from: Generated from kinds/dns_publisher.toml (sha256 0eba28022b40bed5eceac9acf3f356cd80afe9fbb2336cd42fc984dd239652ce)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -10774,15 +10774,15 @@ spec:
                         maxLength: 1024
                         type: string
                       gatewayLabelFilter:
-                        description: Only Gateways with these labels count.
+                        description: Selects Gateways by their labels.
                         maxLength: 1024
                         type: string
                       gatewayName:
-                        description: Only Gateways with this name count.
+                        description: Selects Gateways by their name.
                         maxLength: 253
                         type: string
                       gatewayNamespace:
-                        description: Only Gateways in this namespace count.
+                        description: Selects Gateways by their namespace.
                         maxLength: 63
                         type: string
                       labelFilter:
@@ -10802,15 +10802,15 @@ spec:
                         maxLength: 1024
                         type: string
                       gatewayLabelFilter:
-                        description: Only Gateways with these labels count.
+                        description: Selects Gateways by their labels.
                         maxLength: 1024
                         type: string
                       gatewayName:
-                        description: Only Gateways with this name count.
+                        description: Selects Gateways by their name.
                         maxLength: 253
                         type: string
                       gatewayNamespace:
-                        description: Only Gateways in this namespace count.
+                        description: Selects Gateways by their namespace.
                         maxLength: 63
                         type: string
                       labelFilter:
@@ -10829,7 +10829,7 @@ spec:
                         maxLength: 1024
                         type: string
                       classNames:
-                        description: Only Ingresses of these classes count.
+                        description: Selects Ingresses by their class.
                         items:
                           maxLength: 253
                           minLength: 1

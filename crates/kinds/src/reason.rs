@@ -422,7 +422,8 @@ reasons! {
     /// Event on a published Gateway: a route that its controller serves is not published. The message says why.
     RouteNotPublished => None,
     /// Event on an Ingress, HTTPRoute or Gateway: external-dns has marked the DNS record of a host as its own, and may
-    /// revert or delete it. Delete the TXT record that the message names.
+    /// revert or delete it. Delete the TXT record that the message names. On an object that a DNSPublisher publishes: kflare
+    /// cannot prove that the record is its own, or the record keeps changing back.
     RecordShared => None,
     /// Event on a deleted resource: its object was kept, so a bucket, Worker or site is still public.
     StillPublic => None,

@@ -1,4 +1,4 @@
-// Generated from kinds/dns_publisher.toml (sha256 1746aecfb867ec10b628b4f055b1796eca7ede8851141c4b18f2d80de50f53fd) by kindgen, do not edit.
+// Generated from kinds/dns_publisher.toml (sha256 0eba28022b40bed5eceac9acf3f356cd80afe9fbb2336cd42fc984dd239652ce) by kindgen, do not edit.
 //! The metadata of DNSPublisher.
 
 use crate::Reason;

@@ -1,4 +1,4 @@
-// Generated from kinds/*.toml (sha256 5604d4411832f31a046c54a835dc25b37ea1765d449f18f8d8475f2e219a1720) by kindgen, do not edit.
+// Generated from kinds/*.toml (sha256 cb4945413ca7aa91743329e7ac85e1f31274c22a4754ad98e11bb050f9ecc7d9) by kindgen, do not edit.
 //! The metadata and CRD of every kind.
 
 pub(crate) mod access_application;

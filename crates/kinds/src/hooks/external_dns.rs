@@ -22,7 +22,8 @@ pub const PREFIXES: [&str; 2] = ["external-dns.kubernetes.io/", "external-dns.al
 pub const WARNING: &str = "external-dns may revert or delete the record";
 
 /// The types that can be in a name.
-const TYPES: [&str; 9] = ["a", "aaaa", "cname", "mx", "naptr", "ns", "ptr", "srv", "txt"];
+pub const TYPES: [&str; 11] =
+    ["a", "aaaa", "cname", "dname", "mx", "naptr", "ns", "ptr", "srv", "tlsa", "txt"];
 
 /// The types that a name without a type covers: those that external-dns manages by default, except AAAA.
 const UNTYPED: [&str; 2] = ["a", "cname"];
@@ -141,7 +142,7 @@ pub fn owned(claims: &[Claim], records: &Records, zones: &[String]) -> Vec<(Vec<
 
 /// Returns the ownership records of each record that has any, all by index. A record is its name, type and content.
 #[must_use]
-pub fn marks(all: &[[&str; 3]], zone: &str) -> BTreeMap<usize, Vec<usize>> {
+pub fn ownership_records(all: &[[&str; 3]], zone: &str) -> BTreeMap<usize, Vec<usize>> {
     let (mut records, mut claims) = (Records::new(), Vec::new());
     for (at, [name, record_type, content]) in all.iter().enumerate() {
         match content.contains(HERITAGE) {
@@ -152,23 +153,23 @@ pub fn marks(all: &[[&str; 3]], zone: &str) -> BTreeMap<usize, Vec<usize>> {
         }
     }
     claims.sort_by(|one, other| one.owner.cmp(&other.owner));
-    let mut marks: BTreeMap<usize, Vec<usize>> = BTreeMap::new();
+    let mut found: BTreeMap<usize, Vec<usize>> = BTreeMap::new();
     for claims in claims.chunk_by(|one, other| one.owner == other.owner) {
         for (claim, (owned, _)) in claims.iter().zip(owned(claims, &records, &[zone.to_owned()])) {
-            owned.iter().for_each(|at| marks.entry(*at).or_default().push(claim.at));
+            owned.iter().for_each(|at| found.entry(*at).or_default().push(claim.at));
         }
     }
-    marks
+    found
 }
 
-/// Returns a warning for each record that has [`marks`].
+/// Returns a warning for each record that has [`ownership_records`].
 #[must_use]
 pub fn warnings(all: &[[&str; 3]], zone: &str) -> BTreeMap<usize, String> {
-    let warning = |marks: Vec<usize>| {
-        let names = Vec::from_iter(marks.iter().filter_map(|at| Some(all.get(*at)?[0])));
+    let warning = |found: Vec<usize>| {
+        let names = Vec::from_iter(found.iter().filter_map(|at| Some(all.get(*at)?[0])));
         format!("{WARNING} until you delete its TXT record {}", names.join(" and "))
     };
-    marks(all, zone).into_iter().map(|(at, marks)| (at, warning(marks))).collect()
+    ownership_records(all, zone).into_iter().map(|(at, found)| (at, warning(found))).collect()
 }
 
 /// Returns the [`warnings`] by ID, for the JSON of a zone's records.

@@ -143,7 +143,7 @@ impl<'c> Reconcile<'c> {
     fn take_members<'d>(&mut self, due: impl IntoIterator<Item = (&'d MemberId, &'d Due)>) {
         let state = self.context.shared.lock();
         let unknown = gather::from_caches(&state.cache, &mut self.snapshot, due);
-        gather::route_hosts(state.routing.as_ref(), &mut self.snapshot);
+        gather::route_hosts(&state, &mut self.snapshot);
         for (id, member) in &mut self.snapshot.members {
             if member.object.is_deleting() {
                 member.dependents.extend(state.dependents(id));

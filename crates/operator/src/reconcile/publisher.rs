@@ -7,7 +7,7 @@ use kube::api::ListParams;
 use kube::core::ApiResource;
 use plan::decide::stage::class_of;
 use plan::model::published::Published;
-use plan::publisher::{Memory, Publication, ZonePass, sources};
+use plan::publisher::{Memory, Publication, ZoneSync, sources};
 use plan::routing::model::zone_kind;
 use plan::{Hold, Member, MemberId, Outcome, ReadResponse};
 
@@ -44,7 +44,11 @@ impl Reconcile<'_> {
         if let Some(member) = self.snapshot.members.get_mut(&id) {
             (member.published, member.progress.answered) = (Some(Box::new(published)), is_answered);
         }
-        shared.lock().publishers.insert(id, memory);
+        let mut state = shared.lock();
+        if state.cache.settings.has_tenants {
+            state.holders.insert(id.clone(), memory.holders());
+        }
+        state.publishers.insert(id, memory);
     }
 }
 
@@ -54,7 +58,7 @@ impl Run<'_> {
         let mut publication = {
             let state = context.shared.lock();
             self.changes = state.cache.sources.changes;
-            Publication::begin(member, state.surroundings(context.effects.overlay().is_some()))?
+            Publication::begin(member, state.cluster_state(context.effects.overlay().is_some()))?
         };
         let account = publication.account().to_owned();
         if let Some(read) = publication.zones_read(member, memory) {
@@ -64,9 +68,9 @@ impl Run<'_> {
         let mut failure = None;
         for (zone, read) in publication.due(member, memory) {
             let response = self.read((RECORD_KIND, &zone), &read, &account).await;
-            let pass = publication.pass(member, memory, (&zone, response), &context.shared.lock().cache);
-            let result = match pass {
-                Ok(Some(pass)) => self.zone(pass, &zone, &account).await,
+            let sync = publication.sync(member, memory, (&zone, response), &context.shared.lock().cache);
+            let result = match sync {
+                Ok(Some(sync)) => self.zone(sync, &zone, &account).await,
                 other => other.map(drop),
             };
             failure = failure.or(result.err());
@@ -98,25 +102,25 @@ impl Run<'_> {
         response
     }
 
-    async fn zone(&mut self, mut pass: ZonePass<'_>, zone: &str, account: &str) -> Result<(), Hold> {
+    async fn zone(&mut self, mut sync: ZoneSync<'_>, zone: &str, account: &str) -> Result<(), Hold> {
         let Reconcile { context, tokens, time, snapshot, .. } = self.of;
         if let Some(registrar) = &context.registrar {
             let mut registry = registrar.cached(context, account, time).await;
-            if let Some(request) = pass.registration(&registry) {
+            if let Some(request) = sync.registration(&registry) {
                 registry = registrar.sync(context, account, &request, time).await;
             }
-            pass.respect(&registry);
+            sync.respect(&registry);
         }
-        if pass.delay_removals() && !self.is_cache_current().await.unwrap_or_default() {
-            pass.postpone_removals();
+        if sync.delay_removals() && !self.is_cache_current().await.unwrap_or_default() {
+            sync.postpone_removals();
         }
-        pass.select();
-        while let Some(act) = pass.next_act() {
+        sync.select();
+        while let Some(act) = sync.next_act() {
             let outcome = context
                 .act_at(&(RECORD_KIND, zone.to_owned()), &act, class_of(snapshot, &act), tokens, time)
                 .await;
             self.has_written |= matches!(outcome, Outcome::Done(_));
-            let changes = pass.absorb(&act, &outcome, context.shared.lock().age());
+            let changes = sync.absorb(&act, &outcome, context.shared.lock().age());
             context.record(&changes, |kind, key| self.find(kind, key));
             if let Some(overlay) = context.effects.overlay() {
                 overlay.predicted(|predicted| {
@@ -128,7 +132,7 @@ impl Run<'_> {
                 });
             }
         }
-        if pass.finish()? {
+        if sync.finish()? {
             context.shared.lock().zone_freed(zone);
         }
         Ok(())

@@ -42,8 +42,10 @@ pub struct State {
     pub(crate) connectors: Fingerprints,
     /// What each DNSPublisher remembers. A reconcile takes it out while it runs.
     pub(crate) publishers: BTreeMap<MemberId, plan::publisher::Memory>,
+    /// With `--host-ownership=namespace`: the object that each host of each publisher was last published for.
+    pub(crate) holders: BTreeMap<MemberId, BTreeMap<String, plan::OwnerKey>>,
     /// Counts the events other than their sources that may affect the hosts of publishers.
-    disturbances: u64,
+    external_changes: u64,
     /// The request budgets, whose limits follow the accounts.
     pub(crate) budgets: Arc<Budgets>,
     /// The number of running reconciles of each kind that count towards `--max-concurrent-reconciles`.
@@ -97,7 +99,8 @@ impl Shared {
             routing,
             connectors: Fingerprints::default(),
             publishers: BTreeMap::new(),
-            disturbances: 0,
+            holders: BTreeMap::new(),
+            external_changes: 0,
             budgets: Arc::default(),
             running: BTreeMap::new(),
             has_registry: false,
@@ -444,7 +447,7 @@ impl State {
         // Do this after enqueueing the resources that reference a zone, so that they get a hostname before a route
         // does.
         self.wake_routes(change);
-        self.tell_publishers(change);
+        self.notify_publishers(change);
         self.wake_registry();
     }
 

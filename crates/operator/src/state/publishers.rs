@@ -4,7 +4,8 @@ use std::collections::BTreeSet;
 
 use kinds::names::routing::{PUBLISHER_KIND, RECORD_KIND};
 use plan::MemberId;
-use plan::publisher::{Sources, Surroundings};
+use plan::publisher::{ClusterState, Sources, add_owners, sources_of};
+use plan::routing::index::{ForeignHosts, Index};
 use plan::routing::model::zone_kind;
 
 use super::State;
@@ -12,18 +13,35 @@ use crate::cache::{Change, ObjectSummary};
 
 impl State {
     /// What a publisher plans from.
-    pub(crate) fn surroundings(&self, is_preview: bool) -> Surroundings<'_> {
-        Surroundings {
+    pub(crate) fn cluster_state(&self, is_preview: bool) -> ClusterState<'_> {
+        ClusterState {
             sources: &self.cache.sources,
             resources: &self.cache,
             routing: self.active_index(),
             namespaces: self.cache.namespaces(),
             scope: self.cache.scope.for_routing(),
             blocked: self.cache.blocked_records(),
-            disturbances: self.disturbances,
+            external_changes: self.external_changes,
             now: self.age(),
             is_preview,
         }
+    }
+
+    /// The hosts that belong to a namespace through a route or a publisher. `None` until both have been listed.
+    pub(crate) fn foreign_hosts(&self) -> Option<ForeignHosts> {
+        let mut all =
+            self.routing.as_ref().map_or_else(|| Some(ForeignHosts::default()), Index::foreign_hosts)?;
+        let Self { cache, holders, .. } = self;
+        for id in cache.all(PUBLISHER_KIND).filter(|_| cache.settings.has_tenants) {
+            let publisher = cache.get(id.kind, &id.key);
+            let sources = sources_of(
+                publisher.found().filter(|_| cache.sources.is_synced())?,
+                &cache.sources,
+                cache.namespaces(),
+            );
+            add_owners(&mut all, &sources, holders.get(&id));
+        }
+        Some(all)
     }
 
     /// Changes the sources, and queues the resources that `change` returns.
@@ -41,8 +59,8 @@ impl State {
     }
 
     /// Makes every publisher read its zones again.
-    pub(crate) fn disturb_publishers(&mut self) {
-        self.disturbances += 1;
+    pub(crate) fn resync_publishers(&mut self) {
+        self.external_changes += 1;
         self.wake_publishers();
     }
 
@@ -52,17 +70,18 @@ impl State {
         self.update_routing_index(|index, wakes| index.host_freed(wakes));
     }
 
-    pub(super) fn tell_publishers(&mut self, change: &Change) {
+    pub(super) fn notify_publishers(&mut self, change: &Change) {
         let claim = |seen: &Option<ObjectSummary>| seen.as_ref().and_then(|seen| seen.claim.clone());
         match change.member.kind {
             kind if [RECORD_KIND, zone_kind()].contains(&kind)
                 && claim(&change.before) != claim(&change.after) =>
             {
-                self.disturb_publishers()
+                self.resync_publishers()
             }
             RECORD_KIND if !self.cache.is_ready(&change.member) => self.wake_publishers(),
             PUBLISHER_KIND if change.foreign => {
                 self.publishers.retain(|id, _| self.cache.contains(id));
+                self.holders.retain(|id, _| self.cache.contains(id));
                 self.wake_publishers();
                 self.update_routing_index(|index, wakes| index.host_freed(wakes));
             }

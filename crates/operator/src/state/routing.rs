@@ -48,7 +48,7 @@ impl State {
         }
         self.wake_all(resources);
         if !effects.changes.is_empty() {
-            self.disturb_publishers();
+            self.resync_publishers();
         }
         Some(result)
     }

@@ -216,8 +216,12 @@ pub fn flag_recent_members(snapshot: &mut Snapshot, now: Timestamp) {
 /// Returns the member's desired state, or a hold if no valid request can be built from the spec.
 pub fn desired<'m>(member: &'m Member, context: &Context<'_>) -> Result<&'m Desired, Hold> {
     let derive = || {
-        let invalid = |invalid: SpecError| Hold::new(Reason::InvalidSpec, invalid.to_string());
         let (kind, spec) = (member.kind, &*followed::spec(member)?);
+        let origin = spec
+            .get(followed::CONTENT_FROM)
+            .map(|from| format!("; the content comes from {from}"))
+            .unwrap_or_default();
+        let invalid = |invalid: SpecError| Hold::new(Reason::InvalidSpec, format!("{invalid}{origin}"));
         let mut desired = Desired::of(kind, spec, &context.parents).map_err(invalid)?;
         if kind.traits().has_opaque_content && !member.object.is_deleting() {
             let built = (kind.upload_hooks().upload)(spec, &context.parents, &inputs::resolve(member)?);

@@ -7,8 +7,7 @@ use std::net::IpAddr;
 
 use jiff::Timestamp;
 use kinds::hooks::domain_name::canonical;
-use kinds::hooks::external_dns::HERITAGE;
-use kinds::hooks::external_dns::PREFIXES;
+use kinds::hooks::external_dns::{HERITAGE, PREFIXES, TYPES};
 use kinds::json::{as_items, as_text};
 use kinds::names::ingress::LEGACY_CLASS;
 use kinds::names::routing::MARK_PREFIX;
@@ -28,6 +27,9 @@ use crate::routing::source::ingress::INGRESS;
 
 /// The annotations, without their prefix, that set something on each record. A DNSEndpoint has them in `providerSpecific`.
 const ATTRIBUTES: [&str; 3] = ["cloudflare-proxied", "cloudflare-record-comment", "cloudflare-tags"];
+
+/// The other annotations that every kind but DNSEndpoint has.
+const COMMON: [&str; 3] = ["controller", "hostname", "ttl"];
 
 /// Nanoseconds in a second.
 const SECOND: i64 = 1_000_000_000;
@@ -141,7 +143,10 @@ pub(super) fn normalized(kind: &str, target: &str) -> Option<String> {
     let numbers: Vec<u16> = numbers.split_whitespace().map(|it| it.parse().ok()).collect::<Option<_>>()?;
     let count = if kind == "SRV" { 3 } else { usize::from(kind == "MX") };
     let name = if name == "." && count > 0 { name.to_owned() } else { host::read(&canonical(name))? };
-    (numbers.len() == count).then(|| numbers.iter().map(|it| format!("{it} ")).chain([name]).collect())
+    // No top-level domain is a number, so this is a mistyped address.
+    let is_address = name.rsplit('.').next().is_some_and(|it| it.parse::<u64>().is_ok());
+    (numbers.len() == count && !is_address)
+        .then(|| numbers.iter().map(|it| format!("{it} ")).chain([name]).collect())
 }
 
 impl Source {
@@ -163,7 +168,14 @@ impl Source {
                 .for_each(|it| source.add_entry(it, inputs.settings)),
             false => source.add_hosts(object, filters, inputs),
         }
-        if source.hosts().next().is_some() {
+        if let Some(why) = misspelling(object) {
+            source.warn(
+                "",
+                Reason::TransformFailed,
+                format!("its records are left as they are, because {why}"),
+            );
+            source.freeze("");
+        } else if source.hosts().next().is_some() {
             source.check_annotations(object);
         }
         if policy::is_paused(object)
@@ -226,7 +238,7 @@ impl Source {
             let own = own.chain(spec["externalName"].as_str().filter(|_| spec["externalIPs"].is_null()));
             let targets = targets(object, own.collect());
             if !is_balanced && targets.is_empty() || annotation(object, "internal-hostname").is_some() {
-                found.doubt = Some(
+                found.unresolved = Some(
                     "only the load balancer of a Service is published; set its type or annotation target"
                         .to_owned(),
                 );
@@ -252,7 +264,7 @@ impl Source {
                 inputs.settings,
             );
         }
-        if let Some(why) = found.doubt {
+        if let Some(why) = found.unresolved {
             names.retain(|it| {
                 inputs.settings.includes(it) && found.hosts.get(it).is_none_or(BTreeSet::is_empty)
             });
@@ -300,6 +312,16 @@ impl Source {
         let targets = match settings.types.iter().find(|it| entry["recordType"] == **it) {
             _ if given.is_empty() => defaults.iter().map(|it| (type_of(it), &**it)).collect(),
             Some(kind) => given.iter().map(|it| (*kind, as_text(it))).collect(),
+            None if !TYPES
+                .iter()
+                .chain(&["caa"])
+                .any(|it| entry["recordType"] == it.to_ascii_uppercase()) =>
+            {
+                return self.refuse(
+                    &host,
+                    &format!("recordType {} is unknown; use one such as CNAME", entry["recordType"]),
+                );
+            }
             None => {
                 let message = format!(
                     "type {} is not published; add it to spec.recordTypes of the DNSPublisher",
@@ -319,15 +341,19 @@ impl Source {
         attributes: &Result<RecordSet, String>,
         settings: &'t Settings,
     ) {
+        // A malformed name may be a typo for one that has records.
+        if host::read(host).is_none() {
+            self.frozen = Some(format!("the host {host:?} is invalid; correct it"));
+        }
         if !settings.includes(host) {
             return;
         }
         if host::read(host).is_none() || is_reserved(host) || host.starts_with(MARK_PREFIX) {
-            return self.warn(
-                host,
-                Reason::TransformFailed,
-                "it is invalid or reserved; use a name such as app.example.com".to_owned(),
-            );
+            let message = "it is invalid or reserved; use a name such as app.example.com";
+            return self.warn(host, Reason::TransformFailed, message.to_owned());
+        }
+        if settings.spec.registry.is_ambiguous(host) {
+            return self.refuse(host, "its TXT record would be that of a wildcard; use another name");
         }
         let attributes = match attributes {
             Err(why) => return self.refuse(host, why),
@@ -373,7 +399,7 @@ impl Source {
             "target" => kind == INGRESS.kind || kind == SERVICE.kind,
             "ingress-hostname-source" => kind == INGRESS.kind,
             "gateway-hostname-source" => kind != INGRESS.kind && kind != SERVICE.kind,
-            _ => ["controller", "hostname", "ttl"].contains(&name) || ATTRIBUTES.contains(&name),
+            _ => COMMON.contains(&name) || ATTRIBUTES.contains(&name),
         };
         for key in object.metadata.annotations.keys() {
             let is_unread = PREFIXES.iter().filter_map(|it| key.strip_prefix(it)).any(|name| !is_read(name));
@@ -393,6 +419,19 @@ impl Source {
             self.freeze("");
         }
     }
+}
+
+/// Describes an annotation that is one typo away from a known one. Ignoring it could delete a record or expose an origin.
+fn misspelling(object: &Resource) -> Option<String> {
+    object.metadata.annotations.keys().find_map(|key| {
+        let name = PREFIXES.iter().find_map(|it| key.strip_prefix(it))?;
+        let meant = COMMON
+            .iter()
+            .chain(&ATTRIBUTES)
+            .chain(&["target"])
+            .find(|it| strsim::osa_distance(name, it) == 1)?;
+        Some(format!("annotation {key} is unknown; did you mean {meant}?"))
+    })
 }
 
 /// Returns a set without a name or targets, given the values of [`ATTRIBUTES`] and the TTL.

@@ -19,7 +19,7 @@ use crate::routing::source::gateway::objects::GATEWAY;
 pub(super) struct Attached {
     pub(super) hosts: BTreeMap<String, BTreeSet<String>>,
     /// Why the route may have further hosts.
-    pub(super) doubt: Option<String>,
+    pub(super) unresolved: Option<String>,
 }
 
 fn parent<'v>(route: &Resource, reference: &'v Value) -> (&'v str, Key) {
@@ -42,7 +42,7 @@ pub(super) fn attach(
         BTreeSet::from_iter(as_items(&route.spec["parentRefs"]).iter().map(|it| parent(route, it)))
     {
         if of.ends_with("ListenerSet") {
-            attached.doubt =
+            attached.unresolved =
                 Some(format!("kflare does not read {of} {key}; also attach the route to its Gateway"));
         }
         let is_named = filters.gateway_name.as_ref().is_none_or(|it| *it == *key.name)
@@ -51,7 +51,7 @@ pub(super) fn attach(
             continue;
         }
         let Some(gateway) = inputs.gateways.get(&key) else {
-            attached.doubt =
+            attached.unresolved =
                 Some(format!("Gateway {key} does not exist; create it, or correct spec.parentRefs"));
             continue;
         };
@@ -62,7 +62,7 @@ pub(super) fn attach(
             .iter()
             .filter(|it| parent(route, &it["parentRef"]) == (of, key.clone()));
         if entries.clone().all(|it| it["accepted"] != "True" && it["accepted"] != "False") {
-            attached.doubt =
+            attached.unresolved =
                 Some(format!("Gateway {key} has not accepted it yet; check the Gateway's controller"));
         }
         let targets = targets(gateway, addresses(gateway));

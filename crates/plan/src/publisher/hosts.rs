@@ -9,28 +9,30 @@ use std::net::IpAddr;
 use kinds::{Reason, names};
 
 use super::endpoints::{RecordSet, Source};
+use crate::OwnerKey;
 use crate::model::published::Problem;
-use crate::routing::dns::external_dns::{Mark, resource};
-use crate::routing::model::covering;
+use crate::routing::dns::external_dns::{OwnershipTxt, resource};
+use crate::routing::index::ForeignHosts;
+use crate::routing::model::{Owner, covering};
 
 /// The objects that name each host, oldest first.
-pub(super) type Askers<'s> = BTreeMap<&'s str, Vec<&'s Source>>;
+pub(super) type Requesters<'s> = BTreeMap<&'s str, Vec<&'s Source>>;
 
-/// Removes the objects that may not use a host. `holder` returns the mark of a host that is published.
+/// Removes the objects that may not use a host. `holder` returns the TXT record of a host that is published.
 pub(super) fn restrict<'r>(
-    askers: &mut Askers<'_>,
-    holder: impl Fn(&str) -> Option<Mark<'r>>,
+    requesters: &mut Requesters<'_>,
+    holder: impl Fn(&str) -> Option<OwnershipTxt<'r>>,
     problems: &mut Vec<Problem>,
 ) {
     let first = |host: &str| {
-        let (all, holder) = (askers.get(host)?, holder(host));
+        let (all, holder) = (requesters.get(host)?, holder(host));
         let ranked = all
             .iter()
-            .map(|it| (holder.is_none_or(|mark| *it.key.namespace != *mark.namespace()), it.created, *it));
+            .map(|it| (holder.is_none_or(|txt| *it.key.namespace != *txt.namespace()), it.created, *it));
         ranked.min_by_key(|(is_new, created, _)| (*is_new, *created))
     };
-    let mut allowed = Askers::new();
-    for (host, all) in &*askers {
+    let mut allowed = Requesters::new();
+    for (host, all) in &*requesters {
         // A wildcard does not take a host that is published already.
         let own = first(host).filter(|(is_new, ..)| !is_new);
         let owner =
@@ -53,22 +55,22 @@ pub(super) fn restrict<'r>(
             }
         }
     }
-    *askers = allowed;
+    *requesters = allowed;
 }
 
 /// Returns the winning set of each type, with its object. Objects of one kind pool their addresses.
 pub(super) fn winners<'s>(
     host: &str,
-    askers: &[&'s Source],
-    holder: Option<Mark<'_>>,
+    requesters: &[&'s Source],
+    holder: Option<OwnershipTxt<'_>>,
     problems: &mut Vec<Problem>,
 ) -> BTreeMap<&'static str, (&'s Source, RecordSet)> {
     let mut sets = Vec::from_iter(
-        askers
+        requesters
             .iter()
             .flat_map(|source| source.sets.iter().filter(|it| it.host == host).map(move |it| (*source, it))),
     );
-    let is_new = |source: &Source| holder.is_none_or(|mark| mark.resource != resource(&source.key));
+    let is_new = |source: &Source| holder.is_none_or(|txt| txt.resource != resource(&source.key));
     let lowest = |set: &RecordSet| {
         (
             set.targets.len(),
@@ -104,4 +106,15 @@ pub(super) fn winners<'s>(
         }
     }
     winners
+}
+
+/// Gives each host of a publisher's objects to a namespace, so that no other can put an application in front of it.
+/// `holders` has the objects that the hosts are known to be published for.
+pub fn add_owners(all: &mut ForeignHosts, sources: &[Source], holders: Option<&BTreeMap<String, OwnerKey>>) {
+    for source in sources {
+        for host in source.hosts() {
+            let owner = Owner { is_canary: false, created: source.created, key: source.key.clone() };
+            all.add(host, owner, &source.grants, holders.and_then(|it| it.get(host)) == Some(&source.key));
+        }
+    }
 }

@@ -8,7 +8,8 @@
 //! hosts        the objects of one host      -> the record sets that win
 //! records      live records + those sets    -> the writes, each with its proof of ownership
 //! zone         those writes                 -> the batches that may be sent now
-//! publication  all zones                    -> the reads, the Events and the status
+//! publication  all zones                    -> the reads
+//! report       their results                -> the Events and the status
 //! ```
 
 mod endpoints;
@@ -16,12 +17,14 @@ mod gateways;
 mod hosts;
 mod publication;
 mod records;
+mod report;
 mod settings;
 pub mod sources;
 mod zone;
 
 pub use self::endpoints::{RecordSet, Source, sources_of};
-pub use self::publication::{Memory, Publication, Surroundings};
+pub use self::hosts::add_owners;
+pub use self::publication::{ClusterState, Memory, Publication};
 pub use self::settings::validate;
 pub use self::sources::Sources;
-pub use self::zone::ZonePass;
+pub use self::zone::ZoneSync;

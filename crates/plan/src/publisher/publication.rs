@@ -1,4 +1,4 @@
-//! One reconcile of a DNSPublisher: chooses the zones to read, and collects their results.
+//! One reconcile of a DNSPublisher: takes its snapshot, and chooses the zones to read.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::hash::{DefaultHasher, Hash, Hasher};
@@ -13,12 +13,11 @@ use kinds::{Reason, Resource, names};
 use super::endpoints::{Namespaces, Source, translate};
 use super::settings::Settings;
 use super::sources::{Sources, uses};
-use super::zone::{ZoneMemory, ZonePass};
+use super::zone::{ZoneMemory, ZoneSync};
 use crate::limits::POLL_INTERVAL_MAX;
-use crate::model::published::{Problem, Published};
 use crate::model::{
-    Event, Hold, Lookup, Member, MemberId, OwnerKey, Read, ReadResponse, ReadTarget, access, context,
-    hold_from_fault, listed, policy,
+    Hold, Lookup, Member, MemberId, OwnerKey, Read, ReadResponse, ReadTarget, access, context,
+    hold_from_fault, policy,
 };
 use crate::registry::{Entry, Registry, Request};
 use crate::routing::dns::zone::{Zone, zone_of};
@@ -33,19 +32,31 @@ use crate::routing::reconcile::{PAGE, RECORDS_PAGE};
 pub struct Memory {
     /// The account's zones, and when they were listed.
     listed: Option<(Vec<ZoneInfo>, Moment)>,
-    zones: BTreeMap<String, ZoneMemory>,
+    pub(super) zones: BTreeMap<String, ZoneMemory>,
     /// The digest of the spec and the account that the zones were listed for.
     listed_for: u64,
     /// The hosts that were in none of the zones then.
-    homeless: BTreeSet<String>,
+    without_zone: BTreeSet<String>,
     /// When the reconcile is due that only some zones need.
-    recheck: Option<Moment>,
+    pub(super) recheck: Option<Moment>,
     /// The Warnings that have been published.
-    told: BTreeSet<u64>,
+    pub(super) reported: BTreeSet<u64>,
+}
+
+impl Memory {
+    /// The object that each host is published for.
+    #[must_use]
+    pub fn holders(&self) -> BTreeMap<String, OwnerKey> {
+        self.zones
+            .values()
+            .flat_map(|it| &it.held)
+            .filter_map(|(host, it)| Some((host.clone(), it.1.clone()?)))
+            .collect()
+    }
 }
 
 /// The state of the operator that a publisher plans from.
-pub struct Surroundings<'a> {
+pub struct ClusterState<'a> {
     /// The objects to publish.
     pub sources: &'a Sources,
     /// kflare's resources.
@@ -56,10 +67,10 @@ pub struct Surroundings<'a> {
     pub namespaces: &'a Namespaces,
     /// The part of the cluster that is watched.
     pub scope: WatchScope,
-    /// The name and type of each DNSRecord that another record is in the way of.
-    pub blocked: BTreeSet<(String, String)>,
+    /// The name, type and namespace of each DNSRecord that another record is in the way of.
+    pub blocked: BTreeSet<[String; 3]>,
     /// A number that changes when something else than the sources affects the publisher's hosts.
-    pub disturbances: u64,
+    pub external_changes: u64,
     /// Whether this is a dry run, in which nothing waits.
     pub is_preview: bool,
     /// The current time.
@@ -72,13 +83,13 @@ pub struct Publication {
     /// Oldest first.
     pub(super) sources: Vec<Source>,
     pub(super) zones: Vec<Zone>,
-    /// The hosts whose records may be replaced without a mark.
+    /// The hosts whose records may be replaced without a TXT record.
     pub(super) adopted: BTreeSet<String>,
     /// The hosts that routes serve through a tunnel, each with its route.
     pub(super) tunnel_hosts: BTreeMap<String, OwnerKey>,
     /// The hosts that belong to the routes of a namespace.
     pub(super) foreign: ForeignHosts,
-    pub(super) blocked: BTreeSet<(String, String)>,
+    pub(super) blocked: BTreeSet<[String; 3]>,
     pub(super) scope: WatchScope,
     /// Whether `--host-ownership` gives each host to one namespace.
     pub(super) has_tenants: bool,
@@ -92,8 +103,8 @@ pub struct Publication {
     common: u64,
     infos: Vec<ZoneInfo>,
     /// Whether every zone is read, to find changes that were made outside kflare.
-    is_drift_check: bool,
-    disturbances: u64,
+    pub(super) is_drift_check: bool,
+    external_changes: u64,
     take_from: Option<String>,
 }
 
@@ -103,10 +114,10 @@ pub(super) fn digest(value: &impl Hash) -> u64 {
     hasher.finish()
 }
 
-/// Fails if the publisher cannot know all that it must.
-fn ensure_ready(member: &Member, settings: &Settings, around: &Surroundings<'_>) -> Result<(), Hold> {
+/// Fails if the publisher cannot know all that it must, or if an older one has the same records.
+fn ensure_ready(member: &Member, settings: &mut Settings, cluster: &ClusterState<'_>) -> Result<(), Hold> {
     for (kind, _) in uses(member.kind, &member.object) {
-        if let Lookup::Unknown(why) = around.sources.state(kind) {
+        if let Lookup::Unknown(why) = cluster.sources.state(kind) {
             return Err(Hold::new(
                 Reason::SourceUnavailable,
                 format!("all records are left as they are, because {why}"),
@@ -114,13 +125,20 @@ fn ensure_ready(member: &Member, settings: &Settings, around: &Surroundings<'_>)
         }
     }
     let age = |it: &Resource| (it.metadata.creation_timestamp, it.key());
-    for other in around.resources.all(member.kind.name) {
-        let Lookup::Found(object) = around.resources.get(other.kind, &other.key) else { continue };
+    for other in cluster.resources.all(member.kind.name) {
+        let Lookup::Found(object) = cluster.resources.get(other.kind, &other.key) else { continue };
+        let has_same_owner = || {
+            ["/registry/ownerID", "/accountRef/name"]
+                .iter()
+                .all(|it| object.spec_str(it) == member.object.spec_str(it))
+        };
         let is_rival = age(&object) < age(&member.object)
-            && !policy::forbids_writes(object.annotation(names::MANAGEMENT_POLICY));
+            && Settings::of(&object).map_or_else(|_| has_same_owner(), |it| it.collides_with(settings));
+        // The records of one that only observes are not leftovers.
+        settings.deletes &= !is_rival;
         if is_rival
             && !policy::is_observed(member)
-            && Settings::of(&object).is_ok_and(|it| it.collides_with(settings))
+            && !policy::forbids_writes(object.annotation(names::MANAGEMENT_POLICY))
         {
             let message = format!(
                 "{other} has the same spec.registry.ownerID, so each would change the other's records; use another ID or other spec.domains"
@@ -129,7 +147,7 @@ fn ensure_ready(member: &Member, settings: &Settings, around: &Surroundings<'_>)
         }
     }
     let knows_others =
-        around.resources.is_ready_for(RECORD_KIND) && around.routing.is_none_or(Index::is_synced);
+        cluster.resources.is_ready_for(RECORD_KIND) && cluster.routing.is_none_or(Index::is_synced);
     knows_others
         .then_some(())
         .ok_or_else(|| Hold::new(Reason::APIError, "the DNSRecords and routes have not been listed yet"))
@@ -147,17 +165,17 @@ impl Publication {
     }
 
     /// Takes the snapshot. Fails if nothing can be published.
-    pub fn begin(member: &Member, around: Surroundings<'_>) -> Result<Self, Hold> {
+    pub fn begin(member: &Member, cluster: ClusterState<'_>) -> Result<Self, Hold> {
         policy::ensure_valid_management(member)?;
         let (context, object) = (context::for_apply(member)?, &member.object);
         let mut settings = Settings::of(object).map_err(|why| Hold::new(Reason::InvalidSpec, why))?;
-        ensure_ready(member, &settings, &around)?;
-        settings.deletes &= !around.sources.is_partial;
-        let mut sources = translate(&settings, around.sources, around.namespaces);
-        let foreign = around.routing.and_then(Index::foreign_hosts).unwrap_or_default();
+        ensure_ready(member, &mut settings, &cluster)?;
+        settings.deletes &= !cluster.sources.is_partial;
+        let mut sources = translate(&settings, cluster.sources, cluster.namespaces);
+        let foreign = cluster.routing.and_then(Index::foreign_hosts).unwrap_or_default();
         let mut asked: BTreeMap<String, u64> = BTreeMap::new();
         for source in &mut sources {
-            restrict(source, member, around.namespaces);
+            restrict(source, member, cluster.namespaces);
             for host in source.hosts() {
                 let sets = Vec::from_iter(source.sets.iter().filter(|it| it.host == *host));
                 let all = asked.entry(host.clone()).or_default();
@@ -185,11 +203,11 @@ impl Publication {
                 &object.metadata.annotations,
                 is_observed,
                 frozen,
-                around.disturbances,
+                cluster.external_changes,
                 member.awaited.len(),
             )),
             adopted: adopted.collect(),
-            tunnel_hosts: around.routing.map(Index::tunnel_hosts).unwrap_or_default(),
+            tunnel_hosts: cluster.routing.map(Index::tunnel_hosts).unwrap_or_default(),
             has_tenants: member.settings.has_tenants,
             writer: Writer {
                 member: member.id(),
@@ -200,11 +218,11 @@ impl Publication {
             zones: Vec::new(),
             infos: Vec::new(),
             is_drift_check: false,
-            disturbances: around.disturbances,
-            blocked: around.blocked,
-            scope: around.scope,
-            is_preview: around.is_preview,
-            now: around.now,
+            external_changes: cluster.external_changes,
+            blocked: cluster.blocked,
+            scope: cluster.scope,
+            is_preview: cluster.is_preview,
+            now: cluster.now,
             is_observed,
             foreign,
             settings,
@@ -258,7 +276,7 @@ impl Publication {
         }
     }
 
-    fn homeless(&self) -> impl Iterator<Item = &String> {
+    fn without_zone(&self) -> impl Iterator<Item = &String> {
         self.hosts().filter(|host| zone_of(host, &self.zones).is_none())
     }
 
@@ -276,12 +294,12 @@ impl Publication {
             &member.object.metadata.uid,
             member.object.metadata.generation,
             self.account(),
-            self.disturbances,
+            self.external_changes,
         ));
         let is_current = std::mem::replace(&mut memory.listed_for, listed_for) == listed_for
             && !self.is_drift_check
             && memory.listed.as_ref().is_some_and(|(_, at)| self.now < *at + POLL_INTERVAL_MAX)
-            && self.homeless().all(|host| memory.homeless.contains(host));
+            && self.without_zone().all(|host| memory.without_zone.contains(host));
         memory.listed.take_if(|_| !is_current);
         let request = Call::new(Method::Get, member.kind.routes.collection, &[])
             .ok()?
@@ -304,11 +322,11 @@ impl Publication {
         memory.zones.retain(|id, _| zones.iter().any(|it| it.zone.id == *id));
         memory.listed = Some((zones, self.now));
         self.set_zones(memory);
-        memory.homeless = self.homeless().cloned().collect();
+        memory.without_zone = self.without_zone().cloned().collect();
         Ok(())
     }
 
-    /// Returns the ID of each zone that needs a pass, with the read of its records.
+    /// Returns the ID of each zone that needs a reconcile, with the read of its records.
     #[must_use]
     pub fn due(&self, member: &Member, memory: &Memory) -> Vec<(String, Read)> {
         let is_due = |zone: &&ZoneInfo| {
@@ -326,14 +344,14 @@ impl Publication {
         self.infos.iter().filter(is_due).filter_map(read).collect()
     }
 
-    /// Begins the pass of a zone, given its records. Returns `None` if there is nothing to do for now.
-    pub fn pass<'p>(
+    /// Begins the reconcile of a zone, given its records. Returns `None` if there is nothing to do for now.
+    pub fn sync<'p>(
         &'p self,
         member: &'p Member,
         memory: &'p mut Memory,
         (id, response): (&str, ReadResponse),
         resources: &dyn Resources,
-    ) -> Result<Option<ZonePass<'p>>, Hold> {
+    ) -> Result<Option<ZoneSync<'p>>, Hold> {
         let Some(zone) = self.infos.iter().find(|it| it.zone.id == id) else { return Ok(None) };
         let memory = memory.zones.entry(id.to_owned()).or_default();
         let is_needed =
@@ -345,7 +363,7 @@ impl Publication {
             listed => parse_records(listed.inspect_err(|_| memory.digest = None)?, resources),
         };
         drop(response);
-        Ok(ZonePass::begin(self, member, zone, memory, live))
+        Ok(ZoneSync::begin(self, member, zone, memory, live))
     }
 
     /// Returns the request that gives up the hosts which the publisher no longer has, if there are any.
@@ -364,72 +382,6 @@ impl Publication {
             registry.own()?.entries.iter().filter(|it| (it.holder, it.name) == (own.holder, own.name));
         let remove = Vec::from_iter(entries.filter(|it| !held.contains(&it.object)).copied());
         (!remove.is_empty()).then(|| Request { remove, ..Request::default() })
-    }
-
-    /// Returns the result, and the Warnings that are new. `failure` is the first error of a zone.
-    pub fn finish(self, memory: &mut Memory, failure: Option<Hold>) -> (Published, Vec<(MemberId, Event)>) {
-        let (zones, mut problems) = (|| memory.zones.values(), Vec::new());
-        problems.extend(zones().flat_map(|it| it.problems.iter().cloned()));
-        for source in &self.sources {
-            let homeless = source.sets.iter().filter(|it| {
-                self.settings.spec.zone_ids.is_empty() && zone_of(&it.host, &self.zones).is_none()
-            });
-            let message = "it is in no zone that the token can access; correct it, or leave it out with spec.domains of the DNSPublisher";
-            problems.extend(
-                homeless.map(|it| source.problem(&it.host, Reason::ZoneNotFound, message.to_owned())),
-            );
-            let is_tunnels = source.hosts().all(|host| self.tunnel_hosts.get(host) == Some(&source.key));
-            problems.extend(
-                source.problems.iter().filter(|_| !is_tunnels || source.hosts().next().is_none()).cloned(),
-            );
-        }
-        if self.zones.is_empty() {
-            let message =
-                "no zone that the token can access matches spec.domains and spec.zoneIDs; correct them"
-                    .to_owned();
-            problems.insert(
-                0,
-                Problem { object: None, host: String::new(), reason: Reason::ZoneNotFound, message },
-            );
-        }
-        let mut told = BTreeSet::new();
-        problems
-            .retain(|it| told.insert(digest(&(it.object.as_ref().map(ToString::to_string), &it.message))));
-        let is_new = |it: &&Problem| {
-            !memory.told.contains(&digest(&(it.object.as_ref().map(ToString::to_string), &it.message)))
-        };
-        let events = problems
-            .iter()
-            .filter(is_new)
-            .filter_map(|it| Some((it.object.clone()?, Event::warning(it.reason, &it.message))))
-            .collect();
-        let differences = Vec::from_iter(zones().flat_map(|it| it.differences.iter().cloned()));
-        let drift = (!differences.is_empty()).then(|| {
-            let message = format!(
-                "kflare would {}; nothing is written while the DNSPublisher is observed",
-                listed(&differences)
-            );
-            Hold::new(Reason::DriftDetected, message)
-        });
-        let awaited = problems
-            .iter()
-            .find(|it| it.reason == Reason::AccessApplicationNotReady)
-            .map(|it| Hold::new(it.reason, &*it.message));
-        let polls = problems.iter().any(|it| it.reason == Reason::ZoneNotFound).then_some(POLL_INTERVAL_MAX);
-        let published = Published {
-            hosts: failure.is_none().then(|| zones().map(|it| it.published).sum()),
-            recheck: zones().filter_map(|it| it.due).map(|it| it.saturating_sub(self.now)).chain(polls).min(),
-            hold: failure.or(drift).or(awaited),
-            problems,
-        };
-        (memory.told, memory.recheck) = (told, published.recheck.map(|after| self.now + after));
-        (published, events)
-    }
-}
-
-impl From<Hold> for Published {
-    fn from(hold: Hold) -> Self {
-        Self { hold: Some(hold), ..Self::default() }
     }
 }
 

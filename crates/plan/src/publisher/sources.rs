@@ -49,7 +49,7 @@ struct Row {
     /// The pruned object, without its version.
     json: Box<[u8]>,
     version: u64,
-    /// False for a Service without a hostname annotation.
+    /// False for a Service without an annotation of external-dns.
     may_have_hosts: bool,
 }
 
@@ -201,11 +201,11 @@ impl Sources {
     pub fn take(&mut self, kind: &'static str, key: &Key, object: Option<Resource>) -> BTreeSet<MemberId> {
         let row = object.map(|mut object| {
             let version = object.metadata.resource_version.parse().unwrap_or_default();
-            let has_hostname =
-                ["hostname", "internal-hostname"].iter().any(|it| annotation(&object, it).is_some());
+            let is_annotated =
+                object.metadata.annotations.keys().any(|key| PREFIXES.iter().any(|it| key.starts_with(it)));
             prune(&mut object);
             let json = serde_json::to_vec(&object).unwrap_or_default().into();
-            Row { json, version, may_have_hosts: has_hostname || kind != SERVICE.kind }
+            Row { json, version, may_have_hosts: is_annotated || kind != SERVICE.kind }
         });
         let store = self.stores.entry(kind).or_default();
         let before = store.rows.remove(key);
@@ -275,7 +275,7 @@ impl Sources {
             // The operator that watches its account reports on it.
             member.progress.end = Some(End::Stale);
         } else if !object.is_deleting() && uses.iter().any(|(kind, _)| *self.state(kind) == Lookup::Unread) {
-            // The end of the first list queues it. Until then, its status stands.
+            // The end of the first list queues it. Until then, its status is kept.
             member.progress.end = Some(End::Stale);
         } else if let Some(used) = uses.first().filter(|_| object.spec.get(CONTENT_FROM).is_some()) {
             member.followed =

@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 
 use super::endpoints::Source;
 use super::publication::{Publication, digest};
-use super::records::{Planned, plan};
+use super::records::{Held, Planned, plan};
 use crate::audit::{Cause, ChangeRecord};
 use crate::limits::{
     CATCH_UP_DELAY, CREATE_COMPLETES_WITHIN, HOST_BATCH_MAX, MASS_REMOVAL_CONFIRM_DELAY, POLL_INTERVAL_MAX,
@@ -30,18 +30,19 @@ use crate::routing::index::mass_removal::needs_relist;
 use crate::routing::model::record::reflected_in;
 use crate::routing::model::{LiveRecord, Moment, RecordWrite};
 use crate::routing::reconcile::ReconcileError;
-use crate::routing::reconcile::batches::{Batches, deletes};
+use crate::routing::reconcile::batches::{Batches, deletes, hash_of};
 
-/// What is known of a zone from its last passes.
+/// What is known of a zone from its last reconciles.
 #[derive(Debug, Default)]
 pub(super) struct ZoneMemory {
     /// The digest of the inputs with which the zone is in sync.
     pub(super) digest: Option<u64>,
     /// When the zone must be read again, even if its inputs are the same.
     pub(super) due: Option<Moment>,
-    /// The hosts that the publisher has, each with the digest of what its object asked for when it was last in sync.
-    pub(super) held: BTreeMap<String, u64>,
+    pub(super) held: Held,
     pub(super) published: usize,
+    /// Whether any host has a TXT record of the publisher.
+    pub(super) has_own: bool,
     pub(super) problems: Vec<Problem>,
     /// The writes that only observing has kept back.
     pub(super) differences: Vec<String>,
@@ -49,6 +50,8 @@ pub(super) struct ZoneMemory {
     leaving: BTreeMap<String, Moment>,
     /// The recent writes, which a list may not show yet.
     written: Vec<(Moment, RecordWrite)>,
+    /// A hash of the writes that each host has had since the last drift check or change of the inputs.
+    applied: BTreeMap<String, u64>,
     /// Until when a write may take effect late, or a list may hide a change.
     unsettled: Moment,
     batches: Batches,
@@ -56,7 +59,7 @@ pub(super) struct ZoneMemory {
 }
 
 /// The reconcile of one zone.
-pub struct ZonePass<'p> {
+pub struct ZoneSync<'p> {
     of: &'p Publication,
     member: &'p Member,
     zone: &'p ZoneInfo,
@@ -66,7 +69,7 @@ pub struct ZonePass<'p> {
     failure: Option<Hold>,
 }
 
-impl<'p> ZonePass<'p> {
+impl<'p> ZoneSync<'p> {
     /// Plans the zone. Returns `None` if the list lacks a recent write, and must be read again.
     pub(super) fn begin(
         of: &'p Publication,
@@ -88,11 +91,14 @@ impl<'p> ZonePass<'p> {
             return None;
         }
         drop(is_shown);
+        if of.is_drift_check || memory.digest != Some(of.digest(zone)) {
+            memory.applied.clear();
+        }
         (memory.due, memory.digest) = (Some(memory.unsettled).filter(|it| of.now < *it), None);
-        let planned = plan(of, zone, &live);
-        let mut pass = Self { of, member, zone, memory, live, planned, failure: None };
-        pass.wait_for_logins();
-        Some(pass)
+        let planned = plan(of, zone, &live, &memory.held);
+        let mut sync = Self { of, member, zone, memory, live, planned, failure: None };
+        sync.wait_for_logins();
+        Some(sync)
     }
 
     fn recheck(&mut self, after: Duration) {
@@ -161,7 +167,7 @@ impl<'p> ZonePass<'p> {
 
     /// Drops the writes that other clusters forbid.
     pub fn respect(&mut self, registry: &Registry) {
-        let (doubt, take_from) = (registry.doubt(), self.member.object.annotation(TAKE_FROM));
+        let (unresolved, take_from) = (registry.doubt(), self.member.object.annotation(TAKE_FROM));
         self.withhold(|plan, _| {
             let (object, is_removal) = (registry.host(&plan.host), plan.outcome != HostOutcome::Served);
             let keeper = || {
@@ -176,8 +182,8 @@ impl<'p> ZonePass<'p> {
                         other.owner
                     ),
                 )),
-                None if doubt.is_some() && changes_a_record(plan) && (is_removal || !plan.is_owned) => {
-                    Some((Reason::RegistryUnavailable, doubt.clone()?))
+                None if unresolved.is_some() && changes_a_record(plan) && (is_removal || !plan.is_owned) => {
+                    Some((Reason::RegistryUnavailable, unresolved.clone()?))
                 }
                 None if is_removal => Some((Reason::ObjectKept, kept_for(keeper()?, "DNS records stay"))),
                 None => None,
@@ -188,12 +194,13 @@ impl<'p> ZonePass<'p> {
     /// Lets removals wait for the grace period, and a large one for a minute. Returns whether any is due, which an
     /// uncached list of the sources must then confirm.
     pub fn delay_removals(&mut self) -> bool {
-        let (now, hosts) = (self.of.now, &mut self.planned.hosts);
+        let (now, Planned { hosts, moving, .. }) = (self.of.now, &mut self.planned);
+        let is_leaving = |plan: &HostPlan| is_leaving(plan, moving);
         let before = std::mem::take(&mut self.memory.leaving);
         if self.of.is_preview || self.of.is_observed {
             return false;
         }
-        let leaving = hosts.iter().filter(|(it, _)| it.is_derived()).map(|(it, _)| it.host.clone());
+        let leaving = hosts.iter().filter(|(it, _)| is_leaving(it)).map(|(it, _)| it.host.clone());
         self.memory.leaving = leaving
             .map(|host| (before.get(&host).copied().unwrap_or(now), host))
             .map(|(since, host)| (host, since))
@@ -209,7 +216,7 @@ impl<'p> ZonePass<'p> {
             .filter(|_| is_large)
             .map(|since| *since + MASS_REMOVAL_CONFIRM_DELAY);
         let mut next = None;
-        for (plan, _) in hosts.iter_mut().filter(|(it, _)| it.is_derived()) {
+        for (plan, _) in hosts.iter_mut().filter(|(it, _)| is_leaving(it)) {
             let until = self
                 .memory
                 .leaving
@@ -222,14 +229,15 @@ impl<'p> ZonePass<'p> {
                     (HostOutcome::Waiting, Vec::new(), next.into_iter().chain(until).min());
             }
         }
-        let is_due = hosts.iter().any(|(it, _)| it.is_derived());
+        let is_due = hosts.iter().any(|(it, _)| is_leaving(it));
         next.into_iter().for_each(|until: Moment| self.recheck(until - now));
         is_due
     }
 
     /// Postpones the removals, because the sources have changed or could not be listed.
     pub fn postpone_removals(&mut self) {
-        for (plan, _) in self.planned.hosts.iter_mut().filter(|(it, _)| it.is_derived()) {
+        for (plan, _) in self.planned.hosts.iter_mut().filter(|(it, _)| is_leaving(it, &self.planned.moving))
+        {
             (plan.outcome, plan.writes) = (HostOutcome::Waiting, Vec::new());
         }
         let waited = self.memory.leaving.values().min().map(|since| self.of.now.saturating_sub(*since));
@@ -253,6 +261,12 @@ impl<'p> ZonePass<'p> {
                     names::MANAGEMENT_POLICY
                 ),
             ))
+        });
+        let applied = self.memory.applied.clone();
+        self.withhold(|plan, _| {
+            let why = "its records differ again after kflare wrote them, so the next drift check corrects them; check whether another \
+                       cluster or tool writes them, or Cloudflare stores another form";
+            (applied.get(&plan.host) == Some(&hash_of(plan))).then(|| (Reason::RecordShared, why.to_owned()))
         });
         let batches = &mut self.memory.batches;
         if self.member.class == Class::Drift && self.memory.refused_at + REJECTED_HOST_RETRY <= self.of.now {
@@ -279,7 +293,10 @@ impl<'p> ZonePass<'p> {
                 None => Cause::Deletion,
                 Some(_)
                     if plan.outcome == HostOutcome::Served
-                        && memory.held.get(&plan.host) == Some(&self.of.asked(&plan.host)) =>
+                        && memory
+                            .held
+                            .get(&plan.host)
+                            .is_some_and(|it| it.0 == self.of.asked(&plan.host)) =>
                 {
                     Cause::Drift
                 }
@@ -302,6 +319,7 @@ impl<'p> ZonePass<'p> {
         memory.unsettled = memory.unsettled.max(now + lasts);
         match hold {
             None => {
+                memory.applied.extend(memory.batches.sending.iter().map(|it| (it.host.clone(), hash_of(it))));
                 let writes = memory.batches.sending.iter().flat_map(|it| &it.writes);
                 let names = BTreeSet::from_iter(writes.clone().map(RecordWrite::name));
                 memory.written.retain(|(_, it)| !names.contains(it.name()));
@@ -336,19 +354,27 @@ impl<'p> ZonePass<'p> {
         let polls = self.planned.problems.iter().any(|it| it.reason != Reason::AnnotationNotEnforced);
         let delays = [(!lasts.is_zero()).then_some(lasts), polls.then_some(POLL_INTERVAL_MAX)];
         delays.into_iter().flatten().for_each(|after| self.recheck(after));
-        let Self { of, zone, memory, planned: Planned { hosts, problems }, failure, .. } = self;
+        let Self { of, zone, memory, planned: Planned { hosts, problems, .. }, failure, .. } = self;
         failure.map_or(Ok(()), Err)?;
-        let held = hosts.iter().filter_map(|(plan, _)| match plan.outcome {
-            HostOutcome::Served => Some((plan.host.clone(), of.asked(&plan.host))),
-            HostOutcome::Frozen | HostOutcome::Waiting if plan.is_owned => {
-                Some((plan.host.clone(), digest(&())))
-            }
-            _ => None,
+        let held = hosts.iter().filter_map(|(plan, source)| {
+            let before = memory.held.get(&plan.host).and_then(|it| it.1.clone());
+            let held = match plan.outcome {
+                HostOutcome::Served => (of.asked(&plan.host), source.map(|it| it.key.clone())),
+                HostOutcome::Frozen | HostOutcome::Waiting if plan.is_owned => (digest(&()), before),
+                _ => return None,
+            };
+            Some((plan.host.clone(), held))
         });
+        let held = held.collect();
+        memory.has_own = hosts.iter().any(|(it, _)| it.is_owned);
         memory.published = hosts.iter().filter(|(it, _)| it.outcome == HostOutcome::Served).count();
-        (memory.held, memory.problems, memory.digest) = (held.collect(), problems, Some(of.digest(zone)));
+        (memory.held, memory.problems, memory.digest) = (held, problems, Some(of.digest(zone)));
         Ok(hosts.iter().any(|(it, _)| deletes(it)))
     }
+}
+
+fn is_leaving(plan: &HostPlan, moving: &BTreeSet<String>) -> bool {
+    plan.is_derived() || moving.contains(&plan.host) && !plan.writes.is_empty()
 }
 
 fn changes_a_record(plan: &HostPlan) -> bool {

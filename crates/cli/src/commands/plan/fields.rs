@@ -59,7 +59,14 @@ pub(super) fn record(change: &ChangeRecord, body: &Value) -> String {
             )
         }
         Action::Update => ('~', format!(": {}", change.fields.text)),
-        Action::Delete => ('-', String::new()),
+        Action::Delete => {
+            let content = change
+                .fields
+                .text
+                .split("; ")
+                .find_map(|it| it.strip_prefix("content: ")?.strip_suffix(" -> null"));
+            ('-', content.map(|it| format!(": {}", it.trim_matches('"'))).unwrap_or_default())
+        }
     };
     format!("{sign} {} {}{details}", change.object_type, change.object)
 }

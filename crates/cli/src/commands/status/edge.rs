@@ -238,7 +238,11 @@ fn records(hosts: &Hosts<'_>, entry: &Entry<'_>) -> Resolution {
         let name = format!("{RECORD_KIND} {}", record.key());
         to.links.push(Step::DNS.link(name, health.or_worse([snapshot.health(RECORD_KIND, record)])));
         (to.is_proxied, to.tunnel) = (to.is_proxied.map(|all| all && is_proxied), to.tunnel.or(tunnel));
-        contents.push(content);
+        contents.push(if record.spec["ignoreContentChanges"] == true {
+            "set by another updater"
+        } else {
+            content
+        });
     }
     Resolution { origin: Some(Step::Origin.link(contents.join(", "), State::Unchecked.because(""))), ..to }
 }

@@ -33,15 +33,10 @@ pub(super) fn is_published(facts: &History, change: &Change) -> bool {
         .map(|it| text(it, "/spec/registry/ownerID"))
         .chain(routes.map(|it| annotation(&it.object, ADOPT_EXTERNAL_DNS)));
     let (owners, name) = (BTreeSet::from_iter(owners.filter(|it| !it.is_empty())), text(record, "/name"));
-    let is_mark =
+    let is_txt =
         |it: &&Value| text(it, "/name").ends_with(name) && owners.iter().any(|owner| has_owner(it, owner));
     !owners.is_empty()
-        && facts
-            .changes
-            .iter()
-            .filter(|it| it.at <= change.at)
-            .flat_map(|it| &it.after)
-            .any(|it| is_mark(&it))
+        && facts.changes.iter().filter(|it| it.at <= change.at).flat_map(|it| &it.after).any(|it| is_txt(&it))
         || publishers().any(|it| annotation(it, ADOPT_HOSTS).split(',').any(|host| host == name))
 }
 
@@ -87,13 +82,13 @@ pub(in crate::simulation) fn unpublished(world: &World) -> Vec<String> {
             .entry(text(record, "/name").to_owned())
             .or_default()
             .insert(text(record, "/content").to_owned());
-        let mark = format!("k8s.{}-{}", text(record, "/type").to_lowercase(), text(record, "/name"));
-        let is_marked = records.iter().any(|it| it["name"] == mark && has_owner(it, "prod"));
-        if is_marked == exempt.contains(text(record, "/name")) {
+        let txt = format!("k8s.{}-{}", text(record, "/type").to_lowercase(), text(record, "/name"));
+        let has_txt = records.iter().any(|it| it["name"] == txt && has_owner(it, "prod"));
+        if has_txt == exempt.contains(text(record, "/name")) {
             problems.push(format!(
                 "{} {} a TXT record of the publisher",
                 record["name"],
-                if is_marked { "has" } else { "lacks" }
+                if has_txt { "has" } else { "lacks" }
             ));
         }
     }

@@ -32,8 +32,9 @@ pub(super) fn draw(seed: u64) -> GeneratedWorld {
         ..Generator::default()
     };
     base.draw_faults();
-    let mut world =
-        base.world().replace(" election=on", "").replace(" replicas=2", "") + " resources=routing";
+    // Leases would take most of the time, and a retained record looks like an orphan.
+    let is_kept = |word: &&str| !["election=on", "replicas=2", "deletion=retain"].contains(word);
+    let mut world = Vec::from_iter(base.world().split(' ').filter(is_kept)).join(" ") + " resources=routing";
     world += if seed % SLOW_EVERY == 1 { " latency=500ms" } else { "" };
     world += if base.random.chance(25) { " owner=prod registry=example.com" } else { "" };
     base.lines.extend(FIRST_LINES.map(str::to_owned));

@@ -3,7 +3,9 @@
 use std::sync::Arc;
 
 use plan::model::{Lookup, RouteHosts, Snapshot};
-use plan::routing::index::{ForeignHosts, Index};
+use plan::routing::index::ForeignHosts;
+
+use crate::state::State;
 
 #[derive(Debug)]
 struct OfIndex(ForeignHosts);
@@ -15,10 +17,12 @@ impl RouteHosts for OfIndex {
 }
 
 /// Computes the owners once for all members, because that reads every route.
-pub fn route_hosts(index: Option<&Index>, snapshot: &mut Snapshot) {
+pub fn route_hosts(state: &State, snapshot: &mut Snapshot) {
     let mut members = snapshot.members.values_mut().filter(|member| member.kind.hosts.is_some()).peekable();
-    let Some(index) = members.peek().and(index) else { return };
-    let routes: Lookup<Arc<dyn RouteHosts>> = match index.foreign_hosts() {
+    if members.peek().is_none() {
+        return;
+    }
+    let routes: Lookup<Arc<dyn RouteHosts>> = match state.foreign_hosts() {
         Some(hosts) => Lookup::Found(Arc::new(OfIndex(hosts))),
         None => Lookup::Unknown("the routes have not been listed yet".to_owned()),
     };

@@ -210,7 +210,7 @@ impl Registrar {
         let accounts = sources::accounts(&state.cache, &registry.account).collect();
         state.wake_all(accounts);
         state.update_routing_index(|index, wakes| index.registry_changed(&registry.account, wakes));
-        state.disturb_publishers();
+        state.resync_publishers();
         state.wake_registry();
         drop(state);
         context.shared.notify();

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use kinds::hooks::external_dns::HERITAGE;
+use kinds::hooks::external_dns::{HERITAGE, TYPES};
 use serde::Deserialize;
 
 use crate::OwnerKey;
@@ -11,19 +11,16 @@ use crate::routing::model::LiveRecord;
 /// Stands for the record's type in a prefix or suffix.
 const TYPE: &str = "%{record_type}";
 
-/// The types that external-dns reads from the start of a name.
-const TYPES: [&str; 11] = ["a", "aaaa", "cname", "dname", "mx", "naptr", "ns", "ptr", "srv", "tlsa", "txt"];
-
 /// An ownership TXT record.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Mark<'r> {
+pub(crate) struct OwnershipTxt<'r> {
     pub(crate) record: &'r LiveRecord,
     pub(crate) owner: &'r str,
     /// The object that the record was made for, as `source/namespace/name`.
     pub(crate) resource: &'r str,
 }
 
-impl<'r> Mark<'r> {
+impl<'r> OwnershipTxt<'r> {
     pub(crate) fn read(record: &'r LiveRecord) -> Option<Self> {
         let labels = || record.content.trim_matches('"').split(',');
         let label = |name| labels().find_map(|it| it.strip_prefix(name)).unwrap_or_default();
@@ -39,12 +36,12 @@ impl<'r> Mark<'r> {
     }
 }
 
-/// The word for a kind in a [`Mark::resource`].
+/// The word for a kind in a [`OwnershipTxt::resource`].
 pub(crate) fn source_name(kind: &str) -> String {
     if kind == "DNSEndpoint" { "crd".to_owned() } else { kind.to_ascii_lowercase() }
 }
 
-/// The [`Mark::resource`] of an object.
+/// The [`OwnershipTxt::resource`] of an object.
 pub(crate) fn resource(key: &OwnerKey) -> String {
     format!("{}/{key}", source_name(key.kind))
 }
@@ -61,12 +58,17 @@ pub(crate) struct TxtRegistry {
 }
 
 impl TxtRegistry {
-    /// The content of a mark. external-dns finds the record to delete by this exact text, with its quotes.
+    /// Whether a host would share its TXT record with the wildcard beside it.
+    pub(crate) fn is_ambiguous(&self, host: &str) -> bool {
+        host.split('.').next().is_some_and(|label| label.eq_ignore_ascii_case(&self.wildcard_replacement))
+    }
+
+    /// The content of a TXT record. external-dns finds the record to delete by this exact text, with its quotes.
     pub(crate) fn content(&self, resource: &str) -> String {
         format!("\"{HERITAGE},external-dns/owner={},external-dns/resource={resource}\"", self.owner)
     }
 
-    /// The name of the mark for a host's records of one type. Without a type, it is the name before version 0.12.
+    /// The name of the TXT record for a host's records of one type. Without a type, it is the name before version 0.12.
     pub(crate) fn name(&self, host: &str, kind: &str) -> String {
         let (label, rest) = host.split_once('.').unwrap_or((host, ""));
         let label = if label == "*" && !self.wildcard_replacement.is_empty() {
@@ -80,20 +82,20 @@ impl TxtRegistry {
         format!("{prefix}{typed}{label}{suffix}.{rest}").to_ascii_lowercase()
     }
 
-    /// The marks for a host's records of one type, the deciding one first. `all` has a zone's marks by name.
+    /// The TXT records for a host's records of one type, the deciding one first. `all` has a zone's TXT records by name.
     pub(crate) fn find<'r>(
         &self,
-        all: &BTreeMap<&str, Vec<Mark<'r>>>,
+        all: &BTreeMap<&str, Vec<OwnershipTxt<'r>>>,
         host: &str,
         kind: &str,
-    ) -> Vec<Mark<'r>> {
+    ) -> Vec<OwnershipTxt<'r>> {
         // The old name of the host `a-www` is the new name for the A records of `www`.
         let is_typed = host.split_once('-').is_some_and(|(word, _)| TYPES.contains(&word));
         let old = (["A", "CNAME"].contains(&kind) && !is_typed).then_some("");
         let named = |kind| {
-            let mut marks = all.get(&*self.name(host, kind)).cloned().unwrap_or_default();
-            marks.sort_by_key(|it| it.owner == self.owner);
-            marks
+            let mut txts = all.get(&*self.name(host, kind)).cloned().unwrap_or_default();
+            txts.sort_by_key(|it| it.owner == self.owner);
+            txts
         };
         [kind].into_iter().chain(old).flat_map(named).collect()
     }

@@ -26,6 +26,15 @@ use crate::{MemberId, OwnerKey};
 pub struct ForeignHosts(BTreeMap<String, (Owner, BTreeSet<String>)>);
 
 impl ForeignHosts {
+    /// Adds a host of a DNSPublisher. Unless its object `holds` it, a route or an earlier object comes first.
+    pub(crate) fn add(&mut self, host: &str, owner: Owner, grants: &str, holds: bool) {
+        if holds || !self.0.contains_key(host) {
+            let allowed =
+                grants.split(',').map(str::trim).chain([&*owner.key.namespace]).map(str::to_owned).collect();
+            self.0.insert(host.to_owned(), (owner, allowed));
+        }
+    }
+
     /// The reason why a namespace may not have an application for this host, which may contain wildcards.
     #[must_use]
     pub fn refusal(&self, namespace: &str, host: &str) -> Option<String> {

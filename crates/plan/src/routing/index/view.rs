@@ -89,9 +89,11 @@ impl RoutingView {
     /// The hosts that routes want DNS records for, each with the oldest route that names it.
     pub(crate) fn claimants(&self) -> BTreeMap<&str, &OwnerKey> {
         let mut all = Vec::new();
-        for one in self.exposed.iter().map(|one| &one.exposed).filter(|it| it.standing != OwnerState::Going) {
+        for one in self.exposed.iter().map(|one| &one.exposed).filter(|it| {
+            matches!(it.standing, OwnerState::Served | OwnerState::Held(HoldReason::MissingFinalizer))
+        }) {
             let has_dns = |host: &&String| {
-                one.options.as_ref().is_none_or(|it| it.manages_dns) && !one.without_dns.contains_key(*host)
+                one.options.as_ref().is_some_and(|it| it.manages_dns) && !one.without_dns.contains_key(*host)
             };
             all.extend(one.hosts.iter().flatten().filter(has_dns).map(|host| (one.claimant(host), &**host)));
         }

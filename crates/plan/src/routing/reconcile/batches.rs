@@ -113,7 +113,7 @@ pub(crate) fn deletes(plan: &HostPlan) -> bool {
     plan.writes.iter().any(|write| matches!(write, RecordWrite::Delete { .. }))
 }
 
-fn hash_of(plan: &HostPlan) -> u64 {
+pub(crate) fn hash_of(plan: &HostPlan) -> u64 {
     let mut hasher = DefaultHasher::new();
     plan.writes.iter().for_each(|write| write.to_string().hash(&mut hasher));
     hasher.finish()

@@ -10,6 +10,7 @@ use serde_json::Value;
 
 use super::sub_resource;
 use crate::limits::LOST_NAME_BYTES_MAX;
+use crate::model::followed::IGNORES_CONTENT;
 use crate::model::{
     Adoption, ApplyTask, Hold, Intent, Member, MemberId, Observed, ReadFault, Snapshot, Step, full_key,
     hold_from_fault, hosts, is_below, is_id_of, lag, listed, loose_key, policy, shortened,
@@ -47,7 +48,7 @@ pub(crate) fn take_over(task: &ApplyTask<'_>, candidates: &[Value]) -> Result<Op
     let adopt_id = member.object.annotation(names::ADOPT_ID);
     // Where Cloudflare has several objects with one key, each may be adopted by its ID.
     let is_named = |object: &Value| adopt_id == Some(member.kind.id_of(object).unwrap_or_default());
-    let mut equal = candidates.iter().filter(|object| key_of(object) == desired.key);
+    let mut equal = candidates.iter().filter(|object| is_described(task, object));
     if let Some(other) = equal.clone().find_map(claimant).filter(|_| !equal.any(is_named)) {
         return Err(conflict(snapshot, id, other));
     }
@@ -208,11 +209,16 @@ fn adopt_named(task: &ApplyTask<'_>, external: &str, adoption: Adoption) -> Resu
     }
 }
 
+/// Whether a candidate has the member's key. A content that another updater owns tells nothing.
+fn is_described(ApplyTask { member, context, desired, .. }: &ApplyTask<'_>, object: &Value) -> bool {
+    member.object.spec[IGNORES_CONTENT] == true || full_key(member, object, &context.parents) == desired.key
+}
+
 fn adopt_by_key(task: &ApplyTask<'_>, free: &[&Value], adoption: Adoption) -> Result<Option<Step>, Hold> {
-    let ApplyTask { member, context, desired, .. } = *task;
+    let ApplyTask { member, desired, .. } = *task;
     let all: Vec<_> = free.iter().filter_map(|object| Some((member.kind.id_of(object)?, *object))).collect();
     let mut exact = all.clone();
-    exact.retain(|(_, object)| full_key(member, object, &context.parents) == desired.key);
+    exact.retain(|(_, object)| is_described(task, object));
     let ids = |objects: &[(&str, &Value)]| Vec::from_iter(objects.iter().map(|it| it.0)).join(", ");
     if adoption == Adoption::Never {
         return match (exact.first(), &member.progress.create.exists) {

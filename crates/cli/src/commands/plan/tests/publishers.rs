@@ -46,7 +46,7 @@ fn a_plan_shows_the_records_that_a_service_changes() {
             ask(world, Ask { prune: Some("app=a"), ..Ask::apply(&manifests.concat()) }).await.unwrap();
         expect![[r#"
             ~ DNSPublisher edge
-                  - A old.example.com
+                  - A old.example.com: 192.0.2.9
                   - TXT a-old.example.com (ownership)
                   ~ A web.example.com: content: "192.0.2.1" -> "192.0.2.2"
                   + CNAME new.example.com: lb.example.net, proxied

@@ -4,17 +4,19 @@
 use std::collections::BTreeMap;
 
 use kinds::hooks::domain_name::is_below;
-use kinds::hooks::external_dns::{HERITAGE, marks};
+use kinds::hooks::external_dns::{HERITAGE, ownership_records};
 use kinds::json::{as_items, as_text};
-use kinds::names::routing::PUBLISHER_KIND;
+use kinds::names::routing::{ADOPT_EXTERNAL_DNS, PUBLISHER_KIND};
 use kinds::{Reason, Resource};
+use serde::Deserialize;
+use serde_json::Value;
 
 use super::{Records, UnitContext};
 use crate::OwnerKey;
 use crate::model::host_proof::Proof;
 use crate::model::policy;
 use crate::routing::dns::desired::{DesiredHost, DesiredHosts};
-use crate::routing::dns::external_dns::{Mark, resource};
+use crate::routing::dns::external_dns::{OwnershipTxt, TxtRegistry, resource};
 use crate::routing::dns::{HostOutcome, HostPlan};
 use crate::routing::model::{HostOwnership, LiveRecord, RecordWrite, covering, is_observed};
 
@@ -36,36 +38,53 @@ impl Takeovers {
         if publishers.is_empty() && !is_asked || !live.iter().any(|it| it.content.contains(HERITAGE)) {
             return Self::default();
         }
-        let addresses = marked_addresses(live, &records.facts.zone.name);
+        let addresses = txts_by_address(live, &records.facts.zone.name);
+        let mut by_name: BTreeMap<&str, Vec<OwnershipTxt<'_>>> = BTreeMap::new();
+        live.iter()
+            .filter_map(OwnershipTxt::read)
+            .for_each(|it| by_name.entry(&it.record.name).or_default().push(it));
         let claimants = records.view.claimants();
         let has_tenants = cx.index.config.host_ownership == HostOwnership::Namespace;
         let decide = |(host, desired): (&String, &DesiredHost)| {
             let (owner, routes) = (asked(desired)?, records.desired.named_by.get(host)?);
-            let publisher = |mark: &Mark<'_>| publishers.iter().find(|it| has_marked(it, mark, host));
-            let (name, all) = covering(host).find_map(|name| addresses.get_key_value(&*name))?;
-            let is_foreign = |mark: &&Mark<'_>| {
-                has_tenants
-                    && publisher(mark).is_some()
-                    && claimants.get(&**host).is_none_or(|it| it.namespace != mark.namespace())
+            let published = |name: &str| {
+                Vec::from_iter(
+                    publishers.iter().flat_map(|it| txts_of(it, &by_name, name, &records.facts.zone.id)),
+                )
             };
-            if let Some(mark) = all.iter().flatten().find(is_foreign) {
-                return Some((
-                    host.clone(),
-                    Err(format!("a DNSPublisher publishes {name} for namespace {}", mark.namespace())),
-                ));
+            let (name, published) = covering(host)
+                .map(|name| (name.clone(), published(&name)))
+                .find(|(name, all)| !all.is_empty() || addresses.contains_key(&**name))?;
+            let is_foreign = |txt: &&OwnershipTxt<'_>| {
+                has_tenants && claimants.get(&**host).is_none_or(|it| it.namespace != txt.namespace())
+            };
+            if let Some(txt) = published.iter().map(|it| &it.0).find(is_foreign) {
+                let why = format!("a DNSPublisher publishes {name} for namespace {}", txt.namespace());
+                return Some((host.clone(), Err(why)));
+            }
+            let all = addresses.get(&**host)?;
+            let other =
+                all.iter().flatten().find(|it| owner.as_deref().is_some_and(|owner| owner != it.owner));
+            if let Some(txt) = other.filter(|_| {
+                published.is_empty() && matches!(desired, DesiredHost::Serve { adopter: None, .. })
+            }) {
+                let why = format!(
+                    "its TXT record names the owner {:?}, unlike annotation {ADOPT_EXTERNAL_DNS}",
+                    txt.owner
+                );
+                return Some((host.clone(), Err(why)));
             }
             let children = routes
                 .iter()
                 .flat_map(|it| cx.index.children(it.key()))
                 .map(|(from, key, _)| from.key(key.clone()));
-            let is_free = |mark: &Mark<'_>| {
-                owner.as_deref() == Some(mark.owner)
-                    && routes.iter().cloned().chain(children.clone()).any(|it| resource(&it) == mark.resource)
-                    || publisher(mark).is_some_and(is_writing)
+            let is_free = |txt: &OwnershipTxt<'_>| {
+                owner.as_deref() == Some(txt.owner)
+                    && routes.iter().cloned().chain(children.clone()).any(|it| resource(&it) == txt.resource)
+                    || published.iter().any(|(it, is_writing)| *is_writing && it.record.id == txt.record.id)
             };
-            let route = routes
-                .first()
-                .filter(|_| name == host && all.iter().all(|it| !it.is_empty() && it.iter().all(is_free)))?;
+            let route =
+                routes.first().filter(|_| all.iter().all(|it| !it.is_empty() && it.iter().all(is_free)))?;
             let by_id = BTreeMap::from_iter(all.iter().flatten().map(|it| (&it.record.id, it.record)));
             let writes = by_id.values().map(|it| RecordWrite::delete(it, Proof::Adoption(route.clone())));
             Some((host.clone(), Ok((route.clone(), writes.collect()))))
@@ -105,21 +124,37 @@ impl Takeovers {
     }
 }
 
-/// Returns the marks of each address record, by host.
-fn marked_addresses<'r>(live: &'r [LiveRecord], zone: &str) -> BTreeMap<&'r str, Vec<Vec<Mark<'r>>>> {
-    let found = marks(&Vec::from_iter(live.iter().map(|it| [&*it.name, &it.kind, &it.content])), zone);
+/// Returns the TXT records of each address record, by host.
+fn txts_by_address<'r>(live: &'r [LiveRecord], zone: &str) -> BTreeMap<&'r str, Vec<Vec<OwnershipTxt<'r>>>> {
+    let found =
+        ownership_records(&Vec::from_iter(live.iter().map(|it| [&*it.name, &it.kind, &it.content])), zone);
     let mut addresses: BTreeMap<_, Vec<_>> = BTreeMap::new();
     for (at, record) in live.iter().enumerate().filter(|(_, it)| it.is_address()) {
-        let marks = found.get(&at).into_iter().flatten().filter_map(|at| Mark::read(live.get(*at)?));
-        addresses.entry(&*record.name).or_default().push(marks.collect());
+        let txts = found.get(&at).into_iter().flatten().filter_map(|at| OwnershipTxt::read(live.get(*at)?));
+        addresses.entry(&*record.name).or_default().push(txts.collect());
     }
     addresses
 }
 
-fn has_marked(publisher: &Resource, mark: &Mark<'_>, host: &str) -> bool {
-    let domains = as_items(&publisher.spec["domains"]);
-    publisher.spec["registry"]["ownerID"] == mark.owner
-        && (domains.is_empty() || domains.iter().any(|it| is_below(host, as_text(it).trim_matches('.'))))
+/// Returns a publisher's TXT records for the addresses of a host, each with whether the publisher writes.
+fn txts_of<'r>(
+    publisher: &Resource,
+    all: &BTreeMap<&str, Vec<OwnershipTxt<'r>>>,
+    host: &str,
+    zone: &str,
+) -> Vec<(OwnershipTxt<'r>, bool)> {
+    let [domains, excluded, zones] =
+        ["domains", "excludeDomains", "zoneIDs"].map(|it| as_items(&publisher.spec[it]));
+    let has_host = |all: &[Value]| all.iter().any(|it| is_below(host, as_text(it).trim_matches('.')));
+    let is_included = (domains.is_empty() || has_host(domains))
+        && !has_host(excluded)
+        && (zones.is_empty() || zones.iter().any(|it| it == zone));
+    let Some(registry) = TxtRegistry::deserialize(&publisher.spec["registry"]).ok().filter(|_| is_included)
+    else {
+        return Vec::new();
+    };
+    let found = ["A", "AAAA", "CNAME"].into_iter().flat_map(|kind| registry.find(all, host, kind));
+    found.filter(|it| it.owner == registry.owner).map(|it| (it, is_writing(publisher))).collect()
 }
 
 /// While a publisher only observes, external-dns still writes its records.

@@ -9,9 +9,11 @@ use crate::model::selector;
 
 /// Returns the selectors for the labels and the annotations of routes. Fails if one is malformed.
 pub(super) fn of(gateway: &Resource) -> Result<[Value; 2], String> {
-    let parse = |key| {
-        selector::parse(gateway.annotation(key).unwrap_or_default())
-            .map_err(|why| format!("annotation {key}: {why}"))
+    let parse = |key| match gateway.metadata.raw_annotation(key) {
+        Some(text) if text.trim().is_empty() => {
+            Err(format!("annotation {key} is empty; give it a selector, or remove it to publish every route"))
+        }
+        text => selector::parse(text.unwrap_or_default()).map_err(|why| format!("annotation {key}: {why}")),
     };
     Ok([parse(ROUTE_LABEL_FILTER)?, parse(ROUTE_ANNOTATION_FILTER)?])
 }

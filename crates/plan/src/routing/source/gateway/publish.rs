@@ -307,7 +307,15 @@ pub(super) fn left_out(gateway: &Resource, Inputs { topology, children, .. }: &I
         .filter_map(on_set)
         .chain(wildcards);
     let notice = |(route, why)| format!("HTTPRoute {route} is not published, because {why}");
-    all.map(|one| Notice::OfSource(Advisory, Reason::RouteNotPublished, notice(one))).collect()
+    let is_none_admitted =
+        children.of(gateway.key()).map(|route| filter::admits(gateway, &route)).reduce(|any, it| any || it)
+            == Some(false);
+    let unmatched = is_none_admitted
+        .then(|| "no route is published, because the Gateway's filter matches none; correct it".to_owned());
+    all.map(notice)
+        .chain(unmatched)
+        .map(|text| Notice::OfSource(Advisory, Reason::RouteNotPublished, text))
+        .collect()
 }
 
 /// Warns of excluded routes, and of those on unpublished Gateways, that the same proxy may serve for a published host.
