@@ -11,10 +11,8 @@ use crate::model::{Event, Hold, MemberId, listed};
 use crate::routing::dns::zone::zone_of;
 
 impl Publication {
-    /// Returns the result, and the Warnings that are new. `failure` is the first error of a zone.
-    pub fn finish(self, memory: &mut Memory, failure: Option<Hold>) -> (Published, Vec<(MemberId, Event)>) {
-        let (zones, mut problems) = (|| memory.zones.values(), Vec::new());
-        problems.extend(zones().flat_map(|it| it.problems.iter().cloned()));
+    fn problems(&self, memory: &Memory) -> Vec<Problem> {
+        let mut problems = Vec::from_iter(memory.zones.values().flat_map(|it| it.problems.iter().cloned()));
         for source in &self.sources {
             let without_zone = source.sets.iter().filter(|it| {
                 self.settings.spec.zone_ids.is_empty() && zone_of(&it.host, &self.zones).is_none()
@@ -37,6 +35,12 @@ impl Publication {
                 Problem { object: None, host: String::new(), reason: Reason::ZoneNotFound, message },
             );
         }
+        problems
+    }
+
+    /// Returns the result, and the Warnings that are new. `failure` is the first error of a zone.
+    pub fn finish(self, memory: &mut Memory, failure: Option<Hold>) -> (Published, Vec<(MemberId, Event)>) {
+        let (zones, mut problems) = (|| memory.zones.values(), self.problems(memory));
         let mut reported = BTreeSet::new();
         problems.retain(|it| {
             reported.insert(digest(&(it.object.as_ref().map(ToString::to_string), &it.message)))

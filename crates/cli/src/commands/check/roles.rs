@@ -103,6 +103,14 @@ struct Right {
     namespace: String,
 }
 
+/// The group and plural of each kind whose objects a DNSPublisher or a DNSRecord reads.
+fn source_kinds(resources: &Resources) -> BTreeSet<(&'static str, String)> {
+    let used = resources.values().flat_map(|(kind, it)| sources::uses(kind, it));
+    used.filter_map(|it| sources::kind(it.0))
+        .map(|of| (of.api_version.rsplit_once('/').map_or("", |it| it.0), of.plural.to_lowercase()))
+        .collect()
+}
+
 fn needed(operator: &Installation, installed: &[&Kind], resources: &Resources) -> Vec<Right> {
     let Installation { config, lease, controllers, .. } = operator;
     let (cluster, own) = (&BTreeSet::from([String::new()]), &BTreeSet::from([lease.namespace.to_string()]));
@@ -138,24 +146,11 @@ fn needed(operator: &Installation, installed: &[&Kind], resources: &Resources) -
         add("", "secrets", "", "get list watch create patch", secrets);
         add("", "configmaps", "", "get list watch", watched);
         add("", "namespaces", "", "list watch", cluster);
-        add(
-            "apiextensions.k8s.io",
-            "customresourcedefinitions",
-            &optional::crd_name(kinds::KINDS[0]),
-            "get",
-            cluster,
-        );
+        let crd = optional::crd_name(kinds::KINDS[0]);
+        add("apiextensions.k8s.io", "customresourcedefinitions", &crd, "get", cluster);
     }
-    let used =
-        BTreeSet::from_iter(resources.values().flat_map(|(kind, it)| sources::uses(kind, it)).map(|it| it.0));
-    for of in used.into_iter().filter_map(sources::kind) {
-        add(
-            of.api_version.rsplit_once('/').map_or("", |it| it.0),
-            &of.plural.to_lowercase(),
-            "",
-            "list watch",
-            watched,
-        );
+    for (group, plural) in source_kinds(resources) {
+        add(group, &plural, "", "list watch", watched);
     }
     let tunnels = resources.keys().filter(|(kind, _)| *kind == names::routing::PARAMETERS_KIND);
     // cloudflared needs a Secret, so it runs nowhere else.

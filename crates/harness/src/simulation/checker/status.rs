@@ -119,6 +119,7 @@ fn turns(life: &Versions) -> usize {
         "counts only at creation",
         "no policy admits anyone",
         "whatever spec.sessionDuration says",
+        kinds::hooks::external_dns::WARNING,
     ];
     let count = |version: &Version, phrase: &str| ready(&version.object).2.matches(phrase).count();
     let has_new_misspelling = |pair: &[Version]| {

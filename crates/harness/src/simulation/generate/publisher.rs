@@ -1,6 +1,7 @@
 //! Generates small scenarios about a DNSPublisher: Services that come, change and go, DNSRecords that follow them, records
 //! of other owners, and the faults and crashes of other seeds.
 
+use kinds::names::{ADOPTION_POLICY, DELETION_POLICY};
 use serde_json::json;
 
 use super::{GeneratedWorld, Generator, Group, SLOW_EVERY};
@@ -63,10 +64,12 @@ fn edit(base: &mut Generator) {
         2 => vec![format!("cf delete record {free} A")],
         3 => vec!["delete dnsrecord/r".to_owned()],
         4 => {
-            let spec = json!({ "zoneRef": { "name": "z" }, "name": "h0", "type": "A", "contentFrom": { "serviceRef": { "name": service } } });
+            let spec = json!({ "zoneRef": { "name": "z" }, "name": "h0", "type": "A", "proxied": false, "contentFrom": { "serviceRef": { "name": service } } });
+            // The publisher may have made the record first.
+            let annotations = json!({ ADOPTION_POLICY: "adopt-or-create", DELETION_POLICY: "delete" });
             vec![format!(
                 "apply {}",
-                json!({ "apiVersion": kinds::names::API_VERSION, "kind": "DNSRecord", "metadata": { "name": "r" }, "spec": spec })
+                json!({ "apiVersion": kinds::names::API_VERSION, "kind": "DNSRecord", "metadata": { "name": "r", "annotations": annotations }, "spec": spec })
             )]
         }
         _ => {
