@@ -448,7 +448,11 @@ class GatewayAPI(unittest.TestCase):
         return quick(*arguments, *self.ENABLED).grants() - quick(*arguments).grants()
 
     def test_it_adds_the_controller_and_a_class(self) -> None:
-        self.assertNotIn("gateway", quick("--set", "gatewayAPI.labelSuffix=-gw").text.lower())
+        disabled = quick("--set", "gatewayAPI.labelSuffix=-gw")
+        self.assertNotIn("gateway", f"{disabled.env} {list(disabled.objects)}".lower())
+        # A DNSPublisher may still read the Gateways of other controllers.
+        verbs = {each.verb for each in disabled.grants() if "gateway" in each.resource or "httproutes" in each.resource}
+        self.assertEqual(verbs, {"list", "watch"})
         release = quick(*self.ENABLED)
         self.assertEqual(release.env["CONTROLLERS"], "resources,ingress,connector,gateway")
         self.assertEqual(release.objects["GatewayClass/cloudflare-tunnel"]["spec"], {"controllerName": "kflare.dev/gateway"})

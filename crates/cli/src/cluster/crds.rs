@@ -24,6 +24,9 @@ const PARTS_SHOWN: usize = 5;
 /// The OpenAPI extension that marks an object whose unknown fields are kept.
 const PRESERVE_UNKNOWN_FIELDS: &str = "x-kubernetes-preserve-unknown-fields";
 
+/// Status fields that are written only if a spec field is set. A CRD that lacks both still works.
+const CONDITIONAL_STATUS: [(&str, &str); 1] = [("status.content", "spec.contentFrom")];
+
 /// An installed CRD that lacks something this version of kflare uses.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct OutdatedCrd {
@@ -138,10 +141,14 @@ fn gap(ours: &Value, resources: Option<&Value>, theirs: Option<&Value>) -> Optio
     if let Some(theirs) = theirs {
         let ours = &ours["spec"]["versions"][0]["schema"]["openAPIV3Schema"];
         for part in ["spec", "status"] {
-            let known = missing.len();
             compare(&ours["properties"][part], &theirs["properties"][part], part, &mut missing);
-            is_fatal |= part == "status" && missing.len() > known;
         }
+        let is_unused = |it: &str| {
+            CONDITIONAL_STATUS
+                .iter()
+                .any(|(status, spec)| *status == it && missing.iter().any(|it| it == spec))
+        };
+        is_fatal |= missing.iter().any(|it| it.starts_with("status") && !is_unused(it));
     }
     (!missing.is_empty()).then(|| OutdatedCrd {
         definition: word("/metadata/name").to_owned(),
@@ -248,6 +255,23 @@ mod tests {
             ]
         );
         assert!(outdated.iter().all(OutdatedCrd::is_fatal));
+    }
+
+    #[test]
+    fn a_conditional_status_field_is_needed_only_with_its_spec_field() {
+        fn without_status(crd: &mut Value) {
+            properties(crd, "status").remove("content");
+        }
+        assert!(of_cluster(without_status).0[0].is_fatal());
+        let (outdated, _) = of_cluster(|crd| {
+            if crd["spec"]["names"]["kind"] == "DNSRecord" {
+                without_status(crd);
+                properties(crd, "spec").remove("contentFrom");
+                version(crd)["schema"]["openAPIV3Schema"]["properties"]["spec"]["x-kubernetes-validations"] =
+                    json!([]);
+            }
+        });
+        assert!(!outdated[0].is_fatal());
     }
 
     #[test]
