@@ -25,7 +25,7 @@ pub(crate) fn all(kind: &Kind) -> Result<(), TableError> {
 fn shown(kind: &Kind, place: &str, field: &Field) -> Result<(), TableError> {
     let is_of_texts = || field.item.as_deref().is_some_and(|item| item.type_ == Type::String);
     let fits = match field.type_ {
-        Type::String | Type::Integer | Type::Boolean => true,
+        Type::String | Type::Integer | Type::Number | Type::Boolean => true,
         Type::List => is_of_texts(),
         Type::Object | Type::Map | Type::Free | Type::Any => false,
     };
@@ -74,8 +74,8 @@ fn shape(kind: &Kind, place: &str, field: &Field) -> Result<(), TableError> {
     let is = |types: &[Type]| types.contains(&field.type_);
     let is_map_list = field.list == Some(ListType::Map);
     let given = [
-        ("min", field.min.is_some(), is(&[Integer]), "only integers have it"),
-        ("max", field.max.is_some(), is(&[Integer]), "only integers have it"),
+        ("min", field.min.is_some(), is(&[Integer, Type::Number]), "only numbers have it"),
+        ("max", field.max.is_some(), is(&[Integer, Type::Number]), "only numbers have it"),
         ("min_length", field.min_length.is_some(), is(&[String]), "only strings have it"),
         ("max_length", field.max_length.is_some(), is(&[String]), "only strings have it"),
         ("pattern", field.pattern.is_some(), is(&[String]), "only strings have it"),
@@ -141,6 +141,7 @@ fn has_type(field: &Field, value: &Value) -> bool {
     match field.type_ {
         Type::String => value.is_string(),
         Type::Integer => value.is_i64(),
+        Type::Number => value.is_number(),
         Type::Boolean => value.is_boolean(),
         Type::Object | Type::List | Type::Map | Type::Free | Type::Any => false,
     }

@@ -171,6 +171,7 @@ fn describe(field: &Field) -> String {
     let mut text = match field.type_ {
         Type::String => "string".to_owned(),
         Type::Integer => "integer".to_owned(),
+        Type::Number => "number".to_owned(),
         Type::Boolean => "boolean".to_owned(),
         Type::Object => "object".to_owned(),
         Type::Free => "free-form object".to_owned(),
@@ -202,6 +203,7 @@ fn plural(item: &Field) -> String {
     match item.type_ {
         Type::String => "strings".to_owned(),
         Type::Integer => "integers".to_owned(),
+        Type::Number => "numbers".to_owned(),
         Type::Boolean => "booleans".to_owned(),
         Type::Object | Type::Free | Type::Any => "objects".to_owned(),
         Type::List | Type::Map => "lists".to_owned(),

@@ -191,7 +191,7 @@ fn property(field: &Field, name: &str, cost: &str) -> Value {
         }
         Type::Map => set("additionalProperties", Some(item())),
         Type::Free | Type::Any => set(KEEPS_UNKNOWN, Some(json!(true))),
-        Type::String | Type::Integer | Type::Boolean | Type::Object => {}
+        Type::String | Type::Integer | Type::Number | Type::Boolean | Type::Object => {}
     }
     if field.immutable {
         let message =
@@ -211,6 +211,7 @@ fn type_name(type_: Type) -> Option<&'static str> {
     match type_ {
         Type::String => Some("string"),
         Type::Integer => Some("integer"),
+        Type::Number => Some("number"),
         Type::Boolean => Some("boolean"),
         Type::Object | Type::Map | Type::Free => Some("object"),
         Type::List => Some("array"),

@@ -13,6 +13,8 @@ pub enum Type {
     String,
     /// A whole number.
     Integer,
+    /// A number that may have a fraction.
+    Number,
     /// True or false.
     Boolean,
     /// An object with named fields.

@@ -86,7 +86,9 @@ fn schemas_are_structural() {
             Some("array") => {
                 assert!(has("items") && has("x-kubernetes-list-type"), "{path}: items or list type")
             }
-            Some("string" | "integer" | "boolean") => assert!(!has("properties") && !has("items"), "{path}"),
+            Some("string" | "integer" | "number" | "boolean") => {
+                assert!(!has("properties") && !has("items"), "{path}")
+            }
             None if has("x-kubernetes-preserve-unknown-fields") => {}
             other => panic!("{path}: type {other:?}"),
         }

@@ -139,7 +139,7 @@ fn values(place: &str, field: &Field, shape: &Shape, report: &mut Report) {
 fn bounds(place: &str, field: &Field, shape: &Shape, report: &mut Report) {
     let size = |size: Option<u64>| size.and_then(|size| i64::try_from(size).ok());
     let ((min_key, min), (max_key, max)) = match field.type_ {
-        Type::Integer => (("min", field.min), ("max", field.max)),
+        Type::Integer | Type::Number => (("min", field.min), ("max", field.max)),
         Type::String => (("min_length", size(field.min_length)), ("max_length", size(field.max_length))),
         Type::List => (("min_items", size(field.min_items)), ("max_items", size(field.max_items))),
         _ => return,
@@ -160,7 +160,7 @@ fn has_type(place: &str, field: &Field, shape: &Shape, report: &mut Report) -> b
     let Some(theirs) = shape.type_ else { return true };
     let fits = match field.type_ {
         Type::String => theirs == JsonType::String,
-        Type::Integer => matches!(theirs, JsonType::Integer | JsonType::Number),
+        Type::Integer | Type::Number => matches!(theirs, JsonType::Integer | JsonType::Number),
         Type::Boolean => theirs == JsonType::Boolean,
         Type::List => theirs == JsonType::Array,
         Type::Object | Type::Map | Type::Free => theirs == JsonType::Object,

@@ -297,7 +297,7 @@ fn own_call(table: &Table, call: &OwnCall) -> Code {
 const fn json_type(type_: Type) -> Option<&'static str> {
     match type_ {
         Type::Boolean => Some("JsonType::Flag"),
-        Type::Integer => Some("JsonType::Number"),
+        Type::Integer | Type::Number => Some("JsonType::Number"),
         Type::List => Some("JsonType::Texts"),
         Type::String => Some("JsonType::Text"),
         Type::Object | Type::Map | Type::Free | Type::Any => None,
