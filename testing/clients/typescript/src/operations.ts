@@ -22,6 +22,7 @@ import type * as CatchAlls from 'cloudflare/resources/email-routing/rules/catch-
 import type * as EmailRules from 'cloudflare/resources/email-routing/rules/rules';
 import type * as Transforms from 'cloudflare/resources/managed-transforms/managed-transforms';
 import type * as Memberships from 'cloudflare/resources/memberships/memberships';
+import type * as PageRules from 'cloudflare/resources/page-rules/page-rules';
 import type * as PagesDomains from 'cloudflare/resources/pages/projects/domains';
 import type * as Projects from 'cloudflare/resources/pages/projects/projects';
 import type * as Consumers from 'cloudflare/resources/queues/consumers';
@@ -340,6 +341,15 @@ export interface Operations {
     answer: Single<Transforms.ManagedTransformEditResponse>;
   };
   'DELETE /zones/{}/managed_headers': { answer: Single<null> };
+  'GET /zones/{}/pagerules': {
+    query: Without<PageRules.PageRuleListParams, 'zone_id'>;
+    answer: Single<PageRules.PageRuleListResponse>;
+  };
+  'POST /zones/{}/pagerules': { body: Without<PageRules.PageRuleCreateParams, 'zone_id'>; answer: Single<PageRules.PageRule> };
+  'GET /zones/{}/pagerules/{}': { answer: Single<PageRules.PageRule> };
+  'PUT /zones/{}/pagerules/{}': { body: Without<PageRules.PageRuleUpdateParams, 'zone_id'>; answer: Single<PageRules.PageRule> };
+  'PATCH /zones/{}/pagerules/{}': { body: Without<PageRules.PageRuleEditParams, 'zone_id'>; answer: Single<PageRules.PageRule> };
+  'DELETE /zones/{}/pagerules/{}': { answer: Single<PageRules.PageRuleDeleteResponse> };
   'GET /accounts/{}/challenges/widgets': {
     query: Without<Widgets.WidgetListParams, InAccount>;
     answer: Page<Widgets.WidgetListResponse>;

@@ -11,6 +11,7 @@ mod email;
 mod kv;
 mod lists;
 mod managed_transforms;
+mod page_rules;
 mod pages;
 mod pages_domains;
 mod queue_consumers;
@@ -60,6 +61,7 @@ pub(super) const ALL: &[Product] = &[
     lists::PRODUCT,
     rulesets::RULESET_PRODUCT,
     rulesets::RULE_PRODUCT,
+    product!(page_rules::RULES),
     managed_transforms::PRODUCT,
     settings::zone::PRODUCT,
     settings::bots::PRODUCT,

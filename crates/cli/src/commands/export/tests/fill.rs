@@ -79,7 +79,9 @@ impl Filler<'_> {
             );
             let domain = json!({"domain": format!("r2.{name}"), "bucket": "eu/media", "enabled": name == "example.com"});
             put(self.world, "r2-domain", &zone, domain);
-            for (product, example, _) in examples().filter(|_| name == "example.com") {
+            // Page Rules have no kind.
+            for (product, example, _) in examples().filter(|it| name == "example.com" && it.0 != "page-rule")
+            {
                 put(self.world, product, if is_zone_scoped(product) { &zone } else { ACCOUNT_ID }, example);
             }
             put(
