@@ -18903,7 +18903,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/worker_script.toml (sha256 e76bbdec4f92a24c402478460c88dc8ac2aa8d552e6016e39bb1f1d82d8c4f8a)
+    kflare.dev/generated-from: Generated from kinds/worker_script.toml (sha256 06c5b481b45ba6f3911ff15151a1bf80990bb97719ea2a013185428daa054976)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -19212,6 +19212,10 @@ spec:
                 - serviceWorker
                 - assets
                 type: string
+              logpush:
+                description: Whether the account's Logpush jobs receive the Worker's
+                  trace events. If unset, the Worker keeps its setting.
+                type: boolean
               mainModule:
                 description: The path of the main module, which ends in `.py` for
                   Python. Defaults to its key if there are `modules`, and otherwise
@@ -19375,6 +19379,39 @@ spec:
                   enabled:
                     description: Whether Cloudflare stores the Worker's logs.
                     type: boolean
+                  logs:
+                    description: Settings for logs alone, which take precedence. One
+                      that is unset or removed keeps its value.
+                    properties:
+                      destinations:
+                        description: The names of the account's destinations that
+                          receive the logs.
+                        items:
+                          maxLength: 256
+                          minLength: 1
+                          type: string
+                        maxItems: 100
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      enabled:
+                        description: Whether logs are collected. A new Worker follows
+                          `observability.enabled`.
+                        type: boolean
+                      headSamplingRate:
+                        description: The share of requests that are logged, where
+                          1 is all.
+                        maximum: 1
+                        minimum: 0
+                        type: number
+                      invocationLogs:
+                        description: Whether each invocation is logged, besides what
+                          the code logs. On for a new Worker.
+                        type: boolean
+                      persist:
+                        description: Whether Cloudflare stores the logs, besides sending
+                          them to `destinations`. On for a new Worker.
+                        type: boolean
+                    type: object
                   samplingPercent:
                     description: The percentage of requests that are logged. A new
                       Worker logs all.
@@ -19385,6 +19422,10 @@ spec:
                 required:
                 - enabled
                 type: object
+              previewsEnabled:
+                description: Whether each version of the Worker is public at a preview
+                  URL on `workers.dev`. If unset, kflare leaves that alone.
+                type: boolean
               queueConsumers:
                 description: All queues whose messages go to the Worker's `queue`
                   handler. If this has never been set, kflare leaves the Worker's
@@ -19485,7 +19526,8 @@ spec:
                 type: object
               workersDev:
                 description: Whether the Worker is public at its `workers.dev` address.
-                  If unset, kflare leaves that alone. Preview URLs keep their setting.
+                  If unset, kflare leaves that alone. Preview URLs follow `previewsEnabled`,
+                  not this field.
                 type: boolean
             required:
             - accountRef

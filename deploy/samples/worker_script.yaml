@@ -1,4 +1,4 @@
-# Generated from kinds/worker_script.toml (sha256 e76bbdec4f92a24c402478460c88dc8ac2aa8d552e6016e39bb1f1d82d8c4f8a) by kindgen, do not edit.
+# Generated from kinds/worker_script.toml (sha256 06c5b481b45ba6f3911ff15151a1bf80990bb97719ea2a013185428daa054976) by kindgen, do not edit.
 apiVersion: v1
 kind: ConfigMap
 metadata:

@@ -1,4 +1,4 @@
-// Generated from kinds/*.toml (sha256 cb4945413ca7aa91743329e7ac85e1f31274c22a4754ad98e11bb050f9ecc7d9) by kindgen, do not edit.
+// Generated from kinds/*.toml (sha256 0b05110bd706c45ed2407fd32a484b536b17c8b077ae676c2ada3c23dcaf152a) by kindgen, do not edit.
 //! The metadata and CRD of every kind.
 
 pub(crate) mod access_application;

@@ -1,4 +1,4 @@
-// Generated from kinds/worker_script.toml (sha256 e76bbdec4f92a24c402478460c88dc8ac2aa8d552e6016e39bb1f1d82d8c4f8a) by kindgen, do not edit.
+// Generated from kinds/worker_script.toml (sha256 06c5b481b45ba6f3911ff15151a1bf80990bb97719ea2a013185428daa054976) by kindgen, do not edit.
 //! The metadata of WorkerScript.
 
 use crate::Reason;
@@ -450,6 +450,37 @@ pub(crate) static KIND: Kind = Kind {
                 read: Some(OwnRead {
                     paging: None,
                     at: "/enabled",
+                    count: None,
+                    omits_empty: false,
+                    empty_code: None,
+                }),
+                operation: None,
+            }),
+            sent: Sent::Always,
+            wire_in: None,
+            update_header: None,
+            write_only: false,
+            outcome: None,
+            listed: true,
+            form: Form::Verbatim,
+        },
+        Field {
+            name: "previewsEnabled",
+            wire: "/previews",
+            unset: WhenUnset::Kept,
+            initial: None,
+            immutable: false,
+            own_call: Some(OwnCall {
+                path: "/accounts/{parent}/workers/scripts/{id}/subdomain",
+                body: "/previews_enabled",
+                method: OwnMethod::Post,
+                entries: None,
+                permission: Permission { name: "Workers Scripts: Edit", on: GrantedOn::Account },
+                initial: "false",
+                first_by_post: false,
+                read: Some(OwnRead {
+                    paging: None,
+                    at: "/previews_enabled",
                     count: None,
                     omits_empty: false,
                     empty_code: None,

@@ -261,7 +261,8 @@ fn attached(snapshot: &Snapshot, kind: &Kind, resource: &Resource) -> Health {
         named.or_else(|| {
             let key = it.targets(resource).next()?.1;
             let other = snapshot.get(it.kind, &key).and_then(|it| {
-                it.status_str("/subdomain").or((it.spec["workersDev"] == true).then_some("workers.dev"))
+                let is_public = it.spec["workersDev"] == true || it.spec["previewsEnabled"] == true;
+                it.status_str("/subdomain").or(is_public.then_some("workers.dev"))
             });
             let other = other.map(|it| format!(", which is also reachable at {it}"));
             Some(format!("to {} {key}{}", it.kind, other.unwrap_or_default()))

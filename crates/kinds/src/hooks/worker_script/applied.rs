@@ -27,6 +27,7 @@ const OPTIONAL: [(&str, &str); 4] = [
 pub(super) fn fields(spec: &Value) -> BTreeSet<String> {
     let set = [DATE, FLAGS, SAMPLING].into_iter().filter(|path| spec.pointer(&format!("/{path}")).is_some());
     let mut fields: BTreeSet<String> = set.chain([ALWAYS]).map(str::to_owned).collect();
+    fields.extend(super::logs::fields(spec));
     for binding in items(spec, "bindings") {
         add_paths(&mut fields, path_of(binding), &binding["raw"]);
         let set = OPTIONAL.iter().filter(|(_, at)| binding.pointer(at).is_some());

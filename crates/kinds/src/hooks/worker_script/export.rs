@@ -8,8 +8,8 @@ use std::sync::Arc;
 use serde_json::{Value, json};
 
 use super::bindings::{SECRET, writable};
-use super::consumers;
 use super::modules::{SINGLE_FILE, media_type, module_type};
+use super::{consumers, logs};
 use crate::export::{Download, DownloadedFile, Export, Exported};
 use crate::json::{items, present, text, without, without_nulls};
 use crate::table::Source;
@@ -51,6 +51,10 @@ pub(super) fn export(wire: &Value, export: &Export<'_>) -> Result<Option<Exporte
         json!(present(wire, "migration_tag").filter(|tag| *tag != "").map(|tag| json!([{ "tag": tag }])));
     spec["queueConsumers"] = json!(consumers::export(wire, export));
     spec["workersDev"] = json!(present(wire, "workers_dev").filter(|is_on| **is_on == true));
+    // Wrangler turns preview URLs on together with the workers.dev address, so there it matters that they are off.
+    spec["previewsEnabled"] =
+        json!(present(wire, "previews").filter(|is_on| **is_on == true || wire["workers_dev"] == true));
+    spec["logpush"] = json!(present(settings, "logpush").filter(|is_on| **is_on == true));
     spec["observability"] = json!(observability(&settings["observability"]));
     if let Value::Object(members) = &mut spec {
         members.retain(|_, value| !value.is_null() && *value != json!([]));
@@ -196,5 +200,8 @@ fn observability(wire: &Value) -> Option<Value> {
     let rate = wire["head_sampling_rate"].as_f64().unwrap_or(1.0);
     let percent = (rate * 100.0).round();
     let percent = (percent < 100.0 && percent / 100.0 == rate).then_some(percent as u64);
-    (wire["enabled"] == true).then(|| without_nulls(json!({ "enabled": true, "samplingPercent": percent })))
+    let is_on = wire["enabled"] == true;
+    (is_on || wire["logs"]["enabled"] == true).then(|| {
+        without_nulls(json!({ "enabled": is_on, "samplingPercent": percent, "logs": logs::export(wire) }))
+    })
 }

@@ -11,7 +11,8 @@ use crate::upload::{File, Inputs};
 
 /// Returns the hash, or `None` if the spec uses something that the Go kflare cannot upload.
 pub(super) fn of(spec: &Value, files: &[File], metadata: &Value, inputs: &Inputs) -> Option<String> {
-    let newer = ["observability", "migrations", "mainModule"].iter().find_map(|name| present(spec, name));
+    let newer =
+        ["observability", "logpush", "migrations", "mainModule"].iter().find_map(|name| present(spec, name));
     let ([script], None) = (files, newer) else { return None };
     let flags = items(spec, "compatibilityFlags").iter().filter_map(Value::as_str);
     let mut lines = format!(

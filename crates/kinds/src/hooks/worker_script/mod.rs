@@ -6,6 +6,7 @@ pub(super) mod bindings;
 mod consumers;
 pub(super) mod export;
 mod go_hash;
+mod logs;
 mod migrations;
 mod modules;
 mod privileged;
@@ -69,6 +70,7 @@ fn body(spec: &Value, parents: &Parents<'_>) -> Result<Value, SpecError> {
         "schedules": schedules,
         "consumers": consumers::of(spec, parents)?,
         "workers_dev": spec.get("workersDev"),
+        "previews": spec.get("previewsEnabled"),
         "has_assets": modules::is_assets_only(spec).then_some(true),
     })))
 }
@@ -83,6 +85,7 @@ fn canonical(wire: &Value, _parents: &Parents<'_>) -> Value {
         "schedules": schedules,
         "consumers": consumers,
         "workers_dev": wire.get("workers_dev"),
+        "previews": wire.get("previews"),
     })
 }
 
@@ -136,6 +139,12 @@ fn upload(spec: &Value, parents: &Parents<'_>, inputs: &Inputs) -> Result<Upload
         let percent = observability.get("samplingPercent").and_then(Value::as_f64).unwrap_or(100.0);
         metadata["observability"] =
             json!({ "enabled": observability.get("enabled"), "head_sampling_rate": percent / 100.0 });
+        if let Some(logs) = logs::of(observability) {
+            metadata["observability"]["logs"] = logs;
+        }
+    }
+    if let Some(logpush) = present(spec, "logpush") {
+        metadata["logpush"] = logpush.clone();
     }
     let code = modules::summary(&files);
     let mut hashed = json!([metadata, code, bound.hashes]);

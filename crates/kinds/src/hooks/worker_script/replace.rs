@@ -4,7 +4,7 @@ use serde_json::{Map, Value, json};
 
 use super::applied::{APPLIED_CODE, APPLIED_SECRETS, Applied};
 use super::bindings::{is_secret, writable};
-use super::{migrations, settings, source_maps};
+use super::{logs, migrations, settings, source_maps};
 use crate::Resource;
 use crate::json::{items, overlay, present, sorted_texts, text, without};
 use crate::upload::{Change, Existing, HIDDEN, Upload};
@@ -99,6 +99,8 @@ fn changes(upload: &Upload, existing: &Existing<'_>, bound: &[&Value]) -> Vec<Ch
         ("compatibilityDate", date(settings), date(metadata)),
         ("compatibilityFlags", flags(settings), flags(metadata)),
         ("bindings", json!(removed), json!(added)),
+        ("logpush", json!(settings["logpush"] == true), json!(metadata["logpush"] == true)),
+        ("observability.logs", logs::shown(settings, &upload.fields), logs::shown(metadata, &upload.fields)),
     ];
     if let Some(wanted) = present(metadata, "observability") {
         changes.push(("observability", observability(&settings["observability"]), observability(wanted)));

@@ -67,6 +67,10 @@ pub(super) fn preserve(
                 *repeated = wanted[name].clone();
             }
         }
+        super::logs::apply(live, wanted, fields);
+    }
+    if present(metadata, "logpush").is_some() {
+        kept["logpush"].take();
     }
     for (name, value) in kept.as_object().into_iter().flatten().filter(|(_, value)| is_set(value)) {
         metadata[name] = value.clone();

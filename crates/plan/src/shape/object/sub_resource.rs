@@ -98,10 +98,11 @@ pub fn means_empty(read: &OwnRead, response: &ReadResponse) -> bool {
 
 /// Predicts the response of a separate field's endpoint for a new object.
 pub(crate) fn initial_detail(kind: &kinds::Kind, path: &str) -> Option<Value> {
-    let call = kind.fields.iter().filter_map(Field::separate_call).find(|call| call.path == path)?;
-    let mut detail = Value::Null;
-    put(&mut detail, call.read?.at, serde_json::from_str(call.initial).ok()?);
-    Some(detail)
+    let mut detail = None;
+    for call in kind.fields.iter().filter_map(Field::separate_call).filter(|call| call.path == path) {
+        put(detail.get_or_insert_default(), call.read?.at, serde_json::from_str(call.initial).ok()?);
+    }
+    detail
 }
 
 /// For the write of a separate field, returns the path template of its read, and predicts the response afterwards.

@@ -112,7 +112,9 @@ fn updates(
         return Err(Hold::new(Reason::AdoptionMismatch, message));
     }
     let own_call = |diff: &FieldDiff| kind.field(diff.field)?.own_call;
-    let (own, body): (Vec<_>, Vec<_>) = diffs.into_iter().partition(|diff| own_call(diff).is_some());
+    let (mut own, body): (Vec<_>, Vec<_>) = diffs.into_iter().partition(|diff| own_call(diff).is_some());
+    // A write repeats the endpoint's other settings, so neighbouring fields that share an endpoint take turns.
+    own.dedup_by_key(|diff| own_call(diff).map(|call| call.path));
     let groups: Vec<Vec<FieldDiff>> = match kind.routes.update {
         Update::Never => Vec::new(),
         Update::PatchEach => body.into_iter().map(|diff| vec![diff]).collect(),

@@ -177,13 +177,19 @@ fn workers_from_wrangler_are_adopted_without_a_write_and_lose_only_what_the_spec
                 "src/[id].js.map": {"type": "application/source-map", "content": "{}"},
             },
             "migrations": {"new_tag": "v1", "new_sqlite_classes": ["Room"]},
+            "logpush": true,
+            "observability": {"enabled": false, "logs": {"enabled": true, "invocation_logs": false, "head_sampling_rate": 0.005}},
         });
         put(world, "worker", ACCOUNT_ID, api);
         put(world, "worker", ACCOUNT_ID, json!({"name": "site", "has_assets": true, "modules": {}}));
         put(world, "queue", ACCOUNT_ID, json!({"queue_name": "jobs"}));
         put(world, "queue-consumer", ACCOUNT_ID, json!({"queue_name": "jobs", "script": "api"}));
         let text = export(world, "").await.unwrap().text();
-        for part in ["queueConsumers", "workersDev", "tag: v1", "format: assets", "sourceMap"] {
+        let logs =
+            ["previewsEnabled: false", "logpush: true", "invocationLogs: false", "headSamplingRate: 0.005"];
+        for part in
+            ["queueConsumers", "workersDev", "tag: v1", "format: assets", "sourceMap"].iter().chain(&logs)
+        {
             assert!(text.contains(part), "{part}: {text}");
         }
         apply(world, &text);

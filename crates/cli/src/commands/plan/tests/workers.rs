@@ -378,8 +378,10 @@ fn a_worker_that_reads_a_new_widgets_secret_is_not_blocked() {
 fn consumers_and_the_workers_dev_switch_are_planned_as_they_are_written() {
     in_world(Options::default(), async |world| {
         let first = include_str!("../../../../../../scenarios/worker/consumer.yaml");
+        let first = &first.replace("workersDev: true", "workersDev: true\n  previewsEnabled: true");
         let second = first.replace("Size: 5", "Size: 6").replace("Dev: true", "Dev: false");
-        for (manifests, calls) in [(first, 6), (&second, 2), (&second, 0)] {
+        let second = second.replace("previewsEnabled: true", "previewsEnabled: false");
+        for (manifests, calls) in [(first, 7), (&second, 3), (&second, 0)] {
             let counts = ask(world, Ask::apply(manifests)).await.unwrap().counts();
             let before = world.cloudflare.log().writes();
             deploy(world, manifests).await;
