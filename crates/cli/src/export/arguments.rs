@@ -43,7 +43,8 @@ pub struct ExportArguments {
 
     /// Directory for the manifests, instead of standard output
     ///
-    /// It gets one file per zone and kind, and a kustomization.yaml.
+    /// It gets one file per zone and kind, and a kustomization.yaml. Rules that replace Page Rules go into page-rules/,
+    /// and are not applied with the rest.
     #[arg(long, short = 'o', env = "KFLARE_OUTPUT_DIR", value_name = "DIR", value_parser = directory)]
     pub output: Option<PathBuf>,
 

@@ -15,7 +15,7 @@ use serde_json::{Map, Value, json};
 use super::arguments::ExportArguments;
 use super::object::{Inventory, Object, State};
 use super::verify::Verifier;
-use super::{coverage, yaml};
+use super::{coverage, page_rules, yaml};
 use crate::manifest::apply::is_too_large;
 use crate::output::progress::ProgressHandle;
 
@@ -72,6 +72,7 @@ pub(crate) fn all(
             State::Unselected | State::Skipped(_) => {}
         }
     }
+    page_rules::convert(inventory, &converter.verifier, arguments.namespace.as_deref());
     // An account alone means that nothing was found, unless it was asked for.
     if documents.iter().all(|it| it.kind.parent().is_none())
         && arguments.kinds.iter().all(|it| it.parent().is_some())

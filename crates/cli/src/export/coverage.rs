@@ -16,7 +16,7 @@ use crate::cloudflare::described;
 
 /// The products that the export does not read.
 pub(crate) const PRODUCTS: [&str; 4] = [
-    "In zones: certificates, Page Rules, Snippets, custom hostnames, Waiting Rooms, Spectrum",
+    "In zones: certificates, Snippets, custom hostnames, Waiting Rooms, Spectrum",
     "In the account: Zero Trust other than Access, load balancers, Pages deployments, Hyperdrive, Vectorize, Logpush, internal zones, members",
     "In Workers, though uploads keep them: keys, unknown bindings, settings without a field, consumers if one queue is not exported",
     "The r2.dev address, locks and notifications of buckets, all stored data, and any other product that has no kind",

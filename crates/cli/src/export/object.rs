@@ -109,6 +109,19 @@ pub(crate) struct Unread {
     pub(crate) why: String,
 }
 
+/// The Page Rules of the exported zones, which have no kind.
+#[derive(Debug, Default)]
+pub(crate) struct PageRules {
+    /// The index of each zone, and its Page Rules until they are converted.
+    pub(super) found: Vec<(usize, Vec<Value>)>,
+    /// The zones whose Page Rules could not be read, by the reason.
+    pub(crate) unread: BTreeMap<String, Vec<String>>,
+    /// The manifests of each converted Page Rule, by the resource name of the zone.
+    pub(crate) converted: BTreeMap<String, Vec<String>>,
+    /// The others, each with the reason.
+    pub(crate) skipped: Vec<(String, String)>,
+}
+
 /// Everything that was read.
 #[derive(Debug, Default)]
 pub(crate) struct Inventory {
@@ -121,6 +134,7 @@ pub(crate) struct Inventory {
     pub(crate) lines: Option<Lines>,
     /// The rules and settings that no manifest can hold, and where each was found.
     pub(crate) uncovered: BTreeMap<String, Vec<String>>,
+    pub(crate) page_rules: PageRules,
     pub(crate) notes: Vec<String>,
 }
 

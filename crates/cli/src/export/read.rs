@@ -23,7 +23,7 @@ use serde_json::{Value, json};
 
 use super::arguments::ExportArguments;
 use super::object::{Inventory, Object, RECORD, State, Unread, ZONE};
-use super::{coverage, foreign, names, settings};
+use super::{coverage, foreign, names, page_rules, settings};
 use crate::cloudflare::{NO_ZERO_TRUST, NOT_ENABLED, TOKEN, described, is_in_zone, objects};
 use crate::output::progress::ProgressHandle;
 
@@ -79,6 +79,8 @@ pub(crate) async fn account(
         progress.set_message(|| "listing rulesets".to_owned());
         coverage::read_rulesets(reader, &mut reading.inventory).await;
         coverage::read_internal_zones(reader, account, &mut reading.inventory).await;
+        progress.set_message(|| "listing Page Rules".to_owned());
+        page_rules::read(reader, &mut reading.inventory).await;
     }
     Ok(reading.inventory)
 }
@@ -397,6 +399,8 @@ pub(super) async fn details(reader: &Reader, object: &mut Object) -> Result<(), 
     if kind.routes.list.is_none() || kind.fields.iter().any(|field| !field.listed) {
         object.wire = get(reader, &list, kind.routes.item, &id).await?;
     }
+    // Several fields can share an endpoint.
+    let mut results: BTreeMap<&str, Result<Value, ReadFault>> = BTreeMap::new();
     for field in kind.fields {
         let Some((call, read)) = field.own_call.and_then(|call| Some((call, call.read?))) else { continue };
         let request = list.get(call.path, &id).ok_or_else(unexpected_response)?;
@@ -409,7 +413,11 @@ pub(super) async fn details(reader: &Reader, object: &mut Object) -> Result<(), 
                 }
             },
             None => {
-                let result = reader.one(&request).await;
+                let result = match results.remove(call.path) {
+                    Some(result) => result,
+                    None => reader.one(&request).await,
+                };
+                results.insert(call.path, result.clone());
                 let response = result.clone().map_or_else(ReadResponse::Failed, ReadResponse::One);
                 match plan::shape::means_empty(&read, &response) {
                     true => Some(json!([])),

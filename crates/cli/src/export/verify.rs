@@ -79,7 +79,7 @@ impl Verifier {
     }
 
     /// Returns the spec with its defaults.
-    fn admitted(&self, object: &Value) -> Result<Value, String> {
+    pub(super) fn admitted(&self, object: &Value) -> Result<Value, String> {
         let bytes = object.to_string().len();
         if bytes > RESOURCE_BYTES_MAX {
             return Err(format!(

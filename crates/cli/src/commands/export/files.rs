@@ -12,6 +12,7 @@ use anyhow::{Context, bail};
 use plan::model::message::listed;
 
 use crate::export::convert::Document;
+use crate::export::object::PageRules;
 use crate::manifest;
 use crate::output::terminal::escaped;
 
@@ -37,6 +38,12 @@ pub(super) fn layout(documents: &[Document]) -> Vec<(String, Content<'_>)> {
     files
 }
 
+/// The file with the rules that replace a zone's Page Rules. They would change Cloudflare, so the kustomization omits
+/// it, and its extension hides it from the tools that search a directory for manifests.
+pub(super) fn proposal(zone: &str) -> String {
+    format!("page-rules/{zone}.yaml.proposed")
+}
+
 /// Fails if any of the files exists.
 pub(super) fn ensure_new<'p>(
     directory: &Path,
@@ -58,9 +65,20 @@ pub(super) fn ensure_new<'p>(
 }
 
 /// Writes the files. An existing kustomization keeps its content and gains the new files. Returns warnings.
-pub(super) fn write(directory: &Path, documents: &[Document], overwrites: bool) -> anyhow::Result<String> {
+pub(super) fn write(
+    directory: &Path,
+    documents: &[Document],
+    page_rules: &PageRules,
+    overwrites: bool,
+) -> anyhow::Result<String> {
     let (mut files, mut warnings) = (layout(documents), String::new());
-    ensure_new(directory, files.iter().map(|(path, _)| path.as_str()).filter(|_| !overwrites))?;
+    let proposals = page_rules.converted.iter();
+    let proposals: Vec<(String, Content<'_>)> =
+        proposals.map(|(zone, texts)| (proposal(zone), texts.iter().map(Cow::from).collect())).collect();
+    ensure_new(
+        directory,
+        files.iter().chain(&proposals).map(|(path, _)| path.as_str()).filter(|_| !overwrites),
+    )?;
     let old = |path: &str| manifest::read_text(&directory.join(path)).ok();
     if let Some(kustomization) = old(KUSTOMIZATION) {
         files.pop();
@@ -77,7 +95,7 @@ pub(super) fn write(directory: &Path, documents: &[Document], overwrites: bool) 
         }
     }
     let mut dropped = Vec::new();
-    for (path, content) in &files {
+    for (path, content) in proposals.iter().chain(&files) {
         if let Some(mut old) = old(path).map(|old| titles(&old)) {
             for title in content.iter().flat_map(|text| titles(text)) {
                 old.remove(&title);

@@ -58,7 +58,8 @@ pub fn execute(arguments: &ExportArguments) -> anyhow::Result<()> {
     }
     let mut summary = summary::render(&inventory, &documents, arguments);
     match &arguments.output {
-        Some(directory) => summary.insert_str(0, &files::write(directory, &documents, arguments.force)?),
+        Some(directory) => summary
+            .insert_str(0, &files::write(directory, &documents, &inventory.page_rules, arguments.force)?),
         None => {
             let mut out = io::stdout().lock();
             let written = documents.iter().try_for_each(|document| out.write_all(document.text.as_bytes()));

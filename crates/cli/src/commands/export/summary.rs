@@ -5,10 +5,11 @@ use std::fmt::Write as _;
 
 use kinds::names::{SECRET_NAME, SECRET_NAMESPACE};
 
+use super::files;
 use crate::export::arguments::ExportArguments;
 use crate::export::convert::Document;
 use crate::export::coverage;
-use crate::export::object::{Inventory, State, Unread, ZONE};
+use crate::export::object::{Inventory, PageRules, State, Unread, ZONE};
 use crate::output::terminal::{cut, harmless};
 
 /// The maximum length of a reason, which may quote a whole setting.
@@ -26,6 +27,7 @@ pub(super) fn render(inventory: &Inventory, documents: &[Document], arguments: &
         }
     }
     out.push_str(&problems(inventory, arguments));
+    out.push_str(&page_rules(&inventory.page_rules, arguments));
     out.push_str(&secrets(documents, arguments));
     let mut notes = inventory.notes.clone();
     for zone in inventory.objects.iter().filter(|it| it.kind().name == ZONE && it.state == State::Assumed) {
@@ -98,9 +100,28 @@ pub(super) fn problems(inventory: &Inventory, arguments: &ExportArguments) -> St
         true => format!("{kind}: {why}"),
         false => format!("{kind} in {}: {why}", places.join(", ")),
     });
+    let page_rules = inventory.page_rules.unread.iter();
+    let page_rules = page_rules.map(|(why, zones)| format!("Page Rules in {}: {why}", zones.join(", ")));
     section("Skipped:", skipped)
-        + &section("Could not be read:", unread.collect())
+        + &section("Could not be read:", unread.chain(page_rules).collect())
         + &left_out(inventory, arguments)
+}
+
+/// Says which files replace Page Rules, and why the other Page Rules have no replacement.
+fn page_rules(rules: &PageRules, arguments: &ExportArguments) -> String {
+    let heading = match arguments.output {
+        Some(_) => {
+            "Page Rules converted to new rules, which are not applied with the rest. Review them, then apply them with -f:"
+        }
+        None => "Page Rules that can be converted to new rules. Pass -o DIR to get these files:",
+    };
+    let file = |(zone, texts): (&String, &Vec<String>)| {
+        let path = arguments.output.clone().unwrap_or_default().join(files::proposal(zone));
+        format!("{:>5}  {}", texts.len(), path.display())
+    };
+    let skipped = rules.skipped.iter().map(|(rule, why)| format!("{rule}: {}", cut(why, REASON_CHARACTERS)));
+    section(heading, rules.converted.iter().map(file).collect())
+        + &section("Page Rules that were not converted:", skipped.collect())
 }
 
 /// Lists what the flags exclude from an account, and what no kind covers.
@@ -123,8 +144,8 @@ fn left_out(inventory: &Inventory, arguments: &ExportArguments) -> String {
             .filter(|it| !arguments.includes(it) && it.lifecycle != kinds::table::Lifecycle::Publishing)
             .map(|it| it.name),
     );
-    let kinds =
-        (!arguments.kinds.is_empty()).then(|| [kinds, vec!["rules in other phases"]].concat().join(", "));
+    let kinds = (!arguments.kinds.is_empty())
+        .then(|| [kinds, vec!["Page Rules", "rules in other phases"]].concat().join(", "));
     let found = inventory.uncovered.iter().map(|(what, places)| format!("In {}: {what}", places.join(", ")));
     section("Left out by --zone:", unselected.collect())
         + &section("Left out by --kinds:", Vec::from_iter(kinds))

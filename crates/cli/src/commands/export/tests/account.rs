@@ -7,6 +7,7 @@ use sandbox::cloudflare::{Permission, Token};
 use sandbox::fault::{Fault, Target};
 
 use super::*;
+use crate::export::object::PageRules;
 
 /// Two zones. The first uses one of two tunnels, and a Worker that uses one of two KV namespaces.
 fn furnish(world: &World) -> String {
@@ -59,7 +60,7 @@ fn a_zone_is_exported_with_what_it_uses() {
               Zone example.org
 
             Not covered by kflare, and not read:
-              In zones: certificates, Page Rules, Snippets, custom hostnames, Waiting Rooms, Spectrum
+              In zones: certificates, Snippets, custom hostnames, Waiting Rooms, Spectrum
               In the account: Zero Trust other than Access, load balancers, Pages deployments, Hyperdrive, Vectorize, Logpush, internal zones, members
               In Workers, though uploads keep them: keys, unknown bindings, settings without a field, consumers if one queue is not exported
               The r2.dev address, locks and notifications of buckets, all stored data, and any other product that has no kind
@@ -301,7 +302,7 @@ fn many_zones_take_one_list_per_product_within_the_rate_limit() {
         let lists = std::collections::BTreeSet::from_iter(lists.map(|it| it.request().unwrap().0.uri()));
         let settings = kinds::KINDS.iter().map(|kind| kind.settings().endpoints.len().saturating_sub(1));
         let lists = (lists.len() + settings.sum::<usize>()) as u64;
-        assert_eq!((of_zones.len(), distinct as u64), (distinct, (lists + 2) * ZONES));
+        assert_eq!((of_zones.len(), distinct as u64), (distinct, (lists + 3) * ZONES));
         assert!(
             lines.len() as u64 > cf_api::limits::RATE_LIMIT && lines.iter().all(|line| line.status != 429)
         );
@@ -315,25 +316,31 @@ fn files_are_overwritten_only_with_force() {
     };
     let directory = std::env::temp_dir().join(format!("kflare-export-{}", std::process::id()));
     let content = || fs::read_to_string(directory.join("zones/example-com/dnsrecords.yaml")).unwrap();
-    files::write(&directory, &documents("example.com", "a A 192.0.2.1"), false).unwrap();
+    files::write(&directory, &documents("example.com", "a A 192.0.2.1"), &PageRules::default(), false)
+        .unwrap();
     fs::remove_file(directory.join(files::KUSTOMIZATION)).unwrap();
     let second = documents("example.com", "a A 192.0.2.2");
-    let refused = files::write(&directory, &second, false).unwrap_err().to_string();
+    let refused = files::write(&directory, &second, &PageRules::default(), false).unwrap_err().to_string();
     assert!(refused.ends_with("dnsrecords.yaml: pass --force, or another directory"), "{refused}");
     assert!(content().contains("192.0.2.1") && !directory.join(files::KUSTOMIZATION).exists());
-    assert_eq!(files::write(&directory, &second, true).unwrap(), "");
+    assert_eq!(files::write(&directory, &second, &PageRules::default(), true).unwrap(), "");
     assert!(content().contains("192.0.2.2"));
     let kustomization = directory.join(files::KUSTOMIZATION);
     fs::write(&kustomization, "# mine\nresources:\n- zones/example-com/dnsrecords.yaml\nlabels: []\n")
         .unwrap();
-    assert_eq!(files::write(&directory, &documents("example.org", "a A 192.0.2.3"), true).unwrap(), "");
+    assert_eq!(
+        files::write(&directory, &documents("example.org", "a A 192.0.2.3"), &PageRules::default(), true)
+            .unwrap(),
+        ""
+    );
     assert_eq!(
         fs::read_to_string(&kustomization).unwrap(),
         "# mine\nresources:\n- zones/example-org/dnsrecords.yaml\n- zones/example-com/dnsrecords.yaml\nlabels: []\n"
     );
     fs::write(&kustomization, "resources: []\n").unwrap();
     assert_eq!(
-        files::write(&directory, &documents("example.com", "b A 192.0.2.3"), true).unwrap(),
+        files::write(&directory, &documents("example.com", "b A 192.0.2.3"), &PageRules::default(), true)
+            .unwrap(),
         "Warning: add zones/example-com/dnsrecords.yaml to the resources in kustomization.yaml.\n\
          Warning: the overwritten files no longer define DNSRecord example-com-a-a. Pruning would delete those.\n"
     );

@@ -8,6 +8,7 @@ mod coverage;
 mod external_dns;
 pub(crate) mod fill;
 mod logins;
+mod page_rules;
 mod real_answers;
 mod round_trip;
 mod zone_file;
