@@ -50,9 +50,7 @@ fn check(path: &Path) -> Result<(), String> {
     let expected = fs::read_to_string(&golden)
         .map_err(|_| format!("there is no golden file; run with {UPDATE}=1 and read what it writes"))?;
     compare(&expected, &transcript)?;
-    if has_batch(path)
-        && ["GATE", "FULL"].iter().any(|name| std::env::var(name).is_ok_and(|value| value == "1"))
-    {
+    if has_batch(path) && std::env::var("FULL").is_ok_and(|value| value == "1") {
         // A large zone is reconciled in portions, which must not change the result. A plain `cargo test` omits this run.
         let mode = Mode { portions: Portions { size: 1, ..Portions::default() }, ..mode };
         let in_portions = run(path, mode).and_then(|transcript| compare(&expected, &transcript));

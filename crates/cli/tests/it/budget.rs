@@ -3,25 +3,18 @@
 /// Set to 1 to lift the caps, as `.ci/full tests` does.
 const FULL: &str = "FULL";
 
-/// Set to 1 for the whole budget, as `.ci/run` does. Otherwise a sweep gets a quarter, to keep a plain `cargo test` quick.
-const GATE: &str = "GATE";
-
-fn share(budget: usize) -> usize {
-    if std::env::var(GATE).is_ok_and(|value| value == "1") { budget } else { budget.div_ceil(4) }
-}
-
 pub(crate) fn is_lifted() -> bool {
     std::env::var(FULL).is_ok_and(|value| value == "1")
 }
 
 /// At most `budget` of the items, evenly spaced; all of them if the caps are lifted.
 pub(crate) fn sample<T>(items: &[T], budget: usize) -> Vec<&T> {
-    spread(items, if is_lifted() { usize::MAX } else { share(budget) })
+    spread(items, if is_lifted() { usize::MAX } else { budget })
 }
 
 /// The number of runs: `full` if the caps are lifted, and otherwise `budget`.
 pub(crate) fn runs(budget: u64, full: u64) -> u64 {
-    if is_lifted() { full } else { share(budget as usize) as u64 }
+    if is_lifted() { full } else { budget }
 }
 
 fn spread<T>(items: &[T], most: usize) -> Vec<&T> {

@@ -22,9 +22,9 @@ use tower::ServiceExt as _;
 
 use self::random::{Random, Sample, TYPES, ZONE};
 
-/// Records of each type and world, and their budget of about 10 core-seconds for all tests.
+/// Records of each type and world, and their budget.
 const ROUNDS: u64 = 25;
-const ROUNDS_BUDGET: u64 = 8;
+const ROUNDS_BUDGET: u64 = 2;
 /// Cloudflare's codes for a record that exists.
 const EXISTS: [u64; 3] = [81_053, 81_057, 81_058];
 

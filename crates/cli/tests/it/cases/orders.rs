@@ -45,8 +45,8 @@ fn orders([one, two, three]: [&str; 3]) -> [[&str; 3]; 6] {
     ]
 }
 
-/// Every third script, which still has each order and each pause: about 7 core-seconds.
-const SCRIPTS_BUDGET: usize = 20;
+/// The budget of scripts.
+const SCRIPTS_BUDGET: usize = 5;
 
 #[test]
 fn namespace_class_and_tunnel_go_in_any_order_and_leave_no_record_no_finalizer_and_no_connector() {

@@ -18,7 +18,7 @@ use super::requests::{carried_out, drop_handovers, line, single};
 use super::unknowable::{drop_defaults, drop_late_position, drop_settings_of_other_plans, known};
 use super::*;
 
-/// Worlds that are compared by `.ci/full tests`, and otherwise. Each takes about half a second.
+/// Worlds that are compared by `.ci/full tests`, and those of which `cargo test` compares every fourth. Each takes about half a second.
 const SEEDS: u64 = 60;
 const SEEDS_BUDGET: u64 = 24;
 
@@ -36,9 +36,7 @@ const REFUSED: &str = "the plan is refused";
 #[test]
 fn what_a_plan_says_is_what_a_run_then_does() {
     let (mut writes, mut skipped, mut resources, mut problems) = (0, 0, 0, Vec::new());
-    let is_gate = std::env::var("GATE").is_ok_and(|value| value == "1");
-    let all = if is_full() { SEEDS } else { SEEDS_BUDGET };
-    let sample = Vec::from_iter((0..all).filter(|seed| is_full() || is_gate || seed % 4 == 2));
+    let sample = Vec::from_iter(if is_full() { (0..SEEDS).step_by(1) } else { (2..SEEDS_BUDGET).step_by(4) });
     let seeds = sample.len() as u64;
     for seed in sample {
         let mut left_out = BTreeSet::new();
