@@ -7021,6 +7021,350 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
+    kflare.dev/generated-from: Generated from kinds/api_token.toml (sha256 bf6d474fce4b0b073afa33f7e4d5f2c54bb57e14d57c61d8991ea340c24c0a08)
+      by kindgen, do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
+  labels:
+    app.kubernetes.io/instance: kflare
+    app.kubernetes.io/name: kflare
+    app.kubernetes.io/part-of: kflare
+    app.kubernetes.io/version: 0.1.0
+  name: apitokens.kflare.dev
+spec:
+  group: kflare.dev
+  names:
+    categories:
+    - cloudflare
+    - kflare
+    kind: APIToken
+    listKind: APITokenList
+    plural: apitokens
+    shortNames:
+    - cftoken
+    singular: apitoken
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .status.credentialsSecretName
+      name: Secret
+      type: string
+    - jsonPath: .status.cloudflareMetadata.expiresAt
+      name: Expires
+      type: string
+    - jsonPath: .status.cloudflareMetadata.tokenID
+      name: Token ID
+      priority: 1
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
+      name: Reason
+      priority: 1
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    - jsonPath: .status.conditions[?(@.type=="Ready")].message
+      name: Message
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: An APIToken gives an application [a Cloudflare token or S3 keys](../api-tokens.md)
+          with only the rights that it names. The account's `spec.tokenGrants` must
+          grant each of them to the namespace. `Ready` is true when the Secret holds
+          a token that matches the spec.
+        properties:
+          apiVersion:
+            description: '`kflare.dev/v1alpha1`.'
+            type: string
+          kind:
+            description: '`APIToken`.'
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: The desired state of the APIToken.
+            properties:
+              accountPermissions:
+                description: Permissions on the whole account, such as `Workers Scripts
+                  Read`. Those that manage tokens or members are always refused.
+                items:
+                  maxLength: 128
+                  minLength: 1
+                  type: string
+                maxItems: 64
+                minItems: 1
+                type: array
+                x-kubernetes-list-type: set
+              accountRef:
+                description: Reference to the CloudflareAccount whose token creates
+                  this one, and whose `tokenGrants` apply.
+                properties:
+                  name:
+                    description: Name of the CloudflareAccount.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'name: is immutable; delete and recreate the resource
+                        to change it. That deletes its object in Cloudflare, which
+                        locks out every client that uses the token. To keep the object,
+                        first set the annotation kflare.dev/deletion-policy: retain'
+                      rule: self == oldSelf
+                required:
+                - name
+                type: object
+              allowedIPs:
+                description: The addresses and networks from which the token works.
+                  If unset, it works from anywhere.
+                items:
+                  maxLength: 49
+                  minLength: 2
+                  type: string
+                maxItems: 64
+                minItems: 1
+                type: array
+                x-kubernetes-list-type: set
+              buckets:
+                description: Access to the objects of R2 buckets through the S3 API.
+                  The buckets must be in one jurisdiction.
+                items:
+                  properties:
+                    access:
+                      description: Whether the token may also write and delete objects.
+                      enum:
+                      - ReadOnly
+                      - ReadWrite
+                      type: string
+                    bucketRef:
+                      description: An R2Bucket in this namespace.
+                      properties:
+                        name:
+                          description: Name of the R2Bucket.
+                          maxLength: 253
+                          minLength: 1
+                          type: string
+                      required:
+                      - name
+                      type: object
+                  required:
+                  - access
+                  - bucketRef
+                  type: object
+                maxItems: 64
+                minItems: 1
+                type: array
+                x-kubernetes-list-type: atomic
+              credentialsSecretRef:
+                description: The Secret that kflare creates in the resource's namespace
+                  for the token. Defaults to the name of the resource. If you change
+                  it, kflare moves the token and deletes the previous Secret.
+                properties:
+                  name:
+                    description: Name of the Secret.
+                    maxLength: 253
+                    pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'name: must be a Secret name of lowercase letters,
+                        digits, - and .'
+                      rule: self.matches("^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$")
+                required:
+                - name
+                type: object
+              duration:
+                description: How long each token is valid, at least `10m`. kflare
+                  replaces it when a third of that time is left. If unset, it does
+                  not expire.
+                maxLength: 18
+                pattern: ^([0-9]{1,5}[hms]){1,3}$
+                type: string
+                x-kubernetes-validations:
+                - message: 'duration: must be a duration in hours, minutes or seconds,
+                    such as 2160h'
+                  rule: self.matches("^([0-9]{1,5}[hms]){1,3}$")
+              expiresOn:
+                description: The time at which access ends for good. No token is valid
+                  or is made after it.
+                format: date-time
+                maxLength: 40
+                type: string
+              rotation:
+                description: Replaces the token with a new one.
+                properties:
+                  overlap:
+                    description: How long the previous token keeps working after it
+                      is replaced. Defaults to `24h`. Use `0s` for a token that has
+                      leaked.
+                    maxLength: 18
+                    pattern: ^([0-9]{1,5}[hms]){1,3}$
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'overlap: must be a duration in hours, minutes or seconds,
+                        such as 24h'
+                      rule: self.matches("^([0-9]{1,5}[hms]){1,3}$")
+                  request:
+                    description: Raise this number above `status.lastRotationRequest`
+                      to replace the token once.
+                    format: int32
+                    maximum: 2147483647
+                    minimum: 0
+                    type: integer
+                type: object
+              zones:
+                description: Permissions on zones. Each covers the whole zone, because
+                  Cloudflare has no smaller scope.
+                items:
+                  properties:
+                    name:
+                      description: The zone's domain. It needs no Zone resource.
+                      maxLength: 253
+                      pattern: ^[a-z0-9-]+([.][a-z0-9-]+)+$
+                      type: string
+                      x-kubernetes-validations:
+                      - message: 'name: must be a domain in lowercase ASCII or Punycode,
+                          such as example.com'
+                        rule: self.matches("^[a-z0-9-]+([.][a-z0-9-]+)+$")
+                    permissions:
+                      description: 'Names of permission groups, such as `DNS Write`.
+                        The dashboard''s `DNS: Edit` means the same.'
+                      items:
+                        maxLength: 128
+                        minLength: 1
+                        type: string
+                      maxItems: 64
+                      minItems: 1
+                      type: array
+                      x-kubernetes-list-type: set
+                    zoneRef:
+                      description: A Zone in this namespace, instead of `name`.
+                      properties:
+                        name:
+                          description: Name of the Zone.
+                          maxLength: 253
+                          minLength: 1
+                          type: string
+                      required:
+                      - name
+                      type: object
+                  required:
+                  - permissions
+                  type: object
+                  x-kubernetes-validations:
+                  - message: 'zoneRef: set exactly one of zoneRef and name'
+                    rule: has(self.name) != has(self.zoneRef)
+                maxItems: 64
+                minItems: 1
+                type: array
+                x-kubernetes-list-type: atomic
+            required:
+            - accountRef
+            type: object
+            x-kubernetes-validations:
+            - message: 'spec: a token needs at least one right; set zones, buckets
+                or accountPermissions'
+              rule: has(self.zones) || has(self.buckets) || has(self.accountPermissions)
+          status:
+            default:
+              observedGeneration: -1
+            description: The observed state of the APIToken.
+            properties:
+              adoptedID:
+                description: The ID of the Cloudflare object, if kflare adopted it.
+                  By default, deleting this resource keeps an adopted object.
+                type: string
+              cloudflareMetadata:
+                description: The token in the Secret, as last seen in Cloudflare.
+                properties:
+                  expiresAt:
+                    description: The time at which the token expires.
+                    type: string
+                  tokenID:
+                    description: ID of the token, which is also its S3 access key
+                      ID.
+                    type: string
+                type: object
+              conditions:
+                description: The `Ready` condition, which reports whether Cloudflare
+                  is in sync with the spec, and the `Stalled` condition while a failure
+                  needs your action.
+                items:
+                  properties:
+                    lastTransitionTime:
+                      description: The time of the last status change.
+                      format: date-time
+                      type: string
+                    message:
+                      description: A human-readable explanation.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: The generation that this condition describes.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    reason:
+                      description: A CamelCase reason for the status.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
+                      type: string
+                    status:
+                      description: The condition status.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    type:
+                      description: 'The condition type: `Ready` or `Stalled`.'
+                      maxLength: 316
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              credentialsSecretName:
+                description: Name of the Secret in which kflare last saw the token.
+                type: string
+              lastRotationRequest:
+                description: The highest `spec.rotation.request` that needs no further
+                  rotation.
+                format: int64
+                type: integer
+              observedGeneration:
+                description: The generation that this status describes, or -1 until
+                  kflare first writes the status.
+                format: int64
+                type: integer
+              syncedHash:
+                description: A hash of the desired state that was last in sync. kflare
+                  uses it to tell drift from a spec change.
+                type: string
+            type: object
+        required:
+        - spec
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/bot_management.toml (sha256 cec648474e8b38234c4e8f1c01bb7660423d1272b750ec405dfb0cefe688328e)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
@@ -9069,7 +9413,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/cloudflare_account.toml (sha256
-      4a949ee5ba3ae42f7feff6231bda8282bb1296694f76368d81e194864de02b88) by kindgen,
+      c7fe1c2b1d9920781f7ee800efa6acdd236e45e36743bd0ea35a4b8fc0b63eda) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -9248,6 +9592,139 @@ spec:
                 maxItems: 256
                 type: array
                 x-kubernetes-list-type: set
+              networkGrants:
+                description: The [private networks](../private-networks.md#share-the-account-between-teams)
+                  and hostnames that namespaces may route. If several entries contain
+                  a route, the narrowest decides. Routes need a grant once this list
+                  has an entry, or `allowedNamespaces` restricts the account.
+                items:
+                  properties:
+                    hostnames:
+                      description: Hostnames such as `shop.internal`. Each covers
+                        itself and every name below it.
+                      items:
+                        maxLength: 253
+                        pattern: ^[a-z0-9_-]+([.][a-z0-9_-]+)*$
+                        type: string
+                        x-kubernetes-validations:
+                        - message: 'hostnames: must be a lowercase hostname without
+                            a wildcard, such as shop.internal'
+                          rule: self.matches("^[a-z0-9_-]+([.][a-z0-9_-]+)*$")
+                      maxItems: 256
+                      type: array
+                      x-kubernetes-list-type: set
+                    namespaces:
+                      description: 'The namespaces that may route them: those listed
+                        in `names` or matching `selector`.'
+                      properties:
+                        from:
+                          description: '`All` allows every namespace. `Selector` requires
+                            `selector`, and can be omitted.'
+                          enum:
+                          - All
+                          - Selector
+                          type: string
+                        names:
+                          description: Names of the allowed namespaces.
+                          items:
+                            maxLength: 63
+                            minLength: 1
+                            type: string
+                          maxItems: 256
+                          type: array
+                          x-kubernetes-list-type: set
+                        selector:
+                          description: Label selector for the allowed namespaces.
+                            Both `matchLabels` and `matchExpressions` must match.
+                            An empty selector matches every namespace.
+                          properties:
+                            matchExpressions:
+                              description: Label selector requirements. A namespace
+                                must meet all of them.
+                              items:
+                                properties:
+                                  key:
+                                    description: Label key that the requirement applies
+                                      to.
+                                    maxLength: 317
+                                    minLength: 1
+                                    type: string
+                                  operator:
+                                    description: Operator that relates the label to
+                                      `values`.
+                                    enum:
+                                    - In
+                                    - NotIn
+                                    - Exists
+                                    - DoesNotExist
+                                    type: string
+                                  values:
+                                    description: Label values. Required for `In` and
+                                      `NotIn`, and must be empty otherwise.
+                                    items:
+                                      maxLength: 63
+                                      type: string
+                                    maxItems: 64
+                                    type: array
+                                    x-kubernetes-list-type: atomic
+                                required:
+                                - key
+                                - operator
+                                type: object
+                                x-kubernetes-validations:
+                                - message: 'values: must not be empty for In and NotIn,
+                                    and must be empty for Exists and DoesNotExist'
+                                  rule: 'self.operator in [''In'', ''NotIn''] ? (has(self.values)
+                                    && size(self.values) > 0) : (!has(self.values)
+                                    || size(self.values) == 0)'
+                              maxItems: 64
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            matchLabels:
+                              additionalProperties:
+                                maxLength: 63
+                                type: string
+                              description: Labels that a namespace must have, with
+                                these values.
+                              maxProperties: 64
+                              type: object
+                          type: object
+                      type: object
+                    networks:
+                      description: Networks such as `10.1.0.0/16`. Each covers the
+                        smaller ones within it.
+                      items:
+                        maxLength: 49
+                        pattern: ^[0-9a-fA-F:.]+/[0-9]{1,3}$
+                        type: string
+                        x-kubernetes-validations:
+                        - message: 'networks: must be a network with a prefix length,
+                            such as 10.1.0.0/16'
+                          rule: self.matches("^[0-9a-fA-F:.]+/[0-9]{1,3}$")
+                      maxItems: 256
+                      type: array
+                      x-kubernetes-list-type: set
+                    virtualNetwork:
+                      description: The name of the virtual network that `networks`
+                        are in, if it is not the default. The namespaces may also
+                        have a VirtualNetwork of that name.
+                      maxLength: 256
+                      minLength: 1
+                      type: string
+                  required:
+                  - namespaces
+                  type: object
+                  x-kubernetes-validations:
+                  - message: 'hostnames: are in no virtual network; move them to an
+                      entry without virtualNetwork'
+                    rule: '!has(self.hostnames) || !has(self.virtualNetwork)'
+                maxItems: 64
+                type: array
+                x-kubernetes-list-type: atomic
+              onlyTokens:
+                description: Lets only APITokens use this account, so that no namespace
+                  gets the other permissions of the token that creates tokens.
+                type: boolean
               rateLimit:
                 description: Limits kflare's Cloudflare API calls with this account's
                   token, instead of `--cloudflare-rate-limit`. If several accounts
@@ -9274,6 +9751,163 @@ spec:
                 - message: 'registryZone: must be a domain such as example.com; use
                     lower case and punycode, without a trailing dot'
                   rule: self.matches('^([a-z0-9]([a-z0-9-]*[a-z0-9])?[.])+[a-z][a-z0-9-]*$')
+              tokenGrants:
+                description: The rights that [APITokens](../api-tokens.md) may have.
+                  One entry must have the namespace, the zone or bucket, and the permission.
+                  Without a grant an APIToken is refused, and withdrawing a grant
+                  revokes the tokens that need it. `allowedNamespaces` applies too.
+                items:
+                  properties:
+                    accountPermissions:
+                      description: The permissions on the whole account. Each reaches
+                        the objects of every tenant.
+                      items:
+                        maxLength: 128
+                        minLength: 1
+                        type: string
+                      maxItems: 64
+                      type: array
+                      x-kubernetes-list-type: set
+                    bucketAccess:
+                      description: The widest access to those buckets. Defaults to
+                        `ReadWrite`.
+                      enum:
+                      - ReadOnly
+                      - ReadWrite
+                      type: string
+                    buckets:
+                      description: The names of R2 buckets, in any jurisdiction. `shop-*`
+                        covers every name that starts with `shop-`.
+                      items:
+                        maxLength: 64
+                        minLength: 1
+                        pattern: ^[a-z0-9-]*[*]?$
+                        type: string
+                        x-kubernetes-validations:
+                        - message: 'buckets: must be a bucket name, or its start followed
+                            by *'
+                          rule: self.matches("^[a-z0-9-]*[*]?$")
+                      maxItems: 256
+                      type: array
+                      x-kubernetes-list-type: set
+                    maxDuration:
+                      description: The longest time for which a token with these rights
+                        may be valid. It then needs a `duration` or an `expiresOn`.
+                      maxLength: 18
+                      pattern: ^([0-9]{1,5}[hms]){1,3}$
+                      type: string
+                      x-kubernetes-validations:
+                      - message: 'maxDuration: must be a duration in hours, minutes
+                          or seconds, such as 720h'
+                        rule: self.matches("^([0-9]{1,5}[hms]){1,3}$")
+                    namespaces:
+                      description: 'The namespaces that get the rights: those listed
+                        in `names` or matching `selector`.'
+                      properties:
+                        from:
+                          description: '`All` allows every namespace. `Selector` requires
+                            `selector`, and can be omitted.'
+                          enum:
+                          - All
+                          - Selector
+                          type: string
+                        names:
+                          description: Names of the allowed namespaces.
+                          items:
+                            maxLength: 63
+                            minLength: 1
+                            type: string
+                          maxItems: 256
+                          type: array
+                          x-kubernetes-list-type: set
+                        selector:
+                          description: Label selector for the allowed namespaces.
+                            Both `matchLabels` and `matchExpressions` must match.
+                            An empty selector matches every namespace.
+                          properties:
+                            matchExpressions:
+                              description: Label selector requirements. A namespace
+                                must meet all of them.
+                              items:
+                                properties:
+                                  key:
+                                    description: Label key that the requirement applies
+                                      to.
+                                    maxLength: 317
+                                    minLength: 1
+                                    type: string
+                                  operator:
+                                    description: Operator that relates the label to
+                                      `values`.
+                                    enum:
+                                    - In
+                                    - NotIn
+                                    - Exists
+                                    - DoesNotExist
+                                    type: string
+                                  values:
+                                    description: Label values. Required for `In` and
+                                      `NotIn`, and must be empty otherwise.
+                                    items:
+                                      maxLength: 63
+                                      type: string
+                                    maxItems: 64
+                                    type: array
+                                    x-kubernetes-list-type: atomic
+                                required:
+                                - key
+                                - operator
+                                type: object
+                                x-kubernetes-validations:
+                                - message: 'values: must not be empty for In and NotIn,
+                                    and must be empty for Exists and DoesNotExist'
+                                  rule: 'self.operator in [''In'', ''NotIn''] ? (has(self.values)
+                                    && size(self.values) > 0) : (!has(self.values)
+                                    || size(self.values) == 0)'
+                              maxItems: 64
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            matchLabels:
+                              additionalProperties:
+                                maxLength: 63
+                                type: string
+                              description: Labels that a namespace must have, with
+                                these values.
+                              maxProperties: 64
+                              type: object
+                          type: object
+                      type: object
+                    permissions:
+                      description: The permissions on those zones, such as `DNS Write`.
+                      items:
+                        maxLength: 128
+                        minLength: 1
+                        type: string
+                      maxItems: 64
+                      type: array
+                      x-kubernetes-list-type: set
+                    zones:
+                      description: The domains of the zones.
+                      items:
+                        maxLength: 253
+                        pattern: ^[a-z0-9-]+([.][a-z0-9-]+)+$
+                        type: string
+                        x-kubernetes-validations:
+                        - message: 'zones: must be a domain in lowercase ASCII or
+                            Punycode, such as example.com'
+                          rule: self.matches("^[a-z0-9-]+([.][a-z0-9-]+)+$")
+                      maxItems: 256
+                      type: array
+                      x-kubernetes-list-type: set
+                  required:
+                  - namespaces
+                  type: object
+                  x-kubernetes-validations:
+                  - message: 'permissions: applies to zones; set both or neither'
+                    rule: has(self.zones) == has(self.permissions)
+                maxItems: 64
+                type: array
+                x-kubernetes-list-type: atomic
               tokenSecretRef:
                 description: Reference to the Secret that holds the API token. kflare
                   adds a finalizer to the Secret, so it is not deleted while the account
@@ -10539,7 +11173,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/dns_publisher.toml (sha256 0eba28022b40bed5eceac9acf3f356cd80afe9fbb2336cd42fc984dd239652ce)
+    kflare.dev/generated-from: Generated from kinds/dns_publisher.toml (sha256 a22ee396f58c412a9e3d0ebff1b05f932d57aebc1c840c23e13d3102467b8cf9)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -10712,8 +11346,7 @@ spec:
                 properties:
                   ownerID:
                     description: The owner in the TXT records. Each publisher of a
-                      zone needs its own. external-dns uses `default` unless it is
-                      told otherwise.
+                      zone needs its own. In external-dns it defaults to `default`.
                     maxLength: 128
                     minLength: 1
                     pattern: ^[^\s",\\]+$
@@ -17476,7 +18109,425 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/tunnel.toml (sha256 a3a75884b9bbad7e62a620ea35b0397b104854e7aa608e410921723a36eef822)
+    kflare.dev/generated-from: Generated from kinds/tunnel_hostname_route.toml (sha256
+      06298f5994a6af4abd73d7119dc744ba06a06db1ba0d89cc847656209354055d) by kindgen,
+      do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
+  labels:
+    app.kubernetes.io/instance: kflare
+    app.kubernetes.io/name: kflare
+    app.kubernetes.io/part-of: kflare
+    app.kubernetes.io/version: 0.1.0
+  name: tunnelhostnameroutes.kflare.dev
+spec:
+  group: kflare.dev
+  names:
+    categories:
+    - cloudflare
+    - kflare
+    kind: TunnelHostnameRoute
+    listKind: TunnelHostnameRouteList
+    plural: tunnelhostnameroutes
+    shortNames:
+    - cfhostnameroute
+    singular: tunnelhostnameroute
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .spec.hostname
+      name: Hostname
+      type: string
+    - jsonPath: .spec.tunnelRef.name
+      name: Tunnel
+      type: string
+    - jsonPath: .status.cloudflareMetadata.routeID
+      name: Route ID
+      priority: 1
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
+      name: Reason
+      priority: 1
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    - jsonPath: .status.conditions[?(@.type=="Ready")].message
+      name: Message
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: A TunnelHostnameRoute sends the traffic of [enrolled devices
+          for a hostname](../private-networks.md) through a tunnel, whose cloudflared
+          resolves the name. It needs cloudflared 2025.7 and the Gateway proxy. `Ready`
+          is true when the route exists and matches the spec.
+        properties:
+          apiVersion:
+            description: '`kflare.dev/v1alpha1`.'
+            type: string
+          kind:
+            description: '`TunnelHostnameRoute`.'
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: The desired state of the TunnelHostnameRoute.
+            properties:
+              comment:
+                description: A note that the dashboard shows.
+                maxLength: 100
+                type: string
+              hostname:
+                description: The hostname, such as `wiki.internal`. Cloudflare stores
+                  `*.internal` as `internal`, so the two are the same route.
+                maxLength: 253
+                pattern: ^([*][.])?[a-z0-9_-]+([.][a-z0-9_-]+)*$
+                type: string
+                x-kubernetes-validations:
+                - message: 'hostname: is immutable; delete and recreate the resource
+                    to change it. That deletes its object in Cloudflare. To keep the
+                    object, first set the annotation kflare.dev/deletion-policy: retain'
+                  rule: self == oldSelf
+                - message: 'hostname: must be a lowercase hostname, which may start
+                    with *., such as wiki.internal'
+                  rule: self.matches("^([*][.])?[a-z0-9_-]+([.][a-z0-9_-]+)*$")
+              tunnelRef:
+                description: Reference to the Tunnel whose cloudflared makes the connections.
+                  Changing it moves the route.
+                properties:
+                  name:
+                    description: Name of the Tunnel.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                required:
+                - name
+                type: object
+            required:
+            - hostname
+            - tunnelRef
+            type: object
+          status:
+            default:
+              observedGeneration: -1
+            description: The observed state of the TunnelHostnameRoute.
+            properties:
+              adoptedID:
+                description: The ID of the Cloudflare object, if kflare adopted it.
+                  By default, deleting this resource keeps an adopted object.
+                type: string
+              appliedFields:
+                description: The optional spec fields that kflare has written to Cloudflare.
+                  If one is removed from the spec, kflare resets it.
+                items:
+                  type: string
+                type: array
+                x-kubernetes-list-type: set
+              cloudflareMetadata:
+                description: The route as last seen in Cloudflare.
+                properties:
+                  routeID:
+                    description: ID of the route.
+                    type: string
+                  tunnelID:
+                    description: ID of its tunnel.
+                    type: string
+                type: object
+              conditions:
+                description: The `Ready` condition, which reports whether Cloudflare
+                  is in sync with the spec, and the `Stalled` condition while a failure
+                  needs your action.
+                items:
+                  properties:
+                    lastTransitionTime:
+                      description: The time of the last status change.
+                      format: date-time
+                      type: string
+                    message:
+                      description: A human-readable explanation.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: The generation that this condition describes.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    reason:
+                      description: A CamelCase reason for the status.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
+                      type: string
+                    status:
+                      description: The condition status.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    type:
+                      description: 'The condition type: `Ready` or `Stalled`.'
+                      maxLength: 316
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              observedGeneration:
+                description: The generation that this status describes, or -1 until
+                  kflare first writes the status.
+                format: int64
+                type: integer
+              syncedHash:
+                description: A hash of the desired state that was last in sync. kflare
+                  uses it to tell drift from a spec change.
+                type: string
+            type: object
+        required:
+        - spec
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
+    kflare.dev/generated-from: Generated from kinds/tunnel_route.toml (sha256 5742b93b83e8ed54407492dc784d9157bd6dea70e0686dd33a095cd953888ecb)
+      by kindgen, do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
+  labels:
+    app.kubernetes.io/instance: kflare
+    app.kubernetes.io/name: kflare
+    app.kubernetes.io/part-of: kflare
+    app.kubernetes.io/version: 0.1.0
+  name: tunnelroutes.kflare.dev
+spec:
+  group: kflare.dev
+  names:
+    categories:
+    - cloudflare
+    - kflare
+    kind: TunnelRoute
+    listKind: TunnelRouteList
+    plural: tunnelroutes
+    shortNames:
+    - cftunnelroute
+    singular: tunnelroute
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .spec.network
+      name: Network
+      type: string
+    - jsonPath: .spec.tunnelRef.name
+      name: Tunnel
+      type: string
+    - jsonPath: .status.cloudflareMetadata.routeID
+      name: Route ID
+      priority: 1
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
+      name: Reason
+      priority: 1
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    - jsonPath: .status.conditions[?(@.type=="Ready")].message
+      name: Message
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: A TunnelRoute sends the traffic of [enrolled devices for a private
+          network](../private-networks.md) through a tunnel. `Ready` is true when
+          the route exists and matches the spec.
+        properties:
+          apiVersion:
+            description: '`kflare.dev/v1alpha1`.'
+            type: string
+          kind:
+            description: '`TunnelRoute`.'
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: The desired state of the TunnelRoute.
+            properties:
+              comment:
+                description: A note that the dashboard shows.
+                maxLength: 100
+                type: string
+              network:
+                description: The IPv4 or IPv6 network, such as `10.96.0.0/12`. If
+                  several routes contain an address, the smallest network wins.
+                maxLength: 49
+                pattern: ^[0-9a-fA-F:.]+/[0-9]{1,3}$
+                type: string
+                x-kubernetes-validations:
+                - message: 'network: is immutable; delete and recreate the resource
+                    to change it. That deletes its object in Cloudflare, which sends
+                    the network''s traffic to any broader route. To keep the object,
+                    first set the annotation kflare.dev/deletion-policy: retain'
+                  rule: self == oldSelf
+                - message: 'network: must be a network with a prefix length, such
+                    as 10.96.0.0/12 or 10.0.0.5/32'
+                  rule: self.matches("^[0-9a-fA-F:.]+/[0-9]{1,3}$")
+              tunnelRef:
+                description: Reference to the Tunnel whose cloudflared makes the connections.
+                  Changing it moves the route.
+                properties:
+                  name:
+                    description: Name of the Tunnel.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                required:
+                - name
+                type: object
+              virtualNetworkRef:
+                description: Reference to the VirtualNetwork of the route. If unset,
+                  a new route is in the account's default virtual network.
+                properties:
+                  name:
+                    description: Name of the VirtualNetwork.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'name: is immutable; delete and recreate the resource
+                        to change it. That deletes its object in Cloudflare, which
+                        sends the network''s traffic to any broader route. To keep
+                        the object, first set the annotation kflare.dev/deletion-policy:
+                        retain'
+                      rule: self == oldSelf
+                required:
+                - name
+                type: object
+            required:
+            - network
+            - tunnelRef
+            type: object
+            x-kubernetes-validations:
+            - message: 'virtualNetworkRef: is immutable; delete the resource and create
+                it again'
+              rule: has(self.virtualNetworkRef) == has(oldSelf.virtualNetworkRef)
+          status:
+            default:
+              observedGeneration: -1
+            description: The observed state of the TunnelRoute.
+            properties:
+              adoptedID:
+                description: The ID of the Cloudflare object, if kflare adopted it.
+                  By default, deleting this resource keeps an adopted object.
+                type: string
+              appliedFields:
+                description: The optional spec fields that kflare has written to Cloudflare.
+                  If one is removed from the spec, kflare resets it.
+                items:
+                  type: string
+                type: array
+                x-kubernetes-list-type: set
+              cloudflareMetadata:
+                description: The route as last seen in Cloudflare.
+                properties:
+                  routeID:
+                    description: ID of the route.
+                    type: string
+                  tunnelID:
+                    description: ID of its tunnel.
+                    type: string
+                type: object
+              conditions:
+                description: The `Ready` condition, which reports whether Cloudflare
+                  is in sync with the spec, and the `Stalled` condition while a failure
+                  needs your action.
+                items:
+                  properties:
+                    lastTransitionTime:
+                      description: The time of the last status change.
+                      format: date-time
+                      type: string
+                    message:
+                      description: A human-readable explanation.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: The generation that this condition describes.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    reason:
+                      description: A CamelCase reason for the status.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
+                      type: string
+                    status:
+                      description: The condition status.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    type:
+                      description: 'The condition type: `Ready` or `Stalled`.'
+                      maxLength: 316
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              observedGeneration:
+                description: The generation that this status describes, or -1 until
+                  kflare first writes the status.
+                format: int64
+                type: integer
+              syncedHash:
+                description: A hash of the desired state that was last in sync. kflare
+                  uses it to tell drift from a spec change.
+                type: string
+            type: object
+        required:
+        - spec
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
+    kflare.dev/generated-from: Generated from kinds/tunnel.toml (sha256 e0f3e500b7af341a281f65bfd4f036732564ce7a61ac74137374e4e185b416bf)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -17944,6 +18995,200 @@ spec:
                 description: Name of the Secret that holds the keys `sitekey` and
                   `secret`.
                 type: string
+              observedGeneration:
+                description: The generation that this status describes, or -1 until
+                  kflare first writes the status.
+                format: int64
+                type: integer
+              syncedHash:
+                description: A hash of the desired state that was last in sync. kflare
+                  uses it to tell drift from a spec change.
+                type: string
+            type: object
+        required:
+        - spec
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
+    kflare.dev/generated-from: Generated from kinds/virtual_network.toml (sha256 3e8867d977b8b8c008204a6c825c72a8be7532749d54b128d582cd341aacae00)
+      by kindgen, do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
+  labels:
+    app.kubernetes.io/instance: kflare
+    app.kubernetes.io/name: kflare
+    app.kubernetes.io/part-of: kflare
+    app.kubernetes.io/version: 0.1.0
+  name: virtualnetworks.kflare.dev
+spec:
+  group: kflare.dev
+  names:
+    categories:
+    - cloudflare
+    - kflare
+    kind: VirtualNetwork
+    listKind: VirtualNetworkList
+    plural: virtualnetworks
+    shortNames:
+    - cfvnet
+    singular: virtualnetwork
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .spec.name
+      name: Network
+      type: string
+    - jsonPath: .status.cloudflareMetadata.virtualNetworkID
+      name: Network ID
+      priority: 1
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
+      name: Reason
+      priority: 1
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    - jsonPath: .status.conditions[?(@.type=="Ready")].message
+      name: Message
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: A VirtualNetwork lets [private networks](../private-networks.md)
+          with the same addresses exist side by side. A device uses one at a time.
+          kflare never changes which one is the account's default. `Ready` is true
+          when it exists and matches the spec.
+        properties:
+          apiVersion:
+            description: '`kflare.dev/v1alpha1`.'
+            type: string
+          kind:
+            description: '`VirtualNetwork`.'
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: The desired state of the VirtualNetwork.
+            properties:
+              accountRef:
+                description: Reference to the CloudflareAccount that the virtual network
+                  belongs to.
+                properties:
+                  name:
+                    description: Name of the CloudflareAccount.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'name: is immutable; delete and recreate the resource
+                        to change it. That deletes its object in Cloudflare. To keep
+                        the object, first set the annotation kflare.dev/deletion-policy:
+                        retain'
+                      rule: self == oldSelf
+                required:
+                - name
+                type: object
+              comment:
+                description: A note that the dashboard shows.
+                maxLength: 256
+                type: string
+              name:
+                description: Name of the virtual network, which people select on their
+                  devices.
+                maxLength: 256
+                minLength: 1
+                type: string
+                x-kubernetes-validations:
+                - message: 'name: is immutable; delete and recreate the resource to
+                    change it. That deletes its object in Cloudflare. To keep the
+                    object, first set the annotation kflare.dev/deletion-policy: retain'
+                  rule: self == oldSelf
+            required:
+            - accountRef
+            - name
+            type: object
+          status:
+            default:
+              observedGeneration: -1
+            description: The observed state of the VirtualNetwork.
+            properties:
+              adoptedID:
+                description: The ID of the Cloudflare object, if kflare adopted it.
+                  By default, deleting this resource keeps an adopted object.
+                type: string
+              appliedFields:
+                description: The optional spec fields that kflare has written to Cloudflare.
+                  If one is removed from the spec, kflare resets it.
+                items:
+                  type: string
+                type: array
+                x-kubernetes-list-type: set
+              cloudflareMetadata:
+                description: The virtual network as last seen in Cloudflare.
+                properties:
+                  virtualNetworkID:
+                    description: ID of the virtual network.
+                    type: string
+                type: object
+              conditions:
+                description: The `Ready` condition, which reports whether Cloudflare
+                  is in sync with the spec, and the `Stalled` condition while a failure
+                  needs your action.
+                items:
+                  properties:
+                    lastTransitionTime:
+                      description: The time of the last status change.
+                      format: date-time
+                      type: string
+                    message:
+                      description: A human-readable explanation.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: The generation that this condition describes.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    reason:
+                      description: A CamelCase reason for the status.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
+                      type: string
+                    status:
+                      description: The condition status.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    type:
+                      description: 'The condition type: `Ready` or `Stalled`.'
+                      maxLength: 316
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
               observedGeneration:
                 description: The generation that this status describes, or -1 until
                   kflare first writes the status.
@@ -20779,10 +22024,14 @@ rules:
     - pagesprojects
     - tunnels
     - tunnelconfigurations
+    - tunnelhostnameroutes
     - turnstilewidgets
+    - virtualnetworks
+    - tunnelroutes
     - workerscripts
     - zones
     - accessapplications
+    - apitokens
     - botmanagements
     - bulkredirectlists
     - bulkredirectrules
@@ -20830,10 +22079,14 @@ rules:
     - pagesprojects/status
     - tunnels/status
     - tunnelconfigurations/status
+    - tunnelhostnameroutes/status
     - turnstilewidgets/status
+    - virtualnetworks/status
+    - tunnelroutes/status
     - workerscripts/status
     - zones/status
     - accessapplications/status
+    - apitokens/status
     - botmanagements/status
     - bulkredirectlists/status
     - bulkredirectrules/status
@@ -20879,10 +22132,14 @@ rules:
     - pagesprojects.kflare.dev
     - tunnels.kflare.dev
     - tunnelconfigurations.kflare.dev
+    - tunnelhostnameroutes.kflare.dev
     - turnstilewidgets.kflare.dev
+    - virtualnetworks.kflare.dev
+    - tunnelroutes.kflare.dev
     - workerscripts.kflare.dev
     - zones.kflare.dev
     - accessapplications.kflare.dev
+    - apitokens.kflare.dev
     - botmanagements.kflare.dev
     - bulkredirectlists.kflare.dev
     - bulkredirectrules.kflare.dev
@@ -21071,10 +22328,14 @@ rules:
     - pagesprojects
     - tunnels
     - tunnelconfigurations
+    - tunnelhostnameroutes
     - turnstilewidgets
+    - virtualnetworks
+    - tunnelroutes
     - workerscripts
     - zones
     - accessapplications
+    - apitokens
     - botmanagements
     - bulkredirectlists
     - bulkredirectrules
@@ -21136,6 +22397,7 @@ rules:
     - workerscripts
     - zones
     - accessapplications
+    - apitokens
     - botmanagements
     - bulkredirectlists
     - bulkredirectrules

@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 0b05110bd706c45ed2407fd32a484b536b17c8b077ae676c2ada3c23dcaf152a) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 b1a59cb9c0a26dfc85d54e1e8b7a80d1f71a930d2dc5c690c5ba7eba58b17e2d) by kindgen, do not edit.
 # Argo CD health checks for kflare's resources. Merge them into the existing ConfigMap:
 #   kubectl -n argocd patch configmap argocd-cm --patch-file deploy/argocd/argocd-cm.yaml
 apiVersion: v1
@@ -381,7 +381,82 @@ data:
       return { status = "Healthy", message = ready.message }
     end
     return { status = "Progressing", message = ready.reason .. ": " .. ready.message }
+  resource.customizations.health.kflare.dev_TunnelHostnameRoute: |
+    local status = obj.status or {}
+    local conditions = {}
+    for _, condition in ipairs(status.conditions or {}) do
+      conditions[condition.type] = condition
+    end
+    local ready, stalled = conditions.Ready, conditions.Stalled
+    -- A paused resource keeps its old observedGeneration, so this check comes first.
+    if ready and ready.reason == "Paused" then
+      return { status = "Suspended", message = ready.message }
+    end
+    if not ready or status.observedGeneration ~= obj.metadata.generation then
+      return { status = "Progressing", message = "Waiting for kflare to reconcile the resource" }
+    end
+    -- Argo CD may prune the resource that is in the way only once this one is healthy.
+    if conditions.AwaitingPrune and conditions.AwaitingPrune.message == ready.message then
+      return { status = "Healthy", message = ready.reason .. ": " .. ready.message }
+    end
+    if stalled and stalled.status == "True" then
+      return { status = "Degraded", message = stalled.reason .. ": " .. stalled.message }
+    end
+    if ready.status == "True" then
+      return { status = "Healthy", message = ready.message }
+    end
+    return { status = "Progressing", message = ready.reason .. ": " .. ready.message }
   resource.customizations.health.kflare.dev_TurnstileWidget: |
+    local status = obj.status or {}
+    local conditions = {}
+    for _, condition in ipairs(status.conditions or {}) do
+      conditions[condition.type] = condition
+    end
+    local ready, stalled = conditions.Ready, conditions.Stalled
+    -- A paused resource keeps its old observedGeneration, so this check comes first.
+    if ready and ready.reason == "Paused" then
+      return { status = "Suspended", message = ready.message }
+    end
+    if not ready or status.observedGeneration ~= obj.metadata.generation then
+      return { status = "Progressing", message = "Waiting for kflare to reconcile the resource" }
+    end
+    -- Argo CD may prune the resource that is in the way only once this one is healthy.
+    if conditions.AwaitingPrune and conditions.AwaitingPrune.message == ready.message then
+      return { status = "Healthy", message = ready.reason .. ": " .. ready.message }
+    end
+    if stalled and stalled.status == "True" then
+      return { status = "Degraded", message = stalled.reason .. ": " .. stalled.message }
+    end
+    if ready.status == "True" then
+      return { status = "Healthy", message = ready.message }
+    end
+    return { status = "Progressing", message = ready.reason .. ": " .. ready.message }
+  resource.customizations.health.kflare.dev_VirtualNetwork: |
+    local status = obj.status or {}
+    local conditions = {}
+    for _, condition in ipairs(status.conditions or {}) do
+      conditions[condition.type] = condition
+    end
+    local ready, stalled = conditions.Ready, conditions.Stalled
+    -- A paused resource keeps its old observedGeneration, so this check comes first.
+    if ready and ready.reason == "Paused" then
+      return { status = "Suspended", message = ready.message }
+    end
+    if not ready or status.observedGeneration ~= obj.metadata.generation then
+      return { status = "Progressing", message = "Waiting for kflare to reconcile the resource" }
+    end
+    -- Argo CD may prune the resource that is in the way only once this one is healthy.
+    if conditions.AwaitingPrune and conditions.AwaitingPrune.message == ready.message then
+      return { status = "Healthy", message = ready.reason .. ": " .. ready.message }
+    end
+    if stalled and stalled.status == "True" then
+      return { status = "Degraded", message = stalled.reason .. ": " .. stalled.message }
+    end
+    if ready.status == "True" then
+      return { status = "Healthy", message = ready.message }
+    end
+    return { status = "Progressing", message = ready.reason .. ": " .. ready.message }
+  resource.customizations.health.kflare.dev_TunnelRoute: |
     local status = obj.status or {}
     local conditions = {}
     for _, condition in ipairs(status.conditions or {}) do
@@ -457,6 +532,31 @@ data:
     end
     return { status = "Progressing", message = ready.reason .. ": " .. ready.message }
   resource.customizations.health.kflare.dev_AccessApplication: |
+    local status = obj.status or {}
+    local conditions = {}
+    for _, condition in ipairs(status.conditions or {}) do
+      conditions[condition.type] = condition
+    end
+    local ready, stalled = conditions.Ready, conditions.Stalled
+    -- A paused resource keeps its old observedGeneration, so this check comes first.
+    if ready and ready.reason == "Paused" then
+      return { status = "Suspended", message = ready.message }
+    end
+    if not ready or status.observedGeneration ~= obj.metadata.generation then
+      return { status = "Progressing", message = "Waiting for kflare to reconcile the resource" }
+    end
+    -- Argo CD may prune the resource that is in the way only once this one is healthy.
+    if conditions.AwaitingPrune and conditions.AwaitingPrune.message == ready.message then
+      return { status = "Healthy", message = ready.reason .. ": " .. ready.message }
+    end
+    if stalled and stalled.status == "True" then
+      return { status = "Degraded", message = stalled.reason .. ": " .. stalled.message }
+    end
+    if ready.status == "True" then
+      return { status = "Healthy", message = ready.message }
+    end
+    return { status = "Progressing", message = ready.reason .. ": " .. ready.message }
+  resource.customizations.health.kflare.dev_APIToken: |
     local status = obj.status or {}
     local conditions = {}
     for _, condition in ipairs(status.conditions or {}) do

@@ -1,10 +1,10 @@
-# Generated from kinds/cloudflare_account.toml (sha256 4a949ee5ba3ae42f7feff6231bda8282bb1296694f76368d81e194864de02b88) by kindgen, do not edit.
+# Generated from kinds/cloudflare_account.toml (sha256 c7fe1c2b1d9920781f7ee800efa6acdd236e45e36743bd0ea35a4b8fc0b63eda) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/cloudflare_account.toml (sha256 4a949ee5ba3ae42f7feff6231bda8282bb1296694f76368d81e194864de02b88) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/cloudflare_account.toml (sha256 c7fe1c2b1d9920781f7ee800efa6acdd236e45e36743bd0ea35a4b8fc0b63eda) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: cloudflareaccounts.kflare.dev
 spec:
@@ -152,6 +152,116 @@ spec:
                 maxItems: 256
                 type: array
                 x-kubernetes-list-type: set
+              networkGrants:
+                description: The [private networks](../private-networks.md#share-the-account-between-teams) and hostnames that namespaces may route. If several entries contain a route, the narrowest decides. Routes need a grant once this list has an entry, or `allowedNamespaces` restricts the account.
+                items:
+                  properties:
+                    hostnames:
+                      description: Hostnames such as `shop.internal`. Each covers itself and every name below it.
+                      items:
+                        maxLength: 253
+                        pattern: "^[a-z0-9_-]+([.][a-z0-9_-]+)*$"
+                        type: string
+                        x-kubernetes-validations:
+                        - message: "hostnames: must be a lowercase hostname without a wildcard, such as shop.internal"
+                          rule: self.matches("^[a-z0-9_-]+([.][a-z0-9_-]+)*$")
+                      maxItems: 256
+                      type: array
+                      x-kubernetes-list-type: set
+                    namespaces:
+                      description: "The namespaces that may route them: those listed in `names` or matching `selector`."
+                      properties:
+                        from:
+                          description: "`All` allows every namespace. `Selector` requires `selector`, and can be omitted."
+                          enum:
+                          - All
+                          - Selector
+                          type: string
+                        names:
+                          description: Names of the allowed namespaces.
+                          items:
+                            maxLength: 63
+                            minLength: 1
+                            type: string
+                          maxItems: 256
+                          type: array
+                          x-kubernetes-list-type: set
+                        selector:
+                          description: Label selector for the allowed namespaces. Both `matchLabels` and `matchExpressions` must match. An empty selector matches every namespace.
+                          properties:
+                            matchExpressions:
+                              description: Label selector requirements. A namespace must meet all of them.
+                              items:
+                                properties:
+                                  key:
+                                    description: Label key that the requirement applies to.
+                                    maxLength: 317
+                                    minLength: 1
+                                    type: string
+                                  operator:
+                                    description: Operator that relates the label to `values`.
+                                    enum:
+                                    - In
+                                    - NotIn
+                                    - Exists
+                                    - DoesNotExist
+                                    type: string
+                                  values:
+                                    description: Label values. Required for `In` and `NotIn`, and must be empty otherwise.
+                                    items:
+                                      maxLength: 63
+                                      type: string
+                                    maxItems: 64
+                                    type: array
+                                    x-kubernetes-list-type: atomic
+                                required:
+                                - key
+                                - operator
+                                type: object
+                                x-kubernetes-validations:
+                                - message: "values: must not be empty for In and NotIn, and must be empty for Exists and DoesNotExist"
+                                  rule: "self.operator in ['In', 'NotIn'] ? (has(self.values) && size(self.values) > 0) : (!has(self.values) || size(self.values) == 0)"
+                              maxItems: 64
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            matchLabels:
+                              additionalProperties:
+                                maxLength: 63
+                                type: string
+                              description: Labels that a namespace must have, with these values.
+                              maxProperties: 64
+                              type: object
+                          type: object
+                      type: object
+                    networks:
+                      description: Networks such as `10.1.0.0/16`. Each covers the smaller ones within it.
+                      items:
+                        maxLength: 49
+                        pattern: "^[0-9a-fA-F:.]+/[0-9]{1,3}$"
+                        type: string
+                        x-kubernetes-validations:
+                        - message: "networks: must be a network with a prefix length, such as 10.1.0.0/16"
+                          rule: self.matches("^[0-9a-fA-F:.]+/[0-9]{1,3}$")
+                      maxItems: 256
+                      type: array
+                      x-kubernetes-list-type: set
+                    virtualNetwork:
+                      description: The name of the virtual network that `networks` are in, if it is not the default. The namespaces may also have a VirtualNetwork of that name.
+                      maxLength: 256
+                      minLength: 1
+                      type: string
+                  required:
+                  - namespaces
+                  type: object
+                  x-kubernetes-validations:
+                  - message: "hostnames: are in no virtual network; move them to an entry without virtualNetwork"
+                    rule: "!has(self.hostnames) || !has(self.virtualNetwork)"
+                maxItems: 64
+                type: array
+                x-kubernetes-list-type: atomic
+              onlyTokens:
+                description: Lets only APITokens use this account, so that no namespace gets the other permissions of the token that creates tokens.
+                type: boolean
               rateLimit:
                 description: Limits kflare's Cloudflare API calls with this account's token, instead of `--cloudflare-rate-limit`. If several accounts share a token, the lowest limit applies.
                 properties:
@@ -172,6 +282,141 @@ spec:
                 x-kubernetes-validations:
                 - message: "registryZone: must be a domain such as example.com; use lower case and punycode, without a trailing dot"
                   rule: self.matches('^([a-z0-9]([a-z0-9-]*[a-z0-9])?[.])+[a-z][a-z0-9-]*$')
+              tokenGrants:
+                description: The rights that [APITokens](../api-tokens.md) may have. One entry must have the namespace, the zone or bucket, and the permission. Without a grant an APIToken is refused, and withdrawing a grant revokes the tokens that need it. `allowedNamespaces` applies too.
+                items:
+                  properties:
+                    accountPermissions:
+                      description: The permissions on the whole account. Each reaches the objects of every tenant.
+                      items:
+                        maxLength: 128
+                        minLength: 1
+                        type: string
+                      maxItems: 64
+                      type: array
+                      x-kubernetes-list-type: set
+                    bucketAccess:
+                      description: The widest access to those buckets. Defaults to `ReadWrite`.
+                      enum:
+                      - ReadOnly
+                      - ReadWrite
+                      type: string
+                    buckets:
+                      description: The names of R2 buckets, in any jurisdiction. `shop-*` covers every name that starts with `shop-`.
+                      items:
+                        maxLength: 64
+                        minLength: 1
+                        pattern: "^[a-z0-9-]*[*]?$"
+                        type: string
+                        x-kubernetes-validations:
+                        - message: "buckets: must be a bucket name, or its start followed by *"
+                          rule: self.matches("^[a-z0-9-]*[*]?$")
+                      maxItems: 256
+                      type: array
+                      x-kubernetes-list-type: set
+                    maxDuration:
+                      description: The longest time for which a token with these rights may be valid. It then needs a `duration` or an `expiresOn`.
+                      maxLength: 18
+                      pattern: "^([0-9]{1,5}[hms]){1,3}$"
+                      type: string
+                      x-kubernetes-validations:
+                      - message: "maxDuration: must be a duration in hours, minutes or seconds, such as 720h"
+                        rule: self.matches("^([0-9]{1,5}[hms]){1,3}$")
+                    namespaces:
+                      description: "The namespaces that get the rights: those listed in `names` or matching `selector`."
+                      properties:
+                        from:
+                          description: "`All` allows every namespace. `Selector` requires `selector`, and can be omitted."
+                          enum:
+                          - All
+                          - Selector
+                          type: string
+                        names:
+                          description: Names of the allowed namespaces.
+                          items:
+                            maxLength: 63
+                            minLength: 1
+                            type: string
+                          maxItems: 256
+                          type: array
+                          x-kubernetes-list-type: set
+                        selector:
+                          description: Label selector for the allowed namespaces. Both `matchLabels` and `matchExpressions` must match. An empty selector matches every namespace.
+                          properties:
+                            matchExpressions:
+                              description: Label selector requirements. A namespace must meet all of them.
+                              items:
+                                properties:
+                                  key:
+                                    description: Label key that the requirement applies to.
+                                    maxLength: 317
+                                    minLength: 1
+                                    type: string
+                                  operator:
+                                    description: Operator that relates the label to `values`.
+                                    enum:
+                                    - In
+                                    - NotIn
+                                    - Exists
+                                    - DoesNotExist
+                                    type: string
+                                  values:
+                                    description: Label values. Required for `In` and `NotIn`, and must be empty otherwise.
+                                    items:
+                                      maxLength: 63
+                                      type: string
+                                    maxItems: 64
+                                    type: array
+                                    x-kubernetes-list-type: atomic
+                                required:
+                                - key
+                                - operator
+                                type: object
+                                x-kubernetes-validations:
+                                - message: "values: must not be empty for In and NotIn, and must be empty for Exists and DoesNotExist"
+                                  rule: "self.operator in ['In', 'NotIn'] ? (has(self.values) && size(self.values) > 0) : (!has(self.values) || size(self.values) == 0)"
+                              maxItems: 64
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            matchLabels:
+                              additionalProperties:
+                                maxLength: 63
+                                type: string
+                              description: Labels that a namespace must have, with these values.
+                              maxProperties: 64
+                              type: object
+                          type: object
+                      type: object
+                    permissions:
+                      description: The permissions on those zones, such as `DNS Write`.
+                      items:
+                        maxLength: 128
+                        minLength: 1
+                        type: string
+                      maxItems: 64
+                      type: array
+                      x-kubernetes-list-type: set
+                    zones:
+                      description: The domains of the zones.
+                      items:
+                        maxLength: 253
+                        pattern: "^[a-z0-9-]+([.][a-z0-9-]+)+$"
+                        type: string
+                        x-kubernetes-validations:
+                        - message: "zones: must be a domain in lowercase ASCII or Punycode, such as example.com"
+                          rule: self.matches("^[a-z0-9-]+([.][a-z0-9-]+)+$")
+                      maxItems: 256
+                      type: array
+                      x-kubernetes-list-type: set
+                  required:
+                  - namespaces
+                  type: object
+                  x-kubernetes-validations:
+                  - message: "permissions: applies to zones; set both or neither"
+                    rule: has(self.zones) == has(self.permissions)
+                maxItems: 64
+                type: array
+                x-kubernetes-list-type: atomic
               tokenSecretRef:
                 description: Reference to the Secret that holds the API token. kflare adds a finalizer to the Secret, so it is not deleted while the account uses it.
                 properties:

@@ -1,10 +1,10 @@
-# Generated from kinds/dns_publisher.toml (sha256 0eba28022b40bed5eceac9acf3f356cd80afe9fbb2336cd42fc984dd239652ce) by kindgen, do not edit.
+# Generated from kinds/dns_publisher.toml (sha256 a22ee396f58c412a9e3d0ebff1b05f932d57aebc1c840c23e13d3102467b8cf9) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/dns_publisher.toml (sha256 0eba28022b40bed5eceac9acf3f356cd80afe9fbb2336cd42fc984dd239652ce) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/dns_publisher.toml (sha256 a22ee396f58c412a9e3d0ebff1b05f932d57aebc1c840c23e13d3102467b8cf9) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: dnspublishers.kflare.dev
 spec:
@@ -155,7 +155,7 @@ spec:
                 description: The TXT records that mark a record as this publisher's. To take over from external-dns, copy its settings exactly.
                 properties:
                   ownerID:
-                    description: The owner in the TXT records. Each publisher of a zone needs its own. external-dns uses `default` unless it is told otherwise.
+                    description: The owner in the TXT records. Each publisher of a zone needs its own. In external-dns it defaults to `default`.
                     maxLength: 128
                     minLength: 1
                     pattern: "^[^\\s\",\\\\]+$"

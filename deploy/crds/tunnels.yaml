@@ -1,10 +1,10 @@
-# Generated from kinds/tunnel.toml (sha256 a3a75884b9bbad7e62a620ea35b0397b104854e7aa608e410921723a36eef822) by kindgen, do not edit.
+# Generated from kinds/tunnel.toml (sha256 e0f3e500b7af341a281f65bfd4f036732564ce7a61ac74137374e4e185b416bf) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/tunnel.toml (sha256 a3a75884b9bbad7e62a620ea35b0397b104854e7aa608e410921723a36eef822) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/tunnel.toml (sha256 e0f3e500b7af341a281f65bfd4f036732564ce7a61ac74137374e4e185b416bf) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: tunnels.kflare.dev
 spec:

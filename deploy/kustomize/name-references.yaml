@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 0b05110bd706c45ed2407fd32a484b536b17c8b077ae676c2ada3c23dcaf152a) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 b1a59cb9c0a26dfc85d54e1e8b7a80d1f71a930d2dc5c690c5ba7eba58b17e2d) by kindgen, do not edit.
 # Copy this file beside your kustomization.yaml, and list it there under `configurations`.
 nameReference:
   # kustomize does not know these references of routes either.
@@ -133,9 +133,11 @@ nameReference:
       - {group: kflare.dev, kind: PagesProject, path: spec/accountRef/name}
       - {group: kflare.dev, kind: Tunnel, path: spec/accountRef/name}
       - {group: kflare.dev, kind: TurnstileWidget, path: spec/accountRef/name}
+      - {group: kflare.dev, kind: VirtualNetwork, path: spec/accountRef/name}
       - {group: kflare.dev, kind: WorkerScript, path: spec/accountRef/name}
       - {group: kflare.dev, kind: Zone, path: spec/accountRef/name}
       - {group: kflare.dev, kind: AccessApplication, path: spec/accountRef/name}
+      - {group: kflare.dev, kind: APIToken, path: spec/accountRef/name}
       - {group: kflare.dev, kind: BulkRedirectList, path: spec/accountRef/name}
       - {group: kflare.dev, kind: BulkRedirectRule, path: spec/accountRef/name}
       - {kind: GatewayClass, path: spec/parametersRef/name}
@@ -179,6 +181,7 @@ nameReference:
       - {group: kflare.dev, kind: PagesProject, path: spec/production/bindings/r2BucketRef/name}
       - {group: kflare.dev, kind: PagesProject, path: spec/preview/bindings/r2BucketRef/name}
       - {group: kflare.dev, kind: WorkerScript, path: spec/bindings/r2BucketRef/name}
+      - {group: kflare.dev, kind: APIToken, path: spec/buckets/bucketRef/name}
       - {group: kflare.dev, kind: R2CustomDomain, path: spec/bucketRef/name}
   - kind: Secret
     version: v1
@@ -192,9 +195,15 @@ nameReference:
     group: kflare.dev
     fieldSpecs:
       - {group: kflare.dev, kind: TunnelConfiguration, path: spec/tunnelRef/name}
+      - {group: kflare.dev, kind: TunnelHostnameRoute, path: spec/tunnelRef/name}
+      - {group: kflare.dev, kind: TunnelRoute, path: spec/tunnelRef/name}
       - {group: kflare.dev, kind: DNSRecord, path: spec/tunnelRef/name}
       - {kind: GatewayClass, path: spec/parametersRef/name}
       - {kind: IngressClass, path: spec/parameters/name}
+  - kind: VirtualNetwork
+    group: kflare.dev
+    fieldSpecs:
+      - {group: kflare.dev, kind: TunnelRoute, path: spec/virtualNetworkRef/name}
   - kind: WorkerScript
     group: kflare.dev
     fieldSpecs:
@@ -206,6 +215,7 @@ nameReference:
     group: kflare.dev
     fieldSpecs:
       - {group: kflare.dev, kind: AccessApplication, path: spec/zoneRef/name}
+      - {group: kflare.dev, kind: APIToken, path: spec/zones/zoneRef/name}
       - {group: kflare.dev, kind: BotManagement, path: spec/zoneRef/name}
       - {group: kflare.dev, kind: CacheResponseRule, path: spec/zoneRef/name}
       - {group: kflare.dev, kind: CacheRule, path: spec/zoneRef/name}

@@ -62,10 +62,14 @@ rules:
     - pagesprojects
     - tunnels
     - tunnelconfigurations
+    - tunnelhostnameroutes
     - turnstilewidgets
+    - virtualnetworks
+    - tunnelroutes
     - workerscripts
     - zones
     - accessapplications
+    - apitokens
     - botmanagements
     - bulkredirectlists
     - bulkredirectrules
@@ -113,10 +117,14 @@ rules:
     - pagesprojects/status
     - tunnels/status
     - tunnelconfigurations/status
+    - tunnelhostnameroutes/status
     - turnstilewidgets/status
+    - virtualnetworks/status
+    - tunnelroutes/status
     - workerscripts/status
     - zones/status
     - accessapplications/status
+    - apitokens/status
     - botmanagements/status
     - bulkredirectlists/status
     - bulkredirectrules/status
@@ -162,10 +170,14 @@ rules:
     - pagesprojects.kflare.dev
     - tunnels.kflare.dev
     - tunnelconfigurations.kflare.dev
+    - tunnelhostnameroutes.kflare.dev
     - turnstilewidgets.kflare.dev
+    - virtualnetworks.kflare.dev
+    - tunnelroutes.kflare.dev
     - workerscripts.kflare.dev
     - zones.kflare.dev
     - accessapplications.kflare.dev
+    - apitokens.kflare.dev
     - botmanagements.kflare.dev
     - bulkredirectlists.kflare.dev
     - bulkredirectrules.kflare.dev
@@ -354,10 +366,14 @@ rules:
     - pagesprojects
     - tunnels
     - tunnelconfigurations
+    - tunnelhostnameroutes
     - turnstilewidgets
+    - virtualnetworks
+    - tunnelroutes
     - workerscripts
     - zones
     - accessapplications
+    - apitokens
     - botmanagements
     - bulkredirectlists
     - bulkredirectrules
@@ -419,6 +435,7 @@ rules:
     - workerscripts
     - zones
     - accessapplications
+    - apitokens
     - botmanagements
     - bulkredirectlists
     - bulkredirectrules

@@ -1,4 +1,4 @@
-# Generated from kinds/cloudflare_account.toml (sha256 4a949ee5ba3ae42f7feff6231bda8282bb1296694f76368d81e194864de02b88) by kindgen, do not edit.
+# Generated from kinds/cloudflare_account.toml (sha256 c7fe1c2b1d9920781f7ee800efa6acdd236e45e36743bd0ea35a4b8fc0b63eda) by kindgen, do not edit.
 apiVersion: v1
 kind: Namespace
 metadata:

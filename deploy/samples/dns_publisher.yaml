@@ -1,4 +1,4 @@
-# Generated from kinds/dns_publisher.toml (sha256 0eba28022b40bed5eceac9acf3f356cd80afe9fbb2336cd42fc984dd239652ce) by kindgen, do not edit.
+# Generated from kinds/dns_publisher.toml (sha256 a22ee396f58c412a9e3d0ebff1b05f932d57aebc1c840c23e13d3102467b8cf9) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: DNSPublisher
 metadata:

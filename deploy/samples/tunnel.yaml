@@ -1,4 +1,4 @@
-# Generated from kinds/tunnel.toml (sha256 a3a75884b9bbad7e62a620ea35b0397b104854e7aa608e410921723a36eef822) by kindgen, do not edit.
+# Generated from kinds/tunnel.toml (sha256 e0f3e500b7af341a281f65bfd4f036732564ce7a61ac74137374e4e185b416bf) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: Tunnel
 metadata:

@@ -1,8 +1,8 @@
-# Generated from kinds/*.toml (sha256 0b05110bd706c45ed2407fd32a484b536b17c8b077ae676c2ada3c23dcaf152a) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 b1a59cb9c0a26dfc85d54e1e8b7a80d1f71a930d2dc5c690c5ba7eba58b17e2d) by kindgen, do not edit.
 # shellcheck shell=bash disable=SC2034
 
-REFERENCED_KINDS=cloudflareaccounts,accessidentityproviders,accessservicetokens,accessgroups,accesspolicies,d1databases,emailroutingaddresses,kvnamespaces,queues,r2buckets,pagesprojects,tunnels,workerscripts,zones
-STOCK_PATHS=('/access/identity_providers[^"]*' '/access/service_tokens[^"]*' '/access/groups[^"]*' '/access/policies[^"]*' '/d1/database[^"]*' '/email/routing/addresses[^"]*' '/rules/lists[^"]*' '/storage/kv/namespaces[^"]*' '/queues[^"]*' '/r2/buckets[^"]*' '/pages/projects[^"]*' '/challenges/widgets[^"]*' '/workers/scripts[^"]*' '/access/apps[^"]*' '/rules/lists[^"]*' '/email/routing/rules[^"]*' '/domains[^"]*' '/domains/custom[^"]*' '/workers/domains[^"]*' '/workers/routes[^"]*')
+REFERENCED_KINDS=cloudflareaccounts,accessidentityproviders,accessservicetokens,accessgroups,accesspolicies,d1databases,emailroutingaddresses,kvnamespaces,queues,r2buckets,pagesprojects,tunnels,virtualnetworks,workerscripts,zones
+STOCK_PATHS=('/access/identity_providers[^"]*' '/access/service_tokens[^"]*' '/access/groups[^"]*' '/access/policies[^"]*' '/d1/database[^"]*' '/email/routing/addresses[^"]*' '/rules/lists[^"]*' '/storage/kv/namespaces[^"]*' '/queues[^"]*' '/r2/buckets[^"]*' '/pages/projects[^"]*' '/zerotrust/routes/hostname[^"]*' '/challenges/widgets[^"]*' '/teamnet/virtual_networks[^"]*' '/teamnet/routes[^"]*' '/workers/scripts[^"]*' '/access/apps[^"]*' '/rules/lists[^"]*' '/email/routing/rules[^"]*' '/domains[^"]*' '/domains/custom[^"]*' '/workers/domains[^"]*' '/workers/routes[^"]*')
 
 stock_edits() {
     edit_until accessidentityprovider/pin '{"spec":{"name":"Email"}}' product_has access-identity-provider '{"name":"Email"}'
@@ -15,7 +15,10 @@ stock_edits() {
     edit_until queue/jobs '{"spec":{"deliveryDelay":30}}' product_has queue '{"settings":{"delivery_delay":30}}'
     edit_until r2bucket/media '{"spec":{"storageClass":"InfrequentAccess"}}' product_has r2 '{"storage_class":"InfrequentAccess"}'
     edit_until pagesproject/handbook '{"spec":{"productionBranch":"release"}}' product_has pages-project '{"production_branch":"release"}'
+    edit_until tunnelhostnameroute/wiki '{"spec":{"comment":"Team wiki"}}' product_has hostname-route '{"comment":"Team wiki"}'
     edit_until turnstilewidget/signup '{"spec":{"mode":"invisible"}}' product_has turnstile '{"mode":"invisible"}'
+    edit_until virtualnetwork/staging '{"spec":{"comment":"Test cluster"}}' product_has virtual-network '{"comment":"Test cluster"}'
+    edit_until tunnelroute/services '{"spec":{"comment":"Cluster IPs"}}' product_has tunnel-route '{"comment":"Cluster IPs"}'
     edit_until workerscript/hello '{"spec":{"compatibilityDate":"2025-10-01"}}' product_has worker '{"compatibility_date":"2025-10-01"}'
     edit_until accessapplication/grafana '{"spec":{"sessionDuration":"8h"}}' product_has access-application '{"session_duration":"8h"}'
     edit_until bulkredirectlist/moved-pages '{"spec":{"items":[{"sourceURL":"Example.com","targetURL":"https://example.net"}]}}' product_has list '{"items":[{"redirect":{"preserve_query_string":true,"source_url":"example.com/","target_url":"https://example.net"}}]}'
@@ -51,8 +54,12 @@ invalid_edits() {
     rejects pagesproject/handbook '{"spec":{"preview":{"failOpen":false}}}' 'set it in both'
     rejects tunnel/edge '{"spec":{"accountRef":{"name":"other"}}}' 'is immutable'
     rejects tunnelconfiguration/edge '{"spec":{"tunnelRef":{"name":"web"}}}' 'is immutable'
+    rejects tunnelhostnameroute/wiki '{"spec":{"hostname":"wiki.*"}}' 'spec.hostname'
     rejects turnstilewidget/signup '{"spec":{"domains":["https://example.com"]}}' 'spec.domains[0]'
     rejects turnstilewidget/signup '{"spec":{"region":"china"}}' 'is immutable'
+    rejects virtualnetwork/staging '{"spec":{"name":"other"}}' 'is immutable'
+    rejects tunnelroute/services '{"spec":{"network":"10.0.0.0/8"}}' 'is immutable'
+    rejects tunnelroute/services '{"spec":{"virtualNetworkRef":null}}' 'is immutable'
     rejects workerscript/counter '{"spec":{"script":"export default {}"}}' 'exactly one of script'
     rejects workerscript/hello '{"spec":{"bindings":[{"name":"A","plainText":"a","json":{}}]}}' 'exactly one of plainText'
     rejects zone/example-com '{"spec":{"name":"example.org"}}' 'is immutable'
@@ -60,6 +67,8 @@ invalid_edits() {
     rejects accessapplication/grafana '{"spec":{"policies":[{}]}}' 'set exactly one of policyRef and id'
     rejects accessapplication/grafana '{"spec":{"domain":null}}' 'domain: is required'
     rejects accessapplication/grafana '{"spec":{"destinations":[{"cidr":"10.1.2.3/32"}]}}' 'type: private'
+    rejects apitoken/cert-manager '{"spec":{"zones":null}}' 'needs at least one right'
+    rejects apitoken/cert-manager '{"spec":{"zones":[{"permissions":["DNS Write"]}]}}' 'set exactly one of zoneRef and name'
     rejects botmanagement/example-com '{"spec":{"aiBotsProtection":"on"}}' 'Unsupported value'
     rejects bulkredirectlist/moved-pages '{"spec":{"defaults":{"statusCode":303}}}' 'Unsupported value'
     rejects bulkredirectrule/moved-pages '{"spec":{"key":"http.referer"}}' 'Unsupported value'

@@ -23,6 +23,16 @@ fn copy_shapes(fields: &mut [Field]) {
     }
 }
 
+/// Does the same for the fields of list items that name a top-level field.
+fn copy_into_items(fields: &mut [Field]) {
+    let models = fields.to_vec();
+    for field in fields.iter_mut().filter_map(|it| it.item.as_mut()).flat_map(|item| &mut item.fields) {
+        if let Some(model) = models.iter().find(|it| Some(&it.name) == field.like.as_ref()) {
+            (field.item, field.fields) = (model.item.clone(), model.fields.clone());
+        }
+    }
+}
+
 /// Adds the sent fields of another kind to each list item that is `like` it. They become optional.
 fn embed(table: &mut Table, others: &[Table]) {
     for item in table.spec.iter_mut().filter_map(|field| field.item.as_mut()) {
@@ -46,6 +56,7 @@ fn embed(table: &mut Table, others: &[Table]) {
 /// Expands a table. `others` are all tables, as they were parsed.
 pub(crate) fn table(table: &mut Table, source: &Source, others: &[Table]) -> Result<(), TableError> {
     copy_shapes(&mut table.spec);
+    copy_into_items(&mut table.spec);
     embed(table, others);
     let is_setting = |it: &&mut Field| table.routes.settings.is_some() && !it.required;
     for field in table.spec.iter_mut().filter(is_setting) {

@@ -16,7 +16,8 @@ pub(crate) fn hash<'p>(pieces: impl IntoIterator<Item = &'p [u8]>) -> String {
     format!("{:x}", hasher.finalize())
 }
 
-pub(crate) fn short_hash<'p>(pieces: impl IntoIterator<Item = &'p [u8]>) -> String {
+/// Returns the first 64 bits of that hash.
+pub fn short_hash<'p>(pieces: impl IntoIterator<Item = &'p [u8]>) -> String {
     let mut hash = hash(pieces);
     hash.truncate(SHORT_DIGITS);
     hash

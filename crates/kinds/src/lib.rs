@@ -5,7 +5,7 @@
 pub mod cloudflared;
 pub mod duration;
 pub mod export;
-mod hash;
+pub mod hash;
 pub mod hooks;
 pub mod json;
 pub mod limits;

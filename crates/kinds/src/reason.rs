@@ -119,8 +119,12 @@ reasons! {
     /// The account's `spec.allowedNamespaces` does not allow the resource's namespace. Allow the namespace or use
     /// another account. Zones, DNSRecords, Tunnels and TunnelConfigurations use this reason.
     NamespaceNotAllowed => Rejected,
-    /// The same as `NamespaceNotAllowed`, for all other kinds.
+    /// The same as `NamespaceNotAllowed`, for all other kinds. It also reports that the account's `spec.networkGrants`
+    /// lacks a private route, or that the account has `spec.onlyTokens`.
     AccountNotAllowed => Rejected,
+    /// The account's `spec.tokenGrants` does not grant the namespace a right that the APIToken names. Remove the right, or
+    /// ask the account's owner for it.
+    TokenNotGranted => Rejected,
     /// The label selector in the account's `spec.allowedNamespaces` is invalid, so no namespace may use the account.
     /// Correct the selector.
     InvalidAllowedNamespaces => Rejected + Stalled,
@@ -141,6 +145,10 @@ reasons! {
     TunnelNotFound => Wait,
     /// The referenced Tunnel is not Ready or has no ID yet. Check the Tunnel's `Ready` condition.
     TunnelNotReady => Wait,
+    /// The referenced VirtualNetwork does not exist. Create it in the resource's namespace.
+    VirtualNetworkNotFound => Wait,
+    /// The referenced VirtualNetwork is not Ready. Check its `Ready` condition.
+    VirtualNetworkNotReady => Wait,
     /// The referenced WorkerScript does not exist. Create it in the resource's namespace.
     WorkerScriptNotFound => Wait,
     /// The referenced WorkerScript is not Ready or has no ID yet. Check the WorkerScript's `Ready` condition.
@@ -228,7 +236,7 @@ reasons! {
     /// The Secret for the credentials already exists and does not belong to this resource, so kflare does not change it.
     /// Delete the Secret or set another name in `spec.credentialsSecretRef`.
     CredentialsSecretConflict => Wait,
-    /// Event: kflare gave a service token a new secret. The message says why, and how long the previous one works.
+    /// Event: kflare gave a service token a new secret, or replaced an API token. The message says why, and how long the previous one works.
     /// Restart the Pods that read the Secret.
     SecretRotated => None,
     /// The Secret in `spec.clientSecretRef` does not exist. Create it in the resource's namespace.
@@ -273,6 +281,9 @@ reasons! {
     TitleConflict => Look,
     /// Another resource already manages the route with this pattern. Use another pattern, or remove one of the two.
     PatternConflict => Look,
+    /// Another resource or tunnel already has a private route for this network or hostname, or another namespace has one
+    /// that contains it. Use other addresses, or remove one of the two.
+    RouteConflict => Look,
     /// Another resource already manages the custom domain or Access application, or a DNS record or an application of
     /// another type is in its way. Use another hostname, or remove one of the two.
     HostnameConflict => Look,

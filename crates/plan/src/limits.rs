@@ -74,6 +74,12 @@ pub const TOKEN_EXPIRY_MARGIN: Duration = Duration::from_secs(30);
 /// The default time for which a rotated secret keeps working. A day lets people notice a rotation and restart its clients.
 pub(crate) const ROTATION_OVERLAP: &str = "24h";
 
+/// How far a token's expiry may exceed its grant, so that a correction of the clock revokes nothing.
+pub(crate) const TOKEN_CLOCK_SKEW: Duration = Duration::from_secs(300);
+
+/// The time within which a living cluster lists a new token in the registry, even if its first attempts fail.
+pub(crate) const TOKEN_REGISTERED_WITHIN: Duration = Duration::from_secs(900);
+
 /// An object is renewed when one part in this many of its lifetime is left, which leaves time for outages.
 pub(crate) const RENEWAL_SHARE: i32 = 3;
 

@@ -319,8 +319,8 @@ fn next(member: &Member, hold: Option<&Hold>, now: Timestamp) -> NextCheck {
                 let recheck = member.live.seen().and_then(member.kind.hooks.messages.recheck);
                 let pending =
                     recheck.or_else(|| remarks::waits_for(member).map(|_| limits::POLL_INTERVAL_MAX));
-                let timed =
-                    shape::renewal::next_check(member, now).or(account::next_token_check(member, now));
+                let timed = (shape::of(member.kind).next_check)(member, now)
+                    .or(account::next_token_check(member, now));
                 pending
                     .map(NextCheck::Pending)
                     .or(timed.map(NextCheck::Unsettled))

@@ -59,6 +59,12 @@
   flaw: unknown
   why: The SDK's type has only the fields that it pages with.
   source: Recorded responses in cloudflare/cf-terraforming
+- operation: "GET */routes*"
+  side: answer
+  at: [/result_info/count, /result_info/total_count]
+  flaw: unknown
+  why: The SDK's type has only the fields that it pages with.
+  source: Recorded responses in cloudflare/cf-terraforming
 - operation: "GET */pages/projects"
   side: answer
   at: [/result_info/count, /result_info/total_count]

@@ -251,13 +251,36 @@ fn account_spec(inventory: &Inventory, account: &Object, namespace: Option<&str>
     }
     if let Some(namespace) = namespace {
         spec["allowedNamespaces"] = json!({ "names": [namespace] });
-        for field in
-            inventory.objects.iter().filter(|it| it.is_exportable()).filter_map(|it| it.kind().restricted_to)
-        {
-            spec[field] = json!([namespace]);
+        for kind in inventory.objects.iter().filter(|it| it.is_exportable()).map(Object::kind) {
+            match kind.restricted_to.filter(|field| spec[field].is_null()) {
+                Some(field) if kind.hooks.tenancy.reach.is_some() => {
+                    spec[field] = network_grants(inventory, namespace)
+                }
+                Some(field) => spec[field] = json!([namespace]),
+                None => {}
+            }
         }
     }
     spec
+}
+
+/// Grants the only allowed namespace every network, and the exported virtual networks and hostnames.
+fn network_grants(inventory: &Inventory, namespace: &str) -> Value {
+    let all = json!({ "namespaces": { "names": [namespace] }, "networks": ["0.0.0.0/0", "::/0"] });
+    let (mut grants, mut hostnames) = (vec![all.clone()], BTreeSet::new());
+    for object in inventory.objects.iter().filter(|it| it.is_exportable()) {
+        let Some(reach) = object.kind().hooks.tenancy.reach else { continue };
+        // These objects have the members that their specs have.
+        let reach = reach(&object.wire, &kinds::table::Parents::new());
+        hostnames.extend(reach.address.filter(|address| !address.contains('/')));
+        if let Some(name) = reach.virtual_network {
+            grants.push(json!({ "virtualNetwork": name, "namespaces": all["namespaces"], "networks": all["networks"] }));
+        }
+    }
+    if !hostnames.is_empty() {
+        grants[0]["hostnames"] = json!(hostnames);
+    }
+    grants.into()
 }
 
 fn config_map(metadata: Value, data: &Data) -> Value {

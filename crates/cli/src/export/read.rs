@@ -56,8 +56,8 @@ pub(crate) async fn account(
     for kind in kinds::KINDS.iter().filter(|kind| arguments.includes(kind)) {
         match kind.lifecycle {
             Lifecycle::Observed => reading.read_account(kind).await?,
-            Lifecycle::Managed => reading.list(kind).await?,
-            Lifecycle::Publishing => {}
+            Lifecycle::Managed if !kind.traits().is_credential => reading.list(kind).await?,
+            Lifecycle::Managed | Lifecycle::Publishing => {}
         }
         reading.read_zone_scopes(kind).await?;
         if kind.name == ZONE {

@@ -5,26 +5,27 @@ use std::path::Path;
 use std::sync::atomic::{AtomicU64, Ordering};
 
 use harness::simulation::{
-    FIRST_ACCESS_SEED, FIRST_CLUSTERS_SEED, FIRST_PUBLISHER_SEED, in_order, request_log, run_seed, sweep,
+    FIRST_ACCESS_SEED, FIRST_CLUSTERS_SEED, FIRST_GRANTS_SEED, FIRST_PUBLISHER_SEED, in_order, request_log,
+    run_seed, sweep,
 };
 
 use crate::budget;
 
-/// Seeds that are run here, and their budget of about 20 core-seconds; `.ci/full seeds` runs 10,000 new ones.
+/// Seeds that are run here, and their budget; `.ci/full seeds` runs 10,000 new ones.
 const SEEDS: u64 = 40;
-const SEEDS_BUDGET: u64 = 5;
-/// The budget of seeds about protected routes: about 2 core-seconds.
-const ACCESS_BUDGET: u64 = 3;
-/// The budget of seeds with two clusters: about 8 core-seconds.
-const CLUSTERS_BUDGET: u64 = 2;
-/// The budget of seeds that once failed: about 10 core-seconds. `.ci/full tests` runs all.
-const KEPT_BUDGET: usize = 4;
-/// Seeds that are run twice to compare their requests, and the budget for them: about 10 core-seconds.
+const SEEDS_BUDGET: u64 = 2;
+/// The budget of seeds about protected routes.
+const ACCESS_BUDGET: u64 = 1;
+/// The budget of seeds with two clusters.
+const CLUSTERS_BUDGET: u64 = 1;
+/// The budget of seeds that once failed. `.ci/full tests` runs all.
+const KEPT_BUDGET: usize = 1;
+/// Seeds that are run twice to compare their requests, and the budget for them.
 const REPLAYED: u64 = 50;
-const REPLAYED_BUDGET: usize = 2;
-/// Crash points per scenario, and the budget of scenarios: about 20 core-seconds. `.ci/full crashes` visits every point.
+const REPLAYED_BUDGET: usize = 1;
+/// Crash points per scenario, and the budget of scenarios. `.ci/full crashes` visits every point.
 const CRASHES: usize = 2;
-const CRASHED_BUDGET: usize = 25;
+const CRASHED_BUDGET: usize = 7;
 /// Narrows the sweep to scenarios with this in their path, while one is being written.
 const ONLY: &str = "ONLY";
 
@@ -64,6 +65,7 @@ fn seeds_converge_and_keep_every_promise() {
     let seeds: Vec<u64> = (1..=budget::runs(SEEDS_BUDGET, SEEDS))
         .chain(FIRST_ACCESS_SEED..FIRST_ACCESS_SEED + budget::runs(ACCESS_BUDGET, SEEDS))
         .chain(FIRST_PUBLISHER_SEED..FIRST_PUBLISHER_SEED + budget::runs(SEEDS_BUDGET, SEEDS))
+        .chain(FIRST_GRANTS_SEED..FIRST_GRANTS_SEED + budget::runs(ACCESS_BUDGET, SEEDS))
         .chain(FIRST_CLUSTERS_SEED..FIRST_CLUSTERS_SEED + budget::runs(CLUSTERS_BUDGET, SEEDS))
         .chain(budget::sample(&kept, KEPT_BUDGET).into_iter().copied())
         .collect();

@@ -56,6 +56,10 @@ impl EndState {
         let mut objects = world.cloudflare.objects();
         // They have times, and hashes of IDs.
         objects.iter_mut().filter(|it| is_of_registry(&it.json)).for_each(|it| it.json = Value::Null);
+        // A token that replaces a lost one has another serial number and value.
+        for token in objects.iter_mut().filter(|it| it.product == "api-token") {
+            (token.json["name"], token.json["s3_secret"]) = (Value::Null, Value::Null);
+        }
         // Other objects refer to these by ID. Nothing refers to a record, and there can be thousands of them.
         let targets = objects.iter().filter(|object| object.product != "record");
         let mut keys: BTreeMap<&str, &str> = targets.map(|object| (&*object.id, &*object.key)).collect();
@@ -171,7 +175,7 @@ fn steady(value: &Value, keys: &BTreeMap<&str, &str>) -> Value {
                 "verified" => field.is_string().into(),
                 _ => steady(field, keys),
             };
-            kept.map(|(name, field)| (name.clone(), shown(name, field))).collect()
+            kept.map(|(name, field)| (without_ids(name), shown(name, field))).collect()
         }
         _ => value.clone(),
     }

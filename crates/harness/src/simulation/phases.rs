@@ -46,6 +46,22 @@ pub(super) async fn published_phase(world: &mut World) -> Vec<String> {
     [problems, checker::promises(world)].concat()
 }
 
+/// The same for a scenario about grants, which ends by deleting everything.
+pub(super) async fn granted_phase(world: &mut World) -> Vec<String> {
+    heal(world, false);
+    calm(world).await;
+    look(world);
+    let end = calm(world).await;
+    let mut problems = [restless(world, end, ""), checker::lies(world), checker::unsettled(world)].concat();
+    let writes = world.advance(idle(world)).await.writes;
+    problems.extend((writes.total() > 0).then(|| format!("at rest {writes:?} were made")));
+    let held = json!({ names::PAUSED: null, names::DELETION_POLICY: "delete" });
+    patch_all(world, |_| Some(json!({ "metadata": { "annotations": held } })));
+    delete_all(world);
+    calm(world).await;
+    [problems, hanging(world, |_| false), checker::unsettled(world), checker::promises(world)].concat()
+}
+
 /// Ends the faults, makes the tokens work and starts the operator.
 pub(super) fn heal(world: &mut World, is_repaired: bool) {
     world.disarm();

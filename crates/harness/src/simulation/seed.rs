@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 use std::path::Path;
 
 use super::excuses::{self, Excuse};
-use super::generate::{FIRST_CLUSTERS_SEED, FIRST_PUBLISHER_SEED, GeneratedWorld, draw};
-use super::phases::{end_phase, published_phase, quiet_phase};
+use super::generate::{FIRST_CLUSTERS_SEED, FIRST_GRANTS_SEED, FIRST_PUBLISHER_SEED, GeneratedWorld, draw};
+use super::phases::{end_phase, granted_phase, published_phase, quiet_phase};
 use super::{checker, log_watch, replacement, shrink};
 use crate::scenario::{Mode, Runner, Script, simulate};
 use crate::world::World;
@@ -94,7 +94,9 @@ fn attempt_with<R>(
         let world = &mut runner.world;
         plant(world).await;
         let mut problems;
-        if drawn.seed >= FIRST_PUBLISHER_SEED {
+        if drawn.seed >= FIRST_GRANTS_SEED {
+            problems = Box::pin(granted_phase(world)).await;
+        } else if drawn.seed >= FIRST_PUBLISHER_SEED {
             problems = Box::pin(published_phase(world)).await;
         } else if drawn.seed >= FIRST_CLUSTERS_SEED {
             problems = Box::pin(replacement::run(world, drawn.seed)).await.map_err(|it| vec![it.message])?;
@@ -168,6 +170,47 @@ mod tests {
         let path = format!("/accounts/{ACCOUNT_ID}/access/service_tokens");
         let problems = with_creates(&draw(2), &path, &[token.clone(), token]);
         assert!(problems.contains("kflare made two of access-service-token planted"), "{problems}");
+    }
+
+    #[test]
+    fn a_seed_fails_with_a_right_that_was_not_granted() {
+        let mut drawn = draw(FIRST_GRANTS_SEED);
+        drawn.lines.truncate(drawn.lines.iter().position(|line| line == "settle").unwrap() + 1);
+        let grant =
+            |field: &str, value: &str| json!([{ "namespaces": { "names": ["apps"] }, field: [value] }]);
+        let (tokens, networks) = (grant("accountPermissions", "D1 Read"), grant("networks", "10.1.0.0/16"));
+        let spec = json!({ "allowedNamespaces": null, "tokenGrants": tokens, "networkGrants": networks });
+        drawn.lines.extend([
+            format!("patch cloudflareaccount/main {}", json!({ "spec": spec })),
+            "advance 20m".to_owned(),
+        ]);
+        let problems = |path: &str, body: fn(&World) -> Value| {
+            let plant = async |world: &World| {
+                let request = http::Request::post(format!("/accounts/{ACCOUNT_ID}/{path}"))
+                    .header("authorization", format!("Bearer {TOKEN}"))
+                    .header("content-type", "application/json");
+                let response =
+                    world.ways().1.oneshot(request.body(body(world).to_string().into()).unwrap()).await;
+                assert!(response.unwrap().status().is_success());
+            };
+            attempt_with(&drawn, plant, |_| ()).err().unwrap_or_default().join("\n")
+        };
+        fn token(namespace: &str) -> Value {
+            let id = sandbox::cloudflare::group_id("D1 Read".parse().unwrap());
+            let resources = json!({ format!("com.cloudflare.api.account.{ACCOUNT_ID}"): "*" });
+            let policy =
+                json!({ "effect": "allow", "resources": resources, "permission_groups": [{ "id": id }] });
+            json!({ "name": format!("kflare {namespace}/planted"), "policies": [policy] })
+        }
+        fn route(world: &World, network: &str) -> Value {
+            json!({ "tunnel_id": world.cloudflare.tunnels()[0]["id"], "network": network })
+        }
+        const UNGRANTED: &str = "a right without a grant";
+        assert!(problems("tokens", |_| token("team")).contains(UNGRANTED));
+        let granted = problems("tokens", |_| token("apps"));
+        assert!(granted.contains("a token is left") && !granted.contains(UNGRANTED), "{granted}");
+        assert!(problems("teamnet/routes", |world| route(world, "10.0.0.0/8")).contains(UNGRANTED));
+        assert_eq!(problems("teamnet/routes", |world| route(world, "10.1.2.0/24")), "");
     }
 
     #[test]

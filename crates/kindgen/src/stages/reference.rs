@@ -251,6 +251,12 @@ fn ownership(text: &mut String, project: &Project, kind: &Kind) {
              policy is `retain`.\n",
         );
     }
+    if kind.table.routes.token.is_some() {
+        text.push_str(
+            "kflare finds this resource's tokens by a tag in their names, which is derived from its namespace, name and \
+             UID. It never adopts or exports a token.\n",
+        );
+    }
     if !identity.key.is_empty() {
         let key = identity.key.iter().map(|name| format!("`{name}`")).collect::<Vec<_>>().join(", ");
         let _ = writeln!(text, "kflare matches this resource to an existing Cloudflare object by {key}.");

@@ -146,7 +146,7 @@ impl Table {
     /// Whether a resource finds an existing object by its key, and manages only some of its fields. A rule has no key
     /// and is written whole.
     pub(crate) fn has_key(&self) -> bool {
-        self.lifecycle == Lifecycle::Managed && !self.is_rule()
+        self.lifecycle == Lifecycle::Managed && !self.is_rule() && self.routes.token.is_none()
     }
 }
 

@@ -87,6 +87,18 @@ pub struct Routes {
     pub whole: Option<Singleton>,
     /// The settings of the parent, for `parent-document` kinds.
     pub settings: Option<super::Settings>,
+    /// Set if the objects are API tokens.
+    pub token: Option<Token>,
+}
+
+/// The `[routes.token]` section.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Token {
+    /// Path template of the list of permission groups.
+    pub groups: String,
+    /// The account's spec field that grants rights.
+    pub grants: String,
 }
 
 /// The entry point rulesets that hold a kind's rules.

@@ -1,4 +1,4 @@
-// Generated from kinds/*.toml (sha256 0b05110bd706c45ed2407fd32a484b536b17c8b077ae676c2ada3c23dcaf152a) by kindgen, do not edit.
+// Generated from kinds/*.toml (sha256 b1a59cb9c0a26dfc85d54e1e8b7a80d1f71a930d2dc5c690c5ba7eba58b17e2d) by kindgen, do not edit.
 //! The metadata and CRD of every kind.
 
 pub(crate) mod access_application;
@@ -6,6 +6,7 @@ pub(crate) mod access_group;
 pub(crate) mod access_identity_provider;
 pub(crate) mod access_policy;
 pub(crate) mod access_service_token;
+pub(crate) mod api_token;
 pub(crate) mod bot_management;
 pub(crate) mod bulk_redirect_list;
 pub(crate) mod bulk_redirect_rule;
@@ -38,7 +39,10 @@ pub(crate) mod redirect_rule;
 pub(crate) mod transform_rule;
 pub(crate) mod tunnel;
 pub(crate) mod tunnel_configuration;
+pub(crate) mod tunnel_hostname_route;
+pub(crate) mod tunnel_route;
 pub(crate) mod turnstile_widget;
+pub(crate) mod virtual_network;
 pub(crate) mod waf_custom_rule;
 pub(crate) mod worker_custom_domain;
 pub(crate) mod worker_route;
@@ -65,10 +69,14 @@ pub static KINDS: &[&Kind] = &[
     &pages_project::KIND,
     &tunnel::KIND,
     &tunnel_configuration::KIND,
+    &tunnel_hostname_route::KIND,
     &turnstile_widget::KIND,
+    &virtual_network::KIND,
+    &tunnel_route::KIND,
     &worker_script::KIND,
     &zone::KIND,
     &access_application::KIND,
+    &api_token::KIND,
     &bot_management::KIND,
     &bulk_redirect_list::KIND,
     &bulk_redirect_rule::KIND,
@@ -113,10 +121,14 @@ pub static CRDS: &[&str] = &[
     include_str!("crds/pagesprojects.json"),
     include_str!("crds/tunnels.json"),
     include_str!("crds/tunnelconfigurations.json"),
+    include_str!("crds/tunnelhostnameroutes.json"),
     include_str!("crds/turnstilewidgets.json"),
+    include_str!("crds/virtualnetworks.json"),
+    include_str!("crds/tunnelroutes.json"),
     include_str!("crds/workerscripts.json"),
     include_str!("crds/zones.json"),
     include_str!("crds/accessapplications.json"),
+    include_str!("crds/apitokens.json"),
     include_str!("crds/botmanagements.json"),
     include_str!("crds/bulkredirectlists.json"),
     include_str!("crds/bulkredirectrules.json"),

@@ -5,6 +5,8 @@
 pub const GENERATED_FOR: &str = "kflare.dev/generated-for";
 /// Annotation on a renamed resource, with the name of the Secret in which its predecessor kept the credential.
 pub const PREVIOUS_SECRET: &str = "kflare.dev/previous-secret";
+/// Annotation on the Secret of an API token, with JSON that describes the token and the one that it replaced.
+pub const TOKEN: &str = "kflare.dev/token";
 /// Annotation on the Secret, with the UID of its resource.
 pub const OWNER: &str = "kflare.dev/owner-uid";
 /// Annotation on the Secret, with Cloudflare's version number of the credential.

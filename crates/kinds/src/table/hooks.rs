@@ -49,6 +49,15 @@ pub struct FieldUpdate<'u> {
     pub now: Timestamp,
 }
 
+/// What a resource makes reachable for enrolled devices.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Reach {
+    /// The name of the virtual network. `None` for the default.
+    pub virtual_network: Option<String>,
+    /// A network or a hostname. `None` for a virtual network itself.
+    pub address: Option<String>,
+}
+
 /// Lists the objects of a kind in Cloudflare, below the parent with this ID or else below the account.
 pub type Lister<'l> = dyn FnMut(&str, Option<&str>) -> Vec<Value> + 'l;
 
@@ -225,6 +234,8 @@ groups! {
         applied_list: fn(object: &Value) -> Option<&str> = |_| None,
         /// Whether Cloudflare rejects two normalized objects with the same [`Self::host`] under this parent.
         excludes: fn(one: &Value, other: &Value, parent: &Resource) -> bool = |_, _, _| false,
+        /// For a part of a private network: returns what a spec makes reachable, which [`super::Kind::restricted_to`] grants.
+        reach: Option<fn(spec: &Value, parents: &Parents<'_>) -> Reach> = None,
         /// Whether a spec or an object has public access turned off. That change does not wait for its references.
         withdraws: fn(spec: &Value) -> bool = |_| false,
         /// Returns the name and type of each binding that a restricted account must allow before this upload replaces the settings.

@@ -23,7 +23,7 @@ pub use self::routes::{
     Batch, BeforeDelete, Call, ErrorRule, Paging, ParentRead, Routes, Update, Usage, ZoneRoutes,
 };
 pub use self::settings::{Endpoint, Settings};
-pub use self::shape::{Ruleset, Shape, Singleton, Traits, UploadRoute};
+pub use self::shape::{Ruleset, Shape, Singleton, TokenRoute, Traits, UploadRoute};
 use crate::upload::APPLIED_REFERENCES;
 use crate::{Key, Reason, Resource};
 

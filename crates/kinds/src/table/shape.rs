@@ -16,6 +16,17 @@ pub enum Shape {
     Ruleset(Ruleset),
     /// Files and settings that are uploaded together.
     Upload(UploadRoute),
+    /// An API token, which is known by its name and is rotated by making another.
+    Token(TokenRoute),
+}
+
+/// Describes a kind whose objects are API tokens.
+#[derive(Clone, Copy, Debug)]
+pub struct TokenRoute {
+    /// Path template of the list of permission groups.
+    pub groups: &'static str,
+    /// The account's spec field that grants rights.
+    pub grants: &'static str,
 }
 
 /// What holds for all objects of one [`Shape`], and the words that messages use for them.
@@ -41,6 +52,8 @@ pub struct Traits {
     pub has_bindings: bool,
     /// kflare notices if someone replaces the object with another of the same ID, and reports `AlreadyExists`.
     pub detects_replacement: bool,
+    /// The object works outside the cluster. It is never adopted, exported or retained, and no annotation delays its revocation.
+    pub is_credential: bool,
     /// Names the object after "the".
     pub noun: &'static str,
     /// Names the object after "already manages".
@@ -66,6 +79,7 @@ impl Traits {
         has_opaque_content: false,
         has_bindings: false,
         detects_replacement: false,
+        is_credential: false,
         noun: "object",
         this: "this object",
         verbs: ["create", "update", "delete"],
@@ -123,6 +137,13 @@ impl super::Kind {
                 has_opaque_content: true,
                 has_bindings: true,
                 detects_replacement: true,
+                ..Traits::PLAIN
+            },
+            Shape::Token(_) => Traits {
+                is_credential: true,
+                noun: "token",
+                verbs: ["create", "update", "revoke"],
+                deletion: |title| format!("revoke the token {title}"),
                 ..Traits::PLAIN
             },
         }

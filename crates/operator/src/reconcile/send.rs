@@ -19,7 +19,7 @@ use kinds::{Resource, names};
 use kube::api::{DeleteParams, GetParams, Patch as KubePatch, PatchParams, PostParams, Preconditions};
 use kube::{Api, Client};
 use plan::model::{
-    Act, HIDDEN, Outcome, Patch, Read, ReadFault, ReadResponse, ReadTarget, Reply, Request, Target, Verb,
+    Act, Outcome, Patch, Read, ReadFault, ReadResponse, ReadTarget, Reply, Request, Target, Verb,
 };
 use plan::routing::model::watched::Watched;
 use serde_json::{Value, json};
@@ -331,13 +331,15 @@ impl Sender {
 
 /// Returns the patch body with the placeholder replaced by the secret value, if the patch has one.
 fn filled(patch: &Patch) -> Cow<'_, Value> {
-    let Some(value) = &patch.value else { return Cow::Borrowed(&patch.body) };
+    if patch.value.is_none() {
+        return Cow::Borrowed(&patch.body);
+    }
     let mut body = patch.body.clone();
     for entry in
         body.get_mut("data").and_then(Value::as_object_mut).into_iter().flat_map(|data| data.values_mut())
     {
-        if entry.as_str() == Some(HIDDEN) {
-            *entry = json!(ByteString(value.expose().to_vec()));
+        if let Some(value) = patch.revealed(entry) {
+            *entry = json!(ByteString(value));
         }
     }
     Cow::Owned(body)

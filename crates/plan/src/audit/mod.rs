@@ -72,6 +72,8 @@ pub enum Cause {
     Duplicate,
     /// The object would have expired.
     Renewal,
+    /// A token was replaced, or has lost its grant.
+    Revocation,
 }
 
 impl Cause {
@@ -85,6 +87,7 @@ impl Cause {
             Self::Deletion => "deletion",
             Self::Duplicate => "duplicate",
             Self::Renewal => "renewal",
+            Self::Revocation => "revocation",
         }
     }
 }

@@ -89,7 +89,8 @@ fn cause(snapshot: &Snapshot, member: &Member, part: &Part) -> Cause {
     };
     match &part.write {
         _ if object.is_deleting() => Cause::Deletion,
-        // The only object that is deleted while its resource exists.
+        Write::Delete(_) if member.kind.traits().is_credential => Cause::Revocation,
+        // The only other object that is deleted while its resource exists.
         Write::Delete(_) | Write::BeforeDelete(..) => Cause::Duplicate,
         _ if shape::renewal::is_renewal(part) => Cause::Renewal,
         Write::Update(id, _) if is_newly_adopted(id) => Cause::Adoption,

@@ -33,7 +33,11 @@ fn object_step(task: &DeleteTask<'_>) -> Result<Step, Hold> {
         return Ok(step);
     }
     // Dependents keep working while the object stays, unless they need a Secret that is deleted with the resource.
+    // A token can be revoked only while its account exists.
+    let kind_of = |dependent: &String| kinds::kind(dependent.split(' ').next()?);
     if policy::is_deleted_with_crd(snapshot, member)
+        && !(member.kind.secret.is_some()
+            && member.dependents.iter().filter_map(kind_of).any(|it| it.traits().is_credential))
         && (member.kind.issued.is_none_or(|row| row.once.is_some()) || member.dependents.is_empty())
     {
         return Ok(release(member));
@@ -55,6 +59,10 @@ fn object_step(task: &DeleteTask<'_>) -> Result<Step, Hold> {
         Teardown::Able(context) => Ok(context),
         Teardown::Held(hold) => Err(hold),
     };
+    // No policy, guard or other resource keeps a token alive.
+    if member.kind.traits().is_credential {
+        return (shape::of(member.kind).delete)(task, context);
+    }
     if policy::retains_object(member, snapshot.deletion_default)? {
         return Ok(release(member));
     }

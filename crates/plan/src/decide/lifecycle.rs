@@ -14,6 +14,13 @@ use crate::shape;
 /// Returns the next step for a member.
 #[must_use]
 pub fn step(snapshot: &Snapshot, id: &MemberId, member: &Member, now: Timestamp) -> Step {
+    match usual_step(snapshot, id, member, now) {
+        held @ Step::Held(_) => (shape::of(member.kind).despite_hold)(snapshot, member, now).unwrap_or(held),
+        step => step,
+    }
+}
+
+fn usual_step(snapshot: &Snapshot, id: &MemberId, member: &Member, now: Timestamp) -> Step {
     let progress = &member.progress;
     if progress.end.is_some() || progress.deferred {
         return Step::Ended;

@@ -11,7 +11,7 @@ use serde_json::Value;
 
 use crate::model::hold::Hold;
 use crate::model::snapshot::{Lookup, Member, has_managed};
-use crate::model::{applied_list, hosts, policy};
+use crate::model::{applied_list, hosts, policy, private_network};
 
 /// The account's spec field that selects the namespaces that may use it.
 const ALLOWED_NAMESPACES: &str = "allowedNamespaces";
@@ -32,6 +32,11 @@ pub(crate) fn ensure_watched(member: &Member) -> Result<(), Hold> {
 /// Fails unless the member may use the account: its namespace is allowed, or Zones grant it all its hostnames.
 pub(crate) fn allowed(member: &Member, account: &Resource) -> Result<(), Hold> {
     let Member { kind, object, .. } = member;
+    if account.spec["onlyTokens"] == true && !kind.traits().is_credential && kind.secret.is_none() {
+        let message =
+            format!("CloudflareAccount {} has spec.onlyTokens; refer to another account", account.key());
+        return Err(Hold::new(Reason::NamespaceNotAllowed, message));
+    }
     // Otherwise any namespace could use up the account's names and quotas with objects that have no hostname.
     let has_hosts = || {
         has_managed(kind, object)
@@ -84,13 +89,16 @@ pub(crate) fn lists(account: &Resource, namespace: &str, labels: &Lookup<Labels>
 }
 
 /// An unrestricted account has no tenants to keep apart.
-fn has_tenants(account: &Resource) -> bool {
+pub(super) fn has_tenants(account: &Resource) -> bool {
     let selection = &account.spec[ALLOWED_NAMESPACES];
     !selection.is_null() && selection["from"] != "All"
 }
 
 /// Fails if the member's kind is reserved for administrators, and the account does not list its namespace as theirs.
 fn ensure_administrator(member: &Member, account: &Resource) -> Result<(), Hold> {
+    if member.kind.hooks.tenancy.reach.is_some() {
+        return private_network::ensure_granted(member, account);
+    }
     let namespace = &member.object.metadata.namespace;
     let is_unlisted = |field: &&str| {
         has_tenants(account) && !as_items(&account.spec[field]).iter().any(|it| it == namespace)
@@ -223,7 +231,7 @@ fn covers(name: &str, host: &str) -> bool {
 }
 
 /// Evaluates a selection of namespaces, which has `from`, `names` and `selector`.
-pub(super) fn includes(selection: &Value, namespace: &str, labels: &Lookup<Labels>) -> Result<bool, Hold> {
+pub(crate) fn includes(selection: &Value, namespace: &str, labels: &Lookup<Labels>) -> Result<bool, Hold> {
     if selection["from"] == "All" || as_items(&selection["names"]).iter().any(|name| name == namespace) {
         return Ok(true);
     }

@@ -14,6 +14,7 @@ use jiff::Timestamp;
 use kinds::{Key, Resource};
 use serde::Serialize;
 use serde_json::Value;
+use sha2::{Digest as _, Sha256};
 
 use crate::model::unit::MemberId;
 
@@ -122,6 +123,17 @@ impl Patch {
     pub const fn merge(target: Target, key: Key, body: Value) -> Self {
         Self { verb: Verb::Patch, target, key, body, value: None }
     }
+
+    /// Returns what stands for a placeholder in the body's data.
+    #[must_use]
+    pub fn revealed(&self, placeholder: &Value) -> Option<Vec<u8>> {
+        let value = self.value.as_ref()?.expose();
+        match placeholder.as_str()? {
+            HIDDEN => Some(value.to_vec()),
+            HIDDEN_HASH => Some(format!("{:x}", Sha256::digest(value)).into_bytes()),
+            _ => None,
+        }
+    }
 }
 
 /// The operation that a [`Patch`] performs.
@@ -148,6 +160,9 @@ impl Verb {
         }
     }
 }
+
+/// Placeholder in a Secret's data for the SHA-256 of the patch's value, which is the S3 secret of a token.
+pub const HIDDEN_HASH: &str = "(hidden hash)";
 
 /// Placeholder in a request body for a secret value that is generated when the request is sent.
 pub const GENERATED: &str = "(generated)";
@@ -249,6 +264,8 @@ pub enum Proof {
     /// The object is a duplicate that only a delayed create request from kflare can explain. It was created while the
     /// creating annotation was valid.
     LateDuplicate(String),
+    /// The name of the token with this ID shows that it was made for the resource, or for one that it replaces.
+    TokenName(String),
     /// The proof for a DNS record of a route's host.
     Host(crate::model::host_proof::Proof),
     /// This tunnel is recorded as managed by kflare, so kflare owns its whole configuration.
@@ -355,6 +372,7 @@ impl fmt::Display for Proof {
             Self::SettingsHolder(id) => write!(f, "resource manages the settings of {id}"),
             Self::OwnerReference(uid) => write!(f, "owned by the resource with UID {uid}"),
             Self::LateDuplicate(id) => write!(f, "{id} is a duplicate from a delayed create"),
+            Self::TokenName(id) => write!(f, "the name of {id} has the resource's tag"),
             Self::Host(proof) => proof.fmt(f),
             Self::ManagedTunnel(id) => write!(f, "tunnel {id} is managed by kflare"),
         }

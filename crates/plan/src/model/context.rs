@@ -191,7 +191,8 @@ pub fn for_deletion(member: &Member) -> Teardown<'_> {
         Lookup::Missing => return Teardown::ParentGone,
         other => return Teardown::Held(cannot_read("the CloudflareAccount", Some(other))),
     };
-    if member.recorded_id().is_none() {
+    // The name of a token proves whose it is.
+    if member.recorded_id().is_none() && !member.kind.traits().is_credential {
         match allowed(member, account) {
             // Outside the allowed namespaces, a label or annotation alone does not prove ownership.
             Err(hold) if hold.reason == Reason::NamespaceNotAllowed => return Teardown::ParentGone,
@@ -297,7 +298,7 @@ fn cannot_read(what: &str, lookup: Option<&Lookup<Arc<Resource>>>) -> Hold {
     Hold::new(Reason::APIError, format!("cannot read {what}: {why}"))
 }
 
-fn account(member: &Member) -> Result<&Resource, Hold> {
+pub(crate) fn account(member: &Member) -> Result<&Resource, Hold> {
     match &member.account {
         Lookup::Found(account) => Ok(account),
         Lookup::Missing => Err(Hold::new(

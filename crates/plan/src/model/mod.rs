@@ -27,6 +27,7 @@ pub mod namespace_owner;
 pub mod owner;
 pub mod phase;
 pub mod policy;
+pub mod private_network;
 pub mod progress;
 pub mod published;
 pub mod read;

@@ -84,8 +84,9 @@ pub fn forbids_writes(management_policy: Option<&str>) -> bool {
 pub fn is_observed(member: &Member) -> bool {
     member.kind.lifecycle != Lifecycle::Observed
         && (member.settings.observes_only
-            || forbids_writes(member.object.annotation(names::MANAGEMENT_POLICY))
-            || attempt_to_forbid_writes(member).is_some())
+            || !member.kind.traits().is_credential
+                && (forbids_writes(member.object.annotation(names::MANAGEMENT_POLICY))
+                    || attempt_to_forbid_writes(member).is_some()))
 }
 
 /// Fails if the management policy is unknown, so that a misspelled `observe` never writes. `--observe-only` overrides it.
@@ -214,7 +215,7 @@ pub(crate) fn protected(member: &Member) -> Option<&'static str> {
 
 /// Whether Kubernetes deletes the member only because its CRD is being deleted, which says nothing about its object.
 pub(crate) fn is_deleted_with_crd(snapshot: &Snapshot, member: &Member) -> bool {
-    let crd = snapshot.deletions.crd_deleted.found();
+    let crd = snapshot.deletions.crd_deleted.found().filter(|_| !member.kind.traits().is_credential);
     crd.zip(member.object.metadata.deletion_timestamp)
         .is_some_and(|(crd, own)| own >= *crd - limits::CRD_CLOCK_SKEW)
 }

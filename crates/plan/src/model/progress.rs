@@ -159,6 +159,8 @@ pub(crate) struct SecretProgress {
     pub(crate) inputs_sent: bool,
     /// The API server would create the member's Secret.
     pub(crate) checked: bool,
+    /// This reconcile has failed to revoke a token, and does not try again.
+    pub(crate) revocation_failed: bool,
     /// The Event for the rotation that this reconcile made.
     pub(crate) event: Option<Box<Event>>,
 }

@@ -222,6 +222,8 @@ pub struct Member {
     pub lists: Vec<Arc<Member>>,
     /// The resources that are not in sync, of the kind that this one may have to wait for.
     pub awaited: Arc<[Member]>,
+    /// For a new private route in an account with grants: all resources of its kind.
+    pub neighbours: Arc<[Member]>,
     /// The ConfigMaps and Secrets whose data the spec uses, by type and name.
     pub inputs: BTreeMap<(Source, String), Lookup<Arc<Data>>>,
     /// The address that the spec's `contentFrom` stands for.
@@ -311,6 +313,7 @@ impl Member {
             host_owners: HostOwners::default(),
             lists: Vec::new(),
             awaited: Arc::default(),
+            neighbours: Arc::default(),
             inputs: BTreeMap::new(),
             followed: Lookup::Unread,
             published: None,

@@ -165,7 +165,7 @@ pub(crate) fn shown(member: &Member) -> Option<(&'static str, Key)> {
 }
 
 /// Plans the delete of the previous Secret after the spec switched to another name, if the member owns it.
-pub(super) fn former(member: &Member, wanted: &Key) -> Result<Option<Step>, Hold> {
+pub(crate) fn former(member: &Member, wanted: &Key) -> Result<Option<Step>, Hold> {
     let Some(key) = recorded(member).filter(|key| key != wanted) else { return Ok(None) };
     let Some(former) = secret(member, &key)?.filter(|former| is_ours(member, former)) else {
         return Ok(None);
@@ -173,13 +173,13 @@ pub(super) fn former(member: &Member, wanted: &Key) -> Result<Option<Step>, Hold
     Ok((!former.secret.is_deleting()).then(|| withdraw(key, former)))
 }
 
-pub(super) fn withdraw(key: Key, secret: &ExistingSecret) -> Step {
+pub(crate) fn withdraw(key: Key, secret: &ExistingSecret) -> Step {
     let patch =
         Patch { verb: Verb::Delete, target: Target::Secret, key, body: preconditions(secret), value: None };
     Step::Kubernetes(Write::Withdraw, patch)
 }
 
-pub(super) fn preconditions(secret: &ExistingSecret) -> Value {
+pub(crate) fn preconditions(secret: &ExistingSecret) -> Value {
     let metadata = &secret.secret.metadata;
     json!({"metadata": {"uid": metadata.uid, "resourceVersion": metadata.resource_version}})
 }
@@ -251,11 +251,11 @@ fn is_ours(member: &Member, secret: &ExistingSecret) -> bool {
             && secret.secret.annotation(names::issued::GENERATED_FOR) == Some(&mark(member))
 }
 
-fn mark(member: &Member) -> String {
+pub(crate) fn mark(member: &Member) -> String {
     format!("{}/{}", member.kind.name, member.object.metadata.name)
 }
 
-pub(super) fn secret<'m>(member: &'m Member, key: &Key) -> Result<Option<&'m ExistingSecret>, Hold> {
+pub(crate) fn secret<'m>(member: &'m Member, key: &Key) -> Result<Option<&'m ExistingSecret>, Hold> {
     match member.kept.get(key) {
         Some(Lookup::Found(secret)) => Ok(Some(secret)),
         Some(Lookup::Missing) => Ok(None),

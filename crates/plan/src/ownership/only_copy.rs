@@ -65,7 +65,7 @@ fn store(member: &Member, key: Key, credential: &OneTimeSecret) -> Result<Option
     Ok(Some(Step::Kubernetes(Write::Issue, patch)))
 }
 
-fn empty(key: &Key) -> Value {
+pub(crate) fn empty(key: &Key) -> Value {
     json!({"apiVersion": "v1", "kind": "Secret", "metadata": {"namespace": key.namespace, "name": key.name}})
 }
 

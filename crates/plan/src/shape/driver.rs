@@ -23,6 +23,8 @@ pub struct Driver {
     pub(crate) fold: fn(&mut Snapshot, &Read, ReadResponse, began: Timestamp),
     /// Returns the step that brings a member's object closer to its spec.
     pub(crate) apply: fn(&ApplyTask<'_>) -> Result<Step, Hold>,
+    /// Returns a step that is due even though the member cannot proceed.
+    pub(crate) despite_hold: fn(&Snapshot, &Member, now: Timestamp) -> Option<Step>,
     /// Returns the step that deletes a member's object, or removes its finalizer. That may not need the context.
     pub(crate) delete: fn(&DeleteTask<'_>, Result<Context<'_>, Hold>) -> Result<Step, Hold>,
     /// Adjusts the steps of a unit's members to each other.
@@ -39,6 +41,8 @@ pub struct Driver {
     pub(crate) remark: fn(&Snapshot, &Member) -> Option<String>,
     /// Returns the delay after which the members that are in sync need an extra check.
     pub(crate) recheck: fn(&Snapshot) -> Option<Duration>,
+    /// Returns the delay until a member that is in sync has a write due, such as a renewal.
+    pub(crate) next_check: fn(&Member, now: Timestamp) -> Option<Duration>,
     /// Returns Cloudflare's result for a write, if it accepts it.
     pub(crate) predict: fn(&Snapshot, &Part, &Request, new_id: &str) -> Value,
     /// Finds the new object in the result of a create.

@@ -38,7 +38,7 @@ impl ObjectList {
         let (account, parent) = (account.to_owned(), parent.to_owned());
         let all = Self { kind, account, parent, fields: Map::new(), inherited: Vec::new(), document: None };
         match kind.shape {
-            Shape::Object | Shape::Upload(_) => all.per_header(),
+            Shape::Object | Shape::Upload(_) | Shape::Token(_) => all.per_header(),
             Shape::Singleton(_) => vec![all.in_document(kind.routes.item, &all.parent)],
             Shape::Settings(_) => vec![all.in_document(kind.routes.collection, "")],
             Shape::Ruleset(ruleset) => {
@@ -135,7 +135,7 @@ impl ObjectList {
     fn objects_in(&self, response: Value) -> Option<Vec<Value>> {
         let (kind, mut document) = (self.kind, Value::Null);
         match kind.shape {
-            Shape::Object | Shape::Upload(_) => return None,
+            Shape::Object | Shape::Upload(_) | Shape::Token(_) => return None,
             Shape::Ruleset(_) => return Some(EntryPoint::parse(response)?.rules),
             Shape::Singleton(_) => document = Some(response).filter(Value::is_object)?,
             Shape::Settings(_) => {

@@ -1,7 +1,7 @@
 //! Reads and writes objects in the way that their kind's [`Shape`] requires.
 //!
 //! [`of`] chooses a [`Driver`], through which the rest of the crate reaches a shape. `object` has the lifecycle of a plain
-//! JSON object. `singleton` and `upload` change parts of it, and `ruleset` and `settings` replace it.
+//! JSON object. `singleton` and `upload` change parts of it, and `ruleset`, `settings` and `token` replace it.
 
 mod driver;
 pub mod inventory;
@@ -13,6 +13,7 @@ mod settings;
 mod singleton;
 mod status;
 mod switches;
+mod token;
 mod upload;
 
 use kinds::Kind;
@@ -40,6 +41,7 @@ pub const fn of(kind: &Kind) -> &'static Driver {
         Shape::Object | Shape::Singleton(_) => &object::DRIVER,
         Shape::Settings(_) => &settings::DRIVER,
         Shape::Ruleset(_) => &ruleset::DRIVER,
+        Shape::Token(_) => &token::DRIVER,
         Shape::Upload(_) => &Driver { record: upload::record_receipt, ..object::DRIVER },
     }
 }

@@ -52,6 +52,7 @@ pub use self::switches::{
     RateLimitCode, Switches, TooLarge, Unconfigured, UnknownZone, VerifyInactive,
 };
 pub use self::token::{Permission, PermissionGroup, Scope, Token, TokenKind, TokenStatus, UnknownPermission};
+pub use self::token_calls::group_id;
 
 use self::account::Account;
 use self::call::Actor;

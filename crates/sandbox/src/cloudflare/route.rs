@@ -92,7 +92,10 @@ const CONFIGURATION: &str = "/accounts/{account_id}/cfd_tunnel/{tunnel_id}/confi
 const TUNNEL_TOKEN: &str = "/accounts/{account_id}/cfd_tunnel/{tunnel_id}/token";
 const TUNNEL_MANAGEMENT: &str = "/accounts/{account_id}/cfd_tunnel/{tunnel_id}/management";
 /// Placeholders of identifiers that are UUIDs.
-const UUIDS: [&str; 7] = [
+const UUIDS: [&str; 10] = [
+    "{network_route_id}",
+    "{hostname_route_id}",
+    "{virtual_network_id}",
     "{tunnel_id}",
     "{connector_id}",
     "{app_id}",

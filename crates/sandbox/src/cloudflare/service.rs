@@ -317,6 +317,7 @@ fn prepare(
     };
     let call = routed.and_then(|routed| {
         let content_type = content_type(&arrived.headers, routed.row.body)?;
+        let actor = super::token_calls::narrowed(world, actor, &routed);
         access::authorise(world, now, &actor, routed.row)?;
         let query = Query::parse(arrived.uri.query().unwrap_or(""));
         let header =

@@ -119,6 +119,10 @@ pub(super) struct Credential {
     pub(super) modified_on: Timestamp,
     /// The policies as they were sent, for tokens that were made through the API.
     pub(super) policies: Value,
+    /// The addresses from which it works. They are stored, but not enforced.
+    pub(super) condition: Option<Value>,
+    /// The SHA-256 of its secret, for tokens that were made through the API.
+    pub(super) s3_secret: Option<String>,
 }
 
 /// New ids: the seed and a counter, hashed, so that two runs with one seed give the same ids.

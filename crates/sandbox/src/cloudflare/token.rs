@@ -47,6 +47,10 @@ pub enum Permission {
     TunnelRead,
     /// Create, configure and delete tunnels.
     TunnelEdit,
+    /// Read the objects in a bucket through the S3 API, which is not simulated.
+    BucketItemRead,
+    /// Also write them.
+    BucketItemEdit,
     /// Read the objects of a product. Parse its name to get one, as in `"D1 Read".parse()`.
     Read(&'static PermissionGroup),
     /// Create, change and delete the objects of a product.
@@ -103,7 +107,7 @@ impl Permission {
         all
     };
 
-    const BUILT_IN: [Self; 17] = [
+    const BUILT_IN: [Self; 19] = [
         Self::AccountSettingsRead,
         Self::AccountSettingsEdit,
         Self::AccountTokensRead,
@@ -121,6 +125,8 @@ impl Permission {
         Self::CachePurge,
         Self::TunnelRead,
         Self::TunnelEdit,
+        Self::BucketItemRead,
+        Self::BucketItemEdit,
     ];
 
     /// The name that the dashboard shows.
@@ -144,9 +150,18 @@ impl Permission {
             Self::CachePurge => "Cache Purge",
             Self::TunnelRead => "Cloudflare Tunnel Read",
             Self::TunnelEdit => "Cloudflare Tunnel Edit",
+            Self::BucketItemRead => "Workers R2 Storage Bucket Item Read",
+            Self::BucketItemEdit => "Workers R2 Storage Bucket Item Edit",
             Self::Read(group) => group.read,
             Self::Edit(group) => group.edit,
         }
+    }
+
+    /// The name in the API's list of permission groups.
+    pub(super) fn api_name(self) -> String {
+        let (group, access) = self.name().rsplit_once(' ').unwrap_or_default();
+        let group = API_NAMES.iter().find(|(_, shown)| *shown == group).map_or(group, |(api, _)| api);
+        format!("{group} {}", if access == "Edit" { "Write" } else { access })
     }
 
     /// What the permission is granted on, as permission groups say it.
@@ -166,6 +181,7 @@ impl Permission {
             | Self::BillingEdit
             | Self::TunnelRead
             | Self::TunnelEdit => "com.cloudflare.api.account",
+            Self::BucketItemRead | Self::BucketItemEdit => "com.cloudflare.edge.r2.bucket",
             Self::UserTokensRead | Self::UserTokensEdit | Self::UserDetailsRead | Self::MembershipsRead => {
                 "com.cloudflare.api.user"
             }
@@ -349,7 +365,17 @@ impl Token {
     }
 
     pub(super) fn grants(&self, permission: Permission) -> bool {
+        let of_tunnels = match permission {
+            Permission::Read(group) if *group == products::networks::PERMISSION => {
+                Some(Permission::TunnelRead)
+            }
+            Permission::Edit(group) if *group == products::networks::PERMISSION => {
+                Some(Permission::TunnelEdit)
+            }
+            _ => None,
+        };
         self.permissions.contains(&permission)
+            || of_tunnels.is_some_and(|wider| self.grants(wider))
             || permission.within().is_some_and(|wider| self.permissions.contains(&wider))
     }
 

@@ -7,13 +7,16 @@ use std::sync::Arc;
 
 use jiff::Timestamp;
 use serde_json::{Value, json};
+use sha2::{Digest as _, Sha256};
 
 use super::access;
 use super::account;
-use super::call::Call;
+use super::call::{Actor, Call};
 use super::envelope::{ApiErrors, Coded, Extra, Reply};
 use super::gateway::Gateway;
+use super::products::{Context, api_tokens};
 use super::query::{Page, SHORT_LIST};
+use super::route::Routed;
 use super::state::{Credential, World, digest_of, stamp};
 use super::token::{Permission, Scope, Token, TokenKind, TokenStatus};
 
@@ -104,7 +107,7 @@ fn token_id(call: &Call) -> &str {
     call.id(usize::from(!is_for_user(call)))
 }
 
-fn object(credential: &Credential, now: Timestamp) -> Value {
+pub(super) fn object(credential: &Credential, now: Timestamp) -> Value {
     let token = &credential.token;
     let mut object = json!({
         "id": &*credential.id,
@@ -119,6 +122,7 @@ fn object(credential: &Credential, now: Timestamp) -> Value {
             object[field] = json!(whole_seconds(time));
         }
     }
+    credential.condition.iter().for_each(|condition| object["condition"] = condition.clone());
     object
 }
 
@@ -150,73 +154,111 @@ pub(super) fn get(world: &mut World, now: Timestamp, call: &Call) -> Result<Repl
 
 pub(super) fn create(world: &mut World, now: Timestamp, call: &Call) -> Result<Reply, ApiErrors> {
     let kind = kind_of(world, call)?;
-    let max = if is_for_user(call) { USER_TOKENS_MAX } else { ACCOUNT_TOKENS_MAX };
+    Ok(Reply::value(&issue(world, now, &call.actor, kind, &call.json()?)?))
+}
+
+/// Creates a token, and returns it with its value.
+pub(super) fn issue(
+    world: &mut World,
+    now: Timestamp,
+    actor: &Actor,
+    kind: TokenKind,
+    body: &Value,
+) -> Result<Value, ApiErrors> {
+    let max = if matches!(kind, TokenKind::User { .. }) { USER_TOKENS_MAX } else { ACCOUNT_TOKENS_MAX };
     if world.credentials.values().filter(|credential| credential.token.kind == kind).count() >= max {
         return Err(TokenRefusal::TooMany { max }.into());
     }
-    let (name, token, policies) = wanted(&call.json()?, kind, TokenStatus::Active)?;
+    let (name, token, policies) = wanted(body, kind, TokenStatus::Active)?;
+    let (id, condition) = (world.ids.next(), body.get("condition").cloned());
+    let secret = new_secret(world, &token.kind);
     let credential = Credential {
-        id: Arc::from(world.ids.next()),
         name,
-        token,
-        issued_on: now,
-        modified_on: now,
         policies,
+        condition,
+        s3_secret: s3_secret(&secret),
+        ..scene_credential(&id, token, now)
     };
-    let secret = new_secret(world, &credential.token.kind);
     let mut answer = object(&credential, now);
+    api_tokens::record(world, &Context { now, actor, scope: "" }, None, Some(&answer));
     answer["value"] = json!(secret);
     world.credentials.insert(access::key_of(&secret), credential);
-    Ok(Reply::value(&answer))
+    Ok(answer)
 }
 
-/// PUT needs the full object and may set `status` (cloudflare API docs).
 pub(super) fn update(world: &mut World, now: Timestamp, call: &Call) -> Result<Reply, ApiErrors> {
-    let (key, mut credential) = found(world, call)?;
-    let body = call.json()?;
-    let status = match body.get("status").map(Value::as_str) {
-        None => credential.token.status,
-        Some(Some("active")) => TokenStatus::Active,
-        Some(Some("disabled")) => TokenStatus::Disabled,
-        Some(Some("expired")) => TokenStatus::Expired,
-        Some(_) => return Err(TokenRefusal::Field { field: "status" }.into()),
-    };
-    let (name, token, policies) = wanted(&body, credential.token.kind.clone(), status)?;
-    credential.name = name;
-    credential.token = token;
-    credential.policies = policies;
-    credential.modified_on = now;
-    let answer = object(&credential, now);
-    world.credentials.insert(key, credential);
-    Ok(Reply::value(&answer))
+    let id = found(world, call)?.1.id;
+    Ok(Reply::value(&change(world, now, &call.actor, &id, Some(&call.json()?))?))
 }
 
-pub(super) fn delete(world: &mut World, _: Timestamp, call: &Call) -> Result<Reply, ApiErrors> {
-    let (key, credential) = found(world, call)?;
-    world.credentials.remove(&key);
-    Ok(Reply::value(&json!({ "id": &*credential.id })))
+pub(super) fn delete(world: &mut World, now: Timestamp, call: &Call) -> Result<Reply, ApiErrors> {
+    let id = found(world, call)?.1.id;
+    Ok(Reply::value(&change(world, now, &call.actor, &id, None)?))
+}
+
+/// Replaces a token, or without a body deletes it. PUT needs the full object and may set `status` (Cloudflare API docs).
+pub(super) fn change(
+    world: &mut World,
+    now: Timestamp,
+    actor: &Actor,
+    id: &str,
+    body: Option<&Value>,
+) -> Result<Value, ApiErrors> {
+    let (key, credential) =
+        world.credentials.iter_mut().find(|(_, it)| &*it.id == id).ok_or(TokenRefusal::NotFound)?;
+    let before = object(credential, now);
+    let after = match body {
+        Some(body) => {
+            let status = match body.get("status").map(Value::as_str) {
+                None => credential.token.status,
+                Some(Some("active")) => TokenStatus::Active,
+                Some(Some("disabled")) => TokenStatus::Disabled,
+                Some(Some("expired")) => TokenStatus::Expired,
+                Some(_) => return Err(TokenRefusal::Field { field: "status" }.into()),
+            };
+            (credential.name, credential.token, credential.policies) =
+                wanted(body, credential.token.kind.clone(), status)?;
+            (credential.condition, credential.modified_on) = (body.get("condition").cloned(), now);
+            Some(object(credential, now))
+        }
+        None => {
+            let key = key.clone();
+            world.credentials.remove(&key);
+            None
+        }
+    };
+    api_tokens::record(world, &Context { now, actor, scope: "" }, Some(&before), after.as_ref());
+    Ok(after.unwrap_or_else(|| json!({ "id": id })))
+}
+
+#[expect(clippy::unnecessary_wraps, reason = "other tokens have none")]
+fn s3_secret(secret: &str) -> Option<String> {
+    Some(format!("{:x}", Sha256::digest(secret)))
 }
 
 /// A new secret for the same token.
 pub(super) fn roll(world: &mut World, now: Timestamp, call: &Call) -> Result<Reply, ApiErrors> {
     let (key, mut credential) = found(world, call)?;
     let secret = new_secret(world, &credential.token.kind);
-    credential.modified_on = now;
+    (credential.modified_on, credential.s3_secret) = (now, s3_secret(&secret));
     world.credentials.remove(&key);
     world.credentials.insert(access::key_of(&secret), credential);
     Ok(Reply::value(&json!(secret)))
 }
 
-/// Cloudflare docs: account-owned tokens begin with `cfat_`; newer user tokens with `cfut_`.
+/// Cloudflare docs: account-owned tokens begin with `cfat_`; newer user tokens with `cfut_`. Simulations search all
+/// output for the words at its end.
 fn new_secret(world: &mut World, kind: &TokenKind) -> String {
     let prefix = match kind {
         TokenKind::User { .. } => "cfut_",
         TokenKind::Account { .. } => "cfat_",
     };
-    format!("{prefix}{}", &digest_of(&[b"token", world.ids.next().as_bytes()])[..40])
+    format!("{prefix}{}ThatNoOutputMayEverShow", &digest_of(&[b"token", world.ids.next().as_bytes()])[..17])
 }
 
-fn group_id(permission: Permission) -> String {
+/// The ID of a permission group in the policies of tokens.
+#[must_use]
+pub fn group_id(permission: Permission) -> String {
     digest_of(&[b"permission group", permission.name().as_bytes()])[..32].to_owned()
 }
 
@@ -224,11 +266,11 @@ pub(super) fn groups(_: &mut World, _: Timestamp, call: &Call) -> Result<Reply, 
     let fits = |key: &str, value: &str| call.query.get(key).is_none_or(|wanted| wanted == value);
     let groups: Vec<Value> = Permission::ALL
         .into_iter()
-        .filter(|permission| fits("name", permission.name()) && fits("scope", permission.scope()))
+        .filter(|it| (fits("name", it.name()) || fits("name", &it.api_name())) && fits("scope", it.scope()))
         .map(|permission| {
             json!({
                 "id": group_id(permission),
-                "name": permission.name(),
+                "name": permission.api_name(),
                 "scopes": [permission.scope()],
                 "category": permission.category(),
             })
@@ -246,9 +288,21 @@ fn wanted(body: &Value, kind: TokenKind, status: TokenStatus) -> Result<(String,
         .and_then(Value::as_array)
         .filter(|policies| !policies.is_empty())
         .ok_or(TokenRefusal::Field { field: "policies" })?;
-    let mut permissions = BTreeSet::new();
-    let mut denied = BTreeSet::new();
-    let mut reach = Reach::default();
+    let token = Token {
+        status,
+        expires_on: time(body, "expires_on")?,
+        not_before: time(body, "not_before")?,
+        ..with_policies(kind, policies)?
+    };
+    Ok((name.to_owned(), token, policies.iter().map(stored).collect()))
+}
+
+/// A token that has every permission of these policies on every resource of them.
+fn with_policies<'p>(
+    kind: TokenKind,
+    policies: impl IntoIterator<Item = &'p Value>,
+) -> Result<Token, TokenRefusal> {
+    let (mut permissions, mut denied, mut reach) = (BTreeSet::new(), BTreeSet::new(), Reach::default());
     for policy in policies {
         let groups = groups_of(policy)?;
         match policy.get("effect").and_then(Value::as_str) {
@@ -257,25 +311,39 @@ fn wanted(body: &Value, kind: TokenKind, status: TokenStatus) -> Result<(String,
                 reach.add(policy.get("resources"))?;
             }
             Some("deny") => denied.extend(groups),
-            _ => return Err(TokenRefusal::Field { field: "effect" }.into()),
+            _ => return Err(TokenRefusal::Field { field: "effect" }),
         }
     }
-    let (accounts, zones) = reach.scopes();
-    let token = Token {
-        kind,
-        permissions: permissions.difference(&denied).copied().collect(),
-        accounts,
-        zones,
-        status,
-        expires_on: time(body, "expires_on")?,
-        not_before: time(body, "not_before")?,
-    };
-    Ok((name.to_owned(), token, policies.iter().map(stored).collect()))
+    let ((accounts, zones), permissions) = (reach.scopes(), &permissions - &denied);
+    Ok(Token { kind, permissions, accounts, zones, ..Token::all("") })
 }
 
-/// A policy as it is shown: Cloudflare gives it an ID of its own.
+/// Leaves a token that was made through the API only the policies that concern a request, so that the permissions of
+/// one policy do not apply to the resources of another.
+pub(super) fn narrowed(world: &World, actor: Actor, routed: &Routed) -> Actor {
+    let id = actor.id.split('@').next();
+    let is_it = |it: &&Credential| it.s3_secret.is_some() && Some(&*it.id) == id;
+    let Some(credential) = world.credentials.values().find(is_it) else { return actor };
+    let zone = routed.ids.first().filter(|_| routed.row.template.starts_with("/zones/"));
+    let concerns = |policy: &&Value| {
+        let Ok(alone) = with_policies(credential.token.kind.clone(), [*policy]) else { return false };
+        policy["effect"] == "deny"
+            || zone.is_none_or(|zone| alone.zones.holds(zone))
+                && routed.row.permission.is_none_or(|needed| alone.grants(needed))
+    };
+    let policies = credential.policies.as_array().into_iter().flatten().filter(concerns);
+    let Ok(Token { permissions, zones, .. }) = with_policies(credential.token.kind.clone(), policies) else {
+        return actor;
+    };
+    Actor { token: Some(Arc::new(Token { permissions, zones, ..credential.token.clone() })), ..actor }
+}
+
+/// A policy as it is shown: Cloudflare gives it an ID of its own, and names its groups.
 fn stored(policy: &Value) -> Value {
     let mut policy = policy.clone();
+    let groups = groups_of(&policy).unwrap_or_default().into_iter();
+    policy["permission_groups"] =
+        groups.map(|it| json!({ "id": group_id(it), "name": it.api_name() })).collect();
     policy["id"] = json!(&digest_of(&[b"policy", policy.to_string().as_bytes()])[..32]);
     policy
 }
@@ -331,6 +399,7 @@ impl Reach {
                     }
                 }
                 (None, None) if resource.starts_with("com.cloudflare.api.user.") => {}
+                (None, None) if resource.starts_with("com.cloudflare.edge.r2.bucket.") => {}
                 (None, None) => return Err(TokenRefusal::Field { field: "resources" }),
             }
         }
@@ -360,5 +429,7 @@ pub(super) fn scene_credential(id: &str, token: Token, now: Timestamp) -> Creden
         issued_on: now,
         modified_on: now,
         policies: json!([]),
+        condition: None,
+        s3_secret: None,
     }
 }

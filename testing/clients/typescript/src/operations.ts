@@ -61,6 +61,9 @@ import type * as Policies from 'cloudflare/resources/zero-trust/access/policies'
 import type * as ServiceTokens from 'cloudflare/resources/zero-trust/access/service-tokens';
 import type * as Providers from 'cloudflare/resources/zero-trust/identity-providers/identity-providers';
 import type * as Organizations from 'cloudflare/resources/zero-trust/organizations/organizations';
+import type * as HostnameRoutes from 'cloudflare/resources/zero-trust/networks/hostname-routes';
+import type * as NetworkRoutes from 'cloudflare/resources/zero-trust/networks/routes/routes';
+import type * as VirtualNetworks from 'cloudflare/resources/zero-trust/networks/virtual-networks';
 import type * as Cloudflared from 'cloudflare/resources/zero-trust/tunnels/cloudflared/cloudflared';
 import type * as Configurations from 'cloudflare/resources/zero-trust/tunnels/cloudflared/configurations';
 import type * as Connections from 'cloudflare/resources/zero-trust/tunnels/cloudflared/connections';
@@ -229,6 +232,48 @@ export interface Operations {
     answer: Single<Records.RecordScanReviewResponse>;
   };
   'GET /zones/{}/dns_records/usage': { answer: Single<ZoneUsage.ZoneGetResponse> };
+  'GET /accounts/{}/teamnet/routes': {
+    query: Unscoped<NetworkRoutes.RouteListParams>;
+    answer: Page<NetworkRoutes.Teamnet>;
+  };
+  'POST /accounts/{}/teamnet/routes': {
+    body: Unscoped<NetworkRoutes.RouteCreateParams>;
+    answer: Single<NetworkRoutes.Route>;
+  };
+  'GET /accounts/{}/teamnet/routes/{}': { answer: Single<NetworkRoutes.Route> };
+  'PATCH /accounts/{}/teamnet/routes/{}': {
+    body: Unscoped<NetworkRoutes.RouteEditParams>;
+    answer: Single<NetworkRoutes.Route>;
+  };
+  'DELETE /accounts/{}/teamnet/routes/{}': { answer: Single<NetworkRoutes.Route> };
+  'GET /accounts/{}/teamnet/virtual_networks': {
+    query: Unscoped<VirtualNetworks.VirtualNetworkListParams>;
+    answer: Many<VirtualNetworks.VirtualNetwork>;
+  };
+  'POST /accounts/{}/teamnet/virtual_networks': {
+    body: Unscoped<VirtualNetworks.VirtualNetworkCreateParams>;
+    answer: Single<VirtualNetworks.VirtualNetwork>;
+  };
+  'GET /accounts/{}/teamnet/virtual_networks/{}': { answer: Single<VirtualNetworks.VirtualNetwork> };
+  'PATCH /accounts/{}/teamnet/virtual_networks/{}': {
+    body: Unscoped<VirtualNetworks.VirtualNetworkEditParams>;
+    answer: Single<VirtualNetworks.VirtualNetwork>;
+  };
+  'DELETE /accounts/{}/teamnet/virtual_networks/{}': { answer: Single<VirtualNetworks.VirtualNetwork> };
+  'GET /accounts/{}/zerotrust/routes/hostname': {
+    query: Unscoped<HostnameRoutes.HostnameRouteListParams>;
+    answer: Page<HostnameRoutes.HostnameRoute>;
+  };
+  'POST /accounts/{}/zerotrust/routes/hostname': {
+    body: Unscoped<HostnameRoutes.HostnameRouteCreateParams>;
+    answer: Single<HostnameRoutes.HostnameRoute>;
+  };
+  'GET /accounts/{}/zerotrust/routes/hostname/{}': { answer: Single<HostnameRoutes.HostnameRoute> };
+  'PATCH /accounts/{}/zerotrust/routes/hostname/{}': {
+    body: Unscoped<HostnameRoutes.HostnameRouteEditParams>;
+    answer: Single<HostnameRoutes.HostnameRoute>;
+  };
+  'DELETE /accounts/{}/zerotrust/routes/hostname/{}': { answer: Single<HostnameRoutes.HostnameRoute> };
   'GET /accounts/{}/tunnels': {
     query: Without<Tunnels.TunnelListParams, InAccount>;
     answer: Page<Tunnels.TunnelListResponse>;

@@ -142,6 +142,7 @@ fn left_out(inventory: &Inventory, arguments: &ExportArguments) -> String {
         kinds::KINDS
             .iter()
             .filter(|it| !arguments.includes(it) && it.lifecycle != kinds::table::Lifecycle::Publishing)
+            .filter(|it| !it.traits().is_credential)
             .map(|it| it.name),
     );
     let kinds = (!arguments.kinds.is_empty())

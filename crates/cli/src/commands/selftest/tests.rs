@@ -104,6 +104,7 @@ fn every_kind_passes_and_foreign_objects_stay_as_they_are() {
         let outcome = selftest(world, world.ways().1, "--zone example.com").await;
         expect![[r#"
             KIND                     RESULT  DETAILS
+            APIToken                 passed  read
             AccessApplication        passed  create, idle, edit, drift, export, delete
             AccessGroup              passed  create, idle, edit, drift, export, delete
             AccessIdentityProvider   passed  read
@@ -140,7 +141,10 @@ fn every_kind_passes_and_foreign_objects_stay_as_they_are() {
             TransformRule            passed  create, idle, edit, drift, export, delete
             Tunnel                   passed  create, idle, edit, drift, export, delete
             TunnelConfiguration      passed  create, idle, edit, drift, export, delete
+            TunnelHostnameRoute      passed  read
+            TunnelRoute              passed  read
             TurnstileWidget          passed  create, idle, edit, drift, export, delete
+            VirtualNetwork           passed  create, idle, edit, drift, export, delete
             WAFCustomRule            passed  create, idle, edit, drift, export, delete
             WorkerCustomDomain       passed  read
             WorkerRoute              passed  create, idle, edit, drift, export, delete
@@ -164,7 +168,7 @@ fn every_kind_passes_and_foreign_objects_stay_as_they_are() {
               confirmed  EmailRouting: the settings of Email Routing list its subdomains
               confirmed  AccessApplication: an account has at most one built-in login method
 
-            43 passed, 0 failed, 0 skipped; 531 API calls.
+            47 passed, 0 failed, 0 skipped; 547 API calls.
             No test object is left.
         "#]]
         .assert_eq(&outcome.text(false));

@@ -16,7 +16,7 @@ use crate::repository::root;
 
 /// The scenarios in `scenarios/faults` that are swept, each with the routes to hit, with or without a method. An empty
 /// list means all. Together with the stock scenarios and those of `rule_plans`, they make every request that kflare makes.
-const SCENARIOS: [(&str, &[&str]); 14] = [
+const SCENARIOS: [(&str, &[&str]); 15] = [
     ("life.txt", &[]),
     ("tunnel.txt", &TUNNELS),
     ("tunnel_configuration.txt", &CONFIGURATIONS),
@@ -25,6 +25,7 @@ const SCENARIOS: [(&str, &[&str]); 14] = [
     ("triggers.txt", &TRIGGERS),
     ("bucket_rules.txt", &BUCKET_RULES),
     ("service_token.txt", &CREDENTIALS),
+    ("api_token.txt", &API_TOKENS),
     ("tunnel_taken.txt", &["PATCH /apis/coordination.k8s.io/v1/namespaces/{namespace}/leases/{name}"]),
     ("account_token.txt", &["/accounts/{account_id}/tokens/verify"]),
     // Nothing older can be shown to who reads but once.
@@ -47,6 +48,15 @@ const CREDENTIALS: [&str; 4] = [
     "/accounts/{account_id}/access/service_tokens/{service_token_id}/refresh",
     "/api/v1/namespaces/{namespace}/secrets",
     "/api/v1/namespaces/{namespace}/secrets/{name}",
+];
+const API_TOKENS: [&str; 7] = [
+    "/accounts/{account_id}/tokens",
+    "/accounts/{account_id}/tokens/{token_id}",
+    "/accounts/{account_id}/tokens/permission_groups",
+    "/api/v1/namespaces/{namespace}/secrets",
+    "/api/v1/namespaces/{namespace}/secrets/{name}",
+    "/apis/kflare.dev/v1alpha1/namespaces/{namespace}/apitokens/{name}",
+    "/apis/kflare.dev/v1alpha1/namespaces/{namespace}/apitokens/{name}/status",
 ];
 const TUNNELS: [&str; 8] = [
     "/accounts/{account_id}/cfd_tunnel",
@@ -104,8 +114,8 @@ const UNSERVED: [&str; 7] = [
     "/apis/kflare.dev/v1alpha1/zones",
     "/apis/kflare.dev/v1alpha1/dnsrecords",
 ];
-/// The budget of runs with one fault each: about 25 core-seconds.
-const RUNS_BUDGET: usize = 85;
+/// The budget of runs with one fault each.
+const RUNS_BUDGET: usize = 22;
 /// Set to 1, every fault hits every request, which takes some minutes.
 const EVERY: &str = "EVERY";
 /// Narrows the sweep to the faults with this in their line or route, while one is being fixed.

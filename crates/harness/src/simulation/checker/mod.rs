@@ -8,6 +8,7 @@ mod backoff;
 mod clusters;
 mod deletions;
 mod gateway_model;
+mod grants;
 mod idle;
 mod ingress;
 mod ingress_model;
@@ -35,6 +36,7 @@ mod tests;
 use serde_json::Value;
 
 pub(super) use self::gateway_model::OWN;
+pub(super) use self::grants::unsettled;
 pub(super) use self::idle::IdleCheck;
 pub(super) use self::known_limits::cannot_be_deleted;
 pub(super) use self::leaks::SECRET_MARKER;
@@ -57,6 +59,7 @@ pub fn promises(world: &World) -> Vec<String> {
 fn always_promised(world: &World, facts: &History) -> Vec<String> {
     assert!(world.options().history, "without its history a world shows nothing");
     let mut broken = leaks::exposed(world);
+    broken.extend(grants::ungranted(world));
     if has_several_clusters(world) {
         // The checks below would take the writes of another cluster for writes that no resource asked for.
         broken.extend(clusters::trespasses(world));

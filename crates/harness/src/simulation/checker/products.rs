@@ -170,7 +170,9 @@ fn created<'f>(world: &World, facts: &'f History) -> Vec<(CloudObject, &'f Chang
 
 /// Pairs of objects that kflare made with the same key. Cloudflare does not prevent that for every product.
 pub(super) fn duplicates(world: &World, facts: &History) -> Vec<String> {
-    let created = created(world, facts);
+    let mut created = created(world, facts);
+    // A rotation makes a second token, and a network can be in several virtual networks.
+    created.retain(|(live, _)| !["api-token", "tunnel-route"].contains(&live.product));
     let place = |live: &CloudObject| (live.product, live.scope.clone(), live.key.clone());
     let pairs =
         created.iter().enumerate().flat_map(|(at, one)| created[..at].iter().map(move |other| (one, other)));

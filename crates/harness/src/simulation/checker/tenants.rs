@@ -8,8 +8,12 @@ use crate::simulation::history::History;
 
 /// True when the namespace may use the account at that time.
 pub(super) fn is_allowed(facts: &History, account: &Value, namespace: &str, at: Timestamp) -> bool {
-    let Some(rule) = path(account, "/spec/allowedNamespaces") else { return true };
-    if namespace.is_empty() || list(&rule["names"]).any(|name| name == namespace) {
+    path(account, "/spec/allowedNamespaces").is_none_or(|rule| includes(facts, rule, namespace, at))
+}
+
+/// True when a selection of namespaces has this one at that time.
+pub(super) fn includes(facts: &History, rule: &Value, namespace: &str, at: Timestamp) -> bool {
+    if namespace.is_empty() || rule["from"] == "All" || list(&rule["names"]).any(|name| name == namespace) {
         return true;
     }
     let Some(selector) = path(rule, "/selector") else { return false };

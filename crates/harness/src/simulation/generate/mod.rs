@@ -7,6 +7,7 @@ mod dashboard;
 mod edits;
 mod faults;
 mod gateway;
+mod grants;
 mod ingress;
 mod objects;
 mod products;
@@ -19,6 +20,7 @@ mod weave;
 pub use self::access::FIRST_ACCESS_SEED;
 pub use self::clusters::FIRST_CLUSTERS_SEED;
 pub(super) use self::clusters::SECOND_CLUSTER;
+pub use self::grants::FIRST_GRANTS_SEED;
 use self::objects::{Account, Record, Zone};
 pub(super) use self::objects::{SECOND_TOKEN, THIRD_TOKEN, secret_manifest};
 pub use self::publisher::FIRST_PUBLISHER_SEED;
@@ -70,6 +72,7 @@ impl GeneratedWorld {
 #[must_use]
 pub fn draw(seed: u64) -> GeneratedWorld {
     match seed {
+        FIRST_GRANTS_SEED.. => grants::draw(seed),
         FIRST_PUBLISHER_SEED.. => publisher::draw(seed),
         FIRST_CLUSTERS_SEED.. => clusters::add(one_cluster(seed)),
         FIRST_ACCESS_SEED.. => access::draw(seed),

@@ -173,6 +173,9 @@ fn shape(table: &Table, stem: &str) -> Code {
             })
             .into(),
         ),
+        Routes { token: Some(it), .. } => {
+            Code::Wrapped("Shape::Token(", literal!(it => TokenRoute { groups, grants }).into())
+        }
         _ => Code::atom("Shape::Object"),
     }
 }

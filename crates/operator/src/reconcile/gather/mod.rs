@@ -22,7 +22,7 @@ use kinds::{Key, Kind, Resource, names};
 use kube::{Api, Client};
 use plan::model::{
     Claim, CreateIntent, CredId, Credential, DeletionState, Lookup, Member, MemberId, Observed, Phase,
-    ReadResponse, SecretMetadata, Snapshot, Teardown, UnitKey, context, policy,
+    ReadResponse, SecretMetadata, Snapshot, Teardown, UnitKey, context, policy, private_network,
 };
 use plan::ownership::{issued_secret, protection};
 use serde_json::Value;
@@ -116,6 +116,9 @@ pub fn from_caches<'d>(
             member.cycle = cache.chain(kind.name, &id.key, &id.key);
         }
         member.awaited = known.awaited(kind);
+        if private_network::needs_neighbours(&member) {
+            member.neighbours = known.all(kind);
+        }
         member.namesakes = known.namesakes(&member).unwrap_or_default();
         member.sharers = known.sharers(&member, kind.external_id(&member.object));
         if kind.secret.is_some() {
@@ -238,7 +241,7 @@ pub async fn credentials(
     let mut protected = BTreeSet::new();
     let mut kept = BTreeSet::new();
     for (id, member) in &mut snapshot.members {
-        if policy::is_paused(&member.object) {
+        if policy::is_paused(&member.object) && !member.kind.traits().is_credential {
             continue;
         }
         let place = token_place(member).filter(|place| needs_token(member, place));
@@ -356,7 +359,7 @@ fn token_place(member: &Member) -> Option<(Key, String)> {
 /// waiting for its parent or whose namespace is not allowed.
 fn needs_token(member: &mut Member, (key, entry): &(Key, String)) -> bool {
     member.credential = Credential::Usable(CredId::new(key, entry));
-    let needs_token = if member.object.is_deleting() {
+    let needs_token = if member.object.is_deleting() || member.kind.traits().is_credential {
         matches!(context::for_deletion(member), Teardown::Able(_))
     } else {
         context::for_apply(member).is_ok()

@@ -27,6 +27,7 @@ pub(super) struct CacheView<'c> {
     zones: BTreeMap<&'static str, Arc<[HostZone]>>,
     lists: BTreeMap<MemberId, Option<Arc<Member>>>,
     awaited: BTreeMap<&'static str, Arc<[Member]>>,
+    all: BTreeMap<&'static str, Arc<[Member]>>,
 }
 
 impl<'c> CacheView<'c> {
@@ -37,6 +38,7 @@ impl<'c> CacheView<'c> {
             zones: BTreeMap::new(),
             lists: BTreeMap::new(),
             awaited: BTreeMap::new(),
+            all: BTreeMap::new(),
         }
     }
 
@@ -136,6 +138,15 @@ impl<'c> CacheView<'c> {
             self.cache.awaited(kind.name).filter_map(|key| self.member(kind, key)).collect()
         });
         Arc::clone(self.awaited.entry(kind.name).or_insert(all))
+    }
+
+    /// Returns all resources of a kind.
+    pub(super) fn all(&mut self, kind: &'static Kind) -> Arc<[Member]> {
+        let cache = self.cache;
+        let all = self.all.remove(kind.name);
+        let all =
+            all.unwrap_or_else(|| cache.all(kind.name).filter_map(|id| self.member(kind, &id.key)).collect());
+        Arc::clone(self.all.entry(kind.name).or_insert(all))
     }
 
     /// Returns the list resources that have one of these names in Cloudflare.

@@ -14,7 +14,8 @@ use crate::model::lag::no_create_in_flight;
 use crate::model::request::request;
 use crate::model::{
     ApplyTask, CreateIntent, Hold, Intent, Member, Observed, Planned, Proof, Step, Write, awaited,
-    create_body, full_key, hold_from_fault, hosts, policy, request_body, secret_input, unusable_id,
+    create_body, full_key, hold_from_fault, hosts, policy, private_network, request_body, secret_input,
+    unusable_id,
 };
 use crate::ownership::creating::{await_create, duplicates, take_back_create_intent};
 use crate::ownership::fingerprint::fingerprint_of_create;
@@ -95,6 +96,7 @@ fn create(
         return Err(Hold::new(Reason::InvalidSpec, missing.to_string()));
     }
     awaited::ensure_in_place(member, &desired.canonical, &Value::Null, &context.parents)?;
+    private_network::ensure_nothing_is_diverted(member)?;
     issued_secret::is_free(member)?;
     secret_input::ensure_given(member, &desired.body, &[])?;
     upload::ensure_may_create(task)?;

@@ -30,6 +30,7 @@ pub(super) const DRIVER: Driver = Driver {
     is_readable: read::is_readable,
     fold: fold::fold,
     apply: apply::step,
+    despite_hold: |_, _, _| None,
     delete: delete::step,
     arrange: |_, _| (),
     concurrent: sub_resource::one_operation,
@@ -40,6 +41,7 @@ pub(super) const DRIVER: Driver = Driver {
         renewal::remark(member).or_else(|| rotation::remark(member)).or_else(|| update::remark(member))
     },
     recheck: |_| None,
+    next_check: renewal::next_check,
     predict: predict::predict,
     created: |result, _| Some(result),
     differences: |kind, resource, desired, live, parents| {

@@ -17,7 +17,7 @@ use crate::{FieldDiff, Hold, Member, Observed, Write, limits};
 /// The field under which plans and logs show a renewal.
 const FIELD: &str = "expiresAt";
 
-pub(super) fn duration(text: &str) -> Option<SignedDuration> {
+pub(crate) fn duration(text: &str) -> Option<SignedDuration> {
     kinds::duration::nanoseconds(text).ok().map(SignedDuration::from_nanos)
 }
 

@@ -32,6 +32,7 @@ pub(super) const DRIVER: Driver = Driver {
     is_readable: |_, _| true,
     fold: observe::fold,
     apply: lifecycle::apply,
+    despite_hold: |_, _, _| None,
     delete: lifecycle::delete,
     arrange: arrange::arrange,
     concurrent: arrange::first_write,
@@ -41,6 +42,7 @@ pub(super) const DRIVER: Driver = Driver {
     record: arrange::record_priority,
     remark: exception::remark,
     recheck: arrange::recheck,
+    next_check: |_, _| None,
     predict: predict::predict,
     created: |entry_point, rule| entry_point["rules"].as_array()?.iter().find(|it| it["ref"] == rule["ref"]),
     differences: |kind, _, desired, live, parents| {

@@ -4,6 +4,7 @@
 //! Routing, token permissions, the change history and the generic object view follow from its entry in [`ALL`].
 
 mod access;
+pub(super) mod api_tokens;
 mod collection;
 mod collection_calls;
 mod d1;
@@ -11,6 +12,7 @@ mod email;
 mod kv;
 mod lists;
 mod managed_transforms;
+pub(super) mod networks;
 mod page_rules;
 mod pages;
 mod pages_domains;
@@ -74,6 +76,10 @@ pub(super) const ALL: &[Product] = &[
     access::GROUPS,
     access::POLICIES,
     access::APPLICATIONS,
+    api_tokens::PRODUCT,
+    networks::NETWORK_PRODUCT,
+    networks::ROUTE_PRODUCT,
+    networks::HOSTNAME_PRODUCT,
 ];
 
 /// RFC 1035: characters of a DNS label.

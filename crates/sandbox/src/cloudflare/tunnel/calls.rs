@@ -19,6 +19,7 @@ use super::connector::Connector;
 use super::error::TunnelRefusal;
 use super::filter::TunnelFilter;
 use super::object::{ConfigSource, Tunnel, uuid_of};
+use crate::cloudflare::products;
 use crate::cloudflare::state::{ObjectKind, Recorded, World, digest_of};
 
 /// Cloudflare API docs: at most 1,000 a page. Recorded responses show that this is also the default.
@@ -298,6 +299,11 @@ impl World {
         tunnel.note_activity(now);
         tunnel.deleted_at = Some(now);
         let tunnel = tunnel.clone();
+        products::networks::clear_tunnel(
+            self,
+            &products::Context { now, actor, scope: &tunnel.account_id },
+            id,
+        );
         self.note_tunnel(now, actor, ObjectKind::Tunnel, id, Some(before), None);
         Some(tunnel)
     }

@@ -55,7 +55,7 @@ pub(in crate::cloudflare) struct Tunnel {
     pub(super) connectors: Vec<Connector>,
     /// When it had connections, oldest first.
     pub(super) spans: Vec<Span>,
-    /// Private networks that are routed through it.
+    /// Private networks that no list shows, and that make Cloudflare refuse the deletion, as it did in 2023.
     pub(super) networks: BTreeSet<String>,
 }
 

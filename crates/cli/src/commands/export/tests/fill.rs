@@ -199,6 +199,18 @@ impl Filler<'_> {
         cloudflare
             .configure_tunnel(&tunnel, &json!({"ingress": ingress, "warp-routing": {"enabled": true}}))
             .unwrap();
+        let network = put(self.world, "virtual-network", ACCOUNT_ID, json!({"name": "Staging 1"}));
+        for (product, mut route) in [
+            ("tunnel-route", json!({"network": "10.96.0.0/12"})),
+            (
+                "tunnel-route",
+                json!({"network": "fd00::/8", "virtual_network_id": network, "comment": "Pods"}),
+            ),
+            ("hostname-route", json!({"hostname": "wiki.internal"})),
+        ] {
+            route["tunnel_id"] = tunnel.as_str().into();
+            put(self.world, product, ACCOUNT_ID, route);
+        }
         tunnel
     }
 

@@ -29,6 +29,7 @@ async fn round_trip(world: &mut World, seed: u64, flags: &str) -> Output {
         kinds,
         kinds::KINDS
             .iter()
+            .filter(|kind| !kind.traits().is_credential)
             .map(|kind| kind.name)
             .filter(|it| *it != kinds::names::routing::PUBLISHER_KIND)
             .collect(),

@@ -34,7 +34,7 @@ pub(in crate::simulation) use self::rule::{LIST, QUOTA_MESSAGE, UNBALANCED, redi
 pub(in crate::simulation) use self::rule_models::{EXCEPTION, MANAGED_PHASE, RULE_MODELS, RuleModel};
 pub(in crate::simulation) use self::settings::{INBOX, SETTINGS_MODELS, SettingsModel};
 pub(in crate::simulation) use self::worker::{INPUT_NAME, config_map, secret};
-use super::{account, ready};
+use super::{account, grants, ready};
 use crate::simulation::history::History;
 use crate::world::World;
 
@@ -91,6 +91,10 @@ impl Oracle {
             "DNSRecord" => Self::Custom(ready::record_mismatches),
             "Tunnel" => Self::Custom(ready::tunnel_mismatches),
             "TunnelConfiguration" => Self::Custom(ready::configuration_mismatches),
+            "APIToken" => Self::Custom(|subject| grants::token_mismatch(subject.world, subject.object)),
+            "TunnelRoute" | "TunnelHostnameRoute" | "VirtualNetwork" => {
+                Self::Custom(|subject| grants::route_mismatch(subject.world, subject.object))
+            }
             MANAGED_TRANSFORM => Self::ManagedTransform,
             _ if RuleModel::is_rule_kind(kind) => Self::Rule,
             _ => Model::of_kind(kind).map(Self::Model).or(SettingsModel::of_kind(kind).map(Self::Settings))?,

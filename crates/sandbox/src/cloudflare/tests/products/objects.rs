@@ -36,6 +36,10 @@ async fn every_product_is_in_the_view_and_can_be_edited_without_requests() {
             "enabled",
             json!(["remove_visitor_ip_headers"]),
         ),
+        ("api-token", json!({ "name": "a" }), "status", json!("disabled")),
+        ("virtual-network", json!({ "name": "a" }), "comment", json!("b")),
+        ("tunnel-route", json!({ "network": "10.0.0.0/8" }), "comment", json!("b")),
+        ("hostname-route", json!({ "hostname": "a.internal" }), "comment", json!("b")),
     ];
     let edits = edits.map(|(product, json, field, value)| (product, json, json!({ field: value })));
     let edits: Vec<_> = examples().chain(edits).collect();
@@ -43,7 +47,7 @@ async fn every_product_is_in_the_view_and_can_be_edited_without_requests() {
         let scope = if is_zone_scoped(product) { &scene.zone } else { ACCOUNT };
         let id = cloudflare.put_object(product, scope, json).unwrap();
         if ["kv", "d1", "queue", "worker-route"].contains(product)
-            || collections().all(|it| it.name != *product || it.exists.is_some())
+            || *product != "api-token" && collections().all(|it| it.name != *product || it.exists.is_some())
         {
             assert!(cloudflare.put_object(product, scope, json).is_err(), "a second {product} with that key");
         }

@@ -36,6 +36,7 @@ pub(in crate::cloudflare::tests) async fn as_kflare(scene: &Scene) {
     access::applications(scene).await;
     access::tokens(scene).await;
     settings::tour(scene).await;
+    private_networks(scene).await;
     items(scene).await;
     pages(scene).await;
     worker(scene).await;
@@ -142,6 +143,17 @@ async fn life_cycle(scene: &Scene, collection: &str, id: &str, body: Value, upda
     }
     scene.delete(&one).await.ok();
     assert_eq!(scene.get(&one).await.status, 404);
+}
+
+async fn private_networks(scene: &Scene) {
+    let tunnel = scene.ask("POST", &account("cfd_tunnel"), json!({ "name": "office" })).await.id();
+    for (path, body) in [
+        ("teamnet/routes", json!({ "network": "10.1.0.0/16", "tunnel_id": tunnel })),
+        ("zerotrust/routes/hostname", json!({ "hostname": "wiki.internal", "tunnel_id": tunnel })),
+        ("teamnet/virtual_networks", json!({ "name": "staging" })),
+    ] {
+        life_cycle(scene, &account(path), "id", body, &[("PATCH", json!({ "comment": "Office" }))]).await;
+    }
 }
 
 async fn pages(scene: &Scene) {

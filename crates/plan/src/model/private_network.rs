@@ -1,0 +1,103 @@
+//! Keeps a namespace from exposing a private network or hostname that it was not granted, and from diverting another's.
+
+use ipnet::IpNet;
+use kinds::json::{as_items, as_text, items};
+use kinds::table::hooks::Reach;
+use kinds::{Reason, Resource};
+use serde_json::Value;
+
+use crate::model::access;
+use crate::model::context::{account_of, found_parents};
+use crate::model::hold::Hold;
+use crate::model::snapshot::Member;
+
+fn reach(member: &Member) -> Option<Reach> {
+    Some(member.kind.hooks.tenancy.reach?(&member.object.spec, &found_parents(member)))
+}
+
+/// Whether a network contains another, or a hostname is another or above it.
+fn covers(outer: &str, inner: &str) -> bool {
+    match (outer.parse::<IpNet>(), inner.parse::<IpNet>()) {
+        (Ok(outer), Ok(inner)) => outer.contains(&inner),
+        (Err(_), Err(_)) => {
+            inner.strip_suffix(outer).is_some_and(|rest| rest.is_empty() || rest.ends_with('.'))
+        }
+        _ => false,
+    }
+}
+
+fn grants<'a>(member: &Member, account: &'a Resource) -> &'a [Value] {
+    as_items(&account.spec[member.kind.restricted_to.unwrap_or_default()])
+}
+
+/// Returns the grants that decide about an address, each with its network or hostname. They are the narrowest that
+/// contain it, so that the owner of a large network cannot enter a part that was given to someone else.
+fn deciding<'a>(grants: &'a [Value], reach: &Reach) -> Vec<(&'a str, &'a Value)> {
+    let grants =
+        grants.iter().filter(|grant| grant["virtualNetwork"].as_str() == reach.virtual_network.as_deref());
+    let Some(address) = &reach.address else { return grants.map(|grant| ("", grant)).collect() };
+    let ranges = grants.flat_map(|grant| {
+        items(grant, "networks")
+            .iter()
+            .chain(items(grant, "hostnames"))
+            .map(move |range| (as_text(range), grant))
+    });
+    let all = Vec::from_iter(ranges.filter(|(range, _)| covers(range, address)));
+    all.iter().copied().filter(|(range, _)| all.iter().all(|(other, _)| covers(other, range))).collect()
+}
+
+/// Fails unless the member's namespace may make reachable what its spec names.
+pub(super) fn ensure_granted(member: &Member, account: &Resource) -> Result<(), Hold> {
+    let grants = grants(member, account);
+    let Some(reach) = reach(member).filter(|_| access::has_tenants(account) || !grants.is_empty()) else {
+        return Ok(());
+    };
+    let namespace = &member.object.metadata.namespace;
+    for (_, grant) in deciding(grants, &reach) {
+        if access::includes(&grant["namespaces"], namespace, &member.namespace)? {
+            return Ok(());
+        }
+    }
+    let within = reach.virtual_network.map(|name| format!("the virtual network {name:?}"));
+    let message = format!(
+        "CloudflareAccount {} does not grant namespace {namespace:?} {}; ask its owner to add both to spec.{}",
+        account.key(),
+        Vec::from_iter(reach.address.into_iter().chain(within)).join(" in "),
+        member.kind.restricted_to.unwrap_or_default()
+    );
+    Err(Hold::new(Reason::NamespaceNotAllowed, message))
+}
+
+/// Whether [`Member::neighbours`] must be filled in.
+#[must_use]
+pub fn needs_neighbours(member: &Member) -> bool {
+    member.kind.hooks.tenancy.reach.is_some()
+        && member.recorded_id().is_none()
+        && member.account.found().is_some_and(|account| !grants(member, account).is_empty())
+}
+
+/// Fails if a new route is inside or around one of another namespace, unless a grant sets the smaller one aside.
+pub(crate) fn ensure_nothing_is_diverted(member: &Member) -> Result<(), Hold> {
+    let Some((own, account)) = reach(member).zip(member.account.found()) else { return Ok(()) };
+    let Some(address) = &own.address else { return Ok(()) };
+    let diverts = |inner: &Reach, outer: &str| {
+        inner.address.as_deref().is_some_and(|it| covers(outer, it))
+            && deciding(grants(member, account), inner).iter().all(|(range, _)| covers(range, outer))
+    };
+    let is_foreign = |other: &&Member| {
+        other.object.metadata.namespace != member.object.metadata.namespace
+            && other.external_id().is_some()
+            && account_of(other).is_ok_and(|its| account_of(member) == Ok(its))
+    };
+    let diverted = member.neighbours.iter().filter(is_foreign).find_map(|other| {
+        let theirs = reach(other).filter(|it| it.virtual_network == own.virtual_network)?;
+        let named = theirs.address.clone()?;
+        (diverts(&own, &named) || diverts(&theirs, address)).then(|| (other.id(), named))
+    });
+    let Some((other, theirs)) = diverted else { return Ok(()) };
+    let message = format!(
+        "{other} routes {theirs}, which overlaps {address}, so the smaller route would divert traffic from the larger; use \
+         other addresses, or ask the account's owner to grant the smaller part to one namespace alone"
+    );
+    Err(Hold::new(member.kind.identity.conflict, message))
+}

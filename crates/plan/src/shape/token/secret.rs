@@ -1,0 +1,121 @@
+//! Plans the writes to the Secret that holds the only copy of a token. One annotation describes the token, so that one
+//! write stores both. A tenant can edit it, so it only chooses among the tokens that are the resource's by their names.
+
+use cf_api::token::Secret;
+use jiff::Timestamp;
+use kinds::Key;
+use kinds::hash::short_hash;
+use kinds::names::issued::{GENERATED_FOR, TOKEN};
+use serde::{Deserialize, Serialize};
+use serde_json::{Value, json};
+
+use crate::model::act::HIDDEN_HASH;
+use crate::model::{ExistingSecret, HIDDEN, Hold, Member, Patch, Step, Target, Verb, Write};
+use crate::ownership::issued_secret::{self, mark, recorded, secret, wanted};
+use crate::shape::renewal::duration;
+
+/// The keys that S3 clients read from the environment.
+const S3_ID: &str = "AWS_ACCESS_KEY_ID";
+const S3_SECRET: &str = "AWS_SECRET_ACCESS_KEY";
+const S3_ENDPOINT: &str = "AWS_ENDPOINT_URL";
+
+/// What the Secret says about its token.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub(super) struct Receipt {
+    pub(super) id: String,
+    /// Shows whether someone has edited the value.
+    pub(super) check: String,
+    /// When it was made, by the clock that also sets its expiry.
+    pub(super) issued: Timestamp,
+    /// The `spec.rotation.request` that it satisfies.
+    pub(super) request: u64,
+    /// The S3 endpoint, if the Secret has S3 keys.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) endpoint: Option<String>,
+    /// The token that it replaced, and when.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) previous: Option<(String, Timestamp)>,
+}
+
+impl Receipt {
+    /// Returns the previous token and the end of its overlap, which an edit of the spec can still shorten.
+    pub(super) fn overlap(&self, member: &Member) -> Option<(&str, Timestamp)> {
+        let (id, replaced) = self.previous.as_ref()?;
+        Some((id, replaced.checked_add(duration(overlap(member))?).ok()?))
+    }
+}
+
+pub(super) fn overlap(member: &Member) -> &str {
+    member.object.spec_str("/rotation/overlap").unwrap_or(crate::limits::ROTATION_OVERLAP)
+}
+
+/// A token in a Secret.
+pub(super) struct Stored<'m> {
+    pub(super) key: Key,
+    pub(super) receipt: Receipt,
+    pub(super) value: &'m Secret,
+}
+
+/// The plain SHA-256 of a token is its S3 secret, which this hash does not reveal.
+pub(super) fn check(value: &Secret) -> String {
+    short_hash([value.expose()])
+}
+
+fn is_own(member: &Member, secret: &ExistingSecret) -> bool {
+    secret.secret.annotation(GENERATED_FOR) == Some(&mark(member))
+}
+
+/// Returns the token in the Secret that the spec names, or else in the former one.
+pub(super) fn stored(member: &Member) -> Option<Stored<'_>> {
+    let read = |key: Key| {
+        let secret = member.kept.get(&key)?.found().filter(|it| is_own(member, it))?;
+        let receipt: Receipt = serde_json::from_str(secret.secret.annotation(TOKEN)?).ok()?;
+        let value = secret.value.as_ref().filter(|value| check(value) == receipt.check)?;
+        Some(Stored { key, receipt, value })
+    };
+    wanted(member).into_iter().chain(recorded(member)).find_map(read)
+}
+
+/// Fails unless the member's Secrets could be read, so that a failed read never counts as a lost token.
+pub(super) fn ensure_read(member: &Member) -> Result<(), Hold> {
+    wanted(member).into_iter().chain(recorded(member)).try_for_each(|key| secret(member, &key).map(drop))
+}
+
+/// Plans the write of a token to the Secret that the spec names.
+pub(super) fn store(member: &Member, receipt: &Receipt, value: &Secret) -> Result<Option<Step>, Hold> {
+    let Some((row, key)) = member.kind.issued.zip(wanted(member)) else { return Ok(None) };
+    issued_secret::is_free(member)?;
+    let (verb, mut body) = match secret(member, &key)? {
+        Some(existing) => (Verb::Patch, issued_secret::preconditions(existing)),
+        None => (Verb::Create, crate::ownership::only_copy::empty(&key)),
+    };
+    body["metadata"]["annotations"] =
+        json!({ GENERATED_FOR: mark(member), TOKEN: json!(receipt).to_string() });
+    body["data"] = json!({ row.key: HIDDEN });
+    if let Some(endpoint) = &receipt.endpoint {
+        body["data"][S3_SECRET] = HIDDEN_HASH.into();
+        body["stringData"] = json!({ S3_ID: receipt.id, S3_ENDPOINT: endpoint });
+    } else if stored(member).is_some_and(|it| it.key == key && it.receipt.endpoint.is_some()) {
+        [S3_ID, S3_SECRET, S3_ENDPOINT].into_iter().for_each(|key| body["data"][key] = Value::Null);
+    }
+    let patch = Patch { verb, target: Target::Secret, key, body, value: Some(value.clone()) };
+    Ok(Some(Step::Kubernetes(Write::Issue, patch)))
+}
+
+/// Plans the delete of a Secret whose tokens are revoked.
+pub(super) fn discard(member: &Member) -> Result<Option<Step>, Hold> {
+    for key in member.kept.keys() {
+        let own = secret(member, key)?.filter(|it| is_own(member, it) && !it.secret.is_deleting());
+        if let Some(own) = own {
+            return Ok(Some(issued_secret::withdraw(key.clone(), own)));
+        }
+    }
+    Ok(None)
+}
+
+pub(super) fn record(member: &Member, status: &mut Value) {
+    if let Some((row, stored)) = member.kind.issued.zip(stored(member)) {
+        status[row.status] = json!(stored.key.name);
+        status["lastRotationRequest"] = stored.receipt.request.min(i32::MAX.unsigned_abs().into()).into();
+    }
+}

@@ -1,0 +1,177 @@
+# Generated from kinds/tunnel_hostname_route.toml (sha256 06298f5994a6af4abd73d7119dc744ba06a06db1ba0d89cc847656209354055d) by kindgen, do not edit.
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
+    kflare.dev/generated-from: Generated from kinds/tunnel_hostname_route.toml (sha256 06298f5994a6af4abd73d7119dc744ba06a06db1ba0d89cc847656209354055d) by kindgen, do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
+  name: tunnelhostnameroutes.kflare.dev
+spec:
+  group: kflare.dev
+  names:
+    categories:
+    - cloudflare
+    - kflare
+    kind: TunnelHostnameRoute
+    listKind: TunnelHostnameRouteList
+    plural: tunnelhostnameroutes
+    shortNames:
+    - cfhostnameroute
+    singular: tunnelhostnameroute
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .spec.hostname
+      name: Hostname
+      type: string
+    - jsonPath: .spec.tunnelRef.name
+      name: Tunnel
+      type: string
+    - jsonPath: .status.cloudflareMetadata.routeID
+      name: Route ID
+      priority: 1
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
+      name: Reason
+      priority: 1
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    - jsonPath: .status.conditions[?(@.type=="Ready")].message
+      name: Message
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: A TunnelHostnameRoute sends the traffic of [enrolled devices for a hostname](../private-networks.md) through a tunnel, whose cloudflared resolves the name. It needs cloudflared 2025.7 and the Gateway proxy. `Ready` is true when the route exists and matches the spec.
+        properties:
+          apiVersion:
+            description: "`kflare.dev/v1alpha1`."
+            type: string
+          kind:
+            description: "`TunnelHostnameRoute`."
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: The desired state of the TunnelHostnameRoute.
+            properties:
+              comment:
+                description: A note that the dashboard shows.
+                maxLength: 100
+                type: string
+              hostname:
+                description: The hostname, such as `wiki.internal`. Cloudflare stores `*.internal` as `internal`, so the two are the same route.
+                maxLength: 253
+                pattern: "^([*][.])?[a-z0-9_-]+([.][a-z0-9_-]+)*$"
+                type: string
+                x-kubernetes-validations:
+                - message: "hostname: is immutable; delete and recreate the resource to change it. That deletes its object in Cloudflare. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
+                  rule: self == oldSelf
+                - message: "hostname: must be a lowercase hostname, which may start with *., such as wiki.internal"
+                  rule: self.matches("^([*][.])?[a-z0-9_-]+([.][a-z0-9_-]+)*$")
+              tunnelRef:
+                description: Reference to the Tunnel whose cloudflared makes the connections. Changing it moves the route.
+                properties:
+                  name:
+                    description: Name of the Tunnel.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                required:
+                - name
+                type: object
+            required:
+            - hostname
+            - tunnelRef
+            type: object
+          status:
+            default:
+              observedGeneration: -1
+            description: The observed state of the TunnelHostnameRoute.
+            properties:
+              adoptedID:
+                description: The ID of the Cloudflare object, if kflare adopted it. By default, deleting this resource keeps an adopted object.
+                type: string
+              appliedFields:
+                description: The optional spec fields that kflare has written to Cloudflare. If one is removed from the spec, kflare resets it.
+                items:
+                  type: string
+                type: array
+                x-kubernetes-list-type: set
+              cloudflareMetadata:
+                description: The route as last seen in Cloudflare.
+                properties:
+                  routeID:
+                    description: ID of the route.
+                    type: string
+                  tunnelID:
+                    description: ID of its tunnel.
+                    type: string
+                type: object
+              conditions:
+                description: The `Ready` condition, which reports whether Cloudflare is in sync with the spec, and the `Stalled` condition while a failure needs your action.
+                items:
+                  properties:
+                    lastTransitionTime:
+                      description: The time of the last status change.
+                      format: date-time
+                      type: string
+                    message:
+                      description: A human-readable explanation.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: The generation that this condition describes.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    reason:
+                      description: A CamelCase reason for the status.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: "^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$"
+                      type: string
+                    status:
+                      description: The condition status.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    type:
+                      description: "The condition type: `Ready` or `Stalled`."
+                      maxLength: 316
+                      pattern: "^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$"
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              observedGeneration:
+                description: The generation that this status describes, or -1 until kflare first writes the status.
+                format: int64
+                type: integer
+              syncedHash:
+                description: A hash of the desired state that was last in sync. kflare uses it to tell drift from a spec change.
+                type: string
+            type: object
+        required:
+        - spec
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}

@@ -1,0 +1,172 @@
+# Generated from kinds/virtual_network.toml (sha256 3e8867d977b8b8c008204a6c825c72a8be7532749d54b128d582cd341aacae00) by kindgen, do not edit.
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
+    kflare.dev/generated-from: Generated from kinds/virtual_network.toml (sha256 3e8867d977b8b8c008204a6c825c72a8be7532749d54b128d582cd341aacae00) by kindgen, do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
+  name: virtualnetworks.kflare.dev
+spec:
+  group: kflare.dev
+  names:
+    categories:
+    - cloudflare
+    - kflare
+    kind: VirtualNetwork
+    listKind: VirtualNetworkList
+    plural: virtualnetworks
+    shortNames:
+    - cfvnet
+    singular: virtualnetwork
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .spec.name
+      name: Network
+      type: string
+    - jsonPath: .status.cloudflareMetadata.virtualNetworkID
+      name: Network ID
+      priority: 1
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
+      name: Reason
+      priority: 1
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    - jsonPath: .status.conditions[?(@.type=="Ready")].message
+      name: Message
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: A VirtualNetwork lets [private networks](../private-networks.md) with the same addresses exist side by side. A device uses one at a time. kflare never changes which one is the account's default. `Ready` is true when it exists and matches the spec.
+        properties:
+          apiVersion:
+            description: "`kflare.dev/v1alpha1`."
+            type: string
+          kind:
+            description: "`VirtualNetwork`."
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: The desired state of the VirtualNetwork.
+            properties:
+              accountRef:
+                description: Reference to the CloudflareAccount that the virtual network belongs to.
+                properties:
+                  name:
+                    description: Name of the CloudflareAccount.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: "name: is immutable; delete and recreate the resource to change it. That deletes its object in Cloudflare. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
+                      rule: self == oldSelf
+                required:
+                - name
+                type: object
+              comment:
+                description: A note that the dashboard shows.
+                maxLength: 256
+                type: string
+              name:
+                description: Name of the virtual network, which people select on their devices.
+                maxLength: 256
+                minLength: 1
+                type: string
+                x-kubernetes-validations:
+                - message: "name: is immutable; delete and recreate the resource to change it. That deletes its object in Cloudflare. To keep the object, first set the annotation kflare.dev/deletion-policy: retain"
+                  rule: self == oldSelf
+            required:
+            - accountRef
+            - name
+            type: object
+          status:
+            default:
+              observedGeneration: -1
+            description: The observed state of the VirtualNetwork.
+            properties:
+              adoptedID:
+                description: The ID of the Cloudflare object, if kflare adopted it. By default, deleting this resource keeps an adopted object.
+                type: string
+              appliedFields:
+                description: The optional spec fields that kflare has written to Cloudflare. If one is removed from the spec, kflare resets it.
+                items:
+                  type: string
+                type: array
+                x-kubernetes-list-type: set
+              cloudflareMetadata:
+                description: The virtual network as last seen in Cloudflare.
+                properties:
+                  virtualNetworkID:
+                    description: ID of the virtual network.
+                    type: string
+                type: object
+              conditions:
+                description: The `Ready` condition, which reports whether Cloudflare is in sync with the spec, and the `Stalled` condition while a failure needs your action.
+                items:
+                  properties:
+                    lastTransitionTime:
+                      description: The time of the last status change.
+                      format: date-time
+                      type: string
+                    message:
+                      description: A human-readable explanation.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: The generation that this condition describes.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    reason:
+                      description: A CamelCase reason for the status.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: "^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$"
+                      type: string
+                    status:
+                      description: The condition status.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    type:
+                      description: "The condition type: `Ready` or `Stalled`."
+                      maxLength: 316
+                      pattern: "^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$"
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              observedGeneration:
+                description: The generation that this status describes, or -1 until kflare first writes the status.
+                format: int64
+                type: integer
+              syncedHash:
+                description: A hash of the desired state that was last in sync. kflare uses it to tell drift from a spec change.
+                type: string
+            type: object
+        required:
+        - spec
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}

@@ -1,0 +1,33 @@
+# Generated from kinds/api_token.toml (sha256 bf6d474fce4b0b073afa33f7e4d5f2c54bb57e14d57c61d8991ea340c24c0a08) by kindgen, do not edit.
+apiVersion: kflare.dev/v1alpha1
+kind: CloudflareAccount
+metadata:
+  name: tokens
+spec:
+  accountID: 0123456789abcdef0123456789abcdef
+  # In a real account, use a Secret of its own, with a token that may create tokens.
+  tokenSecretRef:
+    name: cloudflare-token
+    namespace: kflare-system
+  onlyTokens: true
+  tokenGrants:
+    - namespaces:
+        names: [default]
+      zones: [example.com]
+      permissions: [DNS Write, Zone Read]
+---
+apiVersion: kflare.dev/v1alpha1
+kind: APIToken
+metadata:
+  name: cert-manager
+  namespace: default
+spec:
+  accountRef:
+    name: tokens
+  zones:
+  - zoneRef:
+      name: example-com
+    permissions:
+    - DNS Write
+    - Zone Read
+  duration: "2160h"
