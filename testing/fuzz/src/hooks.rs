@@ -41,11 +41,8 @@ pub(crate) fn run(input: &[u8]) {
 fn check_object(kind: &Kind, wire: &Value) {
     let (hooks, parents) = (&kind.hooks, Parents::new());
     let canonical = (hooks.conversion.canonical)(wire, &parents);
-    // A route's scheme in capitals is not recognised. Its CRD rejects one, and the manual lists the dashboard's as a limit.
-    let scheme = wire["pattern"].as_str().and_then(|it| it.split_once("://")).unwrap_or_default().0;
-    let has_capitals = kind.name == "WorkerRoute" && scheme != scheme.to_ascii_lowercase();
     // An application's Worker destinations are left out, and an empty list would then stand for its domain.
-    if !has_capitals && canonical["destinations"].as_array().is_none_or(|all| !all.is_empty()) {
+    if canonical["destinations"].as_array().is_none_or(|all| !all.is_empty()) {
         assert_eq!((hooks.conversion.canonical)(&canonical, &parents), canonical, "{} {wire}", kind.name);
     }
     let _ = (

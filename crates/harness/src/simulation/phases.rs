@@ -24,7 +24,13 @@ pub(super) async fn quiet_phase(world: &mut World, is_repaired: bool) -> Vec<Str
     problems.extend(checker::lies(world));
     problems.extend(checker::unserved(world));
     problems.extend(checker::duplicate_products(world));
-    let silence = IdleCheck::begin(world);
+    problems.extend(at_rest(world).await);
+    problems
+}
+
+/// Lets time pass, and returns what was written meanwhile without an excuse.
+async fn at_rest(world: &mut World) -> Vec<String> {
+    let (silence, mut problems) = (IdleCheck::begin(world), Vec::new());
     let idle = world.advance(idle(world)).await;
     if idle.writes.total() > 0 && !silence.is_excused() {
         problems.push(format!("at rest {:?} were made", idle.writes));
@@ -53,8 +59,7 @@ pub(super) async fn granted_phase(world: &mut World) -> Vec<String> {
     look(world);
     let end = calm(world).await;
     let mut problems = [restless(world, end, ""), checker::lies(world), checker::unsettled(world)].concat();
-    let writes = world.advance(idle(world)).await.writes;
-    problems.extend((writes.total() > 0).then(|| format!("at rest {writes:?} were made")));
+    problems.extend(at_rest(world).await);
     let held = json!({ names::PAUSED: null, names::DELETION_POLICY: "delete" });
     patch_all(world, |_| Some(json!({ "metadata": { "annotations": held } })));
     delete_all(world);

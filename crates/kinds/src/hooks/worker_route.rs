@@ -1,4 +1,4 @@
-//! Hooks for WorkerRoute. Its pattern is an optional scheme, a host in any letter case, and a path.
+//! Hooks for WorkerRoute. Its pattern is an optional scheme and a host, both in any letter case, and a path.
 
 use serde_json::{Value, json};
 
@@ -19,7 +19,9 @@ pub static HOOKS: Hooks = hooks! {
 
 /// Splits a pattern into its scheme, host and path.
 fn parts(pattern: &str) -> [&str; 3] {
-    let scheme = ["http://", "https://"].into_iter().find(|it| pattern.starts_with(it)).unwrap_or_default();
+    let begins =
+        |scheme: &&str| pattern.get(..scheme.len()).is_some_and(|it| it.eq_ignore_ascii_case(scheme));
+    let scheme = ["http://", "https://"].into_iter().find(begins).unwrap_or_default();
     let rest = &pattern[scheme.len()..];
     let (host, path) = rest.split_at(rest.find('/').unwrap_or(rest.len()));
     [scheme, host, path]

@@ -96,6 +96,8 @@ fn cause(snapshot: &Snapshot, member: &Member, part: &Part) -> Cause {
         Write::Update(id, _) if is_newly_adopted(id) => Cause::Adoption,
         // A rule also moves when another rule is given a new priority.
         Write::Move(_) if snapshot.members.values().any(is_newly_edited) => Cause::Spec,
+        // kflare may have revoked the previous token itself.
+        Write::Create(_) if member.kind.traits().is_credential && was_in_sync(member) => Cause::Renewal,
         _ if was_in_sync(member) => Cause::Drift,
         _ => Cause::Spec,
     }

@@ -60,7 +60,8 @@ pub(super) fn ensure_granted(member: &Member, account: &Resource) -> Result<(), 
     }
     let within = reach.virtual_network.map(|name| format!("the virtual network {name:?}"));
     let message = format!(
-        "CloudflareAccount {} does not grant namespace {namespace:?} {}; ask its owner to add both to spec.{}",
+        "CloudflareAccount {} does not grant namespace {namespace:?} {}; ask its owner to add both to spec.{}, where the \
+         narrowest grant decides",
         account.key(),
         Vec::from_iter(reach.address.into_iter().chain(within)).join(" in "),
         member.kind.restricted_to.unwrap_or_default()

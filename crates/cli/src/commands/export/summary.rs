@@ -111,7 +111,7 @@ pub(super) fn problems(inventory: &Inventory, arguments: &ExportArguments) -> St
 fn page_rules(rules: &PageRules, arguments: &ExportArguments) -> String {
     let heading = match arguments.output {
         Some(_) => {
-            "Page Rules converted to new rules, which are not applied with the rest. Review them, then apply them with -f:"
+            "Page Rules converted to new rules, which are not applied with the rest. Review each file, then drop its .proposed and apply it:"
         }
         None => "Page Rules that can be converted to new rules. Pass -o DIR to get these files:",
     };

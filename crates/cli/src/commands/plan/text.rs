@@ -311,9 +311,13 @@ pub(super) fn summary(findings: &Findings) -> String {
         1 => text.push_str("; 1 path becomes public"),
         count => _ = write!(text, "; {count} paths become public"),
     }
-    if findings.objects.iter().any(|object| object.risks.published.is_some()) {
-        text.push_str("; stored data becomes public");
-    }
+    let exposure = |object: &Finding| {
+        let is_private = kinds::kind(object.member.kind)?.hooks.tenancy.reach.is_some();
+        let what =
+            if is_private { "; private addresses become reachable" } else { "; stored data becomes public" };
+        object.risks.published.as_ref().map(|_| what)
+    };
+    text.extend(std::collections::BTreeSet::from_iter(findings.objects.iter().filter_map(exposure)));
     if findings.objects.iter().any(|object| !object.risks.expiring.is_empty()) {
         text.push_str("; stored data will expire");
     }

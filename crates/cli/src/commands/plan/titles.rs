@@ -38,6 +38,9 @@ impl<'p> Titles<'p> {
         if kind.traits().is_part_of_parent {
             return parents.get(kind.parent()?.field)?.spec_str("/name").map(str::to_owned);
         }
+        if kind.traits().is_credential {
+            return Some(format!("kflare {}", member.key));
+        }
         // The key is given in full, because scripts read it from the JSON output.
         match (kind.identity.key, (kind.hooks.conversion.body)(&resource.spec, &parents)) {
             ([field], _) => resource.spec[field].as_str().map(str::to_owned),

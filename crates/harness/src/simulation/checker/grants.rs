@@ -127,6 +127,9 @@ pub(super) fn ungranted(world: &World) -> Vec<String> {
         return Vec::new();
     }
     let clusters = Vec::from_iter(world.clusters().map(History::of));
+    // A cluster that was forgotten took its history with it.
+    let accounts = clusters.iter().flat_map(|facts| facts.of_kind("CloudflareAccount"));
+    let began = accounts.filter_map(|life| Some(life.versions.first()?.at)).min();
     let is_wrong = |change: &&Change| {
         let is_token = change.object == products[0];
         let is_granted = if is_token { is_token_granted } else { is_route_granted };
@@ -145,7 +148,7 @@ pub(super) fn ungranted(world: &World) -> Vec<String> {
                 .is_some_and(|after| !clusters.iter().any(|facts| was_granted(facts, after)))
     };
     let shown = |it: &Change| format!("a right without a grant at {}: {}", it.at, super::products::json(it));
-    changes.iter().filter(is_wrong).map(shown).collect()
+    changes.iter().filter(|it| began <= Some(it.at)).filter(is_wrong).map(shown).collect()
 }
 
 /// Once all is quiet and every overlap is over: the tokens that have lost their grant or that no Secret holds, and the

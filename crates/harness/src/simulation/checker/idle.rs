@@ -89,9 +89,13 @@ impl Excused {
             let lacks_room = reason == "TerminalError" && message.contains(QUOTA_MESSAGE);
             let is_refused = is_going(&object) && ["TerminalError", "APIError"].contains(&reason)
                 || super::is_undeletable(world, &object);
+            // The route that is in the way may be on any tunnel of the account.
+            self.retried
+                .extend((reason == "RouteConflict" && kind.starts_with("Tunnel")).then_some("/routes"));
             let is_retried = ["APIError", "WorkerNotFound", "ApplicationRejected", "AddressNotVerified"].contains(&reason)
                 // No read shows which other bucket or project has a hostname.
-                || ["R2CustomDomain", "PagesDomain"].contains(&kind) && reason == "HostnameConflict";
+                || ["R2CustomDomain", "PagesDomain"].contains(&kind) && reason == "HostnameConflict"
+                || kind.starts_with("Tunnel") && reason == "RouteConflict";
             // The other settings are still checked for drift, and each check retries the refused one.
             let settings = SettingsModel::of_kind(kind)
                 .filter(|_| ["TerminalError", "AddressNotVerified"].contains(&reason));

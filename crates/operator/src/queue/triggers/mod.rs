@@ -172,7 +172,7 @@ pub fn wake(cache: &Cache, queue: &mut Queue, members: BTreeSet<MemberId>, now: 
 }
 
 /// Collects all direct children, and deeper descendants that are not Ready. Those depend only on their own parent, but
-/// may be waiting for a token that has just become valid.
+/// may be waiting for a token that has just become valid. A private route also depends on its account's grants.
 fn below(cache: &Cache, parent: &MemberId, woken: &mut BTreeSet<MemberId>) {
     woken.extend(cache.children(parent.kind, &parent.key).cloned());
     unready_below(cache, parent, woken);
@@ -185,7 +185,8 @@ fn unready_below(cache: &Cache, parent: &MemberId, woken: &mut BTreeSet<MemberId
         for child in cache.children(parent.kind, &parent.key) {
             if passed.insert(child.clone()) {
                 parents.push(child.clone());
-                if !cache.is_ready(child) {
+                let needs_grant = kinds::kind(child.kind).is_some_and(|it| it.hooks.tenancy.reach.is_some());
+                if needs_grant || !cache.is_ready(child) {
                     woken.insert(child.clone());
                 }
             }

@@ -131,6 +131,8 @@ impl Overlay {
                     Some(Some(object)) => Some(ReadResponse::One(object.clone())),
                     Some(None) => Some(gone(place.0, id)),
                     None if is_placeholder_id(id) => Some(absent()),
+                    // The object may be about to move to the new parent.
+                    None if kinds::kind(place.0)?.routes.parent_in_body.is_some() => None,
                     // A user-supplied ID under a parent that does not exist yet.
                     None => is_new.then(|| {
                         if plan::can_be_id(id) || !is_placeholder_id(&place.1) {

@@ -27,7 +27,7 @@ use crate::ownership::{clear_create_intent, issued_secret, only_copy, prepare, r
 use crate::shape::renewal::duration;
 
 /// The field under which plans and logs show that a token replaces another.
-pub(super) const REPLACED: &str = "token";
+pub(super) const REPLACED: &str = "previousToken";
 const ALLOWED_IPS: &str = "/condition/request_ip/in";
 
 /// What the spec asks of a token, besides its name and expiry.
@@ -243,8 +243,9 @@ fn create(task: &ApplyTask<'_>, wanted: &Wanted, replaced: Option<&str>) -> Resu
     let (body, mut why) = request_for(member, wanted, &Value::Null, &name, expiry(member, now));
     why.retain(|diff| diff.field != "name");
     why.extend(replaced.map(|state| {
-        let to = in_use(member, now)
-            .map_or("replaced".to_owned(), |_| format!("replaced, and works for {}", overlap(member)));
+        let overlaps =
+            in_use(member, now).is_some() && duration(overlap(member)).is_some_and(|it| !it.is_zero());
+        let to = if overlaps { format!("works for another {}", overlap(member)) } else { "ends".to_owned() };
         FieldDiff { field: REPLACED, from: state.into(), to: to.into() }
     }));
     let call = request(Method::Post, member.kind.routes.collection, context, "");

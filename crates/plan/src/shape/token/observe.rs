@@ -238,7 +238,16 @@ pub(super) fn absorb(snapshot: &mut Snapshot, act: &Act, outcome: Outcome, now: 
             member.live = Observed::Seen(token.clone(), now);
             replace(member, id, Some(token));
         }
-        (Write::Delete(id), Outcome::Done(_)) => revoked(member, id),
+        (Write::Delete(id), Outcome::Done(_)) => {
+            let is_current = secret::stored(member).is_some_and(|it| it.receipt.id == *id);
+            let works = find(member, id).is_some_and(|it| super::revoke::is_usable(it, now));
+            if is_current && works && !member.object.is_deleting() {
+                let note = "the token in the Secret was revoked, because it is no longer granted".to_owned();
+                let event = Event { normal: false, reason: Reason::TokenNotGranted, note };
+                member.progress.secret.event = Some(Box::new(event));
+            }
+            revoked(member, id);
+        }
         (Write::Delete(id) | Write::Update(id, _), Outcome::Refused(error))
             if error.class() == ErrorClass::NotFound =>
         {
@@ -275,7 +284,8 @@ fn created(member: &mut Member, part: &Part, mut token: Value, now: Timestamp) -
     };
     if let Some(diff) = part.why.iter().find(|diff| diff.field == super::apply::REPLACED) {
         let [from, to] = [&diff.from, &diff.to].map(kinds::json::as_text);
-        let note = format!("the {from} token was {to}; restart the Pods that read it");
+        let note =
+            format!("the Secret has a new token, and the {from} one {to}; restart the Pods that read it");
         member.progress.secret.event =
             Some(Box::new(Event { normal: true, reason: Reason::SecretRotated, note }));
     }

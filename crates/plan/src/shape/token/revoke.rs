@@ -125,7 +125,15 @@ pub(super) fn despite_hold(snapshot: &Snapshot, member: &Member, now: Timestamp)
             observe::ensure_complete(snapshot, member).err().filter(|_| member.found.seen().is_none());
         failed.or(observe::ensure_names_are_known(member).err()).map(Step::Held)
     };
-    step(snapshot, member, None, now).or_else(unread)
+    // A pause keeps the last condition, which must not say that a revoked token works.
+    let revoked = || {
+        let is_gone = secret::stored(member).is_some_and(|it| find(member, &it.receipt.id).is_none());
+        let is_news = is_gone && policy::is_paused(&member.object) && member.object.ready() == Some("True");
+        let message =
+            "the token was revoked; kflare replaces it once it is granted and the resource is not paused";
+        is_news.then(|| Step::Held(Hold::new(Reason::TokenNotGranted, message)))
+    };
+    step(snapshot, member, None, now).or_else(unread).or_else(revoked)
 }
 
 /// Fails for a deletion policy that asks to keep the token, which would go on working outside the cluster.

@@ -187,6 +187,9 @@ pub(super) fn objection(
             longest = longest.max(Some((duration(most).unwrap_or(SignedDuration::ZERO), most)));
         }
     }
+    let named = as_items(&account.spec[field]).iter().flat_map(|it| items(it, "permissions")).map(as_text);
+    let asked = right.permission.as_deref().unwrap_or_default();
+    let near = kinds::spelling::nearest(asked, named).filter(|it| normalized(it) != normalized(asked));
     let account = account.key();
     Ok(match longest {
         Some((most, _)) if expiry.is_some_and(|it| it <= now + most + limits::TOKEN_CLOCK_SKEW) => None,
@@ -201,8 +204,9 @@ pub(super) fn objection(
             "CloudflareAccount {account} grants {right} for at most {most}; set spec.duration to that or less"
         )),
         None => Some(format!(
-            "CloudflareAccount {account} does not grant namespace {namespace:?} {right}; remove it, or ask the account's \
-             owner to add it to spec.{field}"
+            "CloudflareAccount {account} does not grant namespace {namespace:?} {right}; {}remove it, or ask the \
+             account's owner to add it to spec.{field}",
+            near.map(|it| format!("did you mean {it:?}? Otherwise ")).unwrap_or_default()
         )),
     })
 }
