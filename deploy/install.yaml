@@ -9413,7 +9413,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/cloudflare_account.toml (sha256
-      c7fe1c2b1d9920781f7ee800efa6acdd236e45e36743bd0ea35a4b8fc0b63eda) by kindgen,
+      18542bb2b2b45c926561dfd619265330b17eef5631ac6f6aa90c4a389d279dee) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -9610,7 +9610,7 @@ spec:
                         - message: 'hostnames: must be a lowercase hostname without
                             a wildcard, such as shop.internal'
                           rule: self.matches("^[a-z0-9_-]+([.][a-z0-9_-]+)*$")
-                      maxItems: 256
+                      maxItems: 100
                       type: array
                       x-kubernetes-list-type: set
                     namespaces:
@@ -9896,7 +9896,7 @@ spec:
                         - message: 'zones: must be a domain in lowercase ASCII or
                             Punycode, such as example.com'
                           rule: self.matches("^[a-z0-9-]+([.][a-z0-9-]+)+$")
-                      maxItems: 256
+                      maxItems: 100
                       type: array
                       x-kubernetes-list-type: set
                   required:

@@ -1,4 +1,4 @@
-# Generated from kinds/cloudflare_account.toml (sha256 c7fe1c2b1d9920781f7ee800efa6acdd236e45e36743bd0ea35a4b8fc0b63eda) by kindgen, do not edit.
+# Generated from kinds/cloudflare_account.toml (sha256 18542bb2b2b45c926561dfd619265330b17eef5631ac6f6aa90c4a389d279dee) by kindgen, do not edit.
 apiVersion: v1
 kind: Namespace
 metadata:

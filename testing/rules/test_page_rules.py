@@ -123,7 +123,8 @@ def control(path: str, body: dict) -> dict:
 
 def run(program: str, *words: str, status: int = 0) -> str:
     settings = {"CLOUDFLARE_API_URL": os.environ["SANDBOX_API_URL"], "CLOUDFLARE_API_TOKEN": "page-rules"}
-    done = subprocess.run([os.environ[program], *words], env=os.environ | settings, text=True, capture_output=True)
+    command = [os.environ[program], *words]
+    done = subprocess.run(command, env=os.environ | settings, text=True, capture_output=True, check=False)
     assert done.returncode == status, done
     return done.stdout
 

@@ -280,6 +280,10 @@ fn ownership(text: &mut String, project: &Project, kind: &Kind) {
         }
         (None, _) => {}
     }
+    deletion(text, project, kind);
+}
+
+fn deletion(text: &mut String, project: &Project, kind: &Kind) {
     let dependents: Vec<&str> =
         project.dependents(&kind.table.kind).map(|kind| kind.table.kind.as_str()).collect();
     if let Some((last, others)) = dependents.split_last() {

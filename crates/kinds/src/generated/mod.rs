@@ -1,4 +1,4 @@
-// Generated from kinds/*.toml (sha256 b1a59cb9c0a26dfc85d54e1e8b7a80d1f71a930d2dc5c690c5ba7eba58b17e2d) by kindgen, do not edit.
+// Generated from kinds/*.toml (sha256 8d1c3cc5c1dcf84ab1ff7c66f4c7e4e8fe29a4b6b2437f1f9423239aeaf7bb57) by kindgen, do not edit.
 //! The metadata and CRD of every kind.
 
 pub(crate) mod access_application;

@@ -102,76 +102,7 @@ fn every_kind_passes_and_foreign_objects_stay_as_they_are() {
     in_zone(async |world, _| {
         Filler { world, random: Random::new(1) }.fill();
         let outcome = selftest(world, world.ways().1, "--zone example.com").await;
-        expect![[r#"
-            KIND                     RESULT  DETAILS
-            APIToken                 passed  read
-            AccessApplication        passed  create, idle, edit, drift, export, delete
-            AccessGroup              passed  create, idle, edit, drift, export, delete
-            AccessIdentityProvider   passed  read
-            AccessPolicy             passed  create, idle, edit, drift, export, delete
-            AccessServiceToken       passed  create, idle, edit, drift, export, delete
-            BotManagement            passed  read
-            BulkRedirectList         passed  create, idle, edit, drift, export, delete
-            BulkRedirectRule         passed  create, idle, edit, drift, export, delete
-            CacheResponseRule        passed  create, idle, edit, drift, export, delete
-            CacheRule                passed  create, idle, edit, drift, export, delete
-            CloudflareAccount        passed  read
-            CompressionRule          passed  create, idle, edit, drift, export, delete
-            ConfigurationRule        passed  create, idle, edit, drift, export, delete
-            CustomErrorRule          passed  create, idle, edit, drift, export, delete
-            D1Database               passed  create, idle, edit, drift, export, delete
-            DNSRecord                passed  create, idle, edit, drift, export, delete
-            EmailRouting             passed  read
-            EmailRoutingAddress      passed  read
-            EmailRoutingRule         passed  read
-            IPList                   passed  create, idle, edit, drift, export, delete
-            KVNamespace              passed  create, idle, edit, drift, export, delete
-            LogFieldsRule            passed  read
-            ManagedRuleset           passed  read
-            ManagedRulesetException  passed  read
-            ManagedTransform         passed  read
-            OriginRule               passed  create, idle, edit, drift, export, delete
-            PagesDomain              passed  read
-            PagesProject             passed  create, idle, edit, drift, export, delete
-            Queue                    passed  create, idle, edit, drift, export, delete
-            R2Bucket                 passed  create, idle, edit, drift, export, delete
-            R2CustomDomain           passed  read
-            RateLimitRule            passed  create, idle, edit, drift, export, delete
-            RedirectRule             passed  create, idle, edit, drift, export, delete
-            TransformRule            passed  create, idle, edit, drift, export, delete
-            Tunnel                   passed  create, idle, edit, drift, export, delete
-            TunnelConfiguration      passed  create, idle, edit, drift, export, delete
-            TunnelHostnameRoute      passed  read
-            TunnelRoute              passed  read
-            TurnstileWidget          passed  create, idle, edit, drift, export, delete
-            VirtualNetwork           passed  create, idle, edit, drift, export, delete
-            WAFCustomRule            passed  create, idle, edit, drift, export, delete
-            WorkerCustomDomain       passed  read
-            WorkerRoute              passed  create, idle, edit, drift, export, delete
-            WorkerScript             passed  create, idle, edit, drift, export, delete
-            Zone                     passed  read
-            ZoneSettings             passed  read
-
-            Assumptions about the API:
-              confirmed  AccessPolicy: the range of an ip rule is stored without its host bits
-              confirmed  AccessPolicy: a policy without a session duration gets 24h
-              confirmed  AccessPolicy: an empty session duration stays empty
-              untested   AccessPolicy: a GitHub rule gets an id
-              confirmed  AccessApplication: a CORS max_age of 0 is omitted
-              confirmed  AccessApplication: a policy of its own is returned with its rules, as not reusable
-              confirmed  AccessApplication: a private destination is stored as it is sent
-              confirmed  AccessApplication: a hostname in use is refused with error 11010 or 12132
-              confirmed  TunnelConfiguration: writing rules makes a local tunnel remotely managed
-              confirmed  BulkRedirectList: the percent escapes of a source URL are decoded
-              confirmed  WorkerScript: its source maps can be read back
-              confirmed  ZoneSettings: ssl_automatic_mode is auto or custom
-              confirmed  EmailRouting: the settings of Email Routing list its subdomains
-              confirmed  AccessApplication: an account has at most one built-in login method
-
-            47 passed, 0 failed, 0 skipped; 547 API calls.
-            No test object is left.
-        "#]]
-        .assert_eq(&outcome.text(false));
+        expect_test::expect_file!["every_kind.txt"].assert_eq(&outcome.text(false));
         // A DNSPublisher makes the same requests as a DNSRecord.
         assert!(outcome.has_passed() && outcome.kinds.len() == kinds::KINDS.len() - 1);
     });
