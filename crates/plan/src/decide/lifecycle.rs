@@ -15,7 +15,9 @@ use crate::shape;
 #[must_use]
 pub fn step(snapshot: &Snapshot, id: &MemberId, member: &Member, now: Timestamp) -> Step {
     match usual_step(snapshot, id, member, now) {
-        held @ Step::Held(_) => (shape::of(member.kind).despite_hold)(snapshot, member, now).unwrap_or(held),
+        Step::Held(hold) => {
+            (shape::of(member.kind).despite_hold)(snapshot, member, &hold, now).unwrap_or(Step::Held(hold))
+        }
         step => step,
     }
 }

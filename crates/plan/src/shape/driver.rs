@@ -24,7 +24,7 @@ pub struct Driver {
     /// Returns the step that brings a member's object closer to its spec.
     pub(crate) apply: fn(&ApplyTask<'_>) -> Result<Step, Hold>,
     /// Returns a step that is due even though the member cannot proceed.
-    pub(crate) despite_hold: fn(&Snapshot, &Member, now: Timestamp) -> Option<Step>,
+    pub(crate) despite_hold: fn(&Snapshot, &Member, &Hold, now: Timestamp) -> Option<Step>,
     /// Returns the step that deletes a member's object, or removes its finalizer. That may not need the context.
     pub(crate) delete: fn(&DeleteTask<'_>, Result<Context<'_>, Hold>) -> Result<Step, Hold>,
     /// Adjusts the steps of a unit's members to each other.

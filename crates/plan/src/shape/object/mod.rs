@@ -30,7 +30,7 @@ pub(super) const DRIVER: Driver = Driver {
     is_readable: read::is_readable,
     fold: fold::fold,
     apply: apply::step,
-    despite_hold: |_, _, _| None,
+    despite_hold: |_, _, _, _| None,
     delete: delete::step,
     arrange: |_, _| (),
     concurrent: sub_resource::one_operation,

@@ -32,7 +32,7 @@ pub(super) const DRIVER: Driver = Driver {
     is_readable: |_, _| true,
     fold: observe::fold,
     apply: lifecycle::apply,
-    despite_hold: |_, _, _| None,
+    despite_hold: |_, _, _, _| None,
     delete: lifecycle::delete,
     arrange: arrange::arrange,
     concurrent: arrange::first_write,

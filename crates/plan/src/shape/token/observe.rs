@@ -238,16 +238,7 @@ pub(super) fn absorb(snapshot: &mut Snapshot, act: &Act, outcome: Outcome, now: 
             member.live = Observed::Seen(token.clone(), now);
             replace(member, id, Some(token));
         }
-        (Write::Delete(id), Outcome::Done(_)) => {
-            let is_current = secret::stored(member).is_some_and(|it| it.receipt.id == *id);
-            let works = find(member, id).is_some_and(|it| super::revoke::is_usable(it, now));
-            if is_current && works && !member.object.is_deleting() {
-                let note = "the token in the Secret was revoked, because it is no longer granted".to_owned();
-                let event = Event { normal: false, reason: Reason::TokenNotGranted, note };
-                member.progress.secret.event = Some(Box::new(event));
-            }
-            revoked(member, id);
-        }
+        (Write::Delete(id), Outcome::Done(_)) => revoked(member, id),
         (Write::Delete(id) | Write::Update(id, _), Outcome::Refused(error))
             if error.class() == ErrorClass::NotFound =>
         {

@@ -111,7 +111,12 @@ fn revoke(member: &Member, now: Timestamp, is_unwanted: impl Fn(&Value) -> bool)
 }
 
 /// A tenant can cause a hold at will, for example with a pause or an invalid spec. That must not keep a token alive.
-pub(super) fn despite_hold(snapshot: &Snapshot, member: &Member, now: Timestamp) -> Option<Step> {
+pub(super) fn despite_hold(
+    snapshot: &Snapshot,
+    member: &Member,
+    hold: &Hold,
+    now: Timestamp,
+) -> Option<Step> {
     if policy::is_observed(member) || member.progress.secret.revocation_failed || !observe::has_begun(member)
     {
         return None;
@@ -125,13 +130,19 @@ pub(super) fn despite_hold(snapshot: &Snapshot, member: &Member, now: Timestamp)
             observe::ensure_complete(snapshot, member).err().filter(|_| member.found.seen().is_none());
         failed.or(observe::ensure_names_are_known(member).err()).map(Step::Held)
     };
-    // A pause keeps the last condition, which must not say that a revoked token works.
     let revoked = || {
-        let is_gone = secret::stored(member).is_some_and(|it| find(member, &it.receipt.id).is_none());
-        let is_news = is_gone && policy::is_paused(&member.object) && member.object.ready() == Some("True");
-        let message =
-            "the token was revoked; kflare replaces it once it is granted and the resource is not paused";
-        is_news.then(|| Step::Held(Hold::new(Reason::TokenNotGranted, message)))
+        secret::stored(member).filter(|it| find(member, &it.receipt.id).is_none())?;
+        let reason = match hold.reason {
+            // A pause keeps the last condition, which must not say that a revoked token works.
+            Reason::Paused if member.object.ready() == Some("True") => Reason::TokenNotGranted,
+            Reason::TokenNotGranted | Reason::NamespaceNotAllowed => hold.reason,
+            _ => return None,
+        };
+        Some(Step::Held(Hold {
+            reason,
+            message: format!("the token was revoked; {}", hold.message),
+            ..hold.clone()
+        }))
     };
     step(snapshot, member, None, now).or_else(unread).or_else(revoked)
 }
