@@ -170,6 +170,26 @@ mod tests {
         let path = format!("/accounts/{ACCOUNT_ID}/access/service_tokens");
         let problems = with_creates(&draw(2), &path, &[token.clone(), token]);
         assert!(problems.contains("kflare made two of access-service-token planted"), "{problems}");
+        let id = sandbox::cloudflare::group_id("D1 Read".parse().unwrap());
+        let resources = json!({ format!("com.cloudflare.api.account.{ACCOUNT_ID}"): "*" });
+        let policy =
+            json!({ "effect": "allow", "resources": resources, "permission_groups": [{ "id": id }] });
+        let token = json!({ "name": "planted", "policies": [policy] });
+        let problems =
+            with_creates(&draw(2), &format!("/accounts/{ACCOUNT_ID}/tokens"), &[token.clone(), token]);
+        assert!(problems.contains("kflare made two of api-token planted"), "{problems}");
+    }
+
+    #[test]
+    fn a_list_is_not_written_after_its_namespace_has_lost_the_account() {
+        let script = include_str!("../../../../scenarios/simulation/list_without_access.txt");
+        let mut lines = script.lines().filter(|line| !line.starts_with(['#', 'e'])).map(str::to_owned);
+        let (world, lines) = (lines.next().unwrap(), Vec::from_iter(lines));
+        for is_repaired in [false, true] {
+            let drawn =
+                GeneratedWorld { seed: 263_631_074, world: world.clone(), lines: lines.clone(), is_repaired };
+            assert_eq!(attempt(&drawn, |_| ()), Ok(()));
+        }
     }
 
     #[test]

@@ -174,6 +174,7 @@ pub(crate) fn ensure_granted(member: &Member) -> Result<(), Hold> {
 /// Fails unless the member may use the hostnames of a Cloudflare object.
 pub(crate) fn ensure_host_granted(member: &Member, live: &Value) -> Result<(), Hold> {
     hosts::ensure_may_take(member, live)?;
+    hosts::ensure_still_admitted(member, live)?;
     ensure_parent_grants(member, live)
 }
 

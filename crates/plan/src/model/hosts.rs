@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use kinds::Reason;
 use kinds::hooks::domain_name::canonical;
+use kinds::json::as_items;
 use serde_json::Value;
 
 use super::host_owners::HostZone;
@@ -91,6 +92,24 @@ pub(crate) fn ensure_admitted(member: &Member, object: &Value) -> Result<(), Hol
     };
     access::ensure_listed(member, account)
         .map_err(|hold| Hold { message: format!("{}, and no Zone grants it {host}", hold.message), ..hold })
+}
+
+/// Fails for an object without hostnames, which no Zone could refuse, once its namespace has neither the account nor a grant.
+pub(crate) fn ensure_still_admitted(member: &Member, live: &Value) -> Result<(), Hold> {
+    let Some((hosts, account)) = member.kind.hosts.zip(member.account.found()) else { return Ok(()) };
+    let has_hosts = |object| !(member.kind.hooks.tenancy.hosts)(object).is_empty();
+    let zones = member.host_owners.zones.iter().filter(|zone| Some(&*zone.account) == account_id(account));
+    let mut grants =
+        zones.filter(|zone| zone.is_held).flat_map(|zone| as_items(&zone.resource.spec[hosts.grants]));
+    let namespace = &member.object.metadata.namespace;
+    if has_hosts(live)
+        || has_hosts(&member.object.spec)
+        || grants
+            .any(|grant| access::includes(&grant["namespaces"], namespace, &member.namespace) == Ok(true))
+    {
+        return Ok(());
+    }
+    access::ensure_listed(member, account)
 }
 
 /// Whether the member may use every hostname of its account.
