@@ -275,8 +275,9 @@ fn record_conditions(
     let others = others.map(|(name, applies)| (name, applies.then(|| condition(name, "True"))));
     set_conditions(status, condition(names::READY, ready), others);
     let old_message = old.condition().and_then(|old| old["message"].as_str());
-    let is_new_remark =
-        remark.zip(old_message).is_some_and(|(remark, old)| old != message && !old.contains(remark));
+    let is_new_remark = remark
+        .zip(old_message)
+        .is_some_and(|(remark, old)| old != message && remark.split("; ").any(|it| !old.contains(it)));
     let normal = ready == "True" && remark.is_none()
         || matches!(
             reason,

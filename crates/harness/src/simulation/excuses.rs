@@ -45,6 +45,7 @@ excuses! {
     Replaced: "an object stayed because its resource had moved to another",
     NoToken: "a finalizer stayed while the account or Tunnel could not be used",
     ConflictingClusters: "two clusters of one owner had different manifests",
+    LostCluster: "a right was given by a cluster that was lost with the history of its grants",
     // The outcome is the safe one.
     PendingRoute: "a host stayed closed for a protected route that no controller had accepted",
     Retry: "a failing resource was retried while everything else was idle",

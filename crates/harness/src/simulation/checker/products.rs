@@ -170,10 +170,12 @@ fn created<'f>(world: &World, facts: &'f History) -> Vec<(CloudObject, &'f Chang
 
 /// Pairs of objects that kflare made with the same key. Cloudflare does not prevent that for every product.
 pub(super) fn duplicates(world: &World, facts: &History) -> Vec<String> {
-    let mut created = created(world, facts);
-    // A rotation makes a second token, and a network can be in several virtual networks.
-    created.retain(|(live, _)| !["api-token", "tunnel-route"].contains(&live.product));
-    let place = |live: &CloudObject| (live.product, live.scope.clone(), live.key.clone());
+    let created = created(world, facts);
+    let place = |live: &CloudObject| {
+        // A rotation makes a token with the next serial number, and a network can be in several virtual networks.
+        let field = if live.product == "api-token" { "name" } else { "virtual_network_id" };
+        (live.product, live.scope.clone(), live.key.clone(), live.json[field].clone())
+    };
     let pairs =
         created.iter().enumerate().flat_map(|(at, one)| created[..at].iter().map(move |other| (one, other)));
     let is_excused = |(live, made): &(CloudObject, &Change)| {
@@ -244,9 +246,12 @@ fn lost_its_host(facts: &History, owner: &Versions, live: &CloudObject) -> bool 
         _ => return false,
     };
     let Some(end) = owner.ended() else { return false };
-    let zones = facts.of_kind("Zone").filter_map(|life| life.at(end).or(life.at(before(end, 1))));
-    let mut zones = zones
-        .filter(|it| hosts.contains(text(it, "/spec/name")) && !named_ids("Zone", it).is_empty())
-        .peekable();
-    zones.peek().is_some() && zones.all(|zone| key(zone).0 != key(owner.last()).0)
+    let holders = |time| {
+        let zones = facts.of_kind("Zone").filter_map(move |life| life.at(time));
+        let zones =
+            zones.filter(|it| hosts.contains(text(it, "/spec/name")) && !named_ids("Zone", it).is_empty());
+        zones.map(|zone| key(zone).0 == key(owner.last()).0)
+    };
+    // A Zone that went at the same time may have gone first or last.
+    holders(end).chain(holders(before(end, 1))).any(|is_own| !is_own) && !holders(end).any(|is_own| is_own)
 }

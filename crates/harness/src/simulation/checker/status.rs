@@ -100,38 +100,17 @@ fn turns(life: &Versions) -> usize {
     let turned = pairs.filter(|pair| {
         pair[1].author == Author::Client && condition(&pair[0].object) != condition(&pair[1].object)
     });
-    // A misspelled or misplaced protection, an unusable token, exception or registry, an edited hint, or a wait for a person gets one more Event when the
-    // message first mentions it.
-    let phrases = [
-        "is misspelled or misplaced",
-        "does not belong on",
-        "shows them only once",
-        "it expired at",
-        "create a CNAME",
-        "retry the validation",
-        "confirmation mail that",
-        "add this DS record",
-        "remove the DS record",
-        "the domain does not work yet",
-        "the exception has no effect",
-        "the ownership registry in zone",
-        "has a newer format",
-        "counts only at creation",
-        "no policy admits anyone",
-        "whatever spec.sessionDuration says",
-        kinds::hooks::external_dns::WARNING,
-    ];
-    let count = |version: &Version, phrase: &str| ready(&version.object).2.matches(phrase).count();
-    let has_new_misspelling = |pair: &[Version]| {
-        let mut notes = ready(&pair[1].object).2.split("; ");
-        notes.any(|note| note.ends_with(phrases[0]) && count(&pair[0], note) == 0)
-    };
+    // A warning gets one more Event when the message first has it. Only these do so while the resource is not Ready.
+    let phrases =
+        ["is misspelled or misplaced", "does not belong on", "shows them only once", "it expired at"];
     let warns = |pair: &&[Version]| {
+        let ((_, _, before), (status, _, after)) = (ready(&pair[0].object), ready(&pair[1].object));
+        let is_warning = |(at, note): (usize, &str)| {
+            status == "True" && at > 0 || phrases.iter().any(|it| note.contains(it))
+        };
         // A publisher's message is the first of its problems.
-        let is_other_problem = pair[0].object["status"]["problems"] != pair[1].object["status"]["problems"];
-        is_other_problem
-            || has_new_misspelling(pair)
-            || phrases.iter().any(|it| count(&pair[0], it) < count(&pair[1], it))
+        pair[0].object["status"]["problems"] != pair[1].object["status"]["problems"]
+            || after.split("; ").enumerate().any(|it| is_warning(it) && !before.contains(it.1))
     };
     turned.count() + life.versions.windows(2).filter(warns).count()
 }

@@ -233,15 +233,7 @@ fn an_event_without_a_change_is_seen() {
         "x does not belong on account main",
         "shows them only once",
         "it expired at",
-        "create a CNAME",
-        "retry the validation",
-        "confirmation mail that",
-        "add this DS record",
-        "remove the DS record",
-        "the domain does not work yet",
-        "the exception has no effect",
-        "counts only at creation",
-        "no policy admits anyone",
+        "in sync; no policy admits anyone",
     ] {
         let warned = |seconds| {
             let ready = json!({ "type": "Ready", "status": "True", "message": message });
@@ -249,7 +241,7 @@ fn an_event_without_a_change_is_seen() {
         };
         let versions = [record(0, Author::Scene, json!({})), warned(1), warned(2)].into_iter();
         let repeated = History::new(versions.chain(["a", "b", "c"].map(event)).collect(), vec![]);
-        assert_eq!(status::repeated_events(&repeated).len(), 1, "a misspelling excuses only one Event");
+        assert_eq!(status::repeated_events(&repeated).len(), 1, "a warning excuses only one Event");
     }
 }
 
