@@ -7,11 +7,13 @@ mod cloudflared;
 mod dns;
 mod envelope;
 mod exchange;
+mod export;
 mod gateway;
 mod hooks;
 mod ingress;
 mod kubernetes;
 mod manifest;
+mod publisher;
 mod scenario;
 mod selector;
 mod values;
@@ -38,6 +40,8 @@ pub const TARGETS: &[Target] = &[
     Target { name: "cloudflared", run: cloudflared::run },
     Target { name: "ingress", run: ingress::run },
     Target { name: "gateway", run: gateway::run },
+    Target { name: "publisher", run: publisher::run },
+    Target { name: "export", run: export::run },
     Target { name: "values", run: values::run },
     Target { name: "scenario", run: scenario::run },
     Target { name: "manifest", run: manifest::run },

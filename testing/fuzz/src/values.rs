@@ -1,6 +1,8 @@
 //! Fuzzes the parsers of single values: flags, names, tokens, quantities, rule expressions, and what kflare stores in
 //! annotations and TXT records. Each gets the whole input.
 
+use std::net::Ipv4Addr;
+
 use cf_api::sanitize::one_line;
 use cf_api::token::Secret;
 use cli::commands::sandbox::edge_host;
@@ -11,6 +13,8 @@ use plan::connector::{Customization, quantity};
 use plan::model::access;
 use plan::model::create_intent::CreateIntent;
 use plan::model::selector;
+use plan::publisher::sources::public_address;
+use plan::registry::Registry;
 use plan::routing::dns::owner_record;
 use plan::routing::model::comment::{Template, Variables};
 use plan::routing::model::domain_filter::{Domain, DomainFilter};
@@ -30,6 +34,13 @@ pub(crate) fn run(input: &[u8]) {
     check_owner_record(text);
     check_create_intent(text);
     check_lists(text);
+    check_registry(text);
+    if let Ok(address) = public_address(text, "A") {
+        assert!(
+            address.parse::<Ipv4Addr>().is_ok_and(|it| !it.is_private() && !it.is_loopback()),
+            "{address}"
+        );
+    }
     if let Some(billionths) = quantity(text) {
         assert_eq!(quantity(&format!("{billionths}n")), Some(billionths));
     }
@@ -85,6 +96,20 @@ fn check_owner_record(text: &str) {
             assert_eq!((host.as_str(), owner.tunnel.as_str()), (HOST, text));
         }
     }
+}
+
+/// Whoever can edit the zone can write the registry's records. What is read from one is safe to show, and can be written again.
+fn check_registry(text: &str) {
+    let name = format!("1.other.{}.{ZONE}", names::REGISTRY_LABEL);
+    let mut registry = Registry::default();
+    (registry.identity.id, registry.identity.owner, registry.identity.name) =
+        ("own".into(), "a".into(), "b".into());
+    registry.fold([json!({ "id": "1", "name": name, "content": text })].into_iter(), false);
+    let other = registry.others().next().expect("a record counts even if it is malformed").clone();
+    is_fit(&other.to_string(), 2 * CHARACTERS_MAX);
+    let written = registry.changes(&other.entries);
+    registry.fold(written.into_iter().map(|(_, record)| record), false);
+    assert_eq!(registry.own().map(|own| own.entries.clone()).unwrap_or_default(), other.entries);
 }
 
 /// Users can edit the creating annotation, so it can hold any key and any time.

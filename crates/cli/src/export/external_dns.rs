@@ -92,7 +92,10 @@ const FIXED: [(&str, &[&str]); 6] = [
 type Flags = BTreeMap<String, Vec<Option<String>>>;
 
 /// Returns a DNSPublisher for each instance with the provider Cloudflare. It only observes, because external-dns still runs.
-pub(crate) fn publishers(objects: &[Value], account: &str) -> anyhow::Result<String> {
+///
+/// # Errors
+/// Fails if no container runs external-dns for Cloudflare, or if a flag has no equivalent.
+pub fn publishers(objects: &[Value], account: &str) -> anyhow::Result<String> {
     let mut text = String::new();
     for object in objects {
         let pod = ["/spec/template/spec", "/spec/jobTemplate/spec/template/spec", "/spec"]

@@ -3,11 +3,11 @@
 pub mod arguments;
 pub(crate) mod convert;
 pub(crate) mod coverage;
-pub(crate) mod external_dns;
+pub mod external_dns;
 pub(crate) mod foreign;
 pub(crate) mod names;
 pub(crate) mod object;
-mod page_rules;
+pub mod page_rules;
 pub(crate) mod read;
 pub(crate) mod settings;
 pub(crate) mod single;

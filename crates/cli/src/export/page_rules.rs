@@ -108,15 +108,8 @@ pub(super) fn convert(inventory: &mut Inventory, verifier: &Verifier, namespace:
                 verifier.admitted(&manifest)?;
                 yaml::document(&manifest)
             };
-            let mut converted = Err("it is disabled".to_owned());
-            if rule["status"] == "active" {
-                let is_plain =
-                    matches!(items(rule, "targets"), [it] if it["constraint"]["operator"] == "matches");
-                let pattern = Pattern::parse(url).filter(|_| is_plain);
-                converted = specs(rule, pattern.as_ref(), &earlier)
-                    .and_then(|specs| specs.into_iter().map(document).collect::<Result<String, _>>());
-                earlier.push((url, pattern));
-            }
+            let converted = specs_of(rule, &mut earlier)
+                .and_then(|specs| specs.into_iter().map(document).collect::<Result<String, _>>());
             match converted {
                 Ok(text) => inventory.page_rules.converted.entry(zone.name.clone()).or_default().push(text),
                 Err(why) => inventory.page_rules.skipped.push((format!("{url} in {domain}"), why)),
@@ -125,7 +118,25 @@ pub(super) fn convert(inventory: &mut Inventory, verifier: &Verifier, namespace:
     }
 }
 
-/// Returns the spec of each kind that a Page Rule needs.
+/// Returns the spec of each kind that a Page Rule needs, and adds the rule to the `earlier` ones.
+///
+/// # Errors
+/// Returns the reason why it cannot be converted.
+pub fn specs_of<'r>(
+    rule: &'r Value,
+    earlier: &mut Vec<(&'r str, Option<Pattern>)>,
+) -> Result<BTreeMap<&'static str, Value>, String> {
+    if rule["status"] != "active" {
+        return Err("it is disabled".to_owned());
+    }
+    let url = as_text(&rule["targets"][0]["constraint"]["value"]);
+    let is_plain = matches!(items(rule, "targets"), [it] if it["constraint"]["operator"] == "matches");
+    let pattern = Pattern::parse(url).filter(|_| is_plain);
+    let specs = specs(rule, pattern.as_ref(), earlier);
+    earlier.push((url, pattern));
+    specs
+}
+
 fn specs(
     rule: &Value,
     pattern: Option<&Pattern>,

@@ -10,7 +10,8 @@ const PATH: &str = "http.request.uri.path";
 const PATH_AND_QUERY: &str = "http.request.uri";
 
 /// A pattern of the form `[SCHEME://]HOST[:PORT][/PATH[?QUERY]]`.
-pub(super) struct Pattern {
+#[derive(Debug)]
+pub struct Pattern {
     /// Whether it matches only HTTPS or only HTTP.
     is_https: Option<bool>,
     has_scheme_wildcard: bool,
