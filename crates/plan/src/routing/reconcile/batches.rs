@@ -104,13 +104,27 @@ impl Batches {
         }
         let is_removal = matches!(plan.outcome, HostOutcome::LetGo { .. });
         self.star_refused |= !is_removal && !is_full && plan.host.starts_with("*.");
-        self.refused.insert(plan.host.clone(), HostRejection { writes, why: refusal.text(), is_full });
+        let rejection = HostRejection { writes, why: refusal.text(), is_full };
+        if is_full && !self.open.iter().flat_map(|(plans, _)| plans).any(deletes) {
+            // A host that needs as many new records cannot fit either, and asking would take two requests for each.
+            let needs = creates(plan).max(1);
+            let open = self.open.iter_mut();
+            for other in open.flat_map(|(plans, _)| plans.extract_if(.., |other| creates(other) >= needs)) {
+                let rejection = HostRejection { writes: hash_of(&other), ..rejection.clone() };
+                self.refused.insert(other.host, rejection);
+            }
+        }
+        self.refused.insert(plan.host.clone(), rejection);
     }
 }
 
 /// Whether a plan deletes a record.
 pub(crate) fn deletes(plan: &HostPlan) -> bool {
     plan.writes.iter().any(|write| matches!(write, RecordWrite::Delete { .. }))
+}
+
+fn creates(plan: &HostPlan) -> usize {
+    plan.writes.iter().filter(|write| matches!(write, RecordWrite::Create(_))).count()
 }
 
 pub(crate) fn hash_of(plan: &HostPlan) -> u64 {
