@@ -78,7 +78,7 @@ impl Cache {
         for store in self.stores.values() {
             let Some(secret) = &store.kind.secret else { continue };
             accounts.extend(store.rows.values().filter_map(|row| {
-                let account: Resource = serde_json::from_slice(&row.bytes).ok()?;
+                let account = row.object(store.example.as_deref()).ok()?;
                 let (secret, entry) = object::token_place(secret, &account)?;
                 Some((account, CredId::new(&secret, &entry)))
             }));

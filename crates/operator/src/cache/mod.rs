@@ -1,4 +1,4 @@
-//! The in-memory cache of watched objects. Each is stored as pruned JSON with index fields, and parsed on demand.
+//! The in-memory cache of watched objects. Each is stored as compressed JSON with index fields, and parsed on demand.
 //! Updates return a [`Change`], which [`crate::queue::triggers`] maps to the members that must be reconciled.
 
 pub mod census;
@@ -72,6 +72,8 @@ struct Store {
     claims: BTreeSet<(Box<str>, Key)>,
     /// Objects that are not Ready because a Cloudflare object conflicts or is missing, by immutable-field hash.
     blocked_by_cloudflare: BTreeSet<(u64, Key)>,
+    /// The JSON that rows are compressed against. It never changes once it is set.
+    example: Option<Box<[u8]>>,
     synced: bool,
     /// The value of the cache's change counter when the current or most recent list began.
     list_began: u64,
@@ -114,7 +116,18 @@ impl Cache {
         let store = |kind: &&'static Kind| {
             let kind = *kind;
             let (rows, claims, blocked_by_cloudflare) = (BTreeMap::new(), BTreeSet::new(), BTreeSet::new());
-            (kind.name, Store { kind, rows, claims, blocked_by_cloudflare, synced: false, list_began: 0 })
+            (
+                kind.name,
+                Store {
+                    kind,
+                    rows,
+                    claims,
+                    blocked_by_cloudflare,
+                    example: None,
+                    synced: false,
+                    list_began: 0,
+                },
+            )
         };
         Self { stores: kinds.iter().map(store).collect(), ..Self::default() }
     }
@@ -145,7 +158,7 @@ impl Cache {
             }
             return None;
         }
-        let mut row = Box::new(Row::of(kind, resource)?);
+        let mut row = Box::new(Row::of(kind, resource, &mut store.example)?);
         let foreign = match (source, store.rows.get(&key)) {
             (Source::Own(expected), Some(old)) if old.uid == row.uid => {
                 row.fingerprint != expected.unwrap_or(old.fingerprint)
@@ -222,7 +235,7 @@ impl Cache {
             return Lookup::Unknown(format!("the {kind} objects have not been listed yet"));
         };
         let Some(row) = store.rows.get(key) else { return Lookup::Missing };
-        match serde_json::from_slice(&row.bytes) {
+        match row.object(store.example.as_deref()) {
             Ok(resource) => Lookup::Found(resource),
             Err(error) => Lookup::Unknown(format!("its cached copy cannot be read: {error}")),
         }

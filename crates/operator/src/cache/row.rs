@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use jiff::Timestamp;
 use kinds::{Key, Kind, Resource, names, table};
+use lz4_flex::block::{compress_prepend_size_with_dict, decompress_size_prepended_with_dict};
 use plan::model::{CreateIntent, policy};
 use plan::registry::Role;
 
@@ -14,6 +15,8 @@ use crate::cache::object;
 #[derive(Debug)]
 pub(super) struct Row {
     pub(super) bytes: Box<[u8]>,
+    /// Whether `bytes` is compressed against the example of its kind.
+    is_compressed: bool,
     pub(super) uid: Box<str>,
     pub(super) version: Box<str>,
     pub(super) fingerprint: u64,
@@ -55,7 +58,18 @@ impl Row {
         claim.into_iter().chain(recorded)
     }
 
-    pub(super) fn of(kind: &'static Kind, resource: &Resource) -> Option<Self> {
+    pub(super) fn object(&self, example: Option<&[u8]>) -> Result<Resource, String> {
+        let parse = |json: &[u8]| serde_json::from_slice(json).map_err(|error| error.to_string());
+        let Some(example) = example.filter(|_| self.is_compressed) else { return parse(&self.bytes) };
+        parse(&decompress_size_prepended_with_dict(&self.bytes, example).map_err(|error| error.to_string())?)
+    }
+
+    /// The first Ready object of a kind becomes its `example`. Most of the text of the others repeats it.
+    pub(super) fn of(
+        kind: &'static Kind,
+        resource: &Resource,
+        example: &mut Option<Box<[u8]>>,
+    ) -> Option<Self> {
         let secrets = kind.secret.iter().flat_map(|secret| {
             let token = object::token_place(secret, resource).map(|(key, _)| key);
             token.into_iter().chain(secret.protected(resource))
@@ -80,8 +94,15 @@ impl Row {
             .external_id(resource)
             .filter(|_| kind.identity.spec.is_none() && !only_observes)
             .map(Box::from);
+        let json = serde_json::to_vec(resource).ok()?;
+        if ready {
+            example.get_or_insert_with(|| json.as_slice().into());
+        }
+        let compressed = example.as_ref().map(|example| compress_prepend_size_with_dict(&json, example));
         Some(Self {
-            bytes: serde_json::to_vec(resource).ok()?.into(),
+            is_compressed: compressed.is_some(),
+            // Copied, because shrinking the buffer in place would leave a gap behind every row.
+            bytes: compressed.unwrap_or(json).as_slice().into(),
             uid: resource.metadata.uid.as_str().into(),
             version: resource.metadata.resource_version.as_str().into(),
             fingerprint: object::fingerprint(resource),
