@@ -12,6 +12,8 @@ use crate::limits::{
 use crate::sanitize;
 use http::HeaderMap;
 use jiff::Timestamp;
+use serde::Deserialize;
+use serde::de::IgnoredAny;
 use serde_json::Value;
 use serde_json::value::RawValue;
 use std::collections::BTreeMap;
@@ -71,9 +73,28 @@ pub struct RateLimit {
 /// # Errors
 /// [`ApiError`] for every error response, and for a body that should be an envelope but is not.
 pub fn parse(status: u16, headers: &HeaderMap, body: &[u8], now: Timestamp) -> Result<ApiResponse, ApiError> {
-    let result = |result: Option<&RawValue>| match result {
-        Some(result) => value(result),
-        None => Ok(Value::Null),
+    parse_without(None, status, headers, body, now)
+}
+
+/// Like [`parse`], but leaves a field of the result out.
+///
+/// # Errors
+/// The same as [`parse`].
+pub fn parse_without(
+    skipped: Option<&str>,
+    status: u16,
+    headers: &HeaderMap,
+    body: &[u8],
+    now: Timestamp,
+) -> Result<ApiResponse, ApiError> {
+    let result = |result: Option<&RawValue>| {
+        let Some(result) = result else { return Ok(Value::Null) };
+        let Some(fields) = skipped.and_then(|_| serde_json::from_str::<Envelope<'_>>(result.get()).ok())
+        else {
+            return value(result);
+        };
+        let wanted = fields.into_iter().filter(|(name, _)| Some(name.as_str()) != skipped);
+        wanted.map(|(name, field)| Ok((name, value(field)?))).collect()
     };
     let (result, page) = read(status, headers, body, now, result)?;
     Ok(ApiResponse { result, page, ratelimit: RateLimit::from_headers(headers) })
@@ -151,6 +172,14 @@ fn value(part: &RawValue) -> Result<Value, FieldError> {
     serde_json::from_str(part.get()).map_err(|_| FieldError::Broken)
 }
 
+/// An item with an ID. Flattening checks its other fields as strictly as [`value`] would, but copies none of them.
+#[derive(Deserialize)]
+struct Identified {
+    id: String,
+    #[serde(flatten)]
+    _others: IgnoredAny,
+}
+
 /// The items of a list, and the `id` of each that has one.
 fn items(result: Option<&RawValue>) -> Result<(Items, Vec<Option<String>>), FieldError> {
     let text = result.map_or("null", RawValue::get);
@@ -169,7 +198,10 @@ fn items(result: Option<&RawValue>) -> Result<(Items, Vec<Option<String>>), Fiel
     };
     let (mut items, mut ids) = (Items::default(), Vec::with_capacity(list.len()));
     for item in list {
-        ids.push(value(item)?.get("id").and_then(Value::as_str).map(str::to_owned));
+        ids.push(match serde_json::from_str(item.get()) {
+            Ok(Identified { id, .. }) => Some(id),
+            Err(_) => value(item)?.get("id").and_then(Value::as_str).map(str::to_owned),
+        });
         items.push(item.get());
     }
     Ok((items, ids))

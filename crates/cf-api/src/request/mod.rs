@@ -52,6 +52,9 @@ pub struct Request {
     /// A JSON pointer to a body field that is set to a random secret when the request is sent. The secret is never
     /// stored.
     pub generated: Option<&'static str>,
+    /// A large field of the result that the caller does not need, so that it is not parsed.
+    #[serde(skip)]
+    pub skipped: Option<&'static str>,
 }
 
 /// The reason a request path cannot be built. The message omits the arguments, because they are untrusted input.
@@ -189,6 +192,7 @@ impl Request {
             body: None,
             form: None,
             generated: None,
+            skipped: None,
         })
     }
 

@@ -66,7 +66,8 @@ fn is_for(pattern: &str, host: &str) -> bool {
 
 // Go's `idna.Lookup`.
 fn punycode(hostname: &str) -> Option<String> {
-    if hostname.len() > INTERNATIONAL_BYTES_MAX {
+    let is_converted = |byte: u8| !byte.is_ascii() || byte.is_ascii_uppercase();
+    if hostname.len() > INTERNATIONAL_BYTES_MAX || !hostname.bytes().any(is_converted) {
         return None;
     }
     // A capital sharp s is "ss" in Unicode 15, which Go has, and "ß" in later ones.

@@ -87,5 +87,5 @@ fn same_field(key: &str, name: &str) -> bool {
         '\u{212A}' => 'k',
         c => c.to_ascii_lowercase(),
     };
-    key.chars().map(folded).eq(name.chars().map(folded))
+    key == name || key.chars().map(folded).eq(name.chars().map(folded))
 }

@@ -119,7 +119,10 @@ impl Cloudflare {
         request: &Request,
         terms: CallOptions<'_>,
     ) -> Result<ApiResponse, CallError> {
-        self.exchange(secret, request, terms, envelope::parse).await
+        let parse = |status, headers: &_, body: &_, now| {
+            envelope::parse_without(request.skipped, status, headers, body, now)
+        };
+        self.exchange(secret, request, terms, parse).await
     }
 
     /// Like [`Self::call`], for a request that returns a list or one page of a list.

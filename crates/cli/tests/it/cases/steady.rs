@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use harness::scenario::simulate;
+use harness::scenario::{Mode, Runner, Script, simulate};
 use harness::world::{Options, World};
 use sandbox::fault::{Fault, Target};
 use serde_json::{Value, json};
@@ -60,6 +60,37 @@ fn nothing_moves_in_ten_idle_minutes() {
         assert_eq!((before.versions.len(), before.reconciles.is_empty()), (RECORDS + 2, false));
         world.advance(IDLE).await;
         assert_eq!(Idle::of(&world), before);
+    })
+    .unwrap();
+}
+
+#[test]
+fn a_service_or_secret_that_nothing_uses_causes_no_reconcile() {
+    let script = r#"world ingress=on gateway=on
+        cf create zone example.com status=active
+        apply class.yaml web.yaml
+        apply {"apiVersion":"kflare.dev/v1alpha1","kind":"DNSPublisher","metadata":{"name":"all"},"spec":{"accountRef":{"name":"main"},"registry":{"ownerID":"k8s"},"sources":{"services":{}}}}
+        advance 10m"#;
+    let script = Script::parse("test", &crate::repository::root().join("scenarios/ingress"), script).unwrap();
+    simulate(async {
+        let mut runner = Runner::new(script, Mode::default()).unwrap();
+        runner.run().await.unwrap();
+        let world = &mut runner.world;
+        let service = |name: &str, port: u16| json!({ "apiVersion": "v1", "kind": "Service", "metadata": { "name": name, "namespace": "default" }, "spec": { "ports": [{ "port": port }] } });
+        let before = Idle::of(world).reconciles;
+        for number in [80, 81] {
+            let secret = json!({ "apiVersion": "v1", "kind": "Secret", "metadata": { "name": "other", "namespace": "kflare-system" }, "stringData": { "token": number.to_string() } });
+            world.kubernetes.apply(service("other", number)).unwrap();
+            world.kubernetes.apply(secret).unwrap();
+            world.settle().await;
+        }
+        world.kubernetes.delete("Service", Some("default"), "other").unwrap();
+        world.kubernetes.delete("Secret", Some("kflare-system"), "other").unwrap();
+        world.settle().await;
+        assert_eq!(Idle::of(world).reconciles, before);
+        world.kubernetes.apply(service("web", 81)).unwrap();
+        world.settle().await;
+        assert_ne!(Idle::of(world).reconciles, before);
     })
     .unwrap();
 }

@@ -44,7 +44,7 @@ impl Overlay {
         inner.note(act);
         let before = inner.before(place, act);
         let mut results: Vec<Value> =
-            act.parts.iter().map(|part| inner.write_at(place, part, &before)).collect();
+            act.parts.iter().map(|part| inner.write_at(place, act, part, &before)).collect();
         match (results.len(), results.pop()) {
             (1, Some(one)) => Outcome::Done(Reply::Cloudflare(one)),
             (_, last) => {
@@ -127,12 +127,21 @@ impl Inner {
         before
     }
 
-    fn write_at(&mut self, place: &Collection, part: &Part, before: &BTreeMap<String, Value>) -> Value {
+    fn write_at(
+        &mut self,
+        place: &Collection,
+        act: &Act,
+        part: &Part,
+        before: &BTreeMap<String, Value>,
+    ) -> Value {
         let objects = self.objects.entry(place.clone()).or_default();
-        let (id, body) = match &part.write {
-            Write::Create(body) => (new_id(place.0, objects.len()), body),
-            Write::Update(id, body) => (id.clone(), body),
-            Write::Delete(id) => {
+        let (id, body) = match (&part.write, &act.request) {
+            (Write::Create(body), _) => (new_id(place.0, objects.len()), body),
+            (Write::Update(id, Value::Null), Request::Cloudflare { call, .. }) => {
+                (id.clone(), call.body.as_ref().unwrap_or_default())
+            }
+            (Write::Update(id, body), _) => (id.clone(), body),
+            (Write::Delete(id), _) => {
                 objects.insert(id.clone(), None);
                 return Value::Null;
             }

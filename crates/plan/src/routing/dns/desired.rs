@@ -5,12 +5,13 @@
 //! example because it is being deleted, has the lowest precedence.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use crate::OwnerKey;
 use crate::routing::model::{Exposed, Notice, OptOut, OwnerState, RecordAttributes};
 
 /// The ID and name of a tunnel, as used in DNS records.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct TunnelName {
     /// The tunnel ID, which the CNAME points at.
     pub id: String,
@@ -19,7 +20,7 @@ pub struct TunnelName {
 }
 
 /// The desired state of a host's DNS records. Later variants take precedence over earlier ones.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum DesiredHost {
     /// Delete the records, because every route that lists the host is being deleted or has DNS management disabled.
     LetGo,
@@ -30,7 +31,7 @@ pub enum DesiredHost {
     /// Point the records at a tunnel.
     Serve {
         /// The tunnel to point at.
-        tunnel: TunnelName,
+        tunnel: Arc<TunnelName>,
         /// The route that allows adopting records that kflare did not create, if any.
         adopter: Option<OwnerKey>,
         /// The comment and tags, each from the oldest route that sets it.
@@ -46,7 +47,7 @@ pub struct DesiredHosts {
     /// The routes that list each host, oldest first. They receive the Events about that host.
     pub named_by: BTreeMap<String, Vec<OwnerKey>>,
     /// The tunnel of each served host. The oldest route determines it, even while that route is held.
-    pub through: BTreeMap<String, TunnelName>,
+    pub through: BTreeMap<String, Arc<TunnelName>>,
     /// Warnings for routes that lost a hostname to an older route on another tunnel.
     pub beaten: Vec<(OwnerKey, Notice)>,
     /// The hosts whose records are left unchanged until a new tunnel rule to their Service is reachable.
@@ -58,48 +59,60 @@ pub struct DesiredHosts {
 /// Computes the desired state from `all` routes, each paired with its tunnel, and from the hosts of kept rules.
 #[must_use]
 pub fn desired_hosts(all: &[(&Exposed, &TunnelName)], kept_hosts: &BTreeSet<String>) -> DesiredHosts {
-    let mut oldest_first = all.to_vec();
-    oldest_first.sort_by(|one, other| one.0.owner.cmp(&other.0.owner));
-    let mut desired_hosts = DesiredHosts { is_complete: true, ..DesiredHosts::default() };
-    let mut winners: BTreeMap<&String, (&OwnerKey, &TunnelName)> = BTreeMap::new();
-    for (exposed, tunnel) in oldest_first {
-        let Some(hosts) = &exposed.hosts else {
-            desired_hosts.is_complete = false;
-            continue;
-        };
-        for host in hosts {
-            // Nearly every host has one owner, and a vector starts with room for four.
-            let named_by =
-                desired_hosts.named_by.entry(host.clone()).or_insert_with(|| Vec::with_capacity(1));
-            named_by.push(exposed.owner.key.clone());
-            let desired_host = desired_host(exposed, host, tunnel);
+    let mut tunnels = BTreeSet::new();
+    all.iter()
+        .for_each(|(_, tunnel)| _ = tunnels.contains(*tunnel) || tunnels.insert(Arc::new((*tunnel).clone())));
+    let mut listed = Vec::new();
+    for (exposed, tunnel) in all.iter().filter_map(|(one, its)| Some((*one, tunnels.get(*its)?))) {
+        listed.extend(exposed.hosts.iter().flatten().map(|host| (host, exposed, tunnel)));
+    }
+    listed.sort_by_key(|(host, exposed, _)| (*host, &exposed.owner));
+    // Maps that are built from sorted lists are quicker to build, and half the size.
+    let (mut hosts, mut named_by, mut through, mut beaten) = (Vec::new(), Vec::new(), Vec::new(), Vec::new());
+    for oldest_first in listed.chunk_by(|one, other| one.0 == other.0) {
+        let Some((host, ..)) = oldest_first.first().copied() else { continue };
+        let (mut state, mut winner, mut served) = (None, None, None);
+        for (_, exposed, tunnel) in oldest_first.iter().copied() {
+            let (key, desired_host) = (&exposed.owner.key, desired_host(exposed, host, tunnel));
             if keeps_its_hosts(exposed, tunnel) {
-                winners.entry(host).or_insert((&exposed.owner.key, tunnel));
+                winner.get_or_insert((key, tunnel));
             } else if matches!(desired_host, DesiredHost::Serve { .. }) {
-                let (winner, through) = winners.entry(host).or_insert((&exposed.owner.key, tunnel));
-                desired_hosts.through.insert(host.clone(), (*through).clone());
+                let (winner, through) = *winner.get_or_insert((key, tunnel));
+                served = Some(through);
                 // A route on several tunnels does not conflict with itself.
-                if *through != tunnel && **winner != exposed.owner.key {
-                    let is_held = desired_hosts.hosts.get(host) == Some(&DesiredHost::Freeze);
-                    let (kind, host, winner) = (exposed.owner.key.kind, host.clone(), (*winner).clone());
-                    let notice = Notice::HostElsewhere { kind, host, winner, tunnel: through.name.clone() };
-                    desired_hosts.beaten.push((exposed.owner.key.clone(), notice));
-                    if is_held {
+                if through != tunnel && winner != key {
+                    let (kind, host, winner) = (key.kind, host.clone(), winner.clone());
+                    beaten.push((
+                        key.clone(),
+                        Notice::HostElsewhere { kind, host, winner, tunnel: through.name.clone() },
+                    ));
+                    if state == Some(DesiredHost::Freeze) {
                         continue;
                     }
                 }
             }
-            desired_hosts.add(host, desired_host);
+            state = Some(desired_host.after(state));
         }
+        hosts.extend(state.map(|state| (host.clone(), state)));
+        through.extend(served.map(|tunnel| (host.clone(), Arc::clone(tunnel))));
+        named_by.push((host.clone(), oldest_first.iter().map(|(_, one, _)| one.owner.key.clone()).collect()));
     }
+    let mut hosts = BTreeMap::from_iter(hosts);
     for host in kept_hosts {
         // `Retain` also keeps the CNAME. Do not override it, because the retain policy is lost once the route is
         // deleted.
-        if desired_hosts.hosts.get(host) != Some(&DesiredHost::Retain) {
-            desired_hosts.add(host, DesiredHost::Freeze);
+        if matches!(hosts.get(host), None | Some(DesiredHost::LetGo)) {
+            hosts.insert(host.clone(), DesiredHost::Freeze);
         }
     }
-    desired_hosts
+    DesiredHosts {
+        hosts,
+        named_by: BTreeMap::from_iter(named_by),
+        through: BTreeMap::from_iter(through),
+        beaten,
+        handed_over: BTreeSet::new(),
+        is_complete: all.iter().all(|(exposed, _)| exposed.hosts.is_some()),
+    }
 }
 
 /// Whether the route is held and has records that point at this tunnel. Those records must be left unchanged.
@@ -109,7 +122,7 @@ fn keeps_its_hosts(exposed: &Exposed, tunnel: &TunnelName) -> bool {
         && exposed.options.as_ref().is_none_or(|options| options.manages_dns)
 }
 
-fn desired_host(exposed: &Exposed, host: &str, tunnel: &TunnelName) -> DesiredHost {
+fn desired_host(exposed: &Exposed, host: &str, tunnel: &Arc<TunnelName>) -> DesiredHost {
     match &exposed.standing {
         OwnerState::Held(_) => DesiredHost::Freeze,
         OwnerState::Going if exposed.retains => DesiredHost::Retain,
@@ -136,27 +149,34 @@ fn desired_host(exposed: &Exposed, host: &str, tunnel: &TunnelName) -> DesiredHo
 }
 
 impl DesiredHosts {
-    /// Drops the hosts that cannot be in a zone, so that concurrent reconciles do not each hold the whole account.
-    pub(crate) fn within(mut self, zone: &str) -> Self {
-        self.hosts.retain(|host, _| host.ends_with(zone));
-        self.named_by.retain(|host, _| host.ends_with(zone));
-        self.through.retain(|host, _| host.ends_with(zone));
-        self
+    /// Copies the hosts that can be in a zone.
+    pub(crate) fn within(&self, zone: &str) -> Self {
+        fn part<V: Clone>(all: &BTreeMap<String, V>, zone: &str) -> BTreeMap<String, V> {
+            let here = all.iter().filter(|(host, _)| host.ends_with(zone));
+            here.map(|(host, value)| (host.clone(), value.clone())).collect()
+        }
+        Self {
+            hosts: part(&self.hosts, zone),
+            named_by: part(&self.named_by, zone),
+            through: BTreeMap::new(),
+            beaten: self.beaten.clone(),
+            handed_over: self.handed_over.clone(),
+            is_complete: self.is_complete,
+        }
     }
+}
 
-    /// Merges a desired state into a host. If two routes serve it, the older one's tunnel wins, and either may allow
-    /// adoption.
-    fn add(&mut self, host: &str, desired_host: DesiredHost) {
-        let stronger = match (self.hosts.remove(host), desired_host) {
+impl DesiredHost {
+    /// Merges this state with that of the older routes. If two routes serve the host, the older one's tunnel wins, and
+    /// either may allow adoption.
+    fn after(self, older: Option<Self>) -> Self {
+        match (older, self) {
             (
-                Some(DesiredHost::Serve { tunnel, adopter, attributes }),
-                DesiredHost::Serve { adopter: other, attributes: younger, .. },
-            ) => {
-                DesiredHost::Serve { tunnel, adopter: adopter.or(other), attributes: attributes.or(younger) }
-            }
-            (Some(standing), desired_host) => standing.max(desired_host),
-            (None, desired_host) => desired_host,
-        };
-        self.hosts.insert(host.to_owned(), stronger);
+                Some(Self::Serve { tunnel, adopter, attributes }),
+                Self::Serve { adopter: other, attributes: younger, .. },
+            ) => Self::Serve { tunnel, adopter: adopter.or(other), attributes: attributes.or(younger) },
+            (Some(older), state) => older.max(state),
+            (None, state) => state,
+        }
     }
 }

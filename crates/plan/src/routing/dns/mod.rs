@@ -118,13 +118,12 @@ pub fn proves_ownership(live: &[LiveRecord], zone: &str, tunnel: &TunnelName) ->
 
 /// Plans every host of the zone that a route lists or that has a record owned by kflare, sorted by name.
 #[must_use]
-pub fn plan_zone(scope: &ZoneScope<'_>, live: &[LiveRecord]) -> Vec<HostPlan> {
-    let standing = LiveRecords::new(scope, live);
+pub fn plan_zone(scope: &ZoneScope<'_>, standing: &LiveRecords<'_>) -> Vec<HostPlan> {
     let wanted = scope.desired_hosts.hosts.keys().filter(|host| scope.is_here(host));
     let hosts: BTreeSet<&String> = wanted.chain(&standing.owned).collect();
-    let shared = shared_hosts(scope, live.iter().filter(|_| !standing.of_external_dns.is_empty()));
+    let shared = shared_hosts(scope, standing.all.iter().filter(|_| !standing.of_external_dns.is_empty()));
     let plan = |host: &String| {
-        let mut plan = HostPlanner { scope, standing: &standing, host }.plan();
+        let mut plan = HostPlanner { scope, standing, host }.plan();
         if let Some(why) = shared.get(host.as_str()).filter(|_| plan.outcome == HostOutcome::Served) {
             plan.outcome = HostOutcome::Shared(why.clone());
         }
@@ -148,10 +147,9 @@ fn shared_hosts<'r>(
 /// Returns the lowercase IDs of unknown tunnels that the CNAMEs of owned hosts point at. The caller must look them up,
 /// because kflare treats such a CNAME as its own only if the tunnel has been deleted.
 #[must_use]
-pub fn unknown_tunnels(scope: &ZoneScope<'_>, live: &[LiveRecord]) -> BTreeSet<String> {
-    let standing = LiveRecords::new(scope, live);
+pub fn unknown_tunnels(scope: &ZoneScope<'_>, standing: &LiveRecords<'_>) -> BTreeSet<String> {
     let unknown = |host: &String| {
-        let deciding = HostPlanner { scope, standing: &standing, host };
+        let deciding = HostPlanner { scope, standing, host };
         let strange = deciding.addresses().iter().filter(|record| deciding.aim(record).is_none());
         strange.filter_map(|record| record.tunnel()).collect::<Vec<String>>()
     };
@@ -160,8 +158,10 @@ pub fn unknown_tunnels(scope: &ZoneScope<'_>, live: &[LiveRecord]) -> BTreeSet<S
 
 /// Returns the names of the CNAMEs that point at one of kflare's tunnels, but that nothing uses or is proven to own.
 #[must_use]
-pub fn orphans(scope: &ZoneScope<'_>, live: &[LiveRecord]) -> BTreeSet<String> {
-    let owned = LiveRecords::new(scope, live).owned;
+pub fn orphans(
+    scope: &ZoneScope<'_>,
+    LiveRecords { all: live, owned, .. }: &LiveRecords<'_>,
+) -> BTreeSet<String> {
     let is_ours = |id: String| scope.tunnels.iter().any(|tunnel| tunnel.id.eq_ignore_ascii_case(&id));
     let leading = live.iter().filter(|record| !record.is_claimed && record.tunnel().is_some_and(is_ours));
     let is_unused = |name: &String| !owned.contains(name) && !scope.desired_hosts.hosts.contains_key(name);
@@ -184,7 +184,8 @@ impl ZoneScope<'_> {
 
 /// The zone's address records and ownership TXT records, indexed by host.
 #[derive(Default)]
-struct LiveRecords<'a> {
+pub struct LiveRecords<'a> {
+    all: &'a [LiveRecord],
     addresses: BTreeMap<&'a str, Vec<&'a LiveRecord>>,
     owner_records: BTreeMap<String, Vec<(&'a LiveRecord, OwnerRecord)>>,
     owned: BTreeSet<String>,
@@ -193,8 +194,10 @@ struct LiveRecords<'a> {
 }
 
 impl<'a> LiveRecords<'a> {
-    fn new(scope: &ZoneScope<'_>, live: &'a [LiveRecord]) -> Self {
-        let mut standing = Self::default();
+    /// Indexes the records of the zone in `scope`.
+    #[must_use]
+    pub fn new(scope: &ZoneScope<'_>, live: &'a [LiveRecord]) -> Self {
+        let mut standing = Self { all: live, ..Self::default() };
         let mut in_order: Vec<&LiveRecord> = live.iter().collect();
         in_order.sort_by(|one, other| one.id.cmp(&other.id));
         for record in in_order {

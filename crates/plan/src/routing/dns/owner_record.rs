@@ -70,9 +70,9 @@ pub fn read(record_name: &str, content: &str, zone: &str) -> Option<(String, Own
 /// The possible decodings of a TXT content: unchanged, without the surrounding quotes, and as a sequence of quoted
 /// strings that are joined and unescaped.
 fn spellings(content: &str) -> impl Iterator<Item = String> {
-    let inner = content.strip_prefix('"').and_then(|rest| rest.strip_suffix('"')).map(str::to_owned);
-    let joined = inner.as_ref().map(|inner| unescaped(&inner.replace("\" \"", "")));
-    [Some(content.to_owned()), inner, joined].into_iter().flatten()
+    let inner = content.strip_prefix('"').and_then(|rest| rest.strip_suffix('"'));
+    let joined = inner.into_iter().map(|inner| unescaped(&inner.replace("\" \"", "")));
+    [Some(content), inner].into_iter().flatten().map(str::to_owned).chain(joined)
 }
 
 fn unescaped(text: &str) -> String {

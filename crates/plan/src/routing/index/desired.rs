@@ -4,13 +4,14 @@
 
 use std::collections::BTreeSet;
 use std::hash::{DefaultHasher, Hash, Hasher};
+use std::sync::Arc;
 
 use kinds::Key;
 use kinds::hooks::domain_name::is_below;
 
 use super::Index;
 use super::ZoneInfo;
-use super::last_sync::TunnelOwnership;
+use super::last_sync::{Declared, TunnelOwnership};
 use super::tunnels::TunnelSource;
 use super::view::{Routed, RoutingView};
 use crate::model::{OwnerKey, Projection};
@@ -159,17 +160,19 @@ impl Index {
     }
 
     /// The current desired hosts of an account: the declared hosts, with those that wait for a handover frozen.
-    pub(crate) fn desired_hosts(&self, view: &RoutingView, account: &str) -> Option<DesiredHosts> {
+    pub(crate) fn desired_hosts(&self, view: &RoutingView, account: &str) -> Option<Arc<DesiredHosts>> {
         let mut desired_hosts = self.declared(view, account)?;
-        desired_hosts.handed_over = self.frozen(view, account, &desired_hosts);
-        desired_hosts
-            .hosts
-            .extend(desired_hosts.handed_over.iter().map(|host| (host.clone(), DesiredHost::Freeze)));
+        let frozen = self.frozen(view, account, &desired_hosts);
+        if !frozen.is_empty() {
+            let DesiredHosts { hosts, handed_over, .. } = Arc::make_mut(&mut desired_hosts);
+            hosts.extend(frozen.iter().map(|host| (host.clone(), DesiredHost::Freeze)));
+            *handed_over = frozen;
+        }
         Some(desired_hosts)
     }
 
     /// The hosts that the routes in `view` declare in an account. `None` if kflare owns no tunnel there.
-    pub(crate) fn declared(&self, view: &RoutingView, account: &str) -> Option<DesiredHosts> {
+    pub(crate) fn declared(&self, view: &RoutingView, account: &str) -> Option<Arc<DesiredHosts>> {
         let ours = || self.within(account).filter(|(_, served)| served.ours().is_some());
         // A route whose tunnel is unknown is held. Count it for the tunnel that it last used.
         let (_, first) = ours().next()?;
@@ -195,19 +198,31 @@ impl Index {
         let theirs =
             routes.filter(|(_, route)| route.owner.as_ref().is_some_and(|owner| held.contains(owner)));
         kept.extend(theirs.map(|((host, _), _)| host.clone()));
-        let mut desired_hosts = desired_hosts(&all, &kept);
-        for host in view.retained.iter().chain(self.retained.keys()) {
-            if !desired_hosts.named_by.contains_key(host)
-                || desired_hosts.hosts.get(host) == Some(&DesiredHost::LetGo)
-            {
-                desired_hosts.hosts.insert(host.clone(), DesiredHost::Retain);
+        let retained = Vec::from_iter(view.retained.iter().chain(self.retained.keys()));
+        // Until all rules are read, the hosts retained for held routes are unknown, so the set is incomplete.
+        let is_complete = !self.is_partial && (is_seen || !self.keeps_unwatched() && held.is_empty());
+        let tunnels = Vec::from_iter(ours().map(|(source, served)| (source, served.ours())));
+        let inputs = format!("{:?}", (tunnels, &kept, &retained, is_complete));
+        // The view of a single route must not displace that of all.
+        let mut last = (view.exposed.len() > 1).then(|| first.declared.borrow_mut());
+        if let Some(last) = &mut last {
+            last.take_if(|last| (&last.routes, &last.inputs) != (&view.exposed, &inputs));
+            if let Some(last) = &**last {
+                return Some(Arc::clone(&last.hosts));
             }
         }
-        // Until all rules are read, the hosts retained for held routes are unknown, so the set is incomplete.
-        desired_hosts.is_complete &=
-            is_seen || !(self.keeps_unwatched() || all.iter().any(|(exposed, _)| exposed.is_held()));
-        desired_hosts.is_complete &= !self.is_partial;
-        Some(desired_hosts)
+        let mut hosts = desired_hosts(&all, &kept);
+        for host in retained {
+            if !hosts.named_by.contains_key(host) || hosts.hosts.get(host) == Some(&DesiredHost::LetGo) {
+                hosts.hosts.insert(host.clone(), DesiredHost::Retain);
+            }
+        }
+        hosts.is_complete &= is_complete;
+        let hosts = Arc::new(hosts);
+        if let Some(last) = &mut last {
+            **last = Some(Declared { routes: view.exposed.clone(), inputs, hosts: Arc::clone(&hosts) });
+        }
+        Some(hosts)
     }
 
     /// Chooses the tunnel whose API token writes a zone's records: the first usable one with a host in the zone, or
@@ -277,9 +292,7 @@ impl Index {
     pub(crate) fn digest(&self, desired_hosts: &DesiredHosts, account: &str, zone: &Zone) -> u64 {
         let mut hasher = DefaultHasher::new();
         let is_below = |host: &&String| host.ends_with(zone.name.as_str());
-        for host in desired_hosts.hosts.keys().filter(is_below) {
-            (host, format!("{:?}", desired_hosts.hosts.get(host))).hash(&mut hasher);
-        }
+        desired_hosts.hosts.iter().filter(|(host, _)| is_below(host)).for_each(|it| it.hash(&mut hasher));
         // A route that loses a host to another tunnel changes no record, but needs a reconcile to get its warning.
         for (key, notice) in &desired_hosts.beaten {
             let Notice::HostElsewhere { host, .. } = notice else { continue };

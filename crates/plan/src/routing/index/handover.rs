@@ -17,16 +17,21 @@ use crate::model::unit::Projection;
 use crate::routing::dns::desired::DesiredHosts;
 use crate::routing::dns::zone::zone_of;
 use crate::routing::model::{Exposed, Moment, Wakes};
-use crate::routing::tunnel::handover::{Handover, PendingHost, RetainedRules, Tunnels, has_route};
+use crate::routing::tunnel::handover::{
+    Handover, PendingHost, RetainedRules, Tunnels, has_route, is_at_rest,
+};
 use crate::routing::tunnel::rules::Rule;
 
 impl Index {
-    fn handover(&self, view: &RoutingView, account: &str, declared: &DesiredHosts) -> Handover {
+    fn handover<'v>(&self, view: &'v RoutingView, account: &str, declared: &DesiredHosts) -> Handover<'v> {
         let all = view.exposed.iter().filter_map(|one| {
             let tunnel = self.of(one.source.as_ref()?).and_then(ManagedTunnel::ours);
             Some((&*one.exposed, tunnel))
         });
         let all: Vec<_> = all.collect();
+        if is_at_rest(&all, &self.routes(account)) {
+            return Handover::default();
+        }
         Handover::new(
             &all,
             declared,
@@ -186,7 +191,7 @@ fn unguarded(served: &ManagedTunnel, declared: &DesiredHosts) -> Vec<String> {
     let new = declared
         .through
         .iter()
-        .filter(|(host, tunnel)| served.ours() == Some(tunnel) && !written.contains(host));
+        .filter(|(host, tunnel)| served.ours() == Some(&***tunnel) && !written.contains(host));
     let is_caught = |host: &&String| {
         let named_by = declared.named_by.get(*host).map_or(&[][..], Vec::as_slice);
         catchers.iter().any(|catcher| named_by.iter().all(|key| key.namespace != **catcher))

@@ -8,7 +8,7 @@ use std::sync::Arc;
 use kinds::Key;
 use serde_json::Value;
 
-use super::ZoneInfo;
+use super::{Routed, ZoneInfo};
 use crate::model::Lookup;
 use crate::routing::dns::audit::SyncedHosts;
 use crate::routing::dns::desired::{DesiredHost, DesiredHosts, TunnelName};
@@ -28,6 +28,14 @@ pub(crate) struct AccountZones {
     pub(crate) zones: Vec<ZoneInfo>,
     /// The change counter when the list was requested.
     pub(crate) at: u64,
+}
+
+/// The hosts that were last declared in an account, with what they were computed from. Each edit needs them several times.
+#[derive(Debug)]
+pub(crate) struct Declared {
+    pub(super) routes: Vec<Routed>,
+    pub(super) inputs: String,
+    pub(super) hosts: Arc<DesiredHosts>,
 }
 
 /// Whether routing owns a tunnel's entire configuration.

@@ -16,6 +16,7 @@ pub(crate) mod last_sync;
 pub(crate) mod mass_removal;
 pub mod observation;
 pub mod preview;
+mod resolve;
 pub(crate) mod store;
 pub(crate) mod tunnels;
 pub mod view;
@@ -51,8 +52,6 @@ use crate::protective::{Attempt, on_namespace};
 pub struct Index {
     /// The configuration of the controller.
     pub config: Arc<RoutingConfig>,
-    /// The view that running reconciles hold.
-    last_view: std::sync::Weak<view::RoutingView>,
     /// Other routes may exist besides the cached ones, as in a preview without a cluster. No rule or record is then
     /// removed merely because no cached route declares it.
     pub is_partial: bool,
@@ -123,7 +122,6 @@ impl Index {
             },
             has_namespaces: false,
             config: Arc::new(config),
-            last_view: std::sync::Weak::new(),
             is_partial: false,
             deletion_guards: true,
             rename_grace: Duration::ZERO,

@@ -281,7 +281,7 @@ fn leads(tunnels: &[TunnelRoutes]) -> BTreeMap<String, String> {
     let all = tunnels.iter().flat_map(|one| one.exposed.iter().map(|exposed| (&**exposed, &one.tunnel)));
     let desired_hosts = desired_hosts(&all.collect::<Vec<_>>(), &BTreeSet::new());
     let led = |(host, desired_host)| match desired_host {
-        DesiredHost::Serve { tunnel, .. } => Some((host, tunnel.id)),
+        DesiredHost::Serve { tunnel, .. } => Some((host, tunnel.id.clone())),
         DesiredHost::LetGo | DesiredHost::Retain | DesiredHost::Freeze => None,
     };
     desired_hosts.hosts.into_iter().filter_map(led).collect()

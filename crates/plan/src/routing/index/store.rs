@@ -3,11 +3,13 @@
 //! Objects are stored as JSON without their unused fields. A content hash separates changes that can affect Cloudflare
 //! from those that cannot, such as status updates.
 
+use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::hash::{DefaultHasher, Hash, Hasher};
 
 use kinds::{Key, Resource};
 
+use super::view::Routed;
 use crate::model::version::{Source, is_newer};
 use crate::routing::model::{SERVICE, SourceSettings, Watched, is_observed};
 use crate::routing::source::RouteSource;
@@ -33,8 +35,18 @@ pub(crate) struct Row {
     pub(crate) is_prepared: bool,
     /// Whether the object's management policy forbids writes.
     pub(crate) is_observed: bool,
+    pub(super) resolved: RefCell<Option<Resolved>>,
     content: u64,
     learned: u64,
+}
+
+/// What a version of a route was last resolved to.
+#[derive(Clone, Debug)]
+pub(crate) struct Resolved {
+    /// The digest of its other inputs. `None` if it has inputs that the digest does not cover, or adds more to a view.
+    pub(super) inputs: Option<u64>,
+    pub(super) routed: Routed,
+    pub(super) class_tunnel: Option<Key>,
 }
 
 impl Row {
@@ -101,6 +113,7 @@ impl Store {
             application: from.and_then(|_| declared(&object)).map(|one| one.unwrap_or_default().name.into()),
             is_prepared,
             is_observed: is_observed(&object),
+            resolved: RefCell::default(),
             content,
             learned: count,
         };

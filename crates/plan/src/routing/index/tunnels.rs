@@ -3,12 +3,13 @@
 //!
 //! The set is derived from the watch caches. Each tunnel has its own state in a [`ManagedTunnel`].
 
+use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 use kinds::names::routing::PARAMETERS_KIND;
 use kinds::{Key, Resource, names};
 
-use super::last_sync::{LastRulesSync, OwnedTunnel, TunnelOwnership};
+use super::last_sync::{Declared, LastRulesSync, OwnedTunnel, TunnelOwnership};
 use super::{CachedToken, GatewayApi, Index};
 use crate::model::{Claim, Lookup, MemberId, Projection};
 use crate::routing::dns::desired::TunnelName;
@@ -52,6 +53,8 @@ pub(crate) struct ManagedTunnel {
     /// The change counter when kflare took ownership. Earlier record reconciles did not include this tunnel's hosts.
     pub(crate) since: u64,
     pub(crate) rules: LastRulesSync,
+    /// Set in the first tunnel of an account.
+    pub(super) declared: RefCell<Option<Declared>>,
     /// Whether the last or running rules reconcile may retain rules for a held route or a handover.
     pub(crate) may_hold: bool,
     pub(crate) token: Option<CachedToken>,

@@ -6,26 +6,19 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use kinds::cloudflared::PathExpression;
-use kinds::names::ALLOWED_NAMESPACES;
 use kinds::{Key, Resource};
 
 use super::Index;
-use super::store::Row;
 use super::tunnels::{ManagedTunnel, TunnelSource};
-use crate::model::{Lookup, OwnerKey};
-use crate::protective::on_class;
+use crate::model::OwnerKey;
 use crate::routing::model::host::covers;
 use crate::routing::model::{
-    Assignment, Exposed, ExposureContext, HoldReason, HostOwnership, Notice, OwnerState, SERVICE, Selection,
-    Services, is_frozen, is_observed, parse, protection,
+    Assignment, Exposed, HoldReason, Notice, OwnerState, Selection, is_frozen, is_observed,
 };
 use crate::routing::source::RouteSource;
 use crate::routing::source::access::declared;
-use crate::routing::source::gateway::GATEWAYS;
-use crate::routing::source::gateway::objects::{GATEWAY, HTTP_ROUTE};
+use crate::routing::source::gateway::objects::HTTP_ROUTE;
 use crate::routing::source::interface::Inputs;
-use crate::routing::tunnel::host_ownership;
 
 /// A route that is served or held, with its tunnel.
 #[derive(Clone, Debug, PartialEq)]
@@ -63,7 +56,7 @@ pub struct RoutingView {
     /// The released routes that are being deleted. Their rules are not retained on behalf of another, held route.
     pub(crate) deleted: Vec<Exposed>,
     /// The protected routes whose class or Tunnel is missing. Their paths must not fall to a public rule.
-    unrouted: Vec<Exposed>,
+    pub(super) unrouted: Vec<Exposed>,
     /// The hosts of released routes that are being deleted but retain their CNAMEs.
     pub(crate) retained: BTreeSet<String>,
     /// The hosts that HTTPRoutes have lost by being detached. They are removed without delay or handover.
@@ -102,126 +95,6 @@ impl RoutingView {
     }
 }
 
-impl Index {
-    /// Assigns every route to a tunnel. Returns `None` until the caches are synced.
-    pub fn view(&self) -> Option<RoutingView> {
-        let mut view = self.view_without_host_ownership()?;
-        if self.config.host_ownership == HostOwnership::Namespace {
-            let served: Vec<_> =
-                self.served.values().filter_map(|one| one.rules.served_hosts.as_ref()).collect();
-            let mut all: Vec<_> =
-                view.exposed.iter_mut().map(|one| Arc::make_mut(&mut one.exposed)).collect();
-            host_ownership::restrict(&mut all, &view.grants, &served);
-        }
-        Some(view)
-    }
-
-    /// The hosts that routes serve through a tunnel, each with its oldest route.
-    pub(crate) fn tunnel_hosts(&self) -> BTreeMap<String, OwnerKey> {
-        let view = (!self.served.is_empty()).then(|| self.view()).flatten().unwrap_or_default();
-        view.claimants().into_iter().map(|(host, route)| (host.to_owned(), route.clone())).collect()
-    }
-
-    /// Like [`Self::view`], but shares the unchanged routes with the view of a reconcile that is still running.
-    pub(crate) fn shared_view(&mut self) -> Option<Arc<RoutingView>> {
-        let mut view = self.view()?;
-        if let Some(last) = self.last_view.upgrade() {
-            let known = BTreeMap::from_iter(last.exposed.iter().map(|one| (&one.exposed.owner.key, one)));
-            for one in &mut view.exposed {
-                if let Some(same) = known.get(&one.exposed.owner.key).filter(|it| it.exposed == one.exposed) {
-                    one.exposed = Arc::clone(&same.exposed);
-                }
-            }
-        }
-        let view = Arc::new(view);
-        self.last_view = Arc::downgrade(&view);
-        Some(view)
-    }
-
-    /// Like [`Self::view`], but every route keeps the hosts of other namespaces.
-    pub(crate) fn view_without_host_ownership(&self) -> Option<RoutingView> {
-        self.view_of(self.owners())
-    }
-
-    /// Assigns one route to a tunnel. Conflicts with other routes are not applied.
-    pub(crate) fn view_of_one(&self, from: &RouteSource, key: &Key) -> Option<RoutingView> {
-        self.view_of(self.row(from.owner.kind, key).map(|row| (from, key, row)).into_iter())
-    }
-
-    pub(crate) fn view_of<'s, 'r>(
-        &self,
-        rows: impl Iterator<Item = (&'s RouteSource, &'r Key, &'r Row)> + Clone,
-    ) -> Option<RoutingView> {
-        if !self.is_synced() {
-            return None;
-        }
-        let mut view = RoutingView { at: self.changes, ..RoutingView::default() };
-        view.exposed.reserve_exact(rows.clone().count());
-        self.with_inputs(rows.clone().map(|(.., row)| row), |inputs| {
-            for (from, key, row) in rows {
-                let (key, mut object) = (from.key(key.clone()), row.object());
-                for assignment in (from.select)(&object, &self.topology) {
-                    let own = (!assignment.parents.is_empty()).then(|| object.metadata.clone());
-                    self.inherit(from, &mut object, &assignment);
-                    if let Selection::Tunnel(tunnel) = &assignment.selection {
-                        view.class_tunnels.insert(key.clone(), tunnel.clone());
-                    }
-                    view.add(from, &object, &assignment, self, inputs);
-                    view.grants.extend(
-                        object.annotation(ALLOWED_NAMESPACES).map(|list| (key.clone(), list.to_owned())),
-                    );
-                    object.metadata = own.unwrap_or(object.metadata);
-                }
-            }
-        });
-        for one in view.exposed.iter().filter(|one| one.exposed.standing == OwnerState::Served) {
-            one.exposed.named_hosts().for_each(|host| _ = view.withdrawn.remove(host));
-        }
-        for held in view.exposed.iter_mut().filter(|one| one.exposed.is_held()) {
-            Arc::make_mut(&mut held.exposed).known_rules.clone_from(&self.replaced_rules);
-        }
-        view.exposed.iter_mut().for_each(|one| self.config.domains.restrict(Arc::make_mut(&mut one.exposed)));
-        Some(view)
-    }
-
-    /// Runs a function with what sources need to resolve these owners.
-    pub(crate) fn with_inputs<'r, T>(
-        &self,
-        rows: impl Iterator<Item = &'r Row>,
-        run: impl FnOnce(&Inputs<'_>) -> T,
-    ) -> T {
-        let service = |key| match self.object(SERVICE.kind, key) {
-            Some(service) => parse::spec(&service).map_or_else(Lookup::Unknown, Lookup::Found),
-            None => Lookup::Missing,
-        };
-        let named = rows.flat_map(|row| row.services.iter());
-        let services: Services = named.map(|key| (key.clone(), service(key))).collect();
-        let around = ExposureContext {
-            services: &services,
-            connector: self.config.connector.as_ref(),
-            cluster_domain: &self.config.cluster_domain,
-            compiles: &|expression| {
-                PathExpression::parse(expression).map(drop).map_err(|error| error.to_string())
-            },
-        };
-        run(&Inputs { topology: &self.topology, around: &around, children: self, account: None })
-    }
-
-    /// Gives an owner the annotations of its parents, and the protective ones of its classes and Namespace.
-    fn inherit(&self, from: &RouteSource, object: &mut Resource, assignment: &Assignment) {
-        let mut classes = (from.references)(object, from.class);
-        for parent in assignment.parents.iter().filter_map(|key| self.topology.get(GATEWAY, key.clone())) {
-            (from.inherit)(&mut object.metadata, &parent.metadata);
-            classes.extend((GATEWAYS.references)(parent, from.class));
-        }
-        let classes = classes.into_iter().filter_map(|key| self.topology.get(from.class, key));
-        let on_namespace = self.namespaces.get(&object.metadata.namespace).cloned().unwrap_or_default();
-        for attempt in classes.flat_map(|one| on_class(from.class.kind, &one.metadata)).chain(on_namespace) {
-            protection::inherit(&mut object.metadata, &attempt, self.deletion_guards);
-        }
-    }
-}
-
 /// Most owners have one path, and a vector starts with room for four.
 fn shrink(exposed: &mut Exposed) {
     exposed.exposures.shrink_to_fit();
@@ -229,7 +102,7 @@ fn shrink(exposed: &mut Exposed) {
 }
 
 impl RoutingView {
-    fn add(
+    pub(super) fn add(
         &mut self,
         from: &RouteSource,
         object: &Resource,
@@ -426,6 +299,12 @@ pub(crate) enum Destination {
 }
 
 impl Index {
+    /// The hosts that routes serve through a tunnel, each with its oldest route.
+    pub(crate) fn tunnel_hosts(&self) -> BTreeMap<String, OwnerKey> {
+        let view = (!self.served.is_empty()).then(|| self.view()).flatten().unwrap_or_default();
+        view.claimants().into_iter().map(|(host, route)| (host.to_owned(), route.clone())).collect()
+    }
+
     /// Whether the finalizer on an Ingress of another class may be that of another kflare installation, which uses the
     /// same name for it. Until the Ingress has an address, that is assumed unless this process has served it.
     fn is_of_another_installation(&self, object: &Resource, exposed: &Exposed) -> bool {

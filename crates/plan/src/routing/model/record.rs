@@ -2,12 +2,14 @@
 //!
 //! An update or deletion cannot be constructed without a [`Proof`] that kflare may modify the record.
 
+use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
 use cf_api::items::Items;
 use kinds::hooks::domain_name::canonical;
 use kinds::names::routing::{RECORD_KIND, TUNNEL_DOMAIN};
+use serde::{Deserialize, Deserializer};
 use serde_json::{Map, Value, json};
 
 use super::resources::Resources;
@@ -21,7 +23,7 @@ pub fn tunnel_target(id: &str) -> String {
 }
 
 /// The comment and tags that a route sets for the DNS records of its hosts.
-#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct RecordAttributes {
     /// The comment, which replaces the one from the comment template.
     pub comment: Option<String>,
@@ -67,22 +69,38 @@ pub struct LiveRecord {
     pub is_claimed: bool,
 }
 
+/// The fields of a listed record that are of use, whatever their types. The others are not parsed.
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct Listed {
+    id: Value,
+    r#type: Value,
+    name: Value,
+    content: Value,
+    proxied: Value,
+    ttl: Value,
+    comment: Value,
+    tags: Value,
+    priority: Value,
+}
+
 impl LiveRecord {
     /// Parses an item of a zone's record list. Returns `None` if it has no ID, type or name.
     #[must_use]
-    pub fn read(item: &Value, is_claimed: bool) -> Option<Self> {
-        let text = |name| item.get(name).and_then(Value::as_str).map(str::to_owned);
-        let tags = item.get("tags").and_then(Value::as_array).into_iter().flatten();
+    pub fn read<'de>(item: impl Deserializer<'de>, is_claimed: bool) -> Option<Self> {
+        let item = Listed::deserialize(item).ok()?;
+        let text = |value| if let Value::String(text) = value { Some(text) } else { None };
+        let tags = item.tags.as_array().into_iter().flatten();
         Some(Self {
-            id: text("id")?,
-            kind: text("type")?,
-            name: text("name")?.to_ascii_lowercase(),
-            content: text("content").unwrap_or_default(),
-            proxied: item.get("proxied").and_then(Value::as_bool).unwrap_or_default(),
-            ttl: item.get("ttl").and_then(Value::as_u64).unwrap_or(1),
-            comment: text("comment").unwrap_or_default(),
+            id: text(item.id)?,
+            kind: text(item.r#type)?,
+            name: item.name.as_str()?.to_ascii_lowercase(),
+            content: text(item.content).unwrap_or_default(),
+            proxied: item.proxied == true,
+            ttl: item.ttl.as_u64().unwrap_or(1),
+            comment: text(item.comment).unwrap_or_default(),
             tags: tags.filter_map(Value::as_str).map(str::to_owned).collect(),
-            priority: item.get("priority").and_then(|it| it.as_u64()?.try_into().ok()),
+            priority: item.priority.as_u64().and_then(|it| it.try_into().ok()),
             is_claimed,
         })
     }
@@ -108,7 +126,8 @@ pub(crate) fn is_address(kind: &str) -> bool {
 
 /// Parses the listed records, and flags those that a DNSRecord manages.
 pub(crate) fn parse_records(listed: &Items, resources: &dyn Resources) -> Vec<LiveRecord> {
-    let mut live: Vec<LiveRecord> = listed.iter().filter_map(|item| LiveRecord::read(&item, false)).collect();
+    let read = |at| LiveRecord::read(&mut serde_json::Deserializer::from_str(listed.text(at)?), false);
+    let mut live: Vec<LiveRecord> = (0..listed.len()).filter_map(read).collect();
     let claims = resources.claims(RECORD_KIND, &live.iter().map(|record| &*record.id).collect::<Vec<_>>());
     for record in &mut live {
         record.is_claimed = claims.contains_key(&record.id);
@@ -287,8 +306,8 @@ impl RecordWrite {
 
 /// Returns a predicate that checks whether the `live` list reflects a completed write, to detect stale lists.
 pub fn reflected_in(live: &[LiveRecord]) -> impl Fn(&RecordWrite) -> bool {
-    let by_id: BTreeMap<&str, &LiveRecord> = live.iter().map(|record| (record.id.as_str(), record)).collect();
-    let names: BTreeSet<&str> = live.iter().map(|record| record.name.as_str()).collect();
+    let by_id = LazyCell::new(|| BTreeMap::from_iter(live.iter().map(|record| (record.id.as_str(), record))));
+    let names = LazyCell::new(|| BTreeSet::from_iter(live.iter().map(|record| record.name.as_str())));
     move |write| match write {
         RecordWrite::Create(wanted) => names.contains(wanted.name.as_str()),
         RecordWrite::Delete { id, .. } => !by_id.contains_key(id.as_str()),

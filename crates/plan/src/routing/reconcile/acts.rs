@@ -62,8 +62,10 @@ impl Writer {
         let tunnel = owned.id();
         // `json!` would copy every rule.
         let body = Value::from_iter([("config", config)]);
-        let call = Call::new(Method::Put, CONFIGURATION, &[&self.account, tunnel])?.body(body.clone());
-        let write = Write::Update(tunnel.to_owned(), body);
+        let call = Call::new(Method::Put, CONFIGURATION, &[&self.account, tunnel])?.body(body);
+        // Only the request has the rules, and only the version in the response is of use.
+        let (call, write) =
+            (Call { skipped: Some("config"), ..call }, Write::Update(tunnel.to_owned(), Value::Null));
         Ok(self.call(call, vec![(write, Proof::ManagedTunnel(tunnel.to_owned()))]))
     }
 

@@ -120,6 +120,8 @@ pub struct Answers {
     pub(super) class: Class,
     access: Option<Result<Access, ReconcileError>>,
     cloudflare: BTreeMap<Endpoint, ReadResponse>,
+    /// The responses with one object. They are shared, because a tunnel's rules can take megabytes.
+    pub(super) objects: BTreeMap<Endpoint, Arc<Value>>,
     cluster: BTreeMap<ClusterQuery, Result<Value, ReconcileError>>,
     registry: Option<(RegistryStage, Arc<Registry>)>,
 }
@@ -133,6 +135,7 @@ impl Answers {
             class,
             access: None,
             cloudflare: BTreeMap::new(),
+            objects: BTreeMap::new(),
             cluster: BTreeMap::new(),
             registry: None,
         }
@@ -142,6 +145,9 @@ impl Answers {
     pub fn fold(&mut self, answer: Answer) {
         match answer {
             Answer::Access(access) => self.access = Some(access),
+            Answer::Cloudflare(endpoint, ReadResponse::One(value)) => {
+                drop(self.objects.insert(endpoint, Arc::new(value)))
+            }
             Answer::Cloudflare(endpoint, response) => drop(self.cloudflare.insert(endpoint, response)),
             Answer::Cluster(query, value) => drop(self.cluster.insert(query, value)),
             Answer::Registry(stage, registry) => self.registry = Some((stage, registry)),
@@ -178,8 +184,10 @@ impl Answers {
 
     /// One object in Cloudflare, or `None` if it does not exist. A tunnel without a configuration has a null one.
     pub fn get(&self, source: &TunnelSource, endpoint: Endpoint, doing: &str) -> Flow<Option<&Value>> {
+        if let Some(value) = self.objects.get(&endpoint) {
+            return Ok(Some(value));
+        }
         match self.response(source, endpoint)? {
-            ReadResponse::One(value) => Ok(Some(value)),
             ReadResponse::Failed(ReadFault::Api(error)) if error.class() == ErrorClass::NotFound => {
                 Ok(error.has_code(NO_CONFIGURATION).then_some(&Value::Null))
             }

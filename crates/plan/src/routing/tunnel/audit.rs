@@ -9,7 +9,7 @@ use std::sync::Arc;
 use kinds::names::routing::{CONFIGURATION_KIND, PARAMETERS_KIND};
 use serde_json::{Value, json};
 
-use super::rules::{Rule, compared};
+use super::rules::{Rule, differing, fields};
 use crate::audit::fields::bounded;
 use crate::audit::{Action, Cause, ChangeRecord, Fields, confirmation, created_id};
 use crate::model::{Outcome, OwnerKey};
@@ -58,10 +58,13 @@ pub(crate) fn rule_changes(state: &TunnelState<'_>, wanted: &[Rule], outcome: &O
     let unconfigured = [json!({ "service": NOT_FOUND })];
     let live = if state.live.is_empty() { &unconfigured[..] } else { state.live };
     // Rules become JSON one host at a time, because a tunnel can have thousands.
-    let before = by_host(live, |rule| rule["hostname"].as_str());
-    let after = by_host(wanted, |rule| rule.host.as_deref());
-    let synced = state.synced.map(|rules| by_host(rules, |rule| rule.host.as_deref()));
-    let hosts: BTreeSet<&str> = before.keys().chain(after.keys()).copied().collect();
+    let (old, new) = differing(live, wanted);
+    let hosts =
+        old.iter().map(|rule| rule["hostname"].as_str()).chain(new.iter().map(|rule| rule.host.as_deref()));
+    let hosts: BTreeSet<&str> = hosts.map(shown).collect();
+    let before = by_host(live, &hosts, |rule| rule["hostname"].as_str());
+    let after = by_host(wanted, &hosts, |rule| rule.host.as_deref());
+    let synced = state.synced.map(|rules| by_host(rules, &hosts, |rule| rule.host.as_deref()));
     let mut records = Vec::new();
     for host in hosts {
         let from = &Vec::from_iter(rules_of(&before, host).map(|rule| (normalized(rule), None)));
@@ -147,10 +150,18 @@ fn with_owners<'r>(rules: impl Iterator<Item = &'r Rule>) -> Vec<(Value, Option<
     rules.map(|rule| (normalized(&rule.to_json()), rule.owner())).collect()
 }
 
-fn by_host<R>(rules: &[R], host: fn(&R) -> Option<&str>) -> BTreeMap<&str, Vec<&R>> {
+fn shown(host: Option<&str>) -> &str {
+    host.filter(|host| !host.is_empty()).unwrap_or(ANY_HOST)
+}
+
+fn by_host<'r, R>(
+    rules: &'r [R],
+    among: &BTreeSet<&str>,
+    host: fn(&R) -> Option<&str>,
+) -> BTreeMap<&'r str, Vec<&'r R>> {
     let mut hosts: BTreeMap<&str, Vec<&R>> = BTreeMap::new();
-    for rule in rules {
-        hosts.entry(host(rule).filter(|host| !host.is_empty()).unwrap_or(ANY_HOST)).or_default().push(rule);
+    for rule in rules.iter().filter(|rule| among.contains(shown(host(rule)))) {
+        hosts.entry(shown(host(rule))).or_default().push(rule);
     }
     hosts
 }
@@ -168,5 +179,5 @@ fn to_json(rules: Rules<'_, '_>) -> Value {
 }
 
 fn normalized(rule: &Value) -> Value {
-    compared(rule).into_iter().map(|(name, value)| (name, value.clone())).collect()
+    fields(rule).map(|(name, value)| (name, value.clone())).collect()
 }

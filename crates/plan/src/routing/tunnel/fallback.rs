@@ -11,7 +11,7 @@ use serde_json::Value;
 use super::live::LiveRule;
 use super::order::Candidate;
 use crate::OwnerKey;
-use crate::routing::model::host::parents;
+use crate::routing::model::host::{is_wildcard, parents};
 use crate::routing::model::{Exposed, NOT_FOUND, OwnerState, covering, matches_all};
 
 /// The destination of a guard rule.
@@ -54,6 +54,10 @@ pub(crate) fn guards<'a>(
     (all, rejected): (&'a [Arc<Exposed>], &BTreeSet<OwnerKey>),
     live: &[Value],
 ) -> BTreeMap<&'a str, Guard> {
+    if last.is_none() && rules.iter().all(|rule| rule.host.as_deref().is_some_and(|host| !is_wildcard(host)))
+    {
+        return BTreeMap::new();
+    }
     let wanted = Coverage::of(rules.iter().map(|rule| rule.host.as_deref()));
     let live = live.iter().map(LiveRule::read).filter(|rule| !rule.is_last() || rule.service != NOT_FOUND);
     let last_service = live.clone().find(LiveRule::is_last).map(|rule| rule.service);

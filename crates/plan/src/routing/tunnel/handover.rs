@@ -15,7 +15,9 @@ use crate::OwnerKey;
 use crate::routing::dns::HostPlan;
 use crate::routing::dns::desired::{DesiredHost, DesiredHosts, TunnelName};
 use crate::routing::model::path::covers;
-use crate::routing::model::{Exposed, Exposure, LiveRecord, Owner, is_incomparable, tunnel_target};
+use crate::routing::model::{
+    Exposed, Exposure, LiveRecord, NOT_FOUND, Owner, is_incomparable, tunnel_target,
+};
 
 /// The rules of one tunnel that have a host, keyed by host and path.
 pub type Routes = BTreeMap<Url, Route>;
@@ -116,13 +118,13 @@ impl RetainReason {
 
 /// The host renames and tunnel moves that are in progress in one account.
 #[derive(Clone, Debug, Default)]
-pub struct Handover {
+pub struct Handover<'e> {
     /// The pending hosts by host and path, each with its origin service.
     by_url: BTreeMap<Url, Vec<(PendingHost, String)>>,
     /// The pending hosts by origin service, which a rename does not change, and then by path.
     by_service: BTreeMap<String, BTreeMap<Option<String>, Vec<PendingHost>>>,
     /// The hosts and paths that any owner declares. These have not been renamed.
-    named: BTreeSet<Url>,
+    named: BTreeSet<(&'e str, Option<&'e str>)>,
     /// The hosts of owners that kflare no longer serves. These have not been renamed either.
     released: BTreeSet<String>,
 }
@@ -186,27 +188,54 @@ pub fn live_routes(live: &[Value], before: &Routes) -> Routes {
 #[must_use]
 pub fn routes(rules: &[Rule]) -> Routes {
     let route = |rule: &Rule| {
-        let (Source::Declared(owner) | Source::Kept(owner)) = &rule.source else { return None };
-        let route = Route { service: rule.service.clone(), owner: Some(owner.clone()) };
-        // This cluster neither waits for the rules of another one, nor hands them over.
-        Some(((rule.host.clone()?, rule.path.clone()), route))
-            .filter(|_| owner.name != super::attribution::OF_OTHER_CLUSTERS)
+        let (host, owner) = routed(rule)?;
+        Some((
+            (host.clone(), rule.path.clone()),
+            Route { service: rule.service.clone(), owner: Some(owner.clone()) },
+        ))
     };
     rules.iter().filter_map(route).collect()
 }
 
-fn url(exposure: &Exposure) -> Option<Url> {
-    Some((exposure.host.clone()?, exposure.expression.clone()))
+/// The host and owner of a rule that counts as a route.
+pub(crate) fn routed(rule: &Rule) -> Option<(&String, &OwnerKey)> {
+    let (Source::Declared(owner) | Source::Kept(owner)) = &rule.source else { return None };
+    // This cluster neither waits for the rules of another one, nor hands them over.
+    Some((rule.host.as_ref()?, owner)).filter(|_| owner.name != super::attribution::OF_OTHER_CLUSTERS)
 }
 
-impl Handover {
+fn url(exposure: &Exposure) -> Option<(&str, Option<&str>)> {
+    Some((exposure.host.as_deref()?, exposure.expression.as_deref()))
+}
+
+/// Whether every live route is still declared, and no owner declares its host for another tunnel. No rule is kept then,
+/// and this is much quicker to find out than the pending hosts.
+pub(crate) fn is_at_rest(all: &[(&Exposed, Option<&TunnelName>)], tunnels: &Tunnels<'_>) -> bool {
+    let mut named = Vec::new();
+    for (exposed, through) in all {
+        named.extend(exposed.named().iter().filter_map(url).map(|url| (url, through.map(|it| &*it.id))));
+    }
+    named.sort_unstable_by_key(|((host, _), _)| *host);
+    tunnels.iter().all(|(tunnel, routes)| {
+        let mut hosts = named.chunk_by(|one, other| one.0.0 == other.0.0).peekable();
+        routes.iter().copied().flatten().all(|((host, path), route)| {
+            while hosts.next_if(|all| all.iter().take(1).any(|((named, _), _)| *named < &**host)).is_some() {}
+            let mut of_host =
+                hosts.peek().copied().into_iter().flatten().take_while(|((named, _), _)| named == host);
+            of_host.clone().all(|(_, through)| *through == Some(tunnel))
+                && (route.service == NOT_FOUND || of_host.any(|((_, named), _)| *named == path.as_deref()))
+        })
+    })
+}
+
+impl<'e> Handover<'e> {
     /// Collects the pending hosts of `all` owners, each paired with its tunnel if kflare can write to that tunnel.
     ///
     /// `released` holds the hosts of owners that kflare no longer serves. `has_arrived(host, tunnel_id)` returns
     /// whether the host's handover to that tunnel is complete.
     #[must_use]
     pub fn new(
-        all: &[(&Exposed, Option<&TunnelName>)],
+        all: &[(&'e Exposed, Option<&TunnelName>)],
         desired_hosts: &DesiredHosts,
         released: BTreeSet<String>,
         has_arrived: impl Fn(&str, &str) -> bool,
@@ -216,10 +245,11 @@ impl Handover {
         for (exposed, through) in all {
             for exposure in exposed.served() {
                 let Some(host) = &exposure.host else { continue };
+                if through.is_some_and(|through| has_arrived(host, &through.id)) {
+                    continue;
+                }
                 let lost_to = match (through, desired_hosts.through.get(host)) {
-                    (Some(through), Some(tunnel)) if !has_arrived(host, &through.id) => {
-                        (*through != tunnel).then(|| tunnel.id.clone())
-                    }
+                    (Some(through), Some(tunnel)) => (**through != **tunnel).then(|| tunnel.id.clone()),
                     (None, _)
                         if !desired_hosts.named_by.contains_key(host)
                             && !handover.released.contains(host) =>
@@ -263,7 +293,8 @@ impl Handover {
                 .or_else(|| self.moved_with_another_path(tunnel, url, route, routes))
                 .or_else(|| self.renamed(tunnel, url, route, routes))
         };
-        routes.iter().filter_map(|(url, route)| Some((url.clone(), stay(url, route)?))).collect()
+        let routes = routes.iter().take_while(|_| !self.by_url.is_empty());
+        routes.filter_map(|(url, route)| stay(url, route).map(|stay| (url.clone(), stay))).collect()
     }
 
     /// Returns the subset of `staying` that is kept even if the tunnel has no room for both the old and the new rules.
@@ -336,7 +367,7 @@ impl Handover {
     /// owner is unknown, so any pending host with the same service qualifies. One that was served through this tunnel
     /// and has no rule in it yet is preferred.
     fn renamed(&self, tunnel: &str, url: &Url, route: &Route, routes: &Routes) -> Option<RetainReason> {
-        if self.named.contains(url) || self.released.contains(&url.0) {
+        if self.named.contains(&(&url.0, url.1.as_deref())) || self.released.contains(&url.0) {
             return None;
         }
         let among = |fits: &dyn Fn(&PendingHost) -> bool| self.successor(url, &route.service, routes, fits);
@@ -360,7 +391,7 @@ impl Handover {
         if let Some(until) = paths.get(path).and_then(|alike| alike.iter().find(|new| fits(new))) {
             return Some(RetainReason::whole(until, false));
         }
-        if self.named.range((host.clone(), None)..).next().is_some_and(|(named, _)| named == host) {
+        if self.named.range((host.as_str(), None)..).next().is_some_and(|(named, _)| named == host) {
             return None;
         }
         let new = paths.iter().filter(|(path, _)| !routes.contains_key(&(host.clone(), (*path).clone())));

@@ -24,7 +24,11 @@ pub(crate) type Served = BTreeSet<(String, OwnerKey)>;
 
 /// Removes from each route the hosts that belong to another namespace, with a warning for each. `grants` has the value of
 /// `kflare.dev/allowed-namespaces` for the routes that set it.
-pub(crate) fn restrict(all: &mut [&mut Exposed], grants: &BTreeMap<OwnerKey, String>, tunnels: &[&Served]) {
+pub(crate) fn restrict(
+    all: &mut [&mut Arc<Exposed>],
+    grants: &BTreeMap<OwnerKey, String>,
+    tunnels: &[&Served],
+) {
     let mut claims = Vec::new();
     for exposed in all.iter().filter(|exposed| exposed.standing != OwnerState::Going) {
         for host in exposed.named_hosts() {
@@ -34,7 +38,7 @@ pub(crate) fn restrict(all: &mut [&mut Exposed], grants: &BTreeMap<OwnerKey, Str
         }
     }
     for (host, key) in tunnels.iter().copied().flatten().filter(|(_, key)| key.name == OF_OTHER_CLUSTERS) {
-        let is_back = |one: &&&mut Exposed| {
+        let is_back = |one: &&&mut Arc<Exposed>| {
             let leads_there = |path: &Exposure| path.service.contains(&format!(".{}.svc.", key.namespace));
             let is_its = one.owner.key.namespace == key.namespace || one.named().iter().any(leads_there);
             is_its && one.named_hosts().any(|named| named == host)
@@ -67,7 +71,7 @@ pub(crate) fn restrict(all: &mut [&mut Exposed], grants: &BTreeMap<OwnerKey, Str
         granted.entry((host.clone(), &key.namespace)).or_default().extend(listed);
     }
     for exposed in all {
-        exposed.deny_hosts(|host, key| {
+        let deny = |host: &str, key: &OwnerKey| {
             if let Some(other) = too_late.get(&(key, host)) {
                 let (host, other) = (host.to_owned(), (*other).clone());
                 return Some(Notice::HostAddedTooLate { kind: key.kind, host, other });
@@ -78,7 +82,11 @@ pub(crate) fn restrict(all: &mut [&mut Exposed], grants: &BTreeMap<OwnerKey, Str
             let is_allowed =
                 owner.namespace == key.namespace || allowed.any(|one| *one == "*" || *one == key.namespace);
             (!is_allowed).then(|| Notice::HostNotAllowed { host: host.to_owned(), owner: owner.clone() })
-        });
+        };
+        // Views share the routes that stay as they are.
+        if exposed.named_hosts().any(|host| deny(host, &exposed.claimant(host).key).is_some()) {
+            Arc::make_mut(exposed).deny_hosts(deny);
+        }
     }
 }
 

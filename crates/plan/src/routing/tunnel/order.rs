@@ -4,7 +4,7 @@
 //! depend on the order of the input. Rules are sorted by the declared path, not by the regular expression built from it.
 
 use std::cmp::Reverse;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use serde_json::Value;
 
@@ -99,38 +99,26 @@ pub(crate) struct Shadowed {
 
 /// Returns the winning candidates in match order, and the shadowed ones. Among candidates with the same host and
 /// expression, [`Precedence`] decides and then the oldest owner wins. Within one owner, the first in sort order wins.
-pub(crate) fn settle(candidates: Vec<Candidate>) -> (Vec<Candidate>, Vec<Shadowed>) {
-    let mut best: BTreeMap<(Option<String>, Option<String>), Candidate> = BTreeMap::new();
+pub(crate) fn settle(mut candidates: Vec<Candidate>) -> (Vec<Candidate>, Vec<Shadowed>) {
+    // Comparing the hosts first saves most checks of the expressions.
+    candidates
+        .sort_by(|one, other| one.host.cmp(&other.host).then_with(|| requests(one).cmp(&requests(other))));
     let mut beaten = Vec::new();
-    let https: BTreeSet<_> =
-        candidates.iter().filter(|one| one.precedence == Precedence::Https).map(requests).collect();
-    for mut candidate in candidates {
-        let key = requests(&candidate);
+    for same in candidates.chunk_by_mut(|one, other| requests(one) == requests(other)) {
         // Listeners decide only between HTTPRoutes.
-        if candidate.precedence == Precedence::Https
-            || candidate.precedence == Precedence::Http && !https.contains(&key)
-        {
-            candidate.precedence = Precedence::Normal;
-        }
-        match best.remove(&key) {
-            None => {
-                best.insert(key, candidate);
-            }
-            Some(other) => {
-                let (winner, loser) =
-                    if rank(&other) <= rank(&candidate) { (other, candidate) } else { (candidate, other) };
-                beaten.push(Shadowed { candidate: loser, by: winner.clone() });
-                best.insert(key, winner);
-            }
+        let has_https = same.iter().any(|one| one.precedence == Precedence::Https);
+        let normal = if has_https { Precedence::Https } else { Precedence::Http };
+        same.iter_mut()
+            .filter(|one| one.precedence == normal)
+            .for_each(|one| one.precedence = Precedence::Normal);
+        same.sort_by(|one, other| rank(one).cmp(&rank(other)));
+        if let [winner, losers @ ..] = same {
+            beaten
+                .extend(losers.iter().map(|loser| Shadowed { candidate: loser.clone(), by: winner.clone() }));
         }
     }
-    // An intermediate winner may have lost later, so point each loser at the final winner.
-    for Shadowed { candidate, by } in &mut beaten {
-        if let Some(winner) = best.get(&requests(candidate)) {
-            by.clone_from(winner);
-        }
-    }
-    let mut winners: Vec<_> = best.into_values().collect();
+    let mut winners = candidates;
+    winners.dedup_by(|one, other| requests(one) == requests(other));
     // In Gateway API an exact path always wins, but a regular expression that matches it can be longer.
     let hosts: BTreeSet<_> =
         winners.iter().filter(|one| one.path.is_whole_expression()).map(|one| one.host.clone()).collect();
@@ -148,8 +136,8 @@ pub(crate) fn settle(candidates: Vec<Candidate>) -> (Vec<Candidate>, Vec<Shadowe
 }
 
 /// The host and expression of a candidate, with one spelling for all expressions that match every path.
-fn requests(Candidate { host, expression, .. }: &Candidate) -> (Option<String>, Option<String>) {
-    (host.clone(), expression.as_deref().map(|one| if matches_all(Some(one)) { "/" } else { one }.to_owned()))
+fn requests(Candidate { host, expression, .. }: &Candidate) -> (Option<&str>, Option<&str>) {
+    (host.as_deref(), expression.as_deref().map(|one| if matches_all(Some(one)) { "/" } else { one }))
 }
 
 fn rank(candidate: &Candidate) -> (bool, Precedence, &Owner, &SortKey, &str, String) {

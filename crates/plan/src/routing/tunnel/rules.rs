@@ -2,6 +2,8 @@
 //!
 //! Cloudflare replaces the whole list on each write, so kflare never writes a configuration that it could not read.
 
+use std::borrow::Borrow;
+use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::sync::Arc;
@@ -133,7 +135,7 @@ fn assemble_with(
         protection.warn_of_refusals(&winners);
         notices.append(&mut protection.notices);
     }
-    let whole = whole_hosts(winners.iter().filter(|rule| !rule.is_default));
+    let whole = LazyCell::new(|| whole_hosts(winners.iter().filter(|rule| !rule.is_default)));
     notices.extend(beaten.into_iter().filter_map(|shadowed| shadow_notice(shadowed, &whole)));
     // Losing rules are sorted by owner, so duplicate notices for one owner are adjacent.
     notices.dedup();
@@ -155,7 +157,7 @@ fn drop_canaries(candidates: &mut Vec<Candidate>) -> Vec<(OwnerKey, Notice)> {
     let canaries: Vec<Candidate> =
         candidates.extract_if(.., |rule| rule.owner.is_canary && rule.kept.is_none()).collect();
     let mut stable: BTreeMap<Option<&str>, &Owner> = BTreeMap::new();
-    for rule in candidates.iter().filter(|rule| !rule.owner.is_canary) {
+    for rule in candidates.iter().filter(|rule| !canaries.is_empty() && !rule.owner.is_canary) {
         let oldest = stable.entry(rule.host.as_deref()).or_insert(&rule.owner);
         *oldest = (*oldest).min(&rule.owner);
     }
@@ -364,6 +366,22 @@ impl Rule {
         }
     }
 
+    /// Whether a live rule equals this one, apart from its empty fields.
+    pub(crate) fn is(&self, live: &Value) -> bool {
+        if let Some(kept) = &self.kept {
+            return fields(kept).eq(fields(live));
+        }
+        let (host, path, origin) = (self.host.as_deref(), self.path.as_deref(), self.origin.as_ref());
+        let texts = [host, path, Some(&self.service)].into_iter().flatten().filter(|text| !text.is_empty());
+        fields(live).count() == texts.count() + origin.into_iter().filter(|it| is_set(it)).count()
+            && fields(live).all(|(name, value)| match name {
+                "hostname" => host.is_some_and(|host| value == host),
+                "path" => path.is_some_and(|path| value == path),
+                "service" => *value == self.service,
+                name => name == "originRequest" && origin == Some(value),
+            })
+    }
+
     /// The rule as JSON for the configuration. A kept rule is returned unchanged, including any unknown fields.
     #[must_use]
     pub fn to_json(&self) -> Value {
@@ -383,7 +401,7 @@ impl Rule {
 
 /// Computes the write that gives the tunnel the `wanted` rules. All other fields of the configuration are preserved.
 #[must_use]
-pub fn change(live: &Lookup<Value>, wanted: &[Rule]) -> Change {
+pub fn change(live: &Lookup<impl Borrow<Value>>, wanted: &[Rule]) -> Change {
     let (config, standing) = match live {
         Lookup::Unknown(why) => return Change::Unknown(why.clone()),
         Lookup::Unread => return Change::Unknown("the configuration has not been read yet".to_owned()),
@@ -392,16 +410,17 @@ pub fn change(live: &Lookup<Value>, wanted: &[Rule]) -> Change {
             return Change::Nothing;
         }
         Lookup::Missing => (None, &[][..]),
-        Lookup::Found(config) => (config.as_object(), live_rules(config)),
+        Lookup::Found(config) => (config.borrow().as_object(), live_rules(config.borrow())),
     };
-    let rules: Vec<Value> = wanted.iter().map(Rule::to_json).collect();
-    if standing.iter().map(compared).eq(rules.iter().map(compared)) {
+    let (old, new) = differing(standing, wanted);
+    if old.is_empty() && new.is_empty() {
         return Change::Nothing;
     }
-    // Use a set keyed by content, because lists can have thousands of rules and are compared on every change.
-    let text = |rule: &Value| serde_json::to_string(&compared(rule)).unwrap_or_default();
-    let stays: BTreeSet<String> = rules.iter().map(text).collect();
-    let removed = standing.iter().filter(|rule| !stays.contains(&text(rule))).cloned().collect();
+    // Use a set keyed by content, because an edit can change thousands of rules.
+    let text = |rule: &Value| serde_json::to_string(&Vec::from_iter(fields(rule))).unwrap_or_default();
+    let stays: BTreeSet<String> = new.iter().map(|rule| text(&rule.to_json())).collect();
+    let removed = old.iter().filter(|rule| !stays.contains(&text(rule))).cloned().collect();
+    let rules = wanted.iter().map(Rule::to_json).collect();
     let others = config.into_iter().flatten().filter(|(name, _)| *name != "ingress");
     let others = others.map(|(name, value)| (name.as_str(), value.clone()));
     Change::Put { config: others.chain([("ingress", Value::Array(rules))]).collect(), removed }
@@ -413,23 +432,41 @@ pub fn live_rules(config: &Value) -> &[Value] {
     config.get("ingress").and_then(Value::as_array).map_or(&[], Vec::as_slice)
 }
 
-/// Normalizes a rule for comparison by dropping null and empty fields.
-pub(crate) fn compared(rule: &Value) -> BTreeMap<&str, &Value> {
-    let is_non_empty = |value: &&Value| match value {
+/// Returns both lists without the rules that they begin and end with in common.
+pub(crate) fn differing<'l, 'w>(mut live: &'l [Value], mut wanted: &'w [Rule]) -> (&'l [Value], &'w [Rule]) {
+    while let ([old, olds @ ..], [new, news @ ..]) = (live, wanted)
+        && new.is(old)
+    {
+        (live, wanted) = (olds, news);
+    }
+    while let ([olds @ .., old], [news @ .., new]) = (live, wanted)
+        && new.is(old)
+    {
+        (live, wanted) = (olds, news);
+    }
+    (live, wanted)
+}
+
+/// The fields of a rule that are neither null nor empty, sorted by name.
+pub(crate) fn fields(rule: &Value) -> impl Iterator<Item = (&str, &Value)> {
+    let members = rule.as_object().into_iter().flatten().map(|(name, value)| (name.as_str(), value));
+    members.filter(|(_, value)| is_set(value))
+}
+
+fn is_set(value: &Value) -> bool {
+    match value {
         Value::Null => false,
         Value::String(text) => !text.is_empty(),
         Value::Object(members) => !members.is_empty(),
         _ => true,
-    };
-    let members = rule.as_object().into_iter().flatten().map(|(name, value)| (name.as_str(), value));
-    members.filter(|(_, value)| is_non_empty(value)).collect()
+    }
 }
 
 /// Returns the `removed` rules whose host no known route lists. Their removal is only inferred, so an incomplete list
 /// of routes could have caused it.
 #[must_use]
 pub fn derived<'r>(removed: &'r [Value], all: &[Arc<Exposed>]) -> Vec<&'r Value> {
-    let listed: BTreeSet<&str> = all.iter().flat_map(|one| one.named_hosts()).collect();
+    let listed = LazyCell::new(|| BTreeSet::from_iter(all.iter().flat_map(|one| one.named_hosts())));
     let is_listed = |rule: &LiveRule<'_>| rule.host.map_or(!all.is_empty(), |host| listed.contains(host));
     removed.iter().filter(|rule| !is_listed(&LiveRule::read(rule))).collect()
 }

@@ -17,7 +17,7 @@ use super::zone::{apply, assert_proven, id_of, tunnel};
 use crate::model::snapshot::Lookup;
 use crate::routing::dns::desired::desired_hosts;
 use crate::routing::dns::zone::Zone;
-use crate::routing::dns::{ZoneScope, owner_record, plan_zone};
+use crate::routing::dns::{LiveRecords, ZoneScope, owner_record, plan_zone};
 use crate::routing::model::backend::{NOT_FOUND, Services};
 use crate::routing::model::exposure::{Exposed, ExposureContext};
 use crate::routing::model::record::{LiveRecord, RecordWrite, tunnel_target};
@@ -264,7 +264,7 @@ pub(super) fn plan(all: &[Arc<Exposed>], live: &[LiveRecord]) -> Vec<crate::rout
         comment_characters_max: 100,
         hashes_wildcards: false,
     };
-    plan_zone(&scope, live)
+    plan_zone(&scope, &LiveRecords::new(&scope, live))
 }
 
 fn writes(plans: &[crate::routing::dns::HostPlan]) -> Vec<&RecordWrite> {

@@ -231,11 +231,11 @@ fn every_other_member_of_a_configuration_stays() {
 
 #[test]
 fn a_configuration_that_cannot_be_read_is_not_written() {
-    for live in [Lookup::Unread, Lookup::Unknown("timed out".to_owned())] {
+    for live in [Lookup::<Value>::Unread, Lookup::Unknown("timed out".to_owned())] {
         assert!(matches!(change(&live, &rules_of(ONE)), Change::Unknown(_)));
     }
-    assert_eq!(change(&Lookup::Missing, &rules_of("{}")), Change::Nothing);
-    assert!(matches!(change(&Lookup::Missing, &rules_of(ONE)), Change::Put { .. }));
+    assert_eq!(change(&Lookup::<Value>::Missing, &rules_of("{}")), Change::Nothing);
+    assert!(matches!(change(&Lookup::<Value>::Missing, &rules_of(ONE)), Change::Put { .. }));
 }
 
 #[test]

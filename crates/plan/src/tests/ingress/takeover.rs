@@ -15,7 +15,7 @@ use super::zone::{apply, assert_proven};
 use crate::model::snapshot::Lookup;
 use crate::routing::dns::desired::{TunnelName, desired_hosts};
 use crate::routing::dns::zone::Zone;
-use crate::routing::dns::{HostPlan, ZoneScope, plan_zone};
+use crate::routing::dns::{HostPlan, LiveRecords, ZoneScope, plan_zone};
 use crate::routing::model::backend::Services;
 use crate::routing::model::comment::Template;
 use crate::routing::model::exposure::{Exposed, ExposureContext};
@@ -149,9 +149,9 @@ impl Situation {
 }
 
 fn zone_writes(scope: &ZoneScope<'_>, live: &[LiveRecord]) -> Vec<String> {
-    let plans = plan_zone(scope, live);
+    let plans = plan_zone(scope, &LiveRecords::new(scope, live));
     assert_proven_here(live, &plans);
-    let again = plan_zone(scope, &apply(live, &plans));
+    let again = plan_zone(scope, &LiveRecords::new(scope, &apply(live, &plans)));
     assert!(again.iter().all(|plan| plan.writes.is_empty()), "{again:?}");
     plans.iter().flat_map(|plan| plan.writes.iter().map(ToString::to_string)).collect()
 }

@@ -13,7 +13,9 @@ use super::harness::World;
 use crate::model::host_proof::Proof;
 use crate::routing::dns::desired::{DesiredHosts, TunnelName, desired_hosts};
 use crate::routing::dns::zone::Zone;
-use crate::routing::dns::{HostPlan, ZoneScope, host_notices, owner_record, plan_zone, unknown_tunnels};
+use crate::routing::dns::{
+    HostPlan, LiveRecords, ZoneScope, host_notices, owner_record, plan_zone, unknown_tunnels,
+};
 use crate::routing::model::comment::Template;
 use crate::routing::model::record::{LiveRecord, RecordWrite, tunnel_target};
 use crate::routing::tunnel::handover::RetainedRules;
@@ -191,16 +193,16 @@ fn check_zone(scope: &ZoneScope<'_>, all: &[LiveRecord]) -> Vec<HostPlan> {
         record.name == scope.zone.name || record.name.ends_with(&format!(".{}", scope.zone.name))
     };
     let live: Vec<LiveRecord> = all.iter().filter(in_zone).cloned().collect();
-    let plan = plan_zone(scope, &live);
+    let plan = plan_zone(scope, &LiveRecords::new(scope, &live));
     assert_proven(&live, &plan);
-    let unknown = unknown_tunnels(scope, &live);
+    let unknown = unknown_tunnels(scope, &LiveRecords::new(scope, &live));
     let is_known = |id: &String| {
         scope.deleted_tunnels.contains(id) || scope.tunnels.iter().any(|tunnel| tunnel.id == *id)
     };
     assert!(!unknown.iter().any(is_known), "{unknown:?}");
     let reversed: Vec<LiveRecord> = live.iter().rev().cloned().collect();
-    assert_eq!(plan_zone(scope, &reversed), plan, "the list's order counts");
-    let again = plan_zone(scope, &apply(&live, &plan));
+    assert_eq!(plan_zone(scope, &LiveRecords::new(scope, &reversed)), plan, "the list's order counts");
+    let again = plan_zone(scope, &LiveRecords::new(scope, &apply(&live, &plan)));
     let left: Vec<&RecordWrite> = again.iter().flat_map(|host| &host.writes).collect();
     assert!(left.is_empty(), "a second look writes {left:?}");
     plan

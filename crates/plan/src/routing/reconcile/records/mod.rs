@@ -8,7 +8,6 @@ mod external_dns;
 mod finish;
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::Arc;
 
 use cf_api::budget::Class;
 use cf_api::error::Class as ErrorClass;
@@ -30,7 +29,7 @@ use crate::routing::dns::audit::{self, ZoneState};
 use crate::routing::dns::desired::{DesiredHost, DesiredHosts, TunnelName};
 use crate::routing::dns::zone::{Zone, zone_of};
 use crate::routing::dns::{
-    HostOutcome, HostPlan, ZoneScope, orphans, plan_zone, proves_ownership, unknown_tunnels,
+    HostOutcome, HostPlan, LiveRecords, ZoneScope, orphans, plan_zone, proves_ownership, unknown_tunnels,
 };
 use crate::routing::index::last_sync::{LastRecordsSync, TunnelOwnership};
 use crate::routing::index::tunnels::ManagedTunnel;
@@ -42,7 +41,7 @@ use crate::routing::tunnel::handover::{LeavingHost, departures};
 use crate::{MemberId, NextCheck, Outcome};
 
 pub(super) struct Records {
-    view: Arc<RoutingView>,
+    view: RoutingView,
     account: String,
     /// The tunnel whose API token is used.
     source: TunnelSource,
@@ -169,7 +168,7 @@ impl Records {
 
     /// Until kflare owns a tunnel in the account, records are read only to prove ownership.
     fn snapshot(zone: &str, class: Class, cx: &mut UnitContext<'_>) -> Flow<Self> {
-        let (view, index) = (cx.index.shared_view(), &*cx.index);
+        let (view, index) = (cx.index.view(), &*cx.index);
         let Some((account, facts)) = index.zone(zone) else { return end(NextCheck::Forget) };
         let asks = |(source, served): (&TunnelSource, &ManagedTunnel)| match &served.taken {
             TunnelOwnership::Asked { zones, .. } if zones.contains(zone) => {
@@ -237,7 +236,7 @@ impl Records {
     fn leads_to(&self) -> BTreeSet<String> {
         let here = self.desired.hosts.iter().filter(|(host, _)| is_below(host, &self.facts.zone.name));
         let tunnels = here.flat_map(|(_, desired_host)| match desired_host {
-            DesiredHost::Serve { tunnel, .. } => std::slice::from_ref(tunnel),
+            DesiredHost::Serve { tunnel, .. } => std::slice::from_ref(&**tunnel),
             DesiredHost::Freeze => &self.tunnels,
             DesiredHost::LetGo | DesiredHost::Retain => &[],
         });
@@ -312,7 +311,8 @@ impl Records {
                 .get(&self.facts.zone.id)
                 .is_some_and(|last| last.hashes_wildcards),
         };
-        let mut unknown = unknown_tunnels(&scope, live).into_iter();
+        let standing = LiveRecords::new(&scope, live);
+        let mut unknown = unknown_tunnels(&scope, &standing).into_iter();
         for id in unknown.by_ref().take(UNKNOWN_TUNNELS_MAX) {
             deleted.extend(seen.is_deleted(&self.source, &id)?.then_some(id));
         }
@@ -320,7 +320,8 @@ impl Records {
         let takeovers = Takeovers::of(self, live, cx);
         let adopting = takeovers.adopting(&self.desired);
         let desired_hosts = adopting.as_ref().unwrap_or(&self.desired);
-        let mut plans = plan_zone(&ZoneScope { deleted_tunnels: &deleted, desired_hosts, ..scope }, live);
+        let mut plans =
+            plan_zone(&ZoneScope { deleted_tunnels: &deleted, desired_hosts, ..scope }, &standing);
         takeovers.apply(&mut plans);
         plans.retain(|plan| index.config.domains.includes(&plan.host));
         let (account, zone, desired, tunnels) =
@@ -328,7 +329,7 @@ impl Records {
         let undeleted = ZoneHosts { account, zone, desired, tunnels, index, resources: cx.resources }
             .guard(&mut plans, seen)?;
         plans.retain(|plan| !self.elsewhere.contains(&plan.host));
-        let mut orphans = orphans(&scope, live);
+        let mut orphans = orphans(&scope, &standing);
         orphans.retain(|name| self.desired.is_complete && index.config.domains.includes(name));
         let reported = std::mem::replace(&mut self.last(cx.index).orphans, orphans.clone());
         cx.effects.warnings.extend(orphans.difference(&reported).map(|name| {

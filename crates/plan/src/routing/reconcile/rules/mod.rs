@@ -28,7 +28,7 @@ use crate::routing::index::view::RoutingView;
 use crate::routing::index::{Index, LastRulesSync, LeftRules, OwnedTunnel, Removal, Routed, TunnelSource};
 use crate::routing::model::{Exposed, HoldReason, NOT_FOUND, Notice, OwnerState, UNAVAILABLE};
 use crate::routing::tunnel::audit::{TunnelState, rule_changes};
-use crate::routing::tunnel::handover::{RetainedRules, Routes, live_routes, routes};
+use crate::routing::tunnel::handover::{RetainedRules, Routes, live_routes, routed, routes};
 use crate::routing::tunnel::rules::{
     Assembled, Change, assemble, assemble_without_suspects, change, derived, live_rules,
 };
@@ -38,17 +38,16 @@ use crate::{Lookup, NextCheck, Outcome, OwnerKey, Reply};
 pub(super) struct Rules {
     source: TunnelSource,
     tunnel: TunnelName,
-    view: Arc<RoutingView>,
+    view: RoutingView,
     /// The owners that the rules are assembled from.
     exposed: Vec<Arc<Exposed>>,
-    /// Whether `exposed`, `routes` and `staying` reflect the live rules.
+    /// Whether `exposed` and `staying` reflect the live rules.
     is_attributed: bool,
     /// The rules that stay for other clusters. Their placeholder is the last of `exposed`.
     left: Option<LeftRules>,
-    /// The live configuration and its version.
-    live: (Lookup<Value>, i64),
-    /// The live routes with their owners.
-    routes: Routes,
+    /// The response with the live configuration, if the tunnel has one.
+    live: Option<Arc<Value>>,
+    version: i64,
     /// The live rules to retain for handovers.
     staying: RetainedRules,
     /// When to reconcile again if the rules end up in sync.
@@ -120,9 +119,7 @@ impl Unit for Rules {
         };
         self.audit(&assembled, &outcome, cx);
         if let Outcome::Done(Reply::Cloudflare(answer)) = outcome {
-            self.live.1 = answer["version"].as_i64().unwrap_or(self.live.1);
-            // The response contains every rule, so free it early.
-            drop(answer);
+            self.version = answer["version"].as_i64().unwrap_or(self.version);
             cx.index.report_opened(&self.source, self.live_rules(), &assembled.rules, cx.wakes);
             return self.in_sync(assembled, seen, cx);
         }
@@ -159,7 +156,7 @@ impl Unit for Rules {
 
 impl Rules {
     pub(super) fn begin(id: &str, class: Class, cx: &mut UnitContext<'_>) -> Flow<Self> {
-        let (Some(source), Some(view)) = (cx.index.source_of(id).cloned(), cx.index.shared_view()) else {
+        let (Some(source), Some(view)) = (cx.index.source_of(id).cloned(), cx.index.view()) else {
             return end(NextCheck::Forget);
         };
         let Some(served) = cx.index.served.get_mut(&source) else { return end(NextCheck::Forget) };
@@ -181,8 +178,8 @@ impl Rules {
             view,
             is_attributed: false,
             left: None,
-            live: (Lookup::Unread, 0),
-            routes: Routes::new(),
+            live: None,
+            version: 0,
             staying: RetainedRules::new(),
             next: NextCheck::Drift,
             write: None,
@@ -197,8 +194,12 @@ impl Rules {
         (served.tunnel.as_ref() == Some(&self.tunnel)).then_some(&mut served.rules)
     }
 
+    fn config(&self) -> Lookup<&Value> {
+        self.live.as_ref().map_or(Lookup::Missing, |answer| Lookup::Found(&answer["config"]))
+    }
+
     fn live_rules(&self) -> &[Value] {
-        self.live.0.found().map(live_rules).unwrap_or_default()
+        self.live.as_ref().map_or(&[], |answer| live_rules(&answer["config"]))
     }
 
     /// The live rules as they may be kept. One whose CA file is no longer mounted would make cloudflared reject them all,
@@ -235,18 +236,19 @@ impl Rules {
             return self.stop(seen, cx);
         }
         let endpoint = Endpoint::Configuration(self.tunnel.id.clone());
-        let Some(answer) = seen.get(&self.source, endpoint, "read the tunnel's rules")? else {
+        let Some(answer) = seen.get(&self.source, endpoint.clone(), "read the tunnel's rules")? else {
             self.stop_if_deleted(seen, cx)?;
             cx.index.tunnel_is_missing(&self.source, cx.wakes);
             return end(NextCheck::Wait);
         };
-        let config = answer.get("config").filter(|config| config.is_object()).cloned();
-        self.live =
-            (config.map_or(Lookup::Missing, Lookup::Found), answer["version"].as_i64().unwrap_or_default());
+        self.live = seen.objects.get(&endpoint).filter(|_| answer["config"].is_object()).cloned();
+        self.version = answer["version"].as_i64().unwrap_or_default();
         if let Some(predicted) = &mut cx.index.predicted {
-            predicted.configurations.entry(self.tunnel.id.clone()).or_insert_with(|| self.live.0.clone());
+            let copy =
+                || self.live.as_ref().map_or(Lookup::Missing, |it| Lookup::Found(it["config"].clone()));
+            predicted.configurations.entry(self.tunnel.id.clone()).or_insert_with(copy);
         }
-        if self.live.1 < written {
+        if self.version < written {
             // A deleted tunnel permanently responds as if it never had rules.
             self.stop_if_deleted(seen, cx)?;
             return end(NextCheck::After(READS_MAY_LAG, Class::Retry));
@@ -280,10 +282,10 @@ impl Rules {
             && let Some(last) = self.last(cx.index)
         {
             let is_replaced =
-                |synced| self.live.1 > last.version && change(&self.live.0, synced) != Change::Nothing;
+                |synced| self.version > last.version && change(&self.config(), synced) != Change::Nothing;
             if !is_own_write && last.synced.as_deref().is_some_and(is_replaced) {
                 let is_new =
-                    last.overwrites.len() < OVERWRITES_REPORTED && last.overwrites.insert(self.live.1);
+                    last.overwrites.len() < OVERWRITES_REPORTED && last.overwrites.insert(self.version);
                 cx.effects.is_overwritten = last.overwrites.len() == OVERWRITES_REPORTED;
                 if is_new && cx.effects.is_overwritten {
                     cx.effects.warnings.push(Notice::RulesOverwritten.to_string());
@@ -291,10 +293,11 @@ impl Rules {
             } else if seen.class == Class::Drift {
                 last.overwrites.clear();
             }
-            let mut before = std::mem::take(&mut last.going);
-            before.extend(last.routes.take().into_iter().flatten());
-            self.routes = live_routes(self.live_rules(), &before);
-            last.routes = Some(self.routes.clone());
+            let mut before = last.routes.take().unwrap_or_default();
+            std::mem::take(&mut last.going)
+                .into_iter()
+                .for_each(|(url, old)| _ = before.entry(url).or_insert(old));
+            last.routes = Some(live_routes(self.live_rules(), &before));
             let (staying, left) = cx.index.stay(&self.view, &self.source, cx.now);
             (self.staying, self.next) =
                 (staying, left.map_or(self.next, |left| NextCheck::After(left, Class::Drift)));
@@ -311,7 +314,7 @@ impl Rules {
         let (live, domain) = (self.keepable_rules(cx.index), &cx.index.config.cluster_domain);
         let mut whole = assemble(&self.exposed, &live, &self.staying, domain);
         let keep = |it: &TunnelRegistry<'_>| {
-            it.keep_rules(&whole.rules, &live, change(&self.live.0, &whole.rules) != Change::Nothing)
+            it.keep_rules(&whole.rules, &live, change(&self.config(), &whole.rules) != Change::Nothing)
         };
         if let Some((placeholder, left)) = registry.map(keep).transpose()?.flatten() {
             let all = [&self.exposed[..], &[placeholder]].concat();
@@ -353,10 +356,10 @@ impl Rules {
 
     /// Makes `assembled` the next write. Ends the reconcile if the tunnel has these rules already.
     fn propose(&mut self, assembled: Assembled, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<()> {
-        let (config, removed) = match change(&self.live.0, &assembled.rules) {
+        let (config, removed) = match change(&self.config(), &assembled.rules) {
             Change::Put { config, removed } => (config, removed),
             // cloudflared that starts without a configuration may never load a later one.
-            Change::Nothing if self.live.0 == Lookup::Missing && cx.index.config.connector.is_some() => {
+            Change::Nothing if self.live.is_none() && cx.index.config.connector.is_some() => {
                 (json!({ "ingress": [{ "service": NOT_FOUND }] }), Vec::new())
             }
             Change::Nothing => return self.in_sync(assembled, seen, cx),
@@ -375,7 +378,8 @@ impl Rules {
             return self.in_sync(assembled, seen, cx);
         }
         let host = |rule: &Value| rule["hostname"].as_str().unwrap_or_default().to_owned();
-        let standing = self.live_rules().iter().map(host).collect::<BTreeSet<_>>().len();
+        let standing = self.live_rules().iter().filter(|_| !removed.is_empty());
+        let standing = standing.map(host).collect::<BTreeSet<_>>().len();
         let hosts = derived(&removed, &self.exposed).into_iter().map(host).collect();
         let removal = Removal::of(hosts, standing, &self.view);
         self.write = Some(PendingWrite { assembled, config, removal });
@@ -397,7 +401,11 @@ impl Rules {
             }
         }
         if matches!(self.fallback, Fallback::WithoutSuspects) {
-            let live = (&*self.keepable_rules(cx.index), &self.routes);
+            let last =
+                cx.index.of(&self.source).map(|it| it.rules.routes.iter().flatten().chain(&it.rules.going));
+            let routes: Routes =
+                last.into_iter().flatten().map(|(url, one)| (url.clone(), one.clone())).collect();
+            let live = (&*self.keepable_rules(cx.index), &routes);
             let lists =
                 assemble_without_suspects(&self.exposed, live, &self.staying, domain, &error.notice());
             self.fallback = Fallback::Remaining(lists, error.clone());
@@ -414,7 +422,8 @@ impl Rules {
     /// Stops counting the routes of hosts that `assembled` drops, so that no DNS record is pointed here while the write
     /// may take effect. Hosts that only change paths are kept.
     fn forget_dropped_routes(&self, assembled: &Assembled, cx: &mut UnitContext<'_>) {
-        let hosts: BTreeSet<String> = routes(&assembled.rules).into_keys().map(|(host, _)| host).collect();
+        let hosts: BTreeSet<&String> =
+            assembled.rules.iter().filter_map(|rule| Some(routed(rule)?.0)).collect();
         if let Some(LastRulesSync { routes: Some(routes), going, .. }) = self.last(cx.index) {
             going.extend(routes.extract_if(.., |(host, _), _| !hosts.contains(host)));
         }
@@ -463,7 +472,7 @@ impl Rules {
             is_locked_out: false,
             served_hosts,
             left: left.cloned(),
-            version: self.live.1,
+            version: self.version,
             held: self.exposed.iter().filter(|one| one.is_held()).map(|one| one.owner.key.clone()).collect(),
             synced: Some(assembled.rules.into()),
             ..std::mem::take(last)

@@ -1,0 +1,186 @@
+//! Builds a [`RoutingView`] from the cached routes. A route is resolved again only if its inputs have changed, so that
+//! an edit in a large cluster does not parse every other route.
+
+use std::hash::{DefaultHasher, Hash, Hasher};
+use std::sync::Arc;
+
+use kinds::cloudflared::PathExpression;
+use kinds::names::ALLOWED_NAMESPACES;
+use kinds::{Key, Resource};
+
+use super::Index;
+use super::store::{Resolved, Row};
+use super::view::RoutingView;
+use crate::model::Lookup;
+use crate::protective::on_class;
+use crate::routing::model::{
+    Assignment, ExposureContext, HostOwnership, OwnerState, Role, SERVICE, Selection, Services, parse,
+    protection,
+};
+use crate::routing::source::RouteSource;
+use crate::routing::source::gateway::GATEWAYS;
+use crate::routing::source::gateway::objects::GATEWAY;
+use crate::routing::source::interface::Inputs;
+use crate::routing::tunnel::host_ownership;
+
+impl Index {
+    /// Assigns every route to a tunnel. Returns `None` until the caches are synced.
+    pub fn view(&self) -> Option<RoutingView> {
+        let mut view = self.view_without_host_ownership()?;
+        if self.config.host_ownership == HostOwnership::Namespace {
+            let served: Vec<_> =
+                self.served.values().filter_map(|one| one.rules.served_hosts.as_ref()).collect();
+            let mut all: Vec<_> = view.exposed.iter_mut().map(|one| &mut one.exposed).collect();
+            host_ownership::restrict(&mut all, &view.grants, &served);
+        }
+        Some(view)
+    }
+
+    /// Like [`Self::view`], but every route keeps the hosts of other namespaces.
+    pub(crate) fn view_without_host_ownership(&self) -> Option<RoutingView> {
+        self.collect(self.owners(), (!self.is_preview()).then(|| self.shared_inputs()))
+    }
+
+    /// Assigns one route to a tunnel. Conflicts with other routes are not applied.
+    pub(crate) fn view_of_one(&self, from: &RouteSource, key: &Key) -> Option<RoutingView> {
+        self.view_of(self.row(from.owner.kind, key).map(|row| (from, key, row)).into_iter())
+    }
+
+    pub(crate) fn view_of<'s, 'r>(
+        &self,
+        rows: impl Iterator<Item = (&'s RouteSource, &'r Key, &'r Row)>,
+    ) -> Option<RoutingView> {
+        self.collect(rows, None)
+    }
+
+    /// Hashes all that [`RoutingView::add`] reads for a route that selects a tunnel and is not being deleted, except
+    /// the route itself, its Services and the flags.
+    fn shared_inputs(&self) -> DefaultHasher {
+        let tunnels = self.served.iter().map(|(source, one)| {
+            (source, &one.account, &one.tunnel, one.ours(), one.is_going, one.blocking_notice())
+        });
+        let mut hasher = DefaultHasher::new();
+        format!("{:?}", (&self.topology, &self.namespaces, &self.leads, Vec::from_iter(tunnels)))
+            .hash(&mut hasher);
+        hasher
+    }
+
+    fn collect<'s, 'r>(
+        &self,
+        rows: impl Iterator<Item = (&'s RouteSource, &'r Key, &'r Row)>,
+        shared: Option<DefaultHasher>,
+    ) -> Option<RoutingView> {
+        let mut view =
+            self.is_synced().then(|| RoutingView { at: self.changes, ..RoutingView::default() })?;
+        for (from, key, row) in rows {
+            let inputs = shared.clone().map(|mut hasher| {
+                let services = row.services.iter().map(|key| self.row(SERVICE.kind, key));
+                services.for_each(|service| service.map(|row| row.changed).hash(&mut hasher));
+                hasher.finish()
+            });
+            let (mut last, start) = (row.resolved.borrow_mut(), view.exposed.len());
+            if let Some(last) = last.as_ref().filter(|last| inputs.is_some() && last.inputs == inputs) {
+                view.exposed.push(last.routed.clone());
+                view.class_tunnels.extend(last.class_tunnel.clone().map(|it| (from.key(key.clone()), it)));
+                continue;
+            }
+            let is_reusable = self.resolve(from, key, row, &mut view);
+            if let (Some(_), Some([routed])) = (inputs, view.exposed.get_mut(start..)) {
+                // Running reconciles share an unchanged result, because a copy for each would take most of the memory.
+                last.take()
+                    .filter(|last| last.routed == *routed)
+                    .into_iter()
+                    .for_each(|it| *routed = it.routed);
+                let class_tunnel = view.class_tunnels.get(&routed.exposed.owner.key).cloned();
+                *last = Some(Resolved {
+                    inputs: inputs.filter(|_| is_reusable),
+                    routed: routed.clone(),
+                    class_tunnel,
+                });
+            }
+        }
+        let served = view.exposed.iter().filter(|one| one.exposed.standing == OwnerState::Served);
+        for one in served.take(if view.withdrawn.is_empty() { 0 } else { usize::MAX }) {
+            one.exposed.named_hosts().for_each(|host| _ = view.withdrawn.remove(host));
+        }
+        Some(view)
+    }
+
+    /// Adds a route to a view. Returns whether a [`Resolved`] can stand for the result.
+    fn resolve(&self, from: &RouteSource, key: &Key, row: &Row, view: &mut RoutingView) -> bool {
+        let (key, mut object) = (from.key(key.clone()), row.object());
+        let assignments = (from.select)(&object, &self.topology);
+        let (start, others) = (view.exposed.len(), view.apart.len() + view.unrouted.len());
+        let mut is_deleting = false;
+        self.with_inputs([row].into_iter(), |inputs| {
+            for assignment in &assignments {
+                let own = (!assignment.parents.is_empty()).then(|| object.metadata.clone());
+                self.inherit(from, &mut object, assignment);
+                is_deleting |= object.is_deleting();
+                if let Selection::Tunnel(tunnel) = &assignment.selection {
+                    view.class_tunnels.insert(key.clone(), tunnel.clone());
+                }
+                view.add(from, &object, assignment, self, inputs);
+                view.grants
+                    .extend(object.annotation(ALLOWED_NAMESPACES).map(|list| (key.clone(), list.to_owned())));
+                if let Some(own) = own {
+                    object.metadata = own;
+                }
+            }
+        });
+        let mut is_reusable = from.owner.role == Role::Owner
+            && !is_deleting
+            && matches!(
+                &assignments[..],
+                [Assignment { selection: Selection::Tunnel(_) | Selection::DefaultTunnel, .. }]
+            )
+            && others == view.apart.len() + view.unrouted.len()
+            && !view.grants.contains_key(&key)
+            && view.left_for_other_controller.is_empty();
+        for exposed in view.exposed.iter_mut().skip(start).map(|one| Arc::make_mut(&mut one.exposed)) {
+            if exposed.is_held() {
+                exposed.known_rules.clone_from(&self.replaced_rules);
+            }
+            self.config.domains.restrict(exposed);
+            is_reusable &= exposed.awaited_hosts.is_empty() && exposed.withdrawn_hosts.is_empty();
+        }
+        is_reusable
+    }
+
+    /// Runs a function with what sources need to resolve these owners.
+    pub(crate) fn with_inputs<'r, T>(
+        &self,
+        rows: impl Iterator<Item = &'r Row>,
+        run: impl FnOnce(&Inputs<'_>) -> T,
+    ) -> T {
+        let service = |key| match self.object(SERVICE.kind, key) {
+            Some(service) => parse::spec(&service).map_or_else(Lookup::Unknown, Lookup::Found),
+            None => Lookup::Missing,
+        };
+        let named = rows.flat_map(|row| row.services.iter());
+        let services: Services = named.map(|key| (key.clone(), service(key))).collect();
+        let around = ExposureContext {
+            services: &services,
+            connector: self.config.connector.as_ref(),
+            cluster_domain: &self.config.cluster_domain,
+            compiles: &|expression| {
+                PathExpression::parse(expression).map(drop).map_err(|error| error.to_string())
+            },
+        };
+        run(&Inputs { topology: &self.topology, around: &around, children: self, account: None })
+    }
+
+    /// Gives an owner the annotations of its parents, and the protective ones of its classes and Namespace.
+    fn inherit(&self, from: &RouteSource, object: &mut Resource, assignment: &Assignment) {
+        let mut classes = (from.references)(object, from.class);
+        for parent in assignment.parents.iter().filter_map(|key| self.topology.get(GATEWAY, key.clone())) {
+            (from.inherit)(&mut object.metadata, &parent.metadata);
+            classes.extend((GATEWAYS.references)(parent, from.class));
+        }
+        let classes = classes.into_iter().filter_map(|key| self.topology.get(from.class, key));
+        let on_namespace = self.namespaces.get(&object.metadata.namespace).cloned().unwrap_or_default();
+        for attempt in classes.flat_map(|one| on_class(from.class.kind, &one.metadata)).chain(on_namespace) {
+            protection::inherit(&mut object.metadata, &attempt, self.deletion_guards);
+        }
+    }
+}
