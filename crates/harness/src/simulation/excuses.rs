@@ -37,6 +37,7 @@ excuses! {
     WrongClock: "the clock was wrong by over five minutes while a create was unconfirmed",
     Unreadable: "a deletion did not wait for a dependent that the token could not read",
     Unregistered: "another cluster's claim was missing, because Cloudflare refused its registration",
+    LostSource: "a DNSRecord lost its source while its create was unconfirmed, and its record stayed as it was",
     // A person removed what kflare relies on.
     HandEdit: "a person changed the label, status, annotation or finalizer that recorded the object",
     DashboardEdit: "a dashboard edit removed the proof that kflare had created the object",

@@ -6,8 +6,8 @@
 use kinds::names::gateway::{CONTROLLER, PUBLISH_THROUGH};
 use serde_json::{Value, json};
 
-use super::super::object::{annotation, is_going, items, text};
-use super::ingress_model::covers;
+use super::super::object::{annotation, is_going, items, key, text};
+use super::ingress_model::{covers, manages_records};
 use crate::world::TUNNEL;
 use crate::world::gateway::OTHER_CONTROLLER;
 
@@ -45,12 +45,21 @@ pub(super) fn owners(list: impl Fn(&str) -> Vec<Value>) -> Vec<Value> {
         };
         let address = text(gateway, "/status/addresses/0/value");
         let accepted = routes.iter().filter(|route| items(route, "/status/parents").iter().any(accepts));
-        let hosts = accepted
-            .filter(|route| is_published && !address.is_empty() && !is_going(route))
-            .flat_map(|route| attached(route, gateway));
+        let accepted = accepted.filter(|route| is_published && !address.is_empty() && !is_going(route));
+        let mut named = Vec::from_iter(
+            accepted.flat_map(|route| attached(route, gateway).map(move |host| (host, route))),
+        );
+        named.sort_by_key(|(_, route)| (text(route, "/metadata/creationTimestamp"), key(route)));
+        // Only the namespace of a host's oldest route can keep it out of DNS.
+        let opts_out = |(host, route): &&(&str, &Value)| {
+            !manages_records(route)
+                && named.iter().find(|it| it.0 == *host).is_some_and(|it| key(it.1).0 == key(route).0)
+        };
+        let hosts = named.iter().map(|(host, _)| *host);
         let backend = json!({ "url": format!("http://{address}:80") });
         let mut owner =
             owner(gateway, hosts, &json!([{ "path": "/", "pathType": "Prefix", "backend": backend }]));
+        owner["withoutRecords"] = named.iter().filter(opts_out).map(|(host, _)| *host).collect();
         owner["isPublished"] = is_published.into();
         owners.push(owner);
     }

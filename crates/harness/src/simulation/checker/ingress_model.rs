@@ -106,6 +106,14 @@ pub(super) fn manages_records(ingress: &Value) -> bool {
     annotation(ingress, key::DISABLE_DNS_MANAGEMENT) != "true"
 }
 
+/// The hosts that it wants records for.
+pub(super) fn recorded_hosts(ingress: &Value) -> BTreeSet<String> {
+    let is_recorded = |host: &String| {
+        manages_records(ingress) && !items(ingress, "/withoutRecords").iter().any(|it| it == host)
+    };
+    hosts(ingress).into_iter().filter(is_recorded).collect()
+}
+
 /// Whether foreign records at its hosts may be taken over.
 pub(super) fn adopts(ingress: &Value) -> bool {
     annotation(ingress, names::ADOPTION_POLICY) == "adopt"

@@ -2,17 +2,22 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use kinds::names::CREATING;
 use kinds::names::gateway::ADOPT_HOSTS;
 use kinds::names::routing::{ADOPT_EXTERNAL_DNS, PUBLISHER_KIND};
 use sandbox::cloudflare::Change;
 use serde_json::Value;
 
-use super::super::object::{annotation, is_ready, items, text};
+use super::super::object::{annotation, is_ready, items, ready, text};
+use crate::simulation::excuses::Excuse;
 use crate::simulation::history::History;
 use crate::world::World;
 
 /// The hosts of generated scenarios that belong to others.
 const FOREIGN: [&str; 2] = ["foreign.example.com", "theirs.example.com"];
+
+/// The host of their DNSRecord.
+const RECORD_HOST: &str = "h0.example.com";
 
 fn has_owner(record: &Value, owner: &str) -> bool {
     text(record, "/content")
@@ -66,6 +71,15 @@ pub(in crate::simulation) fn unpublished(world: &World) -> Vec<String> {
             .into_iter()
             .find(|it| it["metadata"]["name"] == resource["spec"]["contentFrom"]["serviceRef"]["name"]);
         let address = service.as_ref().and_then(|it| it.pointer("/status/loadBalancer/ingress/0/ip"));
+        let at_host =
+            Vec::from_iter(records.iter().filter(|it| it["name"] == RECORD_HOST && it["type"] == "A"));
+        if ready(resource).1 == "AdoptionAmbiguous" && at_host.len() > 1 {
+            continue;
+        }
+        let is_unconfirmed = address.is_none() && !annotation(resource, CREATING).is_empty();
+        let is_unmarked =
+            !at_host.is_empty() && !records.iter().any(|it| it["name"] == format!("k8s.a-{RECORD_HOST}"));
+        exempt.extend(Excuse::LostSource.covers(is_unconfirmed && is_unmarked).then_some(RECORD_HOST));
         if address.is_some() != is_ready(resource)
             || address.is_some() && live.map(|it| &it["content"]) != address
         {

@@ -5,7 +5,7 @@ use serde_json::Value;
 
 use super::super::object::{annotation, is_going, is_ready, key, label as label_of, path, ready, text};
 use super::account::{self, Held};
-use super::ingress_model::{hosts, is_prepared, manages_records};
+use super::ingress_model::{is_prepared, recorded_hosts};
 use super::oracle::{Oracle, Subject};
 use super::{ready, tenants};
 use crate::simulation::history::{History, full_name, named_ids};
@@ -40,6 +40,7 @@ impl Subject<'_> {
             // Nothing was done for it yet, and nothing will be.
             "" => is_paused(self.object),
             "Paused" => is_paused(self.object),
+            _ if self.waits_for_unrecorded(reason, message) => true,
             "AccountNotFound" => self.zone_object().is_none_or(|zone| self.account(&zone).is_none()),
             "AccountNotReady" => {
                 self.zone_object().and_then(|zone| self.account(&zone)).is_some_and(|a| !is_ready(&a))
@@ -91,6 +92,7 @@ impl Subject<'_> {
             }
             // These are about Cloudflare.
             _ if !has_looked => reason != "InternalError",
+            "UpdateBlocked" if self.omits_a_condition(message) => true,
             "InvalidToken" => {
                 self.account_object().and_then(|account| account::problem(self.world, &account)).is_some()
             }
@@ -113,6 +115,28 @@ impl Subject<'_> {
             "APIError" => self.waits_for_ns(message),
             _ => false,
         }
+    }
+
+    /// Whether the message names a deleted resource whose status has no ID. Unlike other deleted ones, it serves nobody.
+    fn waits_for_unrecorded(&self, reason: &str, message: &str) -> bool {
+        let Some(kind) = reason.strip_suffix("NotReady").and_then(kinds::kind) else { return false };
+        self.world.kubernetes.list(kind.name).iter().any(|other| {
+            let (namespace, name) = key(other);
+            message.contains(&format!("{} {namespace}/{name}", kind.name))
+                && is_going(other)
+                && path(&other["status"], kind.identity.status).is_none()
+        })
+    }
+
+    /// Whether an object to adopt has the Access conditions that the message names, and the spec omits them.
+    fn omits_a_condition(&self, message: &str) -> bool {
+        let ids = named_ids(self.kind, self.object);
+        let is_omitted = |field: &&str| {
+            message.starts_with(&format!("the adopted object has {field},"))
+                && self.object["spec"][field].is_null()
+                && self.live.iter().any(|it| ids.contains(&&*it.id) && it.json[field][0].is_object())
+        };
+        ["exclude", "require"].iter().any(is_omitted)
     }
 
     fn names_a_tunnel(&self) -> bool {
@@ -182,9 +206,7 @@ impl Subject<'_> {
     /// Ingresses go through the Tunnel, or did and were not let go yet, or have hosts in the Zone.
     fn has_ingresses(&self) -> bool {
         let zone = text(self.object, "/spec/name");
-        let is_here = |ingress: &Value| {
-            manages_records(ingress) && hosts(ingress).iter().any(|host| host.ends_with(zone))
-        };
+        let is_here = |ingress: &Value| recorded_hosts(ingress).iter().any(|host| host.ends_with(zone));
         let ingresses = super::gateway_model::owners(|kind| self.world.kubernetes.list(kind))
             .into_iter()
             .filter(is_prepared);

@@ -16,7 +16,7 @@ use super::access;
 use super::access_model::access_keys;
 use super::gateway_model::{OWN_TUNNEL, owners, tunnel_of};
 use super::ingress_model::{
-    NOT_FOUND, OwnerState, Traffic, adopts, declaring, hosts, is_controlled, is_prepared, manages_records,
+    NOT_FOUND, OwnerState, Traffic, adopts, declaring, hosts, is_controlled, is_prepared, recorded_hosts,
 };
 use super::{known_limits, paused, tenants};
 use crate::simulation::excuses::Excuse;
@@ -205,8 +205,7 @@ impl TrafficContext<'_> {
 
     /// Hosts without their records.
     fn unrecorded(&self) -> Vec<String> {
-        let wanted: BTreeSet<String> =
-            self.traffic.served().filter(|one| manages_records(one)).flat_map(hosts).collect();
+        let wanted: BTreeSet<String> = self.traffic.served().flat_map(recorded_hosts).collect();
         let wanted = wanted.iter().filter(|host| !host.is_empty() && !self.traffic.may_be_kept(host));
         wanted.flat_map(|host| self.host_lacks(host)).collect()
     }
@@ -304,7 +303,7 @@ impl TrafficContext<'_> {
             _ if !text(record, "/content").ends_with(key::TUNNEL_DOMAIN) => return true,
             _ => (false, name),
         };
-        let wants = |one: &Value| manages_records(one) && hosts(one).contains(host);
+        let wants = |one: &Value| recorded_hosts(one).contains(host);
         tunnel_of(host) != self.name
             || self.traffic.may_be_kept(host)
             || self.traffic.served().any(wants) && (!is_mark || !self.is_given_away(zone, host))
@@ -402,8 +401,11 @@ fn stood(facts: &History, host: &str, change: &Change, slack: i64) -> bool {
     let serving = |at| -> BTreeSet<_> {
         let class = |name: &str| facts.named("IngressClass", "", name, at).cloned();
         let all = owners(|kind| facts.others_of(kind).filter_map(|life| life.at(at).cloned()).collect());
-        let in_order = all.iter().filter(|one| is_prepared(one) && !is_going(one) && manages_records(one));
-        in_order.filter(|one| hosts(one).contains(host) && is_controlled(one, class)).map(key_of).collect()
+        let in_order = all.iter().filter(|one| is_prepared(one) && !is_going(one));
+        in_order
+            .filter(|one| recorded_hosts(one).contains(host) && is_controlled(one, class))
+            .map(key_of)
+            .collect()
     };
     let mut always = serving(change.at);
     facts.moments(since, change.at).into_iter().all(|at| {

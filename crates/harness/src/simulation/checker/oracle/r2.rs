@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use super::Subject;
 use super::model::{Draw, Field, Model, same};
 use super::storage::R2_BUCKET;
-use crate::simulation::object::{is_ready, items, key};
+use crate::simulation::object::{is_ready, items, key, ready};
 
 pub(super) const R2_CUSTOM_DOMAIN: Model = Model {
     kind: "R2CustomDomain",
@@ -32,9 +32,11 @@ pub(super) const R2_CUSTOM_DOMAIN: Model = Model {
 
 /// The key of the domain's bucket.
 fn bucket(subject: &Subject<'_>) -> String {
-    R2_BUCKET.key(
-        &subject.referenced("R2Bucket", &subject.object["spec"]["bucketRef"]).unwrap_or_default()["spec"],
-    )
+    R2_BUCKET.key(&resource(subject).unwrap_or_default()["spec"])
+}
+
+fn resource(subject: &Subject<'_>) -> Option<Value> {
+    subject.referenced("R2Bucket", &subject.object["spec"]["bucketRef"])
 }
 
 fn explains(subject: &Subject<'_>, reason: &str) -> bool {
@@ -49,6 +51,8 @@ fn explains(subject: &Subject<'_>, reason: &str) -> bool {
         // A paused R2Bucket or Zone stays Ready after its object is deleted.
         "APIError" => !subject.exists("r2", &bucket(subject)),
         "TerminalError" => !subject.live.iter().any(|live| live.id == subject.scope(true)),
+        // The bucket may use another account than the Zone, and its own reason is checked too.
+        "AccountNotAllowed" => resource(subject).is_some_and(|it| ready(&it).1 == reason),
         _ => subject
             .dependency("R2Bucket", &subject.object["spec"]["bucketRef"])
             .is_err_and(|cause| cause == reason),
