@@ -51,9 +51,13 @@ pub(crate) fn cargo(root: &Path) -> Command {
     cargo
 }
 
-/// Builds the product and runs `kflare sandbox VERB ARGUMENTS…`.
+/// Runs `kflare sandbox VERB ARGUMENTS…` with the binary in `KFLARE`, or else with a build of this tree.
 pub(crate) fn sandbox(root: &Path, build: Build, verb: &str, arguments: &[String]) -> anyhow::Result<()> {
-    let mut kflare = Command::new(given_or_built(root, build, None)?);
+    let given = std::env::var_os("KFLARE").filter(|path| !path.is_empty()).map(PathBuf::from);
+    // The kernel maps more pages of a file that was just written, as on a node that has pulled the image.
+    let copy = target(root).join(format!("kflare-{verb}"));
+    std::fs::copy(given_or_built(root, build, given.as_deref())?, &copy).context("cannot copy kflare")?;
+    let mut kflare = Command::new(copy);
     let status = kflare
         .current_dir(root)
         .args(["sandbox", verb])

@@ -13,11 +13,15 @@ use super::{BenchError, ingresses, workload};
 pub(super) const NAME: &str = "scale";
 
 /// Each number of new DNSRecords, with its target for peak memory in MiB.
-const RECORDS: [(usize, u64); 2] = [(2_000, 45), (20_000, 110)];
+const RECORDS: [(usize, u64); 2] = [(2_000, 50), (20_000, 85)];
 /// The same for Ingresses.
-const INGRESSES: (usize, u64) = (5_000, 95);
+const INGRESSES: (usize, u64) = (5_000, 70);
+/// How many Ingresses are then added one by one. The median counts, because a drift check may fall into one.
+const EDITS: usize = 5;
+/// The target for the CPU time of each.
+const EDIT_MAX: Duration = Duration::from_millis(200);
 /// The target for an operator that has only an account, in MiB.
-const IDLE: u64 = 26;
+const IDLE: u64 = 30;
 /// How many times the CPU time ten times the records may take.
 const RATIO_MAX: f64 = 12.0;
 /// The target for the Cloudflare reads of each number of records.
@@ -36,13 +40,21 @@ pub(super) async fn measure(server: Server<'_>, tell: &dyn Fn(String)) -> Result
     ingresses::add_zones(&place.cloudflare);
     place.apply(ingresses::objects(count).collect()).await?;
     let mut serving = Running::serving(&place, None).await?;
-    let mut row =
-        peak(&place, &mut serving, Done::Ingresses(count), &format!("{count} new Ingresses"), target).await?;
-    let before = cpu(&mut serving)?;
-    place.apply(vec![ingresses::ingress(count, "/")]).await?;
-    serving.rest(&place, tokio::time::Instant::now(), Done::Ingresses(count + 1)).await?;
-    row.cost += &format!("; one more: {} ms CPU", (cpu(&mut serving)? - before).as_millis());
-    rows.push(row);
+    rows.push(
+        peak(&place, &mut serving, Done::Ingresses(count), &format!("{count} new Ingresses"), target).await?,
+    );
+    let mut times = Vec::new();
+    for number in count..count + EDITS {
+        let before = cpu(&mut serving)?;
+        place.apply(vec![ingresses::ingress(number, "/")]).await?;
+        serving.rest(&place, tokio::time::Instant::now(), Done::Ingresses(number + 1)).await?;
+        times.push(cpu(&mut serving)? - before);
+    }
+    times.sort();
+    let median = times[EDITS / 2];
+    let (cost, target) =
+        (format!("{} ms CPU", median.as_millis()), format!("<= {} ms", EDIT_MAX.as_millis()));
+    rows.push(timed("one more Ingress", cost, target, median <= EDIT_MAX));
     serving.stop().await?;
 
     let mut times = Vec::new();
@@ -64,18 +76,23 @@ pub(super) async fn measure(server: Server<'_>, tell: &dyn Fn(String)) -> Result
     }
     if let [few, many] = times[..] {
         let ratio = many.div_duration_f64(few);
-        rows.push(Row {
-            name: NAME,
-            what: "CPU time for ten times the records".to_owned(),
-            counts: String::new(),
-            cost: format!("{ratio:.1} times"),
-            target: format!("<= {RATIO_MAX} times"),
-            before: "",
-            met: true,
-            in_time: ratio <= RATIO_MAX,
-        });
+        let (cost, target) = (format!("{ratio:.1} times"), format!("<= {RATIO_MAX} times"));
+        rows.push(timed("CPU time for ten times the records", cost, target, ratio <= RATIO_MAX));
     }
     Ok(rows)
+}
+
+fn timed(what: &str, cost: String, target: String, in_time: bool) -> Row {
+    Row {
+        name: NAME,
+        what: what.to_owned(),
+        counts: String::new(),
+        cost,
+        target,
+        before: "",
+        met: true,
+        in_time,
+    }
 }
 
 fn cpu(running: &mut Running) -> Result<Duration, BenchError> {
