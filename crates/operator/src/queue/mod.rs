@@ -38,7 +38,8 @@ const BACKOFF_SPREAD: f64 = 0.1;
 pub struct Queue {
     timings: Timings,
     seed: u64,
-    units: BTreeMap<UnitKey, Unit>,
+    /// Boxed, because a B-tree's nodes are about half empty, and each route is a unit.
+    units: BTreeMap<UnitKey, Box<Unit>>,
     ready: BTreeMap<(Class, u64), UnitKey>,
     timers: BTreeMap<(Instant, u64), Timer>,
     members: BTreeMap<MemberId, MemberState>,

@@ -32,7 +32,7 @@ impl Index {
             let mut store = Store::default();
             store.apply(from.owner, owner, version::Source::List, 0, &self.config.sources);
             let before =
-                self.view_of(store.rows.iter().map(|(key, row)| (from, key, row))).unwrap_or_default();
+                self.view_of(store.rows.iter().map(|(key, row)| (from, key, &**row))).unwrap_or_default();
             // The earlier version of a route already counts as deleted if its Gateway is.
             let deleted = before.deleted.iter().flat_map(Exposed::named);
             for one in before.exposed.iter().flat_map(|one| one.exposed.served()).chain(deleted) {

@@ -96,7 +96,8 @@ pub struct Index {
     /// The error for each account whose zones could not be listed.
     pub(crate) unlisted: BTreeMap<String, Notice>,
     pub(crate) records: BTreeMap<String, LastRecordsSync>,
-    pub(crate) reported: BTreeMap<OwnerKey, Reported>,
+    /// Boxed, because a B-tree's nodes are about half empty.
+    pub(crate) reported: BTreeMap<OwnerKey, Box<Reported>>,
     /// The published hosts that keep their CNAMEs, each with the change counter at its route's deletion. Such a route has no
     /// finalizer, so nothing else remembers them.
     pub(crate) retained: BTreeMap<String, u64>,
@@ -219,11 +220,11 @@ impl Index {
 
     /// The cached objects of a kind.
     pub(crate) fn rows(&self, of: Watched) -> impl Iterator<Item = (&Key, &Row)> + Clone {
-        self.stores.get(of.kind).into_iter().flat_map(|store| &store.rows)
+        self.stores.get(of.kind).into_iter().flat_map(|store| &store.rows).map(|(key, row)| (key, &**row))
     }
 
     pub(crate) fn row(&self, kind: &str, key: &Key) -> Option<&Row> {
-        self.stores.get(kind)?.rows.get(key)
+        self.stores.get(kind)?.rows.get(key).map(Box::as_ref)
     }
 
     /// The cached owners of all sources.

@@ -16,7 +16,8 @@ use crate::model::{Event, Lookup, OwnerKey, listed, policy};
 use crate::routing::model::{Exposed, Notice, Objects, Role, SourceSettings, Watched, is_observed};
 use crate::routing::source::RouteSource;
 use crate::routing::source::gateway::objects::GATEWAY;
-use crate::routing::tunnel::rules::{Change, Rule, Source, change};
+use crate::routing::tunnel::change::{Change, change};
+use crate::routing::tunnel::rules::{Rule, Source};
 
 impl Index {
     /// Whether this is the operator's own index under `--observe-only`, which only holds the watched objects.

@@ -26,10 +26,11 @@ use crate::routing::model::{
 };
 use crate::routing::source::gateway::GATEWAYS;
 use crate::routing::source::member_of;
+use crate::routing::tunnel::change::{Change, change};
 use crate::routing::tunnel::handover::RetainedRules;
 use crate::routing::tunnel::host_ownership;
 use crate::routing::tunnel::opened::{Opened, Protected, checked, opened, protected};
-use crate::routing::tunnel::rules::{Change, Rule, assemble, change, live_rules};
+use crate::routing::tunnel::rules::{Rule, assemble, live_rules};
 
 /// The result of reading something from Cloudflare for a preview.
 #[derive(Clone, Debug, PartialEq)]

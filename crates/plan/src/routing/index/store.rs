@@ -59,7 +59,7 @@ impl Row {
 /// The cached objects of one kind.
 #[derive(Debug, Default)]
 pub(crate) struct Store {
-    pub(crate) rows: BTreeMap<Key, Row>,
+    pub(crate) rows: BTreeMap<Key, Box<Row>>,
     pub(crate) is_synced: bool,
     list_began: u64,
 }
@@ -117,14 +117,14 @@ impl Store {
             content,
             learned: count,
         };
-        self.rows.insert(key, row);
+        self.rows.insert(key, Box::new(row));
         if is_content { StoreChange::Content } else { StoreChange::Aside }
     }
 
     /// Removes a deleted object, and returns it if it was cached.
     pub(crate) fn delete(&mut self, key: &Key, uid: Option<&str>) -> Option<Row> {
         self.rows.get(key).filter(|row| uid.is_none_or(|uid| uid == &*row.uid))?;
-        self.rows.remove(key)
+        self.rows.remove(key).map(|row| *row)
     }
 
     pub(crate) const fn list_begins(&mut self, count: u64) {

@@ -178,7 +178,7 @@ pub struct PathReport {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ExternalTargets {
     /// The hostnames that its Services resolve to, including the targets of ExternalName Services.
-    Names(BTreeSet<String>),
+    Names(Vec<String>),
     /// Not all of its Services could be read.
     Unknown,
 }
@@ -229,7 +229,7 @@ pub struct Exposed {
     pub(crate) access: Option<Box<Access>>,
     /// Its candidate for the tunnel's last rule: a rule that matches every request, or its default backend if it names
     /// no host.
-    pub(crate) catch_all: Option<DefaultBackend>,
+    pub(crate) catch_all: Option<Box<DefaultBackend>>,
     /// The service of its default backend if it names hosts. Earlier versions made that the tunnel's last rule.
     pub(crate) host_default: Option<String>,
     /// The address in its status.
@@ -286,8 +286,12 @@ impl Exposed {
         is_https: bool,
         options: &Options,
     ) -> (String, OriginSettings) {
-        if let ExternalTargets::Names(names) = &mut self.outside {
-            names.insert(to.host.clone());
+        if let ExternalTargets::Names(names) = &mut self.outside
+            && !names.contains(&to.host)
+        {
+            // Nearly every owner has one origin, and a vector starts with room for four.
+            names.reserve_exact(1);
+            names.push(to.host.clone());
         }
         let all = options.origin.clone();
         let (scheme, origin) = match options.scheme.as_str() {
@@ -328,7 +332,7 @@ impl Exposed {
 
     /// Its candidate for the tunnel's last rule. `None` unless the state is [`OwnerState::Served`].
     pub(crate) fn served_catch_all(&self) -> Option<&DefaultBackend> {
-        self.catch_all.as_ref().filter(|_| self.standing == OwnerState::Served)
+        self.catch_all.as_deref().filter(|_| self.standing == OwnerState::Served)
     }
 
     /// Every host that its rules name, including those that are skipped.

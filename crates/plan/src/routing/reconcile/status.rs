@@ -290,7 +290,9 @@ pub(super) fn owner_of(seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<(&'stat
         return end(NextCheck::Forget);
     };
     if cx.index.reported.get(&key).is_none_or(|reported| reported.uid != object.metadata.uid) {
-        cx.index.reported.insert(key, Reported { uid: object.metadata.uid.clone(), ..Reported::default() });
+        cx.index
+            .reported
+            .insert(key, Box::new(Reported { uid: object.metadata.uid.clone(), ..Reported::default() }));
     }
     match cx.index.grace_left(from, &object, cx.now, cx.wakes) {
         Some(left) => end(NextCheck::After(left, Class::Retry)),

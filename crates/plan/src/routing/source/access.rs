@@ -119,7 +119,7 @@ impl Exposed {
             let check = resolve(&requirement, exposure.host.as_deref(), &exposure.path, inputs);
             exposure.protect(check.map_err(|why| reasons.push(why)).ok());
         }
-        if let Some(last) = &mut self.catch_all {
+        if let Some(last) = self.catch_all.as_deref_mut() {
             *last = DefaultBackend { service: UNAVAILABLE.to_owned(), origin: OriginSettings::default() };
             reasons.extend(resolve(&requirement, None, &Path::of_expression(None), inputs).err());
         }

@@ -105,7 +105,7 @@ pub(super) fn begin(
         hosts: Some(BTreeSet::new()),
         options: options.clone().ok(),
         retains: retains == Ok(true),
-        outside: ExternalTargets::Names(BTreeSet::new()),
+        outside: ExternalTargets::Names(Vec::new()),
         notices,
         ..Exposed::unknown(from.owner_of(object), standing)
     };

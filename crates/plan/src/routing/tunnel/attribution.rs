@@ -82,7 +82,7 @@ pub(crate) fn placeholder(key: Key, mut rules: KnownRules, served: &KnownRules) 
     rules.extend(served.clone());
     Arc::new(Exposed {
         hosts,
-        outside: ExternalTargets::Names(BTreeSet::new()),
+        outside: ExternalTargets::Names(Vec::new()),
         known_rules: Some(Arc::new(rules)),
         ..Exposed::unknown(owner, OwnerState::Held(HoldReason::Unwatched))
     })

@@ -9,7 +9,8 @@ use std::sync::Arc;
 use kinds::names::routing::{CONFIGURATION_KIND, PARAMETERS_KIND};
 use serde_json::{Value, json};
 
-use super::rules::{Rule, differing, fields};
+use super::change::{differing, fields};
+use super::rules::Rule;
 use crate::audit::fields::bounded;
 use crate::audit::{Action, Cause, ChangeRecord, Fields, confirmation, created_id};
 use crate::model::{Outcome, OwnerKey};

@@ -3,6 +3,7 @@
 mod access;
 pub mod attribution;
 pub(crate) mod audit;
+pub mod change;
 mod closed;
 pub mod dot_segments;
 pub(crate) mod fallback;

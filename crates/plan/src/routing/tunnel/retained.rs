@@ -53,7 +53,7 @@ pub(super) fn may_be_of(rule: &LiveRule<'_>, exposed: &Exposed, cluster_domain: 
     match target(rule.service, cluster_domain) {
         Target::Namespace(namespace) => namespace == exposed.owner.key.namespace,
         Target::Name(name) => match &exposed.outside {
-            ExternalTargets::Names(names) => names.contains(name),
+            ExternalTargets::Names(names) => names.iter().any(|it| it == name),
             ExternalTargets::Unknown => exposed.is_held() && may_name(exposed, rule.host),
         },
         Target::Nowhere503 if rule.is_last() => exposed.catch_all.is_some(),

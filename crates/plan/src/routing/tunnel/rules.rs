@@ -1,8 +1,5 @@
-//! Assembles the ordered rule list of a tunnel from all its routes, and compares it with the live configuration.
-//!
-//! Cloudflare replaces the whole list on each write, so kflare never writes a configuration that it could not read.
+//! Assembles the ordered rule list of a tunnel from all its routes.
 
-use std::borrow::Borrow;
 use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
@@ -19,7 +16,7 @@ use super::order::{Candidate, Shadowed, SortKey, settle};
 use super::retained::{LastRule, Retained, kept, kept_for_rejected};
 use super::{dot_segments, withheld};
 use crate::limits::NAMES_SHOWN;
-use crate::model::{Lookup, OwnerKey};
+use crate::model::OwnerKey;
 use crate::routing::model::{
     Exposed, NOT_FOUND, Notice, OriginSettings, Owner, Path, Precedence, matches_all,
 };
@@ -70,22 +67,6 @@ pub struct Assembled {
     pub(crate) empty: BTreeSet<OwnerKey>,
 }
 
-/// The planned change to the configuration of a tunnel.
-#[derive(Clone, Debug, PartialEq)]
-pub enum Change {
-    /// The configuration is in sync.
-    Nothing,
-    /// The configuration could not be read, so it is not written.
-    Unknown(String),
-    /// The configuration is replaced.
-    Put {
-        /// The complete new configuration.
-        config: Value,
-        /// The live rules that the write removes or changes.
-        removed: Vec<Value>,
-    },
-}
-
 impl Assembled {
     /// Returns the routes that got no rule at all, because all their rules are skipped, older routes hold all
     /// their hosts and paths, or the tunnel has no room.
@@ -117,7 +98,9 @@ fn assemble_with(
     let mut notices = Vec::new();
     let all = &withheld::closed(all, live, &mut notices)[..];
     let wanted = all.iter().flat_map(|one| one.served().iter().map(|exposure| Candidate::of(one, exposure)));
-    let mut candidates: Vec<Candidate> = wanted.chain(kept_rules).collect();
+    let mut candidates =
+        Vec::with_capacity(all.iter().map(|one| one.served().len()).sum::<usize>() + kept_rules.len());
+    candidates.extend(wanted.chain(kept_rules));
     notices.append(&mut drop_canaries(&mut candidates));
     let mut protection = Protection::of(all);
     if let Some(protection) = &mut protection {
@@ -141,11 +124,13 @@ fn assemble_with(
     notices.dedup();
     let (last, last_owner) = last_rule(all, kept_last, &mut notices);
     let guards = guards(&winners, last_owner.as_ref(), (all, rejected), live);
-    let kept_hosts = winners.iter().filter(|rule| rule.kept.is_some()).filter_map(|rule| rule.host.clone());
+    let kept = winners.iter().filter(|rule| rule.kept.is_some());
+    let kept_hosts = kept.filter_map(|rule| rule.host.clone()).collect();
     let routed_by_path = dot_segments::guarded(&winners, last_owner.is_some(), (all, rejected), live);
+    let guards = guard_rules(&guards, &routed_by_path, &last);
     Assembled {
-        rules: list(&winners, &guards, &routed_by_path, &last, last_owner),
-        kept_hosts: kept_hosts.collect(),
+        rules: list(winners, guards, last.rule(None, Source::Last(last_owner))),
+        kept_hosts,
         empty: all.iter().filter(|one| one.is_empty()).map(|one| one.owner.key.clone()).collect(),
         notices,
     }
@@ -316,44 +301,43 @@ fn last_rule(
     (last, Some(winner.key))
 }
 
-/// Builds the final list with guards and the catch-all rule. A host's rules are adjacent, between its guards.
-fn list(
-    winners: &[Candidate],
+fn guard_rules(
     guards: &BTreeMap<&str, Guard>,
     routed_by_path: &BTreeSet<(Option<&str>, &str)>,
     last: &LastRule,
-    last_owner: Option<OwnerKey>,
-) -> Vec<Rule> {
-    let not_found = LastRule { service: NOT_FOUND.to_owned(), origin: None };
-    let end = |host: Option<&str>, to: &LastRule, source| {
-        let LastRule { service, origin } = to.clone();
-        Rule {
-            host: host.map(str::to_owned),
-            path: None,
-            service,
-            origin,
-            source,
-            is_protected: false,
-            kept: None,
-        }
-    };
-    let declared = winners.iter().cloned().map(|rule| {
+) -> Vec<(SortKey, Rule)> {
+    let [not_found, bad_request] = [NOT_FOUND, dot_segments::BAD_REQUEST]
+        .map(|service| LastRule { service: service.to_owned(), origin: None });
+    let guards = guards.iter().map(|(host, guard)| {
+        let to = if *guard == Guard::Last { last } else { &not_found };
+        (SortKey::new(Some(host), &Path::of_expression(None)), to.rule(Some(host), Source::Guard))
+    });
+    let first = routed_by_path.iter().rev().map(|(host, path)| {
+        let path = Some((*path).to_owned());
+        (SortKey::first(*host), Rule { path, ..bad_request.rule(*host, Source::Guard) })
+    });
+    guards.chain(first).collect()
+}
+
+/// Builds the final list. A host's rules are adjacent, between its guards.
+fn list(winners: Vec<Candidate>, guards: Vec<(SortKey, Rule)>, last: Rule) -> Vec<Rule> {
+    let declared = winners.into_iter().map(|rule| {
         let Candidate { place, host, expression, service, origin, owner, kept, is_protected, .. } = rule;
         let source = if kept.is_some() { Source::Kept(owner.key) } else { Source::Declared(owner.key) };
         (place, Rule { host, path: expression, service, origin, source, is_protected, kept })
     });
-    let guards = guards.iter().map(|(host, guard)| {
-        let to = if *guard == Guard::Last { last } else { &not_found };
-        (SortKey::new(Some(host), &Path::of_expression(None)), end(Some(host), to, Source::Guard))
-    });
-    let bad_request = LastRule { service: dot_segments::BAD_REQUEST.to_owned(), origin: None };
-    let first = routed_by_path.iter().rev().map(|(host, path)| {
-        let path = Some((*path).to_owned());
-        (SortKey::first(*host), Rule { path, ..end(*host, &bad_request, Source::Guard) })
-    });
-    let mut rules: Vec<(SortKey, Rule)> = declared.chain(guards).chain(first).collect();
+    // Without a chain, the vector's memory is reused.
+    let mut rules: Vec<(SortKey, Rule)> = declared.collect();
+    rules.extend(guards);
     rules.sort_by(|one, other| one.0.cmp(&other.0));
-    rules.into_iter().map(|(_, rule)| rule).chain([end(None, last, Source::Last(last_owner))]).collect()
+    rules.into_iter().map(|(_, rule)| rule).chain([last]).collect()
+}
+
+impl LastRule {
+    fn rule(&self, host: Option<&str>, source: Source) -> Rule {
+        let (host, Self { service, origin }) = (host.map(str::to_owned), self.clone());
+        Rule { host, path: None, service, origin, source, is_protected: false, kept: None }
+    }
 }
 
 impl Rule {
@@ -364,22 +348,6 @@ impl Rule {
             Source::Declared(key) | Source::Kept(key) | Source::Last(Some(key)) => Some(key),
             Source::Guard | Source::Last(None) => None,
         }
-    }
-
-    /// Whether a live rule equals this one, apart from its empty fields.
-    pub(crate) fn is(&self, live: &Value) -> bool {
-        if let Some(kept) = &self.kept {
-            return fields(kept).eq(fields(live));
-        }
-        let (host, path, origin) = (self.host.as_deref(), self.path.as_deref(), self.origin.as_ref());
-        let texts = [host, path, Some(&self.service)].into_iter().flatten().filter(|text| !text.is_empty());
-        fields(live).count() == texts.count() + origin.into_iter().filter(|it| is_set(it)).count()
-            && fields(live).all(|(name, value)| match name {
-                "hostname" => host.is_some_and(|host| value == host),
-                "path" => path.is_some_and(|path| value == path),
-                "service" => *value == self.service,
-                name => name == "originRequest" && origin == Some(value),
-            })
     }
 
     /// The rule as JSON for the configuration. A kept rule is returned unchanged, including any unknown fields.
@@ -399,76 +367,10 @@ impl Rule {
     }
 }
 
-/// Computes the write that gives the tunnel the `wanted` rules. All other fields of the configuration are preserved.
-#[must_use]
-pub fn change(live: &Lookup<impl Borrow<Value>>, wanted: &[Rule]) -> Change {
-    let (config, standing) = match live {
-        Lookup::Unknown(why) => return Change::Unknown(why.clone()),
-        Lookup::Unread => return Change::Unknown("the configuration has not been read yet".to_owned()),
-        // An unused tunnel needs no configuration.
-        Lookup::Missing if wanted.len() <= 1 && wanted.iter().all(|rule| rule.service == NOT_FOUND) => {
-            return Change::Nothing;
-        }
-        Lookup::Missing => (None, &[][..]),
-        Lookup::Found(config) => (config.borrow().as_object(), live_rules(config.borrow())),
-    };
-    let (old, new) = differing(standing, wanted);
-    if old.is_empty() && new.is_empty() {
-        return Change::Nothing;
-    }
-    // Use a set keyed by content, because an edit can change thousands of rules.
-    let text = |rule: &Value| serde_json::to_string(&Vec::from_iter(fields(rule))).unwrap_or_default();
-    let stays: BTreeSet<String> = new.iter().map(|rule| text(&rule.to_json())).collect();
-    let removed = old.iter().filter(|rule| !stays.contains(&text(rule))).cloned().collect();
-    let rules = wanted.iter().map(Rule::to_json).collect();
-    let others = config.into_iter().flatten().filter(|(name, _)| *name != "ingress");
-    let others = others.map(|(name, value)| (name.as_str(), value.clone()));
-    Change::Put { config: others.chain([("ingress", Value::Array(rules))]).collect(), removed }
-}
-
 /// The rules of a configuration.
 #[must_use]
 pub fn live_rules(config: &Value) -> &[Value] {
     config.get("ingress").and_then(Value::as_array).map_or(&[], Vec::as_slice)
-}
-
-/// Returns both lists without the rules that they begin and end with in common.
-pub(crate) fn differing<'l, 'w>(mut live: &'l [Value], mut wanted: &'w [Rule]) -> (&'l [Value], &'w [Rule]) {
-    while let ([old, olds @ ..], [new, news @ ..]) = (live, wanted)
-        && new.is(old)
-    {
-        (live, wanted) = (olds, news);
-    }
-    while let ([olds @ .., old], [news @ .., new]) = (live, wanted)
-        && new.is(old)
-    {
-        (live, wanted) = (olds, news);
-    }
-    (live, wanted)
-}
-
-/// The fields of a rule that are neither null nor empty, sorted by name.
-pub(crate) fn fields(rule: &Value) -> impl Iterator<Item = (&str, &Value)> {
-    let members = rule.as_object().into_iter().flatten().map(|(name, value)| (name.as_str(), value));
-    members.filter(|(_, value)| is_set(value))
-}
-
-fn is_set(value: &Value) -> bool {
-    match value {
-        Value::Null => false,
-        Value::String(text) => !text.is_empty(),
-        Value::Object(members) => !members.is_empty(),
-        _ => true,
-    }
-}
-
-/// Returns the `removed` rules whose host no known route lists. Their removal is only inferred, so an incomplete list
-/// of routes could have caused it.
-#[must_use]
-pub fn derived<'r>(removed: &'r [Value], all: &[Arc<Exposed>]) -> Vec<&'r Value> {
-    let listed = LazyCell::new(|| BTreeSet::from_iter(all.iter().flat_map(|one| one.named_hosts())));
-    let is_listed = |rule: &LiveRule<'_>| rule.host.map_or(!all.is_empty(), |host| listed.contains(host));
-    removed.iter().filter(|rule| !is_listed(&LiveRule::read(rule))).collect()
 }
 
 /// Lists the first few live rules for a message.

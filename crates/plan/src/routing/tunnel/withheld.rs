@@ -44,7 +44,7 @@ pub(super) fn closed(
                 forwards(&last.service)
                     && !open().any(|rule| rule.is_last() && backend(rule.service) == backend(&last.service))
             };
-            if let Some(last) = catch_all.as_mut().filter(|_| host.is_none()).filter(is_new) {
+            if let Some(last) = catch_all.as_deref_mut().filter(|_| host.is_none()).filter(is_new) {
                 (last.service, last.origin, has_closed) =
                     (UNAVAILABLE.to_owned(), OriginSettings::default(), true);
             }

@@ -19,8 +19,9 @@ use crate::routing::model::parse;
 use crate::routing::model::sources::SourceSettings;
 use crate::routing::model::watched::Selection;
 use crate::routing::source::ingress::{self, SOURCE};
+use crate::routing::tunnel::change::{Change, change};
 use crate::routing::tunnel::handover::RetainedRules;
-use crate::routing::tunnel::rules::{self, Assembled, assemble, change};
+use crate::routing::tunnel::rules::{self, Assembled, assemble};
 
 #[derive(Deserialize, Default)]
 #[serde(default, deny_unknown_fields)]
@@ -222,5 +223,5 @@ pub(super) fn check(yaml: &str, expected: &Expect) {
     exposed.reverse();
     let again = assemble(&exposed, &now, &RetainedRules::new(), "cluster.local");
     let change = change(&Lookup::Found(config), &again.rules);
-    assert_eq!(change, rules::Change::Nothing, "a second look writes again");
+    assert_eq!(change, Change::Nothing, "a second look writes again");
 }

@@ -21,8 +21,9 @@ use crate::routing::model::comment::Template;
 use crate::routing::model::exposure::{Exposed, ExposureContext};
 use crate::routing::model::record::LiveRecord;
 use crate::routing::model::watched::Selection;
+use crate::routing::tunnel::change::{Change, change};
 use crate::routing::tunnel::handover::RetainedRules;
-use crate::routing::tunnel::rules::{Change, Rule, assemble, change, live_rules};
+use crate::routing::tunnel::rules::{Rule, assemble, live_rules};
 
 /// The state of the cluster and of Cloudflare after STRRL's ingress controller had settled.
 #[derive(Deserialize)]

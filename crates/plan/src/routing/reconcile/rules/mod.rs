@@ -10,7 +10,6 @@ use std::sync::Arc;
 
 use cf_api::budget::Class;
 use cf_api::error::Class as ErrorClass;
-use kinds::cloudflared::Configuration;
 use kinds::names::TUNNEL_TAKEN;
 use serde_json::{Value, json};
 
@@ -28,10 +27,9 @@ use crate::routing::index::view::RoutingView;
 use crate::routing::index::{Index, LastRulesSync, LeftRules, OwnedTunnel, Removal, Routed, TunnelSource};
 use crate::routing::model::{Exposed, HoldReason, NOT_FOUND, Notice, OwnerState, UNAVAILABLE};
 use crate::routing::tunnel::audit::{TunnelState, rule_changes};
+use crate::routing::tunnel::change::{Change, change, derived, validate};
 use crate::routing::tunnel::handover::{RetainedRules, Routes, live_routes, routed, routes};
-use crate::routing::tunnel::rules::{
-    Assembled, Change, assemble, assemble_without_suspects, change, derived, live_rules,
-};
+use crate::routing::tunnel::rules::{Assembled, assemble, assemble_without_suspects, live_rules};
 use crate::routing::tunnel::{attribution, host_ownership};
 use crate::{Lookup, NextCheck, Outcome, OwnerKey, Reply};
 
@@ -356,11 +354,11 @@ impl Rules {
 
     /// Makes `assembled` the next write. Ends the reconcile if the tunnel has these rules already.
     fn propose(&mut self, assembled: Assembled, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<()> {
-        let (config, removed) = match change(&self.config(), &assembled.rules) {
-            Change::Put { config, removed } => (config, removed),
+        let (config, removed, changed) = match change(&self.config(), &assembled.rules) {
+            Change::Put { config, removed, changed } => (config, removed, changed),
             // cloudflared that starts without a configuration may never load a later one.
             Change::Nothing if self.live.is_none() && cx.index.config.connector.is_some() => {
-                (json!({ "ingress": [{ "service": NOT_FOUND }] }), Vec::new())
+                (json!({ "ingress": [{ "service": NOT_FOUND }] }), Vec::new(), 0..1)
             }
             Change::Nothing => return self.in_sync(assembled, seen, cx),
             Change::Unknown(why) => {
@@ -368,7 +366,7 @@ impl Rules {
             }
         };
         // cloudflared would keep its previous configuration, which would block updates for every host of the tunnel.
-        Configuration::read(&config).map_err(|refusal| {
+        validate(&config, &changed).map_err(|refusal| {
             ReconcileError::fault(format!(
                 "the tunnel's rules were not written because cloudflared would reject them: {refusal}"
             ))

@@ -76,8 +76,6 @@ impl<'a> ExposureBuilder<'a> {
                 self.exposed.notices.push(Notice::LookupFailed(why));
             }
         }
-        // Every Ingress is held at once, and most have one path.
-        self.exposed.exposures.shrink_to_fit();
         self.exposed
     }
 
@@ -178,7 +176,7 @@ impl<'a> ExposureBuilder<'a> {
         let origin = self.origin_of(&service);
         if host.is_none() && expression.is_none() {
             // cloudflared accepts a rule that matches every request only as the last one.
-            self.exposed.catch_all = Some(DefaultBackend { service, origin });
+            self.exposed.catch_all = Some(Box::new(DefaultBackend { service, origin }));
             return;
         }
         let mut former = paths::former_expressions(&entry.path_type, &entry.path);
@@ -196,7 +194,7 @@ impl<'a> ExposureBuilder<'a> {
         let service = service_of(&outcome);
         let origin = self.origin_of(&service);
         let is_used = if self.spec.rules.iter().all(|rule| rule.host.is_empty()) {
-            self.exposed.catch_all.get_or_insert(DefaultBackend { service, origin });
+            self.exposed.catch_all.get_or_insert(Box::new(DefaultBackend { service, origin }));
             true
         } else {
             let defaults = self.host_defaults(&service, &origin);
