@@ -13,7 +13,7 @@ use super::{BenchError, ingresses, workload};
 pub(super) const NAME: &str = "scale";
 
 /// Each number of new DNSRecords, with its target for peak memory in MiB.
-const RECORDS: [(usize, u64); 2] = [(2_000, 50), (20_000, 85)];
+const RECORDS: [(usize, u64); 2] = [(2_000, 45), (20_000, 85)];
 /// The same for Ingresses.
 const INGRESSES: (usize, u64) = (5_000, 70);
 /// How many Ingresses are then added one by one. The median counts, because a drift check may fall into one.

@@ -45,8 +45,8 @@ pub(super) fn is_published(facts: &History, change: &Change) -> bool {
         || publishers().any(|it| annotation(it, ADOPT_HOSTS).split(',').any(|host| host == name))
 }
 
-/// The hosts of a generated scenario whose records differ from what its Services ask for, once all is quiet.
-pub(in crate::simulation) fn unpublished(world: &World) -> Vec<String> {
+/// The targets that the Services ask for, by host.
+fn asked_for(world: &World) -> BTreeMap<String, BTreeSet<String>> {
     let mut wanted: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
     for service in world.kubernetes.list("Service") {
         let balancers = items(&service, "/status/loadBalancer/ingress");
@@ -60,6 +60,12 @@ pub(in crate::simulation) fn unpublished(world: &World) -> Vec<String> {
     for targets in wanted.values_mut().filter(|it| it.len() > 1) {
         targets.retain(|it| it.starts_with(|c: char| c.is_ascii_digit()));
     }
+    wanted
+}
+
+/// The hosts of a generated scenario whose records differ from what its Services ask for, once all is quiet.
+pub(in crate::simulation) fn unpublished(world: &World) -> Vec<String> {
+    let mut wanted = asked_for(world);
     let records = Vec::from_iter(world.cloudflare.records_anywhere().into_iter().map(|(_, record)| record));
     let (resources, mut problems) = (world.kubernetes.list("DNSRecord"), Vec::new());
     let mut exempt = BTreeSet::from(FOREIGN);
