@@ -98,7 +98,7 @@ fn check_owner_record(text: &str) {
     }
 }
 
-/// Whoever can edit the zone can write the registry's records. What is read from one is safe to show, and can be written again.
+/// Any editor of the zone can write a registry record. Its parsed content must be safe to display, and must round-trip.
 fn check_registry(text: &str) {
     let name = format!("1.other.{}.{ZONE}", names::REGISTRY_LABEL);
     let mut registry = Registry::default();
