@@ -59,6 +59,13 @@ impl Configuration {
         Ok(Self(read))
     }
 
+    /// Whether a configuration of `count` rules like these would be within the limits on its size.
+    #[must_use]
+    pub fn scales_to(&self, count: usize) -> bool {
+        let size: usize = self.0.iter().filter_map(|rule| rule.path.as_ref()).map(PathExpression::size).sum();
+        count <= RULES_MAX && size <= self.0.len() * (PROGRAMS_MAX / RULES_MAX)
+    }
+
     /// Returns the index of the first rule that matches a request. The host may include a port and is case-sensitive.
     /// The path must be percent-decoded and have no query. Requests for cloudflared's own management host are not
     /// modelled, because they bypass the rules.

@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 use kinds::cloudflared::PathExpression;
 use kinds::names::ALLOWED_NAMESPACES;
+use kinds::resource::Meta;
 use kinds::{Key, Resource};
 
 use super::Index;
@@ -17,10 +18,10 @@ use crate::routing::model::{
     Assignment, ExposureContext, HostOwnership, OwnerState, Role, SERVICE, Selection, Services, parse,
     protection,
 };
-use crate::routing::source::RouteSource;
 use crate::routing::source::gateway::GATEWAYS;
 use crate::routing::source::gateway::objects::GATEWAY;
 use crate::routing::source::interface::Inputs;
+use crate::routing::source::{RouteSource, Topology};
 use crate::routing::tunnel::host_ownership;
 
 impl Index {
@@ -59,9 +60,32 @@ impl Index {
         let tunnels = self.served.iter().map(|(source, one)| {
             (source, &one.account, &one.tunnel, one.ours(), one.is_going, one.blocking_notice())
         });
+        let Topology {
+            settings,
+            scope,
+            has_default_tunnel,
+            is_incomplete,
+            objects,
+            namespaces,
+            parameters,
+            applications,
+        } = &self.topology;
+        // Routes read only the addresses in a Gateway's status. The rest changes with every route that attaches.
+        let objects = objects.iter().map(|((kind, _), Resource { metadata, spec, status })| {
+            (kind, Meta { resource_version: String::new(), ..metadata.clone() }, spec, &status["addresses"])
+        });
+        let topology = (
+            settings,
+            scope,
+            has_default_tunnel,
+            is_incomplete,
+            Vec::from_iter(objects),
+            namespaces,
+            parameters,
+            applications,
+        );
         let mut hasher = DefaultHasher::new();
-        format!("{:?}", (&self.topology, &self.namespaces, &self.leads, Vec::from_iter(tunnels)))
-            .hash(&mut hasher);
+        format!("{:?}", (topology, &self.namespaces, &self.leads, Vec::from_iter(tunnels))).hash(&mut hasher);
         hasher
     }
 
@@ -80,23 +104,20 @@ impl Index {
             });
             let (mut last, start) = (row.resolved.borrow_mut(), view.exposed.len());
             if let Some(last) = last.as_ref().filter(|last| inputs.is_some() && last.inputs == inputs) {
-                view.exposed.push(last.routed.clone());
+                view.exposed.extend(last.routed.clone());
                 view.class_tunnels.extend(last.class_tunnel.clone().map(|it| (from.key(key.clone()), it)));
                 continue;
             }
             let is_reusable = self.resolve(from, key, row, &mut view);
-            if let (Some(_), Some([routed])) = (inputs, view.exposed.get_mut(start..)) {
-                // Running reconciles share an unchanged result, because a copy for each would take most of the memory.
-                last.take()
-                    .filter(|last| last.routed == *routed)
-                    .into_iter()
-                    .for_each(|it| *routed = it.routed);
-                let class_tunnel = view.class_tunnels.get(&routed.exposed.owner.key).cloned();
-                *last = Some(Resolved {
-                    inputs: inputs.filter(|_| is_reusable),
-                    routed: routed.clone(),
-                    class_tunnel,
+            if inputs.is_some() && view.exposed.len() <= start + 1 {
+                let routed = view.exposed.get_mut(start).map(|routed| {
+                    // Running reconciles share an unchanged result, because a copy for each would take most of the memory.
+                    let unchanged = last.take().and_then(|last| last.routed).filter(|last| last == routed);
+                    unchanged.into_iter().for_each(|it| *routed = it);
+                    routed.clone()
                 });
+                let class_tunnel = view.class_tunnels.get(&from.key(key.clone())).cloned();
+                *last = Some(Resolved { inputs: inputs.filter(|_| is_reusable), routed, class_tunnel });
             }
         }
         let served = view.exposed.iter().filter(|one| one.exposed.standing == OwnerState::Served);
@@ -128,12 +149,15 @@ impl Index {
                 }
             }
         });
-        let mut is_reusable = from.owner.role == Role::Owner
-            && !is_deleting
+        let is_routed = view.exposed.len() > start
             && matches!(
                 &assignments[..],
                 [Assignment { selection: Selection::Tunnel(_) | Selection::DefaultTunnel, .. }]
-            )
+            );
+        let is_foreign = !row.is_prepared && assignments.iter().all(|it| it.selection == Selection::Foreign);
+        let mut is_reusable = from.owner.role == Role::Owner
+            && !is_deleting
+            && (is_routed || is_foreign)
             && others == view.apart.len() + view.unrouted.len()
             && !view.grants.contains_key(&key)
             && view.left_for_other_controller.is_empty();

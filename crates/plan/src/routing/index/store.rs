@@ -45,7 +45,8 @@ pub(crate) struct Row {
 pub(crate) struct Resolved {
     /// The digest of its other inputs. `None` if it has inputs that the digest does not cover, or adds more to a view.
     pub(super) inputs: Option<u64>,
-    pub(super) routed: Routed,
+    /// `None` if the route is that of another controller.
+    pub(super) routed: Option<Routed>,
     pub(super) class_tunnel: Option<Key>,
 }
 
@@ -104,7 +105,8 @@ impl Store {
         let changed = index.filter(|_| !is_content).map_or(count, |row| row.changed);
         let Ok(bytes) = serde_json::to_vec(&object) else { return StoreChange::Nothing };
         let row = Row {
-            bytes: bytes.into(),
+            // A copy, because shrinking the buffer would leave a gap behind every row.
+            bytes: bytes.as_slice().into(),
             version: object.metadata.resource_version.as_str().into(),
             uid: object.metadata.uid.as_str().into(),
             changed,

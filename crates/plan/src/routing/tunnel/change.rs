@@ -40,15 +40,11 @@ pub fn change(live: &Lookup<impl Borrow<Value>>, wanted: &[Rule]) -> Change {
     let (config, standing) = match live {
         Lookup::Unknown(why) => return Change::Unknown(why.clone()),
         Lookup::Unread => return Change::Unknown("the configuration has not been read yet".to_owned()),
-        // An unused tunnel needs no configuration.
-        Lookup::Missing if wanted.len() <= 1 && wanted.iter().all(|rule| rule.service == NOT_FOUND) => {
-            return Change::Nothing;
-        }
         Lookup::Missing => (None, &[][..]),
         Lookup::Found(config) => (config.borrow().as_object(), live_rules(config.borrow())),
     };
     let (old, new) = differing(standing, wanted);
-    if old.is_empty() && new.is_empty() {
+    if !differs(config.map(|_| old), new) {
         return Change::Nothing;
     }
     // Use a set keyed by content, because an edit can change thousands of rules.
@@ -60,13 +56,24 @@ pub fn change(live: &Lookup<impl Borrow<Value>>, wanted: &[Rule]) -> Change {
     Change::Put { config: with_rules(config, rules), removed, changed }
 }
 
+/// Whether the `wanted` rules need a write. `live` is `None` if the tunnel has no configuration.
+pub(crate) fn differs(live: Option<&[Value]>, wanted: &[Rule]) -> bool {
+    match live {
+        // An unused tunnel needs no configuration.
+        None => wanted.len() > 1 || wanted.iter().any(|rule| rule.service != NOT_FOUND),
+        Some(live) => !matches!(differing(live, wanted), ([], [])),
+    }
+}
+
 /// Fails if cloudflared would reject a configuration for its settings, its `changed` rules or its last rule. The others
-/// are live already, and compiling their paths again would make each edit of a large tunnel expensive.
+/// are live already, and compiling their paths again would make each edit of a large tunnel expensive. They are
+/// compiled only if the change could take the whole list over a limit on its size.
 pub(crate) fn validate(config: &Value, changed: &Range<usize>) -> Result<(), ValidationError> {
     let rules = live_rules(config);
     let part = rules.iter().enumerate().filter(|(at, _)| changed.contains(at) || at + 1 == rules.len());
     if changed.len() * 2 < rules.len()
-        && Configuration::read(&with_rules(config.as_object(), part.map(|it| it.1.clone()).collect())).is_ok()
+        && Configuration::read(&with_rules(config.as_object(), part.map(|it| it.1.clone()).collect()))
+            .is_ok_and(|part| part.scales_to(rules.len()))
     {
         return Ok(());
     }

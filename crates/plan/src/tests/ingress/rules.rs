@@ -284,4 +284,7 @@ fn a_write_is_validated_for_its_settings_and_its_changed_rules() {
     assert!(validate(&config(json!({ "noTLSVerify": "yes" })), &(1..2)).is_err());
     let error = validate(&config(Value::Null), &(2..3)).unwrap_err().to_string();
     assert!(error.contains("ingress[2].path"), "{error}");
+    let mut rules = vec![rule(&"a{1000}".repeat(120)); 9];
+    rules.push(json!({ "service": "http_status:404" }));
+    assert!(validate(&json!({ "ingress": rules }), &(8..9)).is_err(), "the paths are too large together");
 }

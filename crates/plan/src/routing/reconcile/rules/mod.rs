@@ -27,9 +27,9 @@ use crate::routing::index::view::RoutingView;
 use crate::routing::index::{Index, LastRulesSync, LeftRules, OwnedTunnel, Removal, Routed, TunnelSource};
 use crate::routing::model::{Exposed, HoldReason, NOT_FOUND, Notice, OwnerState, UNAVAILABLE};
 use crate::routing::tunnel::audit::{TunnelState, rule_changes};
-use crate::routing::tunnel::change::{Change, change, derived, validate};
+use crate::routing::tunnel::change::{Change, change, derived, differs, validate};
 use crate::routing::tunnel::handover::{RetainedRules, Routes, live_routes, routed, routes};
-use crate::routing::tunnel::rules::{Assembled, assemble, assemble_without_suspects, live_rules};
+use crate::routing::tunnel::rules::{Assembled, Rule, assemble, assemble_without_suspects, live_rules};
 use crate::routing::tunnel::{attribution, host_ownership};
 use crate::{Lookup, NextCheck, Outcome, OwnerKey, Reply};
 
@@ -200,6 +200,10 @@ impl Rules {
         self.live.as_ref().map_or(&[], |answer| live_rules(&answer["config"]))
     }
 
+    fn differs(&self, wanted: &[Rule]) -> bool {
+        differs(self.live.as_ref().map(|_| self.live_rules()), wanted)
+    }
+
     /// The live rules as they may be kept. One whose CA file is no longer mounted would make cloudflared reject them all,
     /// so it returns 503 instead. So does one that a protected route may have left public.
     fn keepable_rules(&self, index: &Index) -> Cow<'_, [Value]> {
@@ -279,8 +283,7 @@ impl Rules {
         if !cx.index.is_preview()
             && let Some(last) = self.last(cx.index)
         {
-            let is_replaced =
-                |synced| self.version > last.version && change(&self.config(), synced) != Change::Nothing;
+            let is_replaced = |synced| self.version > last.version && self.differs(synced);
             if !is_own_write && last.synced.as_deref().is_some_and(is_replaced) {
                 let is_new =
                     last.overwrites.len() < OVERWRITES_REPORTED && last.overwrites.insert(self.version);
@@ -311,9 +314,7 @@ impl Rules {
     ) -> Flow<()> {
         let (live, domain) = (self.keepable_rules(cx.index), &cx.index.config.cluster_domain);
         let mut whole = assemble(&self.exposed, &live, &self.staying, domain);
-        let keep = |it: &TunnelRegistry<'_>| {
-            it.keep_rules(&whole.rules, &live, change(&self.config(), &whole.rules) != Change::Nothing)
-        };
+        let keep = |it: &TunnelRegistry<'_>| it.keep_rules(&whole.rules, &live, self.differs(&whole.rules));
         if let Some((placeholder, left)) = registry.map(keep).transpose()?.flatten() {
             let all = [&self.exposed[..], &[placeholder]].concat();
             // The registry protects the records of these rules. This cluster is done with their hosts.
