@@ -37,7 +37,7 @@ excuses! {
     WrongClock: "the clock was wrong by over five minutes while a create was unconfirmed",
     Unreadable: "a deletion did not wait for a dependent that the token could not read",
     Unregistered: "another cluster's claim was missing, because Cloudflare refused its registration",
-    LostSource: "a DNSRecord lost its source while its create was unconfirmed, and its record stayed as it was",
+    LostSource: "a DNSRecord lost its source while its create or adoption was unconfirmed, and its record stayed",
     // A person removed what kflare relies on.
     HandEdit: "a person changed the label, status, annotation or finalizer that recorded the object",
     DashboardEdit: "a dashboard edit removed the proof that kflare had created the object",
@@ -49,6 +49,7 @@ excuses! {
     LostCluster: "a right was given by a cluster that was lost with the history of its grants",
     // The outcome is the safe one.
     PendingRoute: "a host stayed closed for a protected route that no controller had accepted",
+    Ambiguous: "a DNSRecord adopted none of the several records of a publisher at its host",
     Retry: "a failing resource was retried while everything else was idle",
     PendingRule: "the managed entry point stayed empty for a resource that was about to write its rule",
     // The limits that the manual lists as edge cases.

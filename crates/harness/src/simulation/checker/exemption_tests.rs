@@ -8,6 +8,7 @@ use super::{backoff, deletions, known_limits, ownership, paused, ready, reasons,
 use crate::simulation::excuses;
 use crate::simulation::history::History;
 use crate::world::World;
+use crate::world::gateway::{OTHER_CONTROLLER, manifest, verdict};
 
 const SCENARIOS: &str = "../../scenarios";
 
@@ -139,6 +140,76 @@ fn the_zone_answers_for_a_domain_that_goes_with_it() {
     let script = bucket_with_domain()
         + "settle\ncrash\ncf create r2-domain a.example.com\ndelete zone/it\nadvance 20m\ncf delete zone example.com";
     assert!(found(&script, deletions::collateral).contains("(\"r2-domain\") a.example.com"));
+}
+
+#[test]
+fn a_reason_that_blames_a_usable_resource_or_an_absent_condition_is_detected() {
+    let policy = json!({ "name": "staff", "decision": "allow", "include": [{ "everyone": {} }] });
+    let blamed = [
+        ("r2customdomain", "R2BucketNotReady", "R2Bucket default/it"),
+        ("r2customdomain", "AccountNotAllowed", ""),
+        ("accesspolicy", "UpdateBlocked", "the adopted object has exclude, which"),
+    ];
+    for (kind, reason, message) in blamed {
+        let script = format!(
+            "{}{}advance 2m\ncrash\ndelete r2bucket/it\n{}",
+            bucket_with_domain(),
+            in_account("AccessPolicy", "it", policy.clone()),
+            failing(&format!("{kind}/it"), reason, message)
+        );
+        assert!(unexplained(&script).contains(&format!("stays False {reason}")), "{reason}");
+    }
+}
+
+#[test]
+fn an_application_may_not_stay_because_its_own_zone_went_with_it() {
+    let application = in_account("AccessApplication", "it", json!({ "domain": "a.example.com" }));
+    let release = |it| format!("delete {it}\npatch {it} {{\"metadata\": {{\"finalizers\": null}}}}\n");
+    let script = format!(
+        "{}{application}advance 2m\ncrash\n{}",
+        zone(),
+        ["zone/it", "accessapplication/it"].map(release).concat()
+    );
+    assert!(!excused(&script, |world, facts| super::products::orphans(world, facts)).contains("Unreachable"));
+}
+
+#[test]
+fn a_route_keeps_only_its_own_host_out_of_dns() {
+    let accepted = verdict(&json!({ "name": "external" }), true, "");
+    let class = manifest("GatewayClass", "", "other", &json!({ "controllerName": OTHER_CONTROLLER }));
+    let listener = json!({ "name": "http", "protocol": "HTTP", "port": 80 });
+    let spec = json!({ "spec": { "gatewayClassName": "other", "listeners": [listener] } });
+    let script = format!(
+        r#"world ingress=on gateway=on
+        cf create zone example.com status=active
+        apply {SCENARIOS}/gateway/base.yaml {SCENARIOS}/gateway/published.yaml
+        apply {class}
+        patch gateway/external {spec}
+        annotate httproute/wiki {}=true
+        patch gateway/external status {{"addresses": [{{"value": "192.0.2.1"}}]}}
+        patch httproute/app status {accepted}
+        patch httproute/wiki status {accepted}
+        advance 2m
+        crash
+        cf delete record app CNAME"#,
+        kinds::names::ingress::DISABLE_DNS_MANAGEMENT
+    );
+    let problems = unserved(&script);
+    assert!(problems.contains("app.example.com") && !problems.contains("wiki"), "{problems}");
+}
+
+#[test]
+fn a_restart_excuses_no_unmarked_record_at_another_host() {
+    let spec = json!({ "zoneRef": { "name": "it" }, "name": "h0", "type": "A", "contentFrom": { "serviceRef": { "name": "gone" } } });
+    let problems = |restart: &str, host: &str| {
+        let record = resource("DNSRecord", "it", &spec);
+        let script =
+            format!("{}{record}advance 2m\n{restart}cf create record {host} A content=192.0.2.1", zone());
+        excused(&script, |world, _| super::unpublished(world))
+    };
+    assert_eq!(problems("crash\nstart\n", "h0"), "{LostSource}");
+    assert!(problems("", "h0").contains("lacks a TXT record"));
+    assert!(problems("crash\nstart\n", "h1").contains("lacks a TXT record"));
 }
 
 fn served_ingress() -> String {

@@ -79,10 +79,12 @@ pub(in crate::simulation) fn unpublished(world: &World) -> Vec<String> {
         let address = service.as_ref().and_then(|it| it.pointer("/status/loadBalancer/ingress/0/ip"));
         let at_host =
             Vec::from_iter(records.iter().filter(|it| it["name"] == RECORD_HOST && it["type"] == "A"));
-        if ready(resource).1 == "AdoptionAmbiguous" && at_host.len() > 1 {
+        if Excuse::Ambiguous.covers(ready(resource).1 == "AdoptionAmbiguous" && at_host.len() > 1) {
             continue;
         }
-        let is_unconfirmed = address.is_none() && !annotation(resource, CREATING).is_empty();
+        let is_unconfirmed = address.is_none()
+            && live.is_none()
+            && (world.has_restarted() || !annotation(resource, CREATING).is_empty());
         let is_unmarked =
             !at_host.is_empty() && !records.iter().any(|it| it["name"] == format!("k8s.a-{RECORD_HOST}"));
         exempt.extend(Excuse::LostSource.covers(is_unconfirmed && is_unmarked).then_some(RECORD_HOST));

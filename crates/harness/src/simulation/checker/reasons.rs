@@ -40,7 +40,7 @@ impl Subject<'_> {
             // Nothing was done for it yet, and nothing will be.
             "" => is_paused(self.object),
             "Paused" => is_paused(self.object),
-            _ if self.waits_for_unrecorded(reason, message) => true,
+            _ if self.waits_for_unusable(reason, message) => true,
             "AccountNotFound" => self.zone_object().is_none_or(|zone| self.account(&zone).is_none()),
             "AccountNotReady" => {
                 self.zone_object().and_then(|zone| self.account(&zone)).is_some_and(|a| !is_ready(&a))
@@ -117,14 +117,17 @@ impl Subject<'_> {
         }
     }
 
-    /// Whether the message names a deleted resource whose status has no ID. Unlike other deleted ones, it serves nobody.
-    fn waits_for_unrecorded(&self, reason: &str, message: &str) -> bool {
+    /// Whether the message names a resource that serves nobody: it is deleted and its status has no ID, or a resource of
+    /// another namespace has the same object.
+    fn waits_for_unusable(&self, reason: &str, message: &str) -> bool {
         let Some(kind) = reason.strip_suffix("NotReady").and_then(kinds::kind) else { return false };
-        self.world.kubernetes.list(kind.name).iter().any(|other| {
-            let (namespace, name) = key(other);
+        let all = self.world.kubernetes.list(kind.name);
+        all.iter().any(|other| {
+            let ((namespace, name), ids) = (key(other), named_ids(kind.name, other));
+            let has_it = |it: &Value| named_ids(kind.name, it).iter().any(|id| ids.contains(id));
             message.contains(&format!("{} {namespace}/{name}", kind.name))
-                && is_going(other)
-                && path(&other["status"], kind.identity.status).is_none()
+                && (is_going(other) && path(&other["status"], kind.identity.status).is_none()
+                    || all.iter().any(|it| key(it).0 != namespace && has_it(it)))
         })
     }
 
