@@ -74,10 +74,11 @@ fn groups(row: &str) -> Vec<Group> {
                 1,
                 json!({ "accountRef": account, "email": "owner@example.net" }),
             ),
+            // The second read tells whether the zone receives the mail of their domain.
             group(
                 "EmailRoutingRule",
                 MANY,
-                1,
+                2,
                 json!({ "zoneRef": first, "address": "a#@zone0.example", "actions": drop }),
             ),
         ],

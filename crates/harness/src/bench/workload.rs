@@ -131,6 +131,10 @@ pub(super) async fn with_zones(place: &Environment, zones: Vec<Value>) -> Result
     place.apply(zones).await?;
     let mut running = Running::start(place, None).await?;
     running.rest(place, running.since, Done::Ready("Zone")).await?;
+    // A pending zone is rechecked every few seconds, and those calls would count as the workload's.
+    for zone in place.cloudflare.zones() {
+        place.cloudflare.activate_zone(zone["id"].as_str().unwrap_or_default());
+    }
     running.stop().await
 }
 

@@ -208,14 +208,22 @@ fn rivals(facts: &History, resource: &Value, own: &Change, time: Timestamp) -> V
     };
     let account_id = |of: &Value| account(of).map(|it| &it["spec"]["accountID"]);
     let is_move = |other: &Value| own.object != ObjectKind::Zone && key(other).1 == key(resource).1;
+    // Once an account lists its namespaces, some kinds need a further grant, which generated accounts lack.
+    let is_restricted = kinds::kind(kind).is_some_and(|it| it.restricted_to.is_some());
+    let may_use = |account: &Value, other: &Value| {
+        tenants::is_allowed(facts, account, &key(other).0, time)
+            && (!is_restricted || account["spec"]["allowedNamespaces"].is_null())
+    };
     let asks = |other: &&Value| {
         !is_going(other)
+            // A Pages domain cannot pass to another project.
+            && other["spec"]["projectRef"] == resource["spec"]["projectRef"]
             && key(other) != key(resource)
             && (name(other) == name(resource) || annotation(other, names::ADOPT_ID) == own.id)
             && (named_ids(kind, other).is_empty() || owns(other, own))
             && account(other).map_or(key(other).0 == key(resource).0, |it| {
                 account_id(other) == account_id(resource)
-                    && (is_move(other) || tenants::is_allowed(facts, it, &key(other).0, time))
+                    && (is_move(other) || may_use(it, other))
             })
     };
     facts
