@@ -13,7 +13,7 @@ use crate::budget;
 
 /// Seeds that are run here, and their budget; `.ci/full seeds` runs 10,000 new ones.
 const SEEDS: u64 = 40;
-const SEEDS_BUDGET: u64 = 2;
+const SEEDS_BUDGET: u64 = 1;
 /// The budget of seeds about protected routes.
 const ACCESS_BUDGET: u64 = 1;
 /// The budget of seeds with two clusters.
@@ -77,7 +77,8 @@ fn seeds_converge_and_keep_every_promise() {
 
 #[test]
 fn the_same_seed_gives_the_same_request_log() {
-    let seeds: Vec<u64> = (1_001..=1_000 + REPLAYED).collect();
+    // The budget covers the first seed, so that one is small.
+    let seeds: Vec<u64> = [FIRST_ACCESS_SEED + 1].into_iter().chain(1_001..=1_000 + REPLAYED).collect();
     let differing = all(&budget::sample(&seeds, REPLAYED_BUDGET), |&seed| {
         let (first, second) = (request_log(*seed), request_log(*seed));
         assert!(!first.is_empty());

@@ -256,13 +256,14 @@ fn definitions_and_completions_are_printed_for_other_programs() {
 
 #[test]
 fn a_sandbox_talks_to_programs_in_json_and_in_yaml() {
-    let desk = Desk::new("sandbox");
-    let said = desk.call("sandbox --once -o yaml");
+    let account = include_str!("../../../../deploy/samples/cloudflare_account.yaml");
+    let desk = Desk::new("sandbox").with("a.yaml", account);
+    let said = desk.call("sandbox --once -f a.yaml -o yaml");
     assert_eq!((said.code, said.err.as_str()), (Some(0), ""), "{said:?}");
     let events: Vec<serde_json::Value> = serde_saphyr::from_multiple(&said.out).unwrap();
     let last = events.last().unwrap();
     assert_eq!((&last["event"], &last["ready"]), (&"settled".into(), &last["objects"]), "{said:?}");
-    let said = desk.call("sandbox --once -o json");
+    let said = desk.call("sandbox --once -f a.yaml -o json");
     let lines: Vec<serde_json::Value> =
         said.out.lines().map(|line| serde_json::from_str(line).unwrap()).collect();
     assert_eq!(lines.last().unwrap()["event"], "settled", "{said:?}");

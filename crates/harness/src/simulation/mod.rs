@@ -28,9 +28,7 @@ pub use self::generate::{
     FIRST_ACCESS_SEED, FIRST_CLUSTERS_SEED, FIRST_GRANTS_SEED, FIRST_PUBLISHER_SEED, GeneratedWorld, draw,
 };
 pub(crate) use self::history::is_of_registry;
-pub use self::load::{
-    LoadError, LoadOptions, LoadProgress, LoadRun, RECORDS_MAX, RECORDS_MIN, Recovery, run_load,
-};
+pub use self::load::{LoadError, LoadProgress, LoadRun, RECORDS_MAX, RECORDS_MIN, Recovery, run_load};
 pub(crate) use self::object::is_ready;
 pub use self::parallel::{in_order, run_seeds};
 pub use self::seed::{SeedFailure, SeedRun, request_log, run_seed};

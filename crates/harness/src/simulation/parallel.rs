@@ -116,7 +116,7 @@ mod tests {
 
     #[test]
     fn seeds_are_told_in_order() {
-        let (mut told, first) = (Vec::new(), crate::simulation::FIRST_ACCESS_SEED);
+        let (mut told, first) = (Vec::new(), crate::simulation::FIRST_PUBLISHER_SEED);
         let done: Result<(), ()> = run_seeds(first + 7, 5, false, |seed, _| {
             told.push(seed - first);
             Ok(())

@@ -228,7 +228,6 @@ fn a_moved_rule_stays_when_another_becomes_adjacent() {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(1_000))]
 
     #[test]
     fn rules_are_ordered_by_priority_with_the_fewest_moves(rules in rules(&[

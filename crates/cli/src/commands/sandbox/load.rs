@@ -7,7 +7,7 @@ use std::process::ExitCode;
 use std::time::Duration;
 
 use anyhow::Context;
-use harness::simulation::{self, LoadOptions, LoadProgress, LoadRun, Recovery};
+use harness::simulation::{self, LoadProgress, LoadRun, Recovery};
 use harness::world::Side;
 
 use super::arguments::LoadArguments;
@@ -16,8 +16,7 @@ use crate::output::{Progress, Tone, terminal};
 /// Runs all fault phases. Exits with 1 if a guarantee is violated.
 pub(crate) fn execute(arguments: &LoadArguments) -> anyhow::Result<ExitCode> {
     let progress = Progress::begin("setting up the simulation");
-    let order = LoadOptions { records: arguments.records, is_alone: true };
-    let run = simulation::run_load(order, &|told| match told {
+    let run = simulation::run_load(arguments.records, &|told| match told {
         LoadProgress::Doing(text) => progress.set_message(|| text),
         // Ignore a write error here. Printing the summary fails in the same way and reports it.
         LoadProgress::Calm(calm) => drop(progress.suspend(|| print_recovery(&mut io::stdout().lock(), calm))),

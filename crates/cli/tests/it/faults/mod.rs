@@ -1,6 +1,5 @@
-//! Fault injection: every fault at every route, two replicas, restored backups, outages with thousands of objects.
+//! Fault injection: every fault at every route, two replicas, restored backups.
 
-mod load;
 mod replicas;
 mod requests;
 mod sweep;

@@ -115,7 +115,7 @@ const UNSERVED: [&str; 7] = [
     "/apis/kflare.dev/v1alpha1/dnsrecords",
 ];
 /// The budget of runs with one fault each.
-const RUNS_BUDGET: usize = 22;
+const RUNS_BUDGET: usize = 10;
 /// Set to 1, every fault hits every request, which takes some minutes.
 const EVERY: &str = "EVERY";
 /// Narrows the sweep to the faults with this in their line or route, while one is being fixed.

@@ -49,15 +49,6 @@ pub enum LoadError {
     Refused(#[from] Status),
 }
 
-/// Options for the load test.
-#[derive(Clone, Copy, Debug)]
-pub struct LoadOptions {
-    /// Records.
-    pub records: u32,
-    /// Nothing else goes on in this process, so that its memory is the run's.
-    pub is_alone: bool,
-}
-
 /// The results of a load test.
 #[derive(Clone, Debug, Default)]
 pub struct LoadRun {
@@ -98,9 +89,9 @@ pub enum LoadProgress<'t> {
 }
 
 /// Runs every weather in a row. Takes a minute or so in a release build with as many records as are promised.
-pub fn run_load(order: LoadOptions, tell: &dyn Fn(LoadProgress<'_>)) -> Result<LoadRun, LoadError> {
+pub fn run_load(records: u32, tell: &dyn Fn(LoadProgress<'_>)) -> Result<LoadRun, LoadError> {
     let live = async {
-        let mut load = Load::begin(order, tell).await?;
+        let mut load = Load::begin(records, tell).await?;
         load.random_failures().await?;
         load.calm("one request in twenty fails", 1).await;
         load.expect(load.changes(ChangeKind::Create) == load.count, || {
@@ -122,18 +113,17 @@ struct Load<'t> {
     world: World,
     zone: String,
     count: usize,
-    is_alone: bool,
     tell: &'t dyn Fn(LoadProgress<'_>),
     run: LoadRun,
 }
 
 impl<'t> Load<'t> {
     /// A running world with an active zone that has room for all.
-    async fn begin(order: LoadOptions, tell: &'t dyn Fn(LoadProgress<'_>)) -> Result<Self, LoadError> {
+    async fn begin(records: u32, tell: &'t dyn Fn(LoadProgress<'_>)) -> Result<Self, LoadError> {
         let mut world = World::new(Options::default())?;
         let zone = world.cloudflare.add_zone(ACCOUNT_ID, DOMAIN, Plan::Pro);
         world.cloudflare.activate_zone(&zone);
-        let count = usize::try_from(order.records).unwrap_or(usize::MAX);
+        let count = usize::try_from(records).unwrap_or(usize::MAX);
         let mut switches = world.cloudflare.switches();
         switches.record_quota = Some(count);
         world.cloudflare.set_switches(switches);
@@ -142,7 +132,7 @@ impl<'t> Load<'t> {
         world.kubernetes.apply(object)?;
         world.start();
         world.settle().await;
-        Ok(Self { world, zone, count, is_alone: order.is_alone, tell, run: LoadRun::default() })
+        Ok(Self { world, zone, count, tell, run: LoadRun::default() })
     }
 
     fn doing(&self, text: &str) {
@@ -211,7 +201,7 @@ impl<'t> Load<'t> {
         }
         self.run.broken.extend(broken.into_iter().map(|broken| format!("{weather}: {broken}")));
         self.count_requests();
-        let memory = self.is_alone.then(|| usage::of(std::process::id())).flatten();
+        let memory = usage::of(std::process::id());
         usage::reset_peak(std::process::id());
         self.run.recoveries.push(Recovery { weather, waiting, after, memory });
         self.run.recoveries.last().map(LoadProgress::Calm).into_iter().for_each(self.tell);
@@ -225,9 +215,7 @@ impl<'t> Load<'t> {
         self.expect(deleted == 0, || format!("{deleted} records were deleted"));
         let most = self.run.most_calls;
         self.expect(most as u64 <= OWN_LIMIT, || format!("{most} calls to Cloudflare in five minutes"));
-        if self.is_alone {
-            self.run.broken.extend(checks::grown(&self.run.recoveries));
-        }
+        self.run.broken.extend(checks::grown(&self.run.recoveries));
         let sides = [
             (Side::Cloudflare, self.world.cloudflare.faults()),
             (Side::Kubernetes, self.world.kubernetes.faults()),

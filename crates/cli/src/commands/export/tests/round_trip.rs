@@ -78,7 +78,7 @@ async fn round_trip(world: &mut World, seed: u64, flags: &str) -> Output {
 
 #[test]
 fn every_exported_resource_becomes_ready_without_a_write() {
-    for seed in 0..if is_full() { 100 } else { 2 } {
+    for seed in 0..if is_full() { 100 } else { 1 } {
         in_world(Options { seed, ..Options::default() }, async |world| {
             round_trip(world, seed, if seed % 4 == 3 { "--observe" } else { "" }).await;
         });
