@@ -182,14 +182,20 @@ impl Environment {
         Self { variables, ..Self::default() }
     }
 
+    /// Skips the variables of the `overridden` flags. The chart's init container has them, and may not read their Secret.
     pub(super) async fn read(
         client: &Client,
         server: &str,
         deployment: &Deployment,
         secrets: Secrets,
+        overridden: &Values,
     ) -> Self {
         let (mut found, namespace) = (Self::default(), deployment.namespace().unwrap_or_default());
-        for source in container(deployment).map(sources).unwrap_or_default() {
+        let (mut sources, command) = (container(deployment).map(sources).unwrap_or_default(), command());
+        for flag in command.get_arguments().filter(|it| overridden.contains_key(it.get_id().as_str())) {
+            sources.retain(|it| it.key.is_none() || flag.get_env() != Some(it.variable.as_ref()));
+        }
+        for source in sources {
             if source.is_secret
                 && (secrets == Secrets::Skip || secrets == Secrets::SkipTunnel && source.is_of_tunnel())
             {

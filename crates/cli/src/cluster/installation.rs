@@ -123,7 +123,9 @@ impl OperatorSettings {
         }
         let known = Vec::from_iter(if own.is_empty() { &others } else { &own }.iter().map(selecting_flags));
         if let Some(deployment) = select(own, &given(overrides), is_exact)? {
-            let environment = Environment::read(client, server, &deployment, secrets).await;
+            // Without a tunnel's name, the credentials in the environment may be meant for another tool.
+            let overridden = if overrides.has(TUNNEL_NAME) { given(overrides) } else { Values::new() };
+            let environment = Environment::read(client, server, &deployment, secrets, &overridden).await;
             return Self::of_deployment(deployment, environment, overrides, secrets);
         }
         let why = match known.is_empty() {
