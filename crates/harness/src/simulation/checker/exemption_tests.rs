@@ -170,7 +170,7 @@ fn an_application_may_not_stay_because_its_own_zone_went_with_it() {
         zone(),
         ["zone/it", "accessapplication/it"].map(release).concat()
     );
-    assert!(!excused(&script, |world, facts| super::products::orphans(world, facts)).contains("Unreachable"));
+    assert!(!excused(&script, super::products::orphans).contains("Unreachable"));
 }
 
 #[test]
