@@ -73,11 +73,11 @@ pub(crate) fn take_over(task: &ApplyTask<'_>, candidates: &[Value]) -> Result<Op
             ),
         ));
     }
+    let free: Vec<&Value> = candidates.iter().filter(|object| claimant(object).is_none()).collect();
     let step = if let Some(external) = adopt_id.filter(|_| !member.kind.traits().is_part_of_parent) {
         ensure_no_conflict(snapshot, id, external)?;
-        adopt_named(task, external, adoption)?
+        adopt_named(task, external, adoption, &free)?
     } else {
-        let free: Vec<&Value> = candidates.iter().filter(|object| claimant(object).is_none()).collect();
         if free.is_empty() && member.progress.create.exists.is_some() {
             wait_for_read_lag(snapshot, id, member)?;
         }
@@ -160,7 +160,12 @@ pub(crate) fn replaces_own(member: &Member, adopt_id: &str) -> bool {
 
 /// Adopts the object named by the `adopt-id` annotation. Its parent and the immutable part of its key must match the
 /// spec. The rest of the key may differ.
-fn adopt_named(task: &ApplyTask<'_>, external: &str, adoption: Adoption) -> Result<Option<Step>, Hold> {
+fn adopt_named(
+    task: &ApplyTask<'_>,
+    external: &str,
+    adoption: Adoption,
+    free: &[&Value],
+) -> Result<Option<Step>, Hold> {
     let ApplyTask { member, context, desired, .. } = *task;
     match if replaces_own(member, external) { &member.to_adopt } else { &member.live } {
         Observed::Seen(live, _) if !is_below(member.kind, live, context.parent) => {
@@ -183,7 +188,17 @@ fn adopt_named(task: &ApplyTask<'_>, external: &str, adoption: Adoption) -> Resu
                 format!("the object {external} is {loose}, but the spec requires {}", desired.loose_key),
             ))
         }
-        Observed::Absent(_) if adoption == Adoption::AdoptOrCreate => Ok(None),
+        // Cloudflare allows several objects of one name for some kinds, so a create could make a duplicate.
+        Observed::Absent(_) if adoption == Adoption::AdoptOrCreate => {
+            let equal = free.iter().find(|object| is_described(task, object));
+            let Some(other) = equal.and_then(|object| member.kind.id_of(object)) else { return Ok(None) };
+            let message = format!(
+                "annotation {} refers to {external}, which does not exist, but {other} matches the spec; remove the \
+                 annotation to adopt that object",
+                names::ADOPT_ID
+            );
+            Err(Hold::new(Reason::AlreadyExists, message))
+        }
         Observed::Absent(_) => Err(Hold::new(
             Reason::NotFound,
             format!("annotation {} refers to {external}, which does not exist", names::ADOPT_ID),
