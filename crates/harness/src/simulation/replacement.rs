@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 use super::checker;
 use super::excuses::Excuse;
 use super::generate::SECOND_CLUSTER;
-use super::history::{History, named_ids};
+use super::history::{History, Versions, named_ids};
 use super::idle::CALM;
 use super::object::{annotation, is_going, is_ready, key, ready, text};
 use super::phases::{calm, delete_all, hanging, heal, is_stuck, look, patch_all, routing};
@@ -86,9 +86,13 @@ fn owner(cluster: &World) -> Option<&str> {
     cluster.options().operator.registry.as_ref().map(|it| &*it.owner)
 }
 
-/// The manifests of a cluster, which of them are Ready, and their objects.
+/// The manifests of a cluster, which of them are Ready, their objects, and what depends on the order of past edits: the
+/// priority of a rule with an invalid spec, and the routes that lost a path to an older one.
 fn wishes(cluster: &World) -> Vec<Value> {
     let inputs = ["ConfigMap", "Service", "IngressClass"].map(|kind| cluster.kubernetes.list(kind)).concat();
+    let facts = History::of(cluster);
+    let conflicts = facts.events().map(Versions::last).filter(|it| it["reason"] == "PathConflict");
+    let lost = BTreeSet::from_iter(conflicts.map(|it| text(it, "/regarding/uid")));
     let wish = |it: Value| {
         let mut annotations = it["metadata"]["annotations"].as_object().cloned().unwrap_or_default();
         annotations.retain(|key, _| !key.starts_with("kubectl.") && !is_state(key));
@@ -99,6 +103,8 @@ fn wishes(cluster: &World) -> Vec<Value> {
             it["data"],
             annotations,
             is_ready(&it),
+            it["status"]["appliedPriority"],
+            lost.contains(text(&it, "/metadata/uid")),
             named_ids(text(&it, "/kind"), &it).first()
         ])
     };

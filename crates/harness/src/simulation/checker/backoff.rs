@@ -5,6 +5,7 @@
 use std::collections::BTreeMap;
 
 use jiff::Timestamp;
+use kinds::names::ADOPTION_POLICY;
 use sandbox::cloudflare::OUT_OF_BAND;
 use sandbox::fault::Fault;
 use sandbox::kubernetes::Author;
@@ -12,6 +13,7 @@ use sandbox::request_log::Line;
 
 use super::oracle::MODELS;
 use crate::simulation::history::{History, after, before};
+use crate::simulation::object::annotation;
 use crate::world::World;
 
 /// Periods in seconds, and how often one write may be sent in each. A backoff that starts at one second and doubles sends
@@ -27,11 +29,16 @@ pub(super) fn repeated_writes(world: &World, facts: &History) -> Vec<String> {
     too_frequent(&requests, &triggers(world, facts, &requests), |line| senders(facts, line))
 }
 
-/// The most resources that ask for one object of the kind that a request creates. Each has its own backoff.
+/// The most resources that ask for one object of the kind that a request creates. Each has its own backoff. A domain that
+/// may replace DNS records counts twice, because each attempt sends its create before and after it has looked at them.
 pub(super) fn senders(facts: &History, line: &Line) -> usize {
     let models = MODELS.iter().filter(|model| line.path.ends_with(model.path));
     let keys = models.flat_map(|model| {
-        facts.of_kind(model.kind).filter_map(|life| Some(model.key(&life.at(line.at)?["spec"])))
+        facts.of_kind(model.kind).filter_map(|life| life.at(line.at)).flat_map(|it| {
+            let replaces =
+                model.kind.ends_with("CustomDomain") && annotation(it, ADOPTION_POLICY) == "adopt-or-create";
+            vec![model.key(&it["spec"]); 1 + usize::from(replaces)]
+        })
     });
     let zones = facts.of_kind("Zone").filter(|_| line.path.ends_with("/zones"));
     let zones = zones.filter_map(|life| Some(life.at(line.at)?["spec"]["name"].to_string()));

@@ -109,6 +109,40 @@ fn a_deletion_beside_a_lasting_rival_is_detected() {
 }
 
 #[test]
+fn a_deletion_beside_a_rival_that_may_use_the_object_is_detected() {
+    let project = in_account("PagesProject", "it", json!({ "name": "site", "productionBranch": "main" }));
+    let spec =
+        json!({ "projectRef": { "name": "it" }, "zoneRef": { "name": "it" }, "name": "www.example.com" });
+    let domain = |name| resource("PagesDomain", name, &spec);
+    let provider =
+        |name| in_account("AccessIdentityProvider", name, json!({ "name": "pin", "type": "onetimepin" }));
+    for (first, rival, kind, object) in [
+        (zone() + &project + &domain("it"), domain("rival"), "pagesdomain", "pages-domain www.example.com"),
+        (provider("it"), provider("rival"), "accessidentityprovider", "access-identity-provider pin"),
+    ] {
+        let script =
+            format!("{first}settle\ncrash\n{rival}delete {kind}/it\nadvance 20m\ncf delete {object}");
+        assert!(found(&script, deletions::collateral).contains("rival"), "{kind}");
+    }
+}
+
+#[test]
+fn a_tunnel_and_a_record_that_are_in_order_explain_no_failure() {
+    let rules = json!({ "tunnelRef": { "name": "it" }, "ingress": [{ "hostname": "a.example.com", "service": "http://a" }] });
+    let script = [
+        zone() + &srv_record() + &in_account("Tunnel", "it", json!({ "name": "edge" })),
+        resource("TunnelConfiguration", "it", &rules),
+        "settle\ncrash\ndelete tunnel/it\n".to_owned(),
+        failing("tunnelconfiguration/it", "TerminalError", "Tunnel not found"),
+        failing("dnsrecord/it", "AlreadyExists", ""),
+    ];
+    let problems = unexplained(&script.concat());
+    for kind in ["TunnelConfiguration", "DNSRecord"] {
+        assert!(problems.contains(&format!("{kind} default/it stays False")), "{problems}");
+    }
+}
+
+#[test]
 fn a_list_is_refused_only_beside_the_zone_of_another_namespace() {
     let items = json!([{ "sourceURL": "example.com/a", "targetURL": "https://example.org/" }]);
     let list = in_account("BulkRedirectList", "it", json!({ "name": "moved", "items": items }));

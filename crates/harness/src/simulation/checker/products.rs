@@ -13,7 +13,7 @@ use super::ownership::{may_touch, was_released};
 use super::{known_limits, rules};
 use crate::simulation::excuses::Excuse;
 use crate::simulation::history::{Claim, History, Versions, after, before, named_ids};
-use crate::simulation::object::{annotation, items, key, text};
+use crate::simulation::object::{annotation, items, key, ready, text};
 use crate::world::{DefaultTunnelFlags, TUNNEL, World};
 
 /// Seconds for which a new object may escape kflare's look before a create, where reads are stale or requests slow.
@@ -224,14 +224,17 @@ fn may_stay(world: &World, facts: &History, live: &CloudObject, made: &Change) -
         && live.key == TUNNEL
         && world.options().ingress.is_some()
         && world.options().flags != DefaultTunnelFlags::None;
-    // An object that is edited before any resource names it cannot be recognised as the result of a create.
+    // An object that is edited before any resource names it cannot be recognised as the result of a create. Nor can one
+    // that is renamed while it passes to a successor.
+    let never_saw = |life: &&Versions| ready(life.last()).1 == "AdoptionMismatch";
     let is_edit =
         |change: &Change| is_same_object(change, made) && change.at >= made.at && change.who == OUT_OF_BAND;
     is_default_tunnel
         || if owners.is_empty() { &wanting } else { &owners }
             .iter()
             .any(|life| was_released(facts, life, &live.id))
-        || Excuse::DashboardEdit.covers(owners.is_empty() && facts.changes.iter().any(is_edit))
+        || Excuse::DashboardEdit
+            .covers((owners.is_empty() || owners.iter().any(never_saw)) && facts.changes.iter().any(is_edit))
         || Excuse::Unreachable.covers(owners.iter().any(|owner| lost_its_host(facts, owner, live)))
         || owners.iter().any(|owner| known_limits::looks_adopted(world, owner, live))
         || facts.was_unrecognisable(made, &wanting)

@@ -104,7 +104,10 @@ impl Subject<'_> {
     pub(super) fn is_explained_by_cloudflare(&self, reason: &str, message: &str) -> bool {
         match reason {
             "AlreadyExists" => {
-                self.others_at_place() > 0 || self.zones_of_name() > 0 || self.has_other_tunnel()
+                self.others_at_place() > 0
+                    || self.zones_of_name() > 0
+                    || self.has_other_tunnel()
+                    || self.was_pointed_away(message)
             }
             "RecordConflict" => self.has_rival(),
             "NotFound" => self.adopts_by_id() || self.has_nothing_to_adopt(),
@@ -306,6 +309,17 @@ impl Subject<'_> {
         zones.iter().filter(|zone| zone["name"] == *name && !own.contains(&text(zone, "/id"))).count()
     }
 
+    /// Whether a person has changed the resource's label, so that its former record is in the way of the new one.
+    fn was_pointed_away(&self, message: &str) -> bool {
+        let status =
+            kinds::kind(self.kind).map_or("", |kind| text(&self.object["status"], kind.identity.status));
+        let life = self.facts.lives.get(text(self.object, "/metadata/uid"));
+        self.records_here().iter().any(|record| record["id"] == status)
+            && message.contains(status)
+            && named_ids(self.kind, self.object).iter().any(|id| *id != status)
+            && life.is_some_and(|life| life.was_edited(life.began(), self.world.clock.now()))
+    }
+
     /// Whether the Tunnel has no tunnel yet, and one that another resource left behind has its name.
     fn has_other_tunnel(&self) -> bool {
         let has_name =
@@ -365,6 +379,12 @@ impl Subject<'_> {
                         .judge_record(&zone, own, &ready::body(&self.object["spec"]))
                         .is_err()
             }
+            // A Tunnel that is being deleted does not recreate its tunnel.
+            "TunnelConfiguration" => self.tunnel().filter(is_going).is_some_and(|tunnel| {
+                let is_live =
+                    |it: &Value| it["id"] == tunnel["status"]["tunnelID"] && it["deleted_at"].is_null();
+                !self.world.cloudflare.tunnels().iter().any(is_live)
+            }),
             // A zone that is gone looks like one that the token may not see.
             "Zone" => {
                 let id = named_ids(self.kind, self.object).into_iter().next().unwrap_or_default();

@@ -191,10 +191,14 @@ impl Model {
         // A domain is switched off through its bucket, even if its Zone has lost its ID.
         let is_anywhere =
             scope.is_empty() && self.kind == "R2CustomDomain" && subject.object["spec"]["enabled"] == false;
-        subject
-            .live
-            .iter()
-            .filter(move |live| live.product == self.product && (is_anywhere || live.scope == scope))
+        // A bucket's domain is addressed without its zone, so it can be in another zone of the same name.
+        let zone = subject.zone_object().filter(|_| self.kind == "R2CustomDomain" && !scope.is_empty());
+        let is_in_twin = move |live: &CloudObject| {
+            zone.as_ref().is_some_and(|it| it["spec"]["name"] == live.json["zoneName"])
+        };
+        subject.live.iter().filter(move |live| {
+            live.product == self.product && (is_anywhere || live.scope == scope || is_in_twin(live))
+        })
     }
 
     /// Whether the label or status of a resource names this object.
