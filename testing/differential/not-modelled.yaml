@@ -68,8 +68,8 @@
   real: 'this cluster is not configured for dual-stack services.*"reason":"Invalid","status":422'
   ours: '^\{"status":200\}$'
   why: The real server refuses later writes of what it gave itself, the two families of addresses of a cluster that has one. Nothing here has an address of the other family.
-- request: "schema of cloudflareaccounts: status.tokenExpiresAt"
+- request: "schema of (cloudflareaccounts: status.tokenExpiresAt|apitokens: spec.expiresOn)"
   at: '^/body/metadata/managedFields$'
   real: '^\[\{[^\[]*"operation":"Update","time":"<time>"\}\]$'
-  ours: '"f:tokenExpiresAt"'
+  ours: '"f:(tokenExpiresAt|expiresOn)"'
   why: Both servers accept an empty list as a date-time. The real one then fails to record who owns the field.

@@ -34,8 +34,9 @@ use pair::Pair;
 
 /// Sequences under way at a time: what keeps two processors busy while watches wait.
 const AT_A_TIME: usize = 48;
-/// How long the controllers of the real cluster may take to do what the sandbox does at once.
-const SETTLED_MAX: Duration = Duration::from_secs(20);
+/// How long the controllers of the real cluster may take to do what the sandbox does at once. To delete a namespace, they
+/// list every kind in it, and other sequences compete for the processors.
+const SETTLED_MAX: Duration = Duration::from_mins(2);
 /// Between two questions to a server whose controllers are at work.
 const LOOK: Duration = Duration::from_millis(150);
 /// Sequences that are shrunk and printed whole; one fault shows in many.

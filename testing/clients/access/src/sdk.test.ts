@@ -83,7 +83,10 @@ test('a group with every type of rule', async () => {
   kubectl('patch', GROUP, '--type=json', '--patch', JSON.stringify([{ op: 'add', path: '/spec/include/-', value }]));
   await reports(GROUP, 'Synced');
   const { include = [] } = await access.groups.get(shown(GROUP, 'groupID'), inAccount);
-  assert.deepEqual(Object.assign({}, ...include), expected);
+  const found = Object.assign({}, ...include);
+  // Cloudflare adds the organization's ID, which the SDK's type lacks.
+  delete found['github-organization'].id;
+  assert.deepEqual(found, expected);
 });
 
 test('a policy', async () => {
