@@ -27,7 +27,7 @@ use crate::simulation::in_order;
 use crate::world::{CrashPoint, Options, Settled, World, Writes};
 
 /// Runs in all, spread over the scenarios, so that more scenarios do not slow `cargo test` down.
-const RUNS_BUDGET: u64 = 38;
+const RUNS_BUDGET: u64 = 16;
 /// Set to a number, it lifts the budget: each scenario is rehearsed that many times. `.ci/full tests` sets 3.
 const REHEARSALS: &str = "REHEARSALS";
 

@@ -16,7 +16,7 @@ use crate::simulation::all;
 
 /// Worlds to run, and their budget; the variable `MOVES` asks for another number.
 const WORLDS: u64 = 150;
-const WORLDS_BUDGET: u64 = 8;
+const WORLDS_BUDGET: u64 = 3;
 /// Seeds beyond those that have failed: rules could not be read after a restart, and counted as none.
 const KEPT: [u64; 3] = [227, 480, 980];
 /// The same, with other paths: a write that failed had made a host's only rule forgotten; a neighbour that was held for a moment

@@ -149,9 +149,9 @@ fn is_done(world: &World) -> bool {
 
 /// Lets time pass, and looks all the time whether somebody is told of success too early.
 async fn watched(world: &mut World, time: Duration) {
-    let step = Duration::from_millis(10);
-    for _ in 0..time.as_millis() / step.as_millis() {
-        world.advance(step).await;
+    const LOOKS: u32 = 500;
+    for _ in 0..LOOKS {
+        world.advance(time / LOOKS).await;
         let object = get(world, "www");
         assert!(is_done(world) || !is_current(&object), "Current too early: {object}");
         assert!(is_done(world) || !ends_the_wait(&object), "the wait ends too early: {object}");

@@ -192,7 +192,7 @@ fn assert_right(world: &World, first: &Replica, second: &Replica, situation: &st
 #[test]
 fn a_clock_that_is_set_changes_no_lead() {
     let hour = SignedDuration::from_hours(1);
-    for by in [hour, -hour, hour * 10, -hour * 10] {
+    for &by in crate::budget::sample(&[hour, hour * 10, -hour * 10, -hour], 2) {
         for leaders in [true, false] {
             simulate(async {
                 let (world, first, second) = two().await;

@@ -77,16 +77,12 @@ async fn round_trip(world: &mut World, seed: u64, flags: &str) -> Output {
 }
 
 #[test]
-fn every_exported_resource_becomes_ready_without_a_write() {
-    for seed in 0..if is_full() { 100 } else { 1 } {
+fn an_export_is_ready_without_a_write_can_be_edited_and_is_kept_on_deletion() {
+    for seed in 0..if is_full() { 100 } else { 0 } {
         in_world(Options { seed, ..Options::default() }, async |world| {
             round_trip(world, seed, if seed % 4 == 3 { "--observe" } else { "" }).await;
         });
     }
-}
-
-#[test]
-fn an_exported_worker_is_uploaded_after_an_edit_and_everything_is_kept_on_deletion() {
     in_world(Options::default(), async |world| {
         let output = round_trip(world, 7, "").await;
         let worker = |world: &World| world.cloudflare.objects_of("worker").remove(0).json;

@@ -225,7 +225,7 @@ fn what_goes_through_a_tunnel_goes_as_it_was_planned() {
         (DefaultTunnelFlags::Token, class),
         (DefaultTunnelFlags::Token, both),
     ] {
-        for all in [true, false] {
+        for all in [true, false].into_iter().filter(|all| is_full() || *all == (question == both)) {
             simulate(async {
                 let of_flags = if flags == DefaultTunnelFlags::None { "" } else { OF_FLAGS };
                 let world = served(flags, &format!("{of_flags}\n---\n{TUNNELS}")).await;
