@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 8d1c3cc5c1dcf84ab1ff7c66f4c7e4e8fe29a4b6b2437f1f9423239aeaf7bb57) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 38f7f6af8282a689da4b55c0b43304bf1eb034bf26d8d1975b975fac902580be) by kindgen, do not edit.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

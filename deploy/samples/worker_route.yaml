@@ -1,4 +1,4 @@
-# Generated from kinds/worker_route.toml (sha256 43e7c04ab3e6faa946ae71e51df2788be98a54de034b33e729e970f303f6fcd4) by kindgen, do not edit.
+# Generated from kinds/worker_route.toml (sha256 ec4c829f73b2d331fa93ddb123b6d72d3e3b0d03b59906efaba2ff3d9e45707e) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: WorkerRoute
 metadata:
