@@ -101,6 +101,8 @@ func TestAccess(t *testing.T) {
 		})
 	}
 	t.Run("missing application", func(t *testing.T) {
+		// Without this policy, the deletion waits for the hosts that would be left without a login.
+		kubectl(t, "annotate", "accessapplication/login", "kflare.dev/deletion-policy=delete")
 		kubectl(t, "delete", "accessapplication/login", "--timeout", deadline.String())
 		awaitAll(t, "503")
 		awaitAll(t, "503", token)

@@ -92,7 +92,7 @@ fn wishes(cluster: &World) -> Vec<Value> {
     let inputs = ["ConfigMap", "Service", "IngressClass"].map(|kind| cluster.kubernetes.list(kind)).concat();
     let facts = History::of(cluster);
     let conflicts = facts.events().map(Versions::last).filter(|it| it["reason"] == "PathConflict");
-    let lost = BTreeSet::from_iter(conflicts.map(|it| text(it, "/regarding/uid")));
+    let lost = BTreeSet::from_iter(conflicts.map(|it| text(it, "/involvedObject/uid")));
     let wish = |it: Value| {
         let mut annotations = it["metadata"]["annotations"].as_object().cloned().unwrap_or_default();
         annotations.retain(|key, _| !key.starts_with("kubectl.") && !is_state(key));

@@ -269,8 +269,12 @@ impl Model {
         let policy = annotation(subject.object, names::ADOPTION_POLICY);
         let adopts_by_id = !annotation(subject.object, names::ADOPT_ID).is_empty();
         let is_generic = match reason {
-            // An adoption policy does not help a resource that already has another object.
-            "AlreadyExists" => at_key.is_some() && at_key != own && (policy.is_empty() || own.is_some()),
+            // An adoption policy does not help a resource that already has another object, or that names another ID.
+            "AlreadyExists" => {
+                let named = annotation(subject.object, names::ADOPT_ID);
+                let names_another = adopts_by_id && at_key.is_some_and(|it| it.id != named);
+                at_key.is_some() && at_key != own && (policy.is_empty() || own.is_some() || names_another)
+            }
             "NotFound" => adopts_by_id || policy == "adopt" && own.is_none() && at_key.is_none(),
             "AdoptionMismatch" => {
                 adopts_by_id || own.is_some() && own != at_key && subject.has_only_a_label()
