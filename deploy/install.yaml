@@ -19897,7 +19897,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/worker_route.toml (sha256 43e7c04ab3e6faa946ae71e51df2788be98a54de034b33e729e970f303f6fcd4)
+    kflare.dev/generated-from: Generated from kinds/worker_route.toml (sha256 ec4c829f73b2d331fa93ddb123b6d72d3e3b0d03b59906efaba2ff3d9e45707e)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -19972,8 +19972,8 @@ spec:
                 pattern: ^(https?://)?[^\s/:?#@][^\s/:?#@*]*(/\S*)?$
                 type: string
                 x-kubernetes-validations:
-                - message: 'pattern: must be a hostname and a path without a port,
-                    such as api.example.com/v1/*'
+                - message: 'pattern: must be a hostname and a path, without a port
+                    and with any scheme in lowercase, such as api.example.com/v1/*'
                   rule: self.matches("^(https?://)?[^\\s/:?#@][^\\s/:?#@*]*(/\\S*)?$")
                 - message: 'pattern: has a * inside its path; use * only at the start
                     of the hostname and at the end of the path'
