@@ -70,6 +70,6 @@
   why: The real server refuses later writes of what it gave itself, the two families of addresses of a cluster that has one. Nothing here has an address of the other family.
 - request: "schema of (cloudflareaccounts: status.tokenExpiresAt|apitokens: spec.expiresOn)"
   at: '^/body/metadata/managedFields$'
-  real: '^\[\{[^\[]*"operation":"Update","time":"<time>"\}\]$'
+  real: '^(null|\[\{[^\[]*"operation":"Update","time":"<time>"\}\])$'
   ours: '"f:(tokenExpiresAt|expiresOn)"'
   why: Both servers accept an empty list as a date-time. The real one then fails to record who owns the field.
