@@ -12,7 +12,8 @@ fn only_what_cannot_be_had_for_real_is_left_to_virtual_time() {
     let wrong = |path: &Path| {
         let script = Script::read(path).unwrap();
         let is_so = |why: &str| {
-            let names_a_bound = why.contains("::limits::") || why.contains("::timings::");
+            let names_a_bound =
+                ["::limits::", "::timings::", "--rename-grace-period"].iter().any(|it| why.contains(it));
             (script.depends_on_timing() && names_a_bound)
                 || (script.has_consecutive_edits() && why.contains("in the same moment"))
         };
