@@ -2,6 +2,8 @@
 //!
 //! This module finds the entry that matches a request, and `call` dispatches it.
 
+use std::sync::LazyLock;
+
 use jiff::Timestamp;
 
 use super::call::Call;
@@ -197,6 +199,16 @@ fn rows() -> impl Iterator<Item = &'static Row> {
     ROWS.iter().chain(products::ALL.iter().flat_map(|product| product.routes))
 }
 
+/// The rows that fit a path, each with what stands for its placeholders.
+fn rows_of(path: &str) -> impl Iterator<Item = (&'static Row, Vec<String>)> {
+    /// Split once, because every request is compared with every row.
+    static SPLIT: LazyLock<Vec<(&Row, Vec<&str>)>> = LazyLock::new(|| {
+        rows().map(|row| (row, row.template.trim_start_matches('/').split('/').collect())).collect()
+    });
+    let segments: Vec<&str> = path.trim_matches('/').split('/').collect();
+    SPLIT.iter().filter_map(move |(row, template)| Some((*row, ids_of(template, &segments)?)))
+}
+
 /// A request that has a row.
 #[derive(Clone, Debug)]
 pub(super) struct Routed {
@@ -210,12 +222,8 @@ pub(super) const NO_ROUTE: &str = "(no route)";
 
 /// Finds the row, or says like the gateway why there is none.
 pub(super) fn find(method: &str, path: &str, routing_status: u16) -> Result<Routed, ApiErrors> {
-    let segments: Vec<&str> = path.trim_matches('/').split('/').collect();
     // A path with an empty id in it (`/zones//dns_records`) is one segment too long and finds nothing.
-    let mut fits = rows()
-        .filter_map(|row| ids_of(row.template, &segments).map(|ids| (row, ids)))
-        .filter(|(row, ids)| are_well_formed(row.template, ids))
-        .peekable();
+    let mut fits = rows_of(path).filter(|(row, ids)| are_well_formed(row.template, ids)).peekable();
     if fits.peek().is_none() {
         let refusal = ApiErrors::from(Gateway::NoObject { path: path.to_owned(), status: routing_status });
         let no_route = Gateway::NoRoute { status: routing_status };
@@ -229,14 +237,12 @@ pub(super) fn find(method: &str, path: &str, routing_status: u16) -> Result<Rout
 
 /// The template for the log, also for requests with a wrong method or an ill-formed id.
 pub(super) fn template_of(path: &str) -> &'static str {
-    let segments: Vec<&str> = path.trim_matches('/').split('/').collect();
-    rows().find(|row| ids_of(row.template, &segments).is_some()).map_or(NO_ROUTE, |row| row.template)
+    rows_of(path).next().map_or(NO_ROUTE, |(row, _)| row.template)
 }
 
 /// What stands for the placeholders of a path, whatever the method.
 pub(super) fn ids(path: &str) -> Vec<String> {
-    let segments: Vec<&str> = path.trim_matches('/').split('/').collect();
-    rows().find_map(|row| ids_of(row.template, &segments)).unwrap_or_default()
+    rows_of(path).next().map(|(_, ids)| ids).unwrap_or_default()
 }
 
 /// Every operation: method and template.
@@ -245,21 +251,14 @@ pub(super) fn operations() -> impl Iterator<Item = (&'static str, &'static str)>
     rows().map(|row| (row.method, row.template))
 }
 
-fn ids_of(template: &str, segments: &[&str]) -> Option<Vec<String>> {
-    let mut ids = Vec::new();
-    let mut given = segments.iter();
-    for wanted in template.trim_start_matches('/').split('/') {
-        let segment = *given.next()?;
-        if wanted.starts_with('{') {
-            if segment.is_empty() {
-                return None;
-            }
-            ids.push(segment.to_owned());
-        } else if wanted != segment {
-            return None;
-        }
-    }
-    given.next().is_none().then_some(ids)
+fn ids_of(template: &[&str], segments: &[&str]) -> Option<Vec<String>> {
+    let pairs = || template.iter().zip(segments);
+    let fits = template.len() == segments.len()
+        && pairs()
+            .all(|(wanted, given)| if wanted.starts_with('{') { !given.is_empty() } else { wanted == given });
+    fits.then(|| {
+        pairs().filter(|(wanted, _)| wanted.starts_with('{')).map(|(_, id)| (*id).to_owned()).collect()
+    })
 }
 
 fn are_well_formed(template: &str, ids: &[String]) -> bool {

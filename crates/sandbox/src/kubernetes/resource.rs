@@ -127,6 +127,8 @@ impl Endpoint {
 pub(crate) struct Registry {
     resources: BTreeMap<ResourceId, Arc<Resource>>,
     by_path: BTreeMap<(String, String), ResourceId>,
+    /// The first resource of each kind. A test asks for every kind after every step, which is too often to search.
+    by_kind: BTreeMap<String, ResourceId>,
     next: u32,
 }
 
@@ -144,6 +146,7 @@ impl Registry {
         for group in groups {
             self.by_path.insert((group.clone(), resource.plural.clone()), resource.id);
         }
+        self.by_kind.entry(resource.kind.clone()).or_insert(resource.id);
         self.resources.insert(resource.id, Arc::clone(&resource));
         resource
     }
@@ -151,6 +154,7 @@ impl Registry {
     pub(crate) fn remove(&mut self, id: ResourceId) {
         self.resources.remove(&id);
         self.by_path.retain(|_, of| *of != id);
+        self.by_kind.retain(|_, of| *of != id);
     }
 
     pub(crate) fn get(&self, id: ResourceId) -> Option<&Arc<Resource>> {
@@ -190,7 +194,9 @@ impl Registry {
 
     /// The resource that people mean by a kind, a plural, a singular or a short name.
     pub(crate) fn by_word(&self, word: &str) -> Option<Endpoint> {
-        let resource = self.resources.values().find(|resource| resource.answers_to(word))?;
+        let of_kind = self.by_kind.get(word).and_then(|id| self.resources.get(id));
+        let resource =
+            of_kind.or_else(|| self.resources.values().find(|resource| resource.answers_to(word)))?;
         Some(Endpoint {
             resource: Arc::clone(resource),
             group: resource.group.clone(),

@@ -83,6 +83,7 @@ fn is_at(pattern: &str, pointer: &str) -> bool {
 fn is_like(pattern: &str, text: &str) -> bool {
     match pattern.split_once('*') {
         None => pattern == text,
+        Some((before, "")) => text.starts_with(before),
         Some((before, after)) => text.strip_prefix(before).is_some_and(|rest| {
             (0..=rest.len()).any(|at| rest.get(at..).is_some_and(|rest| is_like(after, rest)))
         }),
