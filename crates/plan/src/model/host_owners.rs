@@ -1,5 +1,6 @@
 //! Describes the Zones and routes that have a say about a hostname.
 
+use std::collections::BTreeMap;
 use std::fmt::Debug;
 use std::sync::Arc;
 
@@ -26,6 +27,8 @@ pub struct HostOwners {
 #[derive(Debug)]
 pub struct HostZone {
     pub(super) resource: Resource,
+    /// The labels of its namespace.
+    pub(super) labels: Lookup<BTreeMap<String, String>>,
     pub(super) account: String,
     /// The domain, after a dot.
     pub(super) suffix: String,

@@ -29,10 +29,18 @@ impl HostZone {
         (is_held || is_due).then_some(Self {
             is_observed: policy::is_observed(&zone),
             resource: zone.object,
+            labels: zone.namespace,
             account,
             suffix,
             is_held,
         })
+    }
+
+    /// Whether the Zone's namespace may use the member's account. Two CloudflareAccounts can have one account ID, and a
+    /// Zone on one of them must not open the token of the other.
+    fn may_lend_account(&self, member: &Member) -> bool {
+        let namespace = &self.resource.metadata.namespace;
+        member.account.found().is_some_and(|account| access::lists(account, namespace, &self.labels))
     }
 
     fn contains(&self, host: &str) -> bool {
@@ -45,8 +53,8 @@ impl HostZone {
     }
 }
 
-/// Fails if the Zones refuse a hostname of `object`, a spec or a Cloudflare object. Otherwise returns a hostname that is
-/// in none of them, and so needs access to the account.
+/// Fails if the Zones refuse a hostname of `object`, a spec or a Cloudflare object. Otherwise returns a hostname that
+/// needs access to the account, usually because it is in none of them.
 pub(crate) fn outside_zones(member: &Member, object: &Value) -> Result<Option<String>, Hold> {
     let account = member.account.found().and_then(|account| account_id(account));
     let zones = || member.host_owners.zones.iter().filter(|zone| Some(&*zone.account) == account);
@@ -62,8 +70,8 @@ pub(crate) fn outside_zones(member: &Member, object: &Value) -> Result<Option<St
     Ok(outside)
 }
 
-/// Fails unless one of these Zones admits the host. Returns whether any of them holds a zone. A new object waits
-/// until that is known.
+/// Fails unless one of these Zones admits the host. Returns whether that replaces access to the account. A new object
+/// waits until it is known whether any of them holds a zone.
 fn admit(member: &Member, host: &str, mut zones: Vec<&HostZone>) -> Result<bool, Hold> {
     let is_held = zones.iter().any(|zone| zone.is_held);
     zones.retain(|zone| zone.is_held == is_held);
@@ -75,12 +83,19 @@ fn admit(member: &Member, host: &str, mut zones: Vec<&HostZone>) -> Result<bool,
             format!("{} {}, which covers {host}, is not Ready yet", hosts.kind, first.resource.key());
         return member.recorded_id().map(|_| false).ok_or(Hold::new(Reason::ZoneNotReady, message));
     }
-    for HostZone { resource, .. } in &zones {
-        if resource.metadata.namespace == member.object.metadata.namespace
-            || access::grants_host(member, &resource.spec[hosts.grants], host)?
+    let mut is_admitted = false;
+    for zone in &zones {
+        if zone.resource.metadata.namespace == member.object.metadata.namespace
+            || access::grants_host(member, &zone.resource.spec[hosts.grants], host)?
         {
-            return Ok(true);
+            if zone.may_lend_account(member) {
+                return Ok(true);
+            }
+            is_admitted = true;
         }
+    }
+    if is_admitted {
+        return Ok(false);
     }
     Err(access::host_refusal(member, hosts.kind, &first.resource, hosts.grants, host))
 }
@@ -99,8 +114,9 @@ pub(crate) fn ensure_still_admitted(member: &Member, live: &Value) -> Result<(),
     let Some((hosts, account)) = member.kind.hosts.zip(member.account.found()) else { return Ok(()) };
     let has_hosts = |object| !(member.kind.hooks.tenancy.hosts)(object).is_empty();
     let zones = member.host_owners.zones.iter().filter(|zone| Some(&*zone.account) == account_id(account));
-    let mut grants =
-        zones.filter(|zone| zone.is_held).flat_map(|zone| as_items(&zone.resource.spec[hosts.grants]));
+    let mut grants = zones
+        .filter(|zone| zone.is_held && zone.may_lend_account(member))
+        .flat_map(|zone| as_items(&zone.resource.spec[hosts.grants]));
     let namespace = &member.object.metadata.namespace;
     if has_hosts(live)
         || has_hosts(&member.object.spec)
