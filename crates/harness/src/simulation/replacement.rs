@@ -88,7 +88,7 @@ fn owner(cluster: &World) -> Option<&str> {
 
 /// The manifests of a cluster, which of them are Ready, their objects, and what depends on the order of past edits: the
 /// priority of a rule with an invalid spec, and the routes that lost a path to an older one.
-fn wishes(cluster: &World) -> Vec<Value> {
+pub(super) fn wishes(cluster: &World) -> Vec<Value> {
     let inputs = ["ConfigMap", "Service", "IngressClass"].map(|kind| cluster.kubernetes.list(kind)).concat();
     let facts = History::of(cluster);
     let conflicts = facts.events().map(Versions::last).filter(|it| it["reason"] == "PathConflict");

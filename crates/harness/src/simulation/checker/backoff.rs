@@ -42,7 +42,9 @@ pub(super) fn senders(facts: &History, line: &Line) -> usize {
     });
     let zones = facts.of_kind("Zone").filter(|_| line.path.ends_with("/zones"));
     let zones = zones.filter_map(|life| Some(life.at(line.at)?["spec"]["name"].to_string()));
-    let keys: Vec<String> = keys.chain(zones).collect();
+    let records = facts.of_kind("DNSRecord").filter(|_| line.path.ends_with("/dns_records"));
+    let records = records.filter_map(|life| Some(life.at(line.at)?["spec"].to_string()));
+    let keys: Vec<String> = keys.chain(zones).chain(records).collect();
     keys.iter().map(|key| keys.iter().filter(|other| *other == key).count()).max().unwrap_or(1)
 }
 

@@ -85,7 +85,10 @@ fn went_with_one_of(changes: &[Change], object: &Change) -> bool {
             && match it.object {
                 ObjectKind::Product("worker" | "r2") => depends_on(object, it),
                 ObjectKind::Zone => {
-                    object.object == ObjectKind::Product("r2-domain") && object.zone_id == it.id
+                    matches!(
+                        object.object,
+                        ObjectKind::Product("r2-domain" | "worker-route" | "worker-domain")
+                    ) && object.zone_id == it.id
                 }
                 _ => false,
             }

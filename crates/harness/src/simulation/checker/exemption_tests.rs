@@ -5,8 +5,8 @@ use serde_json::{Value, json};
 
 use super::tests::after;
 use super::{backoff, deletions, known_limits, ownership, paused, ready, reasons, traffic};
-use crate::simulation::excuses;
 use crate::simulation::history::History;
+use crate::simulation::{excuses, replacement};
 use crate::world::World;
 use crate::world::gateway::{OTHER_CONTROLLER, manifest, verdict};
 
@@ -151,6 +151,49 @@ fn a_list_is_refused_only_beside_the_zone_of_another_namespace() {
     assert!(unexplained(&script).contains("default/it stays False ZoneReferenceNotAllowed"));
 }
 
+#[test]
+fn a_namespace_that_is_kept_out_may_empty_its_list_and_nothing_else() {
+    let items = json!([{ "sourceURL": "example.com/a", "targetURL": "https://example.org/" }]);
+    let list = in_account("BulkRedirectList", "it", json!({ "name": "moved", "items": items }));
+    let written = |wanted: &Value, edit: &str| {
+        let script = format!(
+            r#"{list}advance 2m
+            crash
+            patch cloudflareaccount/main {{"spec": {{"allowedNamespaces": {{"names": ["other"]}}}}}}
+            patch bulkredirectlist/it {{"spec": {{"items": {wanted}}}}}
+            advance 20m
+            cf set list moved {edit}"#
+        );
+        excused(&script, |_, facts| paused::forbidden_writes(facts))
+    };
+    assert_eq!(written(&json!([]), "items=[]"), "{EmptiedList}");
+    assert!(written(&json!([]), "description=mine").contains("kept out"));
+    assert!(written(&items, "items=[]").contains("kept out"));
+}
+
+#[test]
+fn an_adopt_id_explains_no_conflict_with_the_object_that_it_names() {
+    let bucket = in_account("R2Bucket", "it", json!({ "name": "assets" }));
+    let problems = |id: &str| {
+        unexplained(&format!(
+            "world stopped\ncf create r2 assets\n{bucket}annotate r2bucket/it kflare.dev/adopt-id={id}\n\
+             annotate r2bucket/it kflare.dev/adoption-policy=adopt-or-create\n{}",
+            failing("r2bucket/it", "AlreadyExists", "")
+        ))
+    };
+    assert!(problems("assets").contains("stays False AlreadyExists"));
+    assert!(!problems("other").contains("stays False AlreadyExists"));
+}
+
+#[test]
+fn a_dashboard_edit_excuses_no_orphan_that_its_resource_had_recognised() {
+    let script = format!(
+        "{}advance 2m\ncrash\ncf set kv cache title=other\nadvance 1m",
+        in_account("KVNamespace", "it", json!({ "title": "cache" }))
+    );
+    assert!(excused(&script, super::products::orphans).contains("orphan"));
+}
+
 fn bucket_with_domain() -> String {
     let domain = json!({ "zoneRef": { "name": "it" }, "bucketRef": { "name": "it" }, "domain": "files.example.com", "enabled": true });
     zone()
@@ -251,6 +294,14 @@ fn served_ingress() -> String {
     format!("world ingress=on\ncf create zone example.com status=active\napply {files}\nadvance 2m\n")
 }
 
+#[test]
+fn a_restored_cluster_with_the_same_manifests_does_not_count_as_conflicting() {
+    let script = served_ingress() + "cluster green from=main\nadvance 5m";
+    let wishes = after(&script, |it| Vec::from_iter(it.world.clusters().map(replacement::wishes)));
+    assert!(wishes.len() == 2 && !wishes[0].is_empty());
+    assert_eq!(wishes[0], wishes[1]);
+}
+
 fn unserved(script: &str) -> String {
     found(script, traffic::broken)
 }
@@ -331,17 +382,27 @@ fn a_route_on_one_protected_gateway_may_not_use_another_application() {
 }
 
 #[test]
-fn twin_zones_may_not_repeat_their_create_in_a_loop() {
-    let twin = in_account("Zone", "twin", json!({ "name": "example.com" }));
-    let problems = after(&format!("{}{twin}advance 5m", zone()), |runner| {
-        let (facts, lines) = (History::of(&runner.world), runner.world.cloudflare.log().lines());
-        let create = lines.iter().find(|line| line.method == "POST").unwrap();
-        let sent = |times| {
-            backoff::too_frequent(&vec![create.clone(); times], &[], |line| backoff::senders(&facts, line))
-        };
-        [sent(6).len(), sent(7).len()]
-    });
-    assert_eq!(problems, [0, 1]);
+fn a_create_that_counts_twice_may_not_repeat_in_a_loop() {
+    let twins = zone() + &in_account("Zone", "twin", json!({ "name": "example.com" }));
+    let domain =
+        bucket_with_domain() + "annotate r2customdomain/it kflare.dev/adoption-policy=adopt-or-create\n";
+    let records = zone()
+        + &srv_record()
+        + &srv_record().replace(r#"{"name":"it"},"spec""#, r#"{"name":"twin"},"spec""#);
+    for (script, path) in [(twins, "/zones"), (domain, "/domains/custom"), (records, "/dns_records")] {
+        let problems = after(&format!("{script}advance 5m"), |runner| {
+            let (facts, lines) = (History::of(&runner.world), runner.world.cloudflare.log().lines());
+            let create =
+                lines.iter().find(|line| line.method == "POST" && line.path.ends_with(path)).unwrap();
+            let sent = |times| {
+                backoff::too_frequent(&vec![create.clone(); times], &[], |line| {
+                    backoff::senders(&facts, line)
+                })
+            };
+            [sent(6).len(), sent(7).len()]
+        });
+        assert_eq!(problems, [0, 1], "{path}");
+    }
 }
 
 /// The excuses that a check needs, or its problems.

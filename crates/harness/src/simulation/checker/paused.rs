@@ -5,9 +5,10 @@ use jiff::Timestamp;
 use sandbox::cloudflare::{Change, ChangeKind, OUT_OF_BAND, ObjectKind};
 use serde_json::Value;
 
-use super::super::object::text;
+use super::super::object::{items, text};
 use super::oracle::SettingsModel;
 use super::{products, reasons, rules, settings, tenants, transforms};
+use crate::simulation::excuses::Excuse;
 use crate::simulation::history::{History, UNDER_WAY, Versions, before, named_ids};
 
 /// Whether a state had lasted long enough for kflare to act on it. `lasted` tells whether it had for so many seconds.
@@ -35,7 +36,9 @@ pub(super) fn forbidden_writes(facts: &History) -> Vec<String> {
         };
         let complaint = if all(&|object, _| reasons::is_paused(object)) {
             "paused"
-        } else if all(&|object, at| !may_write(facts, object, at, change)) {
+        } else if all(&|object, at| !may_write(facts, object, at, change))
+            && !Excuse::EmptiedList.covers(empties_own_list(facts, change))
+        {
             "kept out"
         } else {
             continue;
@@ -51,6 +54,18 @@ pub(super) fn forbidden_writes(facts: &History) -> Vec<String> {
         ));
     }
     broken
+}
+
+/// Whether a change only withdraws all redirects, as a list's resource asks. Like a deletion, that needs no permission.
+fn empties_own_list(facts: &History, change: &Change) -> bool {
+    let asks = |life: &&Versions| {
+        life.kind == "BulkRedirectList"
+            && life.at(change.at).is_some_and(|it| items(it, "/spec/items").is_empty())
+    };
+    // A list's history shows no items, and their count only later.
+    let states = change.before.as_ref().zip(change.after.as_ref());
+    states.is_some_and(|(old, new)| old["num_items"] != 0 && old["description"] == new["description"])
+        && responsible_resources(facts, change, UNDER_WAY).iter().all(asks)
 }
 
 /// The resources that a change at Cloudflare can have been made for.

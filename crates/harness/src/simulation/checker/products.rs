@@ -10,7 +10,7 @@ use serde_json::Value;
 
 use super::oracle::{Model, SettingsModel};
 use super::ownership::{may_touch, was_released};
-use super::{known_limits, rules};
+use super::{known_limits, rules, tenants};
 use crate::simulation::excuses::Excuse;
 use crate::simulation::history::{Claim, History, Versions, after, before, named_ids};
 use crate::simulation::object::{annotation, items, key, ready, text};
@@ -251,8 +251,14 @@ fn lost_its_host(facts: &History, owner: &Versions, live: &CloudObject) -> bool 
     let Some(end) = owner.ended() else { return false };
     let holders = |time| {
         let zones = facts.of_kind("Zone").filter_map(move |life| life.at(time));
-        let zones =
-            zones.filter(|it| hosts.contains(text(it, "/spec/name")) && !named_ids("Zone", it).is_empty());
+        // A Zone has no say once its namespace has lost the account.
+        let has_say = move |zone: &&Value| {
+            let account = facts.named("CloudflareAccount", "", text(zone, "/spec/accountRef/name"), time);
+            account.is_none_or(|it| tenants::is_allowed(facts, it, &key(zone).0, time))
+        };
+        let zones = zones
+            .filter(|it| hosts.contains(text(it, "/spec/name")) && !named_ids("Zone", it).is_empty())
+            .filter(has_say);
         zones.map(|zone| key(zone).0 == key(owner.last()).0)
     };
     // A Zone that went at the same time may have gone first or last.
