@@ -40,7 +40,7 @@ pub(crate) fn allowed(member: &Member, account: &Resource) -> Result<(), Hold> {
     // Otherwise any namespace could use up the account's names and quotas with objects that have no hostname.
     let has_hosts = || {
         has_managed(kind, object)
-            || applied_list::is_own(member)
+            || applied_list::lends_account(member)
             || !(kind.hooks.tenancy.hosts)(&object.spec).is_empty()
     };
     ensure_listed(member, account).or_else(|hold| match member.kind.hosts {

@@ -42,7 +42,17 @@ fn manages(list: &Member) -> bool {
 
 /// Whether the rule's namespace has been admitted to its list.
 pub(crate) fn is_own(rule: &Member) -> bool {
-    own(rule).any(|list| manages(list) || policy::is_observed(rule) && list.recorded_id().is_some())
+    admitted(rule).next().is_some()
+}
+
+/// Whether the rule's list was admitted through the rule's own CloudflareAccount. Another one can have the same ID.
+pub(crate) fn lends_account(rule: &Member) -> bool {
+    let key = |member: &Member| member.account.found().map(|account| account.key());
+    admitted(rule).any(|list| key(list) == key(rule))
+}
+
+fn admitted(rule: &Member) -> impl Iterator<Item = &Member> {
+    own(rule).filter(move |list| manages(list) || policy::is_observed(rule) && list.recorded_id().is_some())
 }
 
 /// Fails unless the member may use the list in its spec, if it names one.

@@ -105,8 +105,10 @@ pub(crate) fn ensure_admitted(member: &Member, object: &Value) -> Result<(), Hol
     let Some((host, account)) = outside_zones(member, object)?.zip(member.account.found()) else {
         return Ok(());
     };
-    access::ensure_listed(member, account)
-        .map_err(|hold| Hold { message: format!("{}, and no Zone grants it {host}", hold.message), ..hold })
+    access::ensure_listed(member, account).map_err(|hold| Hold {
+        message: format!("{}, and no Zone in a listed namespace grants it {host}", hold.message),
+        ..hold
+    })
 }
 
 /// Fails for an object without hostnames, which no Zone could refuse, once its namespace has neither the account nor a grant.

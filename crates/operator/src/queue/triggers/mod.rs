@@ -85,9 +85,7 @@ pub fn route(cache: &Cache, queue: &mut Queue, change: &Change, awaited: bool, n
     let visible = |seen: &Option<crate::cache::ObjectSummary>| seen.as_ref().map(|seen| seen.visible);
     if visible(&change.before) != visible(&change.after) {
         below(cache, &change.member, &mut woken);
-        let hosted =
-            cache.kinds().filter(|kind| kind.hosts.is_some_and(|hosts| hosts.kind == change.member.kind));
-        woken.extend(hosted.flat_map(|kind| cache.all(kind.name)));
+        woken.extend(hosted_by(cache, change.member.kind));
         // Other resources for the same Cloudflare object have not seen the change yet, for example a zone's new plan.
         woken.extend(peers(cache, &change.member));
         // A new resource may be the successor of a deleted one, and two edited ones may have to exchange their objects.
@@ -159,9 +157,18 @@ pub fn secret_changed(cache: &Cache, queue: &mut Queue, secret: &Key, now: Insta
     wake(cache, queue, woken, now)
 }
 
+/// Returns the resources whose hostnames are granted by resources of this kind.
+fn hosted_by<'c>(cache: &'c Cache, granter: &'c str) -> impl Iterator<Item = MemberId> {
+    let hosted = cache.kinds().filter(move |kind| kind.hosts.is_some_and(|hosts| hosts.kind == granter));
+    hosted.flat_map(|kind| cache.all(kind.name))
+}
+
 /// Enqueues all resources in a namespace whose labels changed, because that can change which accounts they may use.
+/// The same holds for the resources that depend on a grant of its Zones.
 pub fn namespace_changed(cache: &Cache, queue: &mut Queue, namespace: &str, now: Instant) -> usize {
-    let woken = cache.in_namespace(namespace).collect();
+    let mut woken: BTreeSet<MemberId> = cache.in_namespace(namespace).collect();
+    let kinds: BTreeSet<&str> = woken.iter().map(|member| member.kind).collect();
+    woken.extend(kinds.into_iter().flat_map(|kind| hosted_by(cache, kind)));
     wake(cache, queue, woken, now)
 }
 
