@@ -192,9 +192,12 @@ pub(crate) fn discard(member: &Member) -> Result<Option<Step>, Hold> {
     let may_be_orphaned = !member.progress.delete.done
         && member.successor.is_none()
         && !gitops::is_from_argo(&member.object.metadata);
+    // The garbage collector may not have come to the Secret yet.
+    let awaits_orphaning = member.object.metadata.finalizers.iter().any(|it| it == "orphan");
     for key in member.kept.keys().filter(|_| member.kind.once().is_none()) {
         let is_left = |it: &&ExistingSecret| {
-            it.has_namespace_owner && !it.secret.is_deleting() && !(it.owners.is_empty() && may_be_orphaned)
+            let is_orphaned = may_be_orphaned && (it.owners.is_empty() || awaits_orphaning);
+            it.has_namespace_owner && !it.secret.is_deleting() && !is_orphaned
         };
         let Some(own) = secret(member, key)?.filter(is_left).filter(|it| is_ours(member, it)) else {
             continue;
