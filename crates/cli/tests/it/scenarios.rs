@@ -16,6 +16,7 @@ fn only_what_cannot_be_had_for_real_is_left_to_virtual_time() {
                 ["::limits::", "::timings::", "--rename-grace-period"].iter().any(|it| why.contains(it));
             (script.depends_on_timing() && names_a_bound)
                 || (script.has_consecutive_edits() && why.contains("in the same moment"))
+                || (script.setup.connector && why.contains("no kubelet"))
         };
         match (&script.only_virtual, script.needs_virtual_time()) {
             (Some(why), Some(_)) if !why.contains(" since ") => {

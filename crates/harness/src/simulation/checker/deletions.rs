@@ -217,10 +217,14 @@ fn rivals(facts: &History, resource: &Value, own: &Change, time: Timestamp) -> V
         tenants::is_allowed(facts, account, &key(other).0, time)
             && (!is_restricted || account["spec"]["allowedNamespaces"].is_null())
     };
+    let project = |of: &Value| {
+        let project = facts.named("PagesProject", &key(of).0, text(of, "/spec/projectRef/name"), time);
+        project.map(|it| &it["spec"]["name"])
+    };
     let asks = |other: &&Value| {
         !is_going(other)
             // A Pages domain cannot pass to another project.
-            && other["spec"]["projectRef"] == resource["spec"]["projectRef"]
+            && project(other) == project(resource)
             && key(other) != key(resource)
             && (name(other) == name(resource) || annotation(other, names::ADOPT_ID) == own.id)
             && (named_ids(kind, other).is_empty() || owns(other, own))
