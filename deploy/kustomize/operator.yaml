@@ -98,6 +98,57 @@ rules:
     verbs:
     - list
     - watch
+  - apiGroups:
+    - kflare.dev
+    resources:
+    - cloudflareaccounts
+    - accessidentityproviders
+    - accessservicetokens
+    - accessgroups
+    - accesspolicies
+    - d1databases
+    - emailroutingaddresses
+    - iplists
+    - kvnamespaces
+    - queues
+    - r2buckets
+    - pagesprojects
+    - tunnels
+    - tunnelconfigurations
+    - tunnelhostnameroutes
+    - turnstilewidgets
+    - virtualnetworks
+    - tunnelroutes
+    - workerscripts
+    - zones
+    - accessapplications
+    - apitokens
+    - botmanagements
+    - bulkredirectlists
+    - bulkredirectrules
+    - cacheresponserules
+    - cacherules
+    - compressionrules
+    - configurationrules
+    - customerrorrules
+    - dnsrecords
+    - emailroutings
+    - emailroutingrules
+    - logfieldsrules
+    - managedrulesets
+    - managedrulesetexceptions
+    - managedtransforms
+    - originrules
+    - pagesdomains
+    - r2customdomains
+    - ratelimitrules
+    - redirectrules
+    - transformrules
+    - wafcustomrules
+    - workercustomdomains
+    - workerroutes
+    - zonesettings
+    verbs:
     - patch
   - apiGroups:
     - kflare.dev
@@ -161,7 +212,6 @@ rules:
     - accessgroups.kflare.dev
     - accesspolicies.kflare.dev
     - d1databases.kflare.dev
-    - dnspublishers.kflare.dev
     - emailroutingaddresses.kflare.dev
     - iplists.kflare.dev
     - kvnamespaces.kflare.dev

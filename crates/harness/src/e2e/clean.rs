@@ -3,12 +3,15 @@
 
 use std::time::Duration;
 
-use kube::api::{DeleteParams, DynamicObject, ListParams, Patch, PatchParams};
+use kube::ResourceExt;
+use kube::api::{DeleteParams, ListParams, ObjectMeta, Patch, PatchParams};
 use serde_json::json;
 use tokio::time::Instant;
 
 use super::cluster::{Cluster, LOOK, said};
 use crate::world::gateway;
+
+const CRD: &str = "CustomResourceDefinition";
 
 /// Namespaces of the server's own.
 const SYSTEM: &str = "kube-";
@@ -34,12 +37,12 @@ impl Cluster {
         ];
         for kind in kinds::KINDS.iter().rev().map(|kind| kind.name).chain(gateway::KINDS).chain(others) {
             for object in self.objects(kind).await? {
-                self.remove(kind, &object).await?;
+                self.remove(kind, &object.metadata).await?;
             }
         }
-        for crd in &*gateway::CRDS {
-            let crd = serde_json::from_value(crd.clone()).map_err(|error| error.to_string())?;
-            self.remove("CustomResourceDefinition", &crd).await?;
+        let crds = self.everywhere(CRD)?.list_metadata(&ListParams::default()).await.map_err(said)?;
+        for crd in crds.iter().filter(|crd| !crd.name_any().ends_with(kinds::names::GROUP)) {
+            self.remove(CRD, &crd.metadata).await?;
         }
         for namespace in self.everywhere("Namespace")?.list(&ListParams::default()).await.map_err(said)? {
             let name = namespace.metadata.name.clone().unwrap_or_default();
@@ -59,15 +62,15 @@ impl Cluster {
         Ok(())
     }
 
-    async fn remove(&self, kind: &str, object: &DynamicObject) -> Result<(), String> {
-        let namespace = object.metadata.namespace.as_deref().unwrap_or_default();
-        let name = object.metadata.name.as_deref().unwrap_or_default();
+    async fn remove(&self, kind: &str, metadata: &ObjectMeta) -> Result<(), String> {
+        let namespace = metadata.namespace.as_deref().unwrap_or_default();
+        let name = metadata.name.as_deref().unwrap_or_default();
         // The server's own Service, and its ConfigMap in each namespace, come back at once.
         if namespace.starts_with(SYSTEM) || name == ROOT_CA || (kind, name) == ("Service", "kubernetes") {
             return Ok(());
         }
         let api = self.within(kind, namespace)?;
-        if object.metadata.finalizers.as_ref().is_some_and(|finalizers| !finalizers.is_empty()) {
+        if metadata.finalizers.as_ref().is_some_and(|finalizers| !finalizers.is_empty()) {
             let free = Patch::Merge(json!({ "metadata": { "finalizers": null } }));
             ignore_absence(api.patch(name, &PatchParams::default(), &free).await.map(drop))?;
         }

@@ -34,6 +34,7 @@ const BUILT_IN: &[(&str, &str, &[&str], bool)] = &[
     ("gateway.networking.k8s.io/v1", "GatewayClass", &["gatewayclasses", "gc"], false),
     ("gateway.networking.k8s.io/v1", "Gateway", &["gateways", "gtw"], true),
     ("gateway.networking.k8s.io/v1", "HTTPRoute", &["httproutes"], true),
+    ("gateway.networking.k8s.io/v1", "GRPCRoute", &["grpcroutes"], true),
     ("gateway.networking.k8s.io/v1beta1", "ReferenceGrant", &["referencegrants", "refgrant"], true),
     ("externaldns.k8s.io/v1alpha1", "DNSEndpoint", &["dnsendpoints"], true),
     ("apps/v1", "Deployment", &["deployments", "deploy"], true),

@@ -7,7 +7,7 @@ use serde_json::{Map, Value, json};
 
 use super::{File, origin_of_all};
 use crate::project::Project;
-use crate::table::{AccessRule, Alone, Scope, Table};
+use crate::table::{AccessRule, Alone, Lifecycle, Scope, Table};
 use crate::yaml;
 
 const RBAC: &str = "rbac.authorization.k8s.io";
@@ -85,16 +85,13 @@ fn account(project: &Project, name: &str, rules: &Rules) -> String {
 const ORDER: &[&str] = &["apiVersion", "kind", "metadata", "roleRef", "subjects"];
 
 fn own_kinds(project: &Project) -> Vec<AccessRule> {
-    let with =
-        |suffix: &str| plurals(project, |_| true).iter().map(|name| format!("{name}{suffix}")).collect();
-    let rule = |why: &str, suffix: &str, verbs: &[&str]| AccessRule {
-        why: why.to_owned(),
-        groups: vec![project.manager.group.clone()],
-        resources: with(suffix),
-        names: Vec::new(),
-        verbs: verbs.iter().map(|verb| (*verb).to_owned()).collect(),
-        alone: Alone::No,
+    let with = |suffix: &str, which| {
+        plurals(project, which).iter().map(|name| format!("{name}{suffix}")).collect::<Vec<_>>()
     };
+    let rule = |why: &str, which, verbs: &[&str]| access(project, why.to_owned(), which, verbs);
+    let all: fn(&Table) -> bool = |_| true;
+    // Deleting a DNSPublisher deletes no record, so it has no finalizer.
+    let with_finalizer: fn(&Table) -> bool = |table| table.lifecycle != Lifecycle::Publishing;
     let issues = project.kinds.iter().any(|kind| kind.table.issued.is_some());
     let issued = AccessRule {
         why: "Create Secrets for credentials that Cloudflare issues; delete the old one after a name change"
@@ -106,19 +103,19 @@ fn own_kinds(project: &Project) -> Vec<AccessRule> {
         alone: Alone::No,
     };
     let mut rules = vec![
-        rule(
-            "Watch kflare resources, and patch their finalizers, labels and annotations",
-            "",
-            &["list", "watch", "patch"],
-        ),
-        rule("Update the status of kflare resources", "/status", &["patch"]),
+        rule("Watch kflare resources", all, &["list", "watch"]),
+        rule("Patch their finalizers, labels and annotations", with_finalizer, &["patch"]),
+        AccessRule {
+            resources: with("/status", all),
+            ..rule("Update the status of kflare resources", all, &["patch"])
+        },
         AccessRule {
             groups: vec!["apiextensions.k8s.io".to_owned()],
             resources: vec!["customresourcedefinitions".to_owned()],
-            names: with(&format!(".{}", project.manager.group)),
+            names: with(&format!(".{}", project.manager.group), with_finalizer),
             ..rule(
                 "Keep the Cloudflare objects of resources that are deleted because their CRD is",
-                "",
+                all,
                 &["get"],
             )
         },

@@ -1,9 +1,13 @@
 # Generated from kinds/*.toml (sha256 19fc1d594858d9ea06172c787c2045f604308dd5293ce68ff6af16d6c5f0134c) by kindgen, do not edit.
 managerCluster:
-# Watch kflare resources, and patch their finalizers, labels and annotations
+# Watch kflare resources
 - apiGroups: [toys.example]
   resources: [shelves, redwidgets]
-  verbs: [list, watch, patch]
+  verbs: [list, watch]
+# Patch their finalizers, labels and annotations
+- apiGroups: [toys.example]
+  resources: [shelves, redwidgets]
+  verbs: [patch]
 # Update the status of kflare resources
 - apiGroups: [toys.example]
   resources: [shelves/status, redwidgets/status]

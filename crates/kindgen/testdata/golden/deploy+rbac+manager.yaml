@@ -15,10 +15,14 @@ kind: ClusterRole
 metadata:
   name: toys
 rules:
-# Watch kflare resources, and patch their finalizers, labels and annotations
+# Watch kflare resources
 - apiGroups: [toys.example]
   resources: [shelves, redwidgets]
-  verbs: [list, watch, patch]
+  verbs: [list, watch]
+# Patch their finalizers, labels and annotations
+- apiGroups: [toys.example]
+  resources: [shelves, redwidgets]
+  verbs: [patch]
 # Update the status of kflare resources
 - apiGroups: [toys.example]
   resources: [shelves/status, redwidgets/status]

@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use futures::{StreamExt, TryStreamExt};
 use k8s_openapi::api::authorization::v1::{ResourceAttributes, SubjectAccessReview, SubjectAccessReviewSpec};
-use kinds::table::Scope;
+use kinds::table::{Lifecycle, Scope};
 use kinds::{Kind, names};
 use kube::Api;
 use kube::api::PostParams;
@@ -138,7 +138,8 @@ fn needed(operator: &Installation, installed: &[&Kind], resources: &Resources) -
         let place = if kind.scope == Scope::Cluster { cluster } else { watched };
         add(names::GROUP, kind.plural, "", "list", place);
         if optional::is_core(kind.name) || resources.keys().any(|(name, _)| *name == kind.name) {
-            add(names::GROUP, kind.plural, "", "watch patch", place);
+            let verbs = if kind.lifecycle == Lifecycle::Publishing { "watch" } else { "watch patch" };
+            add(names::GROUP, kind.plural, "", verbs, place);
             add(names::GROUP, &format!("{}/status", kind.plural), "", "patch", place);
         }
     }
