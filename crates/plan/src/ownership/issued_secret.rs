@@ -154,6 +154,7 @@ pub(crate) fn step(member: &Member) -> Result<Option<Step>, Hold> {
 }
 
 /// Returns the status field and the Secret to record in it, if this reconcile saw the current token in that Secret.
+/// The status keeps the previous name until that Secret is deleted, because nothing else remembers it.
 pub(crate) fn shown(member: &Member) -> Option<(&'static str, Key)> {
     let (row, key) = (member.kind.issued?, wanted(member)?);
     let secret = member
@@ -161,13 +162,14 @@ pub(crate) fn shown(member: &Member) -> Option<(&'static str, Key)> {
         .get(&key)?
         .found()
         .filter(|secret| is_ours(member, secret) || secret.owners.is_empty())?;
-    is_current(member, secret).then_some((row.status, key))
+    (is_current(member, secret) && matches!(former(member, &key), Ok(None))).then_some((row.status, key))
 }
 
 /// Plans the delete of the previous Secret after the spec switched to another name, if the member owns it.
 pub(crate) fn former(member: &Member, wanted: &Key) -> Result<Option<Step>, Hold> {
     let Some(key) = recorded(member).filter(|key| key != wanted) else { return Ok(None) };
-    let Some(former) = secret(member, &key)?.filter(|former| is_ours(member, former)) else {
+    let is_generated = |it: &&ExistingSecret| member.kind.once().is_none() || only_copy::is_from_kflare(it);
+    let Some(former) = secret(member, &key)?.filter(|it| is_ours(member, it)).filter(is_generated) else {
         return Ok(None);
     };
     Ok((!former.secret.is_deleting()).then(|| withdraw(key, former)))

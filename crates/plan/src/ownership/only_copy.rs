@@ -15,6 +15,11 @@ pub(super) fn is_owned(member: &Member, secret: &ExistingSecret) -> bool {
     secret.secret.annotation(OWNER) == Some(&member.object.metadata.uid)
 }
 
+/// Whether kflare wrote the Secret, for any resource.
+pub(super) fn is_from_kflare(secret: &ExistingSecret) -> bool {
+    secret.secret.annotation(OWNER).is_some()
+}
+
 /// Whether the Secret is for the member's object. It may come from a predecessor, a backup or the user.
 pub(super) fn is_of_object(member: &Member, secret: &ExistingSecret) -> bool {
     secret.id.is_some() && secret.id.as_deref() == issued_secret::id(member)
@@ -39,13 +44,12 @@ pub(crate) fn step(member: &Member, new: Option<&OneTimeSecret>) -> Result<Optio
     if let Some(new) = new {
         return store(member, key, new);
     }
-    let former = recorded(member).map(|key| secret(member, &key)).transpose()?.flatten();
+    let former = issued_secret::former(member, &key)?;
     let Some((place, stored)) = stored(member) else { return Ok(None) };
-    let is_from_kflare = |it: &ExistingSecret| it.secret.annotation(OWNER).is_some();
     if place != key || existing.is_some_and(|it| is_from_kflare(it) && !is_owned(member, it)) {
         return store(member, key, &stored);
     }
-    if former.is_some_and(is_from_kflare) { issued_secret::former(member, &key) } else { Ok(None) }
+    Ok(former)
 }
 
 fn store(member: &Member, key: Key, credential: &OneTimeSecret) -> Result<Option<Step>, Hold> {

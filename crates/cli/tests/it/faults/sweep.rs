@@ -239,9 +239,9 @@ fn every_fault_at_every_request_changes_nothing_in_the_end() {
     let found = run(&budget::sample(&cases, if every { usize::MAX } else { RUNS_BUDGET }));
     println!("{} runs of {}", found.runs, cases.len());
     assert!(!found.met.is_empty(), "no fault hit a request");
-    let failures = &found.failures;
-    assert!(failures.is_empty(), "{} of {}:\n{}", failures.len(), found.runs, failures.join("\n"));
+    let mut failures = found.failures.clone();
     if only.is_empty() && (every || budget::is_lifted()) {
-        assert_eq!(unmet(&found, &known), [""; 0]);
+        failures.extend(unmet(&found, &known).iter().map(|it| format!("never injected: {it}")));
     }
+    assert!(failures.is_empty(), "{} of {}:\n{}", failures.len(), found.runs, failures.join("\n"));
 }
