@@ -234,6 +234,15 @@ impl ZoneHosts<'_> {
                 _ => {}
             }
         }
+        // After a start, some tunnels are known before others. The plans say nothing about the hosts of the rest.
+        if self.index.served.values().any(|served| served.ours().is_none() && !served.was_never_ours()) {
+            let (holder, planned) =
+                (holder(registry, self.zone), BTreeSet::from_iter(entries.iter().map(|it| it.object)));
+            let known = BTreeSet::from_iter(self.tunnels.iter().map(|tunnel| registry.name(&tunnel.id)));
+            let listed = registry.own().into_iter().flat_map(|own| &own.entries);
+            let hosts = listed.filter(|it| it.holder == holder && it.role != Role::Refers);
+            entries.extend(hosts.filter(|it| !known.contains(&it.name) && !planned.contains(&it.object)));
+        }
         let zone = entry(registry, self.zone, object(registry, zone_kind(), self.zone), None);
         entries.extend(entries.first().map(|_| Entry { role: Role::Refers, is_taken: false, ..zone }));
         entries

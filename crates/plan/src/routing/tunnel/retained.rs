@@ -278,7 +278,11 @@ fn is_guard<'e>(
     let leads_as_last = rules
         .last()
         .is_some_and(|last| last.is_last() && (rule.service, rule.origin) == (last.service, last.origin));
-    let is_declared = || owners.into_iter().flat_map(Exposed::named).any(|exposure| rule.is_by(exposure));
+    // Another cluster would write its rule again, whether a route declares it or not.
+    let declares = |one: &Exposed| {
+        one.owner.key.name == attribution::OF_OTHER_CLUSTERS || one.named().iter().any(|it| rule.is_by(it))
+    };
+    let is_declared = || owners.into_iter().any(declares);
     dot_segments::is_guard(rule)
         || rule.host.is_some()
             && rule.path.is_none()
