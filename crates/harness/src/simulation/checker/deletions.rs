@@ -22,7 +22,12 @@ pub(super) fn collateral(world: &World, facts: &History) -> Vec<String> {
     let requests = world.cloudflare.log().lines();
     let mut broken = Vec::new();
     for (position, change) in facts.changes.iter().enumerate() {
-        let is_deletion = change.kind == ChangeKind::Delete && change.who != OUT_OF_BAND;
+        let is_its_zone = |it: &Change| {
+            it.object == ObjectKind::Zone && (it.at, it.kind, &it.id) == (change.at, change.kind, &change.id)
+        };
+        let went_with_its_zone = || change.object == TRANSFORMS && facts.changes.iter().any(is_its_zone);
+        let is_deletion =
+            change.kind == ChangeKind::Delete && change.who != OUT_OF_BAND && !went_with_its_zone();
         let Some(kind) = kind_of(change).filter(|_| is_deletion) else { continue };
         let lost_since = |since: Timestamp| {
             let lives = facts.of_kind(kind).filter(|life| life.ended().is_none_or(|end| end >= since));

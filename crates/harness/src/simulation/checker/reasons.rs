@@ -185,7 +185,7 @@ impl Subject<'_> {
         self.account_object().map(|account| account::held(self.world, &account))
     }
 
-    fn is_namespace_denied(&self) -> bool {
+    pub(super) fn is_namespace_denied(&self) -> bool {
         let (namespace, _) = key(self.object);
         let account = self.zone_object().and_then(|zone| self.account(&zone));
         account.is_some_and(|account| {

@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use super::Subject;
 use super::model::{Draw, Field, Model, same};
 use super::storage::R2_BUCKET;
-use crate::simulation::object::{is_ready, items, key, ready};
+use crate::simulation::object::{is_ready, items, key};
 
 pub(super) const R2_CUSTOM_DOMAIN: Model = Model {
     kind: "R2CustomDomain",
@@ -51,8 +51,10 @@ fn explains(subject: &Subject<'_>, reason: &str) -> bool {
         // A paused R2Bucket or Zone stays Ready after its object is deleted.
         "APIError" => !subject.exists("r2", &bucket(subject)),
         "TerminalError" => !subject.live.iter().any(|live| live.id == subject.scope(true)),
-        // The bucket may use another account than the Zone, and its own reason is checked too.
-        "AccountNotAllowed" => resource(subject).is_some_and(|it| ready(&it).1 == reason),
+        // The bucket may use another account than the Zone.
+        "AccountNotAllowed" => resource(subject).is_some_and(|it| {
+            Subject { kind: R2_BUCKET.kind, object: &it, ..*subject }.is_namespace_denied()
+        }),
         _ => subject
             .dependency("R2Bucket", &subject.object["spec"]["bucketRef"])
             .is_err_and(|cause| cause == reason),

@@ -276,6 +276,20 @@ fn foreign_domains_and_mail_are_not_lost_unnoticed_with_their_bucket_or_zone() {
 }
 
 #[test]
+fn a_reset_answers_for_foreign_transforms_unless_their_zone_goes() {
+    let own = manifest("Zone", "it", json!({ "name": "example.com" }))
+        + r#"apply {"apiVersion": "kflare.dev/v1alpha1", "kind": "ManagedTransform", "metadata": {"name": "it"}, "spec": {"zoneRef": {"name": "it"}, "managedResponseHeaders": [{"id": "add_security_headers", "enabled": true}]}}
+        settle
+        crash
+        cf set managed-transforms example.com {"enabled": ["add_security_headers", "remove_x-powered-by_header"]}
+        delete managedtransform/it
+        advance 20m"#;
+    let after = |object| planted(&format!("{own}\ncf delete {object} example.com"), deletions::collateral);
+    assert!(after("managed-transforms").contains("remove_x-powered-by_header"));
+    assert_eq!(after("zone"), "");
+}
+
+#[test]
 fn a_foreign_rule_that_is_lost_with_the_entry_point_of_the_account_is_detected() {
     let script = r#"cf create list moved kind=redirect
         cf create rule theirs phase=http_request_redirect action=redirect {"action_parameters": {"from_list": {"name": "moved", "key": "http.request.full_uri"}}}
