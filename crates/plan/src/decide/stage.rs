@@ -31,13 +31,16 @@ pub fn decide(snapshot: &Snapshot, now: Timestamp) -> Decision {
     let mut calls = Vec::new();
     let (mut asked, mut asking) = (None::<registry::Request>, Vec::new());
     let steps = steps(snapshot, by_priority(snapshot), now);
-    // Skip a create if another member is about to update or create an object with the same key.
+    // Of the writes that would give two objects the same key, only the first is sent in this stage.
     let mut taken = BTreeSet::new();
     let mut beside = BTreeSet::new();
-    for (_, member, _) in
+    for (id, member, _) in
         steps.iter().filter(|(_, _, step)| sends(step, |write| matches!(write, Write::Update(..))))
     {
-        reserve_key(&mut taken, member);
+        let is_unique = matches!(member.desired.get(), Some(Ok(desired)) if desired.rejects_duplicates);
+        if !reserve_key(&mut taken, member) && !is_unique {
+            beside.insert(*id);
+        }
     }
     for (id, member, _) in
         steps.iter().filter(|(_, _, step)| sends(step, |write| matches!(write, Write::Create(_))))

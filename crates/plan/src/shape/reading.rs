@@ -1,10 +1,11 @@
 //! The parts of reading that all shapes share: which members read nothing, and what a failed shared read means.
 
+use cf_api::budget::Class;
 use cf_api::error::Class as ErrorClass;
 
 use crate::model::{
-    Context, Member, MemberId, Observed, Read, ReadFault, ReadTarget, Snapshot, hold_from_fault, policy,
-    reading_context,
+    Context, Member, MemberId, Observed, Read, ReadFault, ReadTarget, Snapshot, context, hold_from_fault,
+    policy, reading_context,
 };
 use crate::ownership::successor;
 
@@ -14,6 +15,20 @@ pub(crate) fn is_idle(snapshot: &Snapshot, member: &Member) -> bool {
         || policy::is_paused(&member.object)
         || policy::ensure_valid_management(member).is_err()
         || stays(snapshot, member)
+}
+
+/// Returns the ID of a shared object whose status is refreshed although its resource is being deleted. The deletion waits
+/// for dependents, which go on using that status, such as a zone's plan. Only the periodic check reads it, because the
+/// deletion of each dependent wakes the member too.
+pub(crate) fn id_to_refresh(member: &Member) -> Option<&str> {
+    let applies = member.kind.is_shared()
+        && member.object.is_deleting()
+        && member.class != Class::User
+        && !(member.dependents.is_empty()
+            || member.progress.is_settled()
+            || policy::is_paused(&member.object))
+        && context::is_barred(member) == Ok(false);
+    member.recorded_id().filter(|recorded| applies && member.external_id() == Some(recorded))
 }
 
 /// Returns true if the member is being deleted but its Cloudflare object will not be, so no read is needed. This is the

@@ -13,7 +13,7 @@ use crate::model::request::reading_context;
 use crate::model::{FieldDiff, context, lag, merge_patch, policy, secret_input};
 use crate::ownership::stored_form;
 use crate::shape::object::{parent_read, sub_resource};
-use crate::shape::{self, settings, switches, upload};
+use crate::shape::{self, reading, settings, switches, upload};
 use crate::{Hold, Member, Observed, Snapshot, limits};
 
 pub(crate) fn record_object(member: &Member, hold: Option<&Hold>, status: &mut Value) {
@@ -28,7 +28,9 @@ pub(crate) fn record_object(member: &Member, hold: Option<&Hold>, status: &mut V
     }
     if policy::is_observed(member) {
         // The object is recorded as soon as it is found, so that it is not looked up and annotated again.
-        if hold.is_none_or(|hold| hold.reason == Reason::DriftDetected) || member.progress.observed.is_some()
+        if hold.is_none_or(|hold| hold.reason == Reason::DriftDetected)
+            || member.progress.observed.is_some()
+            || reading::id_to_refresh(member).is_some()
         {
             mirror_object(member, status);
         }
@@ -38,7 +40,7 @@ pub(crate) fn record_object(member: &Member, hold: Option<&Hold>, status: &mut V
     if hold.is_none() || upload::is_complete(member) || member.progress.update.operation.is_some() {
         mirror_object(member, status);
         (shape::of(member.kind).record)(member, status);
-    } else if needs_id_despite_rejection(member) {
+    } else if needs_id_despite_rejection(member) || reading::id_to_refresh(member).is_some() {
         mirror_object(member, status);
     }
     secret_input::record(member, status);

@@ -7,7 +7,7 @@ use kinds::Reason;
 use kinds::table::Update;
 use serde_json::Value;
 
-use super::rejection::{deleted, refused, unanswered};
+use super::rejection::{deleted, record_unknown_rename, refused, unanswered};
 use super::{rotation, sub_resource};
 use crate::model::{Act, Hold, Member, Observed, Outcome, Part, Reply, Request, Snapshot, Write, batch, lag};
 use crate::shape::{switches, upload};
@@ -21,6 +21,11 @@ pub(crate) fn absorb(snapshot: &mut Snapshot, act: &Act, outcome: Outcome, now: 
         member.progress.secret.inputs_sent |= call.form.is_some();
     }
     let parts = act.parts.iter();
+    if matches!(outcome, Outcome::Unknown(_))
+        || matches!(&outcome, Outcome::Refused(error) if error.may_have_happened())
+    {
+        parts.clone().for_each(|part| record_unknown_rename(snapshot, part, now));
+    }
     let results = match outcome {
         Outcome::Done(Reply::Batch(results)) => results,
         Outcome::Done(Reply::Cloudflare(result)) => vec![result; act.parts.len()],

@@ -44,6 +44,8 @@ pub(crate) fn exists(kind: &Kind, object: &Value) -> bool {
 pub struct List {
     /// Only a list of one page proves that an object does not exist, because items can move between pages.
     one_page: bool,
+    /// Whether it may be empty only because its token lacks a permission, which another member's token may have.
+    is_doubtful: bool,
     began: Timestamp,
     items: Items,
     /// Lacks the items that a write has replaced or deleted.
@@ -72,7 +74,11 @@ impl List {
     /// Indexes the items of a list that was read for members of this snapshot.
     #[must_use]
     pub fn of(snapshot: &Snapshot, items: Items, one_page: bool, began: Timestamp) -> Self {
+        let filtered = snapshot.members.values().filter(|member| member.kind.routes.list_is_filtered);
+        let tokens =
+            BTreeSet::from_iter(filtered.filter_map(|member| Some(reading_context(member).ok()?.cred)));
         let mut list = Self {
+            is_doubtful: items.is_empty() && tokens.len() > 1,
             one_page,
             began,
             items,
@@ -132,11 +138,12 @@ impl List {
         Some(self)
     }
 
-    /// Stores the matching items on each member that is currently in the snapshot.
+    /// Stores the matching items on each member that is currently in the snapshot. After a doubtful list, each
+    /// member reads with its own token.
     pub fn show(&self, snapshot: &mut Snapshot) {
         snapshot.listing = Observed::Seen((), self.began);
         snapshot.memory.listed = Some(self.by_id.0.len());
-        for member in snapshot.members.values_mut() {
+        for member in snapshot.members.values_mut().filter(|_| !self.is_doubtful) {
             member.progress.listed = true;
             self.show_to(member);
             self.show_rivals(member);

@@ -19,7 +19,7 @@ use crate::model::{
     access, context, hosts, is_id_of, loose_key, policy, reading_context,
 };
 use crate::ownership::{claim, ensure_no_conflict, issued_secret};
-use crate::shape::reading::is_idle;
+use crate::shape::reading::{id_to_refresh, is_idle};
 use crate::shape::{singleton, upload};
 
 pub(crate) fn reads(snapshot: &Snapshot) -> Vec<Read> {
@@ -165,6 +165,9 @@ fn is_served_by_list(snapshot: &Snapshot, read: &Read) -> bool {
 }
 
 pub(crate) fn need(snapshot: &Snapshot, member: &Member, context: &Context<'_>) -> Need {
+    if let (Some(external), Observed::Unread) = (id_to_refresh(member), &member.live) {
+        return Need::Item(external.to_owned());
+    }
     if is_idle(snapshot, member) {
         return Need::Nothing;
     }

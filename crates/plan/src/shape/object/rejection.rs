@@ -115,6 +115,22 @@ fn is_to_another_key(member: &Member) -> bool {
     context.zip(member.live.seen()).is_some_and(|(context, live)| changes_key(member, &context, live))
 }
 
+/// Reserves the new key of an update that may have taken effect, if Cloudflare would give it to a second object too.
+pub(super) fn record_unknown_rename(
+    Snapshot { members, memory, .. }: &mut Snapshot,
+    part: &Part,
+    now: Timestamp,
+) {
+    if let Some(member) = members.get(&part.member)
+        && let (Write::Update(..), Some(Ok(desired))) = (&part.write, member.desired.get())
+        && !desired.rejects_duplicates
+        && is_to_another_key(member)
+    {
+        memory.written.insert(part.member.clone(), now);
+        memory.made.insert(desired.key.clone(), part.member.clone());
+    }
+}
+
 /// Builds the hold for an error that has no special meaning for the kind.
 fn hold_for(member: &Member, part: &Part, error: &ApiError) -> Hold {
     let awaited = awaited(member, &part.write).filter(|_| error.class() == ErrorClass::Invalid);

@@ -7,11 +7,12 @@
 use kinds::Reason;
 use serde_json::Value;
 
+use crate::limits::READS_MAY_LAG;
 use crate::model::{
     ApplyTask, Context, Hold, Member, Observed, Snapshot, Step, context, full_key, hold_from_fault, holder,
-    policy,
+    lag, policy,
 };
-use crate::ownership::claim::ensure_no_conflict;
+use crate::ownership::claim::{conflict, ensure_no_conflict};
 use crate::ownership::patches::claim;
 
 /// Returns true if the spec gives the member's object another key.
@@ -61,12 +62,25 @@ pub(crate) fn check_rename(task: &ApplyTask<'_>, live: &Value) -> Result<Option<
         }
         None => match &member.progress.update.rename_rejected {
             Some(error) => error.clone(),
-            None => return Ok(None),
+            None => return ensure_not_just_taken(task).map(|()| None),
         },
     };
     let fix = if member.kind.identity.renames { "rename it" } else { "delete it if nothing depends on it" };
     let message = format!("another object already has {}; {fix}, or change the spec: {cause}", desired.key);
     Err(Hold { may_clear: true, ..Hold::new(Reason::AlreadyExists, message) })
+}
+
+/// Fails if kflare has just given the new key to another object, which the lookup may not show yet, and Cloudflare would
+/// accept both.
+fn ensure_not_just_taken(task: &ApplyTask<'_>) -> Result<(), Hold> {
+    let ApplyTask { snapshot, id, member, desired, .. } = *task;
+    match snapshot.memory.made.get(&desired.key).filter(|other| *other != id && !desired.rejects_duplicates) {
+        Some(other) => Err(Hold { retry_after: Some(READS_MAY_LAG), ..conflict(snapshot, id, other) }),
+        None => match member.found {
+            Observed::Seen(_, began) | Observed::Absent(began) => lag::no_create_in_flight(task, Some(began)),
+            Observed::Unread | Observed::Failed(_) => Ok(()),
+        },
+    }
 }
 
 /// Returns the key in the spec of the resource that holds an object, if that resource can exchange objects with `member`
