@@ -41,6 +41,7 @@ excuses! {
     // A person removed what kflare relies on.
     HandEdit: "a person changed the label, status, annotation or finalizer that recorded the object",
     DashboardEdit: "a dashboard edit removed the proof that kflare had created the object",
+    DashboardRename: "a dashboard edit gave an object the name of another",
     ConcurrentCreate: "another party created the object while kflare's own create was unconfirmed",
     Unreachable: "an object stayed because its resource had lost its account, zone or host",
     Replaced: "an object stayed because its resource had moved to another",

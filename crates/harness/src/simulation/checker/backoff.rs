@@ -44,7 +44,11 @@ pub(super) fn senders(facts: &History, line: &Line) -> usize {
     let zones = zones.filter_map(|life| Some(life.at(line.at)?["spec"]["name"].to_string()));
     let records = facts.of_kind("DNSRecord").filter(|_| line.path.ends_with("/dns_records"));
     let records = records.filter_map(|life| Some(life.at(line.at)?["spec"].to_string()));
-    let keys: Vec<String> = keys.chain(zones).chain(records).collect();
+    // Buckets of one name in two jurisdictions have the same path.
+    let buckets =
+        facts.of_kind("R2Bucket").filter_map(|life| life.at(before(line.at, 1))?["spec"]["name"].as_str());
+    let buckets = buckets.map(|name| format!("/r2/buckets/{name}")).filter(|path| line.path.ends_with(path));
+    let keys: Vec<String> = keys.chain(zones).chain(records).chain(buckets).collect();
     keys.iter().map(|key| keys.iter().filter(|other| *other == key).count()).max().unwrap_or(1)
 }
 

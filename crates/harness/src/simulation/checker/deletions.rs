@@ -26,8 +26,17 @@ pub(super) fn collateral(world: &World, facts: &History) -> Vec<String> {
             it.object == ObjectKind::Zone && (it.at, it.kind, &it.id) == (change.at, change.kind, &change.id)
         };
         let went_with_its_zone = || change.object == TRANSFORMS && facts.changes.iter().any(is_its_zone);
-        let is_deletion =
-            change.kind == ChangeKind::Delete && change.who != OUT_OF_BAND && !went_with_its_zone();
+        // The sandbox also records a deletion if an update turns off the last transform.
+        let was_sent = |method| {
+            requests
+                .iter()
+                .any(|it| it.at == change.at && it.method == method && it.path.ends_with("/managed_headers"))
+        };
+        let is_update = change.object == TRANSFORMS && was_sent("PATCH") && !was_sent("DELETE");
+        let is_deletion = !is_update
+            && change.kind == ChangeKind::Delete
+            && change.who != OUT_OF_BAND
+            && !went_with_its_zone();
         let Some(kind) = kind_of(change).filter(|_| is_deletion) else { continue };
         let lost_since = |since: Timestamp| {
             let lives = facts.of_kind(kind).filter(|life| life.ended().is_none_or(|end| end >= since));

@@ -225,11 +225,15 @@ fn a_reason_that_blames_a_usable_resource_or_an_absent_condition_is_detected() {
     let blamed = [
         ("r2customdomain", "R2BucketNotReady", "R2Bucket default/it"),
         ("r2customdomain", "AccountNotAllowed", ""),
+        ("r2customdomain", "TokenKeyMissing", ""),
+        ("accessapplication", "APIError", "policy not found"),
         ("accesspolicy", "UpdateBlocked", "the adopted object has exclude, which"),
     ];
+    let spec = json!({ "domain": "a.example.com", "policies": [{ "policyRef": { "name": "it" } }] });
+    let application = in_account("AccessApplication", "it", spec);
     for (kind, reason, message) in blamed {
         let script = format!(
-            "{}{}advance 2m\ncrash\ndelete r2bucket/it\n{}",
+            "{}{}{application}advance 2m\ncrash\ndelete r2bucket/it\n{}",
             bucket_with_domain(),
             in_account("AccessPolicy", "it", policy.clone()),
             failing(&format!("{kind}/it"), reason, message)
@@ -481,4 +485,12 @@ fn a_hung_watch_excuses_a_write_for_a_paused_resource_only_for_a_while() {
     };
     assert_eq!(written("1s"), "{HungWatch}");
     assert!(written("30m").contains("paused are DNSRecord"));
+}
+
+#[test]
+fn only_a_rename_in_the_dashboard_excuses_two_objects_of_one_name() {
+    let tokens = ["a", "b"].map(|it| in_account("AccessServiceToken", it, json!({ "name": it }))).concat();
+    let script = tokens + "advance 2m\ncrash\ncf set access-service-token b name=a\n";
+    assert_eq!(excused(&script, super::products::duplicates), "kflare made two of access-service-token a");
+    assert_eq!(excused(&(script + "advance 1s"), super::products::duplicates), "{DashboardRename}");
 }

@@ -185,8 +185,14 @@ pub(super) fn duplicates(world: &World, facts: &History) -> Vec<String> {
             || owners.iter().any(|life| life.ended().is_some() && was_released(facts, life, &live.id))
             || facts.was_unrecognisable(made, &wanting)
     };
+    let is_users_doing = |ids: [&String; 2]| {
+        let gives_name = |it: &&Change| it.before.as_ref().is_none_or(|old| old["name"] != json(it)["name"]);
+        let last = facts.changes.iter().filter(|it| ids.contains(&&it.id)).rfind(gives_name);
+        Excuse::DashboardRename.covers(last.is_some_and(|it| it.who == OUT_OF_BAND))
+    };
     let twins = pairs
-        .filter(|(one, other)| place(&one.0) == place(&other.0) && !is_excused(one) && !is_excused(other));
+        .filter(|(one, other)| place(&one.0) == place(&other.0) && !is_excused(one) && !is_excused(other))
+        .filter(|(one, other)| !is_users_doing([&one.0.id, &other.0.id]));
     twins.map(|((live, _), _)| format!("kflare made two of {} {}", live.product, live.key)).collect()
 }
 

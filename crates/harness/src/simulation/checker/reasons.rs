@@ -182,7 +182,12 @@ impl Subject<'_> {
     }
 
     fn held(&self) -> Option<Held> {
-        self.account_object().map(|account| account::held(self.world, &account))
+        // A bucket's domain uses the token of the bucket, which may have another account than the Zone.
+        let name = text(self.object, "/spec/bucketRef/name");
+        let bucket = self.world.kubernetes.get("R2Bucket", Some(&key(self.object).0), name);
+        bucket
+            .map_or_else(|| self.account_object(), |it| self.account(&it))
+            .map(|account| account::held(self.world, &account))
     }
 
     pub(super) fn is_namespace_denied(&self) -> bool {

@@ -190,9 +190,10 @@ fn explains_reference(subject: &Subject<'_>, reason: &str) -> bool {
     };
     let fails = |(kind, reference): (&str, &Value)| match id_of(subject, kind, reference) {
         Err(cause) => cause == reason,
-        // A paused resource stays Ready after its object is deleted.
+        // A paused resource stays Ready after its object is deleted. A missing policy looks like a new one.
         Ok(id) => {
-            ["ApplicationRejected", "TerminalError"].contains(&reason)
+            (["ApplicationRejected", "TerminalError"].contains(&reason)
+                || (kind, reason) == ("AccessPolicy", "APIError"))
                 && subject.live.iter().all(|it| id != it.id)
         }
     };
