@@ -125,3 +125,7 @@ const _: () = assert!(RETRY_LEAVES < DRIFT_LEAVES && DRIFT_LEAVES < BUDGET_CAPAC
 const _: () = assert!(REMOTE_USER_LEAVES < REMOTE_RETRY_LEAVES && REMOTE_RETRY_LEAVES < REMOTE_DRIFT_LEAVES);
 const _: () = assert!(RETRY_AFTER_DEFAULT.as_secs() <= RETRY_AFTER_MAX.as_secs());
 const _: () = assert!(MESSAGE_MAX < TEXT_MAX && EXCERPT_MAX < MESSAGE_MAX);
+
+/// The levels of a result from which unneeded fields are dropped. A batch's records are on the third, and the limit keeps a
+/// deeply nested response from overflowing the stack.
+pub const TRIM_DEPTH_MAX: usize = 3;

@@ -15,7 +15,7 @@ pub struct BatchBody {
     pub patches: Vec<(String, Value)>,
     /// The ID of each record to overwrite, with the complete new record.
     pub puts: Vec<(String, Value)>,
-    /// Records to create.
+    /// The type of each record to create.
     pub posts: Vec<Value>,
 }
 
@@ -107,7 +107,7 @@ fn by_place(posts: &[Value], answer: &mut ApiResponse) -> Result<Vec<Value>, Bat
     let records = records("posts", posts.len(), answer)?;
     for (at, (post, record)) in posts.iter().zip(&records).enumerate() {
         let has_id = record.get("id").and_then(Value::as_str).is_some_and(|id| !id.is_empty());
-        if !has_id || post.get("type") != record.get("type") {
+        if !has_id || *post != record["type"] {
             return Err(BatchError::Foreign { list: "posts", at });
         }
     }

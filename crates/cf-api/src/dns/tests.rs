@@ -28,7 +28,7 @@ fn changes() -> BatchBody {
         deletes: vec!["d1".to_owned(), "d2".to_owned()],
         patches: vec![("p1".to_owned(), json!({ "ttl": 60 }))],
         puts: vec![("u1".to_owned(), json!({ "type": "A" })), ("u2".to_owned(), json!({ "type": "A" }))],
-        posts: vec![json!({ "type": "A", "name": "a" }), json!({ "type": "TXT", "name": "a" })],
+        posts: vec![json!("A"), json!("TXT")],
     }
 }
 
@@ -46,7 +46,7 @@ fn a_batch_answer_is_read_back_to_its_operations() {
     let read = BatchResponse::read(&changes(), ApiResponse::of(answered())).unwrap();
     let ids: Vec<Value> = read.in_order().map(|record| record["id"].clone()).collect();
     assert_eq!(ids, ["d1", "d2", "p1", "u1", "u2", "n1", "n2"]);
-    let one = BatchBody { posts: vec![json!({ "type": "A" })], ..BatchBody::default() };
+    let one = BatchBody { posts: vec![json!("A")], ..BatchBody::default() };
     let answer = json!({ "deletes": null, "patches": [], "posts": [{ "id": "n1", "type": "A" }] });
     assert_eq!(BatchResponse::read(&one, ApiResponse::of(answer)).unwrap().posts.len(), 1);
 }

@@ -7,7 +7,7 @@ use crate::error::{ApiError, ApiMessage, InvalidBody};
 use crate::items::Items;
 use crate::limits::{
     CHAIN_DEPTH_MAX, ERRORS_MAX, EXCERPT_MAX, EXCERPT_SCAN_MAX, MESSAGE_MAX, RATELIMIT_RESET_MAX, RAY_MAX,
-    RETRY_AFTER_MAX,
+    RETRY_AFTER_MAX, TRIM_DEPTH_MAX,
 };
 use crate::sanitize;
 use http::HeaderMap;
@@ -73,28 +73,24 @@ pub struct RateLimit {
 /// # Errors
 /// [`ApiError`] for every error response, and for a body that should be an envelope but is not.
 pub fn parse(status: u16, headers: &HeaderMap, body: &[u8], now: Timestamp) -> Result<ApiResponse, ApiError> {
-    parse_without(None, status, headers, body, now)
+    parse_only(None, status, headers, body, now)
 }
 
-/// Like [`parse`], but leaves a field of the result out.
+/// Like [`parse`], but keeps only the `needed` fields of the result.
 ///
 /// # Errors
 /// The same as [`parse`].
-pub fn parse_without(
-    skipped: Option<&str>,
+pub fn parse_only(
+    needed: Option<&[&str]>,
     status: u16,
     headers: &HeaderMap,
     body: &[u8],
     now: Timestamp,
 ) -> Result<ApiResponse, ApiError> {
-    let result = |result: Option<&RawValue>| {
-        let Some(result) = result else { return Ok(Value::Null) };
-        let Some(fields) = skipped.and_then(|_| serde_json::from_str::<Envelope<'_>>(result.get()).ok())
-        else {
-            return value(result);
-        };
-        let wanted = fields.into_iter().filter(|(name, _)| Some(name.as_str()) != skipped);
-        wanted.map(|(name, field)| Ok((name, value(field)?))).collect()
+    let result = |result: Option<&RawValue>| match (result, needed) {
+        (None, _) => Ok(Value::Null),
+        (Some(result), None) => value(result),
+        (Some(result), Some(needed)) => trimmed(result, needed, TRIM_DEPTH_MAX),
     };
     let (result, page) = read(status, headers, body, now, result)?;
     Ok(ApiResponse { result, page, ratelimit: RateLimit::from_headers(headers) })
@@ -170,6 +166,19 @@ enum FieldError {
 
 fn value(part: &RawValue) -> Result<Value, FieldError> {
     serde_json::from_str(part.get()).map_err(|_| FieldError::Broken)
+}
+
+/// Parses a part without the fields that are not `needed`, down to `depth` levels.
+fn trimmed(part: &RawValue, needed: &[&str], depth: usize) -> Result<Value, FieldError> {
+    let Some(depth) = depth.checked_sub(1) else { return value(part) };
+    if let Ok(fields) = serde_json::from_str::<Envelope<'_>>(part.get()) {
+        let kept = fields.into_iter().filter(|(name, _)| needed.contains(&name.as_str()));
+        kept.map(|(name, field)| Ok((name, trimmed(field, needed, depth)?))).collect()
+    } else if let Ok(items) = serde_json::from_str::<Vec<&RawValue>>(part.get()) {
+        items.into_iter().map(|item| trimmed(item, needed, depth)).collect()
+    } else {
+        value(part)
+    }
 }
 
 /// An item with an ID. Flattening checks its other fields as strictly as [`value`] would, but copies none of them.

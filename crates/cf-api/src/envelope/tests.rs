@@ -315,3 +315,20 @@ fn hostile_bodies_neither_panic_nor_flood() {
         assert!(read(500, seed).unwrap_err().errors.len() <= ERRORS_MAX);
     }
 }
+
+#[test]
+fn only_the_needed_fields_of_a_result_are_kept() {
+    let parse = |result: &str| {
+        let body = format!(r#"{{"success": true, "result": {result}}}"#);
+        super::parse_only(
+            Some(&["posts", "id"]),
+            200,
+            &HeaderMap::new(),
+            body.as_bytes(),
+            Timestamp::UNIX_EPOCH,
+        )
+    };
+    let batch = parse(r#"{"posts": [{"id": "a", "ttl": 1}, null], "puts": []}"#).unwrap();
+    assert_eq!(batch.result, json!({ "posts": [{ "id": "a" }, null] }));
+    assert!(parse(&("[".repeat(100_000) + &"]".repeat(100_000))).is_err());
+}

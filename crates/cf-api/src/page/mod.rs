@@ -96,7 +96,7 @@ impl Pages {
     pub fn next(&mut self, answer: ListResponse) -> Result<Option<Request>, PageError> {
         let info = answer.page.unwrap_or_default();
         let count = answer.items.len();
-        let fresh = self.keep(&answer.items, answer.ids);
+        let fresh = self.keep(answer.items, answer.ids);
         let next = match self.style {
             Style::Page => self.next_page(count, fresh, &info),
             // A list that has no paging today may get pages.
@@ -123,17 +123,18 @@ impl Pages {
     }
 
     /// Stores the items that have not been seen yet, and returns whether there were any.
-    fn keep(&mut self, items: &Items, ids: Vec<Option<String>>) -> bool {
+    fn keep(&mut self, items: Items, ids: Vec<Option<String>>) -> bool {
         let before = self.items.len();
-        if self.page > 1 && self.is_last_page(items) {
+        if self.page > 1 && self.is_last_page(&items) {
             return false;
         }
-        for (at, id) in ids.into_iter().enumerate() {
-            if let Some(text) = items.text(at)
-                && id.is_none_or(|id| self.ids.insert(id))
-            {
-                self.items.push(text);
-            }
+        let is_new = Vec::from_iter(ids.into_iter().map(|id| id.is_none_or(|id| self.ids.insert(id))));
+        if before == 0 && !is_new.contains(&false) {
+            // Most lists have one page, and its copy could take megabytes.
+            self.items = items;
+        } else {
+            let new = is_new.into_iter().enumerate().filter(|(_, is_new)| *is_new);
+            new.filter_map(|(at, _)| items.text(at)).for_each(|text| self.items.push(text));
         }
         self.last_page_at = before;
         self.items.len() > before

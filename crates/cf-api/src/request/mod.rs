@@ -46,15 +46,18 @@ pub struct Request {
     pub headers: Vec<(&'static str, String)>,
     /// The JSON body.
     pub body: Option<Value>,
+    /// JSON text to send if there is no `body`. A large body takes a tenth of the memory in this form.
+    #[serde(skip)]
+    pub encoded: Option<Box<str>>,
     /// Set for a multipart request, in which the JSON body is the first part, and for a JSON body with secrets.
     #[serde(skip)]
     pub form: Option<Form>,
     /// A JSON pointer to a body field that is set to a random secret when the request is sent. The secret is never
     /// stored.
     pub generated: Option<&'static str>,
-    /// A large field of the result that the caller does not need, so that it is not parsed.
+    /// The only fields of a large result that the caller needs, at any depth. The others are not parsed.
     #[serde(skip)]
-    pub skipped: Option<&'static str>,
+    pub needed: Option<&'static [&'static str]>,
 }
 
 /// The reason a request path cannot be built. The message omits the arguments, because they are untrusted input.
@@ -192,7 +195,8 @@ impl Request {
             body: None,
             form: None,
             generated: None,
-            skipped: None,
+            encoded: None,
+            needed: None,
         })
     }
 

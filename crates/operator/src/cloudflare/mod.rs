@@ -120,7 +120,7 @@ impl Cloudflare {
         terms: CallOptions<'_>,
     ) -> Result<ApiResponse, CallError> {
         let parse = |status, headers: &_, body: &_, now| {
-            envelope::parse_without(request.skipped, status, headers, body, now)
+            envelope::parse_only(request.needed, status, headers, body, now)
         };
         self.exchange(secret, request, terms, parse).await
     }
@@ -205,6 +205,10 @@ impl Cloudflare {
                 }
                 message = message.header(CONTENT_TYPE, HeaderValue::from_static("application/json"));
                 serde_json::to_vec(body.as_ref()).ok()?.into()
+            }
+            (None, _) if let Some(text) = &request.encoded => {
+                message = message.header(CONTENT_TYPE, HeaderValue::from_static("application/json"));
+                Bytes::copy_from_slice(text.as_bytes())
             }
             (None, _) => Bytes::new(),
         };

@@ -13,7 +13,7 @@ use crate::timings::Timings;
 
 #[derive(Debug, Default)]
 pub(super) struct Unit {
-    pub(super) due: BTreeMap<MemberId, Due>,
+    pub(super) due: DueMembers,
     /// Members that are due but must wait for another member's reconcile to finish.
     pub(super) held: BTreeMap<MemberId, Due>,
     pub(super) ready: Option<(Class, u64)>,
@@ -25,6 +25,44 @@ pub(super) struct Unit {
     pub(super) hold_until: Option<Instant>,
     pub(super) hold_off: Option<Duration>,
     pub(super) hold_timer: Option<(Instant, u64)>,
+}
+
+/// The due members of a unit, in no order. One is kept outside the map, whose smallest node would take most of the
+/// queue's memory while thousands of units with a single member are due.
+#[derive(Debug, Default)]
+pub(super) struct DueMembers {
+    one: Option<(MemberId, Due)>,
+    others: BTreeMap<MemberId, Due>,
+}
+
+impl DueMembers {
+    pub(super) fn len(&self) -> usize {
+        self.one.iter().len() + self.others.len()
+    }
+
+    pub(super) fn is_empty(&self) -> bool {
+        self.len() == 0
+    }
+
+    pub(super) fn iter(&self) -> impl Iterator<Item = (&MemberId, &Due)> {
+        self.one.iter().map(|(member, due)| (member, due)).chain(&self.others)
+    }
+
+    pub(super) fn get_mut(&mut self, member: &MemberId) -> Option<&mut Due> {
+        match &mut self.one {
+            Some((one, due)) if one == member => Some(due),
+            _ => self.others.get_mut(member),
+        }
+    }
+
+    pub(super) fn insert(&mut self, member: MemberId, due: Due) {
+        self.remove(&member);
+        self.others.extend(self.one.replace((member, due)));
+    }
+
+    pub(super) fn remove(&mut self, member: &MemberId) -> Option<Due> {
+        self.one.take_if(|(one, _)| one == member).map(|(_, due)| due).or_else(|| self.others.remove(member))
+    }
 }
 
 #[derive(Clone, Debug)]

@@ -158,7 +158,7 @@ impl Queue {
             let mut members = BTreeMap::new();
             for (_, _, member) in order {
                 if self.running.contains_key(&member) {
-                    unit.held.extend(unit.due.remove_entry(&member));
+                    unit.held.extend(unit.due.remove(&member).map(|due| (member.clone(), due)));
                     self.blocked.entry(member.clone()).or_default().insert((key.clone(), member));
                 } else if members.len() < SLICE_MAX
                     && let Some(due) = unit.due.remove(&member)
@@ -169,8 +169,6 @@ impl Queue {
             if members.is_empty() {
                 continue;
             }
-            // An emptied map keeps its last node, and thousands of units may wait for one parent.
-            unit.due = std::mem::take(&mut unit.due).into_iter().collect();
             unit.is_running = true;
             if let Some(place) = place_of(&key) {
                 self.places.insert(place, BTreeSet::new());
@@ -371,7 +369,7 @@ impl Queue {
             }
             return;
         }
-        let Some(class) = unit.due.values().map(|due| due.class).min() else { return };
+        let Some(class) = unit.due.iter().map(|(_, due)| due.class).min() else { return };
         match unit.ready {
             Some((ready, _)) if ready <= class => {}
             place => {
@@ -433,7 +431,7 @@ impl Queue {
             }
         };
         self.members.entry(member.clone()).or_default().failures = failures;
-        let is_due = self.units.get(unit).is_some_and(|unit| unit.due.contains_key(&member));
+        let is_due = self.units.get_mut(unit).and_then(|unit| unit.due.get_mut(&member)).is_some();
         if !is_due {
             self.cancel(&member);
             self.counter += 1;

@@ -381,15 +381,15 @@ fn batch_reply(call: &Call, answer: ApiResponse) -> Outcome {
 fn batch_body(call: &Call) -> BatchBody {
     let list = |name: &str| {
         let items = call.body.as_ref().and_then(|body| body.get(name)).and_then(Value::as_array);
-        items.cloned().unwrap_or_default()
+        items.map_or(&[][..], Vec::as_slice)
     };
     let id = |item: &Value| item.get("id").and_then(Value::as_str).unwrap_or_default().to_owned();
-    let with_ids = |items: Vec<Value>| items.into_iter().map(|item| (id(&item), item)).collect();
+    let with_ids = |items: &[Value]| items.iter().map(|item| (id(item), item.clone())).collect();
     BatchBody {
         deletes: list("deletes").iter().map(id).collect(),
         patches: with_ids(list("patches")),
         puts: with_ids(list("puts")),
-        posts: list("posts"),
+        posts: list("posts").iter().map(|record| record["type"].clone()).collect(),
     }
 }
 

@@ -83,7 +83,7 @@ impl<'p> ZoneSync<'p> {
         if let Some(age) = memory
             .written
             .iter()
-            .filter(|(_, it)| !is_shown(it))
+            .filter(|(_, it)| !is_shown(&it.effect()))
             .map(|(at, _)| of.now.saturating_sub(*at))
             .min()
         {
@@ -272,7 +272,7 @@ impl<'p> ZoneSync<'p> {
         if self.member.class == Class::Drift && self.memory.refused_at + REJECTED_HOST_RETRY <= self.of.now {
             batches.refused.clear();
         }
-        batches.select(self.planned.hosts.iter().map(|(plan, _)| plan));
+        batches.select(self.planned.hosts.iter().map(|(plan, _)| plan.clone()));
     }
 
     /// Returns the next batch.

@@ -35,7 +35,7 @@ pub enum DesiredHost {
         /// The route that allows adopting records that kflare did not create, if any.
         adopter: Option<OwnerKey>,
         /// The comment and tags, each from the oldest route that sets it.
-        attributes: RecordAttributes,
+        attributes: Arc<RecordAttributes>,
     },
 }
 
@@ -174,7 +174,9 @@ impl DesiredHost {
             (
                 Some(Self::Serve { tunnel, adopter, attributes }),
                 Self::Serve { adopter: other, attributes: younger, .. },
-            ) => Self::Serve { tunnel, adopter: adopter.or(other), attributes: attributes.or(younger) },
+            ) => {
+                Self::Serve { tunnel, adopter: adopter.or(other), attributes: attributes.or(&younger).into() }
+            }
             (Some(older), state) => older.max(state),
             (None, state) => state,
         }

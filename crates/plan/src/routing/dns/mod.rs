@@ -334,7 +334,8 @@ impl<'a> HostPlanner<'a> {
             other: Map::new(),
         };
         let cname = self.addresses().iter().find(|record| record.kind == "CNAME");
-        let mut writes = Vec::new();
+        // A new host gets two records, and a vector would start with room for four.
+        let mut writes = Vec::with_capacity(if cname.is_none() { 2 } else { 0 });
         let proof = match cname {
             Some(cname) => match self.claim(cname, adopter) {
                 Err(why) => return (HostOutcome::Conflict(why), Vec::new()),

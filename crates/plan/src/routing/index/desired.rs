@@ -270,6 +270,7 @@ impl Index {
         let is_outside = desired_hosts.hosts.keys().any(|host| zone_of(host, &zones).is_none());
         // A zone may have become active since it was listed.
         let is_inactive = !self.is_preview()
+            && self.zones_of(account).iter().any(|facts| facts.inactive.is_some())
             && desired_hosts.hosts.keys().any(|host| self.inactive_zone(account, host).is_some());
         if (is_outside || is_inactive) && self.zones.get(account).is_some_and(|index| index.at < view.at) {
             self.wake_zones(account, wakes);

@@ -13,7 +13,8 @@ use crate::model::Lookup;
 use crate::routing::dns::audit::SyncedHosts;
 use crate::routing::dns::desired::{DesiredHost, DesiredHosts, TunnelName};
 use crate::routing::dns::{HostOutcome, HostPlan};
-use crate::routing::model::{Moment, Notice, RecordWrite};
+use crate::routing::model::record::WriteEffect;
+use crate::routing::model::{Moment, Notice};
 use crate::routing::tunnel::handover::{LeavingHost, PendingHost, Routes};
 use crate::routing::tunnel::host_ownership::Served;
 use crate::routing::tunnel::live::Url;
@@ -95,7 +96,7 @@ pub(crate) struct LastRulesSync {
     /// The configuration version last written or confirmed. A response with a lower version is stale.
     pub(crate) version: i64,
     /// The rules that were last in sync, used to tell drift from an edit.
-    pub(crate) synced: Option<Arc<[Rule]>>,
+    pub(crate) synced: Option<Box<[Rule]>>,
     /// The owners that were held then.
     pub(crate) held: BTreeSet<OwnerKey>,
     /// The rules that were kept then because of the ownership registry.
@@ -153,7 +154,7 @@ pub(crate) struct LastRecordsSync {
     /// Hosts whose records were left unchanged, for any reason, by the last complete reconcile.
     pub(crate) untouched: BTreeSet<String>,
     /// The time and content of the last write for each host, kept for as long as a list may not show it.
-    pub(crate) written: BTreeMap<String, (Moment, Vec<RecordWrite>)>,
+    pub(crate) written: BTreeMap<String, (Moment, Box<[WriteEffect]>)>,
     /// Warnings for owners that have a host on another tunnel than their own.
     pub(crate) beaten: BTreeMap<OwnerKey, Vec<Notice>>,
     /// The hosts that have been in sync, used to tell drift from an edit.
@@ -288,12 +289,12 @@ pub(crate) struct AddressWrites {
 
 /// The proof that kflare owns all rules of the tunnel with this ID.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct OwnedTunnel(String);
+pub(crate) struct OwnedTunnel(String);
 
 impl OwnedTunnel {
     /// Returns the proof if `annotation`, the stored value of `kflare.dev/tunnel-taken`, names the tunnel.
     #[must_use]
-    pub fn recorded(annotation: Option<&str>, id: &str) -> Option<Self> {
+    pub(crate) fn recorded(annotation: Option<&str>, id: &str) -> Option<Self> {
         (annotation == Some(id)).then(|| Self(id.to_owned()))
     }
 

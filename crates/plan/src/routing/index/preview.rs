@@ -26,7 +26,7 @@ use crate::routing::model::{
 };
 use crate::routing::source::gateway::GATEWAYS;
 use crate::routing::source::member_of;
-use crate::routing::tunnel::change::{Change, change};
+use crate::routing::tunnel::change::{Change, NewConfig, change};
 use crate::routing::tunnel::handover::RetainedRules;
 use crate::routing::tunnel::host_ownership;
 use crate::routing::tunnel::opened::{Opened, Protected, checked, opened, protected};
@@ -322,9 +322,8 @@ impl TunnelRoutes {
         exposed.truncate(known);
         exposed.retain(|one| !one.is_elsewhere);
         let config = match (change(found.as_ref().unwrap_or(&Lookup::Missing), &assembled.rules), &found) {
-            (Change::Put { config, .. }, _) => config,
-            (_, Some(Lookup::Found(config))) => config.clone(),
-            _ => json!({ "ingress": assembled.rules.iter().map(Rule::to_json).collect::<Vec<_>>() }),
+            (Change::Nothing, Some(Lookup::Found(config))) => config.clone(),
+            _ => json!(NewConfig::new(found.as_ref().and_then(Lookup::found), &assembled.rules)),
         };
         let live = match (&found, failure) {
             (Some(_), failure) => {

@@ -141,8 +141,8 @@ impl Exposure {
         self.is_protected = true;
         match check {
             _ if !forwards(&self.service) => {}
-            Some(check) => self.origin.access = Some(Box::new(check)),
-            None => (self.service, self.origin) = (UNAVAILABLE.to_owned(), OriginSettings::default()),
+            Some(check) => std::sync::Arc::make_mut(&mut self.origin).access = Some(Box::new(check)),
+            None => (self.service, self.origin) = (UNAVAILABLE.to_owned(), OriginSettings::none()),
         }
     }
 }

@@ -75,17 +75,17 @@ impl Template {
     /// Renders the comment, truncated with an ellipsis to at most `characters_max` characters.
     #[must_use]
     pub fn render(&self, variables: Variables<'_>, characters_max: usize) -> String {
-        let text: String = self.0.iter().map(|piece| piece.text(variables)).collect();
+        let text = Vec::from_iter(self.0.iter().map(|piece| piece.text(variables))).concat();
         truncated(text, characters_max)
     }
 }
 
 /// Truncates a comment with an ellipsis to at most `characters_max` characters.
 pub(crate) fn truncated(text: String, characters_max: usize) -> String {
-    match text.char_indices().nth(characters_max) {
-        None => text,
-        Some(_) => text.chars().take(characters_max.saturating_sub(1)).chain(['…']).collect(),
+    if text.chars().count() <= characters_max {
+        return text;
     }
+    text.chars().take(characters_max.saturating_sub(1)).chain(['…']).collect()
 }
 
 impl Piece {

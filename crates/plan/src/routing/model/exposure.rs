@@ -85,7 +85,7 @@ pub struct Exposure {
     /// The origin URL, or [`UNAVAILABLE`](super::backend::UNAVAILABLE).
     pub service: String,
     /// The rule's `originRequest` settings.
-    pub origin: OriginSettings,
+    pub origin: Arc<OriginSettings>,
     /// Whether this is the owner's default backend, which serves the host's unmatched paths.
     pub(crate) is_default: bool,
     /// The different expressions that earlier controllers wrote for this path.
@@ -98,7 +98,12 @@ pub struct Exposure {
 }
 
 impl Exposure {
-    pub(crate) fn new(host: Option<String>, path: Path, service: String, origin: OriginSettings) -> Self {
+    pub(crate) fn new(
+        host: Option<String>,
+        path: Path,
+        service: String,
+        origin: Arc<OriginSettings>,
+    ) -> Self {
         let (expression, former, precedence) = (path.expression(), Vec::new(), Precedence::Normal);
         Self {
             host,
@@ -145,7 +150,7 @@ pub struct DefaultBackend {
     /// The origin URL, or [`UNAVAILABLE`](super::backend::UNAVAILABLE).
     pub service: String,
     /// The rule's `originRequest` settings.
-    pub origin: OriginSettings,
+    pub origin: Arc<OriginSettings>,
 }
 
 /// The result of resolving one path of an owner.
@@ -285,7 +290,7 @@ impl Exposed {
         to: &Origin,
         is_https: bool,
         options: &Options,
-    ) -> (String, OriginSettings) {
+    ) -> (String, Arc<OriginSettings>) {
         if let ExternalTargets::Names(names) = &mut self.outside
             && !names.contains(&to.host)
         {
@@ -303,8 +308,9 @@ impl Exposed {
                     ca_pool: None,
                     no_tls_verify: None,
                     http2_origin: None,
-                    ..all
-                },
+                    ..Arc::unwrap_or_clone(all)
+                }
+                .shared(),
             ),
             scheme => (scheme, all),
         };

@@ -1,5 +1,7 @@
 //! The settings of an owner's origins and DNS records.
 
+use std::sync::{Arc, LazyLock};
+
 use serde::Serialize;
 use serde_json::Value;
 
@@ -41,6 +43,16 @@ pub struct OriginSettings {
 }
 
 impl OriginSettings {
+    /// No settings. Most routes have none, so they share one copy.
+    pub(crate) fn none() -> Arc<Self> {
+        static NONE: LazyLock<Arc<OriginSettings>> = LazyLock::new(Arc::default);
+        Arc::clone(&NONE)
+    }
+
+    pub(crate) fn shared(self) -> Arc<Self> {
+        if self == Self::default() { Self::none() } else { Arc::new(self) }
+    }
+
     /// The value of a rule's `originRequest` field. Returns `None` if nothing is set, so that the field is omitted.
     #[must_use]
     pub fn to_json(&self) -> Option<Value> {
@@ -59,7 +71,7 @@ pub struct Options {
     /// The URL scheme for all its origins, in lower case. Empty if each origin has its own.
     pub scheme: String,
     /// The settings for all its origins.
-    pub origin: OriginSettings,
+    pub origin: Arc<OriginSettings>,
     /// Whether kflare manages the DNS records of its hosts.
     pub manages_dns: bool,
     /// Whether kflare may adopt existing DNS records that it did not create.
@@ -69,7 +81,7 @@ pub struct Options {
     /// Whether it is served although it asks another controller to restrict access.
     pub is_public: bool,
     /// The comment and tags for the DNS records of its hosts.
-    pub attributes: RecordAttributes,
+    pub attributes: Arc<RecordAttributes>,
 }
 
 /// The way in which a route of a published Gateway stays out of DNS.

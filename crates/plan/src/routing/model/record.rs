@@ -35,11 +35,11 @@ pub struct RecordAttributes {
 
 impl RecordAttributes {
     /// Takes each attribute that is not set from `other`.
-    pub(crate) fn or(self, other: Self) -> Self {
+    pub(crate) fn or(&self, other: &Self) -> Self {
         Self {
-            comment: self.comment.or(other.comment),
-            tags: self.tags.or(other.tags),
-            predecessor: self.predecessor.or(other.predecessor),
+            comment: self.comment.as_ref().or(other.comment.as_ref()).cloned(),
+            tags: self.tags.as_ref().or(other.tags.as_ref()).cloned(),
+            predecessor: self.predecessor.as_ref().or(other.predecessor.as_ref()).cloned(),
         }
     }
 }
@@ -280,6 +280,23 @@ impl RecordWrite {
         }
     }
 
+    pub(crate) fn effect(&self) -> WriteEffect {
+        match self {
+            Self::Create(wanted) => WriteEffect::Created { name: wanted.name.as_str().into() },
+            Self::Delete { id, .. } => WriteEffect::Deleted { id: id.as_str().into() },
+            // Only addresses are compared. Cloudflare reformats TXT contents, and an ownership TXT record changes only
+            // together with its address.
+            Self::Update { id, kind, fields, .. } => WriteEffect::Updated {
+                id: id.as_str().into(),
+                address: fields
+                    .get("content")
+                    .and_then(Value::as_str)
+                    .filter(|_| is_address(kind))
+                    .map(Box::from),
+            },
+        }
+    }
+
     /// Describes the write to a user.
     pub(crate) fn summary(&self) -> String {
         match self {
@@ -305,18 +322,24 @@ impl RecordWrite {
 }
 
 /// Returns a predicate that checks whether the `live` list reflects a completed write, to detect stale lists.
-pub fn reflected_in(live: &[LiveRecord]) -> impl Fn(&RecordWrite) -> bool {
+pub(crate) fn reflected_in(live: &[LiveRecord]) -> impl Fn(&WriteEffect) -> bool {
     let by_id = LazyCell::new(|| BTreeMap::from_iter(live.iter().map(|record| (record.id.as_str(), record))));
     let names = LazyCell::new(|| BTreeSet::from_iter(live.iter().map(|record| record.name.as_str())));
-    move |write| match write {
-        RecordWrite::Create(wanted) => names.contains(wanted.name.as_str()),
-        RecordWrite::Delete { id, .. } => !by_id.contains_key(id.as_str()),
-        // Compare only addresses. Cloudflare reformats TXT contents, and an ownership TXT record changes only together
-        // with its address.
-        RecordWrite::Update { id, kind, fields, .. } => by_id.get(id.as_str()).is_some_and(|record| {
-            !is_address(kind) || fields.get("content").is_none_or(|content| *content == record.content)
-        }),
+    move |effect| match effect {
+        WriteEffect::Created { name } => names.contains(&**name),
+        WriteEffect::Deleted { id } => !by_id.contains_key(&**id),
+        WriteEffect::Updated { id, address } => {
+            by_id.get(&**id).is_some_and(|record| address.as_ref().is_none_or(|it| **it == record.content))
+        }
     }
+}
+
+/// The part of a [`RecordWrite`] by which a later list is known to include it.
+#[derive(Clone, Debug)]
+pub(crate) enum WriteEffect {
+    Created { name: Box<str> },
+    Updated { id: Box<str>, address: Option<Box<str>> },
+    Deleted { id: Box<str> },
 }
 
 impl fmt::Display for Ownership {

@@ -2,6 +2,8 @@
 //!
 //! Each `Act` holds the exact API request and the proof that the write is allowed.
 
+use std::collections::BTreeMap;
+
 use cf_api::request::{Method, PathError, Request as Call};
 use kinds::names::{TUNNEL_TAKEN, routing as names};
 use kinds::{Key, Resource};
@@ -13,6 +15,7 @@ use crate::routing::index::last_sync::OwnedTunnel;
 use crate::routing::model::{RecordWrite, SourceSettings, tunnel_target};
 use crate::routing::source::RouteSource;
 use crate::routing::source::interface::StatusForm;
+use crate::routing::tunnel::change::NewConfig;
 
 /// The API path for all tunnels of an account.
 pub const TUNNELS: &str = "/accounts/{account_id}/cfd_tunnel";
@@ -56,16 +59,24 @@ impl Writer {
         Ok(self.call(call, vec![(Write::Create(body), Proof::NotNeeded)]))
     }
 
-    /// Replaces a tunnel's configuration.
+    /// Replaces a tunnel's configuration. Only a preview looks into the body, so it is otherwise encoded at once.
     /// Fails if an ID is not a valid URL path segment.
-    pub fn configuration(&self, owned: &OwnedTunnel, config: Value) -> Result<Act, PathError> {
+    pub(crate) fn configuration(
+        &self,
+        owned: &OwnedTunnel,
+        config: &NewConfig<'_>,
+        is_preview: bool,
+    ) -> Result<Act, PathError> {
         let tunnel = owned.id();
-        // `json!` would copy every rule.
-        let body = Value::from_iter([("config", config)]);
-        let call = Call::new(Method::Put, CONFIGURATION, &[&self.account, tunnel])?.body(body);
+        let body = BTreeMap::from([("config", config)]);
+        let call = Call::new(Method::Put, CONFIGURATION, &[&self.account, tunnel])?;
+        let call = match serde_json::to_string(&body) {
+            Ok(text) if !is_preview => Call { encoded: Some(text.into()), ..call },
+            _ => call.body(json!(body)),
+        };
         // Only the request has the rules, and only the version in the response is of use.
         let (call, write) =
-            (Call { skipped: Some("config"), ..call }, Write::Update(tunnel.to_owned(), Value::Null));
+            (Call { needed: Some(&["version"]), ..call }, Write::Update(tunnel.to_owned(), Value::Null));
         Ok(self.call(call, vec![(write, Proof::ManagedTunnel(tunnel.to_owned()))]))
     }
 
@@ -82,10 +93,23 @@ impl Writer {
         let call = match writes.as_slice() {
             [] => return Ok(None),
             [single] => single_call(zone, single)?,
-            several => Call::new(Method::Post, BATCH, &[zone])?.body(batch_body(several)),
+            several => Call {
+                needed: Some(&["deletes", "patches", "posts", "id", "type"]),
+                ..Call::new(Method::Post, BATCH, &[zone])?.body(batch_body(several))
+            },
         };
         Ok(Some(self.call(call, writes.into_iter().map(part_of).collect())))
     }
+}
+
+/// Removes the copies of the new records from an act's parts. Only a preview reads them, and they double a batch's memory.
+pub(super) fn without_copies(mut act: Act) -> Act {
+    for part in &mut act.parts {
+        if let Write::Create(record) = &mut part.write {
+            record.take();
+        }
+    }
+    act
 }
 
 fn single_call(zone: &str, write: &RecordWrite) -> Result<Call, PathError> {

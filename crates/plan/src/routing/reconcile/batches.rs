@@ -36,12 +36,12 @@ pub(crate) struct Batches {
 
 impl Batches {
     /// Selects the plans to send: those not rejected before, then those rejected for quota if a delete may free space.
-    pub(crate) fn select<'p>(&mut self, plans: impl Iterator<Item = &'p HostPlan>) {
+    pub(crate) fn select(&mut self, plans: impl Iterator<Item = HostPlan>) {
         let before = std::mem::take(&mut self.refused);
         let rejection =
             |plan: &HostPlan| before.get(&plan.host).filter(|rejection| rejection.writes == hash_of(plan));
         let (refused, mut open): (Vec<_>, Vec<_>) =
-            plans.filter(|plan| !plan.writes.is_empty()).cloned().partition(|plan| rejection(plan).is_some());
+            plans.filter(|plan| !plan.writes.is_empty()).partition(|plan| rejection(plan).is_some());
         let makes_room = open.iter().any(deletes);
         for plan in refused {
             match rejection(&plan).filter(|rejection| !(rejection.is_full && makes_room)) {

@@ -110,7 +110,11 @@ impl Reconcile {
         match (self.next.take(), &mut self.unit) {
             (Some(step), _) => step,
             (None, Some(unit)) => {
-                unit.decide(&self.observed, cx).map_or_else(|step| step, |next| NextStep::Done(Ok(next)))
+                let flow = unit.decide(&self.observed, cx);
+                if matches!(flow, Err(NextStep::Send(_))) {
+                    self.observed.forget_records();
+                }
+                flow.map_or_else(|step| step, |next| NextStep::Done(Ok(next)))
             }
             (None, None) => NextStep::Done(Ok(NextCheck::Forget)),
         }

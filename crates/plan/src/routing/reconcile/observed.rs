@@ -154,6 +154,11 @@ impl Answers {
         }
     }
 
+    /// Frees the text of a zone's records, which can take megabytes. It is parsed once, before the first write.
+    pub(super) fn forget_records(&mut self) {
+        self.cloudflare.retain(|endpoint, _| !matches!(endpoint, Endpoint::Records(_)));
+    }
+
     /// The credentials of a tunnel.
     pub fn access(&self, source: &TunnelSource) -> Flow<&Access> {
         let access = self.access.as_ref().ok_or_else(|| NextStep::Read(Query::Access(source.clone())))?;

@@ -120,7 +120,7 @@ impl Exposed {
             exposure.protect(check.map_err(|why| reasons.push(why)).ok());
         }
         if let Some(last) = self.catch_all.as_deref_mut() {
-            *last = DefaultBackend { service: UNAVAILABLE.to_owned(), origin: OriginSettings::default() };
+            *last = DefaultBackend { service: UNAVAILABLE.to_owned(), origin: OriginSettings::none() };
             reasons.extend(resolve(&requirement, None, &Path::of_expression(None), inputs).err());
         }
         reasons.dedup();

@@ -153,7 +153,8 @@ fn options(metadata: &Meta, default_scheme: &str) -> Result<Options, AnnotationE
         disable_chunked_encoding: flag(metadata, key::DISABLE_CHUNKED_ENCODING)?,
         http2_origin,
         access: None,
-    };
+    }
+    .shared();
     let manages_dns = flag(metadata, key::DISABLE_DNS_MANAGEMENT)? != Some(true);
     let adopts = policy(metadata, names::ADOPTION_POLICY, ["adopt", "adopt-or-create"])?.is_some();
     retains(metadata)?;
@@ -163,7 +164,8 @@ fn options(metadata: &Meta, default_scheme: &str) -> Result<Options, AnnotationE
     checked(metadata, key::ALLOWED_NAMESPACES, is_list, "names of namespaces separated by commas, or \"*\"")?;
     matches_anywhere(metadata)?;
     let predecessor = text(names::routing::ADOPT_EXTERNAL_DNS);
-    let attributes = RecordAttributes { comment: comment(metadata)?, tags: tags(metadata)?, predecessor };
+    let attributes =
+        RecordAttributes { comment: comment(metadata)?, tags: tags(metadata)?, predecessor }.into();
     let allows_dot_segments = policy(metadata, key::ALLOW_DOT_SEGMENTS, ["true", "false"])? == Some(true);
     let is_public = policy(metadata, key::PUBLIC, ["true", "false"])? == Some(true);
     Ok(Options { scheme, origin, manages_dns, adopts, allows_dot_segments, is_public, attributes })

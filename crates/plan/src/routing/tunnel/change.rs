@@ -4,12 +4,13 @@
 
 use std::borrow::Borrow;
 use std::cell::LazyCell;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 use std::sync::Arc;
 
 use kinds::cloudflared::{Configuration, ValidationError};
-use serde_json::{Map, Value};
+use serde::{Serialize, Serializer};
+use serde_json::{Value, json};
 
 use super::live::LiveRule;
 use super::rules::{Rule, live_rules};
@@ -25,8 +26,6 @@ pub enum Change {
     Unknown(String),
     /// The configuration is replaced.
     Put {
-        /// The complete new configuration.
-        config: Value,
         /// The live rules that the write removes or changes.
         removed: Vec<Value>,
         /// The positions of the rules that may differ from the live ones.
@@ -34,7 +33,7 @@ pub enum Change {
     },
 }
 
-/// Computes the write that gives the tunnel the `wanted` rules. All other fields of the configuration are preserved.
+/// Computes the write that gives the tunnel the `wanted` rules.
 #[must_use]
 pub fn change(live: &Lookup<impl Borrow<Value>>, wanted: &[Rule]) -> Change {
     let (config, standing) = match live {
@@ -52,8 +51,7 @@ pub fn change(live: &Lookup<impl Borrow<Value>>, wanted: &[Rule]) -> Change {
     let stays: BTreeSet<String> = new.iter().map(|rule| text(&rule.to_json())).collect();
     let removed = old.iter().filter(|rule| !stays.contains(&text(rule))).cloned().collect();
     let start = new.first().and_then(|first| wanted.element_offset(first)).unwrap_or_default();
-    let (rules, changed) = (wanted.iter().map(Rule::to_json).collect(), start..start + new.len());
-    Change::Put { config: with_rules(config, rules), removed, changed }
+    Change::Put { removed, changed: start..start + new.len() }
 }
 
 /// Whether the `wanted` rules need a write. `live` is `None` if the tunnel has no configuration.
@@ -65,28 +63,42 @@ pub(crate) fn differs(live: Option<&[Value]>, wanted: &[Rule]) -> bool {
     }
 }
 
-/// Fails if cloudflared would reject a configuration for its settings, its `changed` rules or its last rule. The others
-/// are live already, and compiling their paths again would make each edit of a large tunnel expensive. They are
-/// compiled only if the change could take the whole list over a limit on its size.
-pub(crate) fn validate(config: &Value, changed: &Range<usize>) -> Result<(), ValidationError> {
-    let rules = live_rules(config);
-    let part = rules.iter().enumerate().filter(|(at, _)| changed.contains(at) || at + 1 == rules.len());
-    if changed.len() * 2 < rules.len()
-        && Configuration::read(&with_rules(config.as_object(), part.map(|it| it.1.clone()).collect()))
-            .is_ok_and(|part| part.scales_to(rules.len()))
-    {
-        return Ok(());
-    }
-    // The error names a rule by its position in the whole list.
-    Configuration::read(config).map(drop)
+/// A tunnel's live configuration with other rules. It is serialized rule by rule, because thousands of rules take
+/// megabytes as a [`Value`].
+#[derive(Serialize)]
+pub(crate) struct NewConfig<'a, R = Rule> {
+    ingress: &'a [R],
+    #[serde(flatten)]
+    others: BTreeMap<&'a String, &'a Value>,
 }
 
-fn with_rules(config: Option<&Map<String, Value>>, rules: Vec<Value>) -> Value {
-    let others = config.into_iter().flatten().filter(|(name, _)| *name != "ingress");
-    others
-        .map(|(name, value)| (name.as_str(), value.clone()))
-        .chain([("ingress", Value::Array(rules))])
-        .collect()
+impl<'a, R: Serialize> NewConfig<'a, R> {
+    /// Preserves all other fields of the `live` configuration.
+    pub(crate) fn new(live: Option<&'a Value>, ingress: &'a [R]) -> Self {
+        let fields = live.and_then(Value::as_object).into_iter().flatten();
+        Self { ingress, others: fields.filter(|(name, _)| *name != "ingress").collect() }
+    }
+
+    /// Fails if cloudflared would reject the settings, the `changed` rules or the last rule. The others are live already,
+    /// and compiling their paths again would make each edit of a large tunnel expensive. They are compiled only if the
+    /// change could take the whole list over a limit on its size.
+    pub(crate) fn validate(&self, changed: &Range<usize>) -> Result<(), ValidationError> {
+        let count = self.ingress.len();
+        let part = self.ingress.iter().enumerate().filter(|(at, _)| changed.contains(at) || at + 1 == count);
+        let part = NewConfig { ingress: &Vec::from_iter(part.map(|it| it.1)), others: self.others.clone() };
+        if changed.len() * 2 < count && Configuration::read(&json!(part)).is_ok_and(|it| it.scales_to(count))
+        {
+            return Ok(());
+        }
+        // The error names a rule by its position in the whole list.
+        Configuration::read(&json!(self)).map(drop)
+    }
+}
+
+impl Serialize for Rule {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        self.to_json().serialize(serializer)
+    }
 }
 
 impl Rule {

@@ -117,8 +117,11 @@ pub(crate) fn kept(
     staying: &RetainedRules,
     cluster_domain: &str,
 ) -> Retained {
-    let rules: Vec<LiveRule<'_>> = live.iter().map(LiveRule::read).collect();
     let held: Vec<&Exposed> = all.iter().map(Arc::as_ref).filter(|one| one.is_held()).collect();
+    if held.is_empty() && staying.is_empty() {
+        return Retained::default();
+    }
+    let rules: Vec<LiveRule<'_>> = live.iter().map(LiveRule::read).collect();
     let (mut kept, is_denied) = (Retained::default(), denied(all.iter().map(Arc::as_ref), cluster_domain));
     for rule in rules.iter().filter(|rule| !is_denied(rule)) {
         let holders = held

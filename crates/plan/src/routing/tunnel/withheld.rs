@@ -37,7 +37,7 @@ pub(super) fn closed(
                 };
                 if forwards(&path.service) && !path.is_protected && !open().any(is_served) {
                     (path.service, path.origin, has_closed) =
-                        (UNAVAILABLE.to_owned(), OriginSettings::default(), true);
+                        (UNAVAILABLE.to_owned(), OriginSettings::none(), true);
                 }
             }
             let is_new = |last: &&mut DefaultBackend| {
@@ -46,7 +46,7 @@ pub(super) fn closed(
             };
             if let Some(last) = catch_all.as_deref_mut().filter(|_| host.is_none()).filter(is_new) {
                 (last.service, last.origin, has_closed) =
-                    (UNAVAILABLE.to_owned(), OriginSettings::default(), true);
+                    (UNAVAILABLE.to_owned(), OriginSettings::none(), true);
             }
             notices.extend(notice.clone().filter(|_| has_closed).map(|notice| (owner.key.clone(), notice)));
         }

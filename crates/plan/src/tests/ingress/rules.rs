@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 
 use super::harness::{World, check};
 use crate::model::snapshot::Lookup;
-use crate::routing::tunnel::change::{Change, change, derived, validate};
+use crate::routing::tunnel::change::{Change, NewConfig, change, derived};
 use crate::routing::tunnel::handover::RetainedRules;
 use crate::routing::tunnel::rules::assemble;
 
@@ -225,9 +225,10 @@ fn what_cloudflare_adds_is_no_difference() {
 fn every_other_member_of_a_configuration_stays() {
     let live = json!({"ingress": [{"service": "http_status:404"}], "originRequest": {"connectTimeout": 20},
         "warp-routing": {"enabled": true}, "later": [1]});
-    let Change::Put { config, removed, .. } = change(&Lookup::Found(live), &rules_of(ONE)) else { panic!() };
+    let config = serde_json::to_string(&NewConfig::new(Some(&live), &rules_of(ONE))).unwrap();
+    let Change::Put { removed, .. } = change(&Lookup::Found(live), &rules_of(ONE)) else { panic!() };
     assert!(removed.is_empty(), "{removed:?}");
-    expect![[r#"{"ingress":[{"hostname":"app.example.com","path":"/","service":"http://web-a.apps.svc.cluster.local:80"},{"service":"http_status:404"}],"later":[1],"originRequest":{"connectTimeout":20},"warp-routing":{"enabled":true}}"#]].assert_eq(&config.to_string());
+    expect![[r#"{"ingress":[{"hostname":"app.example.com","path":"/","service":"http://web-a.apps.svc.cluster.local:80"},{"service":"http_status:404"}],"later":[1],"originRequest":{"connectTimeout":20},"warp-routing":{"enabled":true}}"#]].assert_eq(&config);
 }
 
 #[test]
@@ -265,7 +266,9 @@ fn five_thousand_rules_are_one_list_in_one_order() {
     let live = Lookup::Found(json!({ "ingress": live }));
     assert_eq!(change(&live, &rules), Change::Nothing);
     let more: Vec<String> = paths.into_iter().chain(["Prefix /more web-b:80".to_owned()]).collect();
-    let Change::Put { config, removed, .. } = change(&live, &rules_of(&world(&more))) else { panic!() };
+    let more = rules_of(&world(&more));
+    let Change::Put { removed, .. } = change(&live, &more) else { panic!() };
+    let config = json!(NewConfig::new(live.found(), &more));
     assert_eq!(
         (config["ingress"].as_array().unwrap().len(), removed.len()),
         (5_003, 0),
@@ -275,6 +278,9 @@ fn five_thousand_rules_are_one_list_in_one_order() {
 
 #[test]
 fn a_write_is_validated_for_its_settings_and_its_changed_rules() {
+    let validate = |config: &Value, changed| {
+        NewConfig::new(Some(config), config["ingress"].as_array().unwrap()).validate(changed)
+    };
     let rule = |path: &str| json!({ "hostname": "a.example.com", "path": path, "service": "http://a" });
     let config = |origin: Value| {
         let rules = [rule("/a"), rule("/b"), rule("("), rule("/c"), json!({ "service": "http_status:404" })];

@@ -21,7 +21,7 @@ use crate::routing::model::comment::Template;
 use crate::routing::model::exposure::{Exposed, ExposureContext};
 use crate::routing::model::record::LiveRecord;
 use crate::routing::model::watched::Selection;
-use crate::routing::tunnel::change::{Change, change};
+use crate::routing::tunnel::change::{Change, NewConfig, change};
 use crate::routing::tunnel::handover::RetainedRules;
 use crate::routing::tunnel::rules::{Rule, assemble, live_rules};
 
@@ -114,7 +114,8 @@ impl Situation {
         let standing = live.found().map(live_rules).unwrap_or_default().to_vec();
         let assembled = assemble(&exposed, &standing, &RetainedRules::new(), "cluster.local");
         let mut lines = Vec::new();
-        if let Change::Put { config, .. } = change(&live, &assembled.rules) {
+        if let Change::Put { .. } = change(&live, &assembled.rules) {
+            let config = serde_json::json!(NewConfig::new(live.found(), &assembled.rules));
             let wanted: Vec<Value> = assembled.rules.iter().map(Rule::to_json).collect();
             assert_eq!(live_rules(&config), wanted);
             let gone = standing.iter().filter(|rule| !wanted.contains(rule));

@@ -8,6 +8,7 @@ mod external_dns;
 mod finish;
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use cf_api::budget::Class;
 use cf_api::error::Class as ErrorClass;
@@ -15,6 +16,7 @@ use kinds::hooks::domain_name::is_below;
 use kinds::limits::{dns_batch, dns_comment};
 
 use self::external_dns::Takeovers;
+use super::acts::without_copies;
 use super::batches::{Batches, deletes};
 use super::registration::ZoneHosts;
 use super::step::{Flow, NextStep, end, send};
@@ -36,7 +38,7 @@ use crate::routing::index::tunnels::ManagedTunnel;
 use crate::routing::index::view::RoutingView;
 use crate::routing::index::{Index, Removal, Routed, TunnelSource, ZoneInfo};
 use crate::routing::model::record::{parse_records, reflected_in};
-use crate::routing::model::{LiveRecord, Moment, OWNER, RECORDS_OF_ZONE};
+use crate::routing::model::{LiveRecord, Moment, OWNER, RECORDS_OF_ZONE, RecordWrite};
 use crate::routing::tunnel::handover::{LeavingHost, departures};
 use crate::{MemberId, NextCheck, Outcome};
 
@@ -94,7 +96,8 @@ impl Unit for Records {
         }
         let batch = self.batches.next(dns_batch(&self.facts.plan).min(HOST_BATCH_MAX));
         match seen.writer(&self.source)?.records(&self.facts.zone.id, batch)? {
-            Some(act) => send(act),
+            Some(act) if cx.index.is_preview() => send(act),
+            Some(act) => send(without_copies(act)),
             None => self.finish(seen, cx),
         }
     }
@@ -114,7 +117,8 @@ impl Unit for Records {
         cx.effects.freed_zone = plans.iter().any(|plan| deletes(plan)).then(|| self.facts.zone.id.clone());
         let last = self.last(cx.index);
         last.synced.applied(plans.iter().copied(), desired);
-        last.written.extend(plans.iter().map(|plan| (plan.host.clone(), (cx.now, plan.writes.clone()))));
+        let effects = |plan: &HostPlan| plan.writes.iter().map(RecordWrite::effect).collect();
+        last.written.extend(plans.iter().map(|plan| (plan.host.clone(), (cx.now, effects(plan)))));
         Ok(())
     }
 
@@ -208,7 +212,7 @@ impl Records {
         };
         for desired in records.desired.hosts.values_mut().filter(|_| !facts.allows_tags()) {
             if let DesiredHost::Serve { attributes, .. } = desired {
-                attributes.tags = None;
+                Arc::make_mut(attributes).tags = None;
             }
         }
         let (is_preview, leads_to) = (index.is_preview(), records.leads_to());
@@ -388,7 +392,7 @@ impl Records {
 
     /// Hands the plans that may be written now to `batches`. Unconfirmed removals wait, but block nothing else.
     fn select(&mut self, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<()> {
-        let plans = self.planned.as_ref().map_or(&[][..], |planned| &planned.plans);
+        let plans = self.planned.as_mut().map_or(&mut [][..], |planned| &mut planned.plans);
         if plans.iter().any(|plan| !plan.writes.is_empty()) {
             cx.wait_for_predecessor(seen)?;
         }
@@ -398,7 +402,10 @@ impl Records {
             Err(NextStep::Done(Ok(next))) => self.removal_waits = Some(next),
             confirmed => confirmed?,
         }
-        self.batches.select(plans.iter().filter(|plan| self.removal_waits.is_none() || !plan.is_derived()));
+        let open = plans.iter_mut().filter(|plan| self.removal_waits.is_none() || !plan.is_derived());
+        // The writes are moved, because only the outcomes are needed from here on.
+        self.batches
+            .select(open.map(|plan| HostPlan { writes: std::mem::take(&mut plan.writes), ..plan.clone() }));
         self.is_sending = true;
         Ok(())
     }

@@ -25,9 +25,9 @@ use crate::routing::index::last_sync::TunnelOwnership;
 use crate::routing::index::tunnels::ManagedTunnel;
 use crate::routing::index::view::RoutingView;
 use crate::routing::index::{Index, LastRulesSync, LeftRules, OwnedTunnel, Removal, Routed, TunnelSource};
-use crate::routing::model::{Exposed, HoldReason, NOT_FOUND, Notice, OwnerState, UNAVAILABLE};
+use crate::routing::model::{Exposed, HoldReason, Notice, OwnerState, UNAVAILABLE};
 use crate::routing::tunnel::audit::{TunnelState, rule_changes};
-use crate::routing::tunnel::change::{Change, change, derived, differs, validate};
+use crate::routing::tunnel::change::{Change, NewConfig, change, derived, differs};
 use crate::routing::tunnel::handover::{RetainedRules, Routes, live_routes, routed, routes};
 use crate::routing::tunnel::rules::{Assembled, Rule, assemble, assemble_without_suspects, live_rules};
 use crate::routing::tunnel::{attribution, host_ownership};
@@ -59,7 +59,6 @@ pub(super) struct Rules {
 
 struct PendingWrite {
     assembled: Assembled,
-    config: Value,
     /// The removal of rules whose host no owner mentions.
     removal: Option<Removal>,
 }
@@ -102,7 +101,8 @@ impl Unit for Rules {
         }
         write.removal = None;
         cx.wait_for_predecessor(seen)?;
-        send(seen.writer(&self.source)?.configuration(&owned, write.config.take())?)
+        let config = NewConfig::new(self.live.as_ref().map(|it| &it["config"]), &write.assembled.rules);
+        send(seen.writer(&self.source)?.configuration(&owned, &config, cx.index.is_preview())?)
     }
 
     fn absorb(&mut self, outcome: Outcome, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<()> {
@@ -355,11 +355,11 @@ impl Rules {
 
     /// Makes `assembled` the next write. Ends the reconcile if the tunnel has these rules already.
     fn propose(&mut self, assembled: Assembled, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<()> {
-        let (config, removed, changed) = match change(&self.config(), &assembled.rules) {
-            Change::Put { config, removed, changed } => (config, removed, changed),
+        let (removed, changed) = match change(&self.config(), &assembled.rules) {
+            Change::Put { removed, changed } => (removed, changed),
             // cloudflared that starts without a configuration may never load a later one.
             Change::Nothing if self.live.is_none() && cx.index.config.connector.is_some() => {
-                (json!({ "ingress": [{ "service": NOT_FOUND }] }), Vec::new(), 0..1)
+                (Vec::new(), 0..1)
             }
             Change::Nothing => return self.in_sync(assembled, seen, cx),
             Change::Unknown(why) => {
@@ -367,11 +367,13 @@ impl Rules {
             }
         };
         // cloudflared would keep its previous configuration, which would block updates for every host of the tunnel.
-        validate(&config, &changed).map_err(|refusal| {
-            ReconcileError::fault(format!(
-                "the tunnel's rules were not written because cloudflared would reject them: {refusal}"
-            ))
-        })?;
+        NewConfig::new(self.config().found().copied(), &assembled.rules).validate(&changed).map_err(
+            |refusal| {
+                ReconcileError::fault(format!(
+                    "the tunnel's rules were not written because cloudflared would reject them: {refusal}"
+                ))
+            },
+        )?;
         if !removed.is_empty() && cx.index.is_partial {
             // The rules may belong to owners that are not in the index.
             return self.in_sync(assembled, seen, cx);
@@ -381,7 +383,7 @@ impl Rules {
         let standing = standing.map(host).collect::<BTreeSet<_>>().len();
         let hosts = derived(&removed, &self.exposed).into_iter().map(host).collect();
         let removal = Removal::of(hosts, standing, &self.view);
-        self.write = Some(PendingWrite { assembled, config, removal });
+        self.write = Some(PendingWrite { assembled, removal });
         Ok(())
     }
 

@@ -1,6 +1,7 @@
 //! Assigns an HTTPRoute to the tunnels of its native Gateways, and builds its exposures for each.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use jiff::Timestamp;
 use kinds::json::as_items;
@@ -253,7 +254,7 @@ fn add_rules(
 }
 
 /// Returns where a rule's requests go, and adds its Warnings.
-fn destination(exposed: &mut Exposed, rule: &Rule, options: &Options) -> (PathOutcome, OriginSettings) {
+fn destination(exposed: &mut Exposed, rule: &Rule, options: &Options) -> (PathOutcome, Arc<OriginSettings>) {
     if let Some(to) = &rule.origin {
         let is_https = ["https", "kubernetes.io/wss"].contains(&&*to.app_protocol.to_ascii_lowercase());
         let (url, mut origin) = exposed.connect(to, is_https, options);
@@ -263,7 +264,9 @@ fn destination(exposed: &mut Exposed, rule: &Rule, options: &Options) -> (PathOu
             );
             exposed.notice(Advisory, Reason::PlainHTTP, text);
         }
-        origin.http_host_header = rule.host_header.clone().or(origin.http_host_header);
+        if let Some(host) = &rule.host_header {
+            Arc::make_mut(&mut origin).http_host_header = Some(host.clone());
+        }
         return (PathOutcome::Leads(url), origin);
     }
     let why = match (&rule.dropped, &rule.unresolved) {
@@ -277,5 +280,5 @@ fn destination(exposed: &mut Exposed, rule: &Rule, options: &Options) -> (PathOu
         }
         (None, None) => "the rule reaches no backend",
     };
-    (PathOutcome::Failed(why.to_owned()), OriginSettings::default())
+    (PathOutcome::Failed(why.to_owned()), OriginSettings::none())
 }

@@ -189,13 +189,15 @@ pub(super) fn expose(gateway: &Resource, assignment: &Assignment, inputs: &Input
             Ok(to) => {
                 let (url, mut origin) = exposed.connect(&to, listener.is_https(), &options);
                 if url.starts_with("https:") {
-                    origin.origin_server_name.get_or_insert_with(|| host.replace('*', WILDCARD_LABEL));
+                    std::sync::Arc::make_mut(&mut origin)
+                        .origin_server_name
+                        .get_or_insert_with(|| host.replace('*', WILDCARD_LABEL));
                 }
                 (PathOutcome::Leads(url.clone()), url, origin)
             }
             Err(why) => {
                 exposed.notice(Blocking, Reason::BackendUnavailable, &why);
-                (PathOutcome::Unknown(why), UNAVAILABLE.to_owned(), OriginSettings::default())
+                (PathOutcome::Unknown(why), UNAVAILABLE.to_owned(), OriginSettings::none())
             }
         };
         exposed.paths.push(PathReport { host: host.clone(), path: "/".to_owned(), outcome });

@@ -1,6 +1,7 @@
 //! Builds an [`Exposed`] from the rules, default backend and annotations of one Ingress.
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 use kinds::names::ingress::{ACCESS, BACKEND_PROTOCOL, PUBLIC};
 use kinds::resource::Meta;
@@ -163,7 +164,7 @@ impl<'a> ExposureBuilder<'a> {
         let start = path.text.clone();
         let exposure = Exposure {
             expression: Some(expression),
-            ..Exposure::new(host.map(str::to_owned), path, UNAVAILABLE.to_owned(), OriginSettings::default())
+            ..Exposure::new(host.map(str::to_owned), path, UNAVAILABLE.to_owned(), OriginSettings::none())
         };
         if !self.exposed.exposures.contains(&exposure) {
             self.exposed.exposures.push(exposure);
@@ -213,7 +214,7 @@ impl<'a> ExposureBuilder<'a> {
     }
 
     /// One exposure of the default backend for each host whose own paths leave requests unmatched.
-    fn host_defaults(&self, service: &str, origin: &OriginSettings) -> Vec<Exposure> {
+    fn host_defaults(&self, service: &str, origin: &Arc<OriginSettings>) -> Vec<Exposure> {
         let whole = self.exposed.exposures.iter().filter(|one| matches_all(one.expression.as_deref()));
         let whole: BTreeSet<&String> = whole.filter_map(|one| one.host.as_ref()).collect();
         let open = self.exposed.hosts.iter().flatten().filter(|host| !whole.contains(host));
@@ -246,8 +247,8 @@ impl<'a> ExposureBuilder<'a> {
         }
     }
 
-    fn origin_of(&self, service: &str) -> OriginSettings {
-        if service == UNAVAILABLE { OriginSettings::default() } else { self.options.origin.clone() }
+    fn origin_of(&self, service: &str) -> Arc<OriginSettings> {
+        if service == UNAVAILABLE { OriginSettings::none() } else { self.options.origin.clone() }
     }
 }
 
