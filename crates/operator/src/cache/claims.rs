@@ -38,7 +38,7 @@ impl Cache {
             })
         };
         let of_id = |id: &'i str| {
-            let first = (Box::from(id), Key::default());
+            let first = (std::sync::Arc::from(id), Key::default());
             let claims = store.claims.range(first..).take_while(|(claimed, _)| **claimed == *id);
             let claims: Vec<Claim> = claims.filter_map(|(_, key)| claim(id, key)).collect();
             (!claims.is_empty()).then(|| (id.to_owned(), claims))

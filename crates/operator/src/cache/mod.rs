@@ -33,7 +33,7 @@ pub struct ObjectSummary {
     /// A hash of the fields that matter to objects that reference this one.
     pub visible: u64,
     /// The external ID that it claims.
-    pub claim: Option<Box<str>>,
+    pub claim: Option<Arc<str>>,
     /// The generation for which it is Ready, meaning that the claimed Cloudflare object matches that spec.
     pub ready_generation: Option<i64>,
     /// A hash of its immutable spec fields. Resources with the same hash may compete for one Cloudflare object.
@@ -69,7 +69,7 @@ struct Store {
     /// Boxed, because a B-tree's nodes are about half empty.
     rows: BTreeMap<Key, Box<Row>>,
     /// Claims by external ID. Stored as pairs rather than a set per ID, because nearly every ID is claimed once.
-    claims: BTreeSet<(Box<str>, Key)>,
+    claims: BTreeSet<(Arc<str>, Key)>,
     /// Objects that are not Ready because a Cloudflare object conflicts or is missing, by immutable-field hash.
     blocked_by_cloudflare: BTreeSet<(u64, Key)>,
     /// The JSON that rows are compressed against. It never changes once it is set.
@@ -428,7 +428,7 @@ impl Cache {
         }
         if let Some(store) = self.stores.get_mut(member.kind) {
             for claim in row.claims() {
-                store.claims.insert((claim.into(), member.key.clone()));
+                store.claims.insert((Arc::clone(claim), member.key.clone()));
             }
             if row.blocked_by_cloudflare {
                 store.blocked_by_cloudflare.insert((row.seen.wants, member.key.clone()));
@@ -450,7 +450,7 @@ impl Cache {
         self.objects -= 1;
         self.bytes -= row.bytes.len();
         for claim in row.claims() {
-            store.claims.remove(&(claim.into(), member.key.clone()));
+            store.claims.remove(&(Arc::clone(claim), member.key.clone()));
         }
         store.blocked_by_cloudflare.remove(&(row.seen.wants, member.key.clone()));
         for reference in &row.seen.references {

@@ -1,6 +1,7 @@
 //! A cache entry: one object's JSON, and the fields that are read too often to parse the JSON each time.
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 use jiff::Timestamp;
 use kinds::{Key, Kind, Resource, names, table};
@@ -26,7 +27,7 @@ pub(super) struct Row {
     pub(super) learned: u64,
     pub(super) seen: ObjectSummary,
     /// The external ID in the status. It also counts as a claim, even if a user has edited the ID label.
-    pub(super) recorded: Option<Box<str>>,
+    pub(super) recorded: Option<Arc<str>>,
     pub(super) has_managed: bool,
     /// How it holds its object in the ownership registry, if it does.
     pub(super) role: Option<Role>,
@@ -35,7 +36,7 @@ pub(super) struct Row {
     pub(super) created: Option<Timestamp>,
     pub(super) secrets: Box<[Key]>,
     pub(super) config_maps: Box<[Key]>,
-    pub(super) external: Option<Box<str>>,
+    pub(super) external: Option<Arc<str>>,
     /// The phase, if the object is a rule.
     pub(super) phase: Option<&'static str>,
     /// Whether the object has its kind's ID label.
@@ -51,10 +52,10 @@ pub(super) struct Row {
 
 impl Row {
     /// Returns the external IDs that the object claims: normally one, but two if the label and the status disagree.
-    pub(super) fn claims(&self) -> impl Iterator<Item = &str> {
-        let claim = self.seen.claim.as_deref();
+    pub(super) fn claims(&self) -> impl Iterator<Item = &Arc<str>> {
+        let claim = self.seen.claim.as_ref();
         let recorded =
-            self.recorded.as_deref().filter(|recorded| claim.is_some_and(|claim| claim != *recorded));
+            self.recorded.as_ref().filter(|recorded| claim.is_some_and(|claim| claim != *recorded));
         claim.into_iter().chain(recorded)
     }
 
@@ -84,16 +85,16 @@ impl Row {
         let secrets = secrets.chain(issued).chain(inputs(table::Source::Secret));
         let ready = resource.ready() == Some("True");
         let is_in_place = ready && resource.observed_generation() == Some(resource.metadata.generation);
-        let external = kind.shown_id(resource).map(Box::from);
+        let external = kind.shown_id(resource).map(Arc::<str>::from);
+        // The IDs in the label and the status are nearly always equal, so they share their text.
+        let shared = |id: &str| external.clone().filter(|known| **known == *id).unwrap_or_else(|| id.into());
         let is_unlabelled = kind.identity.label.is_some_and(|label| resource.label(label).is_none());
         // An observed resource records the object in its status without keeping others from managing it.
         let only_observes = kind.identity.claims
             && is_unlabelled
             && policy::forbids_writes(resource.annotation(names::MANAGEMENT_POLICY));
-        let claim = kind
-            .external_id(resource)
-            .filter(|_| kind.identity.spec.is_none() && !only_observes)
-            .map(Box::from);
+        let claim =
+            kind.external_id(resource).filter(|_| kind.identity.spec.is_none() && !only_observes).map(shared);
         let json = serde_json::to_vec(resource).ok()?;
         if ready {
             example.get_or_insert_with(|| json.as_slice().into());
@@ -123,7 +124,7 @@ impl Row {
                 lacks_first_items: plan::shape::lacks_first_items(kind, resource),
             },
             phase: kind.phase(resource),
-            recorded: resource.status_str(kind.identity.status).map(Box::from),
+            recorded: resource.status_str(kind.identity.status).map(shared),
             has_managed: plan::model::snapshot::has_managed(kind, resource),
             role: role(kind, resource),
             takes: resource.annotation(names::TAKE_FROM).is_some(),

@@ -67,25 +67,26 @@ pub(crate) fn differs(live: Option<&[Value]>, wanted: &[Rule]) -> bool {
 /// megabytes as a [`Value`].
 #[derive(Serialize)]
 pub(crate) struct NewConfig<'a, R = Rule> {
-    ingress: &'a [R],
+    #[serde(rename = "ingress")]
+    rules: &'a [R],
     #[serde(flatten)]
     others: BTreeMap<&'a String, &'a Value>,
 }
 
 impl<'a, R: Serialize> NewConfig<'a, R> {
     /// Preserves all other fields of the `live` configuration.
-    pub(crate) fn new(live: Option<&'a Value>, ingress: &'a [R]) -> Self {
+    pub(crate) fn new(live: Option<&'a Value>, rules: &'a [R]) -> Self {
         let fields = live.and_then(Value::as_object).into_iter().flatten();
-        Self { ingress, others: fields.filter(|(name, _)| *name != "ingress").collect() }
+        Self { rules, others: fields.filter(|(name, _)| *name != "ingress").collect() }
     }
 
     /// Fails if cloudflared would reject the settings, the `changed` rules or the last rule. The others are live already,
     /// and compiling their paths again would make each edit of a large tunnel expensive. They are compiled only if the
     /// change could take the whole list over a limit on its size.
     pub(crate) fn validate(&self, changed: &Range<usize>) -> Result<(), ValidationError> {
-        let count = self.ingress.len();
-        let part = self.ingress.iter().enumerate().filter(|(at, _)| changed.contains(at) || at + 1 == count);
-        let part = NewConfig { ingress: &Vec::from_iter(part.map(|it| it.1)), others: self.others.clone() };
+        let count = self.rules.len();
+        let part = self.rules.iter().enumerate().filter(|(at, _)| changed.contains(at) || at + 1 == count);
+        let part = NewConfig { rules: &Vec::from_iter(part.map(|it| it.1)), others: self.others.clone() };
         if changed.len() * 2 < count && Configuration::read(&json!(part)).is_ok_and(|it| it.scales_to(count))
         {
             return Ok(());
