@@ -49,6 +49,7 @@ excuses! {
     ConflictingClusters: "two clusters of one owner had different manifests, or got them in an order that matters",
     LostCluster: "a right was given by a cluster that was lost with the history of its grants",
     // The outcome is the safe one.
+    HeldElsewhere: "a deletion waited for a route, domain or rule of another cluster",
     PendingRoute: "a host stayed closed for a protected route that no controller had accepted",
     Ambiguous: "a DNSRecord adopted none of the several records of a publisher at its host",
     Retry: "a failing resource was retried while everything else was idle",

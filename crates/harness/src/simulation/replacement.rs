@@ -42,6 +42,11 @@ pub(super) async fn run(world: &mut World, seed: u64) -> Result<Vec<String>, Sta
     });
     delete_all(world);
     calm(world).await;
+    if world.resources().iter().any(|(_, it)| waits_for_another_cluster(world, it)) {
+        let retain = json!({ "metadata": { "annotations": { names::DELETION_POLICY: "retain" } } });
+        patch_all(world, |it| waits_for_another_cluster(world, it).then(|| retain.clone()));
+        calm(world).await;
+    }
     // What Cloudflare refuses to delete keeps its parents too.
     if world.resources().iter().all(|(_, it)| ready(it).1 == "InUse" && !is_stuck(world, it)) {
         problems.extend(hanging(world, |_| false));
@@ -80,6 +85,13 @@ pub(super) async fn run(world: &mut World, seed: u64) -> Result<Vec<String>, Sta
         }
     }
     Ok(problems)
+}
+
+/// Whether a deletion says that it waits for another cluster, and such a cluster has a resource of the kind that it names.
+pub(super) fn waits_for_another_cluster(world: &World, resource: &Value) -> bool {
+    let Some((_, held)) = ready(resource).2.split_once("would destroy or break ") else { return false };
+    let mut others = world.clusters().filter(|it| it.name != world.name).flat_map(World::resources);
+    Excuse::HeldElsewhere.covers(others.any(|(kind, _)| held.starts_with(kind)))
 }
 
 fn owner(cluster: &World) -> Option<&str> {

@@ -32,7 +32,11 @@ pub(crate) const HOOKS: Hooks = hooks! {
         ignores: |rule| is_catch_all(rule) && (rule["enabled"] == false || rule["actions"][0]["type"] == "drop"),
         may_be_taken_over: true,
     }
-    deletion { allows_no_gap: true, binds }
+    deletion {
+        allows_no_gap: true,
+        binds,
+        setting_of: |rule| is_catch_all(rule).then_some("EmailRouting"),
+    }
     tenancy { host: |it, _| domain(it), withdraws: |spec| spec["enabled"] == false }
     messages { title: |rule| is_catch_all(rule).then(|| "catch-all".to_owned()), waits_for }
 };

@@ -193,6 +193,8 @@ groups! {
         allows_no_gap: bool = false,
         /// Returns the ID of another object that created this one, and whose deletion removes it.
         made_by: fn(wire: &Value) -> Option<&str> = |_| None,
+        /// The kind of a zone's settings that manages this listed object, such as a catch-all among email rules.
+        setting_of: fn(wire: &Value) -> Option<&'static str> = |_| None,
         /// Returns the objects that are not children of this one but are deleted with it, each with the name of its kind.
         attached: fn(wire: &Value) -> Vec<(&'static str, Value)> = |_| Vec::new(),
         /// Returns the parts of an object, or of an upload's settings, that a deletion destroys although the resource did

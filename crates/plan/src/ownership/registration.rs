@@ -1,7 +1,7 @@
 //! Applies the ownership registry to resources of every kind: gets back what this owner holds, registers an object before
 //! it is used, and leaves alone what other clusters hold. Without `--owner-id`, nothing here has an effect.
 
-use kinds::{Reason, names};
+use kinds::{Kind, Reason, names};
 use serde_json::Value;
 
 use crate::limits::POLL_INTERVAL_MIN;
@@ -190,6 +190,18 @@ fn keeper(member: &Member) -> Option<&Cluster> {
     let registry = member.registry.as_deref()?;
     let mut all = doomed(member).flat_map(|external| objects(registry, member, Some(external)));
     all.find_map(|object| registry.keeper(object, member.kind.holds_data))
+}
+
+/// Whether the registry lists another living cluster, or one of another owner.
+pub(crate) fn has_other_clusters(member: &Member) -> bool {
+    let Some(registry) = member.registry.as_deref() else { return false };
+    registry.others().any(|other| registry.is_alive(other) || other.owner != registry.identity.owner)
+}
+
+/// Returns another cluster that holds an object which Cloudflare deletes or changes together with the member's.
+pub(crate) fn holder_of_affected<'m>(member: &'m Member, kind: &Kind, id: &str) -> Option<&'m Cluster> {
+    let registry = member.registry.as_deref()?;
+    registry.keeper(registry.object(kind, &kind.partition(&member.object), id), kind.holds_data)
 }
 
 /// Reads the registry before a member's object is deleted, and lets the resource go without it if another cluster holds it.

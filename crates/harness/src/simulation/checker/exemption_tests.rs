@@ -12,21 +12,21 @@ use crate::world::gateway::{OTHER_CONTROLLER, manifest, verdict};
 
 const SCENARIOS: &str = "../../scenarios";
 
-fn resource(kind: &str, name: &str, spec: &Value) -> String {
+pub(super) fn resource(kind: &str, name: &str, spec: &Value) -> String {
     let object = json!({ "apiVersion": kinds::names::API_VERSION, "kind": kind, "metadata": { "name": name }, "spec": spec });
     format!("apply {object}\n")
 }
 
-fn in_account(kind: &str, name: &str, mut spec: Value) -> String {
+pub(super) fn in_account(kind: &str, name: &str, mut spec: Value) -> String {
     spec["accountRef"] = json!({ "name": "main" });
     resource(kind, name, &spec)
 }
 
-fn zone() -> String {
+pub(super) fn zone() -> String {
     in_account("Zone", "it", json!({ "name": "example.com" }))
 }
 
-fn failing(resource: &str, reason: &str, message: &str) -> String {
+pub(super) fn failing(resource: &str, reason: &str, message: &str) -> String {
     let ready = json!({ "type": "Ready", "status": "False", "reason": reason, "message": message, "lastTransitionTime": "2026-01-01T00:00:00Z" });
     format!("patch {resource} status {}\n", json!({ "conditions": [ready] }))
 }

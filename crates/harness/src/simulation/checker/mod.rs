@@ -29,6 +29,8 @@ mod traffic;
 mod transforms;
 
 #[cfg(test)]
+mod deletion_tests;
+#[cfg(test)]
 mod exemption_tests;
 #[cfg(test)]
 mod tests;

@@ -1,7 +1,8 @@
 //! Finds what a deletion would destroy or break besides the resource's own object: the objects inside it, the parts
 //! that were added outside kflare, and the objects that use it.
 //!
-//! A guarded deletion waits for these losses, and `kflare plan` prints them.
+//! A guarded deletion waits for these losses, and `kflare plan` prints them. Every deletion waits for those that
+//! another cluster holds.
 
 use cf_api::error::Class as ErrorClass;
 use cf_api::request::{Method, Request};
@@ -16,6 +17,7 @@ use crate::model::{
     Snapshot, Step, is_guarded, is_id_of, listed, next_poll_delay, policy, reading_context, shortened,
     unexpected_response,
 };
+use crate::ownership::registration;
 use crate::shape::inventory::{self, ObjectList};
 use crate::{limits, registry};
 
@@ -47,6 +49,8 @@ pub struct Losses {
     referrers: Vec<String>,
     /// What would be left open to anyone.
     opened: Option<String>,
+    /// An affected object that another cluster holds, with that cluster.
+    held: Option<String>,
     /// The failed reads, each with the name of the kind that is therefore unknown.
     pub unread: Vec<(&'static str, ReadFault)>,
     /// The reads that must be made before the result is complete.
@@ -96,6 +100,10 @@ fn find(
         search.add_referrers();
         search.add_opened();
         search.add_users_in_zones(live.seen().unwrap_or(&Value::Null));
+    } else if registration::has_other_clusters(member) {
+        let known = search.losses.unread.len();
+        search.add_users_in_zones(live.seen().unwrap_or(&Value::Null));
+        search.ignore_refusals(known);
     }
     search.losses.objects.sort();
     search.losses
@@ -151,6 +159,24 @@ impl Search<'_> {
             |id: &str| self.state.simulated.as_ref().is_some_and(|simulated| simulated.contains(id));
         if !is_written(&id) && !(kind.hooks.deletion.made_by)(object).is_some_and(is_written) {
             self.losses.objects.extend(name.map(|name| Lost { kind: kind.name, name, id }));
+            self.add_holder(kind, object, self.external);
+        }
+    }
+
+    /// Drops the reads that failed for lack of a permission, except among the first `known` failures.
+    fn ignore_refusals(&mut self, known: usize) {
+        let is_refused = |(_, fault): &mut (_, ReadFault)| matches!(fault, ReadFault::Api(error) if error.may_lack_permission());
+        self.losses.unread.extract_if(known.., is_refused).for_each(drop);
+    }
+
+    fn add_holder(&mut self, kind: &Kind, object: &Value, parent: &str) {
+        let settings = (kind.hooks.deletion.setting_of)(object).and_then(kinds::kind);
+        let (holder, id) = settings.map_or((kind, kind.id_of(object).unwrap_or_default()), |it| (it, parent));
+        if let Some(other) = registration::holder_of_affected(self.member, holder, id) {
+            let name = shortened(&kind.title(object), limits::LOST_NAME_BYTES_MAX);
+            self.losses.held.get_or_insert_with(|| {
+                format!("{} {name}, which {other} holds; {}", kind.name, other.how_to_forget())
+            });
         }
     }
 
@@ -255,6 +281,7 @@ impl Search<'_> {
                     if !is_written && (user.hooks.deletion.binds)(&object, kind.name, resource, self.external)
                     {
                         let name = format!("{} in {}", user.title(&object), zones.title(&zone));
+                        self.add_holder(user, &object, zones.id_of(&zone).unwrap_or_default());
                         self.losses.referrers.push(shortened(&name, limits::LOST_NAME_BYTES_MAX));
                     }
                 }
@@ -280,8 +307,7 @@ impl Search<'_> {
             objects
         });
         // A token often sees zones whose records it may not read.
-        let is_refused = |(_, fault): &mut (_, ReadFault)| matches!(fault, ReadFault::Api(error) if error.may_lack_permission());
-        self.losses.unread.extract_if(known.., is_refused).for_each(drop);
+        self.ignore_refusals(known);
         self.losses.opened = opened.map(|why| shortened(&why, limits::NOTE_BYTES_MAX));
     }
 
@@ -313,11 +339,14 @@ impl Search<'_> {
     }
 }
 
-/// Returns what deleting the member's object affects. Only a dry run looks for the losses of an unguarded deletion.
+/// Returns what deleting the member's object affects. The losses of an unguarded deletion matter only to a dry run and
+/// to other clusters.
 #[must_use]
 pub fn losses(snapshot: &Snapshot, member: &Member) -> Losses {
-    let is_wanted =
-        member.object.is_deleting() && (is_guarded(member) || snapshot.deletions.simulated.is_some());
+    let is_wanted = member.object.is_deleting()
+        && (is_guarded(member)
+            || snapshot.deletions.simulated.is_some()
+            || registration::has_other_clusters(member));
     let search = || {
         let (context, external) = (reading_context(member).ok()?, object_to_delete(member)?);
         Some(find(&snapshot.deletions, member, &context, &external, is_guarded(member)))
@@ -355,12 +384,23 @@ pub(crate) fn ensure_nothing_else_is_lost(task: &DeleteTask<'_>) -> Result<Optio
     if !losses.pending.is_empty() {
         return Ok(Some(Step::Reading));
     }
-    let objection = objection(member.kind, &losses).filter(|_| is_guarded(member));
+    let objection = match &losses.held {
+        Some(held) => Some(Hold::new(Reason::InUse, format!("the deletion would destroy or break {held}"))),
+        None if is_guarded(member) => objection(member.kind, &losses),
+        // The policy `delete` is the way past a list that the token may not read.
+        None if registration::has_other_clusters(member) => {
+            failed_reads(member.kind, &losses).find(|hold| hold.reason != Reason::InUse)
+        }
+        None => None,
+    };
     let Some(mut hold) = objection.or_else(|| protection(member)) else { return Ok(None) };
+    let can_be_forced =
+        losses.held.is_none() && (hold.reason == Reason::InUse || !registration::has_other_clusters(member));
     let policy = names::DELETION_POLICY;
+    let or_force =
+        if can_be_forced { &format!(", or with {policy}: delete to delete it anyway") } else { "" };
     hold.message = format!(
-        "{}; annotate the {} with {policy}: retain to keep everything in Cloudflare, or with {policy}: delete to \
-         delete it anyway",
+        "{}; annotate the {} with {policy}: retain to keep everything in Cloudflare{or_force}",
         hold.message, member.kind.name
     );
     if hold.reason == Reason::InUse {
@@ -407,7 +447,12 @@ fn objection(deleted: &Kind, losses: &Losses) -> Option<Hold> {
     if !losses.referrers.is_empty() {
         return in_use(format!("the object is still used in Cloudflare by {}", listed(&losses.referrers)));
     }
-    let unread = losses.unread.iter().find_map(|(name, fault)| {
+    failed_reads(deleted, losses).next().or_else(|| in_use(losses.opened.clone()?))
+}
+
+/// Returns a hold for each failed read that leaves the losses unknown.
+fn failed_reads(deleted: &Kind, losses: &Losses) -> impl Iterator<Item = Hold> {
+    losses.unread.iter().filter_map(|(name, fault)| {
         let doing = format!("check which {name} objects the deletion would affect");
         match fault {
             // Few tokens may read every product, but every zone in use has DNS records, and an object that exists
@@ -417,7 +462,8 @@ fn objection(deleted: &Kind, losses: &Losses) -> Option<Hold> {
                     kind.must_be_read || (deleted.hooks.deletion.used_in_zones_by)(&Value::Null).is_some()
                 };
                 let permission = kinds::kind(name).filter(is_needed)?.permissions.read;
-                in_use(format!("cannot {doing}{NEEDS_PERMISSION}{permission}: {}", error.text()))
+                let message = format!("cannot {doing}{NEEDS_PERMISSION}{permission}: {}", error.text());
+                Some(Hold::new(Reason::InUse, message))
             }
             ReadFault::Api(error) => {
                 let reason = if error.class() == ErrorClass::RateLimited {
@@ -430,6 +476,5 @@ fn objection(deleted: &Kind, losses: &Losses) -> Option<Hold> {
             }
             ReadFault::Cause(cause) => Some(Hold::from_cause(cause, &doing)),
         }
-    });
-    unread.or_else(|| in_use(losses.opened.clone()?))
+    })
 }
