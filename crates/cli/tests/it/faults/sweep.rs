@@ -49,7 +49,8 @@ const CREDENTIALS: [&str; 4] = [
     "/api/v1/namespaces/{namespace}/secrets",
     "/api/v1/namespaces/{namespace}/secrets/{name}",
 ];
-const API_TOKENS: [&str; 7] = [
+const API_TOKENS: [&str; 8] = [
+    "/apis/kflare.dev/v1alpha1/apitokens",
     "/accounts/{account_id}/tokens",
     "/accounts/{account_id}/tokens/{token_id}",
     "/accounts/{account_id}/tokens/permission_groups",
@@ -91,7 +92,7 @@ const READS: [&str; 6] = [
     "/zones/{zone_id}/dns_records/usage",
     "/zones/{zone_id}/dns_records/{record_id}",
 ];
-const LISTS: [&str; 8] = [
+const LISTS: [&str; 9] = [
     "/api/v1/configmaps",
     "/api/v1/namespaces",
     "/api/v1/secrets",
@@ -100,6 +101,7 @@ const LISTS: [&str; 8] = [
     "/apis/kflare.dev/v1alpha1/tunnelconfigurations",
     "/apis/kflare.dev/v1alpha1/zones",
     "/apis/kflare.dev/v1alpha1/dnsrecords",
+    "/apis/kflare.dev/v1alpha1/dnspublishers",
 ];
 const LEASES: [&str; 2] = [
     "/apis/coordination.k8s.io/v1/namespaces/{namespace}/leases",
@@ -195,9 +197,12 @@ fn run(cases: &[&(&FaultPlan, &(InjectedFault, String))]) -> FaultSweep {
     found
 }
 
-/// The faults that never hit one of these requests.
-fn unmet(found: &FaultSweep, requests: &BTreeSet<Request>) -> Vec<String> {
-    let met = found.met.iter().map(|(_, method, route, fault)| (method.clone(), shape(route), *fault));
+/// The faults that one of these requests needs, and that are not among the given methods, routes and faults.
+fn unmet<'m>(
+    met: impl Iterator<Item = (&'m String, &'m String, Fault)>,
+    requests: &BTreeSet<Request>,
+) -> Vec<String> {
+    let met = met.map(|(method, route, fault)| (method.clone(), shape(route), fault));
     let (met, listed): (BTreeSet<_>, _) = (met.collect(), listed());
     let mut unmet = Vec::new();
     for request @ (side, method, route) in requests {
@@ -235,13 +240,21 @@ fn every_fault_at_every_request_changes_nothing_in_the_end() {
         };
         cases.extend(injected_faults.into_iter().map(|injected| (fault_plan, injected)));
     }
+    let planned = cases.iter().map(|(_, (injected, route))| (&injected.method, route, injected.fault));
+    assert_eq!(unmet(planned, &known), [""; 0], "no swept scenario can meet these faults");
     cases.retain(|(_, (injected, route))| format!("{injected} {route}").contains(&only));
     let found = run(&budget::sample(&cases, if every { usize::MAX } else { RUNS_BUDGET }));
     println!("{} runs of {}", found.runs, cases.len());
     assert!(!found.met.is_empty(), "no fault hit a request");
     let mut failures = found.failures.clone();
-    if only.is_empty() && (every || budget::is_lifted()) {
-        failures.extend(unmet(&found, &known).iter().map(|it| format!("never injected: {it}")));
+    if every || budget::is_lifted() {
+        let met = found.met.iter().map(|(_, method, route, fault)| (method, route, *fault));
+        failures.extend(
+            unmet(met, &known)
+                .iter()
+                .filter(|it| it.contains(&only))
+                .map(|it| format!("never injected: {it}")),
+        );
     }
     assert!(failures.is_empty(), "{} of {}:\n{}", failures.len(), found.runs, failures.join("\n"));
 }
