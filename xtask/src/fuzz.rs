@@ -64,7 +64,7 @@ pub(crate) fn run(root: &Path, options: &Options) -> anyhow::Result<()> {
     let broken = broken(root, &program, &targets, options)?;
     if !broken.is_empty() {
         bail!(
-            "these do not hold: {}; mend what is wrong, and keep the input as {HOME}/corpus/TARGET/SITUATION",
+            "these targets failed: {}; after fixing a crash, keep its input as {HOME}/corpus/TARGET/SITUATION",
             broken.join(", ")
         );
     }
@@ -138,13 +138,16 @@ fn build(root: &Path) -> anyhow::Result<PathBuf> {
 fn holds(root: &Path, program: &Path, target: &str, options: &Options) -> anyhow::Result<bool> {
     let folder = product::target(root).join("fuzz");
     let (found, crashes) = (folder.join("found").join(target), folder.join("crashes"));
+    // Replaying the inputs of earlier runs would use up a short run's time.
+    if found.exists() {
+        fs::remove_dir_all(&found).with_context(|| format!("cannot clear {}", found.display()))?;
+    }
     for made in [&found, &crashes] {
         fs::create_dir_all(made).with_context(|| format!("cannot make {}", made.display()))?;
     }
     let log = folder.join(format!("{target}.log"));
     let home = root.join(HOME);
     let corpus = home.join("corpus").join(target);
-    let least = inputs(&corpus)?;
     let status = Command::new(program)
         .env(NAME, target)
         .arg(format!("-max_total_time={}", options.seconds))
@@ -162,7 +165,7 @@ fn holds(root: &Path, program: &Path, target: &str, options: &Options) -> anyhow
         .status()
         .with_context(|| format!("cannot start {}", program.display()))?;
     let said = fs::read(&log).with_context(|| format!("cannot read {}", log.display()))?;
-    let told = told(&String::from_utf8_lossy(&said), status.success(), least);
+    let told = told(&String::from_utf8_lossy(&said), status.success());
     match &told {
         Ok(text) => println!("{target}: {text}"),
         Err(text) => println!("{target}: BROKEN\n  {text}\n  all of it: {}", log.display()),
@@ -170,29 +173,22 @@ fn holds(root: &Path, program: &Path, target: &str, options: &Options) -> anyhow
     Ok(told.is_ok())
 }
 
-/// How many inputs a corpus has.
-fn inputs(corpus: &Path) -> anyhow::Result<u64> {
-    let entries = fs::read_dir(corpus).with_context(|| format!("cannot list {}", corpus.display()))?;
-    let count = entries.map(|entry| entry.map(|_| 1)).sum::<Result<u64, _>>()?;
-    if count == 0 {
-        bail!("{} is empty", corpus.display());
-    }
-    Ok(count)
-}
-
-/// What a run says of itself; as an error, what does not hold. A run that did not even get through its corpus shows nothing.
-fn told(said: &str, ended_well: bool, least: u64) -> Result<String, String> {
+/// Summarises libFuzzer's log. A run that only replayed its corpus is an error, because it fuzzed nothing.
+fn told(said: &str, ended_well: bool) -> Result<String, String> {
     let number = |name: &str| -> Option<u64> {
         let line = said.lines().rev().find_map(|line| line.strip_prefix(&format!("stat::{name}:")))?;
         line.trim().parse().ok()
     };
     if ended_well {
-        return match (number("number_of_executed_units"), number("new_units_added")) {
-            (Some(inputs), Some(new)) if inputs >= least => {
-                Ok(format!("{inputs} inputs tried, {new} of them reached something new"))
+        // libFuzzer replays the whole corpus even after its time is up, and then prints `#COUNT INITED`.
+        let replayed: Option<u64> =
+            said.lines().find_map(|line| line.strip_prefix('#')?.split_once("\tINITED")?.0.parse().ok());
+        return match (replayed, number("number_of_executed_units"), number("new_units_added")) {
+            (Some(replayed), Some(inputs), Some(new)) if inputs > replayed => {
+                Ok(format!("{} inputs generated, {new} of them reached something new", inputs - replayed))
             }
-            (Some(inputs), Some(_)) => {
-                Err(format!("only {inputs} inputs tried, of a corpus of {least}: give it more seconds"))
+            (Some(replayed), Some(_), Some(_)) => {
+                Err(format!("only the {replayed} initial inputs ran: raise --seconds"))
             }
             _ => Err("it does not say how many inputs it tried".to_owned()),
         };
@@ -222,25 +218,18 @@ mod tests {
 
     #[test]
     fn a_run_is_told_in_a_line_and_a_failure_with_its_input() {
-        let said = "#1\nstat::number_of_executed_units: 7\nstat::new_units_added: 2\n";
-        assert_eq!(told(said, true, 7), Ok("7 inputs tried, 2 of them reached something new".to_owned()));
+        let said = "#3\tINITED cov: 9\nstat::number_of_executed_units: 7\nstat::new_units_added: 2\n";
+        assert_eq!(told(said, true), Ok("4 inputs generated, 2 of them reached something new".to_owned()));
         let said = "thread 'main' panicked at x\nfoo\nTest unit written to crashes/dns-1\n";
-        let told = told(said, false, 1).unwrap_err();
+        let told = told(said, false).unwrap_err();
         assert!(told.contains("panicked at x\n  Test unit written to crashes/dns-1"), "{told}");
     }
 
     #[test]
-    fn a_run_that_tried_less_than_its_corpus_or_does_not_say_how_much_does_not_hold() {
-        let said = "stat::number_of_executed_units: 6\nstat::new_units_added: 0\n";
-        assert!(told(said, true, 7).unwrap_err().contains("only 6"));
-        assert!(told("", true, 1).is_err());
-        assert!(told("stat::number_of_executed_units: ?\n", true, 1).is_err());
-    }
-
-    #[test]
-    fn every_corpus_has_inputs() {
-        let corpus = crate::root().join(HOME).join("corpus");
-        assert!(inputs(&corpus.join("dns")).unwrap() > 1);
-        assert!(inputs(&corpus.join("nothing")).is_err());
+    fn a_run_that_only_replayed_its_corpus_or_has_no_counts_fails() {
+        let said = "#6\tINITED cov: 9\nstat::number_of_executed_units: 6\nstat::new_units_added: 0\n";
+        assert!(told(said, true).unwrap_err().contains("only the 6 initial"));
+        assert!(told("", true).is_err());
+        assert!(told("stat::number_of_executed_units: ?\n", true).is_err());
     }
 }

@@ -3,6 +3,7 @@
 //! deleted.
 
 use std::collections::BTreeMap;
+use std::sync::LazyLock;
 
 use bytes::Bytes;
 use http::{Method, Request, StatusCode};
@@ -13,7 +14,7 @@ use serde_json::{Value, json};
 
 use crate::exchange::{Answer, in_standing_time, requests, send};
 
-/// Everything that is looked at, beside our own kinds.
+/// The kinds whose objects are compared before and after each request.
 const KINDS: &[&str] = &[
     "Namespace",
     "ConfigMap",
@@ -28,6 +29,12 @@ const KINDS: &[&str] = &[
     "Zone",
     "DNSRecord",
 ];
+
+/// The CRDs of [`KINDS`]. Each input gets a new server, and installing every CRD would leave no time to fuzz.
+static CRDS: LazyLock<Vec<Value>> = LazyLock::new(|| {
+    let all = kinds::CRDS.iter().map(|crd| serde_json::from_str(crd).expect("a generated definition"));
+    all.filter(|crd: &Value| KINDS.iter().any(|kind| crd["spec"]["names"]["kind"] == *kind)).collect()
+});
 
 pub(crate) fn run(input: &[u8]) {
     let requests = requests(input);
@@ -48,12 +55,10 @@ pub(crate) fn run(input: &[u8]) {
     });
 }
 
-/// A server with our kinds and one of each of them.
+/// A server with [`CRDS`] and a few objects.
 fn served() -> ApiServer {
     let server = ApiServer::new(Clock::starting_at("2026-11-01T00:00:00Z".parse().expect("a time")), 1);
-    let crds: Vec<Value> =
-        kinds::CRDS.iter().map(|crd| serde_json::from_str(crd).expect("a generated definition")).collect();
-    server.install_crds(&crds).expect("our definitions");
+    server.install_crds(&CRDS).expect("our definitions");
     let object = |api: &str, kind: &str, name: &str, rest: Value| {
         let mut object = json!({ "apiVersion": api, "kind": kind, "metadata": { "name": name } });
         object
