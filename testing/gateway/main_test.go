@@ -24,7 +24,10 @@ import (
 // The longest wait for any one state. Most arrive within seconds, so this only ends a hang.
 const deadline = 2 * time.Minute
 
-var cluster client.Client
+var (
+	cluster client.Client
+	pods    *kubelet
+)
 
 func TestMain(m *testing.M) {
 	// Otherwise the tests would change the user's current cluster.
@@ -40,10 +43,17 @@ func TestMain(m *testing.M) {
 	if err != nil {
 		log.Fatal(err)
 	}
-	node := &node{Client: cluster}
-	serveDNS(node, &edge{addresses: map[string]string{}})
+	node, edge := &node{Client: cluster}, &edge{addresses: map[string]string{}}
+	pods = &kubelet{Client: cluster, edge: edge, resolver: clusterDNS(node)}
+	servePublicDNS(edge)
+	serveTeam()
 	go node.run(context.Background())
+	go pods.run(context.Background())
 	m.Run()
+	// cloudflared keeps its old rules after a rejection, so a test might not notice one.
+	if rejections.Load() > 0 {
+		log.Fatal("cloudflared rejected a configuration")
+	}
 }
 
 func kubectl(t *testing.T, arguments ...string) string {
@@ -95,4 +105,19 @@ func await(t *testing.T, expected, url string, headers ...string) {
 		outcome, _ := get(url, headers...)
 		assert.Equal(t, expected, outcome, url)
 	})
+}
+
+// refuses checks that a request gets that status, and reaches no Pod.
+func refuses(t *testing.T, status, url string, headers ...string) {
+	t.Helper()
+	before := echoed.Load()
+	outcome, _ := get(url, headers...)
+	assert.Equal(t, status, outcome, url)
+	assert.Equal(t, before, echoed.Load(), "%s reached a Pod", url)
+}
+
+// logIn returns the header of a visitor who has logged in to that AccessApplication.
+func logIn(t *testing.T, application string) string {
+	t.Helper()
+	return accessHeader(kubectl(t, "get", "accessapplication", application, "-o", "jsonpath={.status.cloudflareMetadata.aud}"))
 }

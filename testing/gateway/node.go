@@ -27,7 +27,7 @@ const pollInterval = 300 * time.Millisecond
 // Every Pod listens on the ports of the samples' and the conformance suite's backends.
 var podPorts = []int32{80, 3000}
 
-// node stands in for the kubelet, kube-proxy and cluster DNS. Every Pod is an echo server, whatever its image.
+// node stands in for kube-proxy and the backends. Every Pod other than cloudflared is an echo server, whatever its image.
 type node struct {
 	client.Client
 	pods int
@@ -54,6 +54,9 @@ func (n *node) startPods(ctx context.Context) error {
 		return err
 	}
 	for _, pod := range pending.Items {
+		if runsCloudflared(&pod) {
+			continue
+		}
 		// HTTPRouteServiceTypes needs a node name. Other Pods stay unbound, so that deleting them needs no kubelet.
 		if pod.Labels["app"] == "infra-backend-v1" && pod.Spec.NodeName == "" {
 			binding := &core.Binding{ObjectMeta: meta.ObjectMeta{Name: pod.Name}, Target: core.ObjectReference{Name: "node"}}
@@ -77,6 +80,9 @@ func (n *node) startPods(ctx context.Context) error {
 // echoed counts the requests that have reached any Pod.
 var echoed atomic.Int64
 
+// A request with the query `hold` sends a channel here, and gets its response once that channel is closed.
+var held = make(chan chan struct{})
+
 // echo responds like the conformance suite's backend: with the request as it arrived, or with each WebSocket message.
 func echo(namespace, pod string) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
@@ -84,6 +90,11 @@ func echo(namespace, pod string) http.HandlerFunc {
 		if r.URL.Path == "/ws" {
 			websocket.Handler(func(socket *websocket.Conn) { pour(socket, socket) }).ServeHTTP(w, r)
 			return
+		}
+		if r.URL.Query().Has("hold") {
+			release := make(chan struct{})
+			held <- release
+			<-release
 		}
 		w.Header().Set("Content-Type", "application/json")
 		_ = json.NewEncoder(w).Encode(roundtripper.CapturedRequest{

@@ -2,13 +2,12 @@ package gateway
 
 import (
 	"encoding/json"
-	"os"
-	"path/filepath"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-	"sigs.k8s.io/gateway-api/conformance/utils/kubernetes"
+	core "k8s.io/api/core/v1"
+	meta "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
 const (
@@ -21,7 +20,7 @@ const (
 
 // Each subtest builds on the changes of those before it.
 func TestTraefik(t *testing.T) {
-	createTrustedCertificate(t)
+	createListenerSecret(t)
 	runPod(t, "blue", "--expose")
 	runPod(t, "green", "--expose")
 	kubectl(t, "apply", "-f", "manifests/published.yaml")
@@ -68,13 +67,13 @@ func TestTraefik(t *testing.T) {
 	})
 }
 
-// createTrustedCertificate makes the HTTPS listener's Secret. Go reads the trusted certificates once, so call it first.
-func createTrustedCertificate(t *testing.T) {
-	secret := kubernetes.MustCreateSelfSignedCertSecret(t, "default", "wildcard", []string{"*.example.com"})
-	require.NoError(t, cluster.Create(t.Context(), secret))
-	file := filepath.Join(t.TempDir(), "trusted.pem")
-	require.NoError(t, os.WriteFile(file, secret.Data["tls.crt"], 0o600))
-	t.Setenv("SSL_CERT_FILE", file)
+// createListenerSecret gives the HTTPS listener the certificate that cloudflared trusts.
+func createListenerSecret(t *testing.T) {
+	require.NoError(t, cluster.Create(t.Context(), &core.Secret{
+		ObjectMeta: meta.ObjectMeta{Namespace: "default", Name: "wildcard"},
+		Type:       core.SecretTypeTLS,
+		Data:       map[string][]byte{core.TLSCertKey: certificatePEM, core.TLSPrivateKeyKey: keyPEM},
+	}))
 }
 
 // awaitPublished waits until Cloudflare has rules and records for exactly these hosts.
@@ -93,14 +92,12 @@ func awaitPublished(t *testing.T, origin string, hosts ...string) {
 				found = append(found, record.Type+" "+record.Name)
 			}
 		}
-		for _, text := range state.Configurations {
-			var configuration struct {
-				Config struct {
-					Ingress []struct{ Hostname, Path, Service string }
-				}
+		for _, configuration := range state.Configurations {
+			var config struct {
+				Ingress []struct{ Hostname, Path, Service string }
 			}
-			require.NoError(t, json.Unmarshal(text, &configuration))
-			for _, rule := range configuration.Config.Ingress {
+			require.NoError(t, json.Unmarshal(configuration.Config, &config))
+			for _, rule := range config.Ingress {
 				if rule.Hostname != "" || rule.Service != "http_status:404" {
 					found = append(found, rule.Hostname+rule.Path+" to "+rule.Service)
 				}
