@@ -259,7 +259,7 @@ pub enum ObjectEdit {
 pub enum TunnelEdit {
     /// A tunnel of somebody else: `config_src`, `tunnel_secret`, `config`, `account`.
     Create(String, BTreeMap<String, Value>),
-    /// `name`, `tunnel_secret`, `config`, or how many `connections` its connectors have.
+    /// `name`, `tunnel_secret`, `config`, or how many `connections` its connectors have and at which `config_version` they stay.
     Set(String, BTreeMap<String, Value>),
     /// Deletes it, connections or not.
     Delete(String),

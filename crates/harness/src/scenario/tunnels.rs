@@ -31,6 +31,12 @@ pub(super) fn perform(api: &Cloudflare, edit: &TunnelEdit) -> Result<(), String>
                 let networks = networks.filter(|network| !network.is_empty()).collect();
                 api.route_networks(id, networks).map_err(|errors| refusal(&errors))?;
             }
+            if let Some(version) = fields.remove("config_version") {
+                if !version.is_i64() && version != "latest" {
+                    return Err(format!("config_version={version}: expected a number, or latest"));
+                }
+                api.set_applied_version(id, None, version.as_i64()).map_err(|errors| refusal(&errors))?;
+            }
             if let Some(connections) = connections {
                 api.set_tunnel_connections(id, None, count(&connections)?)
                     .map_err(|errors| refusal(&errors))?;

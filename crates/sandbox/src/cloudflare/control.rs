@@ -177,7 +177,7 @@ fn zone_act(
 }
 
 /// Tunnels, and the connectors that this world plays: POST lets one begin with so many `connections` (four without saying),
-/// PATCH sets how many each has, or that of `id`, DELETE ends them.
+/// PATCH sets how many each has, or that of `id`, DELETE ends them. POST and PATCH also take a `config_version`.
 fn tunnel_act(
     cloudflare: &Cloudflare,
     method: &str,
@@ -190,6 +190,10 @@ fn tunnel_act(
         count.and_then(|count| usize::try_from(count).ok()).ok_or(ControlError::Field("connections"))
     };
     let connector = body.get("id").and_then(Value::as_str);
+    let applied_version = || match &body["config_version"] {
+        Value::Null => Ok(None),
+        version => version.as_i64().map(Some).ok_or(ControlError::Field("config_version")),
+    };
     match (method, rest) {
         ("PATCH", []) => {
             cloudflare.edit_tunnel(tunnel, body)?;
@@ -201,7 +205,18 @@ fn tunnel_act(
             done()
         }
         ("POST", ["connectors"]) => {
-            Ok(json!({ "id": cloudflare.connect_tunnel(tunnel, connections(Some(4))?)? }))
+            let version = applied_version()?;
+            let id = cloudflare.connect_tunnel(tunnel, connections(Some(4))?)?;
+            cloudflare.set_applied_version(tunnel, Some(&id), version)?;
+            Ok(json!({ "id": id }))
+        }
+        ("PATCH", ["connectors"]) if body.get("config_version").is_some() => {
+            let version = applied_version()?;
+            if body.get("connections").is_some() {
+                cloudflare.set_tunnel_connections(tunnel, connector, connections(None)?)?;
+            }
+            cloudflare.set_applied_version(tunnel, connector, version)?;
+            done()
         }
         ("PATCH", ["connectors"]) => {
             cloudflare.set_tunnel_connections(tunnel, connector, connections(None)?)?;

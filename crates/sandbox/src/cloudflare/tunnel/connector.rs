@@ -41,6 +41,8 @@ pub(super) struct Connector {
     pub(super) connections: usize,
     /// None while its connections stand.
     pub(super) dropped_at: Option<Timestamp>,
+    /// The configuration version that it stays at. With `None`, it applies every version at once.
+    pub(super) applied_version: Option<i64>,
 }
 
 impl Connector {
@@ -48,7 +50,7 @@ impl Connector {
         self.dropped_at.is_none_or(|dropped| now.duration_since(dropped) < TRACKED_FOR)
     }
 
-    /// As the API answers it; it has read the configuration of this version.
+    /// As the API answers it; `config_version` is the tunnel's.
     pub(super) fn object(&self, config_version: u64) -> Value {
         let mut object = json!({
             "id": self.id,
@@ -59,7 +61,9 @@ impl Connector {
             "run_at": stamp(self.run_at),
             "version": VERSION,
         });
-        if config_version > 0 {
+        if let Some(version) = self.applied_version {
+            object["config_version"] = version.into();
+        } else if config_version > 0 {
             object["config_version"] = config_version.into();
         }
         object

@@ -47,7 +47,8 @@ impl Cloudflare {
         let now = self.now();
         let mut world = self.world();
         let id = uuid_of(&world.ids.next());
-        let connector = Connector { id: id.clone(), run_at: now, connections, dropped_at: None };
+        let connector =
+            Connector { id: id.clone(), run_at: now, connections, dropped_at: None, applied_version: None };
         world.change_tunnel(now, tunnel_id, |tunnel| tunnel.connectors.push(connector))?;
         Ok(id)
     }
@@ -66,6 +67,24 @@ impl Cloudflare {
                 if connector.dropped_at.is_none() && connector_id.is_none_or(|id| id == connector.id) {
                     connector.connections = connections;
                     connector.dropped_at = (connections == 0).then_some(now);
+                }
+            }
+        })
+    }
+
+    /// Holds one connector, or each, at a configuration version, as if it rejected later ones. `None` lets it follow the
+    /// tunnel again.
+    pub fn set_applied_version(
+        &self,
+        tunnel_id: &str,
+        connector_id: Option<&str>,
+        version: Option<i64>,
+    ) -> Result<(), ApiErrors> {
+        let now = self.now();
+        self.world().change_tunnel(now, tunnel_id, |tunnel| {
+            for connector in &mut tunnel.connectors {
+                if connector_id.is_none_or(|id| id == connector.id) {
+                    connector.applied_version = version;
                 }
             }
         })
