@@ -356,7 +356,7 @@ reasons! {
     UnknownAnnotation => None,
     /// Event on an Ingress: it has annotations of another ingress controller that restrict access or change routing.
     /// kflare serves the Ingress without them. Route the tunnel to that controller, or remove the annotations. Also used
-    /// for DNS tags in a zone whose plan allows none.
+    /// for DNS tags in a zone whose plan allows none, and for an `http-host-header` that is not a host.
     AnnotationNotEnforced => None,
     /// Event on an Ingress: a Service or IngressClass that it references could not be read. Its existing tunnel rules
     /// and DNS records stay unchanged until you fix that object.
@@ -379,6 +379,9 @@ reasons! {
     /// Event on an Ingress: plain HTTP is sent to port 443 or to a port named `https`. If the port expects TLS, set the
     /// `backend-protocol` annotation to `https`.
     PlainHTTP => None,
+    /// Event on an Ingress: a port has the `appProtocol` `kubernetes.io/h2c`, but cloudflared speaks HTTP/2 only over TLS.
+    /// Requests return 502 unless the port also accepts HTTP/1.1.
+    UnsupportedProtocol => None,
     /// Event on a GatewayClass, Gateway or HTTPRoute: kflare does not accept it, or one of its listeners or parents. The
     /// message and its `Accepted` condition name the field to correct.
     NotAccepted => None,

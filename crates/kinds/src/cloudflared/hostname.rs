@@ -76,3 +76,16 @@ fn punycode(hostname: &str) -> Option<String> {
         Uts46::new().to_ascii(hostname.as_bytes(), AsciiDenyList::STD3, Hyphens::Check, DnsLength::Ignore);
     ascii.ok().map(std::borrow::Cow::into_owned)
 }
+
+/// Says what is wrong with an `httpHostHeader` that cloudflared accepts, but that Go then replaces with an empty header.
+#[must_use]
+pub fn host_header_problem(header: &str) -> Option<String> {
+    // Go converts other letters to Punycode.
+    let is_allowed =
+        |c: char| !c.is_ascii() || c.is_ascii_alphanumeric() || "!$%&'()*+,-.:;=[]_~".contains(c);
+    (!header.chars().all(is_allowed)).then(|| {
+        format!(
+            "is {header:?}, so the origin gets an empty Host header; write only a host and, if needed, a port"
+        )
+    })
+}

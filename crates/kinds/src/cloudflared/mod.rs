@@ -21,6 +21,6 @@ mod tests;
 pub use address::AddressError;
 pub use configuration::Configuration;
 pub use expression::{EXPRESSION_BYTES_MAX, ExpressionError, PathExpression};
-pub use hostname::check_hostname;
+pub use hostname::{check_hostname, host_header_problem};
 pub use service::{check_service, is_beside_connector};
 pub use validation::{Cause, Expected, FieldPath, RULES_MAX, ValidationError};

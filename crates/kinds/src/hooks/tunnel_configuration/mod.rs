@@ -12,7 +12,7 @@ use self::overrides::{compared, is_known, is_set, preserve};
 use super::domain_name;
 use super::json_field::count;
 use crate::Resource;
-use crate::cloudflared::{Configuration, ValidationError, is_beside_connector};
+use crate::cloudflared::{Configuration, ValidationError, host_header_problem, is_beside_connector};
 use crate::export::{Export, Exported};
 use crate::hooks::access_application::{AFTER_APPLICATION, awaited_login};
 use crate::hooks::hooks;
@@ -37,7 +37,7 @@ pub static HOOKS: Hooks = hooks! {
             added.find_map(|host| awaited_login(host, "", other))
         },
     }
-    messages { remark: |spec, _, _| remark(spec) }
+    messages { remark: |spec, _, _| remarks(spec) }
 };
 
 /// The spec field that references the Tunnel.
@@ -234,6 +234,20 @@ fn remark(spec: &Value) -> Option<String> {
         "spec.{field} {service} is local to the cloudflared that handles the request; with several connectors, run \
          it next to each one or use a host that all of them can reach"
     ))
+}
+
+fn remarks(spec: &Value) -> Option<String> {
+    [remark(spec), invalid_host_header(spec)]
+        .into_iter()
+        .flatten()
+        .reduce(|one, other| format!("{one}; {other}"))
+}
+
+fn invalid_host_header(spec: &Value) -> Option<String> {
+    items(spec, "ingress").iter().enumerate().find_map(|(index, rule)| {
+        let problem = host_header_problem(text(&rule["originRequest"], "httpHostHeader"))?;
+        Some(format!("spec.ingress[{index}].originRequest.httpHostHeader {problem}"))
+    })
 }
 
 fn key(canonical: &Value) -> BTreeMap<&'static str, String> {

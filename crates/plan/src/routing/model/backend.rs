@@ -145,6 +145,13 @@ pub(crate) struct Origin {
     pub(crate) app_protocol: String,
 }
 
+impl Origin {
+    /// Whether the port expects HTTP/2 without TLS, which cloudflared cannot speak.
+    pub(crate) fn is_h2c(&self) -> bool {
+        self.app_protocol == "kubernetes.io/h2c"
+    }
+}
+
 /// The result of resolving a backend.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Resolved {

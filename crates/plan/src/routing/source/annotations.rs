@@ -4,6 +4,7 @@
 
 use std::collections::BTreeSet;
 
+use kinds::cloudflared::host_header_problem;
 use kinds::names::{self, MANAGEMENT_POLICY, PAUSED};
 use kinds::resource::Meta;
 use kinds::{Reason, Resource, duration};
@@ -100,6 +101,10 @@ pub(super) fn begin(
     }
     if let (Err(error), OwnerState::Held(HoldReason::BadAnnotation)) = (&options, &standing) {
         notices.push(Notice::Invalid(error.to_string()));
+    }
+    if let Some(problem) = value(metadata, key::HTTP_HOST_HEADER).and_then(host_header_problem) {
+        let text = format!("annotation {} {problem}", written_key(metadata, key::HTTP_HOST_HEADER));
+        notices.push(Notice::OfSource(Severity::Blocking, Reason::AnnotationNotEnforced, text));
     }
     let exposed = Exposed {
         hosts: Some(BTreeSet::new()),

@@ -174,6 +174,25 @@ ingresses: [{name: kubernetes-dashboard/dashboard, tls: true, rules: [
 }
 
 #[test]
+fn an_h2c_port_and_a_host_header_that_is_a_url_get_a_warning_and_their_rules() {
+    check(
+        "services: {apps/grpc: {ports: [{port: 80, appProtocol: kubernetes.io/h2c}]}}
+ingresses:
+- {name: apps/grpc, rules: [{host: grpc.example.com, paths: [Prefix / grpc:80]}]}
+- {name: apps/url, annotations: {kflare.dev/http-host-header: 'http://inner.local/'}, rules: [{host: a.example.com, paths: [Prefix / web-a:80]}]}
+- {name: apps/port, annotations: {kflare.dev/http-host-header: '[::1]:8080'}, rules: [{host: b.example.com, paths: [Prefix / web-a:80]}]}",
+        &expect![[r#"
+            a.example.com / -> http://web-a.apps.svc.cluster.local:80 {"httpHostHeader":"http://inner.local/"} (apps/url)
+            b.example.com / -> http://web-a.apps.svc.cluster.local:80 {"httpHostHeader":"[::1]:8080"} (apps/port)
+            grpc.example.com / -> http://grpc.apps.svc.cluster.local:80 (apps/grpc)
+            *  -> http_status:404 (last)
+            apps/grpc Warning UnsupportedProtocol: port 80 of Service "grpc" has appProtocol kubernetes.io/h2c, but cloudflared cannot speak HTTP/2 without TLS, so requests may return 502; use a port that accepts HTTP/1.1 or TLS
+            apps/url Warning AnnotationNotEnforced: annotation kflare.dev/http-host-header is "http://inner.local/", so the origin gets an empty Host header; write only a host and, if needed, a port
+        "#]],
+    );
+}
+
+#[test]
 fn a_rule_without_paths_or_with_an_impossible_host_is_skipped_alone() {
     check(
         "ingresses: [{name: apps/web, rules: [

@@ -201,7 +201,7 @@ impl Rule {
             }
             let Problem(reason, why) = match backend(route, reference, inputs)? {
                 Ok(_) if !has_weight(reference) => continue,
-                Ok(origin) if origin.app_protocol == "kubernetes.io/h2c" => {
+                Ok(origin) if origin.is_h2c() => {
                     self.drop_for(at.clone(), "speak HTTP/2 without TLS (appProtocol kubernetes.io/h2c)");
                     Problem(
                         "UnsupportedProtocol",

@@ -242,6 +242,14 @@ impl<'a> ExposureBuilder<'a> {
                     );
                     self.exposed.notice(Advisory, Reason::PlainHTTP, text);
                 }
+                if to.is_h2c() && self.is_http() {
+                    let text = format!(
+                        "port {} of Service {:?} has appProtocol {}, but cloudflared cannot speak HTTP/2 without TLS, so \
+                         requests may return 502; use a port that accepts HTTP/1.1 or TLS",
+                        to.port, service.name, to.app_protocol
+                    );
+                    self.exposed.notice(Advisory, Reason::UnsupportedProtocol, text);
+                }
                 PathOutcome::Leads(self.exposed.connect(&to, false, &self.options).0)
             }
         }

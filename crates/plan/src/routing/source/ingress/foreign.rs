@@ -267,7 +267,11 @@ impl Feature {
         match self {
             Self::Passthrough => Some(format!("replace it with {}: https", key::BACKEND_PROTOCOL)),
             Self::BackendProtocol => {
-                Some(format!("set {} to \"https\", and http2-origin for gRPC", key::BACKEND_PROTOCOL))
+                // Over QUIC, cloudflared drops the trailers that carry gRPC's status.
+                Some(format!(
+                    "set {} to \"https\"; for gRPC, also set http2-origin, and cloudflared's protocol to http2",
+                    key::BACKEND_PROTOCOL
+                ))
             }
             Self::BackendCertificate => Some(format!("set {} to verify the backend", key::CA_POOL)),
             Self::HostHeader => Some(format!("set {}", key::HTTP_HOST_HEADER)),
