@@ -73,6 +73,7 @@ impl EnabledControllers {
             false => None,
         };
         if let Some(ingress) = &mut ingress {
+            arguments.ingress.check_cluster_domain()?;
             ingress.sources.gateway_controller.take_if(|_| !runs(Controller::Gateway));
         }
         let kinds = if runs(Controller::Resources) { kinds::KINDS } else { &[] };
@@ -142,6 +143,14 @@ mod tests {
     }
 
     #[test]
+    fn the_cluster_domain_may_end_in_a_dot_and_unused_flags_are_not_checked() {
+        let routing = duties("--cluster-domain Cluster.local.").unwrap().ingress.unwrap();
+        assert_eq!(routing.cluster_domain, "cluster.local");
+        assert!(duties("--controllers resources --cluster-domain=/ --cloudflared-protocol tcp").is_ok());
+        assert!(duties("--no-connector --cloudflared-protocol tcp").is_ok());
+    }
+
+    #[test]
     fn none_runs_nothing_even_with_a_default_tunnel() {
         let idle = duties(&format!("--controllers none {TUNNEL}")).unwrap();
         assert!(idle.kinds.is_empty() && idle.ingress.is_none());
@@ -158,6 +167,7 @@ mod tests {
             ("--gateway-controller-name kflare.dev/a/b", "write kflare.dev/"),
             ("--gateway-controller-name kflare.dev/", "write kflare.dev/"),
             ("--gateway-controller-name kflare.dev/finalizer", "another finalizer"),
+            ("--cluster-domain cluster..local", "like cluster.local"),
             ("--controllers none,ingress", "cannot be combined"),
             ("--controllers dns", "resources, ingress, connector"),
             ("--cloudflare-account main", "--cloudflare-tunnel-name"),

@@ -2,6 +2,8 @@
 //!
 //! They have the same names as in STRRL's ingress controller, so its manifests keep working.
 
+use std::convert::Infallible;
+
 use anyhow::{Context, bail};
 use cf_api::token::Secret;
 use clap::Args;
@@ -10,6 +12,7 @@ use plan::connector::ConnectorConfig;
 use plan::routing::model::comment::Template;
 use plan::routing::model::config::{DefaultTunnel, DefaultTunnelAccess, HostOwnership, RoutingConfig};
 use plan::routing::model::domain_filter::{Domain, DomainFilter};
+use plan::routing::model::is_dns_name;
 use plan::routing::model::sources::SourceSettings;
 
 use crate::flags::text::trimmed;
@@ -78,7 +81,7 @@ pub struct IngressArguments {
         env = "CLUSTER_DOMAIN",
         value_name = "DOMAIN",
         default_value = "cluster.local",
-        value_parser = trimmed
+        value_parser = cluster_domain
     )]
     pub cluster_domain: String,
 
@@ -132,6 +135,18 @@ impl IngressArguments {
         connector: Option<ConnectorConfig>,
     ) -> anyhow::Result<RoutingConfig> {
         Ok(self.with(self.flags()?, namespace, connector))
+    }
+
+    /// Fails if every Service's address would be invalid. Commands that only inspect an operator do not call this, so that
+    /// they still work while that operator cannot start.
+    pub(crate) fn check_cluster_domain(&self) -> anyhow::Result<()> {
+        if !is_dns_name(&self.cluster_domain) {
+            bail!(
+                "--cluster-domain: {:?} is not a DNS name; write it like cluster.local",
+                self.cluster_domain
+            );
+        }
+        Ok(())
     }
 
     /// Removes the flags of the default tunnel, and returns its name.
@@ -198,6 +213,12 @@ impl IngressArguments {
             _ => bail!("{TOGETHER}: set --cloudflare-tunnel-name (CLOUDFLARE_TUNNEL_NAME)"),
         }
     }
+}
+
+/// Reads `--cluster-domain`. Resolvers' files and other charts often write it with a final dot.
+fn cluster_domain(text: &str) -> Result<String, Infallible> {
+    let text = text.trim();
+    Ok(text.strip_suffix('.').unwrap_or(text).to_ascii_lowercase())
 }
 
 /// Parses `--gateway-controller-name`, which must be a valid finalizer. Those have the syntax of a label's key.

@@ -10,7 +10,8 @@ pub(crate) const NAME_MAX: usize = 253;
 const LABEL_MAX: usize = 63;
 
 /// Whether `text` is a lowercase DNS name without a trailing dot or a wildcard.
-pub(crate) fn is_dns_name(text: &str) -> bool {
+#[must_use]
+pub fn is_dns_name(text: &str) -> bool {
     let is_label = |label: &str| {
         (1..=LABEL_MAX).contains(&label.len())
             && label.bytes().all(|b| b.is_ascii_lowercase() || b.is_ascii_digit() || b == b'-' || b == b'_')

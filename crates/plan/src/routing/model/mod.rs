@@ -31,8 +31,7 @@ pub use self::exposure::{
     PathOutcome, PathReport,
 };
 pub(crate) use self::exposure::{KnownRules, Precedence, Reach, RuleId};
-pub use self::host::covering;
-pub(crate) use self::host::is_dns_name;
+pub use self::host::{covering, is_dns_name};
 pub use self::notice::{Notice, Severity};
 pub(crate) use self::options::OptOut;
 pub(crate) use self::options::{Options, OriginSettings};
