@@ -195,6 +195,26 @@ pub const CONNECTOR_POLL_INTERVAL: Duration = Duration::from_secs(10);
 /// first connection.
 pub const CONNECTOR_UNAVAILABLE_AFTER: Duration = Duration::from_secs(120);
 
+/// How long a connector may be behind its tunnel's configuration before users get a Warning. It normally takes seconds,
+/// and Cloudflare's list of connectors can be late.
+pub const CONFIGURATION_LAG_MAX: Duration = Duration::from_secs(120);
+
+/// The interval between lists of a tunnel's connectors while none is behind. Each costs an API call.
+pub const CONFIGURATION_CHECK_INTERVAL: Duration = Duration::from_secs(300);
+
+/// The delay before that list after a change of the configuration, and its interval while a connector is behind.
+pub const CONFIGURATION_RECHECK: Duration = Duration::from_secs(30);
+
+/// How long a new cloudflared may take to connect, in seconds. Where UDP is dropped, it tries QUIC for up to three minutes
+/// before it falls back to HTTP/2.
+pub const CLOUDFLARED_START_SECONDS_MAX: u32 = 300;
+
+/// The longest grace period, in seconds, with which cloudflared starts.
+pub const CLOUDFLARED_GRACE_SECONDS_MAX: u64 = 180;
+
+/// The number of months for which Cloudflare supports a release of cloudflared.
+pub const CLOUDFLARED_SUPPORTED_MONTHS: i32 = 12;
+
 /// The number of times that a connector's field is restored before kflare warns and backs off. A user may well repeat
 /// a manual edit once.
 pub const CONTESTED_AFTER: u32 = 3;

@@ -24,7 +24,8 @@ const EXTERNAL: &str = "external";
 pub struct ConnectorArguments {
     /// Do not manage cloudflared
     ///
-    /// kflare then neither creates nor changes a Deployment or Secret for cloudflared.
+    /// kflare then neither creates nor changes a Deployment or Secret for cloudflared. Give your own cloudflared the
+    /// variable TUNNEL_DISABLE_PATH_NORMALIZATION=true, which the rules that reject `..` in a path depend on.
     #[arg(long, env = "KFLARE_NO_CONNECTOR", value_parser = BoolishValueParser::new())]
     pub no_connector: bool,
 
@@ -57,7 +58,8 @@ pub struct ConnectorArguments {
 
     /// Extra cloudflared arguments, inserted between `tunnel` and `run`
     ///
-    /// Separate them with commas in the flag, or with spaces in the environment variable.
+    /// Separate them with commas in the flag, or with spaces in the environment variable. For a flag that cloudflared
+    /// accepts only after `run`, set its variable under `env` in --cloudflared-deployment-config.
     #[arg(
         long,
         hide_short_help = true,
@@ -90,7 +92,8 @@ pub struct ConnectorArguments {
 
 impl ConnectorArguments {
     /// Builds the connector configuration. Returns `None` with `--no-connector`.
-    /// Fails if the file in `--cloudflared-deployment-config` is unreadable or invalid.
+    /// Fails if the file in `--cloudflared-deployment-config` is unreadable or invalid, or if no cloudflared can work with
+    /// these flags.
     pub fn config(&self) -> anyhow::Result<Option<ConnectorConfig>> {
         if self.no_connector {
             return Ok(None);
@@ -101,7 +104,7 @@ impl ConnectorArguments {
             let text = std::fs::read_to_string(file).with_context(at)?;
             Customization::read(&text).with_context(at)
         });
-        Ok(Some(ConnectorConfig {
+        let config = ConnectorConfig {
             image: self.cloudflared_image.clone().filter(|image| !image.is_empty()),
             pull_policy: self.cloudflared_image_pull_policy.clone(),
             protocol: self.cloudflared_protocol.clone(),
@@ -111,7 +114,9 @@ impl ConnectorArguments {
             owner: self.controller_deployment_name.clone().filter(|name| !name.is_empty()),
             token_interval: self.cloudflared_token_interval,
             pods: Pods::Run,
-        }))
+        };
+        config.validate()?;
+        Ok(Some(config))
     }
 }
 

@@ -168,6 +168,7 @@ mod tests {
             ("--gateway-controller-name kflare.dev/", "write kflare.dev/"),
             ("--gateway-controller-name kflare.dev/finalizer", "another finalizer"),
             ("--cluster-domain cluster..local", "like cluster.local"),
+            ("--cloudflared-protocol tcp", "auto, quic or http2"),
             ("--controllers none,ingress", "cannot be combined"),
             ("--controllers dns", "resources, ingress, connector"),
             ("--cloudflare-account main", "--cloudflare-tunnel-name"),

@@ -188,6 +188,8 @@ fn settings(situation: &Value, uid: &Value) -> Settings {
         extra_args: arguments.iter().map(|argument| argument.as_str().unwrap().to_owned()).collect(),
         replicas: Replicas::Fixed(u32::try_from(given["replicas"].as_u64().unwrap()).unwrap()),
         customization: Some(Customization::read(situation["customization"].as_str().unwrap()).unwrap()),
+        serves_routes: true,
+        is_lagging: None,
     }
 }
 

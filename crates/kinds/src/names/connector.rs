@@ -31,3 +31,8 @@ pub const METRICS_PORT: u16 = 44_483;
 pub const READY_PATH: &str = "/ready";
 /// The environment variable that cloudflared reads its token from.
 pub const TOKEN_VARIABLE: &str = "TUNNEL_TOKEN";
+/// The environment variable that makes cloudflared match paths as they arrive. The rules that reject `..` need that,
+/// because cloudflared would otherwise resolve `..` for matching, and still forward the original path.
+pub const RAW_PATHS_VARIABLE: &str = "TUNNEL_DISABLE_PATH_NORMALIZATION";
+/// The environment variable with the time that cloudflared gives running requests after SIGTERM.
+pub const GRACE_PERIOD_VARIABLE: &str = "TUNNEL_GRACE_PERIOD";

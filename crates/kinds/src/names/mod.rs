@@ -85,6 +85,10 @@ pub const TOKEN_HASH: &str = "kflare.dev/token-hash";
 pub const APPLIED_HASH: &str = "kflare.dev/applied-hash";
 /// Annotation with the image that kflare applied to a cloudflared Deployment, which keeps it unless a flag names another.
 pub const CONNECTOR_IMAGE: &str = "kflare.dev/image";
+/// Annotation on a cloudflared Deployment, with the value `false`, while a connector is behind the tunnel's configuration.
+pub const CONFIGURATION_APPLIED: &str = "kflare.dev/configuration-applied";
+/// Annotation on a cloudflared Deployment that keeps earlier defaults, with the number of the rollout that has them.
+pub const KEPT_ROLLOUT: &str = "kflare.dev/kept-rollout";
 /// Annotation on cloudflared's Pods with the revision of kflare's defaults that their template has.
 pub const TEMPLATE_REVISION: &str = "kflare.dev/template-revision";
 

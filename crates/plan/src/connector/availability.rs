@@ -48,9 +48,8 @@ impl Availability {
         now: Duration,
     ) -> Option<String> {
         let key = location.deployment();
-        let is_connector =
-            |one: &&Value| name_of(one) == Some(&key.name) || location.is_default_connector(one);
-        let deployments: Vec<&Value> = live.deployments.found()?.iter().filter(is_connector).collect();
+        let deployments: Vec<&Value> =
+            live.deployments.found()?.iter().filter(|deployment| location.is_connector(deployment)).collect();
         self.is_read = true;
         let count = if pods == Pods::Run { "availableReplicas" } else { "replicas" };
         if deployments.iter().any(|one| one["status"][count].as_u64().is_some_and(|count| count > 0)) {

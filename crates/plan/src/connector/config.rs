@@ -2,7 +2,39 @@
 
 use std::time::Duration;
 
+use kinds::names::connector::DEFAULT_IMAGE;
+
+use super::arguments::{ArgumentError, Invocation, Normalization};
+use super::warnings::override_warning;
 use super::{Customization, Pods, Replicas};
+
+/// The image pull policies. With the empty one, Kubernetes chooses.
+const PULL_POLICIES: [&str; 4] = ["Always", "IfNotPresent", "Never", ""];
+
+/// A setting with which no cloudflared Pod can work.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum ConfigError {
+    /// cloudflared would exit.
+    #[error(transparent)]
+    Argument(#[from] ArgumentError),
+    /// The API server would reject the pull policy.
+    #[error("--cloudflared-image-pull-policy: {0:?} is not a pull policy; use Always, IfNotPresent or Never")]
+    PullPolicy(String),
+    /// The kubelet could not parse the image's name.
+    #[error("--cloudflared-image: {0:?} is not an image name; write it like {DEFAULT_IMAGE}")]
+    Image(String),
+    /// The kubelet would kill cloudflared before its requests have ended.
+    #[error(
+        "--cloudflared-deployment-config: terminationGracePeriodSeconds is {pod}, but cloudflared's grace period is \
+         {cloudflared}s; set only one of them, and the other follows"
+    )]
+    GracePeriods {
+        /// The Pod's grace period in seconds.
+        pod: u64,
+        /// cloudflared's grace period in seconds.
+        cloudflared: u64,
+    },
+}
 
 /// Settings for the cloudflared Deployment.
 #[derive(Clone, Debug)]
@@ -28,11 +60,48 @@ pub struct ConnectorConfig {
 }
 
 impl ConnectorConfig {
+    /// Checks the settings at the operator's start, when an error is still seen and has stopped no Pod.
+    ///
+    /// # Errors
+    /// Returns an error if no cloudflared Pod can work with these settings, or if they contradict each other.
+    pub fn validate(&self) -> Result<(), ConfigError> {
+        if !PULL_POLICIES.contains(&self.pull_policy.as_str()) {
+            return Err(ConfigError::PullPolicy(self.pull_policy.clone()));
+        }
+        if let Some(image) = self.image.as_ref().filter(|image| is_malformed(image)) {
+            return Err(ConfigError::Image(image.clone()));
+        }
+        self.invocation().validate(&self.protocol)?;
+        let of_pod = self.customization.as_ref().and_then(Customization::grace_seconds);
+        match (of_pod, self.invocation().grace_seconds()?) {
+            (Some(pod), Some(cloudflared)) if pod < cloudflared => {
+                Err(ConfigError::GracePeriods { pod, cloudflared })
+            }
+            _ => Ok(()),
+        }
+    }
+
+    /// Returns a warning if the settings override a default that kflare's rules depend on.
+    #[must_use]
+    pub fn warning(&self) -> Option<String> {
+        (self.invocation().normalization() == Normalization::On).then(override_warning)
+    }
+
+    fn invocation(&self) -> Invocation<'_> {
+        let env = self.customization.as_ref().map(Customization::env).unwrap_or_default();
+        Invocation { arguments: &self.extra_args, env }
+    }
+
     /// Whether cloudflared may be able to read this file. Simulated Pods read none, so any file will do there.
     #[must_use]
     pub fn may_have_file(&self, file: &str) -> bool {
         self.pods == Pods::Simulated || self.customization.as_ref().is_some_and(|one| one.may_mount(file))
     }
+}
+
+/// Finds only obvious mistakes, because an admission policy may turn an unusual name into a valid one.
+fn is_malformed(image: &str) -> bool {
+    image.contains(char::is_whitespace) || image.contains("://") || image.ends_with([':', '/', '@'])
 }
 
 #[cfg(test)]

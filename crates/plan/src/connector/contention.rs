@@ -7,6 +7,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use kinds::Reason;
+use kinds::names::CONFIGURATION_APPLIED;
 
 use super::step::{Apply, Difference, Target};
 use crate::Event;
@@ -37,6 +38,10 @@ impl Contention {
     pub fn applied(&mut self, apply: &Apply) -> Option<Event> {
         let mut contested = None;
         for difference in &apply.why {
+            // kflare itself adds and removes this annotation, as often as a configuration is rejected.
+            if difference.path.ends_with(CONFIGURATION_APPLIED) {
+                continue;
+            }
             let restores = self.fields.entry(field(apply.target, difference)).or_default();
             restores.count = restores.count.saturating_add(1);
             restores.next = self.now + pause(restores.count);

@@ -2,6 +2,9 @@
 //!
 //! Unknown keys and values of the wrong JSON type are rejected. The API server validates the contents of each value.
 
+use std::collections::BTreeSet;
+
+use kinds::json::as_items;
 use kinds::names::connector as key;
 use serde_json::{Map, Value};
 
@@ -17,7 +20,12 @@ enum Shape {
     /// An object whose values are strings.
     Texts,
     List,
+    /// A list of objects with distinct names.
+    Named,
+    /// An object whose `options` are such a list.
+    Dns,
     Text,
+    Seconds,
     /// An object that maps the keys in [`PROBES`] to probe objects.
     Probes,
 }
@@ -31,11 +39,17 @@ enum FieldPath {
     Pod(&'static str),
     /// A field of the container.
     Container(&'static str),
+    /// The container's variables, after kflare's own.
+    Env,
+    /// The ServiceAccount's name.
+    ServiceAccount,
     /// One container field per probe.
     Probes,
     /// The Deployment's strategy, which is outside the Pod template.
     Strategy,
 }
+
+const GRACE_PERIOD: FieldPath = FieldPath::Pod("terminationGracePeriodSeconds");
 
 const KEYS: &[(&str, Shape, FieldPath)] = &[
     ("resources", Shape::Object, FieldPath::Container("resources")),
@@ -52,6 +66,15 @@ const KEYS: &[(&str, Shape, FieldPath)] = &[
     ("volumes", Shape::List, FieldPath::Pod("volumes")),
     ("volumeMounts", Shape::List, FieldPath::Container("volumeMounts")),
     ("strategy", Shape::Object, FieldPath::Strategy),
+    ("env", Shape::Named, FieldPath::Env),
+    ("envFrom", Shape::List, FieldPath::Container("envFrom")),
+    ("imagePullSecrets", Shape::Named, FieldPath::Pod("imagePullSecrets")),
+    ("terminationGracePeriodSeconds", Shape::Seconds, GRACE_PERIOD),
+    ("dnsConfig", Shape::Dns, FieldPath::Pod("dnsConfig")),
+    ("dnsPolicy", Shape::Text, FieldPath::Pod("dnsPolicy")),
+    ("hostAliases", Shape::List, FieldPath::Pod("hostAliases")),
+    ("runtimeClassName", Shape::Text, FieldPath::Pod("runtimeClassName")),
+    ("serviceAccountName", Shape::Text, FieldPath::ServiceAccount),
 ];
 
 /// Each probe's key in the file, and the container field that it sets.
@@ -83,6 +106,9 @@ pub enum CustomizationError {
     /// A key appears twice, compared case-insensitively.
     #[error("duplicate key {0}; remove one")]
     DuplicateKey(String),
+    /// `env` has the variable that kflare sets to the tunnel's token.
+    #[error("env must not set {}, because kflare sets it to each tunnel's token", key::TOKEN_VARIABLE)]
+    TokenVariable,
     /// A value has the wrong type.
     #[error("{key} must be {expected}")]
     WrongType {
@@ -101,10 +127,7 @@ impl Customization {
     /// Whether a volume may provide this file in the cloudflared container. A volume that lists its `items` provides
     /// only those.
     pub(super) fn may_mount(&self, file: &str) -> bool {
-        let list = |path| {
-            let field = self.fields.iter().find(|(one, _)| *one == path);
-            field.and_then(|(_, list)| list.as_array()).into_iter().flatten()
-        };
+        let list = |path| self.get(path).map(as_items).unwrap_or_default().iter();
         list(FieldPath::Container("volumeMounts")).any(|mount| {
             let folder = mount["mountPath"].as_str().unwrap_or_default().trim_end_matches('/');
             let Some(name) = file.strip_prefix(folder).and_then(|rest| rest.strip_prefix('/')) else {
@@ -141,7 +164,25 @@ impl Customization {
                 fields.push((at, value));
             }
         }
-        Ok(Self { hash: hex(text.as_bytes()), fields })
+        let customization = Self { hash: hex(text.as_bytes()), fields };
+        if customization.env().iter().any(|variable| variable["name"] == key::TOKEN_VARIABLE) {
+            return Err(CustomizationError::TokenVariable);
+        }
+        Ok(customization)
+    }
+
+    fn get(&self, path: FieldPath) -> Option<&Value> {
+        self.fields.iter().find(|(at, _)| *at == path).map(|(_, value)| value)
+    }
+
+    /// Returns the environment variables that the file adds.
+    pub(super) fn env(&self) -> &[Value] {
+        self.get(FieldPath::Env).map(as_items).unwrap_or_default()
+    }
+
+    /// Returns the Pod's grace period in seconds, if the file sets one.
+    pub(super) fn grace_seconds(&self) -> Option<u64> {
+        self.get(GRACE_PERIOD)?.as_u64()
     }
 
     /// Returns the hash of the file's contents.
@@ -151,11 +192,11 @@ impl Customization {
 
     /// Returns the Deployment strategy, if the file sets one.
     pub(super) fn strategy(&self) -> Option<&Value> {
-        self.fields.iter().find(|(at, _)| *at == FieldPath::Strategy).map(|(_, value)| value)
+        self.get(FieldPath::Strategy)
     }
 
-    /// Merges the customization into a Pod template. It replaces existing fields, except kflare's labels and
-    /// annotations.
+    /// Merges the customization into a Pod template. It replaces existing fields, except kflare's labels,
+    /// annotations and variables.
     pub(super) fn write(&self, template: &mut Value) {
         for (at, value) in &self.fields {
             match at {
@@ -163,6 +204,15 @@ impl Customization {
                 FieldPath::Annotations => add_missing(&mut template["metadata"]["annotations"], value),
                 FieldPath::Pod(field) => template["spec"][*field] = value.clone(),
                 FieldPath::Container(field) => template["spec"]["containers"][0][*field] = value.clone(),
+                FieldPath::Env => {
+                    let env = &mut template["spec"]["containers"][0]["env"];
+                    *env = Value::Array([as_items(env), as_items(value)].concat());
+                }
+                FieldPath::ServiceAccount => {
+                    template["spec"]["serviceAccountName"] = value.clone();
+                    // The API server restores the name from this deprecated field, unless an apply removes both.
+                    template["spec"]["serviceAccount"] = value.clone();
+                }
                 FieldPath::Strategy => {}
                 FieldPath::Probes => {
                     for (name, field) in PROBES {
@@ -211,15 +261,39 @@ impl Shape {
             | (Self::List, Value::Array(_))
             | (Self::Text, Value::String(_)) => {}
             (Self::Texts, Value::Object(texts)) if texts.values().all(Value::is_string) => {}
+            (Self::Named, _) if has_distinct_names(&value) => {}
+            (Self::Dns, Value::Object(dns)) if dns.get("options").is_none_or(has_distinct_names) => {}
+            (Self::Seconds, _) if value.is_u64() => {}
             (Self::Probes, Value::Object(probes)) => return probes_of(probes).map(Some),
             (Self::Object, _) => return Err(wrong("an object")),
             (Self::Texts, _) => return Err(wrong("an object with string values")),
             (Self::List, _) => return Err(wrong("a list")),
+            (Self::Named, _) => {
+                return Err(wrong(
+                    "a list of objects that each have a different name; put quotes around a value that is a number or boolean",
+                ));
+            }
+            (Self::Dns, _) => {
+                return Err(wrong(
+                    "an object whose options each have a different name; put quotes around a value that is a number",
+                ));
+            }
+            (Self::Seconds, _) => return Err(wrong("a whole number of seconds")),
             (Self::Text, _) => return Err(wrong("a string")),
             (Self::Probes, _) => return Err(wrong("an object with liveness, readiness and startup")),
         }
         Ok(Some(value))
     }
+}
+
+/// Whether this is a list of objects with different names. An unquoted `value` is a common mistake in YAML.
+fn has_distinct_names(list: &Value) -> bool {
+    let mut names = BTreeSet::new();
+    let mut is_valid = |entry: &Value| {
+        entry["name"].as_str().is_some_and(|name| names.insert(name.to_owned()))
+            && entry.get("value").is_none_or(Value::is_string)
+    };
+    list.as_array().is_some_and(|entries| entries.iter().all(&mut is_valid))
 }
 
 fn probes_of(probes: &Map<String, Value>) -> Result<Value, CustomizationError> {

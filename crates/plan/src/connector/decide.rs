@@ -6,13 +6,13 @@
 use std::fmt;
 
 use kinds::Key;
-use kinds::names::connector as key;
+use kinds::names::{self, connector as key};
 use serde_json::{Value, json};
 
 use super::contention::Contention;
 use super::hold::Hold;
 use super::live::{
-    LiveObjects, LiveSecret, TokenHash, is_terminating, resource_version, running, token_version,
+    LiveObjects, LiveSecret, TokenHash, is_lagging, is_terminating, resource_version, running, token_version,
 };
 use super::managers::{attributed, drift};
 use super::manifests::{self, Preserved};
@@ -156,7 +156,12 @@ impl<'a> Connector<'a> {
     fn deployment_step(&self, live: Option<&Value>, token: TokenHash, version: String) -> Option<Step> {
         let carried = Preserved { token, version, replicas: self.replicas(live) };
         let built = manifests::deployment(self.settings, &self.layout, live, &carried);
-        let why = live.map(|live| drift(&built, live)).unwrap_or_default();
+        let mut why = live.map(|live| drift(&built, live)).unwrap_or_default();
+        // `drift` finds only the fields that `built` has.
+        if live.is_some_and(is_lagging) && !is_lagging(&built) {
+            let path = ["metadata", "annotations", names::CONFIGURATION_APPLIED].map(str::to_owned);
+            why.push(Difference::at(&path, &json!("false"), &Value::Null));
+        }
         self.step(Target::Deployment, live, built, why)
     }
 

@@ -2,6 +2,7 @@
 
 use std::fmt;
 
+use kinds::json::as_items;
 use kinds::names::{self, connector as key};
 use serde_json::Value;
 use sha2::{Digest as _, Sha256};
@@ -73,4 +74,15 @@ pub(super) fn running(deployment: &Value) -> Option<TokenHash> {
 pub(super) fn token_version(deployment: &Value) -> Option<&str> {
     let annotations = &deployment["spec"]["template"]["metadata"]["annotations"];
     annotations[key::TOKEN_VERSION].as_str().filter(|version| !version.is_empty())
+}
+
+/// Returns the container with this name, or null.
+pub(super) fn container_of<'d>(deployment: &'d Value, name: &str) -> &'d Value {
+    let mut containers = as_items(&deployment["spec"]["template"]["spec"]["containers"]).iter();
+    containers.find(|container| container["name"] == name).unwrap_or(&Value::Null)
+}
+
+/// Returns whether the Deployment records that a connector is behind the tunnel's configuration.
+pub(super) fn is_lagging(deployment: &Value) -> bool {
+    deployment["metadata"]["annotations"][names::CONFIGURATION_APPLIED] == "false"
 }

@@ -7,10 +7,12 @@ use serde_json::{Map, Value, json};
 
 use super::customization::Customization;
 use super::decide::name_of;
-use super::live::{TokenHash, hex};
+use super::image::has_moving_tag;
+use super::live::{TokenHash, hex, is_lagging};
+use super::revision::{Revision, keeps_pods, rollout};
 use super::settings::{Layout, Replicas, Settings};
 use super::subset::is_empty;
-use super::template::{Revision, fill, image, keeps_pods, template, yield_probes};
+use super::template::{fill, image, template};
 
 /// How long a new Pod must be ready before an old one is terminated. Without a probe, cloudflared is ready immediately
 /// but takes a few seconds to connect.
@@ -50,10 +52,33 @@ pub(super) fn deployment(
     live: Option<&Value>,
     carried: &Preserved,
 ) -> Value {
-    let build = |revision| deployment_of(settings, layout, live, carried, revision);
-    let original =
-        live.and_then(|live| Some(build(Revision::Original)).filter(|built| keeps_pods(built, live, layout)));
-    original.unwrap_or_else(|| build(Revision::Restricted))
+    let revision = live.map_or(Revision::Current, |live| revision(settings, layout, live, carried));
+    let file_hash = settings.customization.as_ref().map(Customization::hash);
+    let mut object = deployment_of(settings, layout, live, carried, revision, file_hash);
+    if revision < Revision::Current
+        && let Some(rollout) = live.and_then(rollout)
+    {
+        object["metadata"]["annotations"][names::KEPT_ROLLOUT] = json!(rollout);
+    }
+    if settings.is_lagging.unwrap_or(live.is_some_and(is_lagging)) {
+        object["metadata"]["annotations"][names::CONFIGURATION_APPLIED] = json!("false");
+    }
+    object
+}
+
+/// Returns the revision of the live Pods if they can keep running, and otherwise the current one.
+fn revision(settings: &Settings, layout: &Layout, live: &Value, carried: &Preserved) -> Revision {
+    let revision = Revision::of(live);
+    // With a moving tag, any new Pod may get a cloudflared that normalizes paths by default.
+    let is_urgent = settings.serves_routes && has_moving_tag(image(settings, layout, Some(live)));
+    if revision == Revision::Current || is_urgent {
+        return Revision::Current;
+    }
+    // A new chart can write another file for the same Pods. With the live hash, the manifest then equals the one that was
+    // last applied, which shows that the remaining differences come from admission policies.
+    let file_hash = live["metadata"]["annotations"][key::CUSTOMIZATION_HASH].as_str();
+    let built = deployment_of(settings, layout, Some(live), carried, revision, file_hash);
+    if keeps_pods(&built, live, layout.container) { revision } else { Revision::Current }
 }
 
 fn deployment_of(
@@ -62,15 +87,13 @@ fn deployment_of(
     live: Option<&Value>,
     carried: &Preserved,
     revision: Revision,
+    file_hash: Option<&str>,
 ) -> Value {
     let name = live.and_then(name_of).unwrap_or(&layout.deployment);
     let labels = layout.selector.as_object().into_iter().flatten();
     let labels = labels.filter_map(|(name, value)| Some((name.as_str(), value.as_str()?)));
     let image = image(settings, layout, live);
-    let mut template = template(settings, layout, image, revision);
-    if let Some(live) = live {
-        yield_probes(&mut template, live, layout);
-    }
+    let template = template(settings, layout, live, revision);
     let mut object = json!({
         "apiVersion": "apps/v1",
         "kind": "Deployment",
@@ -82,8 +105,8 @@ fn deployment_of(
             "template": template,
         },
     });
-    if let Some(customization) = &settings.customization {
-        object["metadata"]["annotations"][key::CUSTOMIZATION_HASH] = json!(customization.hash());
+    if let Some(hash) = file_hash {
+        object["metadata"]["annotations"][key::CUSTOMIZATION_HASH] = json!(hash);
     }
     if let Replicas::Fixed(count) = settings.replicas {
         object["spec"]["replicas"] = json!(count);

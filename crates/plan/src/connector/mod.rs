@@ -14,28 +14,33 @@
 //! check beforehand that kflare manages the tunnel and that STRRL's ingress controller is not running
 //! ([`predecessor`]).
 
+mod arguments;
 mod availability;
 mod config;
 mod contention;
 mod customization;
 mod decide;
 mod hold;
+mod image;
 mod live;
 mod managers;
 mod manifests;
 mod migration;
 mod predecessor;
 mod removal;
+mod revision;
 mod settings;
 mod step;
 mod subset;
 mod template;
+mod warnings;
 
 #[cfg(test)]
 mod tests;
 
+pub use self::arguments::ArgumentError;
 pub use self::availability::{Availability, Pods, cause};
-pub use self::config::ConnectorConfig;
+pub use self::config::{ConfigError, ConnectorConfig};
 pub use self::contention::Contention;
 pub use self::customization::{Customization, CustomizationError};
 pub use self::decide::{Decision, decide};
@@ -46,3 +51,4 @@ pub use self::removal::remove;
 pub use self::settings::{Location, Owner, Replicas, Settings};
 pub use self::step::{Apply, Difference, Migration, Removal, Step, Target};
 pub use self::subset::quantity;
+pub use self::warnings::{lag_warning, maintenance_warnings, normalization_warning, unmanaged_warning};

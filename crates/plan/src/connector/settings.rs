@@ -29,6 +29,10 @@ pub struct Settings {
     pub replicas: Replicas,
     /// The parsed customization file, if any.
     pub customization: Option<Customization>,
+    /// Whether kflare writes the tunnel's rules for routes, which include the rules that reject `..`.
+    pub serves_routes: bool,
+    /// Whether a connector is behind the tunnel's configuration. With `None`, the Deployment keeps what it records.
+    pub is_lagging: Option<bool>,
 }
 
 /// The tunnel that a connector serves, which determines the namespace and names of its objects.
@@ -66,10 +70,12 @@ impl Location {
         }
     }
 
-    /// Returns whether this is the default tunnel and the Deployment has its label, under whatever name.
-    pub fn is_default_connector(&self, deployment: &Value) -> bool {
-        matches!(self, Self::Flags { .. })
-            && deployment["metadata"]["labels"][key::CONNECTOR_LABEL] == key::DEPLOYMENT
+    /// Returns whether a Deployment in the connector's namespace is the connector. That of the default tunnel can have any
+    /// name if it has the label.
+    pub fn is_connector(&self, deployment: &Value) -> bool {
+        let metadata = &deployment["metadata"];
+        let has_label = metadata["labels"][key::CONNECTOR_LABEL] == key::DEPLOYMENT;
+        metadata["name"] == *self.deployment().name || (has_label && matches!(self, Self::Flags { .. }))
     }
 }
 
@@ -105,8 +111,7 @@ pub(super) struct Layout {
     /// The name that STRRL's ingress controller sets in the Pod template. Omitting it would roll the Pods.
     pub(super) template_name: Option<&'static str>,
     pub(super) owners: Vec<Value>,
-    /// Whether to build the objects as STRRL's ingress controller does, without topology spread or a
-    /// PodDisruptionBudget.
+    /// Whether to build the objects as STRRL's ingress controller does, without a PodDisruptionBudget.
     pub(super) plain: bool,
 }
 

@@ -10,6 +10,8 @@ use super::step::Difference;
 const KEYED: &[(&str, &[&str])] = &[
     ("containers", &["name"]),
     ("env", &["name"]),
+    ("hostAliases", &["ip"]),
+    ("imagePullSecrets", &["name"]),
     ("ownerReferences", &["uid"]),
     ("topologySpreadConstraints", &["topologyKey", "whenUnsatisfiable"]),
     ("volumeMounts", &["mountPath"]),
@@ -23,7 +25,8 @@ const QUANTITIES: [&str; 3] = ["limits", "requests", "sizeLimit"];
 const DIFFERENCES_MAX: usize = 20;
 
 /// Fields for which `false` differs from unset, so the API server does not omit it.
-const UNSET_IS_TRUE: [&str; 2] = ["allowPrivilegeEscalation", "automountServiceAccountToken"];
+const UNSET_IS_TRUE: [&str; 3] =
+    ["allowPrivilegeEscalation", "automountServiceAccountToken", "enableServiceLinks"];
 
 /// Selects the paths whose differences do not count.
 type Ignored<'a> = &'a dyn Fn(&[String]) -> bool;

@@ -1,28 +1,25 @@
 //! Builds the Pod template of a cloudflared connector.
-//!
-//! Any change to a template restarts the Pods. A connector that STRRL's ingress controller or an earlier kflare created
-//! therefore keeps its [`Revision`] until its Pods must be replaced for another reason.
 
 use kinds::json::as_items;
 use kinds::names::{self, connector as key};
 use serde_json::{Value, json};
 
-use super::customization::{add_missing, container_fields, pod_fields};
-use super::managers::{drift, is_only_ours, was_migrated};
+use super::arguments::Invocation;
+use super::customization::add_missing;
+use super::live::container_of;
+use super::managers::{is_only_ours, was_migrated};
+use super::revision::{Revision, owns_container_field};
 use super::settings::{Layout, Settings};
-use super::subset::is_empty;
+use crate::limits::{CLOUDFLARED_GRACE_SECONDS_MAX, CLOUDFLARED_START_SECONDS_MAX};
 
 /// The user of Cloudflare's image. Older images name it, and the kubelet can only verify that a number is not root.
 const USER: u32 = 65_532;
 
-/// The set of defaults that a template has.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Revision {
-    /// No security settings, and no probes for the default tunnel.
-    Original,
-    /// Passes Pod Security `restricted`, mounts no ServiceAccount token and has probes.
-    Restricted,
-}
+/// The default grace period of both cloudflared and a Pod, in seconds.
+const DEFAULT_GRACE_SECONDS: u64 = 30;
+
+/// The time that the startup probe allows in the revisions before [`Revision::Current`], in seconds.
+const EARLIER_START_SECONDS: u32 = 120;
 
 /// Returns the image to run: the configured one, else the one that the connector has, else the default.
 ///
@@ -31,49 +28,34 @@ pub(super) fn image<'a>(settings: &'a Settings, layout: &Layout, live: Option<&'
     let kept = live.and_then(|live| {
         let recorded =
             live["metadata"]["annotations"][names::CONNECTOR_IMAGE].as_str().filter(|_| !was_migrated(live));
-        recorded.or_else(|| container_of(live, layout)["image"].as_str())
+        recorded.or_else(|| container_of(live, layout.container)["image"].as_str())
     });
     settings.image.as_deref().or(kept).unwrap_or(key::DEFAULT_IMAGE)
 }
 
-/// Returns whether applying `original`, a Deployment of [`Revision::Original`], leaves the Pods of `live` running.
-/// There are none to keep if the API server rejects them all, as Pod Security does with that revision.
-pub(super) fn keeps_pods(original: &Value, live: &Value, layout: &Layout) -> bool {
-    const POD: [&str; 3] = ["spec", "template", "spec"];
-    let is_removed = |parent: &[&str], field: &str, built: &Value, there: &Value| {
-        built[field].is_null() && !is_empty(&there[field]) && is_only_ours(live, &[parent, &[field]].concat())
-    };
-    let (pod, live_pod) = (&original["spec"]["template"]["spec"], &live["spec"]["template"]["spec"]);
-    let path = [&POD[..], &["containers", layout.container]].concat();
-    let (container, live_container) = (container_of(original, layout), container_of(live, layout));
-    let mut conditions = as_items(&live["status"]["conditions"]).iter();
-    let is_rejected = is_empty(&live["status"]["replicas"])
-        && conditions.any(|condition| condition["type"] == "ReplicaFailure" && condition["status"] == "True");
-    live["spec"]["template"]["metadata"]["annotations"][names::TEMPLATE_REVISION].is_null()
-        && !is_rejected
-        && !drift(original, live).iter().any(|difference| difference.path.starts_with("spec.template"))
-        && !pod_fields().any(|field| is_removed(&POD, field, pod, live_pod))
-        && !container_fields().any(|field| is_removed(&path, field, container, live_container))
-}
-
-fn container_of<'d>(deployment: &'d Value, layout: &Layout) -> &'d Value {
-    let mut containers = as_items(&deployment["spec"]["template"]["spec"]["containers"]).iter();
-    containers.find(|container| container["name"] == layout.container).unwrap_or(&Value::Null)
-}
-
 /// Builds the template, without the token version.
-pub(super) fn template(settings: &Settings, layout: &Layout, image: &str, revision: Revision) -> Value {
+pub(super) fn template(
+    settings: &Settings,
+    layout: &Layout,
+    live: Option<&Value>,
+    revision: Revision,
+) -> Value {
+    let container = container(settings, layout, image(settings, layout, live));
     let mut template = json!({
         "metadata": { "labels": layout.selector, "annotations": {} },
-        "spec": { "restartPolicy": "Always", "containers": [container(settings, layout, image)] },
+        "spec": { "restartPolicy": "Always", "containers": [container] },
     });
     if let Some(name) = layout.template_name {
         template["metadata"]["name"] = json!(name);
     }
-    if !layout.plain || revision == Revision::Restricted {
-        add_probes(&mut template["spec"]["containers"][0]);
+    for (field, probe) in probes(revision) {
+        // The chart of an earlier release may have set the same probe in the customization file.
+        let is_kept = live.is_some_and(|live| owns_container_field(live, layout.container, field));
+        if !layout.plain || revision > Revision::Original || is_kept {
+            template["spec"]["containers"][0][field] = probe;
+        }
     }
-    if !layout.plain {
+    if !layout.plain || revision == Revision::Current {
         template["spec"]["topologySpreadConstraints"] = json!([{
             "maxSkew": 1,
             "topologyKey": "kubernetes.io/hostname",
@@ -84,21 +66,34 @@ pub(super) fn template(settings: &Settings, layout: &Layout, image: &str, revisi
     if let Some(customization) = &settings.customization {
         customization.write(&mut template);
     }
-    if revision == Revision::Restricted {
-        template["metadata"]["annotations"][names::TEMPLATE_REVISION] = json!("2");
-        restrict(&mut template["spec"]);
+    if let Some(annotation) = revision.annotation() {
+        template["metadata"]["annotations"][names::TEMPLATE_REVISION] = json!(annotation);
+    }
+    let pod = &mut template["spec"];
+    if revision >= Revision::Restricted {
+        restrict(pod);
+    }
+    if revision == Revision::Current {
+        isolate_from_cluster_names(pod);
+        align_grace_periods(pod, &settings.extra_args);
+        if settings.serves_routes {
+            add_named(&mut pod["containers"][0]["env"], key::RAW_PATHS_VARIABLE, "true");
+        }
+    }
+    if let Some(live) = live {
+        yield_probes(&mut template, live, layout);
     }
     template
 }
 
 /// Drops the probes for which another client has set a different handler, because the API server rejects a probe
 /// with two handlers and with it the whole apply.
-pub(super) fn yield_probes(template: &mut Value, live: &Value, layout: &Layout) {
+fn yield_probes(template: &mut Value, live: &Value, layout: &Layout) {
     let Some(container) = template["spec"]["containers"][0].as_object_mut() else { return };
     container.retain(|field, built| {
         let is_foreign = |handler: &&str| {
             let path = ["spec", "template", "spec", "containers", layout.container, field, handler];
-            container_of(live, layout)[field][handler].is_object()
+            container_of(live, layout.container)[field][handler].is_object()
                 && built[handler].is_null()
                 && !is_only_ours(live, &path)
         };
@@ -123,18 +118,53 @@ fn container(settings: &Settings, layout: &Layout, image: &str) -> Value {
     })
 }
 
-/// Makes a Pod ready only while it is connected, and restarts it after a minute without a connection.
-fn add_probes(container: &mut Value) {
-    let probe = |seconds: u32, failures: u32| {
+/// Returns the probes that make a Pod ready only while it is connected, and restart it after a minute without a
+/// connection.
+fn probes(revision: Revision) -> [(&'static str, Value); 3] {
+    let probe = |period: u32, seconds: u32| {
         json!({
             "httpGet": { "path": key::READY_PATH, "port": key::METRICS_PORT },
-            "periodSeconds": seconds,
-            "failureThreshold": failures,
+            "periodSeconds": period,
+            "failureThreshold": seconds / period,
         })
     };
-    container["readinessProbe"] = probe(10, 3);
-    container["livenessProbe"] = probe(10, 6);
-    container["startupProbe"] = probe(2, 60);
+    let start =
+        if revision == Revision::Current { CLOUDFLARED_START_SECONDS_MAX } else { EARLIER_START_SECONDS };
+    [("readinessProbe", probe(10, 30)), ("livenessProbe", probe(10, 60)), ("startupProbe", probe(2, start))]
+}
+
+/// Keeps unrelated names in the cluster and on the node from affecting cloudflared.
+fn isolate_from_cluster_names(pod: &mut Value) {
+    // A Service named `tunnel-proxy` would set TUNNEL_PROXY_PORT, which cloudflared reads and cannot parse.
+    pod["enableServiceLinks"] = json!(false);
+    // With the default of 5, a Service's full name is first tried in each search domain, where a wildcard may answer.
+    add_named(&mut pod["dnsConfig"]["options"], "ndots", "2");
+}
+
+/// Derives the grace period of the Pod from that of cloudflared, or the reverse. The shorter of the two ends requests.
+fn align_grace_periods(pod: &mut Value, arguments: &[String]) {
+    let invocation = Invocation { arguments, env: as_items(&pod["containers"][0]["env"]) };
+    // The operator does not start with an invalid value.
+    let of_cloudflared = invocation.grace_seconds().unwrap_or_default();
+    match (of_cloudflared, pod["terminationGracePeriodSeconds"].as_u64()) {
+        (Some(seconds), None) if seconds > DEFAULT_GRACE_SECONDS => {
+            pod["terminationGracePeriodSeconds"] = json!(seconds);
+        }
+        (None, Some(seconds)) => {
+            let period = format!("{}s", seconds.min(CLOUDFLARED_GRACE_SECONDS_MAX));
+            add_named(&mut pod["containers"][0]["env"], key::GRACE_PERIOD_VARIABLE, &period);
+        }
+        _ => {}
+    }
+}
+
+/// Adds an entry to a list of names and values, unless the customization file has set that name.
+fn add_named(list: &mut Value, name: &str, value: &str) {
+    let mut entries = as_items(list).to_vec();
+    if entries.iter().all(|entry| entry["name"] != name) {
+        entries.push(json!({ "name": name, "value": value }));
+    }
+    *list = Value::Array(entries);
 }
 
 /// Adds the settings of Pod Security `restricted` that the customization file does not set.

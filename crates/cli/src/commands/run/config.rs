@@ -18,6 +18,14 @@ const A_CENTURY: Duration = Duration::from_hours(100 * 365 * 24);
 /// Builds the configuration for an operator whose Lease is in `namespace`.
 pub(super) fn config(arguments: &RunArguments, namespace: &str) -> anyhow::Result<Config> {
     let EnabledControllers { kinds, ingress: routing } = EnabledControllers::of(arguments, namespace)?;
+    let warning = match routing.as_ref().map(|routing| &routing.connector) {
+        Some(Some(connector)) => connector.warning(),
+        Some(None) => Some(plan::connector::unmanaged_warning()),
+        None => None,
+    };
+    if let Some(warning) = warning {
+        tracing::warn!("{warning}");
+    }
     let mut config = Config { kinds, routing, ..Config::new(Arc::new(operator::clock::now)) };
     config.seed = environment::random_number();
     config.timings = config.timings.scaled(arguments.timings_factor);

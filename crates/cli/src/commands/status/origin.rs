@@ -43,10 +43,10 @@ pub(super) fn connector(snapshot: &Snapshot, source: &TunnelSource) -> Link {
     let key = location.deployment();
     let field = if snapshot.is_sandbox { "replicas" } else { "availableReplicas" };
     let available = |it: &&Value| it["status"][field].as_u64().unwrap_or_default();
-    let deployments = snapshot.deployments.iter().filter(|it| {
-        it["metadata"]["namespace"] == *key.namespace
-            && (it["metadata"]["name"] == *key.name || location.is_default_connector(it))
-    });
+    let deployments = snapshot
+        .deployments
+        .iter()
+        .filter(|it| it["metadata"]["namespace"] == *key.namespace && location.is_connector(it));
     if let Some(found) = deployments.max_by_key(available) {
         let health = match available(&found) {
             0 => State::Broken

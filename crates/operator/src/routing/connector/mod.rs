@@ -210,6 +210,8 @@ fn settings(config: &ConnectorConfig, location: Location) -> Settings {
         extra_args: config.extra_args.clone(),
         replicas: config.replicas,
         customization: config.customization.clone(),
+        serves_routes: true,
+        is_lagging: None,
     }
 }
 

@@ -29,6 +29,8 @@ pub(super) fn flags() -> Settings {
         extra_args: Vec::new(),
         replicas: Replicas::Fixed(1),
         customization: None,
+        serves_routes: true,
+        is_lagging: None,
     }
 }
 

@@ -149,7 +149,7 @@ fn while_the_token_cannot_be_read_the_rest_still_reaches_the_pods() {
         |_| {},
         &expect![[r#"
             apply Deployment ctic-system/controlled-cloudflared-connector
-              metadata.annotations.kflare.dev/applied-hash: "db2100b111e1c8509d34301017e6c64150b8d730f46d2d1dbc26f480b8b95013" -> "2778d269353133df07387d1d8861a80f7d3096d9db3ba0d34df13b483c789ff2"
+              metadata.annotations.kflare.dev/applied-hash: "c2d390ebd6f055042b3a362d0dc5e7cfa68046c7d5820f2d50154bdd602b844b" -> "4b86f1c3b1b3a46da1fc3f074ad000db8800b313f8c167145f51d1b520443978"
               metadata.annotations.kflare.dev/image: "ghcr.io/strrl/cloudflared:2026.7.3-host-metrics.1" -> "example.com/cloudflared:2"
               spec.template.spec.containers.controlled-cloudflared-connector.image: "ghcr.io/strrl/cloudflared:2026.7.3-host-metrics.1" -> "example.com/cloudflared:2"
             done
@@ -191,14 +191,15 @@ fn what_is_ours_comes_back_and_what_others_added_stays() {
         &token("first"),
         edits,
         &expect![[r#"
-        apply Deployment ctic-system/controlled-cloudflared-connector
-          metadata.ownerReferences.0b6f2c52-5f0e-4a43-9d1e-6b9f3f6d2c11: nothing -> {"apiVersion":"apps/v1","kind":"Deployment","name":"ctic-cloudflare-tunnel-ingre…
-          spec.replicas: 7 -> 1
-          spec.strategy.rollingUpdate.maxUnavailable: "25%" -> 0
-          spec.template.spec.containers.controlled-cloudflared-connector.env.TUNNEL_TOKEN: nothing -> {"name":"TUNNEL_TOKEN","valueFrom":{"secretKeyRef":{"key":"tunnel-token","name":…
-          spec.template.spec.containers.controlled-cloudflared-connector.image: "example.com/other:1" -> "ghcr.io/strrl/cloudflared:2026.7.3-host-metrics.1"
-        done
-    "#]],
+            apply Deployment ctic-system/controlled-cloudflared-connector
+              metadata.ownerReferences.0b6f2c52-5f0e-4a43-9d1e-6b9f3f6d2c11: nothing -> {"apiVersion":"apps/v1","kind":"Deployment","name":"ctic-cloudflare-tunnel-ingre…
+              spec.replicas: 7 -> 1
+              spec.strategy.rollingUpdate.maxUnavailable: "25%" -> 0
+              spec.template.spec.containers.controlled-cloudflared-connector.env.TUNNEL_TOKEN: nothing -> {"name":"TUNNEL_TOKEN","valueFrom":{"secretKeyRef":{"key":"tunnel-token","name":…
+              spec.template.spec.containers.controlled-cloudflared-connector.env.TUNNEL_DISABLE_PATH_NORMALIZATION: nothing -> {"name":"TUNNEL_DISABLE_PATH_NORMALIZATION","value":"true"}
+              spec.template.spec.containers.controlled-cloudflared-connector.image: "example.com/other:1" -> "ghcr.io/strrl/cloudflared:2026.7.3-host-metrics.1"
+            done
+        "#]],
     );
     let container = cluster.template()["spec"]["containers"][0].clone();
     assert_eq!(
