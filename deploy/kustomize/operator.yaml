@@ -31,7 +31,7 @@ metadata:
     app.kubernetes.io/component: controller
 data:
   config.json: |
-    {"podSecurityContext":{"runAsNonRoot":true,"runAsUser":65532,"seccompProfile":{"type":"RuntimeDefault"}},"probes":{"liveness":{"failureThreshold":6,"httpGet":{"path":"/ready","port":44483},"periodSeconds":10},"readiness":{"failureThreshold":3,"httpGet":{"path":"/ready","port":44483},"periodSeconds":10},"startup":{"failureThreshold":60,"httpGet":{"path":"/ready","port":44483},"periodSeconds":2}},"resources":{"requests":{"cpu":"10m","memory":"32Mi"}},"securityContext":{"allowPrivilegeEscalation":false,"capabilities":{"drop":["ALL"]},"readOnlyRootFilesystem":true}}
+    {"podSecurityContext":{"runAsNonRoot":true,"runAsUser":65532,"seccompProfile":{"type":"RuntimeDefault"}},"resources":{"requests":{"cpu":"10m","memory":"32Mi"}},"securityContext":{"allowPrivilegeEscalation":false,"capabilities":{"drop":["ALL"]},"readOnlyRootFilesystem":true}}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
@@ -640,7 +640,7 @@ spec:
         app.kubernetes.io/instance: kflare
         app.kubernetes.io/name: kflare
       annotations:
-        checksum/config: 9b7f30bc448c940a38bd8689bf26bdabf133b41a29aedcb706fc357cec7a33d5
+        checksum/config: 4b7990e2e392fddbe15a80acac5ee195de852674a2676e57744c7c71ce6b689d
     spec:
       serviceAccountName: "kflare"
       enableServiceLinks: false

@@ -288,6 +288,21 @@ class Predecessors(unittest.TestCase):
         self.assertEqual(release.container["args"][-2:], ["--cloudflared-extra-args=--edge-ip-version", "--cloudflared-extra-args=4"])
         self.assertEqual(Release(*values("tunnel"), *FROM_STRRL).cloudflared_config(), "{}\n")
 
+    def test_pod_settings_reach_the_file_of_cloudflared(self) -> None:
+        given = {
+            "env": [{"name": "A", "value": "b"}],
+            "envFrom": [{"secretRef": {"name": "more"}}],
+            "imagePullSecrets": [{"name": "mirror"}],
+            "terminationGracePeriodSeconds": 0,
+            "dnsConfig": {"searches": ["corp.example"]},
+            "dnsPolicy": "Default",
+            "hostAliases": [{"ip": "192.0.2.1", "hostnames": ["origin"]}],
+            "runtimeClassName": "gvisor",
+            "serviceAccountName": "cloudflared",
+        }
+        release = Release(*values("tunnel"), "--set-json", f"cloudflared={json.dumps({**given, 'productionDefaults': False})}")
+        self.assertEqual(json.loads(release.cloudflared_config()), given)
+
     def test_half_an_image_is_completed_from_the_same_build(self) -> None:
         fork = "ghcr.io/strrl/cloudflared:2026.7.3-host-metrics.1"
         cases = {

@@ -416,15 +416,24 @@ cloudflared:
     # -- Image pull policy.
     # @schema {"enum": ["Always", "IfNotPresent", "Never"]}
     pullPolicy: IfNotPresent
-  # -- Number of Pods for each tunnel, or `external` to leave it to an autoscaler.
+  # -- Number of Pods for each tunnel, or `external` to leave it to an autoscaler. With one, a node drain interrupts the tunnel.
   # @schema {"type": ["integer", "string"], "minimum": 0, "pattern": "^([0-9]+|external)$"}
   replicaCount: 1
-  # -- Protocol for connections to Cloudflare: `auto`, `quic` or `http2`.
+  # -- Protocol for connections to Cloudflare: `auto`, `quic` or `http2`. gRPC needs `http2`.
   protocol: auto
   # -- Further arguments, inserted between `tunnel` and `run`.
   extraArgs: []
+  # -- Further environment variables. Use them for the flags that cloudflared accepts only after `run`.
+  env: []
+  # -- Secrets and ConfigMaps with further environment variables.
+  envFrom: []
+  # -- Pull Secrets for the image. They must exist in the namespace of each cloudflared.
+  imagePullSecrets: []
+  # -- Seconds that a stopping Pod has to finish its requests. By default, 30 or the `--grace-period` in `extraArgs`.
+  # @schema {"type": ["integer", "string"], "minimum": 0, "pattern": "^[0-9]*$"}
+  terminationGracePeriodSeconds: ""
   # -- Give the settings below, where they are empty, production defaults: requests, a read-only root file system, and the
-  # security contexts and probes that kflare otherwise adds with the next rollout. `auto` is true, except for a release of STRRL's chart, whose Pods this would restart.
+  # security contexts that kflare otherwise adds with the next rollout. `auto` is true, except for a release of STRRL's chart, whose Pods this would restart.
   # @schema {"enum": ["auto", true, false]}
   productionDefaults: auto
   # -- Requests and limits.
@@ -447,16 +456,26 @@ cloudflared:
   podAntiAffinity: false
   # -- Strategy of the Deployment. By default `maxSurge` is 25% and `maxUnavailable` is 0, or 1 under required anti-affinity.
   strategy: {}
-  # -- Topology spread constraints.
+  # -- Topology spread constraints. By default, the Pods are spread across nodes where possible.
   topologySpreadConstraints: []
   # -- Priority class.
   priorityClassName: ""
+  # -- Runtime class.
+  runtimeClassName: ""
+  # -- ServiceAccount. It must exist in the namespace of each cloudflared.
+  serviceAccountName: ""
+  # -- DNS settings. kflare adds the option `ndots: "2"` unless you set `ndots`.
+  dnsConfig: {}
+  # -- DNS policy.
+  dnsPolicy: ""
+  # -- Entries for the hosts file.
+  hostAliases: []
   probes:
-    # -- Liveness probe.
+    # -- Liveness probe. By default, a Pod restarts after a minute without a connection.
     liveness: {}
-    # -- Readiness probe.
+    # -- Readiness probe. By default, a Pod is ready while it is connected.
     readiness: {}
-    # -- Startup probe.
+    # -- Startup probe. The default allows 300 seconds, which the fallback to HTTP/2 needs where UDP is blocked.
     startup: {}
   # -- Volumes, such as a ConfigMap with the CA for `kflare.dev/ca-pool`. They apply to the cloudflared of every tunnel.
   volumes: []

@@ -34,4 +34,6 @@ serviceMonitor: {create: true, labels: {release: prometheus}}
 cloudflared:
   image: {repository: cloudflare/cloudflared, tag: 2026.7.3}
   replicaCount: 2
-  extraArgs: [--post-quantum]
+  extraArgs: [--grace-period=60s]
+  env: [{name: TUNNEL_POST_QUANTUM, value: "true"}]
+  imagePullSecrets: [{name: mirror}]

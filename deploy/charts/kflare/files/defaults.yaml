@@ -185,6 +185,10 @@ cloudflared:
   replicaCount: 1
   protocol: auto
   extraArgs: []
+  env: []
+  envFrom: []
+  imagePullSecrets: []
+  terminationGracePeriodSeconds: ""
   productionDefaults: auto
   resources: {}
   securityContext: {}
@@ -198,6 +202,11 @@ cloudflared:
   strategy: {}
   topologySpreadConstraints: []
   priorityClassName: ""
+  runtimeClassName: ""
+  serviceAccountName: ""
+  dnsConfig: {}
+  dnsPolicy: ""
+  hostAliases: []
   probes:
     liveness: {}
     readiness: {}

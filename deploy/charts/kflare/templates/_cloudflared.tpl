@@ -30,25 +30,29 @@ has the same bytes as in STRRL's chart: compact JSON with sorted keys, without t
 */}}
 {{- define "kflare.cloudflaredConfig" -}}
 {{- $given := .Values.cloudflared -}}
-{{- $defaults := dict "probes" dict -}}
+{{- $defaults := dict -}}
 {{- if $given.productionDefaults }}{{ $defaults = include "kflare.cloudflaredDefaults" . | fromYaml }}{{ end -}}
 {{- if $given.podAntiAffinity -}}
   {{- $term := dict "topologyKey" "kubernetes.io/hostname" "labelSelector" (dict "matchLabels" (pick (include "kflare.connectorLabels" . | fromYaml) "app")) -}}
   {{- $_ := set $defaults "affinity" (dict "podAntiAffinity" (dict "requiredDuringSchedulingIgnoredDuringExecution" (list $term))) -}}
 {{- end -}}
 {{- $config := dict -}}
-{{- range $key := list "affinity" "nodeSelector" "podAnnotations" "podLabels" "podSecurityContext" "priorityClassName" "resources" "securityContext" "strategy" "tolerations" "topologySpreadConstraints" "volumeMounts" "volumes" -}}
+{{- range $key := list "affinity" "dnsConfig" "dnsPolicy" "env" "envFrom" "hostAliases" "imagePullSecrets" "nodeSelector" "podAnnotations" "podLabels" "podSecurityContext" "priorityClassName" "resources" "runtimeClassName" "securityContext" "serviceAccountName" "strategy" "tolerations" "topologySpreadConstraints" "volumeMounts" "volumes" -}}
   {{- with or (index $given $key) (index $defaults $key) }}{{ $_ := set $config $key . }}{{ end -}}
+{{- end -}}
+{{- /* 0 is a value here. */ -}}
+{{- if not (has (toString $given.terminationGracePeriodSeconds) (list "" "<nil>")) -}}
+  {{- $_ := set $config "terminationGracePeriodSeconds" (int $given.terminationGracePeriodSeconds) -}}
 {{- end -}}
 {{- $probes := dict -}}
 {{- range $key := list "liveness" "readiness" "startup" -}}
-  {{- with or (index $given.probes $key) (index $defaults.probes $key) }}{{ $_ := set $probes $key . }}{{ end -}}
+  {{- with index $given.probes $key }}{{ $_ := set $probes $key . }}{{ end -}}
 {{- end -}}
 {{- if $probes }}{{ $_ := set $config "probes" $probes }}{{ end -}}
 {{- toJson $config -}}
 {{- end -}}
 
-{{/* The probes equal those that kflare gives the cloudflared of a Tunnel resource. */}}
+{{/* A change here restarts every cloudflared on upgrade. New defaults belong in kflare, which waits for the next rollout. */}}
 {{- define "kflare.cloudflaredDefaults" -}}
 resources:
   requests: {cpu: 10m, memory: 32Mi}
@@ -61,8 +65,4 @@ securityContext:
   allowPrivilegeEscalation: false
   readOnlyRootFilesystem: true
   capabilities: {drop: [ALL]}
-probes:
-  readiness: {httpGet: {path: /ready, port: 44483}, periodSeconds: 10, failureThreshold: 3}
-  liveness: {httpGet: {path: /ready, port: 44483}, periodSeconds: 10, failureThreshold: 6}
-  startup: {httpGet: {path: /ready, port: 44483}, periodSeconds: 2, failureThreshold: 60}
 {{- end -}}
