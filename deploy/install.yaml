@@ -9413,7 +9413,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/cloudflare_account.toml (sha256
-      18542bb2b2b45c926561dfd619265330b17eef5631ac6f6aa90c4a389d279dee) by kindgen,
+      fe506bf62b9dc93d6234408c12ab09bcc118601bd6e7c6a97c625608c00feeae) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -9599,6 +9599,12 @@ spec:
                   has an entry, or `allowedNamespaces` restricts the account.
                 items:
                   properties:
+                    cloudflared:
+                      description: Whether the namespaces' Tunnels may set `spec.cloudflared.managed`.
+                        Such a cloudflared can reach every Service of the cluster.
+                        The grant is needed only if `allowedNamespaces` restricts
+                        the account.
+                      type: boolean
                     hostnames:
                       description: Hostnames such as `shop.internal`. Each covers
                         itself and every name below it.
@@ -17697,7 +17703,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/tunnel_configuration.toml (sha256
-      7fa7b758b1978e5c96d057b1f4d425056021260243bda3b5fe432ba747afbafb) by kindgen,
+      db24dd452561310d723f0ca210b835d7897b9a0de8d7b8db5ce86defec57b78a) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -18527,7 +18533,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/tunnel.toml (sha256 e0f3e500b7af341a281f65bfd4f036732564ce7a61ac74137374e4e185b416bf)
+    kflare.dev/generated-from: Generated from kinds/tunnel.toml (sha256 861ca461778e580ac4ebecebb3871e7832dfcaf02222b95fc745479817267f2f)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -18578,10 +18584,10 @@ spec:
     schema:
       openAPIV3Schema:
         description: A Tunnel carries requests from Cloudflare's network to connectors
-          (`cloudflared`) that you run. kflare creates the tunnel or adopts an existing
-          one, and stores its token in a Secret. The token is all that a connector
-          needs. `Ready` is true when the tunnel exists and the Secret holds its token.
-          The `CF Status` column shows whether a connector is connected.
+          (`cloudflared`), which kflare can run for you. It creates the tunnel or
+          adopts an existing one, and stores its token in a Secret. The token is all
+          that a connector needs. `Ready` is true when the tunnel exists and the Secret
+          holds its token. The `CF Status` column shows whether a connector is connected.
         properties:
           apiVersion:
             description: '`kflare.dev/v1alpha1`.'
@@ -18611,6 +18617,17 @@ spec:
                       rule: self == oldSelf
                 required:
                 - name
+                type: object
+              cloudflared:
+                description: The cloudflared that connects the tunnel to Cloudflare.
+                properties:
+                  managed:
+                    description: 'Whether kflare [runs cloudflared](../cloudflared.md#run-cloudflared-for-a-tunnel)
+                      in the Tunnel''s namespace. If the account has `allowedNamespaces`,
+                      this needs an entry with `cloudflared: true` in its `networkGrants`.
+                      A Tunnel that serves Ingresses or Gateways gets cloudflared
+                      without this field.'
+                    type: boolean
                 type: object
               credentialsSecretRef:
                 description: The Secret that kflare creates in the Tunnel's namespace

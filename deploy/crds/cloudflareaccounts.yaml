@@ -1,10 +1,10 @@
-# Generated from kinds/cloudflare_account.toml (sha256 18542bb2b2b45c926561dfd619265330b17eef5631ac6f6aa90c4a389d279dee) by kindgen, do not edit.
+# Generated from kinds/cloudflare_account.toml (sha256 fe506bf62b9dc93d6234408c12ab09bcc118601bd6e7c6a97c625608c00feeae) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/cloudflare_account.toml (sha256 18542bb2b2b45c926561dfd619265330b17eef5631ac6f6aa90c4a389d279dee) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/cloudflare_account.toml (sha256 fe506bf62b9dc93d6234408c12ab09bcc118601bd6e7c6a97c625608c00feeae) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: cloudflareaccounts.kflare.dev
 spec:
@@ -156,6 +156,9 @@ spec:
                 description: The [private networks](../private-networks.md#share-the-account-between-teams) and hostnames that namespaces may route. If several entries contain a route, the narrowest decides. Routes need a grant once this list has an entry, or `allowedNamespaces` restricts the account.
                 items:
                   properties:
+                    cloudflared:
+                      description: Whether the namespaces' Tunnels may set `spec.cloudflared.managed`. Such a cloudflared can reach every Service of the cluster. The grant is needed only if `allowedNamespaces` restricts the account.
+                      type: boolean
                     hostnames:
                       description: Hostnames such as `shop.internal`. Each covers itself and every name below it.
                       items:

@@ -1,10 +1,10 @@
-# Generated from kinds/tunnel_configuration.toml (sha256 7fa7b758b1978e5c96d057b1f4d425056021260243bda3b5fe432ba747afbafb) by kindgen, do not edit.
+# Generated from kinds/tunnel_configuration.toml (sha256 db24dd452561310d723f0ca210b835d7897b9a0de8d7b8db5ce86defec57b78a) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/tunnel_configuration.toml (sha256 7fa7b758b1978e5c96d057b1f4d425056021260243bda3b5fe432ba747afbafb) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/tunnel_configuration.toml (sha256 db24dd452561310d723f0ca210b835d7897b9a0de8d7b8db5ce86defec57b78a) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: tunnelconfigurations.kflare.dev
 spec:

@@ -1,10 +1,10 @@
-# Generated from kinds/tunnel.toml (sha256 e0f3e500b7af341a281f65bfd4f036732564ce7a61ac74137374e4e185b416bf) by kindgen, do not edit.
+# Generated from kinds/tunnel.toml (sha256 861ca461778e580ac4ebecebb3871e7832dfcaf02222b95fc745479817267f2f) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/tunnel.toml (sha256 e0f3e500b7af341a281f65bfd4f036732564ce7a61ac74137374e4e185b416bf) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/tunnel.toml (sha256 861ca461778e580ac4ebecebb3871e7832dfcaf02222b95fc745479817267f2f) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: tunnels.kflare.dev
 spec:
@@ -48,7 +48,7 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: A Tunnel carries requests from Cloudflare's network to connectors (`cloudflared`) that you run. kflare creates the tunnel or adopts an existing one, and stores its token in a Secret. The token is all that a connector needs. `Ready` is true when the tunnel exists and the Secret holds its token. The `CF Status` column shows whether a connector is connected.
+        description: A Tunnel carries requests from Cloudflare's network to connectors (`cloudflared`), which kflare can run for you. It creates the tunnel or adopts an existing one, and stores its token in a Secret. The token is all that a connector needs. `Ready` is true when the tunnel exists and the Secret holds its token. The `CF Status` column shows whether a connector is connected.
         properties:
           apiVersion:
             description: "`kflare.dev/v1alpha1`."
@@ -74,6 +74,13 @@ spec:
                       rule: self == oldSelf
                 required:
                 - name
+                type: object
+              cloudflared:
+                description: The cloudflared that connects the tunnel to Cloudflare.
+                properties:
+                  managed:
+                    description: "Whether kflare [runs cloudflared](../cloudflared.md#run-cloudflared-for-a-tunnel) in the Tunnel's namespace. If the account has `allowedNamespaces`, this needs an entry with `cloudflared: true` in its `networkGrants`. A Tunnel that serves Ingresses or Gateways gets cloudflared without this field."
+                    type: boolean
                 type: object
               credentialsSecretRef:
                 description: The Secret that kflare creates in the Tunnel's namespace to store the tunnel token. Defaults to the name of the Tunnel resource. If you change it, kflare deletes the previous Secret.

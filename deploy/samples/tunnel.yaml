@@ -1,4 +1,4 @@
-# Generated from kinds/tunnel.toml (sha256 e0f3e500b7af341a281f65bfd4f036732564ce7a61ac74137374e4e185b416bf) by kindgen, do not edit.
+# Generated from kinds/tunnel.toml (sha256 861ca461778e580ac4ebecebb3871e7832dfcaf02222b95fc745479817267f2f) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: Tunnel
 metadata:

@@ -1,4 +1,4 @@
-# Generated from kinds/tunnel_configuration.toml (sha256 7fa7b758b1978e5c96d057b1f4d425056021260243bda3b5fe432ba747afbafb) by kindgen, do not edit.
+# Generated from kinds/tunnel_configuration.toml (sha256 db24dd452561310d723f0ca210b835d7897b9a0de8d7b8db5ce86defec57b78a) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: TunnelConfiguration
 metadata:

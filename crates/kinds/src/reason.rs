@@ -414,6 +414,10 @@ reasons! {
     /// Event on an Ingress, and on its Tunnel or kflare's own Deployment: no cloudflared Pod has been available for two
     /// minutes, so no request reaches the cluster. Fix the cause that the message quotes from the Deployment.
     ConnectorUnavailable => Wait,
+    /// Event on an Ingress or route, and on its Tunnel or kflare's own Deployment: a cloudflared has not applied the
+    /// tunnel's configuration for two minutes, so it serves older rules or none. Its log says why. The usual cause is a
+    /// CA file that does not exist.
+    ConfigurationNotApplied => Wait,
     /// Event: another controller keeps changing a field that kflare writes, so kflare retries with backoff. The message
     /// names its field manager. Stop one of the two from managing the object.
     FieldConflict => Wait,

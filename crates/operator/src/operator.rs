@@ -89,6 +89,8 @@ impl Operator {
     /// delays must be reproducible.
     #[must_use]
     pub fn start(kube: Client, cloudflare: Transport, mut config: Config) -> Self {
+        Arc::make_mut(&mut config.settings).lacks_connector =
+            config.routing.as_ref().is_none_or(|routing| routing.connector.is_none());
         if let Some(routing) = config.routing.as_mut().filter(|_| config.settings.observes_only) {
             // cloudflared would join the tunnel and take requests.
             (routing.observes_only, routing.connector) = (true, None);

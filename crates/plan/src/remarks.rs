@@ -15,7 +15,8 @@ pub(crate) fn of(snapshot: &Snapshot, member: &Member, stored: &[FieldDiff]) -> 
         (member.kind.hooks.messages.remark)(&member.object.spec, live, &context::found_parents(member))
             .or_else(|| (shape::of(member.kind).remark)(snapshot, member))
             .or_else(|| registration::remark(member));
-    let all = [remark, waits_for(member), stored_form::remark(stored), rival(member)];
+    let all =
+        [remark, waits_for(member), missing_cloudflared(member), stored_form::remark(stored), rival(member)];
     all.into_iter().flatten().reduce(|one, other| format!("{one}; {other}"))
 }
 
@@ -24,6 +25,15 @@ pub(crate) fn waits_for(member: &Member) -> Option<String> {
     let document = member.kind.parent_read.and_then(|read| member.detail(read.path).seen());
     let parents = context::found_parents(member);
     (member.kind.hooks.messages.waits_for)(member.live.seen()?, document.unwrap_or(&Value::Null), &parents)
+}
+
+fn missing_cloudflared(member: &Member) -> Option<String> {
+    let asks = (member.kind.hooks.tenancy.asks_for_cloudflared)(&member.object.spec);
+    (asks && member.settings.lacks_connector).then(|| {
+        "spec.cloudflared.managed has no effect, because this operator runs no cloudflared; add connector to \
+         --controllers, and remove --no-connector"
+            .to_owned()
+    })
 }
 
 /// Only the whole list shows that another tool has marked an adopted object, so without it the last warning stands.

@@ -1,4 +1,4 @@
-// Generated from kinds/cloudflare_account.toml (sha256 18542bb2b2b45c926561dfd619265330b17eef5631ac6f6aa90c4a389d279dee) by kindgen, do not edit.
+// Generated from kinds/cloudflare_account.toml (sha256 fe506bf62b9dc93d6234408c12ab09bcc118601bd6e7c6a97c625608c00feeae) by kindgen, do not edit.
 //! The metadata of CloudflareAccount.
 
 use crate::Reason;

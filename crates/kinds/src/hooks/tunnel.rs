@@ -19,6 +19,7 @@ pub static HOOKS: Hooks = hooks! {
         // Storing a configuration converts a tunnel that was created without `config_src`, as Terraform often does.
         usable_if: Some(("/accounts/{account}/cfd_tunnel/{id}/configurations", |it| it["source"] == REMOTE)),
     }
+    tenancy { asks_for_cloudflared: |spec| spec["cloudflared"]["managed"] == true }
     messages { recheck }
 };
 

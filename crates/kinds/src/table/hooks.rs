@@ -238,6 +238,8 @@ groups! {
         excludes: fn(one: &Value, other: &Value, parent: &Resource) -> bool = |_, _, _| false,
         /// For a part of a private network: returns what a spec makes reachable, which [`super::Kind::restricted_to`] grants.
         reach: Option<fn(spec: &Value, parents: &Parents<'_>) -> Reach> = None,
+        /// Whether a spec asks kflare to run cloudflared, which a restricted account must grant.
+        asks_for_cloudflared: fn(spec: &Value) -> bool = |_| false,
         /// Whether a spec or an object has public access turned off. That change does not wait for its references.
         withdraws: fn(spec: &Value) -> bool = |_| false,
         /// Returns the name and type of each binding that a restricted account must allow before this upload replaces the settings.

@@ -24,7 +24,7 @@ pub fn remove(location: &Location, standing: &LiveObjects, class: &str) -> Decis
         let ours =
             objects(&layout, standing).find(|(_, object)| layout.owns(object) && !is_terminating(object));
         let (label, id) = &layout.proof;
-        let proof = format!("no {class} references its Tunnel, and its label {label} is {id}");
+        let proof = format!("neither its Tunnel nor an {class} asks for it, and its label {label} is {id}");
         Ok(ours.and_then(|found| removal(&layout, found, proof)))
     };
     match next() {

@@ -99,6 +99,9 @@ fn ensure_administrator(member: &Member, account: &Resource) -> Result<(), Hold>
     if member.kind.hooks.tenancy.reach.is_some() {
         return private_network::ensure_granted(member, account);
     }
+    if (member.kind.hooks.tenancy.asks_for_cloudflared)(&member.object.spec) {
+        return private_network::ensure_cloudflared_granted(member, account);
+    }
     let namespace = &member.object.metadata.namespace;
     let is_unlisted = |field: &&str| {
         has_tenants(account) && !as_items(&account.spec[field]).iter().any(|it| it == namespace)

@@ -69,6 +69,27 @@ pub(super) fn ensure_granted(member: &Member, account: &Resource) -> Result<(), 
     Err(Hold::new(Reason::NamespaceNotAllowed, message))
 }
 
+/// Fails unless the member's namespace may have kflare run cloudflared, whose Pods can reach every Service.
+pub(super) fn ensure_cloudflared_granted(member: &Member, account: &Resource) -> Result<(), Hold> {
+    if !access::has_tenants(account) {
+        return Ok(());
+    }
+    let namespace = &member.object.metadata.namespace;
+    for grant in items(&account.spec, "networkGrants") {
+        if grant["cloudflared"] == true
+            && access::includes(&grant["namespaces"], namespace, &member.namespace)?
+        {
+            return Ok(());
+        }
+    }
+    let message = format!(
+        "CloudflareAccount {} does not let namespace {namespace:?} set spec.cloudflared.managed; remove the field, or ask \
+         the account's owner to add an entry with this namespace and `cloudflared: true` to spec.networkGrants",
+        account.key()
+    );
+    Err(Hold::new(Reason::NamespaceNotAllowed, message))
+}
+
 /// Whether [`Member::neighbours`] must be filled in.
 #[must_use]
 pub fn needs_neighbours(member: &Member) -> bool {

@@ -16,6 +16,8 @@ pub struct Settings {
     pub adopts_identical: bool,
     /// Whether `--host-ownership` gives each host to one namespace. Routing has its own copy, and may be turned off.
     pub has_tenants: bool,
+    /// Whether the operator runs no cloudflared, although a Tunnel may ask for one.
+    pub lacks_connector: bool,
     /// How long the object of a deleted resource waits for a successor.
     pub rename_grace: Duration,
     /// The time between two checks of an account's token.

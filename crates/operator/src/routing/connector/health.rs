@@ -1,13 +1,15 @@
-//! Reports a connector that has no available Pod, or whose fields another controller keeps changing.
+//! Reports a connector that has no available Pod, that is behind its tunnel's configuration, or whose fields another
+//! controller keeps changing.
 //!
-//! `plan::connector` decides both from the history that this module keeps between reconciles.
+//! `plan::connector` decides these from the history that this module keeps between reconciles.
 
 use std::time::Duration;
 
-use kinds::Reason;
-use plan::Event;
-use plan::connector::{Availability, Contention, LiveObjects, Location, Pods, Step};
+use plan::connector::{Availability, Contention, Lag, LiveObjects, Location, Pods, Step, lag_warning};
+use plan::routing::index::TunnelSource;
 use plan::routing::model::notice::Notice;
+use plan::routing::reconcile::{Answers, Endpoint};
+use plan::{Event, Lookup};
 use tokio::time::Instant;
 
 use super::EventTarget;
@@ -21,6 +23,8 @@ fn with<T>(work: &ReconcileContext<'_>, tunnel: &str, look: impl FnOnce(&mut Hea
         start: Instant::now(),
         availability: Availability::default(),
         contention: Contention::default(),
+        lag: Lag::default(),
+        notice: None,
         exported: None,
     });
     let now = health.start.elapsed();
@@ -31,6 +35,34 @@ fn with<T>(work: &ReconcileContext<'_>, tunnel: &str, look: impl FnOnce(&mut Hea
 /// Returns the connector's recent restores.
 pub(crate) fn contention(work: &ReconcileContext<'_>, tunnel: &str) -> Contention {
     with(work, tunnel, |health, _| health.contention.clone())
+}
+
+/// Returns whether a connector is behind the tunnel's configuration, and asks Cloudflare if that is due.
+pub(super) async fn is_lagging(
+    work: &mut ReconcileContext<'_>,
+    source: &TunnelSource,
+    tunnel: &str,
+) -> Option<bool> {
+    let is_due = match work.plan(|cx| cx.index.configuration_version(tunnel, cx.resources))? {
+        Lookup::Found(version) => with(work, tunnel, |health, now| health.lag.begin_check(version, now)),
+        Lookup::Missing => return Some(false),
+        Lookup::Unread | Lookup::Unknown(_) => false,
+    };
+    if is_due {
+        let mut answers = Answers::new(work.member.clone(), work.class);
+        let read = |answers: &Answers| {
+            Ok(answers
+                .get(source, Endpoint::Connections(tunnel.to_owned()), "list the tunnel's connectors")?
+                .cloned())
+        };
+        match work.resolve(&mut answers, read).await {
+            Ok(Some(connectors)) => with(work, tunnel, |health, now| health.lag.observe(&connectors, now)),
+            // The next read of the token reports a deleted tunnel.
+            Ok(None) => {}
+            Err(failure) => work.warn(&failure.message),
+        }
+    }
+    with(work, tunnel, |health, _| health.lag.is_lagging())
 }
 
 /// Records a step that succeeded, and warns if it restored a field once too often.
@@ -48,7 +80,8 @@ pub(super) struct Observed {
     pub(super) about: EventTarget,
 }
 
-/// Reports whether the connector has an available Pod: in the metrics, on its Event target and on its routes.
+/// Reports whether the connector has an available Pod and has applied the configuration: on its Event target and on its
+/// routes. The metrics show only the former.
 pub(super) fn report(
     work: &ReconcileContext<'_>,
     tunnel: &str,
@@ -64,9 +97,18 @@ pub(super) fn report(
     let is_available = with(work, tunnel, |health, _| health.availability.is_available());
     work.plan(|cx| cx.index.set_connector_available(tunnel, is_available, cx.resources, cx.wakes));
     work.metrics().connector(label, Some(note.is_some()));
-    let is_news = set_notice(work, tunnel, note.clone().map(Notice::ConnectorUnavailable));
-    if let Some(note) = note.filter(|_| is_news) {
-        warn(work, about, &Event { normal: false, reason: Reason::ConnectorUnavailable, note });
+    let mut deployments = live.deployments.found().into_iter().flatten();
+    let lag = deployments.find(|deployment| location.is_connector(deployment)).and_then(lag_warning);
+    let notice = match is_available {
+        Some(true) => lag.map(Notice::ConfigurationNotApplied),
+        Some(false) | None => note.map(Notice::ConnectorUnavailable),
+    };
+    set_notice(work, tunnel, notice.clone());
+    let before = with(work, tunnel, |health, _| std::mem::replace(&mut health.notice, notice.clone()));
+    if let Some(notice) = notice
+        && before.as_ref() != Some(&notice)
+    {
+        warn(work, about, &Event { normal: false, reason: notice.reason(), note: notice.to_string() });
     }
 }
 
@@ -79,9 +121,9 @@ pub(super) fn forget(work: &ReconcileContext<'_>, tunnel: &str) {
     set_notice(work, tunnel, None);
 }
 
-/// Stores the Warning for the tunnel's routes, and returns whether it changed.
-fn set_notice(work: &ReconcileContext<'_>, tunnel: &str, notice: Option<Notice>) -> bool {
-    work.plan(|cx| cx.index.set_connector_notice(tunnel, notice, cx.wakes)) == Some(true)
+/// Stores the Warning for the tunnel's routes.
+fn set_notice(work: &ReconcileContext<'_>, tunnel: &str, notice: Option<Notice>) {
+    work.plan(|cx| cx.index.set_connector_notice(tunnel, notice, cx.wakes));
 }
 
 /// Logs the Warning too, because the default tunnel has no Event target without `--controller-deployment-name`.

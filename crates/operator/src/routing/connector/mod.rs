@@ -1,4 +1,4 @@
-//! Runs cloudflared (the *connector*) in the cluster for each tunnel that kflare owns.
+//! Runs cloudflared (the *connector*) in the cluster for each tunnel that serves routes or asks for it.
 //!
 //! The reconcile reads the connector's Kubernetes objects every 10 seconds and on watch events, and applies the steps
 //! that `plan::connector` returns. It also fetches the tunnel's token.
@@ -63,8 +63,9 @@ pub(super) async fn run(work: &mut ReconcileContext<'_>) -> Result<NextCheck, Re
         ConnectorNeed::Untaken => Ok(NextCheck::Wait),
         ConnectorNeed::Run(source) => {
             let token = token(work, &source, &tunnel, config.token_interval).await?;
+            let is_lagging = health::is_lagging(work, &source, &tunnel).await;
             let mut observed = None;
-            let done = apply_steps(work, &config, (&source, &tunnel), token, &mut observed).await;
+            let done = apply_steps(work, &config, (&source, &tunnel), token, is_lagging, &mut observed).await;
             if let Some(observed) = &observed {
                 let blocked = done.as_ref().err().map(|failure| failure.message.as_str());
                 health::report(work, &tunnel, observed, config.pods, blocked);
@@ -90,14 +91,16 @@ async fn apply_steps(
     config: &ConnectorConfig,
     (source, tunnel): (&TunnelSource, &str),
     (token, hash): (Option<TunnelToken>, Lookup<TokenHash>),
+    is_lagging: Option<bool>,
     observed: &mut Option<Observed>,
 ) -> Result<NextCheck, ReconcileError> {
+    let serves_routes = work.plan(|cx| cx.index.serves_routes(tunnel)) == Some(true);
     for _ in 0..STEPS_MAX {
         let (location, parts, listed, about) = match source {
             TunnelSource::Default => default_tunnel(work, config).await?,
             TunnelSource::Tunnel(key) => of_tunnel(work, key, tunnel)?,
         };
-        let settings = settings(config, location);
+        let settings = Settings { is_lagging, ..settings(config, location, serves_routes) };
         let live = parts.standing(listed).await?;
         let Observed { live, about, .. } =
             observed.insert(Observed { location: settings.location.clone(), live, about });
@@ -201,7 +204,7 @@ fn held(work: &ReconcileContext<'_>, tunnel: &str, hold: &Hold, about: EventTarg
     ReconcileError::until(hold.to_string(), pause)
 }
 
-fn settings(config: &ConnectorConfig, location: Location) -> Settings {
+fn settings(config: &ConnectorConfig, location: Location, serves_routes: bool) -> Settings {
     Settings {
         location,
         image: config.image.clone(),
@@ -210,7 +213,7 @@ fn settings(config: &ConnectorConfig, location: Location) -> Settings {
         extra_args: config.extra_args.clone(),
         replicas: config.replicas,
         customization: config.customization.clone(),
-        serves_routes: true,
+        serves_routes,
         is_lagging: None,
     }
 }

@@ -14,10 +14,11 @@ use kinds::{Key, Reason};
 use kube::core::PartialObjectMeta;
 use kube::runtime::watcher;
 use kube::{Api, Client};
-use plan::connector::{Availability, Contention, Target};
+use plan::connector::{Availability, Contention, Lag, Target};
 use plan::limits::CONNECTOR_POLL_INTERVAL;
 use plan::model::{MemberId, Projection, namespace_owner};
 use plan::routing::index::TunnelSource;
+use plan::routing::model::Notice;
 use serde_json::json;
 use tokio::time::Instant;
 
@@ -245,6 +246,9 @@ pub(crate) struct Health {
     pub(crate) start: Instant,
     pub(crate) availability: Availability,
     pub(crate) contention: Contention,
+    pub(crate) lag: Lag,
+    /// The last Warning that was published about the connector's Pods.
+    pub(crate) notice: Option<Notice>,
     /// The connector's label in the metrics, once it has been exported.
     pub(crate) exported: Option<String>,
 }

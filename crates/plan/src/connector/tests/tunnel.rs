@@ -65,9 +65,9 @@ fn an_object_of_the_name_without_our_label_is_never_touched() {
 fn a_connector_that_nothing_needs_goes_the_pods_first() {
     let mut cluster = Cluster::is_in_sync(&of_tunnel("web"));
     expect![[r#"
-        delete Deployment apps/web-cloudflared: no IngressClass references its Tunnel, and its label kflare.dev/tunnel is 88e4dc9f-0e88-5041-8c2a-27aa63981cc2
-        delete PodDisruptionBudget apps/web-cloudflared: no IngressClass references its Tunnel, and its label kflare.dev/tunnel is 88e4dc9f-0e88-5041-8c2a-27aa63981cc2
-        delete Secret apps/web-cloudflared: no IngressClass references its Tunnel, and its label kflare.dev/tunnel is 88e4dc9f-0e88-5041-8c2a-27aa63981cc2
+        delete Deployment apps/web-cloudflared: neither its Tunnel nor an IngressClass asks for it, and its label kflare.dev/tunnel is 88e4dc9f-0e88-5041-8c2a-27aa63981cc2
+        delete PodDisruptionBudget apps/web-cloudflared: neither its Tunnel nor an IngressClass asks for it, and its label kflare.dev/tunnel is 88e4dc9f-0e88-5041-8c2a-27aa63981cc2
+        delete Secret apps/web-cloudflared: neither its Tunnel nor an IngressClass asks for it, and its label kflare.dev/tunnel is 88e4dc9f-0e88-5041-8c2a-27aa63981cc2
         done
     "#]]
     .assert_eq(&cluster.run_down(&of_tunnel("web")));

@@ -1,28 +1,15 @@
 //! Decides which tunnels need a connector, and caches the tokens that the connectors run with.
 
-use std::fmt;
-
-use kinds::names::routing::PARAMETERS_KIND;
+use kinds::names::routing::{CONFIGURATION_KIND, PARAMETERS_KIND};
 use kinds::{Key, Resource};
 
+use super::requested::asks_for_connector;
+use super::token::CachedToken;
 use super::tunnels::tunnel_id;
 use super::{Index, TunnelSource};
 use crate::ownership::connector::waits_for_connector;
-use crate::routing::model::{Moment, Notice, Resources, Selection, Wakes};
+use crate::routing::model::{Notice, Resources, Selection, Wakes};
 use crate::{Lookup, MemberId};
-
-/// The token that cloudflared runs with. Its `Debug` output omits the value.
-#[derive(Clone)]
-pub struct TunnelToken(pub String);
-
-impl fmt::Debug for TunnelToken {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("TunnelToken")
-    }
-}
-
-/// A tunnel's token if Cloudflare has returned one, and when it was last requested.
-pub type CachedToken = (Option<TunnelToken>, Moment);
 
 /// Whether a tunnel needs a connector.
 #[derive(Debug)]
@@ -35,7 +22,8 @@ pub enum ConnectorNeed {
     End(Key),
     /// Change nothing and check again later, for example because the managed tunnels are not known yet.
     Later,
-    /// Leave the connector running, because its Tunnel's deletion waits for something else or its routes still use it.
+    /// Leave the connector as it is, because its Tunnel is not Ready, its Tunnel's deletion waits for something else, or
+    /// its routes still use it.
     Keep,
     /// There is no connector to manage.
     None,
@@ -53,11 +41,41 @@ impl Index {
         cache: &dyn Resources,
     ) -> ConnectorNeed {
         let is_gone = |key: &&Key| self.leads.is_some() && cache.get(PARAMETERS_KIND, key) == Lookup::Missing;
-        if let Some(key) = labelled.iter().find(is_gone).filter(|_| !self.is_only_way_in(id)) {
+        if let Some(key) = labelled.iter().find(is_gone)
+            && !self.is_only_way_in(id)
+            && !self.requests.awaits_successor(id, key)
+        {
             return ConnectorNeed::End(key.clone());
         }
-        let key = match (self.source_of(id), labelled.first().cloned()) {
-            (Some(TunnelSource::Tunnel(key)), _) if !self.needs_connector(key, cache) => key.clone(),
+        let need = self.need_without_request(id, labelled.first(), exists, cache);
+        let Some(key) = self.requests.requester(id) else { return need };
+        let may_serve_routes = self
+            .source_of(id)
+            .and_then(|source| self.of(source))
+            .is_some_and(|served| !served.was_never_ours());
+        match need {
+            ConnectorNeed::Run(_) => need,
+            // The Pods' settings depend on whether the tunnel will serve routes.
+            ConnectorNeed::Untaken if may_serve_routes => ConnectorNeed::Later,
+            _ => ConnectorNeed::Run(TunnelSource::Tunnel(key.clone())),
+        }
+    }
+
+    /// What the tunnel needs if no Tunnel has an accepted request for its connector.
+    fn need_without_request(
+        &self,
+        id: &str,
+        labelled: Option<&Key>,
+        exists: bool,
+        cache: &dyn Resources,
+    ) -> ConnectorNeed {
+        let key = match (self.source_of(id), labelled) {
+            (Some(TunnelSource::Tunnel(key)), _) if !self.needs_connector(key, cache) => key,
+            // Without a class, only an annotation says that the tunnel serves routes. A tenant can write that annotation,
+            // so it keeps a connector but never starts one.
+            (Some(TunnelSource::Tunnel(key)), _) if !exists && !self.may_be_named(key) => {
+                return ConnectorNeed::None;
+            }
             (Some(source), _) => {
                 // cloudflared that starts without a configuration may never load a later one.
                 let served = self.of(source).filter(|served| {
@@ -72,17 +90,50 @@ impl Index {
             (None, Some(key)) => key,
             (None, None) => return ConnectorNeed::None,
         };
-        let Lookup::Found(object) = cache.get(PARAMETERS_KIND, &key) else { return ConnectorNeed::Keep };
-        if tunnel_id(&object) != Some(id) || self.needs_connector(&key, cache) {
+        let Lookup::Found(object) = cache.get(PARAMETERS_KIND, key) else { return ConnectorNeed::Keep };
+        if tunnel_id(&object) != Some(id) || self.needs_connector(key, cache) {
             return ConnectorNeed::None;
         }
         if object.annotation(kinds::names::PAUSED) == Some("true") {
             return ConnectorNeed::Later;
         }
-        if object.is_deleting() && !waits_for_connector(&object) {
+        let is_deletion_held = object.is_deleting() && !waits_for_connector(&object);
+        if is_deletion_held || asks_for_connector(&object) {
             return ConnectorNeed::Keep;
         }
-        ConnectorNeed::End(key)
+        ConnectorNeed::End(key.clone())
+    }
+
+    /// Whether a class of any controller references the Tunnel, or may do so.
+    fn may_be_named(&self, key: &Key) -> bool {
+        let may_name = |one| matches!(one, Selection::Unknown(_)) || one == Selection::Tunnel(key.clone());
+        self.topology.selections(true).any(may_name)
+    }
+
+    /// Whether kflare writes the rules of the tunnel with this ID for routes.
+    #[must_use]
+    pub fn serves_routes(&self, id: &str) -> bool {
+        self.served.values().any(|served| served.ours().is_some_and(|tunnel| tunnel.id == id))
+    }
+
+    /// The version of the configuration that routes or a TunnelConfiguration have given the tunnel with this ID. It is
+    /// missing if kflare does not write the tunnel's configuration.
+    #[must_use]
+    pub fn configuration_version(&self, id: &str, cache: &dyn Resources) -> Lookup<i64> {
+        if let Some(served) = self.source_of(id).and_then(|source| self.of(source))
+            && served.ours().is_some()
+        {
+            return if served.rules.at.is_some() {
+                Lookup::Found(served.rules.version)
+            } else {
+                Lookup::Unread
+            };
+        }
+        let claims = cache.claims(CONFIGURATION_KIND, &[id]).into_values().flatten();
+        let versions = claims.filter(|claim| claim.recorded).filter_map(|claim| {
+            cache.get(CONFIGURATION_KIND, &claim.member.key).found()?.status["version"].as_i64()
+        });
+        versions.max().map_or(Lookup::Missing, Lookup::Found)
     }
 
     /// Whether routes still lead to this tunnel, and only the connector of a Tunnel that is gone can carry their requests.
@@ -100,10 +151,9 @@ impl Index {
     /// Whether a Tunnel needs its connector, which it does if any class references it, whatever the controller.
     /// The connector of a Tunnel that is being deleted is maintained only while routes use it.
     fn needs_connector(&self, key: &Key, cache: &dyn Resources) -> bool {
-        let may_name = |one| matches!(one, Selection::Unknown(_)) || one == Selection::Tunnel(key.clone());
         let source = TunnelSource::Tunnel(key.clone());
         let is_going = cache.get(PARAMETERS_KIND, key).found().is_some_and(Resource::is_deleting);
-        if !self.topology.selections(true).any(may_name) {
+        if !self.may_be_named(key) {
             // The class may be recreated shortly. Keep the connector for as long as hosts may point to the tunnel.
             return !is_going && self.of(&source).is_some_and(|served| served.ours().is_some());
         }
@@ -111,13 +161,12 @@ impl Index {
         view.is_none_or(|view| view.exposed.iter().any(|one| self.may_use(&view, one, &source)))
     }
 
-    /// Stores the warning about a tunnel's connector for its routes, and returns whether it changed.
-    pub fn set_connector_notice(&mut self, id: &str, notice: Option<Notice>, wakes: &mut Wakes) -> bool {
+    /// Stores the warning about a tunnel's connector for its routes.
+    pub fn set_connector_notice(&mut self, id: &str, notice: Option<Notice>, wakes: &mut Wakes) {
         let served = self.source_of(id).cloned().and_then(|source| self.served.get_mut(&source));
-        let Some(served) = served.filter(|served| served.connector != notice) else { return false };
+        let Some(served) = served.filter(|served| served.connector != notice) else { return };
         served.connector = notice;
         self.wake_every_owner(wakes);
-        true
     }
 
     /// Stores whether a tunnel's connector has an available Pod, for the status of its Gateways. Queues the tunnel's
@@ -129,26 +178,31 @@ impl Index {
         cache: &dyn Resources,
         wakes: &mut Wakes,
     ) {
+        let mut changed = self.requests.set_available(id, is_available);
         let served = self.source_of(id).cloned().and_then(|source| self.served.get_mut(&source));
         if let Some(served) = served.filter(|served| served.is_connector_available != is_available) {
             served.is_connector_available = is_available;
             self.wake_gateways(wakes);
-            let is_outdated = |tunnel: &Resource| {
-                is_available.is_some_and(|is_up| is_up != (tunnel.status_str("/status") == Some("healthy")))
-            };
-            let keys = match self.source_of(id) {
-                Some(TunnelSource::Tunnel(key)) => vec![key],
-                _ => self.default_tunnel.iter().collect(),
-            };
-            let outdated = keys
-                .into_iter()
-                .filter(|key| cache.get(PARAMETERS_KIND, key).found().is_some_and(is_outdated));
-            wakes.extend(outdated.map(|key| MemberId { kind: PARAMETERS_KIND, key: key.clone() }));
+            match self.source_of(id) {
+                Some(TunnelSource::Tunnel(key)) => changed.push(key.clone()),
+                _ => changed.extend(self.default_tunnel.iter().cloned()),
+            }
         }
+        let is_outdated = |tunnel: &Resource| {
+            is_available.is_some_and(|is_up| is_up != (tunnel.status_str("/status") == Some("healthy")))
+        };
+        let outdated = changed
+            .into_iter()
+            .filter(|key| cache.get(PARAMETERS_KIND, key).found().is_some_and(is_outdated));
+        wakes.extend(outdated.map(|key| MemberId { kind: PARAMETERS_KIND, key }));
     }
 
-    /// The cached token of a managed tunnel.
+    /// The cached token of a tunnel that serves routes or asks for a connector.
     pub fn token(&mut self, source: &TunnelSource) -> Option<&mut Option<CachedToken>> {
-        self.served.get_mut(source).map(|served| &mut served.token)
+        match (self.served.get_mut(source), source) {
+            (Some(served), _) => Some(&mut served.token),
+            (None, TunnelSource::Tunnel(key)) => self.requests.token(key),
+            (None, TunnelSource::Default) => None,
+        }
     }
 }

@@ -16,8 +16,10 @@ pub(crate) mod last_sync;
 pub(crate) mod mass_removal;
 pub mod observation;
 pub mod preview;
+mod requested;
 mod resolve;
 pub(crate) mod store;
+mod token;
 pub(crate) mod tunnels;
 pub mod view;
 mod zone_info;
@@ -30,7 +32,7 @@ use kinds::names::routing::{APPLICATION_KIND, PARAMETERS_KIND, PUBLISHER_KIND};
 use kinds::{Key, Resource};
 
 pub use self::applications::ForeignHosts;
-pub use self::connector::{CachedToken, ConnectorNeed, TunnelToken};
+pub use self::connector::ConnectorNeed;
 pub use self::gateways::GatewayApi;
 pub(crate) use self::last_sync::{
     AccountZones, LastRecordsSync, LastRulesSync, LeftRules, OwnedTunnel, Predicted, Reported,
@@ -38,6 +40,7 @@ pub(crate) use self::last_sync::{
 };
 pub(crate) use self::mass_removal::{PendingRemovals, Removal};
 pub(crate) use self::store::{Row, Store, StoreChange};
+pub use self::token::{CachedToken, TunnelToken};
 pub(crate) use self::tunnels::ManagedTunnel;
 pub use self::tunnels::TunnelSource;
 pub(crate) use self::view::Routed;
@@ -89,6 +92,8 @@ pub struct Index {
     pub(crate) leads: Option<BTreeMap<Key, TunnelSource>>,
     /// The Tunnel resources that refer to the default tunnel.
     pub(crate) default_tunnel: BTreeSet<Key>,
+    /// The Tunnels that ask for a connector.
+    requests: requested::Requests,
     /// The Deployment that runs STRRL's ingress controller. Nothing is written while this is set.
     pub(crate) rival: Option<String>,
     /// The listed zones, by account ID.
@@ -138,6 +143,7 @@ impl Index {
             served: BTreeMap::new(),
             leads: None,
             default_tunnel: BTreeSet::new(),
+            requests: requested::Requests::default(),
             rival: None,
             zones: BTreeMap::new(),
             unlisted: BTreeMap::new(),

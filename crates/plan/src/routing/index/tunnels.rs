@@ -58,7 +58,7 @@ pub(crate) struct ManagedTunnel {
     /// Whether the last or running rules reconcile may retain rules for a held route or a handover.
     pub(crate) may_hold: bool,
     pub(crate) token: Option<CachedToken>,
-    /// The warning for the tunnel's routes while its connector has no available Pod.
+    /// The warning for the tunnel's routes while its connector has no available Pod, or is behind its configuration.
     pub(crate) connector: Option<Notice>,
     /// Whether the connector has an available Pod. `None` until it has been read.
     pub(crate) is_connector_available: Option<bool>,
@@ -199,6 +199,9 @@ impl Index {
             woken.insert(TunnelSource::Default);
         }
         self.default_tunnel = default_tunnel;
+        if self.config.connector.is_some() {
+            self.requests.refresh(&self.default_tunnel, cache, wakes);
+        }
         let before = self.served.len();
         self.served.retain(|source, _| served.contains(source));
         let is_news = before != self.served.len() || self.leads.as_ref() != Some(&leads) || !woken.is_empty();

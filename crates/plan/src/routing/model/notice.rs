@@ -268,6 +268,9 @@ pub enum Notice {
     /// The tunnel's connector has no available Pod.
     #[error("{0}")]
     ConnectorUnavailable(String),
+    /// A connector of the tunnel is behind its configuration.
+    #[error("{0}")]
+    ConfigurationNotApplied(String),
     /// The tunnel rules and DNS records of the route are up to date.
     #[error("Tunnel rules and DNS records are up to date")]
     Synced,
@@ -315,6 +318,7 @@ impl Notice {
             Self::DeletionFrozen(_) | Self::StillPublic(_) => Reason::DeletionBlocked,
             Self::ZoneInactive(_) => Reason::ZoneNotActive,
             Self::MoveWaits(_) | Self::ConnectorUnavailable(_) => Reason::ConnectorUnavailable,
+            Self::ConfigurationNotApplied(_) => Reason::ConfigurationNotApplied,
             Self::NotWritten(_)
             | Self::NotRemoved { .. }
             | Self::Rival(_)

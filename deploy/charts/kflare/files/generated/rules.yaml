@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 38f7f6af8282a689da4b55c0b43304bf1eb034bf26d8d1975b975fac902580be) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 ae21b90bd141acc2fd35c18c42820ebd92e967f092351d02bde28b50ce0eb0af) by kindgen, do not edit.
 managerCluster:
 # Watch kflare resources
 - apiGroups: [kflare.dev]
