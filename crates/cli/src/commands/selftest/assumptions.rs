@@ -7,6 +7,7 @@ use bytes::Bytes;
 use http::Request;
 use http::header::CONTENT_TYPE;
 use kinds::json::{as_items, as_text};
+use kinds::names::routing::PARAMETERS_KIND;
 use serde::Serialize;
 use serde_json::{Value, json};
 
@@ -193,11 +194,42 @@ pub(super) async fn test(account: &Account, outcome: &mut Outcome, open: &mut Ve
             open.pop();
         }
         outcome.assumptions.extend(checks.iter().map(|(id, statement, holds)| {
-            let result =
-                responses.as_ref().map_or("untested", |it| if holds(it) { "confirmed" } else { "refuted" });
+            let result = verdict(responses.as_deref().map(holds));
             Assumption { id, kind: name, statement, result }
         }));
     }
+    let has_passed = outcome.kinds.iter().any(|row| row.kind == PARAMETERS_KIND && row.reason.is_none());
+    let holds = if has_passed { connectors_report_applied_version(account).await } else { None };
+    outcome.assumptions.push(Assumption {
+        id: "connector-version",
+        kind: PARAMETERS_KIND,
+        statement: "a connected cloudflared shows the version of the configuration that it has applied",
+        result: verdict(holds),
+    });
+}
+
+const fn verdict(holds: Option<bool>) -> &'static str {
+    match holds {
+        Some(true) => "confirmed",
+        Some(false) => "refuted",
+        None => "untested",
+    }
+}
+
+/// Reads one of the account's own tunnels, because no cloudflared connects to a test tunnel. Returns `None` if no tunnel
+/// is both connected and configured.
+async fn connectors_report_applied_version(account: &Account) -> Option<bool> {
+    const TUNNELS: &str = "GET /accounts/{account}/cfd_tunnel";
+    let get = async |line: String| send(account, &[(&line, "")]).await.ok()?.pop();
+    let tunnels = get(format!("{TUNNELS}?is_deleted=false&status=healthy")).await?;
+    let is_remote = |tunnel: &&Value| tunnel["config_src"] == "cloudflare" || tunnel["remote_config"] == true;
+    let id = as_items(&tunnels).iter().find(is_remote)?["id"].as_str()?;
+    let configuration = get(format!("{TUNNELS}/{id}/configurations")).await?;
+    let version = configuration["version"].as_i64().filter(|version| *version > 0)?;
+    let connectors = get(format!("{TUNNELS}/{id}/connections")).await?;
+    let connectors = as_items(&connectors);
+    (!connectors.is_empty())
+        .then(|| connectors.iter().any(|connector| connector["config_version"] == version))
 }
 
 /// Returns the result of each call. Only a repeated call may be refused, and its result is then the error's codes.

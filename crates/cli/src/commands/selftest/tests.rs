@@ -109,6 +109,27 @@ fn every_kind_passes_and_foreign_objects_stay_as_they_are() {
 }
 
 #[test]
+fn the_version_of_a_connector_is_tested_on_a_connected_tunnel_of_the_account() {
+    in_zone(async |world, _| {
+        let result = async || {
+            let outcome = selftest(world, world.ways().1, "--kinds Tunnel").await;
+            outcome.assumptions.last().unwrap().result
+        };
+        assert_eq!(result().await, "untested");
+        let tunnel = json!({ "name": "web", "config_src": "cloudflare" });
+        let id = world.cloudflare.put_tunnel(ACCOUNT_ID, &tunnel).unwrap();
+        world
+            .cloudflare
+            .configure_tunnel(&id, &json!({ "ingress": [{ "service": "http_status:404" }] }))
+            .unwrap();
+        world.cloudflare.connect_tunnel(&id, 4).unwrap();
+        assert_eq!(result().await, "confirmed");
+        world.cloudflare.set_applied_version(&id, None, Some(0)).unwrap();
+        assert_eq!(result().await, "refuted");
+    });
+}
+
+#[test]
 fn lagging_reads_and_a_lost_response_are_no_failure() {
     in_zone(async |world, _| {
         let mut switches = world.cloudflare.switches();
