@@ -257,7 +257,7 @@ pub(crate) struct Installation {
     pub(crate) lease: Key,
     /// It always has Ingress settings. A default tunnel whose token was not read is a placeholder.
     pub(crate) config: Config,
-    /// The value of `--controllers`. Empty without a Deployment.
+    /// The controllers that it runs. Empty without a Deployment.
     pub(crate) controllers: Vec<Controller>,
     /// Why the default tunnel's settings could not be read or used.
     pub(crate) problems: Vec<String>,
@@ -299,7 +299,10 @@ impl Installation {
         let (config, lease) = (found.config(routing), Key::new(&found.namespace, scope.leader_election_id));
         let OperatorSettings { deployment, flags, mut problems, unread, summary, is_elsewhere, .. } = found;
         problems.extend(unread);
-        let controllers = if deployment.is_some() { flags.controllers } else { Vec::new() };
+        let mut controllers = if deployment.is_some() { flags.controllers } else { Vec::new() };
+        if flags.connector.no_connector {
+            controllers.retain(|controller| *controller != Controller::Connector);
+        }
         Ok(Box::new(Self { deployment, lease, config, controllers, problems, summary, is_elsewhere }))
     }
 }

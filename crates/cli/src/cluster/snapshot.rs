@@ -5,13 +5,15 @@ use std::collections::{BTreeMap, BTreeSet};
 use k8s_openapi::api::apps::v1::Deployment;
 use k8s_openapi::api::core::v1::Namespace;
 use k8s_openapi::api::discovery::v1::EndpointSlice;
-use kinds::json::as_items;
+use kinds::json::{as_items, as_text};
 use kinds::names::routing::{PARAMETERS_KIND, PUBLISHER_KIND};
-use kinds::{Key, Kind, Reason, Resource};
+use kinds::{Key, Kind, Reason, Resource, names};
 use kube::core::NamespaceResourceScope;
 use kube::{Api, Client, ResourceExt};
 use operator::cache::object::namespace_labels;
 use operator::preview::{RoutingObjects, World, routing_view};
+use plan::connector;
+use plan::model::policy::is_paused;
 use plan::publisher::Sources;
 use plan::routing::index::view::RoutingView;
 use plan::routing::model::{DefaultTunnel, DefaultTunnelAccess, Objects, RoutingConfig, Selection, Watched};
@@ -219,6 +221,24 @@ impl Snapshot {
             found.find(|(_, it)| !is_in_sync(it))
         };
         std::iter::successors(awaited(kind, resource), |(kind, it)| awaited(kind, it)).take(CAUSES_MAX).last()
+    }
+
+    /// Returns the warnings that a cloudflared Deployment does not serve the tunnel's rules as they are meant.
+    pub(crate) fn connector_warnings(&self, deployment: &Value) -> Vec<String> {
+        let metadata = &deployment["metadata"];
+        let name = as_text(&metadata["name"]).strip_suffix(names::connector::SUFFIX);
+        let tunnel =
+            name.and_then(|name| self.get(PARAMETERS_KIND, &Key::new(as_text(&metadata["namespace"]), name)));
+        let mut warnings = Vec::new();
+        // While a Tunnel is paused, the operator may not update what the Deployment records.
+        if !tunnel.is_some_and(is_paused) {
+            warnings.extend(connector::lag_warning(deployment));
+        }
+        // The default tunnel has no Tunnel, and always serves routes.
+        if tunnel.is_none_or(|tunnel| tunnel.annotation(names::TUNNEL_TAKEN).is_some()) {
+            warnings.extend(connector::normalization_warning(deployment));
+        }
+        warnings
     }
 
     /// kflare's current conditions on an HTTPRoute.

@@ -38,7 +38,10 @@ fn status_and_check_find_the_demo_healthy() {
         text
     };
     let checked = run(check);
-    assert!(checked.contains("the token is active") && !checked.contains("warn"), "{checked}");
+    assert!(checked.contains("the token is active"), "{checked}");
+    // The demo has kflare's defaults, which include a single cloudflared.
+    let mut warnings = checked.lines().filter(|line| line.starts_with("warn"));
+    assert!(warnings.all(|line| line.contains("with one replica")), "{checked}");
     let report: Value = serde_json::from_str(&run(&format!("{status} -o json"))).unwrap();
     fs::remove_file(kubeconfig).unwrap();
     let hosts = report["hosts"].as_array().unwrap();

@@ -29,7 +29,8 @@ const FAILURES: [Reason; 10] = [
 ];
 
 /// The Warnings about what this command reads itself, and so knows better.
-const CHECKED: [Reason; 2] = [Reason::ConnectorUnavailable, Reason::ZoneNotActive];
+const CHECKED: [Reason; 3] =
+    [Reason::ConnectorUnavailable, Reason::ConfigurationNotApplied, Reason::ZoneNotActive];
 
 /// Reports each cause once, with its resources and the number of others that only wait for those.
 pub(super) fn of_resources(report: &mut Report, snapshot: &Snapshot, resources: &Resources) {

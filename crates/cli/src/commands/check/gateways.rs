@@ -90,7 +90,10 @@ fn problem(object: &Resource, routing: &RoutingConfig) -> Option<String> {
             "not reconciled; check that the operator has gateway in --controllers, and its roles: {RIGHTS}"
         ));
     }
-    let failing =
-        current.into_iter().find(|it| (it["status"] == "True") == (it["type"] == "PartiallyInvalid"))?;
+    // The check of cloudflared reports this reason once, as a warning.
+    let failing = current
+        .into_iter()
+        .filter(|condition| condition["reason"] != kinds::Reason::ConfigurationNotApplied.name())
+        .find(|it| (it["status"] == "True") == (it["type"] == "PartiallyInvalid"))?;
     Some(["reason", "message"].map(|field| failing[field].as_str().unwrap_or_default()).join(": "))
 }

@@ -124,6 +124,23 @@ fn the_default_tunnel_and_its_ingresses_are_checked() {
 }
 
 #[test]
+fn a_cloudflared_that_is_behind_or_alone_gets_a_warning() {
+    in_world(Options { connector: true, ..options() }, async |world| {
+        serve_both(world, "").await;
+        connect(world);
+        let text = now_fails_with(world, &[]).await;
+        assert!(text.contains("with one replica") && !text.contains("has not applied"), "{text}");
+        for tunnel in world.cloudflare.tunnels() {
+            world.cloudflare.set_applied_version(tunnel["id"].as_str().unwrap(), None, Some(0)).unwrap();
+        }
+        world.start();
+        world.advance(Duration::from_secs(600)).await;
+        let text = now_fails_with(world, &[]).await;
+        assert!(text.contains("controlled-cloudflared-connector: cloudflared has not applied"), "{text}");
+    });
+}
+
+#[test]
 fn gateways_are_checked_once_kflare_has_a_class() {
     in_world(options(), async |world| {
         assert!(!fails_with(world, &[]).await.contains("Gateway"));

@@ -5,11 +5,13 @@ use kinds::json::as_text;
 use kinds::{Key, names};
 use kube::Api;
 use kube::api::ListParams;
+use plan::connector;
 use serde_json::{Value, json};
 
 use super::Check;
 use super::report::{Report, Verdict};
 use crate::cluster::{DEPLOYMENT, Installation, timed_request};
+use crate::flags::Controller;
 
 /// The last lines of a container's output that explain its exit. kflare prints an error and then its fix.
 const EXIT_LINES_SHOWN: usize = 2;
@@ -36,7 +38,25 @@ impl Check {
                 .any(|it| labels[it].is_string())
             {
                 self.pods(report, "cloudflared", deployment, self.snapshot.is_sandbox).await;
+                self.connector_settings(report, deployment);
             }
+        }
+        let Installation { controllers, config, .. } = self.operator();
+        if controllers.contains(&Controller::Ingress)
+            && !controllers.contains(&Controller::Connector)
+            && !config.settings.observes_only
+        {
+            report.add(Verdict::Skipped, "cloudflared", connector::unmanaged_warning());
+        }
+    }
+
+    fn connector_settings(&self, report: &mut Report, deployment: &Value) {
+        let metadata = &deployment["metadata"];
+        let key = Key::new(as_text(&metadata["namespace"]), as_text(&metadata["name"]));
+        let mut warnings = self.snapshot.connector_warnings(deployment);
+        warnings.extend(connector::maintenance_warnings(deployment, (self.operator().config.clock)()));
+        for warning in warnings {
+            report.add(Verdict::Warning, "cloudflared", format!("Deployment {key}: {warning}"));
         }
     }
 

@@ -51,6 +51,20 @@ pub(super) fn no_longer_retained(member: &MemberId, before: &Resource, after: &R
     })
 }
 
+/// The note for a manifest that starts or stops asking for cloudflared, which is not a change in Cloudflare.
+pub(super) fn cloudflared(member: &MemberId, before: Option<&Resource>, after: &Resource) -> Option<String> {
+    let asks = kinds::kind(member.kind)?.hooks.tenancy.asks_for_cloudflared;
+    match (before.is_some_and(|before| asks(&before.spec)), asks(&after.spec)) {
+        (false, true) => {
+            Some(format!("{member} gets a cloudflared in its namespace, which can reach every Service"))
+        }
+        (true, false) => Some(format!(
+            "{member} loses spec.cloudflared.managed, so kflare deletes its cloudflared unless a class references the Tunnel"
+        )),
+        (false, false) | (true, true) => None,
+    }
+}
+
 /// The reason why Cloudflare may refuse a write that the dry run assumes to succeed.
 pub(super) fn doubt(kind: &Kind, before: Option<&Resource>, after: &Resource) -> Option<String> {
     let failure = before.and_then(|before| current_failure(kind, before, after));

@@ -56,12 +56,21 @@ pub(super) fn connector(snapshot: &Snapshot, source: &TunnelSource) -> Link {
             ),
             count => State::Ok.because(format!("{count} of {} Pods available", found["spec"]["replicas"])),
         };
+        let warnings = snapshot.connector_warnings(found);
+        let health = health
+            .or_worse((!warnings.is_empty()).then(|| State::Warning.because(warnings.join(". Also, "))));
         return Step::Connector.link(Key::new(key.namespace, as_text(&found["metadata"]["name"])), health);
     }
     let health = match tunnel.and_then(|it| it.status_str("/status")) {
-        Some(status @ ("inactive" | "down")) => State::Broken.because(format!(
-            "the tunnel was {status} at its last check; run cloudflared with the token in the Tunnel's Secret"
-        )),
+        Some(status @ ("inactive" | "down")) => {
+            let fix = match tunnel.is_some_and(|tunnel| tunnel.spec["cloudflared"]["managed"] == true) {
+                true => "kflare starts cloudflared once the Tunnel is Ready",
+                false => {
+                    "set the Tunnel's spec.cloudflared.managed, or run cloudflared with the token in its Secret"
+                }
+            };
+            State::Broken.because(format!("the tunnel was {status} at its last check; {fix}"))
+        }
         Some(status) => {
             let state = if status == "healthy" { State::Ok } else { State::Warning };
             state.because(format!("the tunnel was {status} at its last check"))

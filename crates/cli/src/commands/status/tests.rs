@@ -160,6 +160,25 @@ fn a_trace_shows_the_first_broken_link_and_what_could_not_be_read() {
 }
 
 #[test]
+fn a_trace_warns_if_cloudflared_is_behind_its_rules() {
+    in_world(Options { connector: true, ..options() }, async |world| {
+        serve_with_mistakes(world).await;
+        for tunnel in world.cloudflare.tunnels() {
+            let id = tunnel["id"].as_str().unwrap();
+            world.cloudflare.connect_tunnel(id, 4).unwrap();
+            world.cloudflare.set_applied_version(id, None, Some(0)).unwrap();
+        }
+        world.start();
+        world.advance(std::time::Duration::from_secs(600)).await;
+        let text = traced(&read(world, world.ways().0).await, "a.example.com").unwrap();
+        let link = text.lines().find(|line| line.contains("Connector")).unwrap();
+        assert!(link.starts_with("warn") && link.contains("has not applied"), "{text}");
+        let route = traced(&read(world, world.ways().0).await, "web.example.com").unwrap();
+        assert!(route.contains("has not applied") && !route.contains("FAIL  Route"), "{route}");
+    });
+}
+
+#[test]
 fn each_host_of_a_gateway_is_judged_by_its_own_state() {
     in_world(options(), async |world| {
         serve_both(world, "").await;

@@ -351,6 +351,7 @@ impl<'c> Layer<'c> {
 
     /// Copies the fields that a manifest controls onto the existing resource, or fills in the metadata of a new one.
     fn merge_into_existing(&mut self, member: &MemberId, mut applied: Resource) -> Resource {
+        self.overlay.notes.extend(notes::cloudflared(member, self.overlay.before.get(member), &applied));
         match self.overlay.before.get(member) {
             Some(before) => {
                 self.overlay.notes.extend(notes::no_longer_retained(member, before, &applied));

@@ -219,3 +219,22 @@ fn a_forbidden_list_matters_only_if_gateways_are_served() {
         assert_eq!((found.counts().delete, found.is_blocked()), (Some(0), false));
     });
 }
+
+#[test]
+fn a_plan_notes_that_a_tunnel_gets_or_loses_its_cloudflared() {
+    in_world(options(), async |world| {
+        let tunnel = |managed: bool| {
+            let spec = json!({ "accountRef": { "name": "main" }, "name": "office", "cloudflared": { "managed": managed } });
+            let metadata = json!({ "name": "office", "namespace": "default" });
+            json!({ "apiVersion": "kflare.dev/v1alpha1", "kind": "Tunnel", "metadata": metadata, "spec": spec }).to_string()
+        };
+        let notes = async |world: &World, managed| {
+            ask(world, Ask::apply(&tunnel(managed))).await.unwrap().notes.concat()
+        };
+        assert!(notes(world, true).await.contains("gets a cloudflared"));
+        apply(world, &tunnel(true));
+        run(world).await;
+        assert!(!notes(world, true).await.contains("cloudflared"));
+        assert!(notes(world, false).await.contains("deletes its cloudflared"));
+    });
+}
