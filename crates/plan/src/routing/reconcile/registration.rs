@@ -213,6 +213,14 @@ impl ZoneHosts<'_> {
         std::iter::once(registry.host(&plan.host)).chain(changed).collect()
     }
 
+    /// Whether a tunnel may serve routes, but was not known to when this reconcile took its snapshot.
+    fn is_unplanned(&self, served: &ManagedTunnel) -> bool {
+        match served.ours() {
+            Some(tunnel) => served.account.as_deref() == Some(self.account) && !self.tunnels.contains(tunnel),
+            None => !served.was_never_ours(),
+        }
+    }
+
     fn entries(&self, registry: &Registry, plans: &[HostPlan]) -> Vec<Entry> {
         let mut entries = Vec::new();
         for HostPlan { host, outcome, .. } in plans {
@@ -235,7 +243,7 @@ impl ZoneHosts<'_> {
             }
         }
         // After a start, some tunnels are known before others. The plans say nothing about the hosts of the rest.
-        if self.index.served.values().any(|served| served.ours().is_none() && !served.was_never_ours()) {
+        if self.index.served.values().any(|served| self.is_unplanned(served)) {
             let (holder, planned) =
                 (holder(registry, self.zone), BTreeSet::from_iter(entries.iter().map(|it| it.object)));
             let known = BTreeSet::from_iter(self.tunnels.iter().map(|tunnel| registry.name(&tunnel.id)));
