@@ -89,8 +89,9 @@ MANIFEST
     eventually "cloudflared is available" connector_runs
 }
 connector_runs() {
+    local connector=(-n kflare-system deployment/controlled-cloudflared-connector) replicas
     act_as_kubelet
-    field_is '{.status.availableReplicas}' 1 -n kflare-system deployment/controlled-cloudflared-connector
+    replicas=$(k get "${connector[@]}" -o 'jsonpath={.spec.replicas}') && field_is '{.status.availableReplicas}' "$replicas" "${connector[@]}"
 }
 
 edge_answers() { # STATUS PATH
