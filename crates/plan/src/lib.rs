@@ -40,6 +40,7 @@
 pub mod audit;
 pub mod connector;
 pub mod decide;
+pub mod dns;
 pub mod limits;
 pub mod model;
 pub mod observe;

@@ -6,7 +6,7 @@ use kinds::hooks::external_dns::{self, Claim, Records};
 use kinds::hooks::rule::REF_PREFIX;
 use kinds::json::text;
 use kinds::names::ingress::CONTROLLER;
-use plan::routing::dns::owner_record;
+use plan::dns::owner_record;
 use serde_json::Value;
 
 use super::object::{Inventory, Object, RECORD, TUNNEL};

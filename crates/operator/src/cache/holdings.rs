@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 
 use kinds::{Key, Kind, Resource};
 use plan::MemberId;
+use plan::model::resources::account_kind;
 use plan::registry::{Entry, Holdings, Registry, Role};
-use plan::routing::model::resources::account_kind;
 
 use super::Cache;
 use crate::limits::CHAIN_MAX;

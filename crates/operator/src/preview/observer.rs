@@ -120,8 +120,7 @@ impl Observer {
 /// Returns a value that changes with the routes and their Tunnels, or `None` if there is nothing to compare yet.
 fn version(state: &State) -> Option<(u64, Vec<String>)> {
     let ingresses = state.routing.as_ref()?.observed_version().filter(|_| state.is_synced())?;
-    let tunnels =
-        state.cache.kinds().filter(|kind| plan::routing::model::resources::names_tunnels(kind.name));
+    let tunnels = state.cache.kinds().filter(|kind| plan::model::resources::names_tunnels(kind.name));
     let tunnels = tunnels.flat_map(|kind| state.cache.all(kind.name));
     Some((ingresses, tunnels.filter_map(|member| state.cache.version(&member).map(str::to_owned)).collect()))
 }

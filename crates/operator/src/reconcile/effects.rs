@@ -7,7 +7,7 @@ use cf_api::budget::Class;
 use kinds::{Key, Resource};
 use kube::core::ApiResource;
 use plan::audit::{self, ChangeRecord};
-use plan::routing::model::resources::account_kind;
+use plan::model::resources::account_kind;
 use plan::{Act, Event, Member, MemberId, Outcome, Read, ReadResponse, Snapshot};
 
 use crate::cache::object;

@@ -17,8 +17,8 @@ use cf_api::budget::Class;
 use jiff::Timestamp;
 use kinds::{Key, Kind, Resource};
 use memory::Memories;
+use plan::model::resources::account_kind;
 use plan::model::{CredId, MemberId, Memory, Projection, UnitKey};
-use plan::routing::model::resources::account_kind;
 use tokio::sync::Notify;
 use tokio::time::Instant;
 
@@ -439,7 +439,7 @@ impl State {
         if change.member.kind == account_kind() {
             self.budgets.set_accounts(&self.cache.account_tokens());
         }
-        if plan::routing::model::resources::names_tunnels(change.member.kind) {
+        if plan::model::resources::names_tunnels(change.member.kind) {
             self.survey();
         }
         let woken = triggers::route(&self.cache, &mut self.queue, change, awaited, Instant::now());

@@ -4,6 +4,7 @@
 //! Cloudflare rejected, or that was never sent, changed nothing and has no record.
 
 pub(crate) mod fields;
+pub(crate) mod records;
 pub mod resources;
 
 use kinds::Reason;

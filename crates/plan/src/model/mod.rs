@@ -32,6 +32,7 @@ pub mod progress;
 pub mod published;
 pub mod read;
 pub mod request;
+pub mod resources;
 pub(crate) mod secret_input;
 pub mod selector;
 pub mod settings;

@@ -21,7 +21,8 @@ use crate::model::published::Problem;
 use crate::model::{OwnerKey, policy};
 use crate::registry::is_reserved;
 
-use crate::routing::model::{SERVICE, host, is_observed};
+use crate::dns::host;
+use crate::routing::model::{SERVICE, is_observed};
 use crate::routing::source::gateway::objects::GATEWAY;
 use crate::routing::source::ingress::INGRESS;
 

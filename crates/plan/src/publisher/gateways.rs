@@ -10,8 +10,8 @@ use serde_json::Value;
 use super::endpoints::{Inputs, is_for_external_dns, targets};
 use super::settings::Filters;
 use super::sources::addresses;
+use crate::dns::host::covers;
 use crate::model::access::selects;
-use crate::routing::model::host::covers;
 use crate::routing::source::gateway::objects::GATEWAY;
 
 /// A route's hosts with their targets.

@@ -10,8 +10,8 @@ use kinds::{Reason, names};
 
 use super::endpoints::{RecordSet, Source};
 use crate::OwnerKey;
+use crate::dns::external_dns::{OwnershipTxt, resource};
 use crate::model::published::Problem;
-use crate::routing::dns::external_dns::{OwnershipTxt, resource};
 use crate::routing::index::ForeignHosts;
 use crate::routing::model::{Owner, covering};
 

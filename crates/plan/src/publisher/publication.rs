@@ -14,15 +14,15 @@ use super::endpoints::{Namespaces, Source, translate};
 use super::settings::Settings;
 use super::sources::{Sources, uses};
 use super::zone::{ZoneMemory, ZoneSync};
+use crate::dns::zone::{Zone, zone_of};
+use crate::dns::{ZoneInfo, parse_records};
 use crate::limits::POLL_INTERVAL_MAX;
 use crate::model::{
     Hold, Lookup, Member, MemberId, OwnerKey, Read, ReadResponse, ReadTarget, access, context,
     hold_from_fault, policy,
 };
 use crate::registry::{Entry, Registry, Request};
-use crate::routing::dns::zone::{Zone, zone_of};
-use crate::routing::index::{ForeignHosts, Index, ZoneInfo};
-use crate::routing::model::record::parse_records;
+use crate::routing::index::{ForeignHosts, Index};
 use crate::routing::model::{Moment, Resources, WatchScope};
 use crate::routing::reconcile::acts::{RECORDS, Writer};
 use crate::routing::reconcile::{PAGE, RECORDS_PAGE};

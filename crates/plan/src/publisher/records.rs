@@ -15,15 +15,14 @@ use super::endpoints::{RecordSet, Source, normalized};
 use super::hosts::{self, Requesters};
 use super::publication::Publication;
 use crate::OwnerKey;
+use crate::dns::external_dns::{OwnershipTxt, resource, source_name};
+use crate::dns::zone::zone_of;
+use crate::dns::{
+    DesiredRecord, HostOutcome, HostPlan, LiveRecord, RecordWrite, ZoneInfo, host, is_address, owner_record,
+};
 use crate::model::host_proof::{Ownership, Proof};
 use crate::model::published::Problem;
-use crate::routing::dns::external_dns::{OwnershipTxt, resource, source_name};
-use crate::routing::dns::zone::zone_of;
-use crate::routing::dns::{HostOutcome, HostPlan, owner_record};
-use crate::routing::index::ZoneInfo;
 use crate::routing::model::comment::truncated;
-use crate::routing::model::record::{DesiredRecord, is_address};
-use crate::routing::model::{LiveRecord, RecordWrite, host};
 
 /// The plans of a zone's hosts, each with the object that it is for, and the warnings.
 #[derive(Default)]

@@ -5,10 +5,10 @@ use std::collections::BTreeSet;
 use kinds::Reason;
 
 use super::publication::{Memory, Publication, digest};
+use crate::dns::zone::zone_of;
 use crate::limits::POLL_INTERVAL_MAX;
 use crate::model::published::{Problem, Published};
 use crate::model::{Event, Hold, MemberId, listed};
-use crate::routing::dns::zone::zone_of;
 
 impl Publication {
     fn problems(&self, memory: &Memory) -> Vec<Problem> {

@@ -9,11 +9,12 @@ use serde::Deserialize;
 use serde_json::Value;
 
 use super::sources::{KINDS, type_of};
+use crate::dns::external_dns::TxtRegistry;
+use crate::dns::host;
 use crate::model::access::selects;
 use crate::model::selector;
-use crate::routing::dns::external_dns::TxtRegistry;
+use crate::routing::model::Watched;
 use crate::routing::model::domain_filter::{Domain, DomainFilter};
-use crate::routing::model::{Watched, host};
 
 /// The types that can be managed. The first three are by default.
 pub(super) const TYPES: [&str; 7] = ["A", "AAAA", "CNAME", "MX", "NS", "SRV", "TXT"];

@@ -13,7 +13,10 @@ use serde_json::{Value, json};
 use super::endpoints::Source;
 use super::publication::{Publication, digest};
 use super::records::{Held, Planned, plan};
+use crate::audit::records::describe;
 use crate::audit::{Cause, ChangeRecord};
+use crate::dns::batches::{Batches, deletes, hash_of};
+use crate::dns::{HostOutcome, HostPlan, LiveRecord, RecordWrite, ZoneInfo, reflected_in};
 use crate::limits::{
     CATCH_UP_DELAY, CREATE_COMPLETES_WITHIN, HOST_BATCH_MAX, MASS_REMOVAL_CONFIRM_DELAY, POLL_INTERVAL_MAX,
     READS_MAY_LAG, REJECTED_HOST_RETRY,
@@ -24,13 +27,9 @@ use crate::model::published::Problem;
 use crate::model::{Act, Hold, Member, Outcome};
 use crate::ownership::registration::kept_for;
 use crate::registry::{Entry, Registry, Request};
-use crate::routing::dns::{HostOutcome, HostPlan, audit};
-use crate::routing::index::ZoneInfo;
 use crate::routing::index::mass_removal::needs_relist;
-use crate::routing::model::record::reflected_in;
-use crate::routing::model::{LiveRecord, Moment, RecordWrite};
+use crate::routing::model::Moment;
 use crate::routing::reconcile::ReconcileError;
-use crate::routing::reconcile::batches::{Batches, deletes, hash_of};
 
 /// What is known of a zone from its last reconciles.
 #[derive(Debug, Default)]
@@ -54,7 +53,7 @@ pub(super) struct ZoneMemory {
     applied: BTreeMap<String, u64>,
     /// Until when a write may take effect late, or a list may hide a change.
     unsettled: Moment,
-    batches: Batches,
+    batches: Batches<ReconcileError>,
     refused_at: Moment,
 }
 
@@ -304,7 +303,7 @@ impl<'p> ZoneSync<'p> {
             };
             (source.map_or_else(|| self.member.id(), |it| it.key.member()), cause)
         };
-        let changes = audit::describe(&self.live, &Vec::from_iter(&memory.batches.sending), outcome, cause);
+        let changes = describe(&self.live, &Vec::from_iter(&memory.batches.sending), outcome, cause);
         let doing = format!("write the DNS records of zone {}", self.zone.zone.name);
         let (hold, lasts) = match (outcome, act.parts.first()) {
             (Outcome::Done(_), _) => (None, READS_MAY_LAG),

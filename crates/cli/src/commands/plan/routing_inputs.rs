@@ -7,7 +7,7 @@ use kinds::names::routing::{APPLICATION_KIND, CONFIGURATION_KIND, PARAMETERS_KIN
 use operator::Config;
 use operator::cache::scope::EVERYWHERE;
 use operator::preview::Extent;
-use plan::routing::model::resources::names_tunnels;
+use plan::model::resources::names_tunnels;
 use plan::routing::model::{DefaultTunnelAccess, Role, RoutingConfig, SERVICE};
 use serde_json::{Value, json};
 

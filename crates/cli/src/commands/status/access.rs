@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use kinds::json::{as_items, as_text};
 use kinds::names::routing::APPLICATION_KIND;
 use kinds::{Reason, Resource, names};
-use plan::routing::model::host::matches_pattern;
+use plan::dns::host::matches_pattern;
 use serde_json::Value;
 
 use super::edge::Resolution;

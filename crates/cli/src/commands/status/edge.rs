@@ -6,9 +6,9 @@ use kinds::hooks::domain_name::canonical;
 use kinds::json::{as_items, as_text};
 use kinds::names::routing::{PARAMETERS_KIND, RECORD_KIND, TUNNEL_DOMAIN};
 use kinds::{Kind, Reason, Resource, names};
+use plan::model::resources::zone_kind;
 use plan::routing::index::TunnelSource;
 use plan::routing::model::events::{concerns, is_about_records};
-use plan::routing::model::resources::zone_kind;
 
 use super::access;
 use super::hosts::{Entry, Hosts, WORKER_ROUTE, is_custom_domain, tunnel_address};

@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use kinds::names::routing::PARAMETERS_KIND;
 use kinds::{Key, Resource};
 use kube::ResourceExt;
+use plan::model::resources::{account_kind, zone_kind};
 use plan::routing::index::TunnelSource;
-use plan::routing::model::resources::{account_kind, zone_kind};
 
 use super::health::own_health;
 use super::hosts::{Hosts, Rule};

@@ -1,9 +1,8 @@
 //! Renders the routing part of a plan as JSON. The format is described in docs/reference/plan-json.md.
 
+use plan::dns::{HostOutcome, HostPlan, RecordWrite};
 use plan::predict::{shown, shown_value};
-use plan::routing::dns::{HostOutcome, HostPlan};
 use plan::routing::index::preview::TunnelRoutes;
-use plan::routing::model::record::RecordWrite;
 use plan::routing::tunnel::opened::Opened;
 use plan::routing::tunnel::rules::{Rule, Source};
 use serde_json::{Value, json};

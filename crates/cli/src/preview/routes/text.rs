@@ -3,11 +3,10 @@
 
 use std::fmt::Write as _;
 
+use plan::dns::{HostOutcome, HostPlan, RecordWrite};
 use plan::model::request::is_placeholder_id;
 use plan::predict::{shown, shown_value};
-use plan::routing::dns::{HostOutcome, HostPlan};
 use plan::routing::index::preview::{LiveState, TunnelRoutes};
-use plan::routing::model::record::RecordWrite;
 use plan::routing::tunnel::attribution::OF_OTHER_CLUSTERS;
 use plan::routing::tunnel::opened::Opened;
 use plan::routing::tunnel::rules::Source;

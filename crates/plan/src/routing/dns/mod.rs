@@ -5,10 +5,7 @@
 
 pub(crate) mod audit;
 pub mod desired;
-pub(crate) mod external_dns;
 mod notices;
-pub mod owner_record;
-pub mod zone;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
@@ -19,14 +16,16 @@ use serde_json::Map;
 
 use self::desired::{DesiredHost, DesiredHosts, TunnelName};
 pub use self::notices::host_notices;
-use self::owner_record::OwnerRecord;
-use self::zone::{Zone, zone_of};
 use super::model::comment::{Template, Variables, truncated};
-use super::model::record::{DesiredRecord, LiveRecord, RecordAttributes, RecordWrite, tunnel_target};
 use super::model::sources::OWNER;
 use super::model::watched::Watched;
 use crate::OwnerKey;
+use crate::dns::owner_record::OwnerRecord;
+use crate::dns::zone::{Zone, zone_of};
+use crate::dns::{DesiredRecord, LiveRecord, RecordWrite, tunnel_target};
+use crate::dns::{HostOutcome, HostPlan, owner_record};
 use crate::model::host_proof::{CnameTarget, Ownership, Proof};
+use crate::routing::model::RecordAttributes;
 
 /// The inputs for planning one zone, other than its live records.
 #[derive(Clone, Copy)]
@@ -48,54 +47,6 @@ pub struct ZoneScope<'a> {
     /// Whether wildcard hosts get a hashed ownership TXT record name, because Cloudflare rejected a `*` inside a name
     /// in this zone.
     pub hashes_wildcards: bool,
-}
-
-/// The planned outcome for the DNS records of one host.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum HostOutcome {
-    /// The records are in sync once the writes are applied.
-    Served,
-    /// The same, but another tool regards the record as its own, as this warning says.
-    Shared(String),
-    /// A record that kflare does not manage blocks the host, and is left unchanged.
-    Conflict(String),
-    /// Cloudflare rejected the writes, with this error message.
-    Rejected(String),
-    /// A DNSRecord resource manages the host, so kflare deletes its ownership TXT record.
-    Claimed {
-        /// Whether the DNSRecord points somewhere other than the tunnel that a route needs.
-        is_elsewhere: bool,
-    },
-    /// The records are left unchanged.
-    Frozen,
-    /// The host is released, and the records that kflare owns are deleted. A retained host keeps its CNAME.
-    LetGo {
-        /// Whether the deletion is inferred only from the fact that no known route lists the host.
-        is_derived: bool,
-    },
-    /// The host would be released, but not every route could be read.
-    Waiting,
-}
-
-/// The plan for one host. Its writes must be applied together.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct HostPlan {
-    /// The hostname, in lower case.
-    pub host: String,
-    /// The planned outcome.
-    pub outcome: HostOutcome,
-    /// The writes to the CNAME and the ownership TXT record.
-    pub writes: Vec<RecordWrite>,
-    /// Whether the host already has a record that kflare owns.
-    pub is_owned: bool,
-}
-
-impl HostPlan {
-    /// Whether the plan deletes records only because no known route lists the host.
-    #[must_use]
-    pub fn is_derived(&self) -> bool {
-        self.outcome == HostOutcome::LetGo { is_derived: true } && !self.writes.is_empty()
-    }
 }
 
 /// Whether the records prove that this tunnel has served routes before: a host has both a CNAME to the tunnel and an

@@ -2,10 +2,10 @@
 
 use kinds::Reason;
 
-use super::HostOutcome;
 use super::desired::{DesiredHost, DesiredHosts};
-use super::zone::{Zone, is_deeper_than_certificate, zone_of};
 use crate::OwnerKey;
+use crate::dns::HostOutcome;
+use crate::dns::zone::{Zone, is_deeper_than_certificate, zone_of};
 use crate::routing::model::{Notice, Severity};
 
 /// Returns the DNS warnings for each route, given the planned outcome of each host.

@@ -10,7 +10,7 @@ use serde_json::Value;
 
 use super::store::Row;
 use super::{Index, TunnelSource};
-use crate::routing::model::host::matches_pattern;
+use crate::dns::host::matches_pattern;
 use crate::routing::model::{
     Application, HostOwnership, Notice, Owner, OwnerState, Resources, Role, Severity, Wakes, account_kind,
     covering,

@@ -9,11 +9,11 @@ use kinds::hooks::domain_name::{canonical, is_below};
 use kinds::names::routing::PARAMETERS_KIND;
 
 use super::Index;
-use super::ZoneInfo;
 use super::tunnels::{ManagedTunnel, TunnelSource};
 use super::view::{Routed, RoutingView};
+use crate::dns::ZoneInfo;
+use crate::dns::zone::{Zone, zone_of};
 use crate::model::{Member, MemberId};
-use crate::routing::dns::zone::{Zone, zone_of};
 use crate::routing::model::{DefaultTunnelAccess, OWNERS, Resources, account_kind, zone_kind};
 
 /// The placeholder dependent that blocks a deletion until the routes have been listed.

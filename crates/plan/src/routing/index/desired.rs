@@ -10,14 +10,13 @@ use kinds::Key;
 use kinds::hooks::domain_name::is_below;
 
 use super::Index;
-use super::ZoneInfo;
 use super::last_sync::{Declared, TunnelOwnership};
 use super::tunnels::TunnelSource;
 use super::view::{Routed, RoutingView};
+use crate::dns::zone::{Zone, zone_of};
+use crate::dns::{HostOutcome, ZoneInfo};
 use crate::model::{OwnerKey, Projection};
-use crate::routing::dns::HostOutcome;
 use crate::routing::dns::desired::{DesiredHost, DesiredHosts, TunnelName, desired_hosts};
-use crate::routing::dns::zone::{Zone, zone_of};
 use crate::routing::model::{Exposed, Notice, Wakes};
 
 impl Index {

@@ -12,10 +12,10 @@ use kinds::Key;
 use super::Index;
 use super::tunnels::{ManagedTunnel, TunnelSource};
 use super::view::RoutingView;
+use crate::dns::zone::zone_of;
 use crate::limits::HANDOVER_MAX;
 use crate::model::unit::Projection;
 use crate::routing::dns::desired::DesiredHosts;
-use crate::routing::dns::zone::zone_of;
 use crate::routing::model::{Exposed, Moment, Wakes};
 use crate::routing::tunnel::handover::{
     Handover, PendingHost, RetainedRules, Tunnels, has_route, is_at_rest,

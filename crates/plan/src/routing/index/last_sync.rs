@@ -8,12 +8,12 @@ use std::sync::Arc;
 use kinds::Key;
 use serde_json::Value;
 
-use super::{Routed, ZoneInfo};
+use super::Routed;
+use crate::dns::batches::HostRejection;
+use crate::dns::{HostOutcome, HostPlan, WriteEffect, ZoneInfo};
 use crate::model::Lookup;
 use crate::routing::dns::audit::SyncedHosts;
 use crate::routing::dns::desired::{DesiredHost, DesiredHosts, TunnelName};
-use crate::routing::dns::{HostOutcome, HostPlan};
-use crate::routing::model::record::WriteEffect;
 use crate::routing::model::{Moment, Notice};
 use crate::routing::tunnel::handover::{LeavingHost, PendingHost, Routes};
 use crate::routing::tunnel::host_ownership::Served;
@@ -236,16 +236,6 @@ impl LastRecordsSync {
         self.led.get(host).is_some_and(|led| led == tunnel)
             && ours.iter().all(|one| self.led_among.contains(one))
     }
-}
-
-/// Cloudflare's rejection of the writes for one host.
-#[derive(Clone, Debug)]
-pub(crate) struct HostRejection {
-    /// The hash of the rejected writes.
-    pub(crate) writes: u64,
-    pub(crate) why: String,
-    /// Whether the zone's record quota was exceeded.
-    pub(crate) is_full: bool,
 }
 
 /// The Events already published for an owner, used to avoid duplicates.

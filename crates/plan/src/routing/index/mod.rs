@@ -22,7 +22,6 @@ pub(crate) mod store;
 mod token;
 pub(crate) mod tunnels;
 pub mod view;
-mod zone_info;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -44,7 +43,6 @@ pub use self::token::{CachedToken, TunnelToken};
 pub(crate) use self::tunnels::ManagedTunnel;
 pub use self::tunnels::TunnelSource;
 pub(crate) use self::view::Routed;
-pub(crate) use self::zone_info::ZoneInfo;
 use super::model::{KnownRules, Moment, Notice, Objects, Resources, Role, RoutingConfig, Wakes, Watched};
 use super::source::{RouteSource, SOURCES, Topology, member_of};
 use crate::model::{MemberId, OwnerKey, Projection, Source};

@@ -16,14 +16,12 @@ use super::attribution::unwatched;
 use super::last_sync::{Predicted, TunnelOwnership};
 use super::tunnels::{ManagedTunnel, TunnelSource};
 use super::view::RoutingView;
+use crate::dns::zone::zone_of;
+use crate::dns::{HostOutcome, HostPlan, host};
 use crate::model::{Act, CredId, Lookup, MemberId, OwnerKey, Projection};
 use crate::predict::placeholder_id;
 use crate::routing::dns::desired::{DesiredHost, TunnelName, desired_hosts};
-use crate::routing::dns::zone::zone_of;
-use crate::routing::dns::{HostOutcome, HostPlan};
-use crate::routing::model::{
-    DefaultTunnelAccess, Exposed, NOT_FOUND, Notice, OWNER, OWNERS, Selection, host,
-};
+use crate::routing::model::{DefaultTunnelAccess, Exposed, NOT_FOUND, Notice, OWNER, OWNERS, Selection};
 use crate::routing::source::gateway::GATEWAYS;
 use crate::routing::source::member_of;
 use crate::routing::tunnel::change::{Change, NewConfig, change};

@@ -10,8 +10,8 @@ use kinds::{Key, Resource};
 
 use super::Index;
 use super::tunnels::{ManagedTunnel, TunnelSource};
+use crate::dns::host::covers;
 use crate::model::OwnerKey;
-use crate::routing::model::host::covers;
 use crate::routing::model::{
     Assignment, Exposed, HoldReason, Notice, OwnerState, Selection, is_frozen, is_observed,
 };

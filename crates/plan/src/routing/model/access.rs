@@ -13,11 +13,11 @@ use serde::Serialize;
 
 use super::backend::UNAVAILABLE;
 use super::exposure::Exposure;
-use super::host::matches_pattern;
 use super::notice::{Notice, Severity};
 use super::options::OriginSettings;
 use super::path::Path;
 use crate::OwnerKey;
+use crate::dns::host::matches_pattern;
 use crate::model::awaited;
 
 /// The `originRequest.access` setting of a tunnel rule.

@@ -7,8 +7,8 @@ use kinds::{Key, Resource};
 use serde::Deserialize;
 use serde_json::Value;
 
-use super::host::is_dns_name;
 use super::watched::{Role, Watched};
+use crate::dns::host::is_dns_name;
 use crate::model::snapshot::Lookup;
 
 /// The rule `service` for a path whose backend is unavailable.

@@ -3,8 +3,8 @@
 use kinds::hooks::domain_name::{self, is_below};
 
 use super::exposure::Exposed;
-use super::host::is_dns_name;
 use super::notice::Notice;
+use crate::dns::host::is_dns_name;
 
 /// The domains that kflare may serve. Without any, it serves all.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

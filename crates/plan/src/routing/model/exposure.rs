@@ -12,13 +12,13 @@ use kinds::{Key, Reason, names};
 
 use super::access::Access;
 use super::backend::{Origin, Services, Unavailable};
-use super::host::covers;
 use super::notice::{Notice, Severity};
 use super::options::{OptOut, Options, OriginSettings};
 use super::path::{Compiles, Path};
-use super::record::tunnel_target;
 use crate::OwnerKey;
 use crate::connector::ConnectorConfig;
+use crate::dns::host::covers;
+use crate::dns::tunnel_target;
 
 /// The inputs for resolving an owner, other than the owner itself.
 #[derive(Clone, Copy)]

@@ -1,27 +1,26 @@
 //! The data types of routing: hosts, paths, exposures, notices and the configuration.
 
 pub mod access;
+mod attributes;
 pub mod backend;
 pub mod comment;
 pub mod config;
 pub mod domain_filter;
 pub mod events;
 pub mod exposure;
-pub mod host;
 pub mod notice;
 pub mod options;
 pub(crate) mod overlap;
 pub(crate) mod parse;
 pub mod path;
 pub(crate) mod protection;
-pub mod record;
-pub mod resources;
 pub mod sources;
 pub mod wakes;
 pub mod watched;
 
 pub(crate) use self::access::Refusal;
 pub(crate) use self::access::{Access, Application, Requirement, TokenCheck, forwards, warning};
+pub use self::attributes::RecordAttributes;
 pub(crate) use self::backend::{BackendPort, Origin, Resolved, resolve};
 pub use self::backend::{FAILED, NOT_FOUND, SERVICE, Services, UNAVAILABLE, Unavailable};
 pub use self::config::{DefaultTunnel, DefaultTunnelAccess, HostOwnership, RoutingConfig};
@@ -31,15 +30,14 @@ pub use self::exposure::{
     PathOutcome, PathReport,
 };
 pub(crate) use self::exposure::{KnownRules, Precedence, Reach, RuleId};
-pub use self::host::{covering, is_dns_name};
 pub use self::notice::{Notice, Severity};
 pub(crate) use self::options::OptOut;
 pub(crate) use self::options::{Options, OriginSettings};
 pub(crate) use self::path::is_incomparable;
 pub use self::path::{Matching, Path, PathKind, matches_all};
 pub(crate) use self::protection::{is_frozen, is_observed};
-pub(crate) use self::record::{LiveRecord, RecordAttributes, RecordWrite, tunnel_target};
-pub use self::resources::{Resources, account_kind, zone_kind};
 pub(crate) use self::sources::{CLASS, CLASSES, OWNER, OWNERS, SourceSettings, key};
 pub use self::wakes::{Moment, Wakes};
 pub use self::watched::{Assignment, Objects, Role, Selection, WatchScope, Watched};
+pub use crate::dns::host::{covering, is_dns_name};
+pub use crate::model::resources::{Resources, account_kind, zone_kind};

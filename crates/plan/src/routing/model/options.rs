@@ -6,7 +6,7 @@ use serde::Serialize;
 use serde_json::Value;
 
 use super::access::TokenCheck;
-use super::record::RecordAttributes;
+use crate::routing::model::RecordAttributes;
 
 /// The `originRequest` settings of a tunnel rule. Unset fields are not sent to Cloudflare.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize)]

@@ -9,10 +9,10 @@ use kinds::names::{TUNNEL_TAKEN, routing as names};
 use kinds::{Key, Resource};
 use serde_json::{Map, Value, json};
 
+use crate::dns::{HostPlan, RecordWrite, tunnel_target};
 use crate::model::{Act, CredId, MemberId, Part, Patch, Proof, Request, Target, Verb, Write};
-use crate::routing::dns::HostPlan;
 use crate::routing::index::last_sync::OwnedTunnel;
-use crate::routing::model::{RecordWrite, SourceSettings, tunnel_target};
+use crate::routing::model::SourceSettings;
 use crate::routing::source::RouteSource;
 use crate::routing::source::interface::StatusForm;
 use crate::routing::tunnel::change::NewConfig;

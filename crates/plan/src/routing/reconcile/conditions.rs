@@ -16,6 +16,7 @@ use super::status::{Status, back_off, owner_of, source_of};
 use super::step::{Flow, end, send};
 use super::unit::{Unit, UnitContext};
 use super::{Answers, ClusterQuery, ReconcileError, acts};
+use crate::dns::tunnel_target;
 use crate::limits::{
     CATCH_UP_DELAY, OWN_TUNNEL_WATCH_DELAY, POLL_INTERVAL_MAX, POLL_INTERVAL_MIN, ROUTES_WITHOUT_DELAY_MAX,
     STATUS_DELAY_MAX,
@@ -23,9 +24,7 @@ use crate::limits::{
 use crate::routing::index::tunnels::ManagedTunnel;
 use crate::routing::index::view::{Destination, Routed, RoutingView};
 use crate::routing::index::{Index, TunnelSource};
-use crate::routing::model::{
-    Notice, OwnerState, Role, Selection, Severity, is_frozen, is_observed, tunnel_target,
-};
+use crate::routing::model::{Notice, OwnerState, Role, Selection, Severity, is_frozen, is_observed};
 use crate::routing::source::RouteSource;
 use crate::routing::source::gateway::{self, GATEWAYS};
 use crate::routing::source::interface::{Progress, Report, Reporter, Results};

@@ -10,7 +10,7 @@
 //! | `Tunnel` | tunnel | `tunnel` | Finds or creates the default tunnel; releases unused Tunnels |
 //! | `HostZones` | account | `zones` | Lists the account's zones |
 //! | `TunnelRules` | tunnel | `rules`, `takeover` | Replaces the tunnel's list of rules |
-//! | `HostRecords` | zone | `records`, `batches` | Writes the CNAME and ownership TXT record of each host |
+//! | `HostRecords` | zone | `records` | Writes the CNAME and ownership TXT record of each host |
 //! | `Owner` | owner | `status` or `conditions`; `progress`, `remains` | Writes the finalizer, the status and Events |
 //! | `GatewayMarker` | operator | `marker` | Records whether any Gateway is served |
 //!
@@ -18,7 +18,6 @@
 //! the unit runs again with the answer.
 
 pub mod acts;
-pub(crate) mod batches;
 mod conditions;
 mod error;
 mod marker;

@@ -5,8 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use kinds::hooks::domain_name::is_below;
 
+use crate::dns::zone::{Zone, zone_of};
 use crate::routing::dns::host_notices;
-use crate::routing::dns::zone::{Zone, zone_of};
 use crate::routing::index::last_sync::AccountZones;
 use crate::routing::index::tunnels::ManagedTunnel;
 use crate::routing::index::view::RoutingView;

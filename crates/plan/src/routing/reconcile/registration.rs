@@ -13,18 +13,16 @@ use super::observed::RegistryStage;
 use super::step::{Flow, end};
 use super::unit::UnitContext;
 use super::{Answers, ReconcileError};
+use crate::dns::{HostOutcome, HostPlan, RecordWrite};
 use crate::limits::POLL_INTERVAL_MAX;
 use crate::model::access;
 use crate::ownership::registration::kept_for;
 use crate::registry::{Cluster, Entry, Registry, Request, Role};
 use crate::routing::dns::desired::{DesiredHost, DesiredHosts, TunnelName};
-use crate::routing::dns::{HostOutcome, HostPlan};
 use crate::routing::index::last_sync::{LeftRules, TunnelOwnership};
 use crate::routing::index::tunnels::ManagedTunnel;
 use crate::routing::index::{Index, TunnelSource};
-use crate::routing::model::{
-    Exposed, NOT_FOUND, Notice, RecordWrite, Resources, Wakes, account_kind, zone_kind,
-};
+use crate::routing::model::{Exposed, NOT_FOUND, Notice, Resources, Wakes, account_kind, zone_kind};
 use crate::routing::tunnel::attribution;
 use crate::routing::tunnel::live::LiveRule;
 use crate::routing::tunnel::rules::Rule;

@@ -6,10 +6,11 @@ use super::step::{Flow, end};
 use super::unit::{Unit, UnitContext};
 use super::{Answers, Endpoint, ReconcileError};
 use crate::NextCheck;
+use crate::dns::ZoneInfo;
+use crate::dns::zone::zone_of;
 use crate::limits::POLL_INTERVAL_MAX;
-use crate::routing::dns::zone::zone_of;
+use crate::routing::index::AccountZones;
 use crate::routing::index::TunnelSource;
-use crate::routing::index::{AccountZones, ZoneInfo};
 use crate::routing::source::member_of;
 
 pub(super) struct Zones {

@@ -6,7 +6,7 @@ use kinds::names::routing::APPLICATION_KIND;
 use kinds::{Key, Reason};
 
 use super::Topology;
-use crate::routing::model::host::matches_pattern;
+use crate::dns::host::matches_pattern;
 use crate::routing::model::{
     Application, Exposed, Exposure, Notice, Path, PathKind, Refusal, Severity, forwards, path, warning,
 };

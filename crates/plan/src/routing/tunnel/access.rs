@@ -13,7 +13,7 @@ use super::order::{Candidate, Shadowed, SortKey, settle};
 use super::retained::LastRule;
 use super::rules::{Assembled, Rule, Source};
 use crate::OwnerKey;
-use crate::routing::model::host::covers;
+use crate::dns::host::covers;
 use crate::routing::model::{
     Exposed, ExternalTargets, FAILED, HoldReason, Notice, OwnerState, Path, Precedence, Refusal, UNAVAILABLE,
     covering, forwards, matches_all, path, warning,

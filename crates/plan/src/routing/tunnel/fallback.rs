@@ -11,7 +11,7 @@ use serde_json::Value;
 use super::live::LiveRule;
 use super::order::Candidate;
 use crate::OwnerKey;
-use crate::routing::model::host::{is_wildcard, parents};
+use crate::dns::host::{is_wildcard, parents};
 use crate::routing::model::{Exposed, NOT_FOUND, OwnerState, covering, matches_all};
 
 /// The destination of a guard rule.

@@ -12,12 +12,10 @@ use super::dot_segments;
 use super::live::{LiveRule, Url};
 use super::rules::{Rule, Source};
 use crate::OwnerKey;
-use crate::routing::dns::HostPlan;
+use crate::dns::{HostPlan, LiveRecord, tunnel_target};
 use crate::routing::dns::desired::{DesiredHost, DesiredHosts, TunnelName};
 use crate::routing::model::path::covers;
-use crate::routing::model::{
-    Exposed, Exposure, LiveRecord, NOT_FOUND, Owner, is_incomparable, tunnel_target,
-};
+use crate::routing::model::{Exposed, Exposure, NOT_FOUND, Owner, is_incomparable};
 
 /// The rules of one tunnel that have a host, keyed by host and path.
 pub type Routes = BTreeMap<Url, Route>;

@@ -8,8 +8,9 @@ use super::dot_segments::{BAD_REQUEST, is_guard};
 use super::live::LiveRule;
 use super::rules::Rule;
 use crate::OwnerKey;
+use crate::dns::host;
 use crate::routing::model::path::covers;
-use crate::routing::model::{Path, covering, forwards, host, is_incomparable};
+use crate::routing::model::{Path, covering, forwards, is_incomparable};
 
 /// The host, path expression and service of a rule that is protected.
 pub(crate) type Protected = (String, Option<String>, String);

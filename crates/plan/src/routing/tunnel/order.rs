@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 
 use serde_json::Value;
 
-use crate::routing::model::host::is_wildcard;
+use crate::dns::host::is_wildcard;
 use crate::routing::model::{Exposed, Exposure, Owner, Path, PathKind, Precedence, matches_all};
 
 /// The position of a rule. Exact hosts come first, then wildcards (most dots first), then rules without a host. Ties

@@ -14,13 +14,13 @@ use serde_json::{Value, json};
 
 use super::harness::{compiles, expose, service};
 use super::zone::{apply, assert_proven, id_of, tunnel};
+use crate::dns::zone::Zone;
+use crate::dns::{LiveRecord, RecordWrite, owner_record, tunnel_target};
 use crate::model::snapshot::Lookup;
 use crate::routing::dns::desired::desired_hosts;
-use crate::routing::dns::zone::Zone;
-use crate::routing::dns::{LiveRecords, ZoneScope, owner_record, plan_zone};
+use crate::routing::dns::{LiveRecords, ZoneScope, plan_zone};
 use crate::routing::model::backend::{NOT_FOUND, Services};
 use crate::routing::model::exposure::{Exposed, ExposureContext};
-use crate::routing::model::record::{LiveRecord, RecordWrite, tunnel_target};
 use crate::routing::tunnel::handover::RetainedRules;
 use crate::routing::tunnel::rules::{Rule, assemble};
 
@@ -247,7 +247,7 @@ fn record() -> impl Strategy<Value = LiveRecord> {
         })
 }
 
-pub(super) fn plan(all: &[Arc<Exposed>], live: &[LiveRecord]) -> Vec<crate::routing::dns::HostPlan> {
+pub(super) fn plan(all: &[Arc<Exposed>], live: &[LiveRecord]) -> Vec<crate::dns::HostPlan> {
     let (edge, second) = (tunnel("edge"), tunnel("second"));
     let through: Vec<_> = all
         .iter()
@@ -267,7 +267,7 @@ pub(super) fn plan(all: &[Arc<Exposed>], live: &[LiveRecord]) -> Vec<crate::rout
     plan_zone(&scope, &LiveRecords::new(&scope, live))
 }
 
-fn writes(plans: &[crate::routing::dns::HostPlan]) -> Vec<&RecordWrite> {
+fn writes(plans: &[crate::dns::HostPlan]) -> Vec<&RecordWrite> {
     plans.iter().flat_map(|plan| &plan.writes).collect()
 }
 

@@ -224,7 +224,7 @@ ingresses: [{name: apps/web, rules: [{host: app.example.com, paths: [Prefix / sl
 fn while_an_ingress_cannot_be_read_nothing_of_anyone_goes() {
     use super::property::plan;
     use super::zone::apply;
-    use crate::routing::dns::HostOutcome;
+    use crate::dns::HostOutcome;
     use crate::routing::model::backend::Services;
     use crate::routing::model::exposure::ExposureContext;
 

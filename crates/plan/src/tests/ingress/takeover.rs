@@ -12,14 +12,14 @@ use serde_json::{Value, json};
 
 use super::harness::{compiles, expose, resource, select, service};
 use super::zone::{apply, assert_proven};
+use crate::dns::zone::Zone;
+use crate::dns::{HostPlan, LiveRecord};
 use crate::model::snapshot::Lookup;
 use crate::routing::dns::desired::{TunnelName, desired_hosts};
-use crate::routing::dns::zone::Zone;
-use crate::routing::dns::{HostPlan, LiveRecords, ZoneScope, plan_zone};
+use crate::routing::dns::{LiveRecords, ZoneScope, plan_zone};
 use crate::routing::model::backend::Services;
 use crate::routing::model::comment::Template;
 use crate::routing::model::exposure::{Exposed, ExposureContext};
-use crate::routing::model::record::LiveRecord;
 use crate::routing::model::watched::Selection;
 use crate::routing::tunnel::change::{Change, NewConfig, change};
 use crate::routing::tunnel::handover::RetainedRules;

@@ -10,14 +10,12 @@ use kinds::names::ingress as names;
 use serde::Deserialize;
 
 use super::harness::World;
+use crate::dns::zone::Zone;
+use crate::dns::{HostPlan, LiveRecord, RecordWrite, owner_record, tunnel_target};
 use crate::model::host_proof::Proof;
 use crate::routing::dns::desired::{DesiredHosts, TunnelName, desired_hosts};
-use crate::routing::dns::zone::Zone;
-use crate::routing::dns::{
-    HostPlan, LiveRecords, ZoneScope, host_notices, owner_record, plan_zone, unknown_tunnels,
-};
+use crate::routing::dns::{LiveRecords, ZoneScope, host_notices, plan_zone, unknown_tunnels};
 use crate::routing::model::comment::Template;
-use crate::routing::model::record::{LiveRecord, RecordWrite, tunnel_target};
 use crate::routing::tunnel::handover::RetainedRules;
 use crate::routing::tunnel::rules::assemble;
 

@@ -147,13 +147,13 @@ fn what_others_own_or_no_spec_can_describe_is_skipped_and_listed() {
             add_record(world, &zone, "A", host, "192.0.2.1");
             add_record(world, &zone, "TXT", mark, heritage);
         }
-        let mark = plan::routing::dns::owner_record::name("app.example.com", "example.com", false);
+        let mark = plan::dns::owner_record::name("app.example.com", "example.com", false);
         add_record(
             world,
             &zone,
             "TXT",
             &mark,
-            &plan::routing::dns::owner_record::content(&mark, "app.example.com", "edge"),
+            &plan::dns::owner_record::content(&mark, "app.example.com", "edge"),
         );
         world.cloudflare.put_tunnel(ACCOUNT_ID, &json!({"name": "by-file"})).unwrap();
         put(world, "list", ACCOUNT_ID, json!({"name": "hosts", "kind": "hostname"}));
@@ -365,7 +365,7 @@ fn the_tunnel_of_an_ingress_controller_is_skipped_whatever_is_exported() {
             &zone,
             "TXT",
             mark,
-            &plan::routing::dns::owner_record::content(mark, "marked.example.com", "marked"),
+            &plan::dns::owner_record::content(mark, "marked.example.com", "marked"),
         );
         let comment = "managed by strrl.dev/cloudflare-tunnel-ingress-controller, tunnel [commented]";
         let record =

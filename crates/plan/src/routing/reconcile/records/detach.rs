@@ -10,10 +10,10 @@ use kinds::hooks::domain_name::in_zone;
 use kinds::names::ADOPT_ID;
 
 use super::{Records, UnitContext, deletes};
+use crate::dns::{HostPlan, RecordWrite};
 use crate::model::{MemberId, Projection};
-use crate::routing::dns::HostPlan;
 use crate::routing::index::Index;
-use crate::routing::model::{RecordWrite, Resources};
+use crate::routing::model::Resources;
 
 impl Records {
     /// Restricts this reconcile to the hosts that are being written. Returns its new name in the work queue.

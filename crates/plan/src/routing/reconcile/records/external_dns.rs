@@ -13,12 +13,12 @@ use serde_json::Value;
 
 use super::{Records, UnitContext};
 use crate::OwnerKey;
+use crate::dns::external_dns::{OwnershipTxt, TxtRegistry, resource};
+use crate::dns::{HostOutcome, HostPlan, LiveRecord, RecordWrite};
 use crate::model::host_proof::Proof;
 use crate::model::policy;
 use crate::routing::dns::desired::{DesiredHost, DesiredHosts};
-use crate::routing::dns::external_dns::{OwnershipTxt, TxtRegistry, resource};
-use crate::routing::dns::{HostOutcome, HostPlan};
-use crate::routing::model::{HostOwnership, LiveRecord, RecordWrite, covering, is_observed};
+use crate::routing::model::{HostOwnership, covering, is_observed};
 
 /// For each host, the route that takes it and the TXT records to delete, or why it may not have it.
 #[derive(Default)]

@@ -6,8 +6,8 @@ use cf_api::budget::Class;
 use kinds::hooks::domain_name::is_below;
 
 use super::{Answers, Batches, Flow, Planned, Records, UnitContext};
+use crate::dns::{HostOutcome, HostPlan};
 use crate::limits::{MOVE_RECHECK, NEW_CONFLICT_RECHECK, POLL_INTERVAL_MAX};
-use crate::routing::dns::{HostOutcome, HostPlan};
 use crate::routing::index::last_sync::LastRecordsSync;
 use crate::routing::model::notice::Notice;
 use crate::routing::reconcile::progress::changed;

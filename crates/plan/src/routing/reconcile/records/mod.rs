@@ -17,28 +17,26 @@ use kinds::limits::{dns_batch, dns_comment};
 
 use self::external_dns::Takeovers;
 use super::acts::without_copies;
-use super::batches::{Batches, deletes};
 use super::registration::ZoneHosts;
 use super::step::{Flow, NextStep, end, send};
 use super::takeover::is_connected;
 use super::unit::{Unit, UnitContext};
 use super::{Answers, Endpoint, ReconcileError};
+use crate::dns::batches::{Batches, deletes};
+use crate::dns::zone::{Zone, zone_of};
+use crate::dns::{HostOutcome, HostPlan, LiveRecord, RecordWrite, ZoneInfo, parse_records, reflected_in};
 use crate::limits::{
     CATCH_UP_DELAY, HOST_BATCH_MAX, READS_MAY_LAG, REJECTED_HOST_RETRY, UNKNOWN_TUNNELS_MAX,
 };
 use crate::model::unit::Projection;
 use crate::routing::dns::audit::{self, ZoneState};
 use crate::routing::dns::desired::{DesiredHost, DesiredHosts, TunnelName};
-use crate::routing::dns::zone::{Zone, zone_of};
-use crate::routing::dns::{
-    HostOutcome, HostPlan, LiveRecords, ZoneScope, orphans, plan_zone, proves_ownership, unknown_tunnels,
-};
+use crate::routing::dns::{LiveRecords, ZoneScope, orphans, plan_zone, proves_ownership, unknown_tunnels};
 use crate::routing::index::last_sync::{LastRecordsSync, TunnelOwnership};
 use crate::routing::index::tunnels::ManagedTunnel;
 use crate::routing::index::view::RoutingView;
-use crate::routing::index::{Index, Removal, Routed, TunnelSource, ZoneInfo};
-use crate::routing::model::record::{parse_records, reflected_in};
-use crate::routing::model::{LiveRecord, Moment, OWNER, RECORDS_OF_ZONE, RecordWrite};
+use crate::routing::index::{Index, Removal, Routed, TunnelSource};
+use crate::routing::model::{Moment, OWNER, RECORDS_OF_ZONE};
 use crate::routing::tunnel::handover::{LeavingHost, departures};
 use crate::{MemberId, NextCheck, Outcome};
 
@@ -64,7 +62,7 @@ pub(super) struct Records {
     removal_waits: Option<NextCheck>,
     /// The hosts that stay on their tunnel until a cloudflared connects to the new one.
     unconnected: BTreeSet<String>,
-    batches: Batches,
+    batches: Batches<ReconcileError>,
     /// The hosts that detached reconciles were writing when this one began.
     elsewhere: BTreeSet<String>,
     /// The name of this reconcile, if it is detached.

@@ -9,8 +9,9 @@ use serde_json::Value;
 
 use super::conditions::Problem;
 use super::objects::{GATEWAY, HTTP_ROUTE, text};
+use crate::dns::host;
+use crate::dns::host::covers;
 use crate::model::access::selects;
-use crate::routing::model::host::{self, covers};
 use crate::routing::source::Topology;
 
 /// One entry of a Gateway's `spec.listeners`.

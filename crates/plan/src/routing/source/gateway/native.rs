@@ -16,7 +16,7 @@ use super::conditions::Problem;
 use super::objects::{GATEWAY, HTTP_ROUTE};
 use super::rules::{self, Rule, RulePath};
 use super::{GATEWAYS, ROUTES, access, grant};
-use crate::routing::model::host::covers;
+use crate::dns::host::covers;
 use crate::routing::model::notice::Severity::{Advisory, Blocking};
 use crate::routing::model::sources::key::forms;
 use crate::routing::model::{

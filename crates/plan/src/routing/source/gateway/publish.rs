@@ -15,7 +15,8 @@ use super::attach::{
 use super::class::{self, Mode};
 use super::objects::{GATEWAY, GATEWAY_CLASS, LISTENER_SET, text};
 use super::{GATEWAYS, ROUTES, access, filter, native, opt_out, rules};
-use crate::routing::model::host::{self, covering, covers};
+use crate::dns::host;
+use crate::dns::host::{covering, covers};
 use crate::routing::model::key::DISABLE_DNS_MANAGEMENT;
 use crate::routing::model::notice::Severity::{Advisory, Blocking};
 use crate::routing::model::{

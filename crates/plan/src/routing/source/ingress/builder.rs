@@ -10,11 +10,12 @@ use kinds::{Key, Reason, Resource};
 use super::objects::{Backend, PathEntry, Rule, Spec};
 use super::paths::{self, PathError, PathNote, Syntax};
 use super::{SOURCE, foreign, status};
+use crate::dns::host;
 use crate::routing::model::notice::Severity::{Advisory, Blocking, Normal};
 use crate::routing::model::{
     DefaultBackend, Exposed, Exposure, ExposureContext, ExternalTargets, HoldReason, Matching, Notice,
     Options, OriginSettings, OwnerState, Path, PathOutcome, PathReport, Resolved, UNAVAILABLE, Unavailable,
-    host, matches_all, parse, resolve, warning,
+    matches_all, parse, resolve, warning,
 };
 use crate::routing::source::annotations::{self, matches_anywhere};
 

@@ -1,4 +1,4 @@
-//! Defines what routing reads about kflare's own resources, such as Tunnels and DNSRecords.
+//! Defines what routing and publishers read about kflare's own resources, such as Tunnels and DNSRecords.
 
 use std::collections::BTreeMap;
 

@@ -7,7 +7,7 @@ use kinds::names::routing::{CONTROLLER, MARK_PREFIX};
 use serde_json::{Map, Value};
 use sha2::{Digest as _, Sha256};
 
-use crate::routing::model::host::NAME_MAX;
+use crate::dns::host::NAME_MAX;
 
 /// The number of bytes of the host's SHA-256 hash in a hashed record name.
 const HASH_BYTES: usize = 16;

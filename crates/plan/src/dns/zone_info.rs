@@ -5,7 +5,7 @@ use kinds::hooks::domain_name::canonical;
 use kinds::json::{as_items, as_text};
 use serde_json::Value;
 
-use crate::routing::dns::zone::Zone;
+use crate::dns::zone::Zone;
 
 /// A Cloudflare zone and its plan.
 #[derive(Clone, Debug, PartialEq, Eq)]

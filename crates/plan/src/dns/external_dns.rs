@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use kinds::hooks::external_dns::{HERITAGE, TYPES};
 use serde::Deserialize;
 
+use super::record::LiveRecord;
 use crate::OwnerKey;
-use crate::routing::model::LiveRecord;
 
 /// Stands for the record's type in a prefix or suffix.
 const TYPE: &str = "%{record_type}";

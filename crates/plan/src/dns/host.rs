@@ -1,4 +1,4 @@
-//! Validates the hostnames of routes and matches them against wildcard hosts.
+//! Validates hostnames and matches them against wildcard hosts.
 
 pub use kinds::hooks::domain_name::matches_pattern;
 

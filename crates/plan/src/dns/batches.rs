@@ -8,15 +8,23 @@ use std::hash::{DefaultHasher, Hash, Hasher};
 
 use cf_api::error::Class as ErrorClass;
 
-use super::ReconcileError;
+use super::plan::{HostOutcome, HostPlan};
+use super::write::RecordWrite;
 use crate::model::{Outcome, batch};
-use crate::routing::dns::{HostOutcome, HostPlan};
-use crate::routing::index::last_sync::HostRejection;
-use crate::routing::model::record::RecordWrite;
 
-/// The writes of one zone: those still to send, and the results so far.
-#[derive(Debug, Default)]
-pub(crate) struct Batches {
+/// Cloudflare's rejection of the writes for one host.
+#[derive(Clone, Debug)]
+pub(crate) struct HostRejection {
+    /// The hash of the rejected writes.
+    pub(crate) writes: u64,
+    pub(crate) why: String,
+    /// Whether the zone's record quota was exceeded.
+    pub(crate) is_full: bool,
+}
+
+/// The writes of one zone: those still to send, and the results so far. `E` describes a failed request.
+#[derive(Debug)]
+pub(crate) struct Batches<E> {
     /// The groups of plans to send, last first. Each may have a number of writes, of which a batch takes half.
     open: Vec<(Vec<HostPlan>, Option<usize>)>,
     /// The plans in the request that is being sent.
@@ -31,10 +39,25 @@ pub(crate) struct Batches {
     pub(crate) star_refused: bool,
     /// For each host whose last batch hung, the number of writes in that batch.
     pub(crate) hung: BTreeMap<String, usize>,
-    pub(crate) failure: Option<ReconcileError>,
+    pub(crate) failure: Option<E>,
 }
 
-impl Batches {
+impl<E> Default for Batches<E> {
+    fn default() -> Self {
+        Self {
+            open: Vec::new(),
+            sending: Vec::new(),
+            refused: BTreeMap::new(),
+            doubted: BTreeMap::new(),
+            is_asked: false,
+            star_refused: false,
+            hung: BTreeMap::new(),
+            failure: None,
+        }
+    }
+}
+
+impl<E> Batches<E> {
     /// Selects the plans to send: those not rejected before, then those rejected for quota if a delete may free space.
     pub(crate) fn select(&mut self, plans: impl Iterator<Item = HostPlan>) {
         let before = std::mem::take(&mut self.refused);
@@ -77,7 +100,7 @@ impl Batches {
     }
 
     /// Applies the outcome of a request that failed with `error`.
-    pub(crate) fn failed(&mut self, outcome: &Outcome, error: ReconcileError) {
+    pub(crate) fn failed(&mut self, outcome: &Outcome, error: E) {
         let plans = std::mem::take(&mut self.sending);
         let (refusal, plan) = match (outcome, plans.as_slice()) {
             (Outcome::Refused(refusal), [plan]) if batch::may_concern_one_part(refusal) => (refusal, plan),

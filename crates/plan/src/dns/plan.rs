@@ -1,0 +1,51 @@
+//! Defines the plan for the DNS records of one host.
+
+use super::write::RecordWrite;
+
+/// The planned outcome for the DNS records of one host.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum HostOutcome {
+    /// The records are in sync once the writes are applied.
+    Served,
+    /// The same, but another tool regards the record as its own, as this warning says.
+    Shared(String),
+    /// A record that kflare does not manage blocks the host, and is left unchanged.
+    Conflict(String),
+    /// Cloudflare rejected the writes, with this error message.
+    Rejected(String),
+    /// A DNSRecord resource manages the host, so kflare deletes its ownership TXT record.
+    Claimed {
+        /// Whether the DNSRecord points somewhere other than the tunnel that a route needs.
+        is_elsewhere: bool,
+    },
+    /// The records are left unchanged.
+    Frozen,
+    /// The host is released, and the records that kflare owns are deleted. A retained host keeps its CNAME.
+    LetGo {
+        /// Whether the deletion is inferred only from the fact that no known route lists the host.
+        is_derived: bool,
+    },
+    /// The host would be released, but not every route could be read.
+    Waiting,
+}
+
+/// The plan for one host. Its writes must be applied together.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct HostPlan {
+    /// The hostname, in lower case.
+    pub host: String,
+    /// The planned outcome.
+    pub outcome: HostOutcome,
+    /// The writes to the CNAME and the ownership TXT record.
+    pub writes: Vec<RecordWrite>,
+    /// Whether the host already has a record that kflare owns.
+    pub is_owned: bool,
+}
+
+impl HostPlan {
+    /// Whether the plan deletes records only because no known route lists the host.
+    #[must_use]
+    pub fn is_derived(&self) -> bool {
+        self.outcome == HostOutcome::LetGo { is_derived: true } && !self.writes.is_empty()
+    }
+}

@@ -1,0 +1,196 @@
+//! Defines the live and the desired state of a DNS record.
+
+use std::collections::BTreeSet;
+
+use cf_api::items::Items;
+use kinds::hooks::domain_name::canonical;
+use kinds::names::routing::{RECORD_KIND, TUNNEL_DOMAIN};
+use serde::{Deserialize, Deserializer};
+use serde_json::{Map, Value, json};
+
+use crate::model::remove;
+use crate::model::resources::Resources;
+
+/// The content of a CNAME to this tunnel.
+#[must_use]
+pub fn tunnel_target(id: &str) -> String {
+    format!("{}.{TUNNEL_DOMAIN}", id.to_ascii_lowercase())
+}
+
+/// A DNS record as listed by Cloudflare.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LiveRecord {
+    /// The record ID in Cloudflare.
+    pub id: String,
+    /// The record type, such as `CNAME` or `TXT`.
+    pub kind: String,
+    /// The fully qualified name, in lower case.
+    pub name: String,
+    /// The content as returned by Cloudflare.
+    pub content: String,
+    /// Whether traffic is proxied through Cloudflare.
+    pub proxied: bool,
+    /// The TTL in seconds, where 1 means automatic.
+    pub ttl: u64,
+    /// The comment, or an empty string.
+    pub comment: String,
+    /// The tags, each as `name:value`.
+    pub tags: BTreeSet<String>,
+    /// The priority of an MX or SRV record.
+    pub priority: Option<u16>,
+    /// Whether a DNSRecord resource manages this record. If so, it is never modified for a route.
+    pub is_claimed: bool,
+}
+
+/// The fields of a listed record that are of use, whatever their types. The others are not parsed.
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct Listed {
+    id: Value,
+    r#type: Value,
+    name: Value,
+    content: Value,
+    proxied: Value,
+    ttl: Value,
+    comment: Value,
+    tags: Value,
+    priority: Value,
+}
+
+impl LiveRecord {
+    /// Parses an item of a zone's record list. Returns `None` if it has no ID, type or name.
+    #[must_use]
+    pub fn read<'de>(item: impl Deserializer<'de>, is_claimed: bool) -> Option<Self> {
+        let item = Listed::deserialize(item).ok()?;
+        let text = |value| if let Value::String(text) = value { Some(text) } else { None };
+        let tags = item.tags.as_array().into_iter().flatten();
+        Some(Self {
+            id: text(item.id)?,
+            kind: text(item.r#type)?,
+            name: item.name.as_str()?.to_ascii_lowercase(),
+            content: text(item.content).unwrap_or_default(),
+            proxied: item.proxied == true,
+            ttl: item.ttl.as_u64().unwrap_or(1),
+            comment: text(item.comment).unwrap_or_default(),
+            tags: tags.filter_map(Value::as_str).map(str::to_owned).collect(),
+            priority: item.priority.as_u64().and_then(|it| it.try_into().ok()),
+            is_claimed,
+        })
+    }
+
+    pub(crate) fn is_address(&self) -> bool {
+        is_address(&self.kind)
+    }
+
+    /// The ID of the tunnel that the record points at, if any.
+    #[must_use]
+    pub fn tunnel(&self) -> Option<String> {
+        let target = self.content.to_ascii_lowercase();
+        let target = target.strip_suffix('.').unwrap_or(&target);
+        let id = target.strip_suffix(TUNNEL_DOMAIN)?.strip_suffix('.')?;
+        Some(id.to_owned())
+    }
+}
+
+/// Whether records of this type decide where a host's requests go.
+pub(crate) fn is_address(kind: &str) -> bool {
+    ["A", "AAAA", "CNAME"].contains(&kind)
+}
+
+/// Parses the listed records, and flags those that a DNSRecord manages.
+pub(crate) fn parse_records(listed: &Items, resources: &dyn Resources) -> Vec<LiveRecord> {
+    let read = |at| LiveRecord::read(&mut serde_json::Deserializer::from_str(listed.text(at)?), false);
+    let mut live: Vec<LiveRecord> = (0..listed.len()).filter_map(read).collect();
+    let claims = resources.claims(RECORD_KIND, &live.iter().map(|record| &*record.id).collect::<Vec<_>>());
+    for record in &mut live {
+        record.is_claimed = claims.contains_key(&record.id);
+        if !record.name.is_ascii() {
+            record.name = canonical(&record.name);
+        }
+    }
+    live
+}
+
+/// The desired state of a DNS record.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct DesiredRecord {
+    /// The record type.
+    pub kind: &'static str,
+    /// The fully qualified name.
+    pub name: String,
+    /// The record content.
+    pub content: String,
+    /// Whether traffic is proxied through Cloudflare.
+    pub proxied: bool,
+    /// The comment. `None` leaves the existing comment unchanged.
+    pub comment: Option<String>,
+    /// The tags. `None` leaves the existing tags unchanged.
+    pub tags: Option<BTreeSet<String>>,
+    /// The `ttl`, `priority` or `data`, which only a DNSPublisher sets.
+    pub other: Map<String, Value>,
+}
+
+/// The automatic TTL, used for both the CNAME and the ownership TXT record.
+const TTL: u64 = 1;
+
+impl DesiredRecord {
+    /// The body of the create request.
+    #[must_use]
+    pub fn to_json(&self) -> Value {
+        let mut body = json!({
+            "type": self.kind, "name": self.name, "content": self.content, "proxied": self.proxied, "ttl": TTL,
+        });
+        if let Some(comment) = &self.comment {
+            body["comment"] = json!(comment);
+        }
+        if let Some(tags) = &self.tags {
+            body["tags"] = json!(tags);
+        }
+        self.other.iter().for_each(|(field, value)| body[field] = value.clone());
+        if self.other.contains_key("data") {
+            remove(&mut body, "/content");
+        }
+        body
+    }
+
+    /// Like [`Self::difference`] for the same content, but a TTL that is not set stays unless the record gets proxied.
+    pub(crate) fn changes(&self, live: &LiveRecord) -> Map<String, Value> {
+        let mut fields = self.difference(live, true);
+        fields.retain(|field, _| field != "ttl" || self.proxied);
+        let ttl = self.other.get("ttl").filter(|it| **it != live.ttl);
+        fields.extend(ttl.map(|it| ("ttl".to_owned(), it.clone())));
+        fields
+    }
+
+    /// Returns the fields to patch in the live record. The caller compares the contents and passes the result as
+    /// `same_content`.
+    pub(crate) fn difference(&self, live: &LiveRecord, same_content: bool) -> Map<String, Value> {
+        let mut fields = Map::new();
+        let mut differs = |name: &str, value: Value| drop(fields.insert(name.to_owned(), value));
+        if live.name != self.name {
+            differs("name", json!(self.name));
+        }
+        if !same_content {
+            differs("content", json!(self.content));
+        }
+        if live.proxied != self.proxied {
+            differs("proxied", json!(self.proxied));
+        }
+        if live.ttl != TTL {
+            differs("ttl", json!(TTL));
+        }
+        if let Some(comment) = self.comment.as_ref().filter(|comment| **comment != live.comment) {
+            differs("comment", json!(comment));
+        }
+        if let Some(tags) = self.tags.as_ref().filter(|tags| normalized(tags) != normalized(&live.tags)) {
+            differs("tags", json!(tags));
+        }
+        fields
+    }
+}
+
+/// Tags as Cloudflare compares them: names are case-insensitive, and a missing value is empty.
+fn normalized(tags: &BTreeSet<String>) -> BTreeSet<(String, &str)> {
+    let parts = tags.iter().map(|tag| tag.split_once(':').unwrap_or((tag, "")));
+    parts.map(|(name, value)| (name.to_ascii_lowercase(), value)).collect()
+}

@@ -1,0 +1,168 @@
+//! Defines the writes to a DNS record.
+//!
+//! An update or deletion cannot be constructed without a [`Proof`] that kflare may modify the record.
+
+use std::cell::LazyCell;
+use std::collections::{BTreeMap, BTreeSet};
+use std::fmt;
+
+use serde_json::{Map, Value};
+
+use super::record::{DesiredRecord, LiveRecord, is_address};
+use crate::model::host_proof::{CnameTarget, Ownership, Proof};
+
+/// One write to a record.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum RecordWrite {
+    /// Creates a record.
+    Create(DesiredRecord),
+    /// Updates fields of a record.
+    Update {
+        /// The record ID.
+        id: String,
+        /// The record type.
+        kind: String,
+        /// The record name.
+        name: String,
+        /// The fields that differ from the live record.
+        fields: Map<String, Value>,
+        /// The proof that kflare may update the record.
+        proof: Proof,
+    },
+    /// Deletes a record.
+    Delete {
+        /// The record ID.
+        id: String,
+        /// The record type.
+        kind: String,
+        /// The record name.
+        name: String,
+        /// The proof that kflare may delete the record.
+        proof: Proof,
+    },
+}
+
+impl RecordWrite {
+    /// Returns the update of these fields, if there are any.
+    pub(crate) fn update(record: &LiveRecord, fields: Map<String, Value>, proof: &Proof) -> Option<Self> {
+        let LiveRecord { id, kind, name, .. } = (!fields.is_empty()).then(|| record.clone())?;
+        Some(Self::Update { id, kind, name, fields, proof: proof.clone() })
+    }
+
+    pub(crate) fn delete(record: &LiveRecord, proof: Proof) -> Self {
+        let LiveRecord { id, kind, name, .. } = record.clone();
+        Self::Delete { id, kind, name, proof }
+    }
+
+    pub(crate) const fn proof(&self) -> Option<&Proof> {
+        match self {
+            Self::Create(_) => None,
+            Self::Update { proof, .. } | Self::Delete { proof, .. } => Some(proof),
+        }
+    }
+
+    pub(crate) fn name(&self) -> &str {
+        match self {
+            Self::Create(DesiredRecord { name, .. })
+            | Self::Update { name, .. }
+            | Self::Delete { name, .. } => name,
+        }
+    }
+
+    pub(crate) fn effect(&self) -> WriteEffect {
+        match self {
+            Self::Create(wanted) => WriteEffect::Created { name: wanted.name.as_str().into() },
+            Self::Delete { id, .. } => WriteEffect::Deleted { id: id.as_str().into() },
+            // Only addresses are compared. Cloudflare reformats TXT contents, and an ownership TXT record changes only
+            // together with its address.
+            Self::Update { id, kind, fields, .. } => WriteEffect::Updated {
+                id: id.as_str().into(),
+                address: fields
+                    .get("content")
+                    .and_then(Value::as_str)
+                    .filter(|_| is_address(kind))
+                    .map(Box::from),
+            },
+        }
+    }
+
+    /// Describes the write to a user.
+    pub(crate) fn summary(&self) -> String {
+        match self {
+            Self::Create(wanted) => format!("create {} {}", wanted.kind, wanted.name),
+            Self::Update { kind, name, fields, .. } => {
+                format!(
+                    "change {} of {kind} {name}",
+                    Vec::from_iter(fields.keys().map(String::as_str)).join(" and ")
+                )
+            }
+            Self::Delete { kind, name, .. } => format!("delete {kind} {name}"),
+        }
+    }
+
+    /// The sort key for the order in which Cloudflare executes a batch and reports its results.
+    pub(crate) const fn batch_order(&self) -> u8 {
+        match self {
+            Self::Delete { .. } => 0,
+            Self::Update { .. } => 1,
+            Self::Create(_) => 2,
+        }
+    }
+}
+
+/// Returns a predicate that checks whether the `live` list reflects a completed write, to detect stale lists.
+pub(crate) fn reflected_in(live: &[LiveRecord]) -> impl Fn(&WriteEffect) -> bool {
+    let by_id = LazyCell::new(|| BTreeMap::from_iter(live.iter().map(|record| (record.id.as_str(), record))));
+    let names = LazyCell::new(|| BTreeSet::from_iter(live.iter().map(|record| record.name.as_str())));
+    move |effect| match effect {
+        WriteEffect::Created { name } => names.contains(&**name),
+        WriteEffect::Deleted { id } => !by_id.contains_key(&**id),
+        WriteEffect::Updated { id, address } => {
+            by_id.get(&**id).is_some_and(|record| address.as_ref().is_none_or(|it| **it == record.content))
+        }
+    }
+}
+
+/// The part of a [`RecordWrite`] by which a later list is known to include it.
+#[derive(Clone, Debug)]
+pub(crate) enum WriteEffect {
+    Created { name: Box<str> },
+    Updated { id: Box<str>, address: Option<Box<str>> },
+    Deleted { id: Box<str> },
+}
+
+impl fmt::Display for Ownership {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Record(id) => write!(f, "owned through TXT record {id}"),
+            Self::LegacyComment => write!(f, "has the comment of STRRL's ingress controller"),
+        }
+    }
+}
+
+impl fmt::Display for Proof {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Unneeded(ownership, CnameTarget::Ours(id)) => write!(f, "{ownership}, points at {id}"),
+            Self::Unneeded(ownership, CnameTarget::Deleted(id)) => {
+                write!(f, "{ownership}, points at deleted tunnel {id}")
+            }
+            Self::Owned(ownership) => ownership.fmt(f),
+            Self::OwnerRecord => write!(f, "names a managed tunnel"),
+            Self::PointsAtManagedTunnel => write!(f, "points at a managed tunnel"),
+            Self::Adoption(key) => write!(f, "adopted by {key}"),
+        }
+    }
+}
+
+impl fmt::Display for RecordWrite {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Create(wanted) => write!(f, "create {}", wanted.to_json()),
+            Self::Update { id, kind, name, fields, proof } => {
+                write!(f, "update {id} {kind} {name} {} ({proof})", Value::Object(fields.clone()))
+            }
+            Self::Delete { id, kind, name, proof } => write!(f, "delete {id} {kind} {name} ({proof})"),
+        }
+    }
+}
