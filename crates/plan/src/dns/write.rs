@@ -2,13 +2,11 @@
 //!
 //! An update or deletion cannot be constructed without a [`Proof`] that kflare may modify the record.
 
-use std::cell::LazyCell;
-use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
 use serde_json::{Map, Value};
 
-use super::record::{DesiredRecord, LiveRecord, is_address};
+use super::record::{DesiredRecord, LiveRecord};
 use crate::model::host_proof::{CnameTarget, Ownership, Proof};
 
 /// One write to a record.
@@ -61,31 +59,6 @@ impl RecordWrite {
         }
     }
 
-    pub(crate) fn name(&self) -> &str {
-        match self {
-            Self::Create(DesiredRecord { name, .. })
-            | Self::Update { name, .. }
-            | Self::Delete { name, .. } => name,
-        }
-    }
-
-    pub(crate) fn effect(&self) -> WriteEffect {
-        match self {
-            Self::Create(wanted) => WriteEffect::Created { name: wanted.name.as_str().into() },
-            Self::Delete { id, .. } => WriteEffect::Deleted { id: id.as_str().into() },
-            // Only addresses are compared. Cloudflare reformats TXT contents, and an ownership TXT record changes only
-            // together with its address.
-            Self::Update { id, kind, fields, .. } => WriteEffect::Updated {
-                id: id.as_str().into(),
-                address: fields
-                    .get("content")
-                    .and_then(Value::as_str)
-                    .filter(|_| is_address(kind))
-                    .map(Box::from),
-            },
-        }
-    }
-
     /// Describes the write to a user.
     pub(crate) fn summary(&self) -> String {
         match self {
@@ -108,27 +81,6 @@ impl RecordWrite {
             Self::Create(_) => 2,
         }
     }
-}
-
-/// Returns a predicate that checks whether the `live` list reflects a completed write, to detect stale lists.
-pub(crate) fn reflected_in(live: &[LiveRecord]) -> impl Fn(&WriteEffect) -> bool {
-    let by_id = LazyCell::new(|| BTreeMap::from_iter(live.iter().map(|record| (record.id.as_str(), record))));
-    let names = LazyCell::new(|| BTreeSet::from_iter(live.iter().map(|record| record.name.as_str())));
-    move |effect| match effect {
-        WriteEffect::Created { name } => names.contains(&**name),
-        WriteEffect::Deleted { id } => !by_id.contains_key(&**id),
-        WriteEffect::Updated { id, address } => {
-            by_id.get(&**id).is_some_and(|record| address.as_ref().is_none_or(|it| **it == record.content))
-        }
-    }
-}
-
-/// The part of a [`RecordWrite`] by which a later list is known to include it.
-#[derive(Clone, Debug)]
-pub(crate) enum WriteEffect {
-    Created { name: Box<str> },
-    Updated { id: Box<str>, address: Option<Box<str>> },
-    Deleted { id: Box<str> },
 }
 
 impl fmt::Display for Ownership {

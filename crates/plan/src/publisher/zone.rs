@@ -16,7 +16,7 @@ use super::records::{Held, Planned, plan};
 use crate::audit::records::describe;
 use crate::audit::{Cause, ChangeRecord};
 use crate::dns::batches::{Batches, deletes, hash_of};
-use crate::dns::{HostOutcome, HostPlan, LiveRecord, RecordWrite, ZoneInfo, reflected_in};
+use crate::dns::{HostOutcome, HostPlan, LiveRecord, RecentWrites, RecordWrite, ZoneInfo};
 use crate::limits::{
     CATCH_UP_DELAY, CREATE_COMPLETES_WITHIN, HOST_BATCH_MAX, MASS_REMOVAL_CONFIRM_DELAY, POLL_INTERVAL_MAX,
     READS_MAY_LAG, REJECTED_HOST_RETRY,
@@ -48,7 +48,7 @@ pub(super) struct ZoneMemory {
     /// Since when each host has been unwanted.
     leaving: BTreeMap<String, Moment>,
     /// The recent writes, which a list may not show yet.
-    written: Vec<(Moment, RecordWrite)>,
+    written: RecentWrites,
     /// A hash of the writes that each host has had since the last drift check or change of the inputs.
     applied: BTreeMap<String, u64>,
     /// Until when a write may take effect late, or a list may hide a change.
@@ -77,19 +77,11 @@ impl<'p> ZoneSync<'p> {
         memory: &'p mut ZoneMemory,
         live: Vec<LiveRecord>,
     ) -> Option<Self> {
-        memory.written.retain(|(at, _)| of.now < *at + READS_MAY_LAG);
-        let is_shown = reflected_in(&live);
-        if let Some(age) = memory
-            .written
-            .iter()
-            .filter(|(_, it)| !is_shown(&it.effect()))
-            .map(|(at, _)| of.now.saturating_sub(*at))
-            .min()
-        {
-            memory.due = Some(of.now + age.min(READS_MAY_LAG.saturating_sub(age)).max(CATCH_UP_DELAY));
+        memory.written.expire(of.now);
+        if let Some(delay) = memory.written.relist_delay(&live, &BTreeSet::new(), of.now) {
+            memory.due = Some(of.now + delay);
             return None;
         }
-        drop(is_shown);
         if of.is_drift_check || memory.digest != Some(of.digest(zone)) {
             memory.applied.clear();
         }
@@ -319,10 +311,7 @@ impl<'p> ZoneSync<'p> {
         match hold {
             None => {
                 memory.applied.extend(memory.batches.sending.iter().map(|it| (it.host.clone(), hash_of(it))));
-                let writes = memory.batches.sending.iter().flat_map(|it| &it.writes);
-                let names = BTreeSet::from_iter(writes.clone().map(RecordWrite::name));
-                memory.written.retain(|(_, it)| !names.contains(it.name()));
-                memory.written.extend(writes.map(|it| (now, it.clone())));
+                memory.written.add(&memory.batches.sending, now);
             }
             Some(hold) => {
                 memory.batches.failed(outcome, ReconcileError::fault(""));

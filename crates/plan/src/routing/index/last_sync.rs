@@ -10,7 +10,7 @@ use serde_json::Value;
 
 use super::Routed;
 use crate::dns::batches::HostRejection;
-use crate::dns::{HostOutcome, HostPlan, WriteEffect, ZoneInfo};
+use crate::dns::{HostOutcome, HostPlan, RecentWrites, ZoneInfo};
 use crate::model::Lookup;
 use crate::routing::dns::audit::SyncedHosts;
 use crate::routing::dns::desired::{DesiredHost, DesiredHosts, TunnelName};
@@ -153,8 +153,8 @@ pub(crate) struct LastRecordsSync {
     pub(crate) not_removed: BTreeMap<String, String>,
     /// Hosts whose records were left unchanged, for any reason, by the last complete reconcile.
     pub(crate) untouched: BTreeSet<String>,
-    /// The time and content of the last write for each host, kept for as long as a list may not show it.
-    pub(crate) written: BTreeMap<String, (Moment, Box<[WriteEffect]>)>,
+    /// The writes that a list may not show yet.
+    pub(crate) written: RecentWrites,
     /// Warnings for owners that have a host on another tunnel than their own.
     pub(crate) beaten: BTreeMap<OwnerKey, Vec<Notice>>,
     /// The hosts that have been in sync, used to tell drift from an edit.

@@ -24,10 +24,8 @@ use super::unit::{Unit, UnitContext};
 use super::{Answers, Endpoint, ReconcileError};
 use crate::dns::batches::{Batches, deletes};
 use crate::dns::zone::{Zone, zone_of};
-use crate::dns::{HostOutcome, HostPlan, LiveRecord, RecordWrite, ZoneInfo, parse_records, reflected_in};
-use crate::limits::{
-    CATCH_UP_DELAY, HOST_BATCH_MAX, READS_MAY_LAG, REJECTED_HOST_RETRY, UNKNOWN_TUNNELS_MAX,
-};
+use crate::dns::{HostOutcome, HostPlan, LiveRecord, ZoneInfo, parse_records};
+use crate::limits::{CATCH_UP_DELAY, HOST_BATCH_MAX, REJECTED_HOST_RETRY, UNKNOWN_TUNNELS_MAX};
 use crate::model::unit::Projection;
 use crate::routing::dns::audit::{self, ZoneState};
 use crate::routing::dns::desired::{DesiredHost, DesiredHosts, TunnelName};
@@ -115,8 +113,7 @@ impl Unit for Records {
         cx.effects.freed_zone = plans.iter().any(|plan| deletes(plan)).then(|| self.facts.zone.id.clone());
         let last = self.last(cx.index);
         last.synced.applied(plans.iter().copied(), desired);
-        let effects = |plan: &HostPlan| plan.writes.iter().map(RecordWrite::effect).collect();
-        last.written.extend(plans.iter().map(|plan| (plan.host.clone(), (cx.now, effects(plan)))));
+        last.written.add(&self.batches.sending, cx.now);
         Ok(())
     }
 
@@ -258,19 +255,11 @@ impl Records {
             }
             listed => parse_records(listed?, cx.resources),
         };
-        // A list that lacks a recent write may be stale. After `READS_MAY_LAG`, the write counts as undone by others.
-        let (written, is_shown) = (&mut self.last(cx.index).written, reflected_in(&live));
-        written.retain(|_, (at, _)| self.began < *at + READS_MAY_LAG);
-        let missing = written
-            .iter()
-            .filter(|(host, (_, writes))| !self.elsewhere.contains(*host) && !writes.iter().all(&is_shown));
-        if let Some(age) = missing.map(|(_, (at, _))| cx.now.saturating_sub(*at)).min() {
-            return end(NextCheck::After(
-                age.min(READS_MAY_LAG.saturating_sub(age)).max(CATCH_UP_DELAY),
-                Class::Retry,
-            ));
+        let written = &mut self.last(cx.index).written;
+        written.expire(self.began);
+        if let Some(delay) = written.relist_delay(&live, &self.elsewhere, cx.now) {
+            return end(NextCheck::After(delay, Class::Retry));
         }
-        drop(is_shown);
         let at_hosts = live.iter().filter(|record| self.desired.hosts.contains_key(&record.name));
         self.last(cx.index).addresses = at_hosts.map(|record| record.id.clone()).collect();
         for (source, tunnel) in &self.asked {
