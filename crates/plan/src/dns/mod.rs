@@ -1,5 +1,6 @@
 //! Contains what the writers of DNS records share: zones, records, ownership TXT records, writes and batches.
 
+mod allowed_namespaces;
 pub(crate) mod batches;
 pub(crate) mod external_dns;
 pub mod host;
@@ -11,6 +12,7 @@ mod write;
 pub mod zone;
 mod zone_info;
 
+pub(crate) use self::allowed_namespaces::AllowedNamespaces;
 pub use self::plan::{HostOutcome, HostPlan};
 pub(crate) use self::recent_writes::RecentWrites;
 pub use self::record::{DesiredRecord, LiveRecord, tunnel_target};

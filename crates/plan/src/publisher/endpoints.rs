@@ -17,6 +17,7 @@ use serde_json::Value;
 use super::gateways;
 use super::settings::{Filters, Settings};
 use super::sources::{DNS_ENDPOINT, Sources, addresses, annotation, type_of};
+use crate::dns::AllowedNamespaces;
 use crate::model::published::Problem;
 use crate::model::{OwnerKey, policy};
 use crate::registry::is_reserved;
@@ -68,7 +69,7 @@ pub struct Source {
     pub(super) created: Timestamp,
     pub(super) is_observed: bool,
     /// The value of `kflare.dev/allowed-namespaces`.
-    pub(super) grants: String,
+    pub(super) grants: AllowedNamespaces,
     pub(super) problems: Vec<Problem>,
 }
 
@@ -160,7 +161,7 @@ impl Source {
             frozen: None,
             created: object.metadata.creation_timestamp.unwrap_or(Timestamp::MAX),
             is_observed: is_observed(object),
-            grants: object.annotation(names::ALLOWED_NAMESPACES).unwrap_or_default().to_owned(),
+            grants: AllowedNamespaces::of(object).unwrap_or_default(),
             problems: Vec::new(),
         };
         match kind == DNS_ENDPOINT.kind {

@@ -39,8 +39,7 @@ pub(super) fn restrict<'r>(
             own.or_else(|| covering(host).filter_map(|name| first(&name)).min_by_key(|it| (it.0, it.1)));
         let Some((.., owner)) = owner else { continue };
         let may_use = |source: &Source| {
-            source.key.namespace == owner.key.namespace
-                || owner.grants.split(',').map(str::trim).any(|it| it == "*" || *it == *source.key.namespace)
+            source.key.namespace == owner.key.namespace || owner.grants.includes(&source.key.namespace)
         };
         for source in all {
             if may_use(source) {

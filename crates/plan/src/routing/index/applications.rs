@@ -10,6 +10,7 @@ use serde_json::Value;
 
 use super::store::Row;
 use super::{Index, TunnelSource};
+use crate::dns::AllowedNamespaces;
 use crate::dns::host::matches_pattern;
 use crate::routing::model::{
     Application, HostOwnership, Notice, Owner, OwnerState, Resources, Role, Severity, Wakes, account_kind,
@@ -23,14 +24,14 @@ use crate::{MemberId, OwnerKey};
 
 /// With `--host-ownership=namespace`: each host of a route, with its oldest route and the namespaces that may use it.
 #[derive(Debug, Default)]
-pub struct ForeignHosts(BTreeMap<String, (Owner, BTreeSet<String>)>);
+pub struct ForeignHosts(BTreeMap<String, (Owner, AllowedNamespaces)>);
 
 impl ForeignHosts {
     /// Adds a host of a DNSPublisher. Unless its object `holds` it, a route or an earlier object comes first.
-    pub(crate) fn add(&mut self, host: &str, owner: Owner, grants: &str, holds: bool) {
+    pub(crate) fn add(&mut self, host: &str, owner: Owner, grants: &AllowedNamespaces, holds: bool) {
         if holds || !self.0.contains_key(host) {
-            let allowed =
-                grants.split(',').map(str::trim).chain([&*owner.key.namespace]).map(str::to_owned).collect();
+            let mut allowed = grants.clone();
+            allowed.add(&owner.key.namespace);
             self.0.insert(host.to_owned(), (owner, allowed));
         }
     }
@@ -41,8 +42,8 @@ impl ForeignHosts {
         let matched = self.0.keys().filter(|one| host.contains('*') && matches_pattern(host, one, '.'));
         matched.map(String::as_str).chain([host]).find_map(|host| {
             let (owner, allowed) = covering(host).filter_map(|name| self.0.get(&name)).min()?;
-            let mut allowed = allowed.iter().chain(self.0.get(host).into_iter().flat_map(|(_, all)| all));
-            allowed.all(|one| one != namespace && one != "*").then(|| {
+            let is_allowed_exactly = self.0.get(host).is_some_and(|(_, own)| own.includes(namespace));
+            (!allowed.includes(namespace) && !is_allowed_exactly).then(|| {
                 format!(
                     "host {host:?} belongs to {}; use another host, or ask its owner to list namespace {namespace} in annotation {ALLOWED_NAMESPACES}",
                     owner.key.member()
@@ -168,14 +169,20 @@ impl Index {
         {
             for host in one.named_hosts() {
                 let claimant = one.claimant(host);
-                let (oldest, allowed) =
-                    hosts.0.entry(host.to_owned()).or_insert_with(|| (claimant.clone(), BTreeSet::new()));
+                let (oldest, allowed) = hosts
+                    .0
+                    .entry(host.to_owned())
+                    .or_insert_with(|| (claimant.clone(), AllowedNamespaces::default()));
                 *oldest = claimant.min(oldest).clone();
-                let listed = view.grants.get(&claimant.key).into_iter().flat_map(|list| list.split(','));
-                allowed.extend(listed.map(|name| name.trim().to_owned()));
+                if let Some(listed) = view.grants.get(&claimant.key) {
+                    allowed.add_all(listed);
+                }
+                allowed.add(&claimant.key.namespace);
+                allowed.add(&one.owner.key.namespace);
                 // The application of a Gateway protects the hosts of its routes.
-                allowed.extend([claimant, &one.owner].map(|owner| owner.key.namespace.to_string()));
-                allowed.extend(one.access.as_ref().and_then(|access| access.namespace.clone()));
+                if let Some(namespace) = one.access.as_ref().and_then(|access| access.namespace.as_deref()) {
+                    allowed.add(namespace);
+                }
             }
         }
         Some(hosts)

@@ -5,13 +5,13 @@ use std::hash::{DefaultHasher, Hash, Hasher};
 use std::sync::Arc;
 
 use kinds::cloudflared::PathExpression;
-use kinds::names::ALLOWED_NAMESPACES;
 use kinds::resource::Meta;
 use kinds::{Key, Resource};
 
 use super::Index;
 use super::store::{Resolved, Row};
 use super::view::RoutingView;
+use crate::dns::AllowedNamespaces;
 use crate::model::Lookup;
 use crate::protective::on_class;
 use crate::routing::model::{
@@ -142,8 +142,7 @@ impl Index {
                     view.class_tunnels.insert(key.clone(), tunnel.clone());
                 }
                 view.add(from, &object, assignment, self, inputs);
-                view.grants
-                    .extend(object.annotation(ALLOWED_NAMESPACES).map(|list| (key.clone(), list.to_owned())));
+                view.grants.extend(AllowedNamespaces::of(&object).map(|list| (key.clone(), list)));
                 if let Some(own) = own {
                     object.metadata = own;
                 }

@@ -10,6 +10,7 @@ use kinds::{Key, Resource};
 
 use super::Index;
 use super::tunnels::{ManagedTunnel, TunnelSource};
+use crate::dns::AllowedNamespaces;
 use crate::dns::host::covers;
 use crate::model::OwnerKey;
 use crate::routing::model::{
@@ -64,7 +65,7 @@ pub struct RoutingView {
     /// The hosts whose removal waits briefly for the new Gateway of their HTTPRoute.
     pub(crate) awaited: BTreeSet<String>,
     /// The value of `kflare.dev/allowed-namespaces` for the routes that set it.
-    pub(super) grants: BTreeMap<OwnerKey, String>,
+    pub(super) grants: BTreeMap<OwnerKey, AllowedNamespaces>,
     /// Whether a released route references a class that does not exist.
     pub(crate) is_class_gone: bool,
     /// Tunnels last used by released Ingresses that have moved to another controller. They must stay managed, because

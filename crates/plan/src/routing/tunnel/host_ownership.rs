@@ -14,6 +14,7 @@ use super::attribution::OF_OTHER_CLUSTERS;
 use super::dot_segments;
 use super::live::{LiveRule, namespace_of};
 use crate::OwnerKey;
+use crate::dns::AllowedNamespaces;
 use crate::routing::model::{
     Exposed, Exposure, FAILED, NOT_FOUND, Notice, Owner, OwnerState, Reach, covering,
 };
@@ -26,7 +27,7 @@ pub(crate) type Served = BTreeSet<(String, OwnerKey)>;
 /// `kflare.dev/allowed-namespaces` for the routes that set it.
 pub(crate) fn restrict(
     all: &mut [&mut Arc<Exposed>],
-    grants: &BTreeMap<OwnerKey, String>,
+    grants: &BTreeMap<OwnerKey, AllowedNamespaces>,
     tunnels: &[&Served],
 ) {
     let mut claims = Vec::new();
@@ -48,7 +49,7 @@ pub(crate) fn restrict(
     }
     claims.sort();
     let mut owners: BTreeMap<&str, (usize, &OwnerKey)> = BTreeMap::new();
-    let mut granted: BTreeMap<(String, &str), Vec<&str>> = BTreeMap::new();
+    let mut granted: BTreeMap<(String, &str), AllowedNamespaces> = BTreeMap::new();
     let mut too_late: BTreeMap<(&OwnerKey, &str), &OwnerKey> = BTreeMap::new();
     for (rank, (is_new, created, key, host)) in claims.iter().enumerate() {
         // Once it is served, the older route would own the host and everything that it covers.
@@ -67,8 +68,9 @@ pub(crate) fn restrict(
             continue;
         }
         owners.entry(host).or_insert((rank, key));
-        let listed = grants.get(key).into_iter().flat_map(|list| list.split(',').map(str::trim));
-        granted.entry((host.clone(), &key.namespace)).or_default().extend(listed);
+        if let Some(listed) = grants.get(key) {
+            granted.entry((host.clone(), &key.namespace)).or_default().add_all(listed);
+        }
     }
     for exposed in all {
         let deny = |host: &str, key: &OwnerKey| {
@@ -77,10 +79,9 @@ pub(crate) fn restrict(
                 return Some(Notice::HostAddedTooLate { kind: key.kind, host, other });
             }
             let owner = owner_of(host, &owners)?;
-            let mut allowed =
-                covering(host).filter_map(|name| granted.get(&(name, &owner.namespace))).flatten();
+            let mut lists = covering(host).filter_map(|name| granted.get(&(name, &owner.namespace)));
             let is_allowed =
-                owner.namespace == key.namespace || allowed.any(|one| *one == "*" || *one == key.namespace);
+                owner.namespace == key.namespace || lists.any(|list| list.includes(&key.namespace));
             (!is_allowed).then(|| Notice::HostNotAllowed { host: host.to_owned(), owner: owner.clone() })
         };
         // Views share the routes that stay as they are.
