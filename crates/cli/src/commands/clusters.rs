@@ -87,7 +87,7 @@ pub fn execute(arguments: &ClustersArguments) -> anyhow::Result<()> {
             Some(name) => forget(&mut all, name, arguments.yes).await?,
             None => print(&listed(&all, arguments.output))?,
         }
-        all.iter().find_map(|it| it.registry.doubt()).map_or(Ok(()), |why| bail!("{why}"))
+        all.iter().find_map(|it| it.registry.read_error()).map_or(Ok(()), |why| bail!("{why}"))
     });
     // A lookup in the system's DNS resolver cannot be cancelled, so do not wait for it.
     runtime.shutdown_background();
@@ -168,7 +168,8 @@ fn listed(all: &[Opened], output: Format) -> String {
 }
 
 async fn forget(all: &mut [Opened], name: &str, is_confirmed: bool) -> anyhow::Result<()> {
-    if let Some(why) = all.iter().filter(|it| it.registry.unread.is_some()).find_map(|it| it.registry.doubt())
+    if let Some(why) =
+        all.iter().filter(|it| it.registry.unread.is_some()).find_map(|it| it.registry.read_error())
     {
         bail!("nothing was removed: {why}");
     }

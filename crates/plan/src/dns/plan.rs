@@ -43,6 +43,11 @@ pub struct HostPlan {
 }
 
 impl HostPlan {
+    /// Whether the plan updates or deletes an existing record.
+    pub(crate) fn changes_a_record(&self) -> bool {
+        self.writes.iter().any(|write| !matches!(write, RecordWrite::Create(_)))
+    }
+
     /// Whether the plan deletes records only because no known route lists the host.
     #[must_use]
     pub fn is_derived(&self) -> bool {

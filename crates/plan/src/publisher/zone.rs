@@ -25,8 +25,7 @@ use crate::model::api_error::hold_from_rejected_write;
 use crate::model::host_proof::Proof;
 use crate::model::published::Problem;
 use crate::model::{Act, Hold, Member, Outcome};
-use crate::ownership::registration::kept_for;
-use crate::registry::{Entry, Registry, Request};
+use crate::registry::{Entry, Expiry, Query, Registry, Request, Situation};
 use crate::routing::index::mass_removal::needs_relist;
 use crate::routing::model::Moment;
 use crate::routing::reconcile::ReconcileError;
@@ -153,31 +152,34 @@ impl<'p> ZoneSync<'p> {
         let add = Vec::from_iter(
             served.map(|it| self.of.entry(registry, &it.host)).filter(|it: &Entry| !registry.has(it)),
         );
-        (!add.is_empty() || hosts().any(changes_a_record)).then(|| Request { add, ..Request::fresh() })
+        (!add.is_empty() || hosts().any(HostPlan::changes_a_record))
+            .then(|| Request { add, ..Request::fresh() })
     }
 
     /// Drops the writes that other clusters forbid.
     pub fn respect(&mut self, registry: &Registry) {
-        let (unresolved, take_from) = (registry.doubt(), self.member.object.annotation(TAKE_FROM));
+        let take_from = self.member.object.annotation(TAKE_FROM);
         self.withhold(|plan, _| {
-            let (object, is_removal) = (registry.host(&plan.host), plan.outcome != HostOutcome::Served);
-            let keeper = || {
-                registry.others().find(|it| registry.keeps_routes_of(it) && it.about(object).next().is_some())
-            };
-            match registry.rival(object, take_from) {
-                _ if is_removal && plan.writes.is_empty() => None,
-                Some(other) => Some((
+            let is_removal = plan.outcome != HostOutcome::Served;
+            if is_removal && plan.writes.is_empty() {
+                return None;
+            }
+            let query = Query { take_from, ..Query::new(registry.host(&plan.host), Expiry::WithRoutes) };
+            match registry.before_change(query) {
+                Situation::OtherOwner(other) => Some((
                     Reason::OwnerConflict,
                     format!(
                         "{other} holds it; to take it, annotate the DNSPublisher with {TAKE_FROM}: {}",
                         other.owner
                     ),
                 )),
-                None if unresolved.is_some() && changes_a_record(plan) && (is_removal || !plan.is_owned) => {
-                    Some((Reason::RegistryUnavailable, unresolved.clone()?))
+                Situation::Unknown(why) if plan.changes_a_record() && (is_removal || !plan.is_owned) => {
+                    Some((Reason::RegistryUnavailable, why))
                 }
-                None if is_removal => Some((Reason::ObjectKept, kept_for(keeper()?, "DNS records stay"))),
-                None => None,
+                Situation::SameOwner(other) | Situation::UsedByOtherOwner(other) if is_removal => {
+                    Some((Reason::ObjectKept, other.keeps("DNS records stay")))
+                }
+                _ => None,
             }
         });
     }
@@ -363,8 +365,4 @@ impl<'p> ZoneSync<'p> {
 
 fn is_leaving(plan: &HostPlan, moving: &BTreeSet<String>) -> bool {
     plan.is_derived() || moving.contains(&plan.host) && !plan.writes.is_empty()
-}
-
-fn changes_a_record(plan: &HostPlan) -> bool {
-    plan.writes.iter().any(|it| it.proof().is_some())
 }

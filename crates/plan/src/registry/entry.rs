@@ -1,5 +1,7 @@
 //! Defines [`Entry`], one line of the registry, and its binary form.
 
+use std::collections::BTreeSet;
+
 use sha2::{Digest as _, Sha256};
 
 /// The size of an encoded entry: two hashes of 64 bits, a hash of 20 bits and four flags.
@@ -7,6 +9,11 @@ pub(super) const ENTRY_BYTES: usize = 19;
 
 /// The bits of [`Entry::name`]. It only tells apart a namespace's resources that could have the same object.
 const NAME_BITS: u32 = 20;
+
+/// The bits of the four flags, which come before the name.
+const ROLE_MASK: u32 = 0b0011;
+const TAKEN_FLAG: u32 = 0b0100;
+const ROUTE_FLAG: u32 = 0b1000;
 
 /// How a cluster holds an object.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -38,9 +45,30 @@ pub struct Entry {
 }
 
 impl Entry {
+    /// Returns true unless the holder only refers to the object.
+    pub(crate) fn manages(&self) -> bool {
+        self.role != Role::Refers
+    }
+
+    /// The `holder` and `name`, which together identify a resource.
+    pub(crate) const fn resource(&self) -> (u64, u32) {
+        (self.holder, self.name)
+    }
+
+    /// The same entry, for a holder that only refers to the object.
+    pub(crate) const fn referring(self) -> Self {
+        Self { role: Role::Refers, is_taken: false, ..self }
+    }
+
     pub(super) fn encode(self) -> impl Iterator<Item = u8> {
-        let flags = self.role as u32 | u32::from(self.is_taken) << 2 | u32::from(self.is_route) << 3;
-        let tail = (flags << NAME_BITS | self.name).to_be_bytes().into_iter().skip(1);
+        let mut flags = self.role as u32;
+        if self.is_taken {
+            flags |= TAKEN_FLAG;
+        }
+        if self.is_route {
+            flags |= ROUTE_FLAG;
+        }
+        let [_, tail @ ..] = (flags << NAME_BITS | self.name).to_be_bytes();
         self.object.to_be_bytes().into_iter().chain(self.holder.to_be_bytes()).chain(tail)
     }
 
@@ -49,15 +77,26 @@ impl Entry {
         let (holder, &[first, second, third]) = rest.split_first_chunk()? else { return None };
         let tail = u32::from_be_bytes([0, first, second, third]);
         let flags = tail >> NAME_BITS;
+        let role = match flags & ROLE_MASK {
+            0 => Role::Adopted,
+            1 => Role::Created,
+            2 => Role::Refers,
+            _ => return None,
+        };
         Some(Self {
             object: u64::from_be_bytes(*object),
             holder: u64::from_be_bytes(*holder),
             name: tail & ((1 << NAME_BITS) - 1),
-            role: *[Role::Adopted, Role::Created, Role::Refers].get(flags as usize & 3)?,
-            is_taken: flags & 4 != 0,
-            is_route: flags & 8 != 0,
+            role,
+            is_taken: flags & TAKEN_FLAG != 0,
+            is_route: flags & ROUTE_FLAG != 0,
         })
     }
+}
+
+/// Returns the entries for one object. They are adjacent, because entries are sorted by their object first.
+pub(super) fn for_object(entries: &BTreeSet<Entry>, object: u64) -> impl Iterator<Item = &Entry> {
+    entries.range(Entry { object, ..Entry::default() }..).take_while(move |entry| entry.object == object)
 }
 
 /// Returns the first 64 bits of the SHA-256 hash of the parts, each of which is followed by a zero byte.

@@ -2,7 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use super::{Entry, Registry, Role, about};
+use super::Registry;
+use super::entry::{self, Entry};
 
 /// What a reconcile needs from the registry before it can go on.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -52,10 +53,12 @@ pub struct Holdings {
 }
 
 impl Holdings {
+    /// Returns true if an entry stays although no status records its object.
     fn keeps(&self, entry: &Entry) -> bool {
-        match entry.is_route {
-            true => self.routes.as_ref().is_none_or(|all| all.contains(&entry.holder)),
-            false => self.unsettled.as_ref().is_none_or(|all| all.contains(&(entry.holder, entry.name))),
+        if entry.is_route {
+            self.routes.as_ref().is_none_or(|holders| holders.contains(&entry.holder))
+        } else {
+            self.unsettled.as_ref().is_none_or(|resources| resources.contains(&entry.resource()))
         }
     }
 }
@@ -63,25 +66,42 @@ impl Holdings {
 impl Registry {
     /// Returns the entries that this cluster should have. `known` are those that it has had or asked for so far.
     #[must_use]
-    pub fn wanted(&self, known: &BTreeSet<Entry>, holdings: &Holdings, request: &Request) -> BTreeSet<Entry> {
-        let recorded = holdings.recorded.iter().map(|entry| {
-            let has_taken = about(known, entry.object).any(|it| it.is_taken) || self.has_taken(entry.object);
-            let is_needed = entry.is_taken || self.of_other_owners(entry.object).next().is_some();
-            Entry { is_taken: has_taken && is_needed && entry.role != Role::Refers, ..*entry }
-        });
-        let kept = known.iter().filter(|entry| holdings.keeps(entry)).chain(&request.add).copied();
-        recorded.chain(kept).filter(|entry| self.may_have(entry)).collect()
+    pub fn desired_entries(
+        &self,
+        known: &BTreeSet<Entry>,
+        holdings: &Holdings,
+        request: &Request,
+    ) -> BTreeSet<Entry> {
+        let recorded = holdings
+            .recorded
+            .iter()
+            .map(|entry| Entry { is_taken: self.stays_taken(entry, known), ..*entry });
+        let kept = known.iter().filter(|entry| holdings.keeps(entry)).copied();
+        let added = request.add.iter().copied();
+        recorded.chain(kept).chain(added).filter(|entry| self.may_list(entry)).collect()
     }
 
-    /// Whether no other owner stands in the way of an entry. Two owners that registered an object at the same moment both
-    /// keep their entries, so neither changes it until one takes it.
-    fn may_have(&self, entry: &Entry) -> bool {
-        let is_listed =
-            self.own().is_some_and(|own| own.about(entry.object).any(|it| it.role != Role::Refers));
-        entry.role == Role::Refers
-            || self.of_other_owners(entry.object).all(|(_, other)| match other.is_taken {
-                true => entry.is_taken && is_listed,
-                false => entry.is_taken || is_listed,
-            })
+    /// Returns [`Entry::is_taken`] for a `recorded` entry. Only a reconcile sets the flag, after it has checked that the
+    /// resource may take the object. It stays while the resource asks for it, or the former owner has not withdrawn.
+    fn stays_taken(&self, recorded: &Entry, known: &BTreeSet<Entry>) -> bool {
+        let object = recorded.object;
+        let was_taken = entry::for_object(known, object).any(|entry| entry.is_taken)
+            || self.is_taken_by_this_owner(object);
+        let is_needed = recorded.is_taken || self.managed_by_other_owners(object).next().is_some();
+        recorded.manages() && was_taken && is_needed
+    }
+
+    /// Returns true unless another owner's entry excludes this one.
+    fn may_list(&self, entry: &Entry) -> bool {
+        if !entry.manages() {
+            return true;
+        }
+        let is_listed = self.own_entries_for(entry.object).any(Entry::manages);
+        self.managed_by_other_owners(entry.object).all(|(_, other)| match (entry.is_taken, other.is_taken) {
+            (true, false) => true,
+            (false, true) => false,
+            // Two owners registered the object at the same moment. Both keep their entries, so neither changes it.
+            (true, true) | (false, false) => is_listed,
+        })
     }
 }

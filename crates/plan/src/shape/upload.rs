@@ -74,7 +74,7 @@ fn is_from_sibling(member: &Member, live: &Value) -> bool {
             modified,
             (kind.upload_hooks().portable_hash)(&member.upload()?.receipt)?,
         )?;
-        Some(registry.of_owner(object).any(|(cluster, _)| cluster.id != registry.identity.id))
+        Some(registry.is_listed_by_sibling(object))
     };
     is_registered() == Some(true)
 }

@@ -39,7 +39,7 @@ impl Check {
                 format!("zone {zone} has no record of this cluster; restart the operator, and check that the token has \"DNS: Edit\" on that zone")
             });
             match (
-                registry.doubt().or(reported).or(missing),
+                registry.read_error().or(reported).or(missing),
                 other_owner.or_else(|| registry.sibling_warning()),
             ) {
                 (Some(why), _) => report.add(Verdict::Failed, SUBJECT, why),

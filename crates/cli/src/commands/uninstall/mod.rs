@@ -360,7 +360,7 @@ impl Uninstall {
         let config = Config { kinds, ..self.config.clone() };
         let mut all =
             Opened::all(&self.client, &self.cloudflare, &config, flags).await.map_err(anyhow::Error::msg)?;
-        if let Some(why) = all.iter().find_map(|it| it.registry.doubt()) {
+        if let Some(why) = all.iter().find_map(|it| it.registry.read_error()) {
             bail!(
                 "{why}; the uninstall was stopped. To remove only kflare's finalizers, pass --keep-cloudflare"
             );

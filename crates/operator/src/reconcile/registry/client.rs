@@ -86,7 +86,7 @@ impl Client<'_> {
 
 pub(super) fn batch(changes: &[Change]) -> Value {
     let mut body = json!({});
-    for (list, item) in changes {
+    for Change { list, item } in changes {
         match body[list].as_array_mut() {
             Some(items) => items.push(item.clone()),
             None => body[list] = json!([item]),

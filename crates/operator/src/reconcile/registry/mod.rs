@@ -131,7 +131,7 @@ impl Registrar {
     ) {
         let (holdings, tokens) = sources::of_account(&context.shared.lock(), registry);
         request.apply(&mut ledger.known);
-        let wanted = registry.wanted(&ledger.known, &holdings, request);
+        let wanted = registry.desired_entries(&ledger.known, &holdings, request);
         if !needs_read && registry.unread.is_none() {
             let changes = registry.changes(&wanted);
             if changes.is_empty() || self.is_read_only {
@@ -174,9 +174,9 @@ impl Registrar {
             ledger.known.extend(&listed);
             request.apply(&mut ledger.known);
         }
-        ledger.known = registry.wanted(&ledger.known, holdings, request);
+        ledger.known = registry.desired_entries(&ledger.known, holdings, request);
         let has_others = registry.others().next().is_some();
-        registry.seeking = holdings.unsettled.iter().filter(|_| has_others).flatten().copied().collect();
+        registry.unsettled = holdings.unsettled.iter().filter(|_| has_others).flatten().copied().collect();
         let changes = registry.changes(&ledger.known);
         (ledger.read, registry.unwritten) = (Some(began), None);
         if changes.is_empty() || self.is_read_only {
@@ -222,7 +222,7 @@ fn news(registry: &Registry) -> u64 {
     let others = registry
         .others()
         .map(|it| (&it.name, registry.is_alive(it), registry.keeps_routes_of(it), &it.entries));
-    let health = (registry.doubt().is_some(), registry.unwritten.is_some());
+    let health = (registry.read_error().is_some(), registry.unwritten.is_some());
     BuildHasherDefault::<DefaultHasher>::default().hash_one((Vec::from_iter(others), health))
 }
 

@@ -67,8 +67,7 @@ pub(super) fn account_ids(state: &State) -> BTreeSet<String> {
 /// Returns what this cluster holds in a registry's account, and the tokens that may reach the registry.
 pub(super) fn of_account(state: &State, registry: &Registry) -> (Holdings, Vec<TokenSource>) {
     let (cache, id) = (&state.cache, &registry.account);
-    let routes =
-        state.routing.as_ref().map_or(Some(BTreeSet::new()), |index| index.registered_places(registry));
+    let routes = state.routing.as_ref().map_or(Some(BTreeSet::new()), |index| index.route_holders(registry));
     let places =
         accounts(cache, id).filter_map(|it| gather::place(cache, kinds::kind(it.kind)?, &it.key).ok());
     let places = places.filter(|place| cache.settings.allows_secrets_in(&place.token.0.namespace));

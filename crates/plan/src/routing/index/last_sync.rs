@@ -107,8 +107,26 @@ pub(crate) struct LastRulesSync {
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct LeftRules {
     pub(crate) hosts: BTreeSet<String>,
-    /// The warning that names the cluster that holds them, or the reason why it is unknown whether one does.
-    pub(crate) why: Result<String, String>,
+    pub(crate) why: KeptBecause,
+}
+
+/// Why rules are not removed.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum KeptBecause {
+    /// Another cluster holds them, as this warning says.
+    OtherCluster(String),
+    /// It is unknown whether one does, because of this error.
+    RegistryUnreadable(String),
+}
+
+impl KeptBecause {
+    /// The warning, if the rules stay for good.
+    pub(crate) fn warning(&self) -> Option<String> {
+        match self {
+            Self::OtherCluster(warning) => Some(warning.clone()),
+            Self::RegistryUnreadable(_) => None,
+        }
+    }
 }
 
 impl LastRulesSync {

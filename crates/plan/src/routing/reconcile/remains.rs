@@ -13,7 +13,7 @@ use super::unit::UnitContext;
 use super::{Answers, Endpoint};
 use crate::dns::{LiveRecord, parse_records, tunnel_target};
 use crate::routing::dns::desired::TunnelName;
-use crate::routing::index::last_sync::TunnelOwnership;
+use crate::routing::index::last_sync::{KeptBecause, TunnelOwnership};
 use crate::routing::index::tunnels::ManagedTunnel;
 use crate::routing::index::view::RoutingView;
 use crate::routing::model::sources::key::disables_dns;
@@ -44,7 +44,7 @@ pub(super) fn find(
     if !index.deletion_guards || object.annotation(DELETION_POLICY) == Some("retain") {
         return Ok(None);
     }
-    if let Some(Err(why)) = index.left_rules(&view.hosts()) {
+    if let Some(KeptBecause::RegistryUnreadable(why)) = index.left_rules(&view.hosts()) {
         return Ok(Some(format!("kflare {why}")));
     }
     let address = (from.address)(object).unwrap_or_default();

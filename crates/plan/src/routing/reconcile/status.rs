@@ -177,7 +177,7 @@ impl Status {
         let (why, next) = match remains::find(from, object, view, seen, cx) {
             Ok(None) => {
                 self.kept =
-                    cx.index.left_rules(&view.hosts()).and_then(|why| why.clone().ok()).map(Notice::Kept);
+                    cx.index.left_rules(&view.hosts()).and_then(|why| why.warning()).map(Notice::Kept);
                 return Ok(NextCheck::Resync);
             }
             Ok(Some(why)) => (why, NextCheck::After(POLL_INTERVAL_MAX, Class::Drift)),

@@ -196,9 +196,10 @@ impl List {
         let exact = matching.iter().any(|item| {
             let key = full_key(member, item, &context.parents);
             let is_held = || {
-                registration::held_by_owner(member, member.kind.id_of(item)?).map(|(is_named, _)| is_named)
+                let held = member.kind.id_of(item).and_then(|id| registration::reclaimable(member, id));
+                held.is_some_and(|held| held.has_same_name)
             };
-            key == desired.key || Some(&key) == intent.as_ref() || is_held() == Some(true)
+            key == desired.key || Some(&key) == intent.as_ref() || is_held()
         });
         if !matching.is_empty() && (exact || one_page) {
             member.found = Observed::Seen(matching, began);

@@ -20,7 +20,8 @@ fn named<'r>(member: &Member, rules: &'r [Value]) -> Option<&'r Value> {
     let asked = member.object.annotation(names::ADOPT_ID).filter(|_| may_adopt());
     let was_adopted = |rule: &&Value| {
         asked.is_none()
-            && registration::held_by_owner(member, text(rule, "id")) == Some((true, false))
+            && registration::reclaimable(member, text(rule, "id"))
+                .is_some_and(|held| held.has_same_name && !held.is_created)
             && applied_list::may_take(member, rule)
     };
     policy::adopted_rules(&member.object)

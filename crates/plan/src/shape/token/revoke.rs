@@ -16,7 +16,7 @@ use crate::model::{
     context, listed, policy, reading_context,
 };
 use crate::ownership::{await_create, release};
-use crate::registry::Request;
+use crate::registry::{Expiry, Query, Request};
 
 pub(super) fn time(value: &Value) -> Option<Timestamp> {
     value.as_str()?.parse().ok()
@@ -55,12 +55,15 @@ fn is_abandoned(member: &Member, token: &Value, now: Timestamp) -> bool {
     let cluster = |token| Tag::of(token).map(|tag| tag.cluster);
     let holds_none = |registry: &crate::registry::Registry| {
         tokens(member).iter().filter(|it| cluster(it) == cluster(token)).all(|it| {
-            registry.keeper(registry.object(member.kind, "", text(it, "id")), false).is_none()
+            registry
+                .last_known(Query::new(registry.object(member.kind, "", text(it, "id")), Expiry::WithCluster))
+                .other_holder()
+                .is_none()
                 && time(&it["issued_on"])
                     .is_some_and(|issued| issued + limits::TOKEN_REGISTERED_WITHIN <= now)
         })
     };
-    member.registry.as_deref().is_some_and(|it| it.doubt().is_none() && holds_none(it))
+    member.registry.as_deref().is_some_and(|it| it.read_error().is_none() && holds_none(it))
 }
 
 /// Whether someone may be using the token: it is in the Secret, is about to be, or is within its overlap.

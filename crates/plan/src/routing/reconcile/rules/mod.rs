@@ -462,7 +462,7 @@ impl Rules {
             notices.entry(key).or_default().push(notice);
         }
         let news = super::progress::changed(&last.notices, &notices);
-        let kept = left.filter(|_| last.left.as_ref() != left).and_then(|left| left.why.clone().ok());
+        let kept = left.filter(|_| last.left.as_ref() != left).and_then(|left| left.why.warning());
         *last = LastRulesSync {
             at: Some(self.view.at),
             kept_hosts: assembled.kept_hosts,

@@ -1,0 +1,219 @@
+//! Applies the registry to a resource that is not being deleted: reclaims the object that this owner holds for it,
+//! registers an object before it is used, and refuses the objects of other owners.
+
+use kinds::{Reason, names};
+use serde_json::Value;
+
+use super::lookup::{self, reclaimable, take_from};
+use crate::limits::POLL_INTERVAL_MIN;
+use crate::model::create_intent::CreateIntent;
+use crate::model::policy;
+use crate::model::request::full_key;
+use crate::model::step::{ApplyTask, Step};
+use crate::ownership::patches::take;
+use crate::registry::{self, Cluster, Entry, Expiry, Query, Registry, Request, Role, Situation};
+use crate::{Hold, Member, Write};
+
+/// An object that a member may reclaim. The order of the fields is the order of preference.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Candidate<'c> {
+    has_same_name: bool,
+    has_same_key: bool,
+    id: &'c str,
+    is_created: bool,
+}
+
+/// Reclaims the object that this owner holds under the member's name, or else the one that has the spec's key.
+pub(crate) fn reclaim(task: &ApplyTask<'_>, objects: &[Value]) -> Option<Step> {
+    let best = objects.iter().filter_map(|object| candidate(task, object)).max()?;
+    Some(take(task.member, best.id, !best.is_created))
+}
+
+fn candidate<'c>(task: &ApplyTask<'_>, object: &'c Value) -> Option<Candidate<'c>> {
+    let ApplyTask { snapshot, id: member_id, member, context, desired, .. } = *task;
+    let id = member.kind.id_of(object)?;
+    let held = reclaimable(member, id)?;
+    if let Some(other) = snapshot.other_holder(member_id, id) {
+        let may_share = member.kind.is_shared() && other.key.namespace != member_id.key.namespace;
+        if !may_share {
+            return None;
+        }
+    }
+    let has_same_key = full_key(member, object, &context.parents) == desired.key;
+    if !held.has_same_name && !has_same_key {
+        return None;
+    }
+    Some(Candidate { has_same_name: held.has_same_name, has_same_key, id, is_created: held.is_created })
+}
+
+/// What the member's next step means for the registry.
+struct Target<'t> {
+    /// The ID of the object that the step concerns. Where the spec or the parent determines it, the object need not exist.
+    id: Option<&'t str>,
+    exists: bool,
+    /// Whether the member has created the object just now, or its status records it.
+    is_recorded: bool,
+    /// Whether the step changes or deletes something in Cloudflare.
+    is_changed: bool,
+    /// Whether the step relies on the object, so that it must be registered first.
+    is_used: bool,
+}
+
+impl<'t> Target<'t> {
+    fn of(task: &ApplyTask<'t>, step: &'t Result<Step, Hold>) -> Self {
+        let ApplyTask { member, context, .. } = *task;
+        let existing = existing_id(task, step);
+        let parent = member.kind.traits().is_part_of_parent.then_some(context.parent);
+        let id = member.kind.name_id(&member.object).or(parent).or(existing);
+        let is_changed = match step {
+            Ok(Step::Cloudflare(_, calls)) => {
+                calls.iter().any(|call| !matches!(call.write, Write::Create(_)))
+            }
+            _ => false,
+        };
+        let is_used = match step {
+            Ok(Step::Done | Step::Cloudflare(..) | Step::Kubernetes(Write::Issue, _)) => true,
+            Ok(_) => false,
+            Err(_) => member.progress.create.done,
+        };
+        let is_recorded = member.progress.create.done || (id.is_some() && member.recorded_id() == id);
+        Self { id, exists: existing.is_some(), is_recorded, is_changed, is_used }
+    }
+}
+
+/// Returns the ID of the existing object that the member has, is about to take, or collides with.
+fn existing_id<'t>(task: &ApplyTask<'t>, step: &'t Result<Step, Hold>) -> Option<&'t str> {
+    let ApplyTask { member, context, desired, .. } = *task;
+    let kind = member.kind;
+    if let Some(id) = member.live.seen().and_then(|live| kind.id_of(live)) {
+        return Some(id);
+    }
+    match step {
+        Ok(Step::Kubernetes(_, patch)) => {
+            patch.body["metadata"]["labels"][kind.adoption_label()?].as_str().map(names::id_from_label)
+        }
+        Ok(Step::Done) => member.external_id(),
+        Err(hold) if hold.reason == Reason::AlreadyExists => {
+            let mut found = member.found.seen()?.iter();
+            kind.id_of(found.find(|object| full_key(member, object, &context.parents) == desired.key)?)
+        }
+        _ => None,
+    }
+}
+
+/// Returns the member's next step, or in its place what the registry requires first.
+pub(crate) fn guard(task: &ApplyTask<'_>, step: Result<Step, Hold>) -> Result<Step, Hold> {
+    let member = task.member;
+    let Some(registry) = member.registry.as_deref() else { return step };
+    if policy::is_observed(member) || step == Ok(Step::Reading) {
+        return step;
+    }
+    ensure_name_is_not_reserved(task)?;
+    let target = Target::of(task, &step);
+    let situation = match target.id {
+        Some(id) => {
+            let query = Query::new(lookup::object(registry, member, id), Expiry::WithCluster);
+            registry.before_change(Query { take_from: take_from(member), ..query })
+        }
+        None => Situation::Nobody,
+    };
+    let other_owner = match situation {
+        // Any owner may refer to a shared object, such as a zone.
+        Situation::OtherOwner(_) if member.kind.is_shared() && !target.is_changed => None,
+        Situation::OtherOwner(other) => Some(other),
+        _ => other_owner_of_host(registry, member),
+    };
+
+    // The cached registry is enough only for an object that needs nothing.
+    let is_acquiring = !target.is_recorded && (target.exists || member.found.seen().is_some());
+    let is_changing = target.is_changed && !member.progress.create.done;
+    if !member.progress.registry.is_fresh && (is_acquiring || is_changing || other_owner.is_some()) {
+        return Ok(Step::Registry(Request::fresh()));
+    }
+    if let Some(other) = other_owner {
+        return Err(owner_conflict(other, take_from(member)));
+    }
+    match register(registry, member, &target, situation)? {
+        Some(request) => Ok(Step::Registry(request)),
+        None => step,
+    }
+}
+
+fn other_owner_of_host<'r>(registry: &'r Registry, member: &Member) -> Option<&'r Cluster> {
+    let query = Query::new(registry.host(lookup::address_host(member)?), Expiry::WithCluster);
+    match registry.before_change(Query { take_from: take_from(member), ..query }) {
+        Situation::OtherOwner(other) => Some(other),
+        _ => None,
+    }
+}
+
+fn ensure_name_is_not_reserved(task: &ApplyTask<'_>) -> Result<(), Hold> {
+    match (task.member.kind.hooks.tenancy.dns_name)(&task.desired.canonical) {
+        Some((name, _)) if registry::is_reserved(name) => {
+            let label = names::REGISTRY_LABEL;
+            let message =
+                format!("spec.name: {label} is reserved for the ownership registry; use another name");
+            Err(Hold::new(Reason::InvalidSpec, message))
+        }
+        _ => Ok(()),
+    }
+}
+
+/// Returns the request that registers the target, if that is due. Fails if the member must wait before it takes the target.
+fn register(
+    registry: &Registry,
+    member: &Member,
+    target: &Target<'_>,
+    situation: Situation<'_>,
+) -> Result<Option<Request>, Hold> {
+    let (Some(id), true) = (target.id, target.exists) else { return Ok(None) };
+    let mut entry = lookup::entry(registry, member, id);
+    let is_unclaimed = !target.is_recorded && member.label().is_none();
+    if is_unclaimed && !member.kind.is_shared() && registry.awaits_reclaim(&entry) {
+        let message = "another resource held this object in an earlier cluster, and gets it back first; change or delete one of the two";
+        let hold = Hold::new(member.kind.identity.conflict, message);
+        return Err(Hold { retry_after: Some(POLL_INTERVAL_MIN), ..hold });
+    }
+    if let Situation::OtherOwner(_) = situation {
+        entry = entry.referring();
+    }
+    let is_missing = target.is_used && !registry.has(&entry);
+    let has_asked = member.progress.registry.has_asked;
+    let failure = match situation {
+        Situation::Unknown(why) => Some(why),
+        _ if is_missing && has_asked => registry.failure(),
+        _ => None,
+    };
+    if let Some(why) = failure
+        && !target.is_recorded
+        && !is_newly_created(registry, member, id, &entry)
+    {
+        let message = format!("{why}; an existing object is not taken until then");
+        return Err(Hold::new(Reason::RegistryUnavailable, message));
+    }
+    if is_missing && !has_asked {
+        return Ok(Some(Request { add: vec![entry], ..Request::default() }));
+    }
+    Ok(None)
+}
+
+/// Returns true if this cluster has created the object, but not yet recorded that in the status. Such an object stays usable
+/// while the registry is not.
+fn is_newly_created(registry: &Registry, member: &Member, id: &str, entry: &Entry) -> bool {
+    let has_evidence = member.label() == Some(id) || CreateIntent::of(&member.object).is_some();
+    has_evidence
+        && entry.role == Role::Created
+        && registry.last_known(Query::new(entry.object, Expiry::Never)).other_holder().is_none()
+}
+
+fn owner_conflict(other: &Cluster, take_from: Option<&str>) -> Hold {
+    let (annotation, owner) = (names::TAKE_FROM, &other.owner);
+    let advice = match take_from {
+        Some(named) if named == owner => format!("first remove annotation {annotation} there"),
+        Some(named) => format!("annotation {annotation} is {named:?}, so change it to {owner}"),
+        None => format!(
+            "change this resource, or take the object over with annotation {annotation}: {owner}, from a namespace that may use the account"
+        ),
+    };
+    Hold::new(Reason::OwnerConflict, format!("{other} holds this object, so nothing is written; {advice}"))
+}

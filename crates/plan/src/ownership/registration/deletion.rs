@@ -1,0 +1,147 @@
+//! Applies the registry to a resource that is being deleted. Its object stays if another cluster holds it.
+
+use kinds::{Kind, Reason, names};
+
+use super::lookup;
+use crate::model::create_intent::CreateIntent;
+use crate::model::step::Step;
+use crate::ownership::patches::release;
+use crate::registry::{Cluster, Entry, Expiry, Query, Registry, Request, Situation};
+use crate::{Event, Hold, Member};
+
+/// Returns the step that must come before the member's object is deleted, or in its place. `None` allows the deletion.
+pub(crate) fn before_deletion(member: &Member) -> Result<Option<Step>, Hold> {
+    let Some(registry) = member.registry.as_deref() else { return Ok(None) };
+    let may_have_object =
+        ids_to_delete(member).next().is_some() || CreateIntent::of(&member.object).is_some();
+    if !may_have_object || member.progress.delete.done {
+        return Ok(None);
+    }
+    if !member.progress.registry.is_fresh {
+        return Ok(Some(Step::Registry(Request::fresh())));
+    }
+    match situation(registry, member) {
+        Situation::Nobody | Situation::ThisCluster => {
+            ensure_registry_survives(registry, member)?;
+            Ok(None)
+        }
+        Situation::SameOwner(_) | Situation::UsedByOtherOwner(_) | Situation::OtherOwner(_) => {
+            Ok(Some(withdraw(registry, member)))
+        }
+        Situation::Unknown(why) => {
+            let message = format!(
+                "{why}; the deletion waits, unless you annotate the resource with {}: retain",
+                names::DELETION_POLICY
+            );
+            Err(Hold::new(Reason::RegistryUnavailable, message))
+        }
+    }
+}
+
+/// Judges all objects that the deletion may delete, and returns the first situation that forbids it.
+fn situation<'r>(registry: &'r Registry, member: &Member) -> Situation<'r> {
+    if let Some(why) = registry.read_error()
+        && !may_have_deleted_registry(registry, member)
+    {
+        return Situation::Unknown(why);
+    }
+    let expiry = expiry_of(member.kind);
+    for id in ids_to_delete(member) {
+        let host = lookup::address_host(member).map(|host| registry.host(host));
+        for object in [lookup::object(registry, member, id)].into_iter().chain(host) {
+            let situation = registry.last_known(Query::new(object, expiry));
+            if situation.other_holder().is_some() {
+                return situation;
+            }
+        }
+    }
+    Situation::Nobody
+}
+
+fn ids_to_delete(member: &Member) -> impl Iterator<Item = &str> {
+    let live = member.live.seen().and_then(|live| member.kind.id_of(live));
+    [member.external_id(), member.recorded_id(), live].into_iter().flatten()
+}
+
+const fn expiry_of(kind: &Kind) -> Expiry {
+    if kind.holds_data { Expiry::Never } else { Expiry::WithCluster }
+}
+
+/// Returns true if the member has sent the delete for the registry's own zone. If the response was lost, the registry can
+/// never be read again, so the deletion must not wait for that.
+fn may_have_deleted_registry(registry: &Registry, member: &Member) -> bool {
+    member.kind.is_shared()
+        && member.object.annotation(names::DELETING).is_some()
+        && member.object.spec_str("/name").is_some_and(|name| name.eq_ignore_ascii_case(&registry.zone))
+}
+
+/// Removes the member's entries, and then its finalizer.
+///
+/// Git may prune the resource in two clusters at once. Each reads the registry again after it has removed its entries, so
+/// the later one finds no other holder and deletes the object.
+fn withdraw(registry: &Registry, member: &Member) -> Step {
+    let resource = registry.entry(member.kind, &member.object.key()).resource();
+    let remove: Vec<Entry> = ids_to_delete(member)
+        .flat_map(|id| registry.own_entries_for(lookup::object(registry, member, id)))
+        .filter(|entry| entry.resource() == resource)
+        .copied()
+        .collect();
+    if remove.is_empty() || member.progress.registry.has_asked {
+        release(member)
+    } else {
+        Step::Registry(Request { remove, ..Request::fresh() })
+    }
+}
+
+/// Fails if the member's object is the zone that has the registry, and the registry lists anything else.
+fn ensure_registry_survives(registry: &Registry, member: &Member) -> Result<(), Hold> {
+    let Some(zone_id) = registry.zone_id.as_deref() else { return Ok(()) };
+    if !member.kind.is_shared() || !ids_to_delete(member).any(|id| id == zone_id) {
+        return Ok(());
+    }
+    let zone = lookup::object(registry, member, zone_id);
+    // A cluster holds its default tunnel for as long as it runs.
+    let is_tunnel = |entry: &Entry| entry.is_route && entry.name == 0;
+    let users = if let Some(other) = registry.others().next() {
+        format!("{other} uses it; {}", other.how_to_forget())
+    } else if registry.own_entries().any(|entry| entry.object != zone && !is_tunnel(entry)) {
+        "other resources or routes exist".to_owned()
+    } else {
+        return Ok(());
+    };
+    let message = format!(
+        "the zone has the ownership registry, so its deletion waits while {users}; to keep the zone, annotate this resource with {}: retain",
+        names::DELETION_POLICY
+    );
+    Err(Hold::new(Reason::InUse, message))
+}
+
+/// Returns true if the registry lists another living cluster, or one of another owner.
+pub(crate) fn has_other_clusters(member: &Member) -> bool {
+    let Some(registry) = member.registry.as_deref() else { return false };
+    registry.others().any(|other| registry.is_alive(other) || other.owner != registry.identity.owner)
+}
+
+/// Returns another cluster that holds an object which Cloudflare deletes or changes together with the member's.
+pub(crate) fn holder_of_affected<'m>(member: &'m Member, kind: &Kind, id: &str) -> Option<&'m Cluster> {
+    let registry = member.registry.as_deref()?;
+    let object = registry.object(kind, &kind.partition(&member.object), id);
+    registry.last_known(Query::new(object, expiry_of(kind))).other_holder()
+}
+
+/// Brings the registry up to date before an account is deleted, and its token with it.
+pub(crate) fn last_update(account: &Member) -> Option<Step> {
+    if account.registry.is_none() || account.progress.registry.is_fresh {
+        return None;
+    }
+    Some(Step::Registry(Request::fresh()))
+}
+
+/// Returns the Warning for a deleted member whose object stays for another cluster.
+pub(crate) fn event(member: &Member) -> Option<Event> {
+    if !member.progress.registry.is_fresh || member.progress.delete.done {
+        return None;
+    }
+    let other = situation(member.registry.as_deref()?, member).other_holder()?;
+    Some(Event { normal: false, reason: Reason::ObjectKept, note: other.keeps("the object stays") })
+}

@@ -1,0 +1,102 @@
+//! Defines the identity of this cluster, and the view of any cluster that its records give.
+
+use std::collections::BTreeSet;
+use std::fmt;
+
+use jiff::Timestamp;
+use kinds::Resource;
+
+use super::entry::{self, Entry};
+use super::record::Record;
+
+/// Identifies this cluster.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Identity {
+    /// The value of `--owner-id`.
+    pub owner: String,
+    /// The DNS label below which the cluster has its records.
+    pub id: String,
+    /// The name in messages and commands.
+    pub name: String,
+    /// When the operator's namespace was created.
+    pub created: Timestamp,
+}
+
+impl Identity {
+    /// How many characters of the ID end the name. Clusters that are installed from one repository are given one name.
+    pub const SUFFIX: usize = 6;
+
+    /// Derives the identity from the operator's namespace and Lease. A restored namespace has a new UID.
+    #[must_use]
+    pub fn new(owner: &str, name: Option<&str>, namespace: &Resource, lease: &str) -> Self {
+        let id = format!("{:016x}", entry::hash([&*namespace.metadata.uid, lease]));
+        let created = namespace.metadata.creation_timestamp.unwrap_or_default();
+        let name = match name {
+            Some(name) => name.to_owned(),
+            None => created.strftime("%F").to_string(),
+        };
+        Self { owner: owner.to_owned(), name: format!("{name}-{}", &id[..Self::SUFFIX]), id, created }
+    }
+}
+
+/// One cluster, as its records describe it.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Cluster {
+    /// See [`Identity::id`].
+    pub id: String,
+    /// Its owner. Empty if none of its records can be parsed.
+    pub owner: String,
+    /// See [`Identity::name`].
+    pub name: String,
+    /// When it last wrote a record.
+    pub alive: Timestamp,
+    /// What it holds.
+    pub entries: BTreeSet<Entry>,
+    pub(super) records: Vec<Record>,
+}
+
+impl Cluster {
+    /// The newest record has the current owner and name.
+    pub(super) fn from_records(id: &str, records: Vec<Record>) -> Self {
+        let contents = || records.iter().filter_map(|record| record.content.as_ref().ok());
+        let entries = contents().flat_map(|content| &content.entries).copied().collect();
+        let (owner, name, alive) = match contents().max_by_key(|content| content.alive) {
+            Some(newest) => (newest.owner.clone(), newest.cluster.clone(), newest.alive),
+            None => (String::new(), id.to_owned(), Timestamp::default()),
+        };
+        Self { id: id.to_owned(), owner, name, alive, entries, records }
+    }
+
+    pub(crate) fn entries_for(&self, object: u64) -> impl Iterator<Item = &Entry> {
+        entry::for_object(&self.entries, object)
+    }
+
+    pub(super) fn holds(&self, object: u64) -> bool {
+        self.entries_for(object).next().is_some()
+    }
+
+    /// Describes the first of its records that cannot be parsed.
+    pub(super) fn parse_error(&self) -> Option<String> {
+        self.records.iter().find_map(|record| {
+            let error = record.content.as_ref().err()?;
+            Some(format!("its record {} {error}", record.name))
+        })
+    }
+
+    /// Tells the user how to remove this cluster from the registry.
+    #[must_use]
+    pub fn how_to_forget(&self) -> String {
+        format!("if that cluster is gone, run `kflare clusters forget {}`", self.name)
+    }
+
+    /// Says that something is not deleted because this cluster holds it. `what` is a phrase such as "the object stays".
+    pub(crate) fn keeps(&self, what: &str) -> String {
+        format!("{what} in Cloudflare for {self}; {}", self.how_to_forget())
+    }
+}
+
+impl fmt::Display for Cluster {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "cluster {} of owner {}", self.name, self.owner)
+    }
+}
