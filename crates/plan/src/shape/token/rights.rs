@@ -1,25 +1,18 @@
-//! Reads the rights that a spec asks for and those that a token has, and holds both against the account's grants.
+//! Reads the rights that a spec asks for, and those that a token has.
 
 use std::collections::BTreeSet;
 use std::fmt;
 
-use jiff::{SignedDuration, Timestamp};
+use kinds::Resource;
 use kinds::hooks::domain_name;
-use kinds::json::{as_items, as_text, items, text};
+use kinds::json::{as_text, items, text};
 use kinds::table::{Shape, TokenRoute};
-use kinds::{Reason, Resource};
 use serde_json::Value;
 
-use crate::limits;
-use crate::model::{Hold, Member, access};
-use crate::shape::renewal::duration;
+use crate::model::Member;
 
-const BUCKET_READ: &str = "Workers R2 Storage Bucket Item Read";
-const BUCKET_WRITE: &str = "Workers R2 Storage Bucket Item Write";
-
-/// Parts of the names of the permissions that manage tokens or members, and so lead to every other right.
-const NEVER_GRANTED: [&str; 7] =
-    ["api tokens", "account settings write", "member", "scim", "sso connector", "oauth", "iam "];
+pub(super) const BUCKET_READ: &str = "Workers R2 Storage Bucket Item Read";
+pub(super) const BUCKET_WRITE: &str = "Workers R2 Storage Bucket Item Write";
 
 /// What a permission applies to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -44,9 +37,13 @@ impl Scope {
 
     /// Splits the name of a resource into its scope and its ID.
     pub(super) fn of(resource: &str) -> (Self, &str) {
-        let id = |scope: Self| Some((scope, resource.strip_prefix(scope.name())?.strip_prefix('.')?));
-        let known = [Self::Zone, Self::Bucket, Self::Account].into_iter().find_map(id);
-        known.filter(|(_, id)| !id.contains('*')).unwrap_or((Self::Other, resource))
+        // The account comes last, because its name is a prefix of the zone's.
+        for scope in [Self::Zone, Self::Bucket, Self::Account] {
+            if let Some(id) = resource.strip_prefix(scope.name()).and_then(|rest| rest.strip_prefix('.')) {
+                return if id.contains('*') { (Self::Other, resource) } else { (scope, id) };
+            }
+        }
+        (Self::Other, resource)
     }
 }
 
@@ -61,7 +58,8 @@ pub(super) struct Right {
 
 impl fmt::Display for Right {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let [permission, target] = [&self.permission, &self.target].map(|it| it.as_deref().unwrap_or("?"));
+        let permission = self.permission.as_deref().unwrap_or("?");
+        let target = self.target.as_deref().unwrap_or("?");
         match self.scope {
             Scope::Account => write!(f, "{permission} on the account"),
             Scope::Zone => write!(f, "{permission} on zone {target}"),
@@ -81,29 +79,43 @@ pub(super) fn normalized(permission: &str) -> String {
     Vec::from_iter(lower.split_whitespace().map(|word| if word == "edit" { "write" } else { word })).join(" ")
 }
 
-/// Returns the resource that an entry of `zones` or `buckets` refers to.
-pub(super) fn referenced<'m>(member: &'m Member, list: &str, at: usize) -> Option<&'m Resource> {
-    let place = format!("{list}[{at}].{}Ref", list.trim_end_matches('s'));
-    member.references.get(place.as_str())?.found().map(|it| &**it)
+pub(super) fn is_same_permission(one: &str, other: &str) -> bool {
+    normalized(one) == normalized(other)
 }
 
-/// Returns the rights in the spec, each with its field.
-pub(super) fn asked(member: &Member) -> Vec<(String, Right)> {
-    let (spec, mut rights) = (&member.object.spec, Vec::new());
+/// Returns the resource that an entry of `zones` or `buckets` refers to.
+pub(super) fn referenced<'m>(member: &'m Member, list: &str, index: usize) -> Option<&'m Resource> {
+    let field = format!("{list}[{index}].{}Ref", list.trim_end_matches('s'));
+    Some(member.references.get(field.as_str())?.found()?)
+}
+
+/// A right in the spec.
+pub(super) struct AskedRight {
+    /// The field that asks for it, for messages.
+    pub(super) field: String,
+    pub(super) right: Right,
+}
+
+/// Returns the rights in the spec.
+pub(super) fn asked(member: &Member) -> Vec<AskedRight> {
+    let spec = &member.object.spec;
+    let mut rights = Vec::new();
     let mut add = |field: String, scope, target: &str, permission: &str| {
-        let (target, permission) = (Some(target.to_owned()), Some(permission.to_owned()));
-        rights.push((field, Right { scope, target, permission }));
+        let right = Right { scope, target: Some(target.to_owned()), permission: Some(permission.to_owned()) };
+        rights.push(AskedRight { field, right });
     };
-    let name = |list, at| referenced(member, list, at).map_or("", |it| text(&it.spec, "name"));
-    for (at, zone) in items(spec, "zones").iter().enumerate() {
-        let domain = domain_name::canonical(zone["name"].as_str().unwrap_or_else(|| name("zones", at)));
+    let referenced_name =
+        |list, index| referenced(member, list, index).map_or("", |resource| text(&resource.spec, "name"));
+    for (index, zone) in items(spec, "zones").iter().enumerate() {
+        let domain =
+            domain_name::canonical(zone["name"].as_str().unwrap_or_else(|| referenced_name("zones", index)));
         for permission in items(zone, "permissions") {
-            add(format!("zones[{at}]"), Scope::Zone, &domain, as_text(permission));
+            add(format!("zones[{index}]"), Scope::Zone, &domain, as_text(permission));
         }
     }
-    for (at, bucket) in items(spec, "buckets").iter().enumerate() {
+    for (index, bucket) in items(spec, "buckets").iter().enumerate() {
         let permission = if bucket["access"] == "ReadWrite" { BUCKET_WRITE } else { BUCKET_READ };
-        add(format!("buckets[{at}]"), Scope::Bucket, name("buckets", at), permission);
+        add(format!("buckets[{index}]"), Scope::Bucket, referenced_name("buckets", index), permission);
     }
     for permission in items(spec, "accountPermissions") {
         add("accountPermissions".to_owned(), Scope::Account, "", as_text(permission));
@@ -111,115 +123,41 @@ pub(super) fn asked(member: &Member) -> Vec<(String, Right)> {
     rights
 }
 
-/// Returns each resource and permission group that a token's policies allow.
-pub(super) fn allowed(token: &Value) -> impl Iterator<Item = (&str, &Value, &Value)> {
-    let policies = items(token, "policies").iter().filter(|policy| policy["effect"] == "allow");
-    policies.flat_map(|policy| {
-        let resources = policy["resources"].as_object().into_iter().flatten();
-        resources.flat_map(move |(resource, inner)| {
-            items(policy, "permission_groups").iter().map(move |group| (resource.as_str(), inner, group))
-        })
-    })
+/// One permission group that a token's policy allows on one resource.
+pub(super) struct Permission<'t> {
+    pub(super) resource: &'t str,
+    /// `"*"` for the resource itself, or an object that selects resources within it.
+    pub(super) extent: &'t Value,
+    pub(super) group: &'t Value,
+}
+
+/// Returns everything that a token's policies allow.
+pub(super) fn permissions(token: &Value) -> Vec<Permission<'_>> {
+    let mut permissions = Vec::new();
+    for policy in items(token, "policies").iter().filter(|policy| policy["effect"] == "allow") {
+        for (resource, extent) in policy["resources"].as_object().into_iter().flatten() {
+            for group in items(policy, "permission_groups") {
+                permissions.push(Permission { resource, extent, group });
+            }
+        }
+    }
+    permissions
 }
 
 /// Returns the rights that a token has. `zones` lists the account's zones.
 pub(super) fn held(token: &Value, zones: &[Value]) -> BTreeSet<Right> {
-    let right = |(resource, inner, group): (&str, &Value, &Value)| {
-        let (scope, id) = if inner == "*" { Scope::of(resource) } else { (Scope::Other, resource) };
+    let mut rights = BTreeSet::new();
+    for Permission { resource, extent, group } in permissions(token) {
+        let (scope, id) = if extent == "*" { Scope::of(resource) } else { (Scope::Other, resource) };
         let target = match scope {
             Scope::Account => Some(""),
             Scope::Zone => zones.iter().find(|zone| zone["id"] == id).map(|zone| text(zone, "name")),
-            // The account and the jurisdiction come first.
+            // The ID of a bucket is ACCOUNT_JURISDICTION_NAME.
             Scope::Bucket => id.splitn(3, '_').nth(2),
             Scope::Other => Some(id),
         };
-        Right {
-            scope,
-            target: target.map(str::to_owned),
-            permission: group["name"].as_str().map(str::to_owned),
-        }
-    };
-    allowed(token).map(right).collect()
-}
-
-fn is_never_granted(right: &Right) -> bool {
-    let name = right.permission.as_deref().map(normalized).unwrap_or_default();
-    NEVER_GRANTED.iter().any(|part| name.contains(part))
-}
-
-fn covers(grant: &Value, right: &Right) -> bool {
-    let lists = |field: &str, value: &Option<String>, is_it: fn(&str, &str) -> bool| {
-        items(grant, field).iter().any(|entry| value.as_deref().is_none_or(|it| is_it(as_text(entry), it)))
-    };
-    let permits = |field| lists(field, &right.permission, |entry, it| normalized(entry) == normalized(it));
-    match right.scope {
-        Scope::Account => permits("accountPermissions"),
-        Scope::Zone => permits("permissions") && lists("zones", &right.target, |entry, it| entry == it),
-        Scope::Bucket => {
-            let matches = |entry: &str, it: &str| {
-                entry.strip_suffix('*').map_or(entry == it, |start| it.starts_with(start))
-            };
-            let is_within =
-                |it: &str| it == BUCKET_READ || it == BUCKET_WRITE && grant["bucketAccess"] != "ReadOnly";
-            lists("buckets", &right.target, matches) && right.permission.as_deref().is_none_or(is_within)
-        }
-        Scope::Other => false,
+        let permission = group["name"].as_str().map(str::to_owned);
+        rights.insert(Right { scope, target: target.map(str::to_owned), permission });
     }
-}
-
-/// Says why the member's namespace may not have a right until `expiry`, or for good without one. Fails if that is unknown.
-pub(super) fn objection(
-    member: &Member,
-    right: &Right,
-    expiry: Option<Timestamp>,
-    now: Timestamp,
-) -> Result<Option<String>, Hold> {
-    let account = crate::model::context::account(member)?;
-    let (namespace, field) = (&member.object.metadata.namespace, route(member).grants);
-    if is_never_granted(right) {
-        return Ok(Some(format!("{right} manages tokens or members, which is never granted; remove it")));
-    }
-    let (mut longest, mut has_typo) = (None, false);
-    for grant in as_items(&account.spec[field]).iter().filter(|grant| covers(grant, right)) {
-        has_typo |= !access::is_valid(&grant["namespaces"]["selector"]);
-        if access::includes(&grant["namespaces"], namespace, &member.namespace)? {
-            let Some(most) = grant["maxDuration"].as_str() else { return Ok(None) };
-            longest = longest.max(Some((duration(most).unwrap_or(SignedDuration::ZERO), most)));
-        }
-    }
-    let named = as_items(&account.spec[field]).iter().flat_map(|it| items(it, "permissions")).map(as_text);
-    let asked = right.permission.as_deref().unwrap_or_default();
-    let near = kinds::spelling::nearest(asked, named).filter(|it| normalized(it) != normalized(asked));
-    let account = account.key();
-    Ok(match longest {
-        Some((most, _)) if expiry.is_some_and(|it| it <= now + most + limits::TOKEN_CLOCK_SKEW) => None,
-        _ if has_typo => {
-            let message = format!(
-                "a selector in spec.{field} of CloudflareAccount {account} has an invalid label, operator or list of \
-                 values; ask its owner to correct it"
-            );
-            return Err(Hold::new(Reason::AccountNotReady, message));
-        }
-        Some((_, most)) => Some(format!(
-            "CloudflareAccount {account} grants {right} for at most {most}; set spec.duration to that or less"
-        )),
-        None => Some(format!(
-            "CloudflareAccount {account} does not grant namespace {namespace:?} {right}; {}remove it, or ask the \
-             account's owner to add it to spec.{field}",
-            near.map(|it| format!("did you mean {it:?}? Otherwise ")).unwrap_or_default()
-        )),
-    })
-}
-
-/// Fails unless every right in the spec is granted.
-pub(super) fn ensure_granted(member: &Member, expiry: Option<Timestamp>, now: Timestamp) -> Result<(), Hold> {
-    let rights = asked(member);
-    if rights.is_empty() {
-        let message = "spec: a token needs at least one right; set zones, buckets or accountPermissions";
-        return Err(Hold::new(Reason::InvalidSpec, message));
-    }
-    rights.iter().try_for_each(|(field, right)| match objection(member, right, expiry, now)? {
-        Some(why) => Err(Hold::new(Reason::TokenNotGranted, format!("spec.{field}: {why}"))),
-        None => Ok(()),
-    })
+    rights
 }

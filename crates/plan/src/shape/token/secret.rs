@@ -49,6 +49,11 @@ pub(super) fn overlap(member: &Member) -> &str {
     member.object.spec_str("/rotation/overlap").unwrap_or(crate::limits::ROTATION_OVERLAP)
 }
 
+/// Returns `spec.rotation.request`. Raising it asks for a new token.
+pub(super) fn requested_rotation(member: &Member) -> u64 {
+    member.object.spec["rotation"]["request"].as_u64().unwrap_or_default()
+}
+
 /// A token in a Secret.
 pub(super) struct Stored<'m> {
     pub(super) key: Key,
@@ -67,13 +72,17 @@ fn is_own(member: &Member, secret: &ExistingSecret) -> bool {
 
 /// Returns the token in the Secret that the spec names, or else in the former one.
 pub(super) fn stored(member: &Member) -> Option<Stored<'_>> {
-    let read = |key: Key| {
-        let secret = member.kept.get(&key)?.found().filter(|it| is_own(member, it))?;
-        let receipt: Receipt = serde_json::from_str(secret.secret.annotation(TOKEN)?).ok()?;
-        let value = secret.value.as_ref().filter(|value| check(value) == receipt.check)?;
-        Some(Stored { key, receipt, value })
-    };
-    wanted(member).into_iter().chain(recorded(member)).find_map(read)
+    wanted(member).into_iter().chain(recorded(member)).find_map(|key| stored_in(member, key))
+}
+
+fn stored_in(member: &Member, key: Key) -> Option<Stored<'_>> {
+    let existing = member.kept.get(&key)?.found()?;
+    if !is_own(member, existing) {
+        return None;
+    }
+    let receipt: Receipt = serde_json::from_str(existing.secret.annotation(TOKEN)?).ok()?;
+    let value = existing.value.as_ref()?;
+    (check(value) == receipt.check).then_some(Stored { key, receipt, value })
 }
 
 /// Fails unless the member's Secrets could be read, so that a failed read never counts as a lost token.
@@ -83,7 +92,7 @@ pub(super) fn ensure_read(member: &Member) -> Result<(), Hold> {
 
 /// Plans the write of a token to the Secret that the spec names.
 pub(super) fn store(member: &Member, receipt: &Receipt, value: &Secret) -> Result<Option<Step>, Hold> {
-    let Some((row, key)) = member.kind.issued.zip(wanted(member)) else { return Ok(None) };
+    let (Some(issued), Some(key)) = (member.kind.issued, wanted(member)) else { return Ok(None) };
     issued_secret::is_free(member)?;
     let (verb, mut body) = match secret(member, &key)? {
         Some(existing) => (Verb::Patch, issued_secret::preconditions(existing)),
@@ -91,12 +100,15 @@ pub(super) fn store(member: &Member, receipt: &Receipt, value: &Secret) -> Resul
     };
     body["metadata"]["annotations"] =
         json!({ GENERATED_FOR: mark(member), TOKEN: json!(receipt).to_string() });
-    body["data"] = json!({ row.key: HIDDEN });
+    body["data"] = json!({ issued.key: HIDDEN });
     if let Some(endpoint) = &receipt.endpoint {
         body["data"][S3_SECRET] = HIDDEN_HASH.into();
         body["stringData"] = json!({ S3_ID: receipt.id, S3_ENDPOINT: endpoint });
-    } else if stored(member).is_some_and(|it| it.key == key && it.receipt.endpoint.is_some()) {
-        [S3_ID, S3_SECRET, S3_ENDPOINT].into_iter().for_each(|key| body["data"][key] = Value::Null);
+    } else if stored(member).is_some_and(|old| old.key == key && old.receipt.endpoint.is_some()) {
+        // The spec no longer has buckets.
+        for name in [S3_ID, S3_SECRET, S3_ENDPOINT] {
+            body["data"][name] = Value::Null;
+        }
     }
     let patch = Patch { verb, target: Target::Secret, key, body, value: Some(value.clone()) };
     Ok(Some(Step::Kubernetes(Write::Issue, patch)))
@@ -105,17 +117,20 @@ pub(super) fn store(member: &Member, receipt: &Receipt, value: &Secret) -> Resul
 /// Plans the delete of a Secret whose tokens are revoked.
 pub(super) fn discard(member: &Member) -> Result<Option<Step>, Hold> {
     for key in member.kept.keys() {
-        let own = secret(member, key)?.filter(|it| is_own(member, it) && !it.secret.is_deleting());
-        if let Some(own) = own {
-            return Ok(Some(issued_secret::withdraw(key.clone(), own)));
+        if let Some(existing) = secret(member, key)?
+            && is_own(member, existing)
+            && !existing.secret.is_deleting()
+        {
+            return Ok(Some(issued_secret::withdraw(key.clone(), existing)));
         }
     }
     Ok(None)
 }
 
+/// Writes the name of the Secret and the satisfied rotation request into the status.
 pub(super) fn record(member: &Member, status: &mut Value) {
-    if let Some((row, stored)) = member.kind.issued.zip(stored(member)) {
-        status[row.status] = json!(stored.key.name);
-        status["lastRotationRequest"] = stored.receipt.request.min(i32::MAX.unsigned_abs().into()).into();
-    }
+    let (Some(issued), Some(stored)) = (member.kind.issued, stored(member)) else { return };
+    status[issued.status] = json!(stored.key.name);
+    // A tenant can edit the receipt, and the status field has 32 bits.
+    status["lastRotationRequest"] = i32::try_from(stored.receipt.request).unwrap_or(i32::MAX).into();
 }

@@ -1,0 +1,102 @@
+//! Applies the outcome of a write to the snapshot, and predicts it for a dry run.
+
+use cf_api::error::Class as ErrorClass;
+use cf_api::request::Request as Call;
+use cf_api::token::Secret;
+use jiff::Timestamp;
+use kinds::Reason;
+use kinds::json::as_text;
+use serde_json::Value;
+
+use super::{observe, secret};
+use crate::model::{
+    Act, Event, Hold, Member, Observed, OneTimeSecret, Outcome, Part, Reply, Snapshot, Write, call_of,
+    hold_from_rejected_write,
+};
+use crate::ownership::issued_secret;
+use crate::shape::object::rejection;
+
+/// The field under which plans and logs show that a token replaces another.
+pub(super) const REPLACED: &str = "previousToken";
+
+pub(super) fn absorb(snapshot: &mut Snapshot, act: &Act, outcome: Outcome, now: Timestamp) {
+    // Tokens are never written in batches.
+    let Some(part) = act.parts.first() else { return };
+    let Some(member) = snapshot.members.get_mut(&part.member) else { return };
+    match (&part.write, outcome) {
+        (Write::Create(_), Outcome::Done(Reply::Cloudflare(token))) => {
+            if let Some(new) = created(member, part, token, now) {
+                snapshot.memory.unstored.insert(part.member.clone(), new);
+            }
+            snapshot.memory.written.insert(part.member.clone(), now);
+        }
+        (Write::Update(id, _), Outcome::Done(Reply::Cloudflare(mut token))) if token["id"] == *id => {
+            issued_secret::take(member, &mut token);
+            member.progress.update.fields.extend(part.why.iter().map(|difference| difference.field));
+            set_current(member, token, now);
+        }
+        (Write::Delete(id), Outcome::Done(_)) => revoked(member, id),
+        (Write::Delete(id) | Write::Update(id, _), Outcome::Refused(error))
+            if error.class() == ErrorClass::NotFound =>
+        {
+            revoked(member, id);
+        }
+        (write, outcome) => {
+            member.progress.secret.revocation_failed |= matches!(write, Write::Delete(_));
+            let Outcome::Refused(error) = outcome else {
+                return rejection::unanswered(snapshot, part, &outcome, now);
+            };
+            member.progress.rejected = if error.may_have_happened() { None } else { call_of(write) };
+            member.progress.hold = Some(hold_from_rejected_write(member, part, &error, None));
+        }
+    }
+}
+
+/// Takes the value out of a new token, so that the snapshot never holds it as plain text.
+fn created(member: &mut Member, part: &Part, mut token: Value, now: Timestamp) -> Option<OneTimeSecret> {
+    member.progress.create.done = true;
+    let value = issued_secret::take(member, &mut token);
+    let value = value.and_then(|value| Secret::parse(value.as_str()?.as_bytes()).ok());
+    let (Some(id), Some(value)) = (token["id"].as_str().map(str::to_owned), value) else {
+        member.progress.hold = Some(Hold::new(Reason::APIError, "Cloudflare's response contains no token"));
+        return None;
+    };
+    if let Some(replaced) = part.why.iter().find(|difference| difference.field == REPLACED) {
+        let (state, fate) = (as_text(&replaced.from), as_text(&replaced.to));
+        let note =
+            format!("the Secret has a new token, and the {state} one {fate}; restart the Pods that read it");
+        member.progress.secret.event =
+            Some(Box::new(Event { normal: true, reason: Reason::SecretRotated, note }));
+    }
+    set_current(member, token, now);
+    Some(OneTimeSecret { id, value, version: None, request: Some(secret::requested_rotation(member)) })
+}
+
+fn set_current(member: &mut Member, token: Value, now: Timestamp) {
+    if let Observed::Seen(tokens, _) = &mut member.found {
+        tokens.retain(|other| other["id"] != token["id"]);
+        tokens.push(token.clone());
+    }
+    member.live = Observed::Seen(token, now);
+}
+
+fn revoked(member: &mut Member, id: &str) {
+    if let Observed::Seen(tokens, _) = &mut member.found {
+        tokens.retain(|token| token["id"] != id);
+    }
+    if observe::unlisted(member).as_deref() == Some(id) {
+        // It is known to be gone, so it need not be read by its ID.
+        member.recorded = Observed::Absent(Timestamp::UNIX_EPOCH);
+        member.live = Observed::Unread;
+    }
+}
+
+pub(super) fn predict(_: &Snapshot, part: &Part, call: &Call, new_id: &str) -> Value {
+    let mut token = call.body.clone().unwrap_or_default();
+    token["id"] = match &part.write {
+        Write::Update(id, _) | Write::Delete(id) => id.as_str().into(),
+        _ => new_id.into(),
+    };
+    token["value"] = new_id.into();
+    token
+}
