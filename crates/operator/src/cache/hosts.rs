@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use kinds::names::routing::RECORD_KIND;
 use kinds::{Key, Kind, Reason};
 use plan::MemberId;
+use plan::publisher::BlockedRecord;
 use plan::routing::model::zone_kind;
 
 use super::{Cache, Change, ObjectSummary};
@@ -64,17 +65,17 @@ impl Cache {
         children.filter(|it| it.kind == RECORD_KIND).cloned().chain(self.waiting_for_a_host(true)).collect()
     }
 
-    /// Returns the name, type and namespace of each DNSRecord that another record is in the way of.
-    pub(crate) fn blocked_records(&self) -> BTreeSet<[String; 3]> {
+    /// Returns the DNSRecords that another record is in the way of.
+    pub(crate) fn blocked_records(&self) -> BTreeSet<BlockedRecord> {
         let Some(kind) = kinds::kind(RECORD_KIND) else { return BTreeSet::new() };
         let named = |id: MemberId| {
             let ((of, zone), record) = (self.references(&id).first()?, self.get(id.kind, &id.key));
             let spec = &record.found()?.spec;
-            Some([
-                (kind.hooks.tenancy.host)(spec, self.get(of, zone).found()?)?,
-                spec["type"].as_str()?.to_owned(),
-                id.key.namespace.to_string(),
-            ])
+            Some(BlockedRecord {
+                name: (kind.hooks.tenancy.host)(spec, self.get(of, zone).found()?)?,
+                kind: spec["type"].as_str()?.to_owned(),
+                namespace: id.key.namespace.to_string(),
+            })
         };
         self.blocked(kind, kind.identity.conflict)
             .chain(self.blocked(kind, Reason::AlreadyExists))

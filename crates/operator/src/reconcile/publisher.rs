@@ -68,7 +68,13 @@ impl Run<'_> {
         let mut failure = None;
         for (zone, read) in publication.due(member, memory) {
             let response = self.read((RECORD_KIND, &zone), &read, &account).await;
-            let sync = publication.sync(member, memory, (&zone, response), &context.shared.lock().cache);
+            let sync = ZoneSync::begin(
+                &publication,
+                member,
+                memory,
+                (&zone, response),
+                &context.shared.lock().cache,
+            );
             let result = match sync {
                 Ok(Some(sync)) => self.zone(sync, &zone, &account).await,
                 other => other.map(drop),
@@ -77,7 +83,7 @@ impl Run<'_> {
         }
         if let Some(registrar) = &context.registrar
             && let Some(request) =
-                publication.deregistration(memory, &*registrar.cached(context, &account, time).await)
+                publication.deregistration(member, memory, &*registrar.cached(context, &account, time).await)
         {
             registrar.sync(context, &account, &request, time).await;
         }

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use bytes::Bytes;
 use futures::future::{join, join_all};
 use kube::Client;
-use plan::publisher::sources::{KINDS, PUBLIC, public_address};
+use plan::publisher::sources::{KINDS, PUBLIC, SourceKind, public_address};
 use tower::ServiceExt;
 
 use super::informer::watch_source;
@@ -16,7 +16,7 @@ use crate::state::Shared;
 /// Runs until the future is dropped.
 pub(crate) async fn watch(client: Client, config: Config, shared: Arc<Shared>) {
     let (client, config, shared) = (&client, &config, &shared);
-    let watches = KINDS.map(|(of, ..)| async move {
+    let watches = KINDS.map(|SourceKind { watched: of, .. }| async move {
         until_needed(shared, of.kind).await;
         Box::pin(watch_source(client.clone(), of, shared, &config.timings, config.seed)).await;
     });

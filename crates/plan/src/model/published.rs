@@ -31,3 +31,11 @@ pub struct Problem {
     /// The cause and its fix.
     pub message: String,
 }
+
+impl Problem {
+    /// The message names the host, unless that is empty.
+    pub(crate) fn new(object: Option<MemberId>, host: &str, reason: Reason, text: &str) -> Self {
+        let message = if host.is_empty() { text.to_owned() } else { format!("host {host:?}: {text}") };
+        Self { object, host: host.to_owned(), reason, message }
+    }
+}

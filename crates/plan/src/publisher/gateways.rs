@@ -2,106 +2,149 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use kinds::json::{as_items, as_text};
+use kinds::json::{items, text};
 use kinds::names::gateway::GROUP;
 use kinds::{Key, Resource};
 use serde_json::Value;
 
-use super::endpoints::{Inputs, is_for_external_dns, targets};
+use super::annotations::{is_for_external_dns, targets};
 use super::settings::Filters;
-use super::sources::addresses;
+use super::sources::{Namespaces, Sources, addresses};
 use crate::dns::host::covers;
 use crate::model::access::selects;
 use crate::routing::source::gateway::objects::GATEWAY;
 
-/// A route's hosts with their targets.
+/// An object's hosts with their targets.
 #[derive(Default)]
-pub(super) struct Attached {
+pub(super) struct HostTargets {
     pub(super) hosts: BTreeMap<String, BTreeSet<String>>,
-    /// Why the route may have further hosts.
+    /// Why the object may have further hosts or targets.
     pub(super) unresolved: Option<String>,
 }
 
-fn parent<'v>(route: &Resource, reference: &'v Value) -> (&'v str, Key) {
-    let namespace = reference["namespace"].as_str().unwrap_or(&route.metadata.namespace);
-    let kind = reference["kind"].as_str().unwrap_or(GATEWAY.kind);
-    let is_gateway_api = reference["group"].as_str().is_none_or(|it| it == GROUP);
-    (if is_gateway_api { kind } else { "" }, Key::new(namespace, as_text(&reference["name"])))
+/// What a route's `parentRef` names.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Parent<'v> {
+    /// Empty for a kind outside Gateway API.
+    kind: &'v str,
+    key: Key,
 }
 
-/// Intersects `names` with the listeners that have accepted the route. An empty name stands for the listener's own.
-pub(super) fn attach(
-    kind: &str,
-    route: &Resource,
-    names: &[String],
-    filters: &Filters,
-    inputs: &Inputs<'_>,
-) -> Attached {
-    let mut attached = Attached::default();
-    for (of, key) in
-        BTreeSet::from_iter(as_items(&route.spec["parentRefs"]).iter().map(|it| parent(route, it)))
-    {
-        if of.ends_with("ListenerSet") {
-            attached.unresolved =
-                Some(format!("kflare does not read {of} {key}; also attach the route to its Gateway"));
-        }
-        let is_named = filters.gateway_name.as_ref().is_none_or(|it| *it == *key.name)
-            && filters.gateway_namespace.as_ref().is_none_or(|it| *it == *key.namespace);
-        if of != GATEWAY.kind || !is_named {
-            continue;
-        }
-        let Some(gateway) = inputs.gateways.get(&key) else {
-            attached.unresolved =
-                Some(format!("Gateway {key} does not exist; create it, or correct spec.parentRefs"));
-            continue;
-        };
-        if !filters.gateway_label_filter.matches(&gateway.metadata.labels) || !is_for_external_dns(gateway) {
-            continue;
-        }
-        let entries = as_items(&route.status["parents"])
-            .iter()
-            .filter(|it| parent(route, &it["parentRef"]) == (of, key.clone()));
-        if entries.clone().all(|it| it["accepted"] != "True" && it["accepted"] != "False") {
-            attached.unresolved =
-                Some(format!("Gateway {key} has not accepted it yet; check the Gateway's controller"));
-        }
-        let targets = targets(gateway, addresses(gateway));
-        for reference in entries.filter(|it| it["accepted"] == "True").map(|it| &it["parentRef"]) {
-            let fits = |listener: &&Value| {
-                [("sectionName", "name"), ("port", "port")]
-                    .iter()
-                    .all(|(own, its)| reference[own].is_null() || reference[own] == listener[its])
-                    && allows(listener, kind, &route.metadata.namespace, &key, inputs)
+impl<'v> Parent<'v> {
+    fn of(route: &Resource, reference: &'v Value) -> Self {
+        let namespace = reference["namespace"].as_str().unwrap_or(&route.metadata.namespace);
+        let is_gateway_api = reference["group"].as_str().is_none_or(|group| group == GROUP);
+        let kind = if is_gateway_api { reference["kind"].as_str().unwrap_or(GATEWAY.kind) } else { "" };
+        Self { kind, key: Key::new(namespace, text(reference, "name")) }
+    }
+}
+
+/// The Gateways of the cluster.
+pub(super) struct Gateways<'a> {
+    all: BTreeMap<Key, Resource>,
+    namespaces: &'a Namespaces,
+}
+
+impl<'a> Gateways<'a> {
+    pub(super) fn new(sources: &Sources, namespaces: &'a Namespaces) -> Self {
+        Self { all: sources.all(GATEWAY.kind).map(|gateway| (gateway.key(), gateway)).collect(), namespaces }
+    }
+
+    /// Intersects `names` with the listeners that have accepted the route. An empty name stands for the listener's own.
+    pub(super) fn attach(
+        &self,
+        kind: &str,
+        route: &Resource,
+        names: &[String],
+        filters: &Filters,
+    ) -> HostTargets {
+        let mut found = HostTargets::default();
+        let references = items(&route.spec, "parentRefs").iter();
+        for parent in BTreeSet::from_iter(references.map(|reference| Parent::of(route, reference))) {
+            let gateway = match self.gateway(&parent, filters) {
+                Ok(Some(gateway)) => gateway,
+                Ok(None) => continue,
+                Err(why) => {
+                    found.unresolved = Some(why);
+                    continue;
+                }
             };
-            for listener in as_items(&gateway.spec["listeners"]).iter().filter(fits) {
+            let mut statuses = Vec::from_iter(items(&route.status, "parents"));
+            statuses.retain(|status| Parent::of(route, &status["parentRef"]) == parent);
+            if !statuses.iter().any(|status| matches!(text(status, "accepted"), "True" | "False")) {
+                found.unresolved = Some(format!(
+                    "Gateway {} has not accepted it yet; check the Gateway's controller",
+                    parent.key
+                ));
+            }
+            let targets = targets(gateway, addresses(gateway));
+            for listener in items(&gateway.spec, "listeners") {
+                let is_accepted = statuses
+                    .iter()
+                    .any(|status| status["accepted"] == "True" && refers_to(&status["parentRef"], listener));
+                if !is_accepted || !self.allows(listener, gateway, kind, route) {
+                    continue;
+                }
                 for host in names.iter().filter_map(|name| narrower(name, listener["hostname"].as_str())) {
-                    attached.hosts.entry(host.to_owned()).or_default().extend(targets.iter().cloned());
+                    found.hosts.entry(host.to_owned()).or_default().extend(targets.iter().cloned());
                 }
             }
         }
+        found
     }
-    attached
+
+    /// Returns a parent if it is a Gateway that the filters select. Fails if it may be one, but cannot be read.
+    fn gateway(
+        &self,
+        Parent { kind, key }: &Parent<'_>,
+        filters: &Filters,
+    ) -> Result<Option<&Resource>, String> {
+        if kind.ends_with("ListenerSet") {
+            return Err(format!("kflare does not read {kind} {key}; also attach the route to its Gateway"));
+        }
+        let is_named = filters.gateway_name.as_ref().is_none_or(|name| *name == *key.name)
+            && filters.gateway_namespace.as_ref().is_none_or(|namespace| *namespace == *key.namespace);
+        if *kind != GATEWAY.kind || !is_named {
+            return Ok(None);
+        }
+        let Some(gateway) = self.all.get(key) else {
+            return Err(format!("Gateway {key} does not exist; create it, or correct spec.parentRefs"));
+        };
+        let is_selected =
+            filters.gateway_label_filter.matches(&gateway.metadata.labels) && is_for_external_dns(gateway);
+        Ok(is_selected.then_some(gateway))
+    }
+
+    /// Returns true if a listener admits a route of this kind.
+    fn allows(&self, listener: &Value, gateway: &Resource, kind: &str, route: &Resource) -> bool {
+        let (allowed, namespace) = (&listener["allowedRoutes"], &route.metadata.namespace);
+        let selector = &allowed["namespaces"]["selector"];
+        let allows_namespace = match allowed["namespaces"]["from"].as_str().unwrap_or("Same") {
+            "All" => true,
+            "Same" => gateway.metadata.namespace == *namespace,
+            // Without the namespace's labels, the Gateway's acceptance decides.
+            _ => {
+                selector.is_object()
+                    && self.namespaces.get(namespace).is_none_or(|labels| selects(selector, labels))
+            }
+        };
+        let kinds = items(allowed, "kinds");
+        allows_namespace
+            && matches!(text(listener, "protocol"), "HTTP" | "HTTPS")
+            && (kinds.is_empty() || kinds.iter().any(|allowed| allowed["kind"] == kind))
+    }
 }
 
+fn refers_to(reference: &Value, listener: &Value) -> bool {
+    (reference["sectionName"].is_null() || reference["sectionName"] == listener["name"])
+        && (reference["port"].is_null() || reference["port"] == listener["port"])
+}
+
+/// Returns the more specific of a route's and a listener's hostname, if one covers the other.
 fn narrower<'h>(name: &'h str, listener: Option<&'h str>) -> Option<&'h str> {
     match listener {
         Some(own) if name.is_empty() || covers(Some(name), own) => Some(own),
-        own => (!name.is_empty() && covers(own, name)).then_some(name),
+        _ if !name.is_empty() && covers(listener, name) => Some(name),
+        _ => None,
     }
-}
-
-fn allows(listener: &Value, kind: &str, namespace: &str, gateway: &Key, inputs: &Inputs<'_>) -> bool {
-    let (kinds, from) =
-        (as_items(&listener["allowedRoutes"]["kinds"]), &listener["allowedRoutes"]["namespaces"]);
-    let has_namespace = match from["from"].as_str().unwrap_or("Same") {
-        "All" => true,
-        "Same" => *gateway.namespace == *namespace,
-        _ => {
-            from["selector"].is_object()
-                && inputs.namespaces.get(namespace).is_none_or(|it| selects(&from["selector"], it))
-        }
-    };
-    has_namespace
-        && matches!(as_text(&listener["protocol"]), "HTTP" | "HTTPS")
-        && (kinds.is_empty() || kinds.iter().any(|it| it["kind"] == kind))
 }

@@ -5,26 +5,41 @@
 //! sources      watch events                 -> the Kubernetes objects that resources use
 //! settings     spec                         -> filters and defaults
 //! endpoints    settings + objects           -> the record sets that each object asks for
-//! hosts        the objects of one host      -> the record sets that win
-//! records      live records + those sets    -> the writes, each with its proof of ownership
-//! zone         those writes                 -> the batches that may be sent now
+//! tenants      the objects of a zone        -> those that may use each host
+//! winners      the objects of one host      -> the record sets that win
+//! host         live records + those sets    -> the host's writes, with `record_set` for each type
+//! records      all hosts of a zone          -> their plans
+//! zone         those plans                  -> the batches that may be sent now
 //! publication  all zones                    -> the reads
 //! report       their results                -> the Events and the status
 //! ```
 
+mod annotations;
 mod endpoints;
 mod gateways;
-mod hosts;
+mod host;
+mod inputs;
+mod live;
+mod memory;
 mod publication;
+mod record_set;
 mod records;
+mod removals;
 mod report;
 mod settings;
+mod source;
 pub mod sources;
+mod targets;
+mod tenants;
+mod winners;
 mod zone;
 
-pub use self::endpoints::{RecordSet, Source, sources_of};
-pub use self::hosts::add_owners;
-pub use self::publication::{ClusterState, Memory, Publication};
+pub use self::endpoints::sources_of;
+pub use self::inputs::{BlockedRecord, ClusterState};
+pub use self::memory::Memory;
+pub use self::publication::Publication;
 pub use self::settings::validate;
+pub use self::source::{RecordSet, Source};
 pub use self::sources::Sources;
+pub use self::tenants::add_owners;
 pub use self::zone::ZoneSync;

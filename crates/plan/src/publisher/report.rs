@@ -1,94 +1,111 @@
 //! Collects the results of a DNSPublisher's zones for its status and Events.
 
 use std::collections::BTreeSet;
+use std::time::Duration;
 
 use kinds::Reason;
 
-use super::publication::{Memory, Publication, digest};
+use super::memory::{Memory, digest};
+use super::publication::Publication;
+use super::source::Source;
 use crate::dns::zone::zone_of;
 use crate::limits::POLL_INTERVAL_MAX;
 use crate::model::published::{Problem, Published};
 use crate::model::{Event, Hold, MemberId, listed};
 
 impl Publication {
-    fn problems(&self, memory: &Memory) -> Vec<Problem> {
-        let mut problems = Vec::from_iter(memory.zones.values().flat_map(|it| it.problems.iter().cloned()));
-        for source in &self.sources {
-            let without_zone = source.sets.iter().filter(|it| {
-                self.settings.spec.zone_ids.is_empty() && zone_of(&it.host, &self.zones).is_none()
-            });
-            let message = "it is in no zone that the token can access; correct it, or leave it out with spec.domains of the DNSPublisher";
-            problems.extend(
-                without_zone.map(|it| source.problem(&it.host, Reason::ZoneNotFound, message.to_owned())),
-            );
-            let is_tunnels = source.hosts().all(|host| self.tunnel_hosts.get(host) == Some(&source.key));
-            problems.extend(
-                source.problems.iter().filter(|_| !is_tunnels || source.hosts().next().is_none()).cloned(),
-            );
+    /// Returns the result, and the Warnings that are new. `failure` is the first error of a zone.
+    pub fn finish(self, memory: &mut Memory, failure: Option<Hold>) -> (Published, Vec<(MemberId, Event)>) {
+        let (mut problems, mut events, mut reported) = (Vec::new(), Vec::new(), BTreeSet::new());
+        for problem in self.problems(memory) {
+            let id = digest(&(problem.object.as_ref().map(ToString::to_string), &problem.message));
+            if !reported.insert(id) {
+                continue;
+            }
+            if let Some(object) = &problem.object
+                && !memory.reported.contains(&id)
+            {
+                events.push((object.clone(), Event::warning(problem.reason, &problem.message)));
+            }
+            problems.push(problem);
         }
+        let recheck = self.recheck(memory, &problems);
+        let published = Published {
+            hosts: failure.is_none().then(|| memory.zones.values().map(|zone| zone.published).sum()),
+            hold: failure.or_else(|| self.hold(memory, &problems)),
+            recheck,
+            problems,
+        };
+        memory.reported = reported;
+        memory.recheck = recheck.map(|delay| self.inputs.now + delay);
+        (published, events)
+    }
+
+    fn problems(&self, memory: &Memory) -> Vec<Problem> {
+        let mut problems = Vec::new();
         if self.zones.is_empty() {
             let message =
-                "no zone that the token can access matches spec.domains and spec.zoneIDs; correct them"
-                    .to_owned();
-            problems.insert(
-                0,
-                Problem { object: None, host: String::new(), reason: Reason::ZoneNotFound, message },
-            );
+                "no zone that the token can access matches spec.domains and spec.zoneIDs; correct them";
+            problems.push(Problem::new(None, "", Reason::ZoneNotFound, message));
+        }
+        problems.extend(memory.zones.values().flat_map(|zone| &zone.problems).cloned());
+        // With `zoneIDs`, the hosts of other zones are left out on purpose.
+        let uses_all_zones = self.inputs.settings.spec.zone_ids.is_empty();
+        for source in &self.inputs.sources {
+            for set in &source.sets {
+                if uses_all_zones && zone_of(&set.host, &self.zones).is_none() {
+                    let message = "it is in no zone that the token can access; correct it, or leave it out with spec.domains of the DNSPublisher";
+                    problems.push(source.problem(&set.host, Reason::ZoneNotFound, message));
+                }
+            }
+            if !self.is_served_by_tunnel(source) {
+                problems.extend(source.problems.iter().cloned());
+            }
         }
         problems
     }
 
-    /// Returns the result, and the Warnings that are new. `failure` is the first error of a zone.
-    pub fn finish(self, memory: &mut Memory, failure: Option<Hold>) -> (Published, Vec<(MemberId, Event)>) {
-        let (zones, mut problems) = (|| memory.zones.values(), self.problems(memory));
-        let mut reported = BTreeSet::new();
-        problems.retain(|it| {
-            reported.insert(digest(&(it.object.as_ref().map(ToString::to_string), &it.message)))
-        });
-        let is_new = |it: &&Problem| {
-            !memory.reported.contains(&digest(&(it.object.as_ref().map(ToString::to_string), &it.message)))
-        };
-        let events = problems
-            .iter()
-            .filter(is_new)
-            .filter_map(|it| Some((it.object.clone()?, Event::warning(it.reason, &it.message))))
-            .collect();
-        let differences = Vec::from_iter(zones().flat_map(|it| it.differences.iter().cloned()));
-        let drift = (!differences.is_empty()).then(|| {
+    /// Returns true if the object is a route whose hosts all go through a tunnel, so that the publisher has no part in it.
+    fn is_served_by_tunnel(&self, source: &Source) -> bool {
+        source.hosts().next().is_some()
+            && source.hosts().all(|host| self.inputs.route_hosts.get(host) == Some(&source.key))
+    }
+
+    /// Returns why the publisher is not Ready although no zone has failed.
+    fn hold(&self, memory: &Memory, problems: &[Problem]) -> Option<Hold> {
+        let first = |reasons: &[Reason]| problems.iter().find(|problem| reasons.contains(&problem.reason));
+        // During a take-over, this usually means that a setting of external-dns was copied wrongly.
+        if self.inputs.is_observed
+            && !memory.zones.values().any(|zone| zone.has_own)
+            && let Some(problem) = first(&[Reason::DNSRecordConflict, Reason::ZoneNotFound])
+        {
+            let message = format!(
+                "no record is this publisher's, so check spec.registry and spec.domains; {}",
+                problem.message
+            );
+            return Some(Hold::new(Reason::DriftDetected, message));
+        }
+        let differences = Vec::from_iter(memory.zones.values().flat_map(|zone| &zone.differences).cloned());
+        if !differences.is_empty() {
             let message = format!(
                 "kflare would {}; nothing is written while the DNSPublisher is observed",
                 listed(&differences)
             );
-            Hold::new(Reason::DriftDetected, message)
-        });
-        let is_unowned =
-            |it: &&Problem| [Reason::DNSRecordConflict, Reason::ZoneNotFound].contains(&it.reason);
-        let mismatch = problems
-            .iter()
-            .find(is_unowned)
-            .filter(|_| self.is_observed && !zones().any(|it| it.has_own))
-            .map(|it| {
-                Hold::new(
-                    Reason::DriftDetected,
-                    format!(
-                        "no record is this publisher's, so check spec.registry and spec.domains; {}",
-                        it.message
-                    ),
-                )
-            });
-        let awaited = problems
-            .iter()
-            .find(|it| it.reason == Reason::AccessApplicationNotReady)
-            .map(|it| Hold::new(it.reason, &*it.message));
-        let polls = problems.iter().any(|it| it.reason == Reason::ZoneNotFound).then_some(POLL_INTERVAL_MAX);
-        let published = Published {
-            hosts: failure.is_none().then(|| zones().map(|it| it.published).sum()),
-            recheck: zones().filter_map(|it| it.due).map(|it| it.saturating_sub(self.now)).chain(polls).min(),
-            hold: failure.or(mismatch).or(drift).or(awaited),
-            problems,
-        };
-        (memory.reported, memory.recheck) = (reported, published.recheck.map(|after| self.now + after));
-        (published, events)
+            return Some(Hold::new(Reason::DriftDetected, message));
+        }
+        first(&[Reason::AccessApplicationNotReady])
+            .map(|problem| Hold::new(problem.reason, &*problem.message))
+    }
+
+    /// Returns the delay until a zone, or the list of zones, must be read again.
+    fn recheck(&self, memory: &Memory, problems: &[Problem]) -> Option<Duration> {
+        let due = memory.zones.values().filter_map(|zone| zone.due);
+        let mut delays = Vec::from_iter(due.map(|due| due.saturating_sub(self.inputs.now)));
+        // No event signals that a zone was added in the dashboard.
+        if problems.iter().any(|problem| problem.reason == Reason::ZoneNotFound) {
+            delays.push(POLL_INTERVAL_MAX);
+        }
+        delays.into_iter().min()
     }
 }
 

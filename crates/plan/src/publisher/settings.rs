@@ -8,16 +8,17 @@ use kinds::Resource;
 use serde::Deserialize;
 use serde_json::Value;
 
-use super::sources::{KINDS, type_of};
+use super::sources::KINDS;
+use super::targets::{Target, type_of};
 use crate::dns::external_dns::TxtRegistry;
-use crate::dns::host;
+use crate::dns::{host, is_address};
 use crate::model::access::selects;
 use crate::model::selector;
 use crate::routing::model::Watched;
 use crate::routing::model::domain_filter::{Domain, DomainFilter};
 
-/// The types that can be managed. The first three are by default.
-pub(super) const TYPES: [&str; 7] = ["A", "AAAA", "CNAME", "MX", "NS", "SRV", "TXT"];
+/// The types that can be managed.
+const TYPES: [&str; 7] = ["A", "AAAA", "CNAME", "MX", "NS", "SRV", "TXT"];
 
 #[derive(Debug, Default, Deserialize)]
 #[serde(rename_all = "camelCase", default, deny_unknown_fields)]
@@ -80,9 +81,13 @@ impl Filters {
             || self.gateway_namespace.is_some()
             || !self.gateway_label_filter.0.is_null();
         let has_class = !self.class_names.is_empty() || self.ignore_tls;
-        (has_gateway && !field.ends_with("Routes"))
-            .then_some("only routes have filters for Gateways")
-            .or((has_class && field != "ingresses").then_some("only ingresses have classNames and ignoreTLS"))
+        if has_gateway && !field.ends_with("Routes") {
+            Some("only routes have filters for Gateways")
+        } else if has_class && field != "ingresses" {
+            Some("only ingresses have classNames and ignoreTLS")
+        } else {
+            None
+        }
     }
 }
 
@@ -91,7 +96,9 @@ impl Filters {
 pub(super) struct Settings {
     pub(super) spec: Spec,
     pub(super) sources: Vec<(Watched, Filters)>,
+    /// The types of record that are managed.
     pub(super) types: Vec<&'static str>,
+    /// Whether records are deleted once no object asks for them.
     pub(super) deletes: bool,
     pub(super) domains: DomainFilter,
     excluded: DomainFilter,
@@ -104,62 +111,71 @@ pub fn validate(publisher: &Resource) -> Result<(), String> {
     Settings::of(publisher).map(drop)
 }
 
-fn list<T>(
-    field: &str,
-    all: &[String],
-    parse: impl Fn(&str) -> Option<T>,
-    example: &str,
-) -> Result<Vec<T>, String> {
-    let one = |it: &String| {
-        parse(it).ok_or_else(|| format!("spec.{field}: {it:?} is invalid; write it like {example}"))
+fn invalid_item(field: &str, item: &str, example: &str) -> String {
+    format!("spec.{field}: {item:?} is invalid; write it like {example}")
+}
+
+fn parse_domains(field: &str, list: &[String]) -> Result<DomainFilter, String> {
+    let parse = |item: &String| {
+        Domain::parse(item).ok().flatten().ok_or_else(|| invalid_item(field, item, "example.com"))
     };
-    all.iter().map(one).collect()
+    Ok(DomainFilter(list.iter().map(parse).collect::<Result<_, _>>()?))
+}
+
+fn parse_nets(field: &str, list: &[String]) -> Result<Vec<IpNet>, String> {
+    list.iter().map(|item| item.parse().map_err(|_| invalid_item(field, item, "10.0.0.0/8"))).collect()
+}
+
+fn parse_sources(spec: &Spec) -> Result<Vec<(Watched, Filters)>, String> {
+    let known = Vec::from_iter(KINDS.iter().filter_map(|kind| kind.sources_field)).join(", ");
+    if spec.sources.is_empty() {
+        return Err(format!("spec.sources: is empty; add at least one of {known}, such as `services: {{}}`"));
+    }
+    let mut sources = Vec::new();
+    for (field, filters) in &spec.sources {
+        let Some(kind) = KINDS.iter().find(|kind| kind.sources_field == Some(field)) else {
+            return Err(format!("spec.sources.{field}: is not a source; use {known}"));
+        };
+        let filters =
+            Filters::deserialize(filters).map_err(|error| format!("spec.sources.{field}: {error}"))?;
+        if let Some(why) = filters.misplaced(field) {
+            return Err(format!("spec.sources.{field}: {why}; remove them"));
+        }
+        sources.push((kind.watched, filters));
+    }
+    Ok(sources)
 }
 
 impl Settings {
     pub(super) fn of(publisher: &Resource) -> Result<Self, String> {
         let spec = Spec::deserialize(&publisher.spec).map_err(|error| format!("spec: {error}"))?;
-        let known = Vec::from_iter(KINDS.iter().map(|it| it.1).filter(|it| !it.is_empty())).join(", ");
-        let source = |(field, filters): (&String, &Value)| {
-            let of = KINDS.iter().find(|it| it.1 == field && !field.is_empty());
-            let (of, ..) = of.ok_or_else(|| format!("spec.sources.{field}: is not a source; use {known}"))?;
-            let filters =
-                Filters::deserialize(filters).map_err(|error| format!("spec.sources.{field}: {error}"))?;
-            filters
-                .misplaced(field)
-                .map_or(Ok((*of, filters)), |why| Err(format!("spec.sources.{field}: {why}; remove them")))
-        };
-        let sources = spec.sources.iter().map(source).collect::<Result<Vec<_>, String>>()?;
-        if sources.is_empty() {
-            return Err(format!(
-                "spec.sources: is empty; add at least one of {known}, such as `services: {{}}`"
-            ));
+        let sources = parse_sources(&spec)?;
+        for target in &spec.default_targets {
+            if type_of(target) == "CNAME" && host::read(target.trim_end_matches('.')).is_none() {
+                return Err(invalid_item("defaultTargets", target, "192.0.2.1 or lb.example.com"));
+            }
         }
-        let domains =
-            |field, all| list(field, all, |it| Domain::parse(it).ok()?, "example.com").map(DomainFilter);
-        let nets = |field, all| list(field, all, |it| it.parse().ok(), "10.0.0.0/8");
-        let is_target = |it: &str| {
-            (type_of(it) != "CNAME" || host::read(it.trim_end_matches('.')).is_some()).then_some(())
-        };
-        list("defaultTargets", &spec.default_targets, is_target, "192.0.2.1 or lb.example.com")?;
-        if host::read(&spec.registry.name("*.example.com", "A").replace('*', "x")).is_none() {
+        let txt_name = spec.registry.name("*.example.com", "A").replace('*', "x");
+        if host::read(&txt_name).is_none() {
             return Err(
                 "spec.registry: gives no valid DNS name; use letters, digits, dots, - and _, as in `k8s.`"
                     .to_owned(),
             );
         }
-        let is_managed = |(at, kind): &(usize, &str)| match spec.record_types.is_empty() {
-            true => *at < 3,
-            false => spec.record_types.iter().any(|it| it == kind),
-        };
+        let mut types = Vec::from(TYPES);
+        if spec.record_types.is_empty() {
+            types.retain(|kind| is_address(kind));
+        } else {
+            types.retain(|kind| spec.record_types.iter().any(|listed| listed == kind));
+        }
         Ok(Self {
             sources,
-            types: TYPES.into_iter().enumerate().filter(is_managed).map(|(_, kind)| kind).collect(),
+            types,
             deletes: spec.policy == "Sync",
-            domains: domains("domains", &spec.domains)?,
-            excluded: domains("excludeDomains", &spec.exclude_domains)?,
-            nets: nets("targetNets", &spec.target_nets)?,
-            excluded_nets: nets("excludeTargetNets", &spec.exclude_target_nets)?,
+            domains: parse_domains("domains", &spec.domains)?,
+            excluded: parse_domains("excludeDomains", &spec.exclude_domains)?,
+            nets: parse_nets("targetNets", &spec.target_nets)?,
+            excluded_nets: parse_nets("excludeTargetNets", &spec.exclude_target_nets)?,
             spec,
         })
     }
@@ -168,26 +184,32 @@ impl Settings {
         self.domains.includes(host) && (self.excluded.0.is_empty() || !self.excluded.includes(host))
     }
 
-    pub(super) fn allows_target(&self, target: &str) -> bool {
-        let has = |nets: &[IpNet], ip: IpAddr| nets.iter().any(|net| net.contains(&ip));
-        target
-            .parse()
-            .map_or(true, |ip| (self.nets.is_empty() || has(&self.nets, ip)) && !has(&self.excluded_nets, ip))
+    pub(super) fn default_targets(&self) -> Vec<Target<'_>> {
+        self.spec.default_targets.iter().map(|target| Target::address(target)).collect()
     }
 
-    /// Whether both would take the same records for their own, and so delete each other's.
+    /// Returns true unless the target is an IP address that the lists of networks leave out.
+    pub(super) fn allows_target(&self, target: &str) -> bool {
+        let Ok(address) = target.parse::<IpAddr>() else { return true };
+        let is_in = |nets: &[IpNet]| nets.iter().any(|net| net.contains(&address));
+        (self.nets.is_empty() || is_in(&self.nets)) && !is_in(&self.excluded_nets)
+    }
+
+    /// Returns true if both would take the same records for their own, and so delete each other's.
     pub(super) fn collides_with(&self, other: &Self) -> bool {
         let (own, theirs) = (&self.spec, &other.spec);
-        let reaches = |one: &Self, other: &Self| {
-            one.spec.domains.iter().any(|it| other.includes(&format!("*.{}", it.trim_matches('.'))))
-        };
-        own.account_ref == theirs.account_ref
-            && own.registry.owner == theirs.registry.owner
-            && (own.zone_ids.is_empty()
-                || theirs.zone_ids.is_empty()
-                || !own.zone_ids.is_disjoint(&theirs.zone_ids))
-            && (own.domains.is_empty() && theirs.domains.is_empty()
-                || reaches(self, other)
-                || reaches(other, self))
+        let has_same_owner =
+            own.account_ref == theirs.account_ref && own.registry.owner == theirs.registry.owner;
+        let shares_zones = own.zone_ids.is_empty()
+            || theirs.zone_ids.is_empty()
+            || !own.zone_ids.is_disjoint(&theirs.zone_ids);
+        let shares_domains = (own.domains.is_empty() && theirs.domains.is_empty())
+            || self.includes_a_domain_of(other)
+            || other.includes_a_domain_of(self);
+        has_same_owner && shares_zones && shares_domains
+    }
+
+    fn includes_a_domain_of(&self, other: &Self) -> bool {
+        other.spec.domains.iter().any(|domain| self.includes(&format!("*.{}", domain.trim_matches('.'))))
     }
 }

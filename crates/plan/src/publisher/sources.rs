@@ -7,14 +7,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::net::IpAddr;
 
 use kinds::hooks::external_dns::PREFIXES;
-use kinds::json::{as_items, as_text};
+use kinds::json::{as_text, items};
 use kinds::table::Lifecycle;
 use kinds::{Key, Kind, Resource, names};
 use serde_json::{Value, json};
 
+use super::targets::type_of;
 use crate::model::followed::{CONTENT, CONTENT_FROM};
 use crate::model::{End, Lookup, Member, MemberId, selector};
-
 use crate::routing::model::{SERVICE, Watched};
 use crate::routing::source::gateway::objects::{GATEWAY, HTTP_ROUTE};
 use crate::routing::source::ingress::INGRESS;
@@ -28,15 +28,42 @@ pub(super) const DNS_ENDPOINT: Watched = Watched {
     ..HTTP_ROUTE
 };
 
-/// Each kind, with its field in a DNSPublisher's `sources` and in a DNSRecord's `contentFrom`.
-pub const KINDS: [(Watched, &str, &str); 6] = [
-    (HTTP_ROUTE, "httpRoutes", ""),
-    (GRPC_ROUTE, "grpcRoutes", ""),
-    (INGRESS, "ingresses", "ingressRef"),
-    (SERVICE, "services", "serviceRef"),
-    (DNS_ENDPOINT, "dnsEndpoints", ""),
-    (GATEWAY, "", "gatewayRef"),
+/// A kind whose objects have hosts or addresses.
+pub struct SourceKind {
+    /// How it is watched.
+    pub watched: Watched,
+    /// Its field in a DNSPublisher's `sources`.
+    pub sources_field: Option<&'static str>,
+    /// Its field in a DNSRecord's `contentFrom`.
+    pub reference_field: Option<&'static str>,
+}
+
+/// All such kinds.
+pub const KINDS: [SourceKind; 6] = [
+    SourceKind { watched: HTTP_ROUTE, sources_field: Some("httpRoutes"), reference_field: None },
+    SourceKind { watched: GRPC_ROUTE, sources_field: Some("grpcRoutes"), reference_field: None },
+    SourceKind { watched: INGRESS, sources_field: Some("ingresses"), reference_field: Some("ingressRef") },
+    SourceKind { watched: SERVICE, sources_field: Some("services"), reference_field: Some("serviceRef") },
+    SourceKind { watched: DNS_ENDPOINT, sources_field: Some("dnsEndpoints"), reference_field: None },
+    SourceKind { watched: GATEWAY, sources_field: None, reference_field: Some("gatewayRef") },
 ];
+
+/// The fields of a spec that are read, in any of these kinds.
+const SPEC_FIELDS: [&str; 10] = [
+    "endpoints",
+    "externalIPs",
+    "externalName",
+    "hostnames",
+    "ingressClassName",
+    "listeners",
+    "parentRefs",
+    "rules",
+    "tls",
+    "type",
+];
+
+/// The labels of each Namespace.
+pub(super) type Namespaces = BTreeMap<String, BTreeMap<String, String>>;
 
 /// The record types that can follow the public address. Each stands for a kind with one object.
 pub const PUBLIC: [&str; 2] = ["A", "AAAA"];
@@ -74,7 +101,7 @@ pub struct Sources {
 /// Returns the kind with this name, if it can be a source.
 #[must_use]
 pub fn kind(name: &str) -> Option<Watched> {
-    KINDS.iter().map(|(of, ..)| *of).find(|of| of.kind == name)
+    KINDS.iter().map(|kind| kind.watched).find(|watched| watched.kind == name)
 }
 
 /// Explains why a kind cannot be listed, given the HTTP status.
@@ -93,86 +120,96 @@ pub fn unlisted(of: Watched, status: u16) -> String {
 /// Returns what a resource uses.
 #[must_use]
 pub fn uses(kind: &Kind, resource: &Resource) -> Vec<Use> {
-    let (spec, mut all) = (&resource.spec, Vec::new());
+    let spec = &resource.spec;
+    let mut uses = Vec::new();
     if kind.lifecycle == Lifecycle::Publishing {
-        all.extend(KINDS.iter().filter(|it| spec["sources"][it.1].is_object()).map(|it| (it.0.kind, None)));
-        let has_routes = all.iter().any(|(kind, _)| [HTTP_ROUTE.kind, GRPC_ROUTE.kind].contains(kind));
-        all.extend(has_routes.then_some((GATEWAY.kind, None)));
+        for SourceKind { watched, sources_field, .. } in KINDS {
+            if sources_field.is_some_and(|field| spec["sources"][field].is_object()) {
+                uses.push((watched.kind, None));
+            }
+        }
+        // Routes get their addresses from Gateways.
+        if uses.iter().any(|(kind, _)| [HTTP_ROUTE.kind, GRPC_ROUTE.kind].contains(kind)) {
+            uses.push((GATEWAY.kind, None));
+        }
     } else if let Some(from) = spec.get(CONTENT_FROM) {
-        let key = |field: &str| Some(Key::new(&resource.metadata.namespace, from[field]["name"].as_str()?));
-        all.extend(KINDS.iter().filter_map(|it| Some((it.0.kind, Some(key(it.2)?)))));
-        let family = PUBLIC.into_iter().find(|it| spec["type"] == *it && from.get("publicIP").is_some());
-        all.extend(family.map(|it| (it, None)));
+        for SourceKind { watched, reference_field, .. } in KINDS {
+            if let Some(name) = reference_field.and_then(|field| from[field]["name"].as_str()) {
+                uses.push((watched.kind, Some(Key::new(&resource.metadata.namespace, name))));
+            }
+        }
+        if from.get("publicIP").is_some()
+            && let Some(family) = PUBLIC.into_iter().find(|family| spec["type"] == *family)
+        {
+            uses.push((family, None));
+        }
     }
-    all
-}
-
-/// The value of an annotation of external-dns.
-pub(super) fn annotation<'r>(object: &'r Resource, name: &str) -> Option<&'r str> {
-    PREFIXES
-        .iter()
-        .find_map(|prefix| object.metadata.annotations.get(&format!("{prefix}{name}")))
-        .map(String::as_str)
-}
-
-/// The type of the record that points at a target.
-pub(super) fn type_of(target: &str) -> &'static str {
-    target.parse().map_or("CNAME", |ip: IpAddr| if ip.is_ipv4() { "A" } else { "AAAA" })
+    uses
 }
 
 /// The IP addresses and hostnames of a Service, Ingress or Gateway.
 pub(super) fn addresses(object: &Resource) -> Vec<&str> {
-    let balancers = as_items(&object.status["loadBalancer"]["ingress"])
-        .iter()
-        .flat_map(|it| [&it["ip"], &it["hostname"]]);
-    let mut all = Vec::from_iter(as_items(&object.spec["externalIPs"]));
+    let mut all = Vec::from_iter(items(&object.spec, "externalIPs"));
     if all.is_empty() {
-        all.extend(balancers.chain(as_items(&object.status["addresses"]).iter().map(|it| &it["value"])));
+        for balancer in items(&object.status["loadBalancer"], "ingress") {
+            all.extend([&balancer["ip"], &balancer["hostname"]]);
+        }
+        all.extend(items(&object.status, "addresses").iter().map(|address| &address["value"]));
     }
-    all.into_iter().map(as_text).filter(|it| !it.is_empty()).collect()
+    all.into_iter().map(as_text).filter(|address| !address.is_empty()).collect()
+}
+
+fn is_of_external_dns(annotation: &str) -> bool {
+    PREFIXES.iter().any(|prefix| annotation.starts_with(prefix))
+}
+
+impl Row {
+    fn new(kind: &str, mut object: Resource) -> Self {
+        let version = object.metadata.resource_version.parse().unwrap_or_default();
+        let is_annotated = object.metadata.annotations.keys().any(|key| is_of_external_dns(key));
+        prune(&mut object);
+        let json = serde_json::to_vec(&object).unwrap_or_default().into();
+        Self { json, version, may_have_hosts: is_annotated || kind != SERVICE.kind }
+    }
 }
 
 /// Drops what is never read, so that it takes no memory and its changes wake nothing.
-fn prune(object: &mut Resource) {
-    let keep = |value: &mut Value, names: &[&str]| {
-        value.as_object_mut().into_iter().for_each(|it| it.retain(|name, _| names.contains(&&**name)));
-    };
-    let each = |value: &mut Value, name: &str, change: &dyn Fn(&mut Value)| {
-        value.get_mut(name).and_then(Value::as_array_mut).into_iter().flatten().for_each(change);
-    };
-    let Resource { metadata, spec, status } = object;
+fn prune(Resource { metadata, spec, status }: &mut Resource) {
     (metadata.resource_version, metadata.generation, metadata.finalizers) = Default::default();
-    selector::prune(metadata, |key| {
-        key.starts_with(names::GROUP) || PREFIXES.iter().any(|it| key.starts_with(it))
-    });
-    keep(
-        spec,
-        &[
-            "endpoints",
-            "externalIPs",
-            "externalName",
-            "hostnames",
-            "ingressClassName",
-            "listeners",
-            "parentRefs",
-            "rules",
-            "tls",
-            "type",
-        ],
-    );
-    each(spec, "rules", &|rule| keep(rule, &["host"]));
-    keep(status, &["addresses", "loadBalancer", "parents"]);
-    each(status, "parents", &|parent| {
-        let verdict = as_items(&parent["conditions"]).iter().find(|it| it["type"] == "Accepted");
-        *parent = json!({ "parentRef": parent["parentRef"], "accepted": verdict.map(|it| &it["status"]) });
-    });
+    selector::prune(metadata, |key| key.starts_with(names::GROUP) || is_of_external_dns(key));
+    keep_fields(spec, &SPEC_FIELDS);
+    for rule in items_mut(spec, "rules") {
+        keep_fields(rule, &["host"]);
+    }
+    keep_fields(status, &["addresses", "loadBalancer", "parents"]);
+    for parent in items_mut(status, "parents") {
+        let condition = items(parent, "conditions").iter().find(|condition| condition["type"] == "Accepted");
+        let accepted = condition.map(|condition| &condition["status"]);
+        *parent = json!({ "parentRef": parent["parentRef"], "accepted": accepted });
+    }
+}
+
+fn keep_fields(value: &mut Value, names: &[&str]) {
+    if let Some(fields) = value.as_object_mut() {
+        fields.retain(|name, _| names.contains(&name.as_str()));
+    }
+}
+
+fn items_mut<'v>(object: &'v mut Value, field: &str) -> &'v mut [Value] {
+    object.get_mut(field).and_then(Value::as_array_mut).map_or(&mut [], Vec::as_mut_slice)
 }
 
 impl Sources {
     /// Notes what a resource uses now.
     pub fn set_uses(&mut self, member: &MemberId, uses: Vec<Use>) {
-        uses.iter().for_each(|(kind, _)| _ = self.stores.entry(kind).or_default());
-        _ = if uses.is_empty() { self.users.remove(member) } else { self.users.insert(member.clone(), uses) };
+        for (kind, _) in &uses {
+            self.stores.entry(kind).or_default();
+        }
+        if uses.is_empty() {
+            self.users.remove(member);
+        } else {
+            self.users.insert(member.clone(), uses);
+        }
     }
 
     /// Whether a resource has used a kind since it was last forgotten.
@@ -183,7 +220,7 @@ impl Sources {
 
     /// Forgets a kind unless a resource uses it. Returns whether it did.
     pub fn forget(&mut self, kind: &str) -> bool {
-        !self.users.values().flatten().any(|it| it.0 == kind) && self.stores.remove(kind).is_some()
+        !self.users.values().flatten().any(|(used, _)| *used == kind) && self.stores.remove(kind).is_some()
     }
 
     /// Whether every kind in use has been listed, or has failed.
@@ -199,37 +236,38 @@ impl Sources {
 
     /// Stores an object, or without one its deletion. Returns the resources to reconcile.
     pub fn take(&mut self, kind: &'static str, key: &Key, object: Option<Resource>) -> BTreeSet<MemberId> {
-        let row = object.map(|mut object| {
-            let version = object.metadata.resource_version.parse().unwrap_or_default();
-            let is_annotated =
-                object.metadata.annotations.keys().any(|key| PREFIXES.iter().any(|it| key.starts_with(it)));
-            prune(&mut object);
-            let json = serde_json::to_vec(&object).unwrap_or_default().into();
-            Row { json, version, may_have_hosts: is_annotated || kind != SERVICE.kind }
-        });
-        let store = self.stores.entry(kind).or_default();
-        let before = store.rows.remove(key);
-        let is_same = before.as_ref().map(|it| &it.json) == row.as_ref().map(|it| &it.json);
-        let may_have_hosts = before.iter().chain(&row).any(|it| it.may_have_hosts);
-        store.rows.extend(row.map(|row| (key.clone(), row)));
-        if is_same || store.state.found().is_none() {
+        let rows = &mut self.stores.entry(kind).or_default().rows;
+        let (old, new) = (rows.remove(key), object.map(|object| Row::new(kind, object)));
+        let is_same = old.as_ref().map(|row| &row.json) == new.as_ref().map(|row| &row.json);
+        let may_have_hosts = old.iter().chain(&new).any(|row| row.may_have_hosts);
+        if let Some(row) = new {
+            rows.insert(key.clone(), row);
+        }
+        // The end of the first list queues all users at once.
+        if is_same || self.state(kind).found().is_none() {
             return BTreeSet::new();
         }
-        self.changes += u64::from(may_have_hosts);
-        self.users(kind, |one| one.map_or(may_have_hosts, |one| one == key))
+        if may_have_hosts {
+            self.changes += 1;
+        }
+        self.users(kind, |used| used.map_or(may_have_hosts, |used| used == key))
     }
 
     /// Completes a list that had these objects, or notes why the kind cannot be listed. Returns the resources to reconcile.
-    pub fn listed(&mut self, kind: &'static str, held: Result<&BTreeSet<Key>, String>) -> BTreeSet<MemberId> {
+    pub fn listed(&mut self, kind: &'static str, keys: Result<&BTreeSet<Key>, String>) -> BTreeSet<MemberId> {
         let store = self.stores.entry(kind).or_default();
-        let (count, state) = (
-            store.rows.len(),
-            held.as_ref().map_or_else(|why| Lookup::Unknown(why.clone()), |_| Lookup::Found(())),
-        );
-        store.rows.retain(|key, _| held.as_ref().map_or(true, |held| held.contains(key)));
-        if std::mem::replace(&mut store.state, state) == store.state && count == store.rows.len() {
+        let old_count = store.rows.len();
+        let state = match keys {
+            Ok(keys) => {
+                store.rows.retain(|key, _| keys.contains(key));
+                Lookup::Found(())
+            }
+            Err(why) => Lookup::Unknown(why),
+        };
+        if store.state == state && store.rows.len() == old_count {
             return BTreeSet::new();
         }
+        store.state = state;
         self.changes += 1;
         self.users(kind, |_| true)
     }
@@ -268,8 +306,11 @@ impl Sources {
 
     /// Gives a member the address that it follows. One that is being deleted keeps the content that it has.
     pub fn fill(&self, member: &mut Member) {
-        let (object, uses) = (&member.object, uses(member.kind, &member.object));
-        if let Some(content) = object.status[CONTENT].as_str().filter(|_| object.is_deleting()) {
+        let object = &member.object;
+        let uses = uses(member.kind, object);
+        if object.is_deleting()
+            && let Some(content) = object.status[CONTENT].as_str()
+        {
             member.followed = Lookup::Found(content.to_owned());
         } else if member.kind.lifecycle == Lifecycle::Publishing && member.unwatched.is_some() {
             // The operator that watches its account reports on it.
@@ -277,9 +318,13 @@ impl Sources {
         } else if !object.is_deleting() && uses.iter().any(|(kind, _)| *self.state(kind) == Lookup::Unread) {
             // The end of the first list queues it. Until then, its status is kept.
             member.progress.end = Some(End::Stale);
-        } else if let Some(used) = uses.first().filter(|_| object.spec.get(CONTENT_FROM).is_some()) {
-            member.followed =
-                self.address(used, as_text(&object.spec["type"])).map_or_else(Lookup::Unknown, Lookup::Found);
+        } else if object.spec.get(CONTENT_FROM).is_some()
+            && let Some(used) = uses.first()
+        {
+            member.followed = match self.address(used, as_text(&object.spec["type"])) {
+                Ok(address) => Lookup::Found(address),
+                Err(why) => Lookup::Unknown(why),
+            };
         }
     }
 
@@ -291,7 +336,7 @@ impl Sources {
         let missing = || format!("{kind} {key} does not exist; create it, or correct spec.{CONTENT_FROM}");
         let object = self.get(kind, key).ok_or_else(missing)?;
         let all = addresses(&object);
-        match (all.iter().find(|it| type_of(it) == record_type), all.first()) {
+        match (all.iter().find(|address| type_of(address) == record_type), all.first()) {
             (Some(address), _) => Ok((*address).to_owned()),
             (None, Some(other)) => {
                 Err(format!("{kind} {key} has the address {other}, which needs type {}", type_of(other)))
@@ -309,18 +354,20 @@ pub fn public_address(answer: &str, record_type: &str) -> Result<String, String>
     let text = answer.lines().find_map(|line| line.strip_prefix("ip=")).unwrap_or(answer).trim();
     let address: IpAddr = text.parse().map_err(|_| "its answer is not an IP address".to_owned())?;
     let is_private = match address.to_canonical() {
-        IpAddr::V4(it) => {
-            it.is_private()
-                || it.is_link_local()
-                || matches!(it.octets(), [0 | 127 | 224.., ..] | [100, 64..128, ..])
+        IpAddr::V4(v4) => {
+            // This network, loopback, multicast and above, and carrier-grade NAT.
+            let is_special = matches!(v4.octets(), [0 | 127 | 224.., ..] | [100, 64..128, ..]);
+            v4.is_private() || v4.is_link_local() || is_special
         }
         // Only 2000::/3 is routed globally.
-        IpAddr::V6(it) => it.segments()[0] >> 13 != 1,
+        IpAddr::V6(v6) => v6.segments()[0] >> 13 != 1,
     };
-    match type_of(text) == record_type {
-        _ if is_private => Err(format!("it answers {address}, which is not a public address")),
-        false => Err(format!("it answers {address}, which does not fit type {record_type}")),
-        true => Ok(address.to_string()),
+    if is_private {
+        Err(format!("it answers {address}, which is not a public address"))
+    } else if type_of(text) != record_type {
+        Err(format!("it answers {address}, which does not fit type {record_type}"))
+    } else {
+        Ok(address.to_string())
     }
 }
 

@@ -1,0 +1,146 @@
+//! Reads the annotations of external-dns, and finds those that are misspelled or have no effect.
+
+use std::collections::BTreeSet;
+
+use kinds::hooks::external_dns::PREFIXES;
+use kinds::{Resource, duration, names};
+
+use super::settings::Settings;
+use super::source::RecordSet;
+use super::sources::DNS_ENDPOINT;
+use crate::routing::model::SERVICE;
+use crate::routing::source::ingress::INGRESS;
+
+/// The annotations, without their prefix, that set something on each record. A DNSEndpoint has them in `providerSpecific`.
+pub(super) const ATTRIBUTES: [&str; 3] =
+    ["cloudflare-proxied", "cloudflare-record-comment", "cloudflare-tags"];
+
+/// The other annotations that every kind but DNSEndpoint has.
+const COMMON: [&str; 3] = ["controller", "hostname", "ttl"];
+
+const NANOSECONDS_PER_SECOND: i64 = 1_000_000_000;
+
+/// Returns the value of an annotation of external-dns, with either prefix.
+pub(super) fn get<'r>(object: &'r Resource, name: &str) -> Option<&'r str> {
+    let value =
+        PREFIXES.iter().find_map(|prefix| object.metadata.annotations.get(&format!("{prefix}{name}")))?;
+    Some(value)
+}
+
+/// Splits a value that is a list.
+pub(super) fn split(list: Option<&str>) -> impl Iterator<Item = &str> {
+    list.unwrap_or_default().split(',').map(str::trim).filter(|item| !item.is_empty())
+}
+
+fn without_prefix(key: &str) -> Option<&str> {
+    PREFIXES.iter().find_map(|prefix| key.strip_prefix(prefix))
+}
+
+/// Returns true unless the object names another controller.
+pub(super) fn is_for_external_dns(object: &Resource) -> bool {
+    get(object, "controller").is_none_or(|controller| controller == "dns-controller")
+}
+
+/// Returns the object's `target` annotation, or else these addresses.
+pub(super) fn targets(object: &Resource, addresses: Vec<&str>) -> BTreeSet<String> {
+    let annotated = Vec::from_iter(split(get(object, "target")));
+    let targets = if annotated.is_empty() { addresses } else { annotated };
+    targets.into_iter().map(str::to_owned).collect()
+}
+
+/// Which of an object's hosts are published.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum HostnameSource {
+    /// Those in its spec and those in its `hostname` annotation.
+    Both,
+    Annotation,
+    Spec,
+}
+
+impl HostnameSource {
+    /// Fails with a message if the annotation has an unknown value.
+    pub(super) fn of(kind: &str, object: &Resource) -> Result<Self, String> {
+        let value = Self::annotation(kind).and_then(|name| get(object, name));
+        match value.map(str::to_ascii_lowercase).as_deref() {
+            None => Ok(Self::Both),
+            Some("annotation-only") => Ok(Self::Annotation),
+            Some("defined-hosts-only") => Ok(Self::Spec),
+            Some(other) => Err(format!(
+                "the hostname source {other:?} is unknown; use annotation-only or defined-hosts-only"
+            )),
+        }
+    }
+
+    fn annotation(kind: &str) -> Option<&'static str> {
+        if kind == SERVICE.kind {
+            None
+        } else if kind == INGRESS.kind {
+            Some("ingress-hostname-source")
+        } else {
+            Some("gateway-hostname-source")
+        }
+    }
+}
+
+/// Returns a record set without a name or targets, given the values of [`ATTRIBUTES`] and the TTL.
+pub(super) fn attributes<'v>(
+    value_of: impl Fn(&str) -> Option<&'v str>,
+    ttl: Option<&str>,
+    settings: &Settings,
+) -> Result<RecordSet, String> {
+    let [proxied, comment, tags] = ATTRIBUTES.map(value_of);
+    let proxied = match proxied {
+        None => settings.spec.proxied,
+        Some("1" | "t" | "T" | "true" | "True" | "TRUE") => true,
+        Some("0" | "f" | "F" | "false" | "False" | "FALSE") => false,
+        Some(other) => return Err(format!("cloudflare-proxied is {other:?}; use \"true\" or \"false\"")),
+    };
+    Ok(RecordSet {
+        proxied,
+        // Zero stands for no TTL.
+        ttl: ttl.map(seconds).transpose()?.filter(|seconds| *seconds > 0),
+        comment: comment.map(str::to_owned).or_else(|| settings.spec.comment.clone()),
+        tags: tags.map(|list| split(Some(list)).map(str::to_owned).collect()),
+        ..RecordSet::default()
+    })
+}
+
+fn seconds(ttl: &str) -> Result<u64, String> {
+    let of_duration = || u64::try_from(duration::nanoseconds(ttl).ok()? / NANOSECONDS_PER_SECOND).ok();
+    let seconds = ttl.parse().ok().or_else(of_duration);
+    seconds.ok_or_else(|| format!("ttl is {ttl:?}; use seconds or a duration, such as 300 or 5m"))
+}
+
+/// Describes an annotation that is one typo away from a known one. Ignoring it could delete a record or expose an origin.
+pub(super) fn misspelling(object: &Resource) -> Option<String> {
+    object.metadata.annotations.keys().find_map(|key| {
+        let name = without_prefix(key)?;
+        let mut known = COMMON.into_iter().chain(ATTRIBUTES).chain(["target"]);
+        let meant = known.find(|known| strsim::osa_distance(name, known) == 1)?;
+        Some(format!("annotation {key} is unknown; did you mean {meant}?"))
+    })
+}
+
+/// Returns the keys of the annotations that have no effect on the records of this kind.
+pub(super) fn without_effect<'r>(kind: &str, object: &'r Resource) -> Vec<&'r String> {
+    let has_no_effect = |key: &&String| match without_prefix(key) {
+        Some(name) => !is_read(kind, name),
+        None => *key == names::DELETION_POLICY,
+    };
+    object.metadata.annotations.keys().filter(has_no_effect).collect()
+}
+
+fn is_read(kind: &str, name: &str) -> bool {
+    if kind == DNS_ENDPOINT.kind {
+        return false;
+    }
+    match name {
+        // The target of a route belongs on its Gateway.
+        "target" => kind == INGRESS.kind || kind == SERVICE.kind,
+        _ => {
+            COMMON.contains(&name)
+                || ATTRIBUTES.contains(&name)
+                || HostnameSource::annotation(kind) == Some(name)
+        }
+    }
+}

@@ -1,0 +1,222 @@
+//! Takes the snapshot of the cluster that one reconcile of a DNSPublisher plans from.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use kinds::names::gateway::ADOPT_HOSTS;
+use kinds::names::routing::RECORD_KIND;
+use kinds::{Reason, Resource, names};
+
+use super::endpoints::translate;
+use super::memory::digest;
+use super::settings::Settings;
+use super::source::Source;
+use super::sources::{Namespaces, Sources, uses};
+use crate::dns::zone::Zone;
+use crate::model::{Hold, Lookup, Member, OwnerKey, access, policy};
+use crate::routing::index::{ForeignHosts, Index};
+use crate::routing::model::{Moment, Resources, WatchScope};
+
+/// A DNSRecord whose record cannot be created, because another is in its way.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct BlockedRecord {
+    /// The record's full name.
+    pub name: String,
+    /// The record's type.
+    pub kind: String,
+    /// The DNSRecord's namespace.
+    pub namespace: String,
+}
+
+/// The state of the operator that a publisher plans from.
+pub struct ClusterState<'a> {
+    /// The objects to publish.
+    pub sources: &'a Sources,
+    /// kflare's resources.
+    pub resources: &'a dyn Resources,
+    /// The state of routing, if it runs.
+    pub routing: Option<&'a Index>,
+    /// The labels of each Namespace.
+    pub namespaces: &'a Namespaces,
+    /// The part of the cluster that is watched.
+    pub scope: WatchScope,
+    /// The DNSRecords that wait for another record to be deleted.
+    pub blocked: BTreeSet<BlockedRecord>,
+    /// A number that changes when something else than the sources affects the publisher's hosts.
+    pub external_changes: u64,
+    /// Whether this is a dry run, in which nothing waits.
+    pub is_preview: bool,
+    /// The current time.
+    pub now: Moment,
+}
+
+/// The inputs of one reconcile, apart from what it reads in Cloudflare.
+pub(super) struct Inputs {
+    pub(super) publisher: OwnerKey,
+    pub(super) settings: Settings,
+    /// Oldest first.
+    pub(super) sources: Vec<Source>,
+    /// The hosts whose records may be replaced without a TXT record.
+    pub(super) adopted: BTreeSet<String>,
+    /// The value of `kflare.dev/take-from`.
+    pub(super) take_from: Option<String>,
+    /// The hosts that routes serve through a tunnel, each with its route.
+    pub(super) route_hosts: BTreeMap<String, OwnerKey>,
+    /// The hosts that belong to the routes of a namespace.
+    pub(super) route_owners: ForeignHosts,
+    pub(super) blocked: BTreeSet<BlockedRecord>,
+    pub(super) scope: WatchScope,
+    /// Whether `--host-ownership` gives each host to one namespace.
+    pub(super) has_tenants: bool,
+    pub(super) is_observed: bool,
+    pub(super) is_preview: bool,
+    pub(super) now: Moment,
+    pub(super) external_changes: u64,
+    /// For each host, a digest of what its objects ask for.
+    host_digests: BTreeMap<String, u64>,
+    /// A digest of the inputs that concern every zone.
+    common_digest: u64,
+}
+
+impl Inputs {
+    /// Fails if nothing can be published.
+    pub(super) fn new(member: &Member, cluster: ClusterState<'_>) -> Result<Self, Hold> {
+        let object = &member.object;
+        let mut settings = Settings::of(object).map_err(|why| Hold::new(Reason::InvalidSpec, why))?;
+        ensure_sources_are_listed(member, &cluster)?;
+        let shares_records = check_older_publishers(member, &settings, &cluster)?;
+        if !cluster.resources.is_ready_for(RECORD_KIND) || !cluster.routing.is_none_or(Index::is_synced) {
+            return Err(Hold::new(Reason::APIError, "the DNSRecords and routes have not been listed yet"));
+        }
+        if shares_records || cluster.sources.is_partial {
+            // A record that no object asks for here may still be needed.
+            settings.deletes = false;
+        }
+        let mut sources = translate(&settings, cluster.sources, cluster.namespaces);
+        for source in &mut sources {
+            check_account(source, member, cluster.namespaces);
+        }
+        let route_owners = cluster.routing.and_then(Index::foreign_hosts).unwrap_or_default();
+        let is_observed = policy::is_observed(member);
+        let frozen =
+            Vec::from_iter(sources.iter().filter(|source| source.frozen.is_some()).map(|source| &source.key));
+        let metadata = (object.metadata.generation, &object.metadata.annotations);
+        let adopted = object.annotation(ADOPT_HOSTS).unwrap_or_default().split([',', ' ', '\n']);
+        let key = object.key();
+        Ok(Self {
+            publisher: OwnerKey { namespace: key.namespace, name: key.name, kind: member.kind.name },
+            common_digest: digest(&(
+                metadata,
+                is_observed,
+                frozen,
+                cluster.external_changes,
+                member.awaited.len(),
+            )),
+            host_digests: host_digests(&sources, &route_owners),
+            adopted: adopted.map(str::to_ascii_lowercase).collect(),
+            take_from: object.annotation(names::TAKE_FROM).map(str::to_owned),
+            route_hosts: cluster.routing.map(Index::tunnel_hosts).unwrap_or_default(),
+            has_tenants: member.settings.has_tenants,
+            external_changes: cluster.external_changes,
+            blocked: cluster.blocked,
+            scope: cluster.scope,
+            is_preview: cluster.is_preview,
+            now: cluster.now,
+            is_observed,
+            route_owners,
+            settings,
+            sources,
+        })
+    }
+
+    /// The hosts that objects name.
+    pub(super) fn hosts(&self) -> impl Iterator<Item = &String> {
+        self.host_digests.keys()
+    }
+
+    /// Hashes what the objects of a host ask for.
+    pub(super) fn host_digest(&self, host: &str) -> u64 {
+        digest(&(self.host_digests.get(host), &self.settings.types))
+    }
+
+    /// Hashes the inputs that the records of one of these `zones` are planned from.
+    pub(super) fn zone_digest(&self, zone: &Zone, zones: &[Zone]) -> u64 {
+        let hosts = self.host_digests.iter().filter(|(host, _)| host.ends_with(&zone.name));
+        let hosts = Vec::from_iter(hosts.map(|(host, asked)| (host, asked, self.route_hosts.get(host))));
+        digest(&(self.common_digest, hosts, &self.blocked, zones.len()))
+    }
+}
+
+fn host_digests(sources: &[Source], route_owners: &ForeignHosts) -> BTreeMap<String, u64> {
+    let mut digests: BTreeMap<String, u64> = BTreeMap::new();
+    for source in sources {
+        for host in source.hosts() {
+            let asked = (Vec::from_iter(source.sets_of(host)), source.kept.get(host), source.is_observed);
+            let rights = (route_owners.refusal(source.namespace(), host), &source.grants);
+            let of_host = digests.entry(host.clone()).or_default();
+            *of_host = digest(&(*of_host, &source.key, asked, rights));
+        }
+    }
+    digests
+}
+
+fn ensure_sources_are_listed(member: &Member, cluster: &ClusterState<'_>) -> Result<(), Hold> {
+    for (kind, _) in uses(member.kind, &member.object) {
+        if let Lookup::Unknown(why) = cluster.sources.state(kind) {
+            let message = format!("all records are left as they are, because {why}");
+            return Err(Hold::new(Reason::SourceUnavailable, message));
+        }
+    }
+    Ok(())
+}
+
+/// Returns true if an older publisher has the same records. Fails if both would write them.
+fn check_older_publishers(
+    member: &Member,
+    settings: &Settings,
+    cluster: &ClusterState<'_>,
+) -> Result<bool, Hold> {
+    let age = |publisher: &Resource| (publisher.metadata.creation_timestamp, publisher.key());
+    let mut shares_records = false;
+    for id in cluster.resources.all(member.kind.name) {
+        let Lookup::Found(other) = cluster.resources.get(id.kind, &id.key) else { continue };
+        if age(&other) >= age(&member.object) {
+            continue;
+        }
+        let collides = match Settings::of(&other) {
+            Ok(theirs) => theirs.collides_with(settings),
+            // The domains of an invalid spec are unknown, so they may be the same.
+            Err(_) => ["/registry/ownerID", "/accountRef/name"]
+                .iter()
+                .all(|field| other.spec_str(field) == member.object.spec_str(field)),
+        };
+        let both_write = !policy::is_observed(member)
+            && !policy::forbids_writes(other.annotation(names::MANAGEMENT_POLICY));
+        if collides && both_write {
+            let message = format!(
+                "{id} has the same spec.registry.ownerID, so each would change the other's records; use another ID or other spec.domains"
+            );
+            return Err(Hold { may_clear: true, ..Hold::new(Reason::AlreadyConfigured, message) });
+        }
+        shares_records |= collides;
+    }
+    Ok(shares_records)
+}
+
+/// Keeps an object from changing anything unless its namespace may use the account.
+fn check_account(source: &mut Source, member: &Member, namespaces: &Namespaces) {
+    let Some(account) = member.account.found() else { return };
+    let labels = namespaces.get(source.namespace()).cloned().map_or(Lookup::Missing, Lookup::Found);
+    if access::lists(account, source.namespace(), &labels) {
+        return;
+    }
+    if source.hosts().next().is_some() {
+        let message = format!(
+            "it is not published, because CloudflareAccount {} does not list its namespace in spec.allowedNamespaces",
+            account.key()
+        );
+        source.problems = vec![source.problem("", Reason::NamespaceNotAllowed, &message)];
+    }
+    // The records that were made for it stay, but it has no claim to any other host.
+    source.freeze();
+    source.kept.clear();
+}

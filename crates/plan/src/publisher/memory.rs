@@ -1,0 +1,93 @@
+//! Defines what a publisher keeps between its reconciles. After a restart, it is rebuilt by reading Cloudflare.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::hash::{DefaultHasher, Hash, Hasher};
+
+use crate::dns::batches::Batches;
+use crate::dns::{RecentWrites, ZoneInfo};
+use crate::model::published::Problem;
+use crate::model::{Hold, OwnerKey};
+use crate::routing::model::Moment;
+
+/// Hashes a value for comparisons within this process.
+pub(super) fn digest(value: &impl Hash) -> u64 {
+    let mut hasher = DefaultHasher::new();
+    value.hash(&mut hasher);
+    hasher.finish()
+}
+
+/// The state of one publisher.
+#[derive(Debug, Default)]
+pub struct Memory {
+    pub(super) zone_list: Option<ZoneList>,
+    /// By zone ID.
+    pub(super) zones: BTreeMap<String, ZoneMemory>,
+    /// When the reconcile is due that only some zones need.
+    pub(super) recheck: Option<Moment>,
+    /// The digests of the Warnings that have been published.
+    pub(super) reported: BTreeSet<u64>,
+}
+
+impl Memory {
+    /// The object that each host is published for.
+    #[must_use]
+    pub fn holders(&self) -> BTreeMap<String, OwnerKey> {
+        let hosts = self.zones.values().flat_map(|zone| &zone.held);
+        hosts.filter_map(|(host, held)| Some((host.clone(), held.source.clone()?))).collect()
+    }
+}
+
+/// The last list of the account's zones.
+#[derive(Debug)]
+pub(super) struct ZoneList {
+    pub(super) zones: Vec<ZoneInfo>,
+    pub(super) listed_at: Moment,
+    /// The digest of the spec and the account that the zones were listed for.
+    pub(super) inputs: u64,
+    /// The hosts that were in none of the zones then.
+    pub(super) hosts_without_zone: BTreeSet<String>,
+}
+
+/// What is known of a zone from its last reconciles.
+#[derive(Debug, Default)]
+pub(super) struct ZoneMemory {
+    /// The digest of the inputs with which the zone is in sync.
+    pub(super) digest: Option<u64>,
+    /// When the zone must be read again, even if its inputs are the same.
+    pub(super) due: Option<Moment>,
+    /// The hosts that the publisher has.
+    pub(super) held: BTreeMap<String, HeldHost>,
+    /// The number of hosts that are published.
+    pub(super) published: usize,
+    /// Whether any host has a TXT record of the publisher.
+    pub(super) has_own: bool,
+    pub(super) problems: Vec<Problem>,
+    /// The writes that were not sent because the publisher is observed.
+    pub(super) differences: Vec<String>,
+    /// Since when each host has been waiting for its removal.
+    pub(super) leaving: BTreeMap<String, Moment>,
+    pub(super) written: RecentWrites,
+    /// A hash of the writes that each host has had since the last drift check or change of the inputs.
+    pub(super) applied: BTreeMap<String, u64>,
+    /// Until when a write may take effect late, or a list may hide a change.
+    pub(super) unsettled_until: Moment,
+    pub(super) batches: Batches<Hold>,
+    /// When a write last failed.
+    pub(super) failed_at: Moment,
+}
+
+impl ZoneMemory {
+    /// Has the zone read again at this time, or earlier.
+    pub(super) fn recheck_by(&mut self, time: Moment) {
+        self.due = Some(self.due.map_or(time, |due| due.min(time)));
+    }
+}
+
+/// A host that the publisher has.
+#[derive(Debug)]
+pub(super) struct HeldHost {
+    /// The digest of what its objects asked for, if it was in sync with that.
+    pub(super) asked: Option<u64>,
+    /// The object that it is published for.
+    pub(super) source: Option<OwnerKey>,
+}
