@@ -88,6 +88,27 @@ fn only_kinds_and_the_shapes_ask_for_the_shape_of_a_kind() {
     assert_eq!(lines_with(&code, &words), [""; 0], "use Kind::traits or plan::shape::of instead");
 }
 
+/// The lines outside `plan::dns` that find out by themselves who holds a hostname.
+fn own_ideas_of_holders(mut code: Vec<(String, String)>) -> Vec<String> {
+    code.retain(|(path, _)| !path.starts_with("crates/plan/src/dns/"));
+    let words = ["MARK_PREFIX", "HERITAGE", "_ctic_managed", "heritage=", ".is_claimed", "[\"host\","];
+    let mut lines = lines_with(&code, &words.map(str::to_owned));
+    // This one is about tunnels.
+    lines.retain(|line| !line.contains(".is_claimed_by_name("));
+    lines
+}
+
+#[test]
+fn only_dns_finds_the_holders_of_a_hostname() {
+    assert_eq!(own_ideas_of_holders(code_of("plan")), [""; 0], "ask plan::dns::Holders instead");
+    let mut moved = code_of("plan");
+    moved.iter_mut().for_each(|(path, _)| *path = path.replace("src/dns/", "src/elsewhere/"));
+    let found = own_ideas_of_holders(moved).join("\n");
+    for word in ["MARK_PREFIX", "HERITAGE", ".is_claimed", "hash(&[\"host\""] {
+        assert!(found.contains(word), "the check would miss {word}");
+    }
+}
+
 #[test]
 fn the_engine_branches_on_no_kind() {
     let tables = fs::read_dir(root().join("kinds")).expect("kinds/ can be listed");

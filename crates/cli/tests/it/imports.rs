@@ -92,13 +92,11 @@ fn graph(files: &[(String, String)]) -> Graph {
 /// The imports below `parent` that go against the `order` of its modules.
 fn upward(graph: &Graph, parent: &str, order: &[&str]) -> Vec<String> {
     let position = |module: &str| {
-        let name = module.strip_prefix(parent)?.split("::").next().filter(|it| !it.is_empty())?;
-        Some(
-            order
-                .iter()
-                .position(|it| *it == name)
-                .unwrap_or_else(|| panic!("add {parent}{name} to ARCHITECTURE.md")),
-        )
+        let path = module.strip_prefix(parent).filter(|it| !it.is_empty())?;
+        // A submodule may have its own place, as `dns::permit` has.
+        let listed = order.iter().enumerate().filter(|(_, name)| path.starts_with(&format!("{name}::")));
+        let longest = listed.max_by_key(|(_, name)| name.len());
+        Some(longest.unwrap_or_else(|| panic!("add {parent}{path} to ARCHITECTURE.md")).0)
     };
     let edges = graph.iter().flat_map(|(from, all)| all.iter().map(move |to| (from, to)));
     let wrong = edges.filter(|(from, to)| position(from).is_some_and(|own| position(to) > Some(own)));

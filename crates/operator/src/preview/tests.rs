@@ -75,6 +75,7 @@ fn snapshot() -> Snapshot {
         complete: true,
         rival: plan::Lookup::Missing,
         quota_room: None,
+        publishers: Vec::new(),
         deletions: Default::default(),
         unanswered: BTreeMap::new(),
         refused: Default::default(),

@@ -112,10 +112,11 @@ impl Run<'_> {
         let Reconcile { context, tokens, time, snapshot, .. } = self.of;
         if let Some(registrar) = &context.registrar {
             let mut registry = registrar.cached(context, account, time).await;
-            if let Some(request) = sync.registration(&registry) {
+            while let Some(request) = sync.plan(Some(&registry)) {
                 registry = registrar.sync(context, account, &request, time).await;
             }
-            sync.respect(&registry);
+        } else {
+            sync.plan(None);
         }
         if sync.delay_removals() && !self.is_cache_current().await.unwrap_or_default() {
             sync.postpone_removals();

@@ -118,6 +118,7 @@ mod tests {
             rival: plan::Lookup::Missing,
             refused: BTreeSet::new(),
             quota_room: None,
+            publishers: Vec::new(),
             deletions: Default::default(),
             unanswered: BTreeMap::new(),
             memory: Memory::default(),

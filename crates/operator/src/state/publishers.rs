@@ -73,9 +73,7 @@ impl State {
     pub(super) fn notify_publishers(&mut self, change: &Change) {
         let claim = |seen: &Option<ObjectSummary>| seen.as_ref().and_then(|seen| seen.claim.clone());
         match change.member.kind {
-            kind if [RECORD_KIND, zone_kind()].contains(&kind)
-                && claim(&change.before) != claim(&change.after) =>
-            {
+            kind if affects_records(kind) && claim(&change.before) != claim(&change.after) => {
                 self.resync_publishers()
             }
             RECORD_KIND if !self.cache.is_ready(&change.member) => self.wake_publishers(),
@@ -88,4 +86,10 @@ impl State {
             _ => {}
         }
     }
+}
+
+/// Returns true if a resource of this kind can take a host from a publisher, or give it a zone.
+fn affects_records(kind: &str) -> bool {
+    [RECORD_KIND, zone_kind()].contains(&kind)
+        || kinds::kind(kind).is_some_and(|kind| kind.hooks.exposure.brings_record)
 }

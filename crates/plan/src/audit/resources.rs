@@ -34,7 +34,7 @@ pub fn changes(snapshot: &Snapshot, act: &Act, outcome: &Outcome) -> Vec<ChangeR
                 (bounded(id), known(id), None)
             }
             Write::DeleteEntryPoint(id) => return Some(entry_point_deleted(member, part, id, is_confirmed)),
-            Write::Displace(record) => return displaced(part, record, is_confirmed),
+            Write::Displace(_, record) => return displaced(part, record, is_confirmed),
             _ => return None,
         };
         let all_fields = || all_fields(member, before.as_ref(), after.as_ref());

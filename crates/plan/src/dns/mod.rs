@@ -1,21 +1,41 @@
-//! Contains what the writers of DNS records share: zones, records, ownership TXT records, writes and batches.
+//! Decides who may write the DNS records of a hostname, and contains what their writers share.
+//!
+//! DNSRecords, routes, custom domains and DNSPublishers all write such records. Each plans its own writes, because they
+//! follow the formats of different programs, but all ask one function for permission:
+//!
+//! ```text
+//! ZoneRecords    a zone's list                      -> its records by host, and its ownership TXT records
+//! Holders        those + resources + the registry   -> who holds a host
+//! permit         a writer's request + the holders   -> a Permit, or a Refusal with its advice
+//! RecordWrite    a Permit + a proof of ownership    -> an update or a deletion
+//! Batches        the writes of all hosts            -> the requests
+//! ```
 
 mod allowed_namespaces;
 pub(crate) mod batches;
 pub(crate) mod external_dns;
+mod holders;
 pub mod host;
 pub mod owner_record;
+pub mod permit;
 mod plan;
+mod publishers;
 mod recent_writes;
 mod record;
 mod write;
 pub mod zone;
 mod zone_info;
+mod zone_records;
 
 pub(crate) use self::allowed_namespaces::AllowedNamespaces;
-pub use self::plan::{HostOutcome, HostPlan};
+pub(crate) use self::holders::{Holders, host_entry, in_registry};
+pub(crate) use self::permit::{Action, Cause, Holder, Refusal, Request, Writer, permit};
+pub use self::plan::{Conflict, HostOutcome, HostPlan};
+pub(crate) use self::publishers::Publishers;
+pub use self::publishers::list_publishers;
 pub(crate) use self::recent_writes::RecentWrites;
 pub use self::record::{DesiredRecord, LiveRecord, tunnel_target};
-pub(crate) use self::record::{is_address, parse_records};
+pub(crate) use self::record::{collide, is_address, parse_record, parse_records};
 pub use self::write::RecordWrite;
 pub(crate) use self::zone_info::ZoneInfo;
+pub(crate) use self::zone_records::{ZoneRecords, is_reserved_name, is_reserved_text};

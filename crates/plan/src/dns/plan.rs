@@ -1,6 +1,34 @@
 //! Defines the plan for the DNS records of one host.
 
+use std::fmt;
+
+use super::permit::Refusal;
 use super::write::RecordWrite;
+
+/// Why a host cannot be served.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Conflict {
+    /// The cause. Unless an adoption is the fix, it names the fix too.
+    pub why: String,
+    /// Whether an adoption policy would resolve it.
+    pub is_adoptable: bool,
+}
+
+impl Conflict {
+    pub(crate) fn adoptable(why: impl Into<String>) -> Self {
+        Self { why: why.into(), is_adoptable: true }
+    }
+
+    pub(crate) fn refused(why: impl Into<String>) -> Self {
+        Self { why: why.into(), is_adoptable: false }
+    }
+}
+
+impl fmt::Display for Conflict {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.why)
+    }
+}
 
 /// The planned outcome for the DNS records of one host.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -10,7 +38,7 @@ pub enum HostOutcome {
     /// The same, but another tool regards the record as its own, as this warning says.
     Shared(String),
     /// A record that kflare does not manage blocks the host, and is left unchanged.
-    Conflict(String),
+    Conflict(Conflict),
     /// Cloudflare rejected the writes, with this error message.
     Rejected(String),
     /// A DNSRecord resource manages the host, so kflare deletes its ownership TXT record.
@@ -40,9 +68,16 @@ pub struct HostPlan {
     pub writes: Vec<RecordWrite>,
     /// Whether the host already has a record that kflare owns.
     pub is_owned: bool,
+    /// The refusal because of which the plan lacks writes, if there is one.
+    pub refusal: Option<Box<Refusal>>,
 }
 
 impl HostPlan {
+    /// Whether a newer read of the registry might allow more.
+    pub(crate) fn is_refused_by_registry(&self) -> bool {
+        self.refusal.as_ref().is_some_and(|refusal| refusal.is_from_registry())
+    }
+
     /// Whether the plan updates or deletes an existing record.
     pub(crate) fn changes_a_record(&self) -> bool {
         self.writes.iter().any(|write| !matches!(write, RecordWrite::Create(_)))

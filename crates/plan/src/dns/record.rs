@@ -1,6 +1,6 @@
 //! Defines the live and the desired state of a DNS record.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use cf_api::items::Items;
 use kinds::hooks::domain_name::canonical;
@@ -8,8 +8,9 @@ use kinds::names::routing::{RECORD_KIND, TUNNEL_DOMAIN};
 use serde::{Deserialize, Deserializer};
 use serde_json::{Map, Value, json};
 
-use crate::model::remove;
+use super::permit::Holder;
 use crate::model::resources::Resources;
+use crate::model::{Claim, remove};
 
 /// The content of a CNAME to this tunnel.
 #[must_use]
@@ -38,8 +39,10 @@ pub struct LiveRecord {
     pub tags: BTreeSet<String>,
     /// The priority of an MX or SRV record.
     pub priority: Option<u16>,
-    /// Whether a DNSRecord resource manages this record. If so, it is never modified for a route.
+    /// Whether a DNSRecord resource manages this record. If so, it is never modified for another writer.
     pub is_claimed: bool,
+    /// Whether a Cloudflare product has created the record, and lets nobody else change it.
+    pub is_read_only: bool,
 }
 
 /// The fields of a listed record that are of use, whatever their types. The others are not parsed.
@@ -55,6 +58,7 @@ struct Listed {
     comment: Value,
     tags: Value,
     priority: Value,
+    meta: Value,
 }
 
 impl LiveRecord {
@@ -75,11 +79,23 @@ impl LiveRecord {
             tags: tags.filter_map(Value::as_str).map(str::to_owned).collect(),
             priority: item.priority.as_u64().and_then(|it| it.try_into().ok()),
             is_claimed,
+            is_read_only: item.meta["read_only"] == true,
         })
     }
 
     pub(crate) fn is_address(&self) -> bool {
         is_address(&self.kind)
+    }
+
+    /// Returns the DNSRecord or product that holds this very record, if any.
+    pub(crate) const fn holder(&self) -> Option<Holder<'static>> {
+        if self.is_claimed {
+            Some(Holder::Record)
+        } else if self.is_read_only {
+            Some(Holder::Product)
+        } else {
+            None
+        }
     }
 
     /// The ID of the tunnel that the record points at, if any.
@@ -97,16 +113,32 @@ pub(crate) fn is_address(kind: &str) -> bool {
     ["A", "AAAA", "CNAME"].contains(&kind)
 }
 
+/// Returns true if records of two types cannot share a name, or would share its requests.
+pub(crate) fn collide(one: &str, other: &str) -> bool {
+    one == other || (is_address(one) && is_address(other) && [one, other].contains(&"CNAME"))
+}
+
+/// Parses one record, given the claims of DNSRecords by ID.
+pub(crate) fn parse_record(item: &Value, claims: &BTreeMap<String, Vec<Claim>>) -> Option<LiveRecord> {
+    let mut record = LiveRecord::read(item, false)?;
+    complete(&mut record, claims);
+    Some(record)
+}
+
+fn complete(record: &mut LiveRecord, claims: &BTreeMap<String, Vec<Claim>>) {
+    record.is_claimed = claims.contains_key(&record.id);
+    if !record.name.is_ascii() {
+        record.name = canonical(&record.name);
+    }
+}
+
 /// Parses the listed records, and flags those that a DNSRecord manages.
 pub(crate) fn parse_records(listed: &Items, resources: &dyn Resources) -> Vec<LiveRecord> {
     let read = |at| LiveRecord::read(&mut serde_json::Deserializer::from_str(listed.text(at)?), false);
     let mut live: Vec<LiveRecord> = (0..listed.len()).filter_map(read).collect();
     let claims = resources.claims(RECORD_KIND, &live.iter().map(|record| &*record.id).collect::<Vec<_>>());
     for record in &mut live {
-        record.is_claimed = claims.contains_key(&record.id);
-        if !record.name.is_ascii() {
-            record.name = canonical(&record.name);
-        }
+        complete(record, &claims);
     }
     live
 }

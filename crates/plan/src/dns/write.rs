@@ -1,11 +1,13 @@
 //! Defines the writes to a DNS record.
 //!
-//! An update or deletion cannot be constructed without a [`Proof`] that kflare may modify the record.
+//! An update or deletion cannot be constructed without a [`Permit`], which shows that no other holder objects, and a
+//! [`Proof`] that the record is the writer's own or adopted.
 
 use std::fmt;
 
 use serde_json::{Map, Value};
 
+use super::permit::Permit;
 use super::record::{DesiredRecord, LiveRecord};
 use crate::model::host_proof::{CnameTarget, Ownership, Proof};
 
@@ -26,6 +28,8 @@ pub enum RecordWrite {
         fields: Map<String, Value>,
         /// The proof that kflare may update the record.
         proof: Proof,
+        /// The permission to update it.
+        permit: Permit,
     },
     /// Deletes a record.
     Delete {
@@ -37,19 +41,25 @@ pub enum RecordWrite {
         name: String,
         /// The proof that kflare may delete the record.
         proof: Proof,
+        /// The permission to delete it.
+        permit: Permit,
     },
 }
 
 impl RecordWrite {
-    /// Returns the update of these fields, if there are any.
-    pub(crate) fn update(record: &LiveRecord, fields: Map<String, Value>, proof: &Proof) -> Option<Self> {
-        let LiveRecord { id, kind, name, .. } = (!fields.is_empty()).then(|| record.clone())?;
-        Some(Self::Update { id, kind, name, fields, proof: proof.clone() })
+    pub(crate) fn update(
+        permit: Permit,
+        record: &LiveRecord,
+        fields: Map<String, Value>,
+        proof: Proof,
+    ) -> Self {
+        let (id, kind, name) = (record.id.clone(), record.kind.clone(), record.name.clone());
+        Self::Update { id, kind, name, fields, proof, permit }
     }
 
-    pub(crate) fn delete(record: &LiveRecord, proof: Proof) -> Self {
-        let LiveRecord { id, kind, name, .. } = record.clone();
-        Self::Delete { id, kind, name, proof }
+    pub(crate) fn delete(permit: Permit, record: &LiveRecord, proof: Proof) -> Self {
+        let (id, kind, name) = (record.id.clone(), record.kind.clone(), record.name.clone());
+        Self::Delete { id, kind, name, proof, permit }
     }
 
     pub(crate) const fn proof(&self) -> Option<&Proof> {
@@ -111,10 +121,10 @@ impl fmt::Display for RecordWrite {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Create(wanted) => write!(f, "create {}", wanted.to_json()),
-            Self::Update { id, kind, name, fields, proof } => {
+            Self::Update { id, kind, name, fields, proof, .. } => {
                 write!(f, "update {id} {kind} {name} {} ({proof})", Value::Object(fields.clone()))
             }
-            Self::Delete { id, kind, name, proof } => write!(f, "delete {id} {kind} {name} ({proof})"),
+            Self::Delete { id, kind, name, proof, .. } => write!(f, "delete {id} {kind} {name} ({proof})"),
         }
     }
 }

@@ -16,6 +16,7 @@ use serde::Serialize;
 use serde_json::Value;
 use sha2::{Digest as _, Sha256};
 
+use crate::dns::permit::Permit;
 use crate::model::unit::MemberId;
 
 pub use kinds::upload::HIDDEN;
@@ -226,7 +227,7 @@ pub enum Write {
     /// connectors. The text describes the call and follows "cannot" in error messages.
     BeforeDelete(String, &'static str),
     /// Deletes this DNS record, whose hostname the resource takes over.
-    Displace(Value),
+    Displace(Permit, Value),
     /// Creates the Cloudflare object from this body.
     Create(Value),
     /// Updates the Cloudflare object with this ID, using this body.
@@ -334,7 +335,7 @@ impl Write {
             Self::CheckSecret => "complete a dry run of creating its Secret",
             Self::Withdraw => "delete its Secret",
             Self::BeforeDelete(..) => "prepare for deletion",
-            Self::Displace(_) => "delete the DNS record in its way",
+            Self::Displace(..) => "delete the DNS record in its way",
             Self::Create(_) => "create",
             Self::Update(..) => "update",
             Self::Delete(_) => "delete",
@@ -348,7 +349,7 @@ impl Write {
     pub fn doing(&self) -> String {
         match self {
             Self::DeleteEntryPoint(_)
-            | Self::Displace(_)
+            | Self::Displace(..)
             | Self::Issue
             | Self::CheckSecret
             | Self::Withdraw

@@ -189,7 +189,7 @@ fn needed(member: &Member, part: &Part) -> Option<Permission> {
     match part.write {
         Write::Create(_) => permissions.create,
         Write::Update(..) => own_call().map(|call| call.permission).or(permissions.change),
-        Write::Displace(_) => kinds::kind(kinds::names::routing::RECORD_KIND)?.permissions.change,
+        Write::Displace(..) => kinds::kind(kinds::names::routing::RECORD_KIND)?.permissions.change,
         _ => permissions.change,
     }
 }
@@ -203,7 +203,14 @@ fn from_fault(member: &Member, fault: &ReadFault, tried: &FailedCall<'_>) -> Hol
 
 fn from_error(member: &Member, error: &ApiError, tried: &FailedCall<'_>) -> Hold {
     if let Some(rule) = error_rule(member, tried.call, error) {
-        let advice = rule.advice.map_or_else(String::new, |advice| format!("; {advice}"));
+        // The table's advice is to allow replacing the records, and this member has tried that.
+        let has_tried = member.progress.create.is_obstructed && rule.reason == Reason::HostnameConflict;
+        let advice = if has_tried {
+            Some("remove the hostname from whatever else serves it in Cloudflare")
+        } else {
+            rule.advice
+        };
+        let advice = advice.map_or_else(String::new, |advice| format!("; {advice}"));
         let message = format!("cannot {}{advice}: {}", tried.doing, error.text());
         return Hold { retry_after: rule.recheck, ..Hold::new(rule.reason, message) };
     }

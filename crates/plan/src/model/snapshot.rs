@@ -436,6 +436,8 @@ pub struct Snapshot {
     pub refused: BTreeSet<CredId>,
     /// What has been read for the members that are being deleted.
     pub deletions: DeletionState,
+    /// The DNSPublishers of the cluster, once a custom domain has listed the records in its way.
+    pub publishers: Vec<Resource>,
     /// The state kept between reconciles.
     pub memory: Memory,
     /// The deletion policy for resources that do not set one.

@@ -9,7 +9,6 @@ use kinds::hooks::domain_name::canonical;
 use kinds::hooks::external_dns::{PREFIXES, TYPES};
 use kinds::json::{as_text, items, text};
 use kinds::names::ingress::LEGACY_CLASS;
-use kinds::names::routing::MARK_PREFIX;
 use kinds::{Key, Reason, Resource, names};
 use serde_json::Value;
 
@@ -19,9 +18,8 @@ use super::settings::{Filters, Settings};
 use super::source::{RecordSet, Source};
 use super::sources::{DNS_ENDPOINT, Namespaces, Sources, addresses};
 use super::targets::{Target, normalized};
-use crate::dns::{AllowedNamespaces, host, is_address};
+use crate::dns::{AllowedNamespaces, host, is_address, is_reserved_name};
 use crate::model::{OwnerKey, policy};
-use crate::registry::is_reserved;
 use crate::routing::model::{SERVICE, is_observed};
 use crate::routing::source::ingress::INGRESS;
 
@@ -227,7 +225,7 @@ impl Translator<'_> {
         if !self.settings.includes(host) {
             return;
         }
-        if !is_valid || is_reserved(host) || host.starts_with(MARK_PREFIX) {
+        if !is_valid || is_reserved_name(host) {
             let message = "it is invalid or reserved; use a name such as app.example.com";
             return source.warn(host, Reason::TransformFailed, message);
         }

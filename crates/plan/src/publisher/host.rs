@@ -1,7 +1,7 @@
 //! Plans the records of one host.
 //!
 //! A record is changed or deleted only if a TXT record names the publisher's owner ID, or the publisher adopts its host.
-//! A route and a DNSRecord take precedence.
+//! `dns::permit` decides between the publisher and the other writers.
 
 use std::collections::BTreeMap;
 
@@ -13,7 +13,11 @@ use super::record_set::{SetPlanner, proof};
 use super::source::Source;
 use super::winners::{Pool, winners};
 use crate::dns::external_dns::{OwnershipTxt, resource, source_name};
-use crate::dns::{HostOutcome, HostPlan, RecordWrite, ZoneInfo, is_address};
+use crate::dns::permit::Permit;
+use crate::dns::{
+    self, Action, Cause, Conflict, Holder, Holders, HostOutcome, HostPlan, LiveRecord, RecordWrite, Refusal,
+    Request, Writer, ZoneInfo, collide, is_address,
+};
 use crate::model::host_proof::Proof;
 use crate::model::published::Problem;
 
@@ -23,6 +27,8 @@ pub(super) struct PlannedHost<'s> {
     pub(super) source: Option<&'s Source>,
     /// Whether the host goes to another namespace, which waits like a removal.
     pub(super) is_moving: bool,
+    /// Whether the host has records, but none of the publisher's yet.
+    pub(super) is_adopting: bool,
 }
 
 impl PlannedHost<'_> {
@@ -32,8 +38,11 @@ impl PlannedHost<'_> {
             Problem::new(self.source.map(|source| source.key.member()), &self.plan.host, reason, &why);
         // A host that another cluster holds is given up, so that this cluster leaves it in the registry.
         let is_given_up = matches!(reason, Reason::ObjectKept | Reason::OwnerConflict);
-        self.plan.outcome =
-            if self.plan.is_owned && !is_given_up { HostOutcome::Frozen } else { HostOutcome::Conflict(why) };
+        self.plan.outcome = if self.plan.is_owned && !is_given_up {
+            HostOutcome::Frozen
+        } else {
+            HostOutcome::Conflict(Conflict::refused(why))
+        };
         self.plan.writes.clear();
         problem
     }
@@ -44,6 +53,7 @@ pub(super) struct HostPlanner<'a, 's> {
     pub(super) inputs: &'a Inputs,
     pub(super) zone: &'a ZoneInfo,
     pub(super) live: &'a LiveZone<'a>,
+    pub(super) holders: Holders<'a>,
     pub(super) host: &'a str,
     /// The objects that name the host and may use it, oldest first.
     pub(super) requesters: &'a [&'s Source],
@@ -68,15 +78,20 @@ struct Removals {
     makes_room: bool,
 }
 
-/// Returns true if records of two types cannot share a name, or would share its requests.
-fn collide(one: &str, other: &str) -> bool {
-    one == other || (is_address(one) && is_address(other) && [one, other].contains(&"CNAME"))
+/// Returns true if a refusal concerns only the records of one type, and not the whole host.
+const fn is_per_type(refusal: &Refusal) -> bool {
+    match refusal.cause {
+        Cause::Precedence | Cause::OtherNamespace | Cause::RecordElsewhere { .. } => true,
+        Cause::OtherOwner | Cause::StillNeeded | Cause::RegistryUnreadable => false,
+    }
 }
 
 impl<'s> HostPlanner<'_, 's> {
     pub(super) fn plan(&self, problems: &mut Vec<Problem>) -> PlannedHost<'s> {
         let (host, is_owned) = (self.host.to_owned(), self.txt.is_some());
-        let mut plan = HostPlan { host, outcome: HostOutcome::Frozen, writes: Vec::new(), is_owned };
+        let plan =
+            HostPlan { host, outcome: HostOutcome::Frozen, writes: Vec::new(), is_owned, refusal: None };
+        let is_adopting = !is_owned && !self.live.records(self.host).is_empty();
         if let Some(Kept { source, why }) = self.kept() {
             if !why.is_empty() {
                 let (object, text) = (
@@ -85,12 +100,17 @@ impl<'s> HostPlanner<'_, 's> {
                 );
                 problems.push(Problem::new(object, self.host, Reason::SourceUnavailable, &text));
             }
-            return PlannedHost { plan, source, is_moving: false };
+            return PlannedHost { plan, source, is_moving: false, is_adopting };
         }
         let winners = winners(self.host, self.requesters, self.txt, problems);
         let source = winners.values().next().map(|pool| pool.source).or(self.protector);
-        (plan.outcome, plan.writes) = self.decide(&winners, problems);
-        PlannedHost { is_moving: self.changes_namespace(), plan, source }
+        let mut planned = PlannedHost { plan, source, is_moving: self.changes_namespace(), is_adopting };
+        if let Err(refusal) = self.decide(&winners, &mut planned.plan, problems) {
+            problems
+                .push(planned.withhold(refusal.reason(Reason::DNSRecordConflict), refusal.message.clone()));
+            planned.plan.refusal = Some(Box::new(refusal));
+        }
+        planned
     }
 
     /// Returns why a published host stays as it is, whatever the other objects ask for.
@@ -134,59 +154,100 @@ impl<'s> HostPlanner<'_, 's> {
             && self.requesters.iter().all(|source| source.namespace() != from)
     }
 
+    /// Sets the writes and the outcome of the plan. Fails if the whole host is refused.
     fn decide(
         &self,
         winners: &BTreeMap<&'static str, Pool<'s>>,
+        plan: &mut HostPlan,
         problems: &mut Vec<Problem>,
-    ) -> (HostOutcome, Vec<RecordWrite>) {
-        let (mut served, mut writes) = (Vec::new(), Vec::new());
+    ) -> Result<(), Refusal> {
+        let mut served = Vec::new();
         for pool in winners.values() {
-            if let Some(of_set) = self.serve(pool, problems) {
-                served.push(pool.set.kind);
-                writes.extend(of_set);
+            match self.serve(pool, problems) {
+                Ok(Some(writes)) => {
+                    served.push(pool.set.kind);
+                    plan.writes.extend(writes);
+                }
+                Ok(None) => {}
+                Err(refusal) if is_per_type(&refusal) => {
+                    let reason = refusal.reason(Reason::DNSRecordConflict);
+                    problems.push(pool.source.problem(self.host, reason, &refusal.message));
+                    plan.refusal = Some(Box::new(refusal));
+                }
+                Err(refusal) => return Err(refusal),
             }
         }
-        let removals = self.removals(&served, |kind| winners.contains_key(kind));
-        writes.extend(removals.writes);
-        let is_refused = !winners.is_empty() && writes.is_empty() && self.txt.is_none();
-        let outcome = if !served.is_empty() {
+        let removals = self.removals(&served, |kind| winners.contains_key(kind))?;
+        plan.writes.extend(removals.writes);
+        let is_refused = !winners.is_empty() && plan.writes.is_empty() && self.txt.is_none();
+        plan.outcome = if !served.is_empty() {
             HostOutcome::Served
         } else if removals.makes_room || is_refused {
             HostOutcome::Claimed { is_elsewhere: true }
-        } else if writes.is_empty() {
+        } else if plan.writes.is_empty() {
             HostOutcome::Frozen
         } else {
             HostOutcome::LetGo { is_derived: true }
         };
-        (outcome, writes)
+        Ok(())
     }
 
-    /// Returns the writes for one record set, or `None` if it may not be published.
+    fn request<'r>(&'r self, action: Action, kind: &'r str) -> Request<'r> {
+        Request {
+            has_host: self.txt.is_some(),
+            take_from: self.inputs.take_from.as_deref(),
+            ..Request::new(Writer::Publisher, action, self.host, kind)
+        }
+    }
+
+    /// Asks for permission to update or delete one record.
+    fn permit(&self, action: Action, record: &LiveRecord) -> Result<Permit, Refusal> {
+        self.holders.permit(&self.request(action, &record.kind), &[record])
+    }
+
+    /// Returns the writes for one record set, or `None` if it is not published.
     fn serve(
         &self,
         Pool { source, set }: &Pool<'_>,
         problems: &mut Vec<Problem>,
-    ) -> Option<Vec<RecordWrite>> {
-        let planner = SetPlanner { inputs: self.inputs, zone: self.zone, live: self.live, source, set };
-        let why = if is_address(set.kind) && self.goes_to_route() {
-            if self.inputs.route_hosts.get(self.host) == Some(&source.key) {
-                // The object is that route itself.
-                return None;
+    ) -> Result<Option<Vec<RecordWrite>>, Refusal> {
+        let awaits_route = self.awaits_route(set.kind);
+        if awaits_route && self.inputs.route_hosts.get(self.host) == Some(&source.key) {
+            // The object is that route itself.
+            return Ok(None);
+        }
+        let namespace = self.inputs.has_tenants.then(|| source.namespace());
+        let request = Request { namespace, ..self.request(Action::Serve, set.kind) };
+        // A writer that is about to take the host counts as its holder.
+        let mut holders = Vec::new();
+        if awaits_route {
+            holders.push(Holder::Route);
+        }
+        if self.blocks_dns_record(set.kind) {
+            holders.push(Holder::Record);
+        }
+        let mut records = Vec::from(self.live.records(self.host));
+        records.retain(|record| record.is_address() || record.kind == set.kind);
+        holders.extend(self.holders.find(&request, &records));
+
+        let permit = &|record: &LiveRecord| self.permit(Action::Change, record);
+        let planner =
+            SetPlanner { inputs: self.inputs, zone: self.zone, live: self.live, source, set, permit };
+        match (dns::permit(&request, &holders), planner.conflict()) {
+            (Err(refusal), _) if is_per_type(&refusal) => Err(refusal),
+            // `take-from` alone would not help, so the missing adoption is reported first.
+            (_, Some(why)) => {
+                problems.push(source.problem(self.host, Reason::DNSRecordConflict, &why));
+                Ok(None)
             }
-            "a route serves it through a tunnel, which takes precedence; remove it from one of them"
-                .to_owned()
-        } else if self.goes_to_dns_record(set.kind) {
-            "a DNSRecord has this name, which takes precedence; remove one of them".to_owned()
-        } else if let Some(why) = planner.conflict() {
-            why
-        } else {
-            return Some(planner.writes(problems));
-        };
-        problems.push(source.problem(self.host, Reason::DNSRecordConflict, &why));
-        None
+            (Err(refusal), None) => Err(refusal),
+            (Ok(_), None) => planner.writes(problems).map(Some),
+        }
     }
 
-    fn removals(&self, served: &[&str], is_asked_for: impl Fn(&str) -> bool) -> Removals {
+    fn removals(&self, served: &[&str], is_asked_for: impl Fn(&str) -> bool) -> Result<Removals, Refusal> {
+        // On a host that the publisher still serves, a deletion is part of a change.
+        let action = if served.is_empty() { Action::Delete } else { Action::Change };
         let mut removals = Removals::default();
         for kind in self.inputs.settings.types.iter().filter(|kind| !served.contains(kind)) {
             let mut records = self.live.records_of_type(self.host, kind);
@@ -198,36 +259,44 @@ impl<'s> HostPlanner<'_, 's> {
                 Some(proof) if is_replaced => proof,
                 _ => continue,
             };
-            let is_routed = is_address(kind) && self.live.is_routed(self.host);
-            let makes_room = is_routed || self.goes_to_dns_record(kind);
+            let makes_room = self.has_lost(kind) || self.blocks_dns_record(kind);
             // A route replaces the record itself, so that the host has no gap.
-            let is_needed = is_asked_for(kind) || (is_address(kind) && self.goes_to_route());
+            let is_needed = is_asked_for(kind) || self.awaits_route(kind);
             if !makes_room && !is_replaced && (is_needed || !self.inputs.settings.deletes) {
                 continue;
             }
-            records.retain(|record| !record.is_claimed && !is_routed);
             let txts = self.live.txts(self.host, kind);
             records.extend(txts.iter().filter(|txt| self.live.is_own(txt)).map(|txt| txt.record));
-            removals.writes.extend(records.iter().map(|record| RecordWrite::delete(record, proof.clone())));
+            for record in records {
+                match self.permit(action, record) {
+                    Ok(permit) => removals.writes.push(RecordWrite::delete(permit, record, proof.clone())),
+                    // The record is now that of the writer that has taken the host.
+                    Err(refusal) if is_per_type(&refusal) && !is_replaced => {}
+                    Err(refusal) => return Err(refusal),
+                }
+            }
             removals.makes_room |= makes_room;
         }
-        removals
+        Ok(removals)
     }
 
-    /// Returns true if a route has the host, or asks for it and may have it.
-    fn goes_to_route(&self) -> bool {
-        let may_take = |namespace: &str| {
-            !self.inputs.has_tenants
-                || self.live.any_own_txt(self.host).is_none_or(|txt| txt.namespace() == namespace)
-        };
-        self.live.is_routed(self.host)
-            || self.inputs.route_hosts.get(self.host).is_some_and(|route| may_take(&route.namespace))
+    /// Returns true if a writer that takes precedence has taken the host's records of this type.
+    fn has_lost(&self, kind: &str) -> bool {
+        let mut records = Vec::from(self.live.records(self.host));
+        records.retain(|record| collide(&record.kind, kind));
+        self.holders
+            .permit(&self.request(Action::Serve, kind), &records)
+            .is_err_and(|refusal| is_per_type(&refusal))
     }
 
-    /// Returns true if a record of this type would conflict with a DNSRecord's record.
-    fn goes_to_dns_record(&self, kind: &str) -> bool {
-        self.live.records(self.host).iter().any(|record| record.is_claimed && collide(&record.kind, kind))
-            || self.blocks_dns_record(kind)
+    /// Returns true if a route asks for the host and may have it, so that it replaces the records of this type.
+    fn awaits_route(&self, kind: &str) -> bool {
+        let Some(route) = self.inputs.route_hosts.get(self.host) else { return false };
+        let namespace = self.inputs.has_tenants.then_some(&*route.namespace);
+        let request = Request { namespace, ..Request::new(Writer::Route, Action::Serve, self.host, "CNAME") };
+        let own = self.live.any_own_txt(self.host);
+        let own = own.map(|txt| Holder::Publisher { name: self.host.to_owned(), namespace: txt.namespace() });
+        is_address(kind) && dns::permit(&request, own.as_slice()).is_ok()
     }
 
     /// Returns true if a DNSRecord cannot be created only because of the publisher's records of this type.

@@ -12,6 +12,7 @@ use super::settings::Settings;
 use super::source::Source;
 use super::sources::{Namespaces, Sources, uses};
 use crate::dns::zone::Zone;
+use crate::dns::{Publishers, list_publishers};
 use crate::model::{Hold, Lookup, Member, OwnerKey, access, policy};
 use crate::routing::index::{ForeignHosts, Index};
 use crate::routing::model::{Moment, Resources, WatchScope};
@@ -63,6 +64,8 @@ pub(super) struct Inputs {
     pub(super) route_hosts: BTreeMap<String, OwnerKey>,
     /// The hosts that belong to the routes of a namespace.
     pub(super) route_owners: ForeignHosts,
+    /// The cluster's other DNSPublishers.
+    pub(super) publishers: Publishers,
     pub(super) blocked: BTreeSet<BlockedRecord>,
     pub(super) scope: WatchScope,
     /// Whether `--host-ownership` gives each host to one namespace.
@@ -117,6 +120,8 @@ impl Inputs {
             route_hosts: cluster.routing.map(Index::tunnel_hosts).unwrap_or_default(),
             has_tenants: member.settings.has_tenants,
             external_changes: cluster.external_changes,
+            publishers: Publishers::new(list_publishers(cluster.resources))
+                .without_owner(&settings.spec.registry.owner),
             blocked: cluster.blocked,
             scope: cluster.scope,
             is_preview: cluster.is_preview,

@@ -1,44 +1,19 @@
 //! Looks up a zone's records, and the TXT records that make them one publisher's.
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use super::settings::Settings;
 use crate::dns::external_dns::OwnershipTxt;
-use crate::dns::zone::Zone;
-use crate::dns::{LiveRecord, owner_record};
+use crate::dns::{LiveRecord, ZoneRecords};
 
 /// The records of one zone, as one publisher sees them.
 pub(super) struct LiveZone<'r> {
-    settings: &'r Settings,
-    records: BTreeMap<&'r str, Vec<&'r LiveRecord>>,
-    txts: BTreeMap<&'r str, Vec<OwnershipTxt<'r>>>,
-    /// The hosts that have the ownership TXT record of a route.
-    routed: BTreeSet<String>,
+    pub(super) settings: &'r Settings,
+    pub(super) zone: &'r ZoneRecords<'r>,
 }
 
 impl<'r> LiveZone<'r> {
-    pub(super) fn new(settings: &'r Settings, zone: &Zone, live: &'r [LiveRecord]) -> Self {
-        let mut index =
-            Self { settings, records: BTreeMap::new(), txts: BTreeMap::new(), routed: BTreeSet::new() };
-        for record in live {
-            if let Some(txt) = OwnershipTxt::read(record) {
-                index.txts.entry(&record.name).or_default().push(txt);
-            } else if let Some((host, _)) = owner_record::read(&record.name, &record.content, &zone.name) {
-                index.routed.insert(host);
-            } else {
-                index.records.entry(&record.name).or_default().push(record);
-            }
-        }
-        index
-    }
-
-    pub(super) fn is_routed(&self, host: &str) -> bool {
-        self.routed.contains(host)
-    }
-
     /// The records of a host, without ownership TXT records.
     pub(super) fn records(&self, host: &str) -> &[&'r LiveRecord] {
-        self.records.get(host).map_or(&[], Vec::as_slice)
+        self.zone.records(host)
     }
 
     pub(super) fn records_of_type(&self, host: &str, kind: &str) -> Vec<&'r LiveRecord> {
@@ -47,12 +22,12 @@ impl<'r> LiveZone<'r> {
 
     /// The hosts that have a record of the publisher.
     pub(super) fn published_hosts(&self) -> impl Iterator<Item = &'r str> {
-        self.records.keys().copied().filter(|host| self.published_txt(host).is_some())
+        self.zone.hosts().filter(|host| self.published_txt(host).is_some())
     }
 
     /// The TXT records of any owner for a host's records of one type. The first one decides.
     pub(super) fn txts(&self, host: &str, kind: &str) -> Vec<OwnershipTxt<'r>> {
-        self.settings.spec.registry.find(&self.txts, host, kind)
+        self.zone.txts_of(&self.settings.spec.registry, host, kind)
     }
 
     pub(super) fn is_own(&self, txt: &OwnershipTxt<'_>) -> bool {

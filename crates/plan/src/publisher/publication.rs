@@ -10,8 +10,8 @@ use kinds::table::{Lifecycle, Paging};
 
 use super::inputs::{ClusterState, Inputs};
 use super::memory::{Memory, ZoneList, digest};
-use crate::dns::ZoneInfo;
 use crate::dns::zone::{Zone, zone_of};
+use crate::dns::{ZoneInfo, host_entry};
 use crate::limits::POLL_INTERVAL_MAX;
 use crate::model::{Hold, Member, Read, ReadResponse, ReadTarget, context, hold_from_fault, policy};
 use crate::registry::{Entry, Registry, Request};
@@ -172,7 +172,7 @@ impl Publication {
             return None;
         }
         let hosts = memory.zones.values().flat_map(|zone| zone.held.keys());
-        let held = BTreeSet::from_iter(hosts.map(|host| registry.host(host)));
+        let held = BTreeSet::from_iter(hosts.map(|host| host_entry(registry, host, None).object));
         let publisher = registry.entry(member.kind, &member.object.key()).resource();
         let remove: Vec<Entry> = registry
             .own_entries()

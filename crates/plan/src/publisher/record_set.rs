@@ -11,7 +11,8 @@ use super::live::LiveZone;
 use super::source::{RecordSet, Source};
 use super::targets::has_target;
 use crate::dns::external_dns::resource;
-use crate::dns::{DesiredRecord, LiveRecord, RecordWrite, ZoneInfo, host};
+use crate::dns::permit::Permit;
+use crate::dns::{DesiredRecord, LiveRecord, RecordWrite, Refusal, ZoneInfo, host};
 use crate::model::host_proof::{Ownership, Proof};
 use crate::model::published::Problem;
 use crate::routing::model::comment::truncated;
@@ -32,6 +33,8 @@ pub(super) struct SetPlanner<'a> {
     pub(super) live: &'a LiveZone<'a>,
     pub(super) source: &'a Source,
     pub(super) set: &'a RecordSet,
+    /// Asks for permission to change or delete a record in order to publish the set.
+    pub(super) permit: &'a dyn Fn(&LiveRecord) -> Result<Permit, Refusal>,
 }
 
 impl SetPlanner<'_> {
@@ -78,7 +81,7 @@ impl SetPlanner<'_> {
     }
 
     /// Returns the writes that make the records equal to the set, and record their owner.
-    pub(super) fn writes(&self, problems: &mut Vec<Problem>) -> Vec<RecordWrite> {
+    pub(super) fn writes(&self, problems: &mut Vec<Problem>) -> Result<Vec<RecordWrite>, Refusal> {
         let (host, kind) = (&*self.set.host, self.set.kind);
         let mut unmatched = self.live.records_of_type(host, kind);
         let proof = proof(self.inputs, self.live, host, kind);
@@ -93,20 +96,35 @@ impl SetPlanner<'_> {
             };
             let record = unmatched.remove(position);
             if let Some(proof) = &proof {
-                writes.extend(RecordWrite::update(record, desired.changes(record), proof));
+                writes.extend(self.update(record, desired.changes(record), proof)?);
             }
         }
         if let Some(proof) = &proof {
             // Updating a record that is no longer needed leaves the name without a gap.
             for desired in missing.drain(..missing.len().min(unmatched.len())) {
                 let Some(record) = unmatched.pop() else { break };
-                writes.extend(RecordWrite::update(record, replacement(record, &desired), proof));
+                writes.extend(self.update(record, replacement(record, &desired), proof)?);
             }
-            writes.extend(unmatched.iter().map(|record| RecordWrite::delete(record, proof.clone())));
+            for record in unmatched {
+                writes.push(RecordWrite::delete((self.permit)(record)?, record, proof.clone()));
+            }
         }
         writes.extend(missing.into_iter().map(RecordWrite::Create));
-        writes.extend(self.txt_write(!writes.is_empty(), proof.as_ref()));
-        writes
+        writes.extend(self.txt_write(!writes.is_empty(), proof.as_ref())?);
+        Ok(writes)
+    }
+
+    /// Returns the update of a record, unless there are no fields to change.
+    fn update(
+        &self,
+        record: &LiveRecord,
+        fields: Map<String, Value>,
+        proof: &Proof,
+    ) -> Result<Option<RecordWrite>, Refusal> {
+        if fields.is_empty() {
+            return Ok(None);
+        }
+        Ok(Some(RecordWrite::update((self.permit)(record)?, record, fields, proof.clone())))
     }
 
     /// The targets to publish. A CNAME has only one, preferably the one that it has already.
@@ -177,7 +195,11 @@ impl SetPlanner<'_> {
     }
 
     /// Returns the write for the set's TXT record.
-    fn txt_write(&self, changes_records: bool, proof: Option<&Proof>) -> Option<RecordWrite> {
+    fn txt_write(
+        &self,
+        changes_records: bool,
+        proof: Option<&Proof>,
+    ) -> Result<Option<RecordWrite>, Refusal> {
         let (host, kind) = (&*self.set.host, self.set.kind);
         let own = self.live.own_txt(host, kind);
         // A take-over from external-dns writes nothing. So a TXT record that proves ownership is rewritten only together
@@ -185,13 +207,14 @@ impl SetPlanner<'_> {
         if let Some(own) = own {
             let has_wrong_namespace = self.inputs.has_tenants && own.namespace() != self.source.namespace();
             if !changes_records && !has_wrong_namespace {
-                return None;
+                return Ok(None);
             }
         }
+        let Some(name) = self.txt_name() else { return Ok(None) };
         let resource = resource(&self.source.key);
         let desired = DesiredRecord {
             kind: "TXT",
-            name: self.txt_name()?,
+            name,
             content: self.inputs.settings.spec.registry.content(&resource),
             proxied: false,
             other: Map::new(),
@@ -200,13 +223,16 @@ impl SetPlanner<'_> {
         let Some(existing) =
             self.live.txts(host, kind).into_iter().find(|txt| txt.record.name == desired.name)
         else {
-            return Some(RecordWrite::Create(desired));
+            return Ok(Some(RecordWrite::Create(desired)));
         };
         let mut fields = desired.changes(existing.record);
         if own.is_none() || existing.resource != resource {
             fields.insert("content".to_owned(), desired.content.into());
         }
-        RecordWrite::update(existing.record, fields, proof?)
+        match proof {
+            Some(proof) => self.update(existing.record, fields, proof),
+            None => Ok(None),
+        }
     }
 }
 

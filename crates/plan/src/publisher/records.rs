@@ -10,8 +10,9 @@ use super::source::Source;
 use super::tenants::{self, Requesters};
 use crate::dns::external_dns::{OwnershipTxt, resource};
 use crate::dns::zone::{Zone, zone_of};
-use crate::dns::{LiveRecord, ZoneInfo};
+use crate::dns::{Holders, LiveRecord, ZoneInfo, ZoneRecords};
 use crate::model::published::Problem;
+use crate::registry::Registry;
 
 /// The plans of a zone's hosts, sorted by name, and the warnings.
 #[derive(Default)]
@@ -26,9 +27,12 @@ pub(super) fn plan<'s>(
     zone: &ZoneInfo,
     zones: &[Zone],
     live: &[LiveRecord],
+    registry: Option<&Registry>,
     memory: &ZoneMemory,
 ) -> Planned<'s> {
-    let live = &LiveZone::new(&inputs.settings, &zone.zone, live);
+    let records = &ZoneRecords::new(&zone.zone, live);
+    let live = &LiveZone { settings: &inputs.settings, zone: records };
+    let holders = Holders { zone: records, publishers: &inputs.publishers, registry };
     let is_in_zone = |host: &&str| inputs.settings.includes(host) && zone_of(host, zones) == Some(&zone.zone);
     let mut planned = Planned::default();
 
@@ -47,7 +51,7 @@ pub(super) fn plan<'s>(
         let txt = live.published_txt(host);
         let protector = txt.and_then(|txt| protectors.of(host, txt));
         let requesters = requesters.get(host).map_or(&[][..], Vec::as_slice);
-        let planner = HostPlanner { inputs, zone, live, host, requesters, txt, protector };
+        let planner = HostPlanner { inputs, zone, live, holders, host, requesters, txt, protector };
         planned.hosts.push(planner.plan(&mut planned.problems));
     }
     planned

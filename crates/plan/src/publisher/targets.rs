@@ -3,9 +3,8 @@
 use std::net::IpAddr;
 
 use kinds::hooks::domain_name::canonical;
-use kinds::hooks::external_dns::HERITAGE;
 
-use crate::dns::{LiveRecord, host};
+use crate::dns::{LiveRecord, host, is_reserved_text};
 
 /// A target with the type of its record.
 #[derive(Clone, Copy)]
@@ -34,7 +33,7 @@ pub(super) fn type_of(target: &str) -> &'static str {
 pub(super) fn normalized(kind: &str, target: &str) -> Option<String> {
     match kind {
         // An object must not be able to forge an ownership TXT record.
-        "TXT" if target.is_empty() || target.contains(HERITAGE) => None,
+        "TXT" if target.is_empty() || is_reserved_text(target) => None,
         "TXT" => Some(target.to_owned()),
         "A" | "AAAA" if type_of(target) == kind => Some(target.parse::<IpAddr>().ok()?.to_string()),
         "A" | "AAAA" => None,

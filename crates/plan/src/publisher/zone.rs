@@ -6,7 +6,6 @@ use std::time::Duration;
 
 use cf_api::budget::Class;
 use kinds::limits::dns_batch;
-use kinds::names::TAKE_FROM;
 use kinds::{Reason, names};
 use serde_json::{Value, json};
 
@@ -19,15 +18,16 @@ use crate::audit::records::describe;
 use crate::audit::{Cause, ChangeRecord};
 use crate::dns::batches::{deletes, hash_of};
 use crate::dns::zone::zone_of;
-use crate::dns::{HostOutcome, HostPlan, LiveRecord, RecordWrite, ZoneInfo, parse_records};
+use crate::dns::{HostOutcome, HostPlan, LiveRecord, RecordWrite, ZoneInfo, host_entry, parse_records};
 use crate::limits::{
     CREATE_COMPLETES_WITHIN, HOST_BATCH_MAX, POLL_INTERVAL_MAX, READS_MAY_LAG, REJECTED_HOST_RETRY,
 };
 use crate::model::api_error::hold_from_rejected_write;
 use crate::model::host_proof::Proof;
 use crate::model::{Act, Hold, Member, MemberId, Outcome, ReadResponse, awaited};
-use crate::registry::{Entry, Expiry, Query, Registry, Request, Situation};
+use crate::registry::{Entry, Registry, Request};
 use crate::routing::model::{Moment, Resources};
+use crate::routing::reconcile::RegistryStage;
 
 /// The reconcile of one zone. Its methods are called in the order in which they are defined.
 pub struct ZoneSync<'p> {
@@ -37,6 +37,7 @@ pub struct ZoneSync<'p> {
     memory: &'p mut ZoneMemory,
     live: Vec<LiveRecord>,
     planned: Planned<'p>,
+    registry_stage: RegistryStage,
 }
 
 impl<'p> ZoneSync<'p> {
@@ -77,60 +78,49 @@ impl<'p> ZoneSync<'p> {
         memory.digest = None;
         memory.due = None;
         memory.batches.failure = None;
-        let planned = plan(&publication.inputs, zone, &publication.zones, &live, memory);
-        let mut sync = Self { publication, member, zone, memory, live, planned };
-        sync.withhold(Reason::AccessApplicationNotReady, |host| awaited_login(member, &host.plan));
-        Ok(Some(sync))
+        let (planned, registry_stage) = (Planned::default(), RegistryStage::Cached);
+        Ok(Some(Self { publication, member, zone, memory, live, planned, registry_stage }))
     }
 
-    /// The request that registers the zone's hosts and reads the ownership registry, if either is needed.
-    #[must_use]
-    pub fn registration(&self, registry: &Registry) -> Option<Request> {
-        let (inputs, plans) = (&self.publication.inputs, self.planned.hosts.iter().map(|host| &host.plan));
-        let mut add = Vec::new();
-        if !inputs.is_observed {
-            let publisher = registry.entry(self.member.kind, &self.member.object.key());
-            for plan in plans.clone().filter(|plan| plan.outcome == HostOutcome::Served) {
-                let object = registry.host(&plan.host);
-                add.push(Entry {
-                    object,
-                    is_taken: registry.is_taken(object, inputs.take_from.as_deref()),
-                    ..publisher
-                });
-            }
-            add.retain(|entry| !registry.has(entry));
-        }
-        (!add.is_empty() || plans.clone().any(HostPlan::changes_a_record))
-            .then(|| Request { add, ..Request::fresh() })
+    /// Plans the zone. If that returns a request, the caller meets it and plans again with the new registry.
+    pub fn plan(&mut self, registry: Option<&Registry>) -> Option<Request> {
+        let Self { publication, member, zone, .. } = *self;
+        self.planned = plan(&publication.inputs, zone, &publication.zones, &self.live, registry, self.memory);
+        self.withhold(Reason::AccessApplicationNotReady, |host| awaited_login(member, &host.plan));
+        self.registry_request(registry?)
     }
 
-    /// Drops the writes that other clusters forbid.
-    pub fn respect(&mut self, registry: &Registry) {
-        let take_from = self.publication.inputs.take_from.as_deref();
-        for host in &mut self.planned.hosts {
-            let plan = &host.plan;
-            let is_removal = plan.outcome != HostOutcome::Served;
-            if is_removal && plan.writes.is_empty() {
+    /// Returns the request that registers the zone's hosts or reads the registry, if the plans need either.
+    fn registry_request(&mut self, registry: &Registry) -> Option<Request> {
+        let (inputs, hosts) = (&self.publication.inputs, &self.planned.hosts);
+        let publisher = registry.entry(self.member.kind, &self.member.object.key());
+        let (mut add, mut is_contested) = (Vec::new(), false);
+        for host in hosts {
+            is_contested |= host.plan.is_refused_by_registry();
+            if host.plan.outcome != HostOutcome::Served || inputs.is_observed {
                 continue;
             }
-            let query = Query { take_from, ..Query::new(registry.host(&plan.host), Expiry::WithRoutes) };
-            let (reason, why) = match registry.before_change(query) {
-                Situation::OtherOwner(other) => {
-                    let owner = &other.owner;
-                    let why = format!(
-                        "{other} holds it; to take it, annotate the DNSPublisher with {TAKE_FROM}: {owner}"
-                    );
-                    (Reason::OwnerConflict, why)
-                }
-                Situation::Unknown(why) if plan.changes_a_record() && (is_removal || !plan.is_owned) => {
-                    (Reason::RegistryUnavailable, why)
-                }
-                Situation::SameOwner(other) | Situation::UsedByOtherOwner(other) if is_removal => {
-                    (Reason::ObjectKept, other.keeps("DNS records stay"))
-                }
-                _ => continue,
-            };
-            self.planned.problems.push(host.withhold(reason, why));
+            let entry = host_entry(registry, &host.plan.host, inputs.take_from.as_deref());
+            let entry = Entry { holder: publisher.holder, name: publisher.name, ..entry };
+            if !registry.has(&entry) {
+                add.push(entry);
+                is_contested |= host.is_adopting;
+            }
+        }
+        let changes_a_record = hosts.iter().any(|host| host.plan.changes_a_record());
+        match self.registry_stage {
+            // An entry for a host that turns out to be another owner's would lock that owner out, so the read comes first.
+            RegistryStage::Cached if is_contested => {
+                self.registry_stage = RegistryStage::Read;
+                Some(Request::fresh())
+            }
+            RegistryStage::Cached if add.is_empty() && !changes_a_record => None,
+            RegistryStage::Read if add.is_empty() => None,
+            RegistryStage::Cached | RegistryStage::Read => {
+                self.registry_stage = RegistryStage::Written;
+                Some(Request { add, ..Request::fresh() })
+            }
+            RegistryStage::Written => None,
         }
     }
 

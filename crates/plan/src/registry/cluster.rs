@@ -5,6 +5,7 @@ use std::fmt;
 
 use jiff::Timestamp;
 use kinds::Resource;
+use kinds::names::TAKE_FROM;
 
 use super::entry::{self, Entry};
 use super::record::Record;
@@ -87,6 +88,23 @@ impl Cluster {
     #[must_use]
     pub fn how_to_forget(&self) -> String {
         format!("if that cluster is gone, run `kflare clusters forget {}`", self.name)
+    }
+
+    /// Tells the user how to take an object from this cluster's owner, given the present value of `kflare.dev/take-from`.
+    pub(crate) fn how_to_take(&self, take_from: Option<&str>) -> String {
+        let owner = &self.owner;
+        match take_from {
+            Some(named) if named == owner => format!("first remove annotation {TAKE_FROM} there"),
+            Some(named) => format!("annotation {TAKE_FROM} is {named:?}, so change it to {owner}"),
+            None => format!(
+                "change this resource, or take the object over with annotation {TAKE_FROM}: {owner}, from a namespace that may use the account"
+            ),
+        }
+    }
+
+    /// The message for a resource whose object belongs to this cluster's owner.
+    pub(crate) fn holds_object(&self, take_from: Option<&str>) -> String {
+        format!("{self} holds this object, so nothing is written; {}", self.how_to_take(take_from))
     }
 
     /// Says that something is not deleted because this cluster holds it. `what` is a phrase such as "the object stays".

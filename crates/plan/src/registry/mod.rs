@@ -83,11 +83,6 @@ impl Registry {
         self.hash(&[collection, partition, id])
     }
 
-    /// Returns the [`Entry::object`] for the hostname of a route.
-    pub(crate) fn host(&self, name: &str) -> u64 {
-        self.hash(&["host", name])
-    }
-
     /// Returns the [`Entry::object`] that says that an object got the content with this hash at this time.
     #[must_use]
     pub fn upload(&self, id: &str, modified: &str, content: &str) -> Option<u64> {

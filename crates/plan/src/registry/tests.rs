@@ -50,7 +50,10 @@ fn format_version_1_does_not_change() {
     );
     assert_eq!(seen_by_another(records).clusters[0].entries, entries(1..2));
     // printf 'a\0host\0example.com\0' | sha256sum
-    assert_eq!(format!("{:016x}", registry("").host("example.com")), "41c7ebe7f4af3ca1");
+    assert_eq!(
+        format!("{:016x}", crate::dns::host_entry(&registry(""), "example.com", None).object),
+        "41c7ebe7f4af3ca1"
+    );
 }
 
 #[test]

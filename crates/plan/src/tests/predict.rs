@@ -35,6 +35,7 @@ fn snapshot(kind: &str, object: Value, live: Value) -> Snapshot {
         complete: true,
         rival: Lookup::Missing,
         quota_room: None,
+        publishers: Vec::new(),
         deletions: Default::default(),
         unanswered: [].into(),
         refused: Default::default(),

@@ -100,7 +100,7 @@ pub(super) fn add(actions: &mut Vec<Action>, act: &Act, part: &Part, overlay: &O
         Write::Delete(id) => Action::Delete(id.clone()),
         Write::DeleteEntryPoint(id) => Action::DeleteEntryPoint(id.clone()),
         // Covered by the write that it prepares.
-        Write::BeforeDelete(..) | Write::Displace(_) | Write::CheckSecret => return,
+        Write::BeforeDelete(..) | Write::Displace(..) | Write::CheckSecret => return,
         // Only the garbage collector reads these.
         Write::SetSecretOwners => return,
         Write::Issue => Action::Issue(patched(act)),

@@ -66,7 +66,9 @@ fn hosts(served: &RoutingPlan) -> Vec<Value> {
 fn host(zone: &str, plan: &HostPlan) -> Value {
     let (outcome, why) = match &plan.outcome {
         HostOutcome::Served | HostOutcome::Shared(_) => ("served", None),
-        HostOutcome::Conflict(why) | HostOutcome::Rejected(why) => ("conflict", Some(why)),
+        HostOutcome::Conflict(plan::dns::Conflict { why, .. }) | HostOutcome::Rejected(why) => {
+            ("conflict", Some(why))
+        }
         HostOutcome::Claimed { .. } => ("claimed", None),
         HostOutcome::Frozen => ("frozen", None),
         HostOutcome::LetGo { .. } => ("let-go", None),
@@ -76,11 +78,11 @@ fn host(zone: &str, plan: &HostPlan) -> Value {
         RecordWrite::Create(wanted) => {
             json!({ "action": "create", "record": shown_value(&wanted.to_json()) })
         }
-        RecordWrite::Update { id, kind, name, fields, proof } => json!({
+        RecordWrite::Update { id, kind, name, fields, proof, .. } => json!({
             "action": "change", "id": id, "type": kind, "name": name,
             "fields": shown_value(&Value::Object(fields.clone())), "proof": proof.to_string(),
         }),
-        RecordWrite::Delete { id, kind, name, proof } => {
+        RecordWrite::Delete { id, kind, name, proof, .. } => {
             json!({ "action": "delete", "id": id, "type": kind, "name": name, "proof": proof.to_string() })
         }
     };

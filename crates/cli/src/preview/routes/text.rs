@@ -198,7 +198,7 @@ fn zone_rows(rows: &mut Vec<[Cell; 5]>, zone: &str, hosts: &[HostPlan], style: S
 /// The status to show for a host in addition to its writes, if any.
 fn outcome(host: &HostPlan) -> Option<(Tone, String)> {
     let said = match &host.outcome {
-        HostOutcome::Conflict(why) => (Tone::Unsure, why.clone()),
+        HostOutcome::Conflict(conflict) => (Tone::Unsure, conflict.to_string()),
         HostOutcome::Rejected(why) => (Tone::Unsure, format!("Cloudflare rejected the request: {why}")),
         HostOutcome::Served | HostOutcome::Shared(_) if host.writes.is_empty() => {
             (Tone::Faint, "in sync".to_owned())

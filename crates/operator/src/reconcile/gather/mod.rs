@@ -57,6 +57,7 @@ pub fn begin(
         rival: state.rival(&slice.unit),
         refused: BTreeSet::new(),
         quota_room: None,
+        publishers: Vec::new(),
         deletions: DeletionState { began: now, ..DeletionState::default() },
         unanswered: unanswered(&state.cache, &slice.unit),
         memory: state.memory(&slice.unit, now),
@@ -194,6 +195,7 @@ pub fn claims_of_answer(cache: &Cache, snapshot: &mut Snapshot, answer: &ReadRes
         let records = Vec::from_iter(items.iter().filter_map(|item| Some(item["id"].as_str()?.to_owned())));
         let claims = cache.claims(names::routing::RECORD_KIND, records.iter().map(String::as_str));
         snapshot.members.values_mut().for_each(|member| member.bound_claims.extend(claims.clone()));
+        snapshot.publishers = plan::dns::list_publishers(cache);
     }
     if kind.is_shared() {
         let mut known = CacheView::new(cache);

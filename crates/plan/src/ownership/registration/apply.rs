@@ -5,13 +5,14 @@ use kinds::{Reason, names};
 use serde_json::Value;
 
 use super::lookup::{self, reclaimable, take_from};
+use crate::dns::Action;
 use crate::limits::POLL_INTERVAL_MIN;
 use crate::model::create_intent::CreateIntent;
 use crate::model::policy;
 use crate::model::request::full_key;
 use crate::model::step::{ApplyTask, Step};
 use crate::ownership::patches::take;
-use crate::registry::{self, Cluster, Entry, Expiry, Query, Registry, Request, Role, Situation};
+use crate::registry::{self, Entry, Expiry, Query, Registry, Request, Role, Situation};
 use crate::{Hold, Member, Write};
 
 /// An object that a member may reclaim. The order of the fields is the order of preference.
@@ -117,33 +118,34 @@ pub(crate) fn guard(task: &ApplyTask<'_>, step: Result<Step, Hold>) -> Result<St
         }
         None => Situation::Nobody,
     };
-    let other_owner = match situation {
+    let conflict = match situation {
         // Any owner may refer to a shared object, such as a zone.
         Situation::OtherOwner(_) if member.kind.is_shared() && !target.is_changed => None,
-        Situation::OtherOwner(other) => Some(other),
-        _ => other_owner_of_host(registry, member),
+        Situation::OtherOwner(other) => {
+            Some(Hold::new(Reason::OwnerConflict, other.holds_object(take_from(member))))
+        }
+        Situation::Nobody
+        | Situation::ThisCluster
+        | Situation::SameOwner(_)
+        | Situation::UsedByOtherOwner(_)
+        | Situation::Unknown(_) => match lookup::check_host(registry, member, Action::Serve) {
+            Ok(()) => None,
+            Err(refusal) => Some(Hold::new(refusal.reason(member.kind.identity.conflict), refusal.message)),
+        },
     };
 
     // The cached registry is enough only for an object that needs nothing.
     let is_acquiring = !target.is_recorded && (target.exists || member.found.seen().is_some());
     let is_changing = target.is_changed && !member.progress.create.done;
-    if !member.progress.registry.is_fresh && (is_acquiring || is_changing || other_owner.is_some()) {
+    if !member.progress.registry.is_fresh && (is_acquiring || is_changing || conflict.is_some()) {
         return Ok(Step::Registry(Request::fresh()));
     }
-    if let Some(other) = other_owner {
-        return Err(owner_conflict(other, take_from(member)));
+    if let Some(hold) = conflict {
+        return Err(hold);
     }
     match register(registry, member, &target, situation)? {
         Some(request) => Ok(Step::Registry(request)),
         None => step,
-    }
-}
-
-fn other_owner_of_host<'r>(registry: &'r Registry, member: &Member) -> Option<&'r Cluster> {
-    let query = Query::new(registry.host(lookup::address_host(member)?), Expiry::WithCluster);
-    match registry.before_change(Query { take_from: take_from(member), ..query }) {
-        Situation::OtherOwner(other) => Some(other),
-        _ => None,
     }
 }
 
@@ -204,16 +206,4 @@ fn is_newly_created(registry: &Registry, member: &Member, id: &str, entry: &Entr
     has_evidence
         && entry.role == Role::Created
         && registry.last_known(Query::new(entry.object, Expiry::Never)).other_holder().is_none()
-}
-
-fn owner_conflict(other: &Cluster, take_from: Option<&str>) -> Hold {
-    let (annotation, owner) = (names::TAKE_FROM, &other.owner);
-    let advice = match take_from {
-        Some(named) if named == owner => format!("first remove annotation {annotation} there"),
-        Some(named) => format!("annotation {annotation} is {named:?}, so change it to {owner}"),
-        None => format!(
-            "change this resource, or take the object over with annotation {annotation}: {owner}, from a namespace that may use the account"
-        ),
-    };
-    Hold::new(Reason::OwnerConflict, format!("{other} holds this object, so nothing is written; {advice}"))
 }

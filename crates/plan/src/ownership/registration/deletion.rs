@@ -3,6 +3,7 @@
 use kinds::{Kind, Reason, names};
 
 use super::lookup;
+use crate::dns::Action;
 use crate::model::create_intent::CreateIntent;
 use crate::model::step::Step;
 use crate::ownership::patches::release;
@@ -20,15 +21,13 @@ pub(crate) fn before_deletion(member: &Member) -> Result<Option<Step>, Hold> {
     if !member.progress.registry.is_fresh {
         return Ok(Some(Step::Registry(Request::fresh())));
     }
-    match situation(registry, member) {
-        Situation::Nobody | Situation::ThisCluster => {
+    match verdict(registry, member) {
+        Verdict::Delete => {
             ensure_registry_survives(registry, member)?;
             Ok(None)
         }
-        Situation::SameOwner(_) | Situation::UsedByOtherOwner(_) | Situation::OtherOwner(_) => {
-            Ok(Some(withdraw(registry, member)))
-        }
-        Situation::Unknown(why) => {
+        Verdict::Keep(_) => Ok(Some(withdraw(registry, member))),
+        Verdict::Wait(why) => {
             let message = format!(
                 "{why}; the deletion waits, unless you annotate the resource with {}: retain",
                 names::DELETION_POLICY
@@ -38,24 +37,44 @@ pub(crate) fn before_deletion(member: &Member) -> Result<Option<Step>, Hold> {
     }
 }
 
-/// Judges all objects that the deletion may delete, and returns the first situation that forbids it.
-fn situation<'r>(registry: &'r Registry, member: &Member) -> Situation<'r> {
-    if let Some(why) = registry.read_error()
-        && !may_have_deleted_registry(registry, member)
-    {
-        return Situation::Unknown(why);
+/// What happens to the object of a deleted resource.
+enum Verdict {
+    Delete,
+    /// It stays for another cluster, as this warning says.
+    Keep(String),
+    /// The registry cannot be read, for this reason.
+    Wait(String),
+}
+
+fn verdict(registry: &Registry, member: &Member) -> Verdict {
+    let mut objects = Vec::from_iter(ids_to_delete(member).map(|id| lookup::object(registry, member, id)));
+    if objects.is_empty() {
+        // A create got no response. No cluster can have registered an unknown ID, but the registry must still be readable.
+        objects.push(lookup::object(registry, member, ""));
     }
-    let expiry = expiry_of(member.kind);
-    for id in ids_to_delete(member) {
-        let host = lookup::address_host(member).map(|host| registry.host(host));
-        for object in [lookup::object(registry, member, id)].into_iter().chain(host) {
-            let situation = registry.last_known(Query::new(object, expiry));
-            if situation.other_holder().is_some() {
-                return situation;
+    for object in objects {
+        let query = Query::new(object, expiry_of(member.kind));
+        let situation = if may_have_deleted_registry(registry, member) {
+            registry.last_known(query)
+        } else {
+            registry.before_deletion(query)
+        };
+        match situation {
+            Situation::Nobody | Situation::ThisCluster => {}
+            Situation::SameOwner(other)
+            | Situation::UsedByOtherOwner(other)
+            | Situation::OtherOwner(other) => {
+                return Verdict::Keep(other.keeps("the object stays"));
             }
+            Situation::Unknown(why) => return Verdict::Wait(why),
         }
     }
-    Situation::Nobody
+    if ids_to_delete(member).next().is_some()
+        && let Err(refusal) = lookup::check_host(registry, member, Action::Delete)
+    {
+        return Verdict::Keep(refusal.message);
+    }
+    Verdict::Delete
 }
 
 fn ids_to_delete(member: &Member) -> impl Iterator<Item = &str> {
@@ -142,6 +161,6 @@ pub(crate) fn event(member: &Member) -> Option<Event> {
     if !member.progress.registry.is_fresh || member.progress.delete.done {
         return None;
     }
-    let other = situation(member.registry.as_deref()?, member).other_holder()?;
-    Some(Event { normal: false, reason: Reason::ObjectKept, note: other.keeps("the object stays") })
+    let Verdict::Keep(note) = verdict(member.registry.as_deref()?, member) else { return None };
+    Some(Event { normal: false, reason: Reason::ObjectKept, note })
 }

@@ -1,14 +1,16 @@
 //! Translates a resource and its object into the terms of the registry.
 
+use kinds::json::text;
 use kinds::names;
 
 use crate::Member;
+use crate::dns::{self, Action, Refusal, Request, Writer};
 use crate::model::request::reading_context;
 use crate::model::{access, context, policy};
 use crate::registry::{Entry, Expiry, Query, Reclaimable, Registry, Role};
 
 /// Returns the owner in `kflare.dev/take-from`, if the member's namespace may use the account.
-pub(super) fn take_from(member: &Member) -> Option<&str> {
+pub(crate) fn take_from(member: &Member) -> Option<&str> {
     let owner = member.object.annotation(names::TAKE_FROM)?;
     let account = member.account.found()?;
     access::lists(account, &member.object.metadata.namespace, &member.namespace).then_some(owner)
@@ -30,12 +32,19 @@ pub(super) fn entry(registry: &Registry, member: &Member, external: &str) -> Ent
     }
 }
 
-/// Returns the hostname of a member that is an A, AAAA or CNAME record. Routes and DNSPublishers hold their records by it.
-pub(super) fn address_host(member: &Member) -> Option<&str> {
-    let context = reading_context(member).ok()?;
-    let desired = context::desired(member, &context).ok()?;
-    let (name, is_address) = (member.kind.hooks.tenancy.dns_name)(&desired.canonical)?;
-    is_address.then_some(name)
+/// Asks [`dns::permit`] about the host of a member that is an A, AAAA or CNAME record. Other members need no permit.
+pub(super) fn check_host(registry: &Registry, member: &Member, action: Action) -> Result<(), Refusal> {
+    let Ok(context) = reading_context(member) else { return Ok(()) };
+    let Ok(desired) = context::desired(member, &context) else { return Ok(()) };
+    let Some((host, true)) = (member.kind.hooks.tenancy.dns_name)(&desired.canonical) else { return Ok(()) };
+    let mut request = Request::new(Writer::Record, action, host, text(&desired.canonical, "type"));
+    // `take-from` gives no right to delete what the former owner still holds.
+    if action != Action::Delete {
+        request.take_from = take_from(member);
+    }
+    // No holder in this cluster can object to a DNSRecord, so the zone need not be listed.
+    dns::permit(&request, &dns::in_registry(registry, &request, &[]))?;
+    Ok(())
 }
 
 /// Returns how this owner holds an object for the member's kind and namespace, if it does.

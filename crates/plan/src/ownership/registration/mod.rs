@@ -11,7 +11,7 @@ pub(crate) use self::apply::{guard, reclaim};
 pub(crate) use self::deletion::{
     before_deletion, event, has_other_clusters, holder_of_affected, last_update,
 };
-pub(crate) use self::lookup::{is_shared, reclaimable};
+pub(crate) use self::lookup::{is_shared, reclaimable, take_from};
 use crate::Member;
 
 /// Returns an account's warning about its registry.

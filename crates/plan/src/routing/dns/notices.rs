@@ -4,8 +4,8 @@ use kinds::Reason;
 
 use super::desired::{DesiredHost, DesiredHosts};
 use crate::OwnerKey;
-use crate::dns::HostOutcome;
 use crate::dns::zone::{Zone, is_deeper_than_certificate, zone_of};
+use crate::dns::{Conflict, HostOutcome};
 use crate::routing::model::{Notice, Severity};
 
 /// Returns the DNS warnings for each route, given the planned outcome of each host.
@@ -27,7 +27,12 @@ pub fn host_notices<'p>(
             let (kind, host) = (key.kind, host.clone());
             let notice = match (zone, outcome) {
                 (None, _) => Notice::NoZone { host },
-                (_, Some(HostOutcome::Conflict(why))) => Notice::DnsConflict { kind, host, why: why.clone() },
+                (_, Some(HostOutcome::Conflict(Conflict { why, is_adoptable: true }))) => {
+                    Notice::DnsConflict { kind, host, why: why.clone() }
+                }
+                (_, Some(HostOutcome::Conflict(Conflict { why, .. }))) => {
+                    Notice::DnsRefused { host, why: why.clone() }
+                }
                 (_, Some(HostOutcome::Rejected(why))) => Notice::DnsRejected { host, why: why.clone() },
                 (_, Some(HostOutcome::Claimed { is_elsewhere: true })) => Notice::HostClaimed { kind, host },
                 (_, Some(HostOutcome::Shared(why))) => Notice::OfSource(

@@ -61,6 +61,7 @@ mod tests {
         for notice in [
             Notice::NoZone { host: host() },
             Notice::DnsConflict { kind, host: host(), why: why() },
+            Notice::DnsRefused { host: host(), why: why() },
             Notice::DnsRejected { host: host(), why: why() },
             Notice::HostClaimed { kind, host: host() },
             Notice::CertificateDepth { host: host(), zone: "example.net".to_owned() },

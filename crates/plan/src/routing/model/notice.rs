@@ -115,6 +115,14 @@ pub enum Notice {
         /// A description of the conflict.
         why: String,
     },
+    /// Something else holds the host, and an adoption would not change that.
+    #[error("cannot create the DNS record for host {host:?}: {why}")]
+    DnsRefused {
+        /// The host of the rule.
+        host: String,
+        /// The holder, and the fix.
+        why: String,
+    },
     /// Cloudflare rejected the records of the host.
     #[error(
         "Cloudflare rejected the DNS records for host {host:?}; correct the cause and kflare will retry: {why}"
@@ -301,6 +309,7 @@ impl Notice {
             Self::DefaultConflict { .. } | Self::HostDefaultConflict { .. } => Reason::DefaultBackendConflict,
             Self::NoZone { .. } => Reason::ZoneNotFound,
             Self::DnsConflict { .. }
+            | Self::DnsRefused { .. }
             | Self::DnsRejected { .. }
             | Self::HostClaimed { .. }
             | Self::HostElsewhere { .. } => Reason::DNSRecordConflict,

@@ -84,7 +84,7 @@ pub(super) fn find(
         hosts.contains(record.name.as_str())
             && record.tunnel().is_some_and(|id| id.eq_ignore_ascii_case(&tunnel.id))
             && (last_used.is_some() || record.comment.contains(PREDECESSOR))
-            && !record.is_claimed
+            && record.holder().is_none()
             && !staying().any(|other| other.host.as_ref() == Some(&record.name))
     };
     let manages_dns = !disables_dns(&object.metadata);

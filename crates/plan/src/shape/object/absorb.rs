@@ -88,7 +88,7 @@ fn done(snapshot: &mut Snapshot, part: &Part, mut result: Value, now: Timestamp)
             member.live = if shows && alone { Observed::Seen(result, now) } else { Observed::Unread };
         }
         Write::Delete(external) => deleted(member, external, now),
-        Write::Displace(record) => member.progress.create.displaced.push(record.clone()),
+        Write::Displace(_, record) => member.progress.create.displaced.push(record.clone()),
         Write::BeforeDelete(..) => member.progress.delete.cleared = true,
         _ => {}
     }

@@ -4,17 +4,22 @@
 //! The create is tried first, so that the records stay if Cloudflare refuses it for another reason.
 
 use cf_api::request::{Method, Request};
-use kinds::Kind;
+use kinds::hooks::domain_name::canonical;
 use kinds::json::{as_items, text};
-use kinds::names::routing::{MARK_PREFIX, RECORD_KIND};
+use kinds::names::routing::RECORD_KIND;
 use kinds::table::Paging;
+use kinds::{Kind, Reason};
 use serde_json::Value;
 
+use crate::dns::zone::Zone;
+use crate::dns::{self, Action, Holders, Publishers, Writer, ZoneRecords, parse_record};
 use crate::model::request::fill;
 use crate::model::{
     Adoption, ApplyTask, Context, FieldDiff, Hold, Member, Observed, Proof, ReadTarget, Snapshot, Step,
     Write, hold_from_record_read, policy, unexpected_response,
 };
+use crate::ownership::{registration, take_back_create_intent};
+use crate::registry;
 
 /// Whether the member asks to replace the records of its hostname.
 pub(super) fn is_wanted(member: &Member) -> bool {
@@ -49,40 +54,56 @@ pub(super) fn read(
     ))
 }
 
-/// Plans the deletion of the next record. None is deleted if one of them belongs to a DNSRecord, a route or another product.
+/// Plans the deletion of the next record. None is deleted unless all may be.
 pub(super) fn step(task: &ApplyTask<'_>) -> Result<Option<Step>, Hold> {
     let ApplyTask { snapshot, member, context, desired, .. } = *task;
-    let Some((records, zone)) = zone(snapshot, member, context) else { return Ok(None) };
-    let found = match member.detail(records.routes.collection) {
+    let Some((records, zone_id)) = zone(snapshot, member, context) else { return Ok(None) };
+    let listed = match member.detail(records.routes.collection) {
         Observed::Unread => return Ok(read(snapshot, member, context).map(|_| Step::Reading)),
-        Observed::Seen(found, _) => as_items(found),
+        Observed::Seen(listed, _) => as_items(listed),
         Observed::Failed(fault) => return Err(hold_from_record_read(member, fault, records)),
         Observed::Absent(_) => return Err(hold_from_record_read(member, &unexpected_response(), records)),
     };
-    let host = desired.key_parts.values().next().map(String::as_str);
-    let is_in_the_way = |it: &&Value| {
-        (records.hooks.tenancy.dns_name)(it)
-            .is_some_and(|(name, is_address)| is_address && Some(name) == host)
+    let Some(host) = desired.key_parts.values().next() else { return Ok(None) };
+    let zone = Zone { id: zone_id.to_owned(), name: zone_name(records, context) };
+    let live = Vec::from_iter(listed.iter().filter_map(|item| parse_record(item, &member.bound_claims)));
+    let zone = ZoneRecords::new(&zone, &live);
+    let in_the_way = zone.addresses(host);
+    let is_left = |item: &&Value| {
+        in_the_way.iter().any(|record| item["id"] == record.id)
+            && !member.progress.create.displaced.contains(item)
     };
-    let is_routed = found.iter().any(|it| text(it, "name").strip_prefix(MARK_PREFIX) == host);
-    let is_taken =
-        |it: &Value| member.bound_claims.contains_key(text(it, "id")) || it["meta"]["read_only"] == true;
-    let mut all = found.iter().filter(is_in_the_way);
-    if is_routed || all.clone().any(is_taken) {
-        return Ok(None);
+    let Some(next) = listed.iter().find(is_left) else { return Ok(None) };
+    if member.registry.is_some() && !member.progress.registry.is_fresh {
+        return Ok(Some(Step::Registry(registry::Request::fresh())));
     }
-    let delete = |record: &Value| {
-        let id = records.id_of(record)?;
-        let call = fill(Method::Delete, records.routes.item, [context.account, zone, id])?;
-        Some(Step::call(
-            context,
-            Write::Displace(record.clone()),
-            call,
-            Vec::new(),
-            Proof::AdoptionPolicy(id.to_owned()),
-        ))
+
+    let request = dns::Request {
+        namespace: member.settings.has_tenants.then_some(&member.object.metadata.namespace),
+        take_from: registration::take_from(member),
+        ..dns::Request::new(Writer::CustomDomain, Action::Change, host, "CNAME")
     };
-    Ok(all.find(|it| !member.progress.create.displaced.contains(it)).and_then(delete))
+    let publishers = Publishers::new(snapshot.publishers.clone());
+    let holders = Holders { zone: &zone, publishers: &publishers, registry: member.registry.as_deref() };
+    let permit = match holders.permit(&request, &in_the_way) {
+        Ok(permit) => permit,
+        Err(refusal) => {
+            let message = format!("cannot take over {host}: {}", refusal.message);
+            let hold = Hold::new(refusal.reason(Reason::HostnameConflict), message);
+            return take_back_create_intent(member).map(Some).ok_or(hold);
+        }
+    };
+    let id = text(next, "id");
+    let Some(call) = fill(Method::Delete, records.routes.item, [context.account, zone_id, id]) else {
+        return Ok(None);
+    };
+    let write = Write::Displace(permit, next.clone());
+    Ok(Some(Step::call(context, write, call, Vec::new(), Proof::AdoptionPolicy(id.to_owned()))))
+}
+
+fn zone_name(records: &Kind, context: &Context<'_>) -> String {
+    let zone = records.parent().and_then(|parent| context.parents.get(parent.field));
+    canonical(zone.map_or("", |zone| text(&zone.spec, "name")))
 }
 
 /// Describes the deleted records for the plan and the log of the create.

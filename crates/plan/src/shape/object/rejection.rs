@@ -56,7 +56,7 @@ pub(crate) fn refused(snapshot: &mut Snapshot, part: &Part, error: &ApiError, pa
         (Write::Create(_), _) if rule.is_some_and(|rule| may_displace(member, rule.reason)) => {
             (member.progress.create.is_obstructed, member.progress.rejected) = (true, None);
         }
-        (Write::Displace(it), ErrorClass::NotFound) => member.progress.create.displaced.push(it.clone()),
+        (Write::Displace(_, it), ErrorClass::NotFound) => member.progress.create.displaced.push(it.clone()),
         _ if rule.is_some() => {
             member.progress.hold = Some(hold_from_rejected_write(member, part, error, None));
             if member.kind.routes.batch.is_some() {

@@ -18,12 +18,12 @@ use crate::ownership::{adopt, proof_of, stored_form};
 
 pub(super) fn step(task: &ApplyTask<'_>) -> Result<Step, Hold> {
     let ApplyTask { member, context, desired, .. } = *task;
-    let is_claimed = match policy::is_observed(member) {
+    let has_claim = match policy::is_observed(member) {
         // Without settings there is no document, and so no status that could record the ID.
         true => member.external_id() == Some(context.parent) || member.live.seen().is_none(),
         false => member.label() == Some(context.parent) && member.object.has_finalizer(),
     };
-    if !is_claimed {
+    if !has_claim {
         return Ok(adopt(member, context.parent));
     }
     if guard::read(member, context).is_some() {

@@ -315,6 +315,7 @@ impl World {
                 Some(rival) => Lookup::Found(rival.to_owned()),
             },
             quota_room: None,
+            publishers: Vec::new(),
             deletions: Default::default(),
             unanswered: BTreeMap::new(),
             refused: Default::default(),

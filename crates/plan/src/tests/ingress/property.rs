@@ -243,6 +243,7 @@ fn record() -> impl Strategy<Value = LiveRecord> {
                 tags: BTreeSet::new(),
                 priority: None,
                 is_claimed,
+                is_read_only: false,
             }
         })
 }
@@ -264,7 +265,7 @@ pub(super) fn plan(all: &[Arc<Exposed>], live: &[LiveRecord]) -> Vec<crate::dns:
         comment_characters_max: 100,
         hashes_wildcards: false,
     };
-    plan_zone(&scope, &LiveRecords::new(&scope, live))
+    plan_zone(&scope, &LiveRecords::new(&scope, live), &Default::default())
 }
 
 fn writes(plans: &[crate::dns::HostPlan]) -> Vec<&RecordWrite> {

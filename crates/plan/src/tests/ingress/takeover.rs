@@ -151,9 +151,9 @@ impl Situation {
 }
 
 fn zone_writes(scope: &ZoneScope<'_>, live: &[LiveRecord]) -> Vec<String> {
-    let plans = plan_zone(scope, &LiveRecords::new(scope, live));
+    let plans = plan_zone(scope, &LiveRecords::new(scope, live), &Default::default());
     assert_proven_here(live, &plans);
-    let again = plan_zone(scope, &LiveRecords::new(scope, &apply(live, &plans)));
+    let again = plan_zone(scope, &LiveRecords::new(scope, &apply(live, &plans)), &Default::default());
     assert!(again.iter().all(|plan| plan.writes.is_empty()), "{again:?}");
     plans.iter().flat_map(|plan| plan.writes.iter().map(ToString::to_string)).collect()
 }

@@ -92,6 +92,7 @@ impl ShortRecord {
             tags: self.tags.clone(),
             priority: None,
             is_claimed: self.claimed,
+            is_read_only: false,
         }
     }
 }
@@ -191,7 +192,7 @@ fn check_zone(scope: &ZoneScope<'_>, all: &[LiveRecord]) -> Vec<HostPlan> {
         record.name == scope.zone.name || record.name.ends_with(&format!(".{}", scope.zone.name))
     };
     let live: Vec<LiveRecord> = all.iter().filter(in_zone).cloned().collect();
-    let plan = plan_zone(scope, &LiveRecords::new(scope, &live));
+    let plan = plan_zone(scope, &LiveRecords::new(scope, &live), &Default::default());
     assert_proven(&live, &plan);
     let unknown = unknown_tunnels(scope, &LiveRecords::new(scope, &live));
     let is_known = |id: &String| {
@@ -199,8 +200,12 @@ fn check_zone(scope: &ZoneScope<'_>, all: &[LiveRecord]) -> Vec<HostPlan> {
     };
     assert!(!unknown.iter().any(is_known), "{unknown:?}");
     let reversed: Vec<LiveRecord> = live.iter().rev().cloned().collect();
-    assert_eq!(plan_zone(scope, &LiveRecords::new(scope, &reversed)), plan, "the list's order counts");
-    let again = plan_zone(scope, &LiveRecords::new(scope, &apply(&live, &plan)));
+    assert_eq!(
+        plan_zone(scope, &LiveRecords::new(scope, &reversed), &Default::default()),
+        plan,
+        "the list's order counts"
+    );
+    let again = plan_zone(scope, &LiveRecords::new(scope, &apply(&live, &plan)), &Default::default());
     let left: Vec<&RecordWrite> = again.iter().flat_map(|host| &host.writes).collect();
     assert!(left.is_empty(), "a second look writes {left:?}");
     plan

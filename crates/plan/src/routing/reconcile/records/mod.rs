@@ -15,7 +15,7 @@ use cf_api::error::Class as ErrorClass;
 use kinds::hooks::domain_name::is_below;
 use kinds::limits::{dns_batch, dns_comment};
 
-use self::external_dns::Takeovers;
+use self::external_dns::takeovers;
 use super::acts::without_copies;
 use super::registration::ZoneHosts;
 use super::step::{Flow, NextStep, end, send};
@@ -24,17 +24,21 @@ use super::unit::{Unit, UnitContext};
 use super::{Answers, Endpoint, ReconcileError};
 use crate::dns::batches::{Batches, deletes};
 use crate::dns::zone::{Zone, zone_of};
-use crate::dns::{HostOutcome, HostPlan, LiveRecord, ZoneInfo, parse_records};
+use crate::dns::{
+    Cause, HostOutcome, HostPlan, LiveRecord, Publishers, ZoneInfo, list_publishers, parse_records,
+};
 use crate::limits::{CATCH_UP_DELAY, HOST_BATCH_MAX, REJECTED_HOST_RETRY, UNKNOWN_TUNNELS_MAX};
 use crate::model::unit::Projection;
 use crate::routing::dns::audit::{self, ZoneState};
 use crate::routing::dns::desired::{DesiredHost, DesiredHosts, TunnelName};
-use crate::routing::dns::{LiveRecords, ZoneScope, orphans, plan_zone, proves_ownership, unknown_tunnels};
+use crate::routing::dns::{
+    LiveRecords, OtherWriters, ZoneScope, orphans, plan_zone, proves_ownership, unknown_tunnels,
+};
 use crate::routing::index::last_sync::{LastRecordsSync, TunnelOwnership};
 use crate::routing::index::tunnels::ManagedTunnel;
 use crate::routing::index::view::RoutingView;
 use crate::routing::index::{Index, Removal, Routed, TunnelSource};
-use crate::routing::model::{Moment, OWNER, RECORDS_OF_ZONE};
+use crate::routing::model::{HostOwnership, Moment, OWNER, RECORDS_OF_ZONE};
 use crate::routing::tunnel::handover::{LeavingHost, departures};
 use crate::{MemberId, NextCheck, Outcome};
 
@@ -308,17 +312,9 @@ impl Records {
             deleted.extend(seen.is_deleted(&self.source, &id)?.then_some(id));
         }
         let unknown: BTreeSet<String> = unknown.collect();
-        let takeovers = Takeovers::of(self, live, cx);
-        let adopting = takeovers.adopting(&self.desired);
-        let desired_hosts = adopting.as_ref().unwrap_or(&self.desired);
         let mut plans =
-            plan_zone(&ZoneScope { deleted_tunnels: &deleted, desired_hosts, ..scope }, &standing);
-        takeovers.apply(&mut plans);
-        plans.retain(|plan| index.config.domains.includes(&plan.host));
-        let (account, zone, desired, tunnels) =
-            (&self.account, &self.facts.zone.id, &self.desired, &self.tunnels);
-        let undeleted = ZoneHosts { account, zone, desired, tunnels, index, resources: cx.resources }
-            .guard(&mut plans, seen)?;
+            self.plan_hosts(&ZoneScope { deleted_tunnels: &deleted, ..scope }, &standing, seen, cx)?;
+        let undeleted = plans.iter().filter_map(awaits_registry).collect();
         plans.retain(|plan| !self.elsewhere.contains(&plan.host));
         let mut orphans = orphans(&scope, &standing);
         orphans.retain(|name| self.desired.is_complete && index.config.domains.includes(name));
@@ -354,6 +350,32 @@ impl Records {
             plans.retain(|plan| !postponed.iter().any(|leaving| leaving.host == plan.host));
         }
         Ok(Planned { plans, postponed, has_unknown_tunnels: !unknown.is_empty(), undeleted })
+    }
+
+    /// Plans the hosts with regard to the zone's other writers, and registers those that are served.
+    fn plan_hosts(
+        &self,
+        scope: &ZoneScope<'_>,
+        standing: &LiveRecords<'_>,
+        seen: &Answers,
+        cx: &UnitContext<'_>,
+    ) -> Flow<Vec<HostPlan>> {
+        let (index, resources, desired) = (&*cx.index, cx.resources, &self.desired);
+        let (account, zone, tunnels) = (&self.account, &self.facts.zone.id, &self.tunnels);
+        let hosts = ZoneHosts { account, zone, desired, tunnels, index, resources };
+        let publishers = Publishers::new(list_publishers(resources));
+        let has_tenants = index.config.host_ownership == HostOwnership::Namespace;
+        let others = OtherWriters {
+            registry: hosts.registry(seen)?,
+            take_from: hosts.take_from_by_host(),
+            claimants: (has_tenants && !publishers.is_empty()).then(|| self.view.claimants()),
+            takeovers: takeovers(desired, &standing.zone, &publishers, index),
+            publishers,
+        };
+        let mut plans = plan_zone(scope, standing, &others);
+        plans.retain(|plan| index.config.domains.includes(&plan.host));
+        hosts.register(&plans, &others.take_from, seen)?;
+        Ok(plans)
     }
 
     /// Drops the plans that would move a host from a connected tunnel to one without a cloudflared.
@@ -396,6 +418,14 @@ impl Records {
         self.is_sending = true;
         Ok(())
     }
+}
+
+/// Returns the host and the error, if its records cannot be deleted until the registry can be read.
+fn awaits_registry(plan: &HostPlan) -> Option<(String, String)> {
+    let refusal = plan.refusal.as_deref()?;
+    let is_deletion = !matches!(plan.outcome, HostOutcome::Conflict(_));
+    (is_deletion && refusal.cause == Cause::RegistryUnreadable)
+        .then(|| (plan.host.clone(), refusal.message.clone()))
 }
 
 fn hosts_of<'r>(all: &[&'r Routed]) -> BTreeSet<&'r String> {

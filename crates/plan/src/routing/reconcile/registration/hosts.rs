@@ -3,12 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use kinds::names::TAKE_FROM;
-use kinds::names::routing::RECORD_KIND;
 
 use super::entries::{self, register};
-use crate::dns::{HostOutcome, HostPlan, RecordWrite};
+use crate::dns::{HostOutcome, HostPlan, host_entry};
 use crate::model::access;
-use crate::registry::{Entry, Expiry, Query, Registry, Request, Situation};
+use crate::registry::{Entry, Registry, Request};
 use crate::routing::dns::desired::{DesiredHost, DesiredHosts, TunnelName};
 use crate::routing::index::Index;
 use crate::routing::index::tunnels::ManagedTunnel;
@@ -27,7 +26,24 @@ pub(crate) struct ZoneHosts<'a> {
     pub(crate) resources: &'a dyn Resources,
 }
 
-impl ZoneHosts<'_> {
+impl<'a> ZoneHosts<'a> {
+    /// Returns the newest registry that the reconcile has, if the cluster has one.
+    pub(crate) fn registry<'r>(&self, answers: &'r Answers) -> Flow<Option<&'r Registry>> {
+        if !self.index.has_registry {
+            return Ok(None);
+        }
+        answers.registry(self.account, RegistryStage::Cached, Request::default()).map(Some)
+    }
+
+    /// Returns the owner that each host may be taken from.
+    pub(crate) fn take_from_by_host(&self) -> BTreeMap<&'a str, String> {
+        if !self.index.has_registry {
+            return BTreeMap::new();
+        }
+        let hosts = self.desired.named_by.keys();
+        hosts.filter_map(|host| Some((host.as_str(), self.take_from(host)?))).collect()
+    }
+
     /// Returns `kflare.dev/take-from` of the oldest route of a host whose namespace may use the account.
     fn take_from(&self, host: &str) -> Option<String> {
         self.desired.named_by.get(host)?.iter().find_map(|route| {
@@ -50,20 +66,23 @@ impl ZoneHosts<'_> {
     }
 
     /// Returns the entries that the zone should have.
-    fn entries(&self, registry: &Registry, plans: &[HostPlan]) -> Vec<Entry> {
+    fn entries(
+        &self,
+        registry: &Registry,
+        plans: &[HostPlan],
+        take_from: &BTreeMap<&str, String>,
+    ) -> Vec<Entry> {
         let holder = entries::holder(registry, self.zone);
         let mut entries = Vec::new();
         for HostPlan { host, outcome, .. } in plans {
             match (outcome, self.desired.hosts.get(host)) {
                 (HostOutcome::Served | HostOutcome::Shared(_), Some(DesiredHost::Serve { tunnel, .. })) => {
-                    let take_from = self.take_from(host);
-                    let entry =
-                        entries::entry(registry, self.zone, registry.host(host), take_from.as_deref());
-                    entries.push(Entry { name: registry.name(&tunnel.id), ..entry });
+                    let entry = host_entry(registry, host, take_from.get(host.as_str()).map(String::as_str));
+                    entries.push(Entry { holder, name: registry.name(&tunnel.id), is_route: true, ..entry });
                 }
                 // Records that stay as they are keep the entry that they have.
                 (HostOutcome::Frozen | HostOutcome::Waiting, _) => {
-                    let listed = registry.own_entries_for(registry.host(host));
+                    let listed = registry.own_entries_for(host_entry(registry, host, None).object);
                     entries.extend(listed.filter(|entry| entry.holder == holder));
                 }
                 _ => {}
@@ -97,64 +116,25 @@ impl ZoneHosts<'_> {
         }
     }
 
-    /// Registers the hosts that are served, and drops the writes that other clusters forbid. Returns the hosts whose records
-    /// cannot be deleted for now, each with the reason.
-    pub(crate) fn guard(&self, plans: &mut [HostPlan], answers: &Answers) -> Flow<BTreeMap<String, String>> {
-        let mut waiting = BTreeMap::new();
-        if !self.index.has_registry {
-            return Ok(waiting);
+    /// Registers the hosts that are served, and reads the registry if the plans depend on it. After either, the caller runs
+    /// again and plans with the new registry.
+    pub(crate) fn register(
+        &self,
+        plans: &[HostPlan],
+        take_from: &BTreeMap<&str, String>,
+        answers: &Answers,
+    ) -> Flow<()> {
+        let Some(registry) = self.registry(answers)? else { return Ok(()) };
+        // An entry for a host that turns out to be another owner's would lock that owner out, so the read comes first.
+        let is_contested = plans.iter().any(|plan| {
+            matches!(plan.outcome, HostOutcome::Conflict(_)) || (plan.changes_a_record() && !plan.is_owned)
+        });
+        if is_contested {
+            answers.registry(self.account, RegistryStage::Read, Request::fresh())?;
         }
-        let cached = answers.registry(self.account, RegistryStage::Cached, Request::default())?;
-        let needs_read = plans
-            .iter()
-            .any(|plan| plan.changes_a_record() || matches!(plan.outcome, HostOutcome::Conflict(_)));
-        let registry = register(answers, cached, self.zone, self.entries(cached, plans), needs_read)?;
-        let tunnels = Vec::from_iter(self.tunnels.iter().map(|tunnel| &*tunnel.id));
-        for plan in plans {
-            let take_from =
-                if registry.others().next().is_some() { self.take_from(&plan.host) } else { None };
-            let judge = |object, expiry| {
-                let (take_from, tunnels) = (take_from.as_deref(), Some(&*tunnels));
-                registry.last_known(Query { object, expiry, take_from, tunnels })
-            };
-            let records = Vec::from_iter(plan.writes.iter().filter_map(|write| match write {
-                RecordWrite::Update { id, .. } | RecordWrite::Delete { id, .. } => {
-                    Some(entries::object(registry, RECORD_KIND, id))
-                }
-                RecordWrite::Create(_) => None,
-            }));
-            let objects = records.iter().copied().chain([registry.host(&plan.host)]);
-            let situations = Vec::from_iter(objects.rev().map(|object| judge(object, Expiry::WithRoutes)));
-            let read_error = if plan.changes_a_record() { registry.read_error() } else { None };
-            if matches!(plan.outcome, HostOutcome::Served | HostOutcome::Shared(_) | HostOutcome::Conflict(_))
-            {
-                let other_owner =
-                    situations.iter().find(|situation| matches!(situation, Situation::OtherOwner(_)));
-                let of_resource =
-                    records.iter().find_map(|id| judge(*id, Expiry::WithCluster).other_holder());
-                let why = match (other_owner.and_then(Situation::other_holder), of_resource, read_error) {
-                    (Some(other), ..) => {
-                        format!(
-                            "{other} holds it, so adopting it also needs annotation {TAKE_FROM}: {}",
-                            other.owner
-                        )
-                    }
-                    (_, Some(other), _) if take_from.is_none() => {
-                        format!("a {RECORD_KIND} in {other} holds it")
-                    }
-                    (.., Some(why)) if !plan.is_owned => why,
-                    _ => continue,
-                };
-                plan.outcome = HostOutcome::Conflict(why);
-            } else if let Some(why) = read_error
-                && self.desired.hosts.get(&plan.host) != Some(&DesiredHost::Retain)
-            {
-                waiting.insert(plan.host.clone(), why);
-            } else if situations.iter().all(|situation| situation.other_holder().is_none()) {
-                continue;
-            }
-            plan.writes.clear();
-        }
-        Ok(waiting)
+        let needs_read = !is_contested
+            && plans.iter().any(|plan| plan.changes_a_record() || plan.is_refused_by_registry());
+        register(answers, registry, self.zone, self.entries(registry, plans, take_from), needs_read)?;
+        Ok(())
     }
 }

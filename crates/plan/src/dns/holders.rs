@@ -1,0 +1,95 @@
+//! Finds the holders of a hostname, in the zone's records, this cluster's resources and the ownership registry.
+
+use kinds::names::routing::RECORD_KIND;
+
+use super::permit::{Action, Holder, Permit, Refusal, Request, Writer, permit};
+use super::publishers::Publishers;
+use super::record::{LiveRecord, collide, is_address};
+use super::zone_records::ZoneRecords;
+use crate::registry::{Entry, Expiry, Query, Registry};
+
+/// Everything that tells who holds the hosts of one zone.
+#[derive(Clone, Copy)]
+pub(crate) struct Holders<'a> {
+    pub(crate) zone: &'a ZoneRecords<'a>,
+    /// This cluster's DNSPublishers, except the one that asks.
+    pub(crate) publishers: &'a Publishers,
+    pub(crate) registry: Option<&'a Registry>,
+}
+
+impl<'a> Holders<'a> {
+    /// Asks [`permit`] about a request that concerns these records.
+    pub(crate) fn permit(&self, request: &Request<'_>, records: &[&LiveRecord]) -> Result<Permit, Refusal> {
+        permit(request, &self.find(request, records))
+    }
+
+    /// Returns the holders of the request's host and of these records of it. Those that `take-from` cannot override come
+    /// first, so that a refusal does not advise it in vain.
+    pub(crate) fn find(&self, request: &Request<'_>, records: &[&LiveRecord]) -> Vec<Holder<'a>> {
+        let is_for_address = is_address(request.kind);
+        let mut holders = Vec::new();
+        for record in records {
+            let collides = collide(&record.kind, request.kind);
+            if record.is_claimed && collides {
+                holders.push(Holder::Record);
+            } else if record.is_read_only && (collides || (is_for_address && record.is_address())) {
+                holders.push(Holder::Product);
+            }
+        }
+        if is_for_address && self.zone.is_routed(request.host) {
+            holders.push(Holder::Route);
+        }
+        if is_for_address && request.namespace.is_some() {
+            // Only a route is kept out by a wildcard. The objects of DNSPublishers can share theirs.
+            let follows_wildcards = request.writer == Writer::Route;
+            holders.extend(self.publishers.holders(self.zone, request.host, follows_wildcards));
+        }
+        if let Some(registry) = self.registry {
+            holders.extend(in_registry(registry, request, records));
+        }
+        holders
+    }
+}
+
+/// Returns what the registry says about the request's host and about these records. A DNSRecord registers only its record,
+/// and a route or a DNSPublisher only its host, so both must be looked up.
+pub(crate) fn in_registry<'r>(
+    registry: &'r Registry,
+    request: &Request<'_>,
+    records: &[&LiveRecord],
+) -> Vec<Holder<'r>> {
+    if registry.others().next().is_none() && registry.unread.is_none() {
+        // This saves two hashes for each host of a single cluster.
+        return Vec::new();
+    }
+    // Routes and DNSPublishers infer a deletion from what their cluster lacks, so a rebuilt cluster must wait longer.
+    let is_inferred =
+        matches!(request.action, Action::Delete | Action::Disown) && request.writer != Writer::Record;
+    let expiry = if is_inferred { Expiry::WithRoutes } else { Expiry::WithCluster };
+    let query = |object| Query { object, expiry, take_from: request.take_from, tunnels: request.tunnels };
+
+    let mut holders = Vec::new();
+    if let Some(kind) = kinds::kind(RECORD_KIND) {
+        for record in records {
+            holders
+                .push(Holder::RecordEntry(registry.last_known(query(registry.object(kind, "", &record.id)))));
+        }
+    }
+    let host = query(host_object(registry, request.host));
+    holders.push(Holder::HostEntry(match request.action {
+        Action::Serve | Action::Change => registry.before_change(host),
+        Action::Delete => registry.before_deletion(host),
+        Action::Disown => registry.last_known(host),
+    }));
+    holders
+}
+
+fn host_object(registry: &Registry, host: &str) -> u64 {
+    registry.hash(&["host", host])
+}
+
+/// Returns the entry with which a route or a DNSPublisher registers a host. The caller adds its `holder` and `name`.
+pub(crate) fn host_entry(registry: &Registry, host: &str, take_from: Option<&str>) -> Entry {
+    let object = host_object(registry, host);
+    Entry { object, is_taken: registry.is_taken(object, take_from), ..Entry::default() }
+}

@@ -1,0 +1,305 @@
+//! Plans the CNAME and the ownership TXT record of one host.
+
+use std::collections::BTreeSet;
+
+use serde_json::{Map, Value};
+
+use super::desired::{DesiredHost, TunnelName};
+use super::scope::{LiveRecords, OtherWriters, Takeover, ZoneScope};
+use crate::OwnerKey;
+use crate::dns::owner_record::{self, OwnerRecord};
+use crate::dns::permit::Permit;
+use crate::dns::{
+    Action, Conflict, DesiredRecord, Holder, Holders, HostOutcome, HostPlan, LiveRecord, RecordWrite,
+    Refusal, Request, Writer, tunnel_target,
+};
+use crate::model::host_proof::{CnameTarget, Ownership, Proof};
+use crate::routing::model::RecordAttributes;
+use crate::routing::model::comment::{Variables, truncated};
+use crate::routing::model::watched::Watched;
+
+/// Why a host gets no records.
+enum Obstacle {
+    /// It has records that the routes cannot prove to be theirs. An adoption would replace them.
+    Unproven(String),
+    /// Another holder objects.
+    Refused(Refusal),
+}
+
+impl From<Refusal> for Obstacle {
+    fn from(refusal: Refusal) -> Self {
+        Self::Refused(refusal)
+    }
+}
+
+pub(super) struct HostPlanner<'a> {
+    pub(super) scope: &'a ZoneScope<'a>,
+    pub(super) standing: &'a LiveRecords<'a>,
+    pub(super) others: &'a OtherWriters<'a>,
+    /// The IDs of `scope.tunnels`.
+    pub(super) tunnel_ids: &'a [&'a str],
+    pub(super) host: &'a String,
+    /// The host's A, AAAA and CNAME records.
+    pub(super) addresses: Vec<&'a LiveRecord>,
+}
+
+impl<'a> HostPlanner<'a> {
+    pub(super) fn plan(&self) -> HostPlan {
+        let desired = self.scope.desired_hosts.hosts.get(self.host);
+        let has_dns_record = self.addresses.iter().any(|record| record.holder() == Some(Holder::Record));
+        let (outcome, writes) = match desired {
+            Some(DesiredHost::Freeze) => (HostOutcome::Frozen, Ok(Vec::new())),
+            // Never clean up a host that is in use, even if its leftover records are in a parent zone.
+            Some(DesiredHost::Serve { .. }) if !self.scope.is_here(self.host) => {
+                (HostOutcome::Frozen, Ok(Vec::new()))
+            }
+            _ if has_dns_record => {
+                let is_elsewhere =
+                    matches!(desired, Some(DesiredHost::Serve { tunnel, .. }) if !self.leads_to(tunnel));
+                let action =
+                    if desired == Some(&DesiredHost::Retain) { Action::Disown } else { Action::Delete };
+                (HostOutcome::Claimed { is_elsewhere }, self.delete_owner_records(action))
+            }
+            Some(DesiredHost::Serve { tunnel, adopter, .. }) => match self.serve(tunnel, adopter.as_ref()) {
+                Ok(writes) => (HostOutcome::Served, Ok(writes)),
+                Err(Obstacle::Unproven(why)) => {
+                    (HostOutcome::Conflict(Conflict::adoptable(why)), Ok(Vec::new()))
+                }
+                Err(Obstacle::Refused(refusal)) => {
+                    (HostOutcome::Conflict(Conflict::refused(&*refusal.message)), Err(refusal))
+                }
+            },
+            _ if !self.scope.desired_hosts.is_complete => (HostOutcome::Waiting, Ok(Vec::new())),
+            Some(DesiredHost::Retain) => {
+                (HostOutcome::LetGo { is_derived: false }, self.delete_owner_records(Action::Disown))
+            }
+            Some(DesiredHost::LetGo) => (HostOutcome::LetGo { is_derived: false }, self.let_go()),
+            None => (HostOutcome::LetGo { is_derived: true }, self.let_go()),
+        };
+        let (writes, refusal) = match writes {
+            Ok(writes) => (writes, None),
+            Err(refusal) => (Vec::new(), Some(Box::new(refusal))),
+        };
+        HostPlan { host: self.host.clone(), outcome, writes, is_owned: self.is_owned(), refusal }
+    }
+
+    fn is_owned(&self) -> bool {
+        self.standing.owned.contains(self.host)
+    }
+
+    /// Asks for permission to write a record of this type, as far as these records are concerned.
+    fn permit(&self, action: Action, kind: &str, records: &[&LiveRecord]) -> Result<Permit, Refusal> {
+        let (host, others) = (self.host.as_str(), self.others);
+        let request = Request {
+            has_host: self.is_owned(),
+            namespace: others
+                .claimants
+                .as_ref()
+                .map(|all| all.get(host).map_or("", |route| &route.namespace)),
+            take_from: others.take_from.get(host).map(String::as_str),
+            tunnels: Some(self.tunnel_ids),
+            ..Request::new(Writer::Route, action, host, kind)
+        };
+        let holders =
+            Holders { zone: &self.standing.zone, publishers: &others.publishers, registry: others.registry };
+        holders.permit(&request, records)
+    }
+
+    /// Returns the update of a served host's record, unless there are no fields to change.
+    fn update(
+        &self,
+        record: &LiveRecord,
+        fields: Map<String, Value>,
+        proof: &Proof,
+    ) -> Result<Option<RecordWrite>, Refusal> {
+        if fields.is_empty() {
+            return Ok(None);
+        }
+        let permit = self.permit(Action::Change, &record.kind, &[record])?;
+        Ok(Some(RecordWrite::update(permit, record, fields, proof.clone())))
+    }
+
+    fn delete(&self, action: Action, record: &LiveRecord, proof: Proof) -> Result<RecordWrite, Refusal> {
+        Ok(RecordWrite::delete(self.permit(action, &record.kind, &[record])?, record, proof))
+    }
+
+    fn cname(&self) -> Option<&'a LiveRecord> {
+        self.addresses.iter().copied().find(|record| record.kind == "CNAME")
+    }
+
+    fn leads_to(&self, tunnel: &TunnelName) -> bool {
+        let id = tunnel.id.to_ascii_lowercase();
+        self.addresses.iter().any(|record| record.tunnel().as_deref() == Some(&id))
+    }
+
+    fn owner_records(&self) -> &[(&'a LiveRecord, OwnerRecord)] {
+        self.standing.zone.route_txts(self.host)
+    }
+
+    fn own_owner_records(&self) -> impl Iterator<Item = &'a LiveRecord> {
+        let own = |(_, txt): &&(&'a LiveRecord, OwnerRecord)| self.scope.is_our_name(&txt.tunnel);
+        self.owner_records().iter().filter(own).map(|(record, _)| *record)
+    }
+
+    fn ownership(&self, cname: &LiveRecord) -> Option<Ownership> {
+        let marked = self.own_owner_records().next().map(|txt| Ownership::Record(txt.id.clone()));
+        marked.or_else(|| self.scope.has_strrl_comment(cname).then_some(Ownership::LegacyComment))
+    }
+
+    /// Whether external-dns may have pointed a route's host at the tunnel. Its TXT names contain the host's first label,
+    /// whatever their prefix. A route takes such a CNAME, as it does with STRRL's ingress controller.
+    fn may_be_of_external_dns(&self) -> bool {
+        let mut owners = self.scope.desired_hosts.named_by.get(self.host).into_iter().flatten();
+        let label = self.host.split(['*', '.']).next().unwrap_or_default();
+        owners.all(|owner| Watched::of(owner.kind).is_some_and(|of| of.is_optional))
+            && self.standing.zone.publisher_txts().any(|txt| txt.record.name.contains(label))
+    }
+
+    /// Returns the proof that kflare may manage the existing CNAME of a served host, or a description of the conflict.
+    fn claim(&self, cname: &LiveRecord, adopter: Option<&OwnerKey>) -> Result<Proof, String> {
+        let aim = self.scope.target_of(cname);
+        let is_foreign_tunnel = cname.tunnel().is_some() && aim.is_none();
+        let proof = match (self.ownership(cname), &aim) {
+            (Some(ownership), _) if !is_foreign_tunnel => Some(Proof::Owned(ownership)),
+            (None, Some(CnameTarget::Ours(_))) if !self.may_be_of_external_dns() => {
+                Some(Proof::PointsAtManagedTunnel)
+            }
+            _ => None,
+        };
+        proof.or_else(|| adopter.cloned().map(Proof::Adoption)).ok_or_else(|| {
+            if is_foreign_tunnel {
+                "its CNAME points at a tunnel that kflare does not manage".to_owned()
+            } else {
+                "it has a CNAME that kflare did not create".to_owned()
+            }
+        })
+    }
+
+    fn serve(&self, tunnel: &TunnelName, adopter: Option<&OwnerKey>) -> Result<Vec<RecordWrite>, Obstacle> {
+        self.permit(Action::Serve, "CNAME", &self.addresses)?;
+        let takeover = match self.others.takeovers.get(self.host.as_str()) {
+            Some(Ok(takeover)) => Some(takeover),
+            Some(Err(why)) if !self.is_owned() => return Err(Obstacle::Unproven(why.clone())),
+            Some(Err(_)) | None => None,
+        };
+        let adopter = takeover.map(|takeover| takeover.route).or(adopter);
+        let desired = DesiredRecord {
+            kind: "CNAME",
+            name: self.host.clone(),
+            content: tunnel_target(&tunnel.id),
+            proxied: true,
+            comment: self.comment(tunnel, self.host),
+            tags: self.tags(),
+            other: Map::new(),
+        };
+        let mut writes = Vec::new();
+        let proof = if let Some(cname) = self.cname() {
+            let proof = self.claim(cname, adopter).map_err(Obstacle::Unproven)?;
+            let points_there = cname.tunnel().as_deref() == Some(&tunnel.id.to_ascii_lowercase());
+            writes.extend(self.update(cname, desired.difference(cname, points_there), &proof)?);
+            proof
+        } else {
+            let proof = self.free(adopter).map_err(Obstacle::Unproven)?;
+            // A new host gets two records, and a vector would start with room for four.
+            writes.reserve_exact(2);
+            for record in &self.addresses {
+                writes.push(self.delete(Action::Change, record, proof.clone())?);
+            }
+            writes.push(RecordWrite::Create(desired));
+            proof
+        };
+        writes.extend(self.owner_record_writes(tunnel, &proof)?);
+        if let Some(Takeover { route, txts }) = takeover {
+            for txt in txts {
+                writes.push(self.delete(Action::Change, txt, Proof::Adoption((*route).clone()))?);
+            }
+        }
+        Ok(writes)
+    }
+
+    /// Returns the proof that a CNAME may be created for a host that has none, in place of its other addresses.
+    fn free(&self, adopter: Option<&OwnerKey>) -> Result<Proof, String> {
+        if let Some(route) = adopter {
+            return Ok(Proof::Adoption(route.clone()));
+        }
+        if let Some(address) = self.addresses.first() {
+            return Err(format!("it has a record of type {} that kflare did not create", address.kind));
+        }
+        match (self.own_owner_records().next(), self.owner_records().first()) {
+            (Some(own), _) => Ok(Proof::Owned(Ownership::Record(own.id.clone()))),
+            (None, Some((_, txt))) => Err(format!(
+                "its ownership TXT record names tunnel {:?}, which kflare does not manage",
+                txt.tunnel
+            )),
+            (None, None) => Ok(Proof::OwnerRecord),
+        }
+    }
+
+    /// Returns the writes that leave the host with exactly one ownership TXT record of kflare's.
+    fn owner_record_writes(&self, tunnel: &TunnelName, proof: &Proof) -> Result<Vec<RecordWrite>, Refusal> {
+        let hashed = self.scope.hashes_wildcards && self.host.starts_with("*.");
+        let name = owner_record::name(self.host, &self.scope.zone.name, hashed);
+        let content = owner_record::content(&name, self.host, &tunnel.name);
+        let comment = self.comment(tunnel, &name);
+        let wanted = DesiredRecord {
+            kind: "TXT",
+            name,
+            content,
+            proxied: false,
+            comment,
+            tags: self.tags(),
+            other: Map::new(),
+        };
+        let fields = |record: &LiveRecord, txt: &OwnerRecord| {
+            wanted.difference(record, txt.tunnel == tunnel.name && record.name == wanted.name)
+        };
+        let own = |txt: &OwnerRecord| self.scope.is_our_name(&txt.tunnel);
+        // Keep kflare's record that needs the fewest changes. If there is none, take over another owner's record
+        // together with its CNAME.
+        let best = self
+            .owner_records()
+            .iter()
+            .min_by_key(|(record, txt)| (!own(txt), fields(record, txt).len(), record.id.clone()));
+        let Some((kept, txt)) = best else { return Ok(vec![RecordWrite::Create(wanted)]) };
+        let proof = if own(txt) { &Proof::OwnerRecord } else { proof };
+        let mut writes = Vec::from_iter(self.update(kept, fields(kept, txt), proof)?);
+        for duplicate in self.own_owner_records().filter(|record| record.id != kept.id) {
+            writes.push(self.delete(Action::Change, duplicate, Proof::OwnerRecord)?);
+        }
+        Ok(writes)
+    }
+
+    fn delete_owner_records(&self, action: Action) -> Result<Vec<RecordWrite>, Refusal> {
+        self.own_owner_records().map(|record| self.delete(action, record, Proof::OwnerRecord)).collect()
+    }
+
+    fn let_go(&self) -> Result<Vec<RecordWrite>, Refusal> {
+        let mut writes = Vec::new();
+        if let Some(cname) = self.cname()
+            && let (Some(ownership), Some(target)) = (self.ownership(cname), self.scope.target_of(cname))
+        {
+            writes.push(self.delete(Action::Delete, cname, Proof::Unneeded(ownership, target))?);
+        }
+        writes.extend(self.delete_owner_records(Action::Delete)?);
+        Ok(writes)
+    }
+
+    fn attributes(&self) -> Option<&RecordAttributes> {
+        match self.scope.desired_hosts.hosts.get(self.host)? {
+            DesiredHost::Serve { attributes, .. } => Some(attributes),
+            DesiredHost::LetGo | DesiredHost::Retain | DesiredHost::Freeze => None,
+        }
+    }
+
+    fn tags(&self) -> Option<BTreeSet<String>> {
+        self.attributes()?.tags.clone()
+    }
+
+    fn comment(&self, tunnel: &TunnelName, name: &str) -> Option<String> {
+        if let Some(own) = self.attributes().and_then(|attributes| attributes.comment.clone()) {
+            return Some(truncated(own, self.scope.comment_characters_max));
+        }
+        let variables = Variables { tunnel_name: &tunnel.name, tunnel_id: &tunnel.id, hostname: name };
+        self.scope.comments.map(|template| template.render(variables, self.scope.comment_characters_max))
+    }
+}
