@@ -11179,7 +11179,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/dns_publisher.toml (sha256 a22ee396f58c412a9e3d0ebff1b05f932d57aebc1c840c23e13d3102467b8cf9)
+    kflare.dev/generated-from: Generated from kinds/dns_publisher.toml (sha256 2e5b2e976033b7aaf385f3e7275992a8a40e69b19ecc9938f5cffb9b345c7ba1)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -11610,6 +11610,21 @@ spec:
                       type: string
                     reason:
                       description: The reason of the Event.
+                      type: string
+                  type: object
+                type: array
+                x-kubernetes-list-type: atomic
+              publishedRecords:
+                description: The records that kflare has published. It changes and
+                  deletes only these, so a value that someone adds to the same name
+                  stays.
+                items:
+                  properties:
+                    hashes:
+                      description: A short hash for each record, in Base64.
+                      type: string
+                    zoneID:
+                      description: The ID of the zone.
                       type: string
                   type: object
                 type: array

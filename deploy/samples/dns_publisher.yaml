@@ -1,4 +1,4 @@
-# Generated from kinds/dns_publisher.toml (sha256 a22ee396f58c412a9e3d0ebff1b05f932d57aebc1c840c23e13d3102467b8cf9) by kindgen, do not edit.
+# Generated from kinds/dns_publisher.toml (sha256 2e5b2e976033b7aaf385f3e7275992a8a40e69b19ecc9938f5cffb9b345c7ba1) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: DNSPublisher
 metadata:

@@ -264,3 +264,7 @@ pub const PROBLEMS_SHOWN: usize = 50;
 
 /// The longest value that a selector can match. Longer annotations are not cached.
 pub(crate) const SELECTED_VALUE_MAX: usize = 63;
+
+/// The most hashes that a DNSPublisher's status stores, two for a typical host. They take 800 kB, which is about half of what
+/// Kubernetes allows for a resource. A publisher with more keeps them only in memory.
+pub const PUBLISHED_HASHES_MAX: usize = 100_000;

@@ -82,6 +82,23 @@ impl TxtRegistry {
         format!("{prefix}{typed}{label}{suffix}.{rest}").to_ascii_lowercase()
     }
 
+    /// The inverse of [`Self::name`]: the hosts whose records of this type could have a TXT record with this name.
+    pub(crate) fn hosts(&self, name: &str, kind: &str) -> Vec<String> {
+        // A stand-in for the first label shows what surrounds it. No DNS name has a space.
+        let pattern = self.name(" .", kind);
+        let Some((before, after)) = pattern.split_once(' ') else { return Vec::new() };
+        let Some(name) = name.strip_prefix(before) else { return Vec::new() };
+        let mut hosts = Vec::new();
+        for (end, _) in name.match_indices(after) {
+            let (label, rest) = (&name[..end], &name[end + after.len()..]);
+            if !label.is_empty() && !label.contains('.') {
+                let label = if label.eq_ignore_ascii_case(&self.wildcard_replacement) { "*" } else { label };
+                hosts.push(format!("{label}.{rest}"));
+            }
+        }
+        hosts
+    }
+
     /// The TXT records for a host's records of one type, the deciding one first. `all` has a zone's TXT records by name.
     pub(crate) fn find<'r>(
         &self,
@@ -119,7 +136,9 @@ mod tests {
             (json!({"suffix": "-txt"}), "a.b.example.com", "A", "a-a-txt.b.example.com"),
             (json!({"wildcardReplacement": "any"}), "*.example.com", "A", "a-any.example.com"),
         ] {
-            assert_eq!(serde_json::from_value::<TxtRegistry>(settings).unwrap().name(host, kind), name);
+            let registry: TxtRegistry = serde_json::from_value(settings).unwrap();
+            assert_eq!(registry.name(host, kind), name);
+            assert_eq!(registry.hosts(name, kind), [host]);
         }
     }
 }

@@ -19,6 +19,7 @@ pub mod host;
 pub mod owner_record;
 pub mod permit;
 mod plan;
+pub(crate) mod published;
 mod publishers;
 mod recent_writes;
 mod record;

@@ -10,6 +10,7 @@ use serde_json::Value;
 use super::external_dns::{OwnershipTxt, TxtRegistry};
 use super::host::covering;
 use super::permit::Holder;
+use super::published::PublishedRecords;
 use super::zone_records::ZoneRecords;
 use crate::model::resources::Resources;
 
@@ -41,6 +42,14 @@ impl Publishers {
 
     pub(crate) fn is_empty(&self) -> bool {
         self.0.is_empty()
+    }
+
+    /// Returns what each publisher's status says about its records in a zone.
+    pub(crate) fn published_in(&self, zone_id: &str) -> Vec<PublishedRecords> {
+        self.0
+            .iter()
+            .filter_map(|(publisher, _)| PublishedRecords::from_status(publisher).remove(zone_id))
+            .collect()
     }
 
     /// Returns the TXT records that mark the addresses of a host as a publisher's, each with that publisher.

@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use kinds::Reason;
+use serde_json::Value;
 
 use super::hold::Hold;
 use super::unit::MemberId;
@@ -15,6 +16,8 @@ pub struct Published {
     /// The number of hosts that are published. `None` unless every zone was read.
     pub(crate) hosts: Option<usize>,
     pub(crate) problems: Vec<Problem>,
+    /// The value for `status.publishedRecords`. `None` leaves it as it is.
+    pub(crate) records: Option<Value>,
     /// The delay until a zone must be read again.
     pub(crate) recheck: Option<Duration>,
 }

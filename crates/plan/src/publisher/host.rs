@@ -1,7 +1,6 @@
 //! Plans the records of one host.
 //!
-//! A record is changed or deleted only if a TXT record names the publisher's owner ID, or the publisher adopts its host.
-//! `dns::permit` decides between the publisher and the other writers.
+//! `own_records` says which records are the publisher's, and `dns::permit` decides between it and the other writers.
 
 use std::collections::BTreeMap;
 
@@ -14,11 +13,13 @@ use super::source::Source;
 use super::winners::{Pool, winners};
 use crate::dns::external_dns::{OwnershipTxt, resource, source_name};
 use crate::dns::permit::Permit;
+use crate::dns::published::{Fact, PublishedRecords};
 use crate::dns::{
     self, Action, Cause, Conflict, Holder, Holders, HostOutcome, HostPlan, LiveRecord, RecordWrite, Refusal,
     Request, Writer, ZoneInfo, collide, is_address,
 };
 use crate::model::host_proof::Proof;
+use crate::model::listed;
 use crate::model::published::Problem;
 
 /// The plan for a host, with the object that it is for.
@@ -53,11 +54,12 @@ pub(super) struct HostPlanner<'a, 's> {
     pub(super) inputs: &'a Inputs,
     pub(super) zone: &'a ZoneInfo,
     pub(super) live: &'a LiveZone<'a>,
+    pub(super) published: &'a PublishedRecords,
     pub(super) holders: Holders<'a>,
     pub(super) host: &'a str,
     /// The objects that name the host and may use it, oldest first.
     pub(super) requesters: &'a [&'s Source],
-    /// The TXT record of the host, if it has a record of the publisher.
+    /// The TXT record of the host, if the publisher has it.
     pub(super) txt: Option<OwnershipTxt<'a>>,
     /// The frozen or observed object that the host was published for.
     pub(super) protector: Option<&'s Source>,
@@ -227,12 +229,23 @@ impl<'s> HostPlanner<'_, 's> {
             holders.push(Holder::Record);
         }
         let mut records = Vec::from(self.live.records(self.host));
-        records.retain(|record| record.is_address() || record.kind == set.kind);
+        // Another cluster's DNSRecord may add a value that is not an address without taking the host.
+        records.retain(|record| {
+            record.is_address()
+                || (record.kind == set.kind && (self.is_own(record) || record.holder().is_some()))
+        });
         holders.extend(self.holders.find(&request, &records));
 
         let permit = &|record: &LiveRecord| self.permit(Action::Change, record);
-        let planner =
-            SetPlanner { inputs: self.inputs, zone: self.zone, live: self.live, source, set, permit };
+        let planner = SetPlanner {
+            inputs: self.inputs,
+            zone: self.zone,
+            live: self.live,
+            published: self.published,
+            source,
+            set,
+            permit,
+        };
         match (dns::permit(&request, &holders), planner.conflict()) {
             (Err(refusal), _) if is_per_type(&refusal) => Err(refusal),
             // `take-from` alone would not help, so the missing adoption is reported first.
@@ -250,23 +263,40 @@ impl<'s> HostPlanner<'_, 's> {
         let action = if served.is_empty() { Action::Delete } else { Action::Change };
         let mut removals = Removals::default();
         for kind in self.inputs.settings.types.iter().filter(|kind| !served.contains(kind)) {
-            let mut records = self.live.records_of_type(self.host, kind);
             let is_replaced = served.iter().any(|served| collide(served, kind));
             let proof = match proof(self.inputs, self.live, self.host, kind) {
-                _ if records.is_empty() => continue,
                 Some(proof @ Proof::Owned(_)) => proof,
                 // An adopted record is deleted only to make room for another.
                 Some(proof) if is_replaced => proof,
                 _ => continue,
             };
-            let makes_room = self.has_lost(kind) || self.blocks_dns_record(kind);
+            let (mut records, foreign): (Vec<_>, Vec<_>) = self
+                .live
+                .records_of_type(self.host, kind)
+                .into_iter()
+                .partition(|record| self.is_own(record));
             // A route replaces the record itself, so that the host has no gap.
             let is_needed = is_asked_for(kind) || self.awaits_route(kind);
-            if !makes_room && !is_replaced && (is_needed || !self.inputs.settings.deletes) {
-                continue;
+            let is_unwanted = !is_needed && self.inputs.settings.deletes;
+            let makes_room;
+            if records.is_empty() && foreign.is_empty() {
+                records = self.vacated_txts(kind, served, &removals.writes);
+                makes_room = !records.is_empty() && self.has_lost(kind);
+                if !makes_room && !is_unwanted {
+                    continue;
+                }
+            } else {
+                makes_room = self.has_lost(kind) || self.blocks_dns_record(kind);
+                if !makes_room && !is_replaced && !is_unwanted {
+                    continue;
+                }
+                // Beside the values of others, an object could not publish again without the TXT record. With it, their
+                // addresses would count as the publisher's after a rebuild.
+                if makes_room || foreign.is_empty() || is_address(kind) {
+                    let txts = self.live.txts(self.host, kind);
+                    records.extend(txts.iter().filter(|txt| self.live.is_own(txt)).map(|txt| txt.record));
+                }
             }
-            let txts = self.live.txts(self.host, kind);
-            records.extend(txts.iter().filter(|txt| self.live.is_own(txt)).map(|txt| txt.record));
             for record in records {
                 match self.permit(action, record) {
                     Ok(permit) => removals.writes.push(RecordWrite::delete(permit, record, proof.clone())),
@@ -280,10 +310,70 @@ impl<'s> HostPlanner<'_, 's> {
         Ok(removals)
     }
 
+    fn is_own(&self, record: &LiveRecord) -> bool {
+        self.published.has(Fact::Record(&record.id))
+    }
+
+    /// Returns the publisher's TXT records for a type that the host has no records of any more.
+    fn vacated_txts(&self, kind: &str, served: &[&str], planned: &[RecordWrite]) -> Vec<&LiveRecord> {
+        let mut txts = Vec::from_iter(self.live.txts(self.host, kind).into_iter().map(|txt| txt.record));
+        txts.retain(|txt| {
+            // A TXT record in the old format stands for both A and CNAME.
+            let is_needed = self.live.sets_of_txt(txt).iter().any(|(host, kind)| {
+                served.contains(kind) || !self.live.records_of_type(host, kind).is_empty()
+            });
+            let is_planned =
+                planned.iter().any(|write| matches!(write, RecordWrite::Delete { id, .. } if *id == txt.id));
+            self.published.has(Fact::UsedTxt(&txt.id)) && !is_needed && !is_planned
+        });
+        txts
+    }
+
+    /// Returns a warning for each type of which the host has values that kflare leaves alone, under the publisher's TXT record.
+    pub(super) fn foreign_values(&self, planned: &PlannedHost<'_>) -> Vec<Problem> {
+        let mut problems = Vec::new();
+        for kind in &self.inputs.settings.types {
+            let mut records = self.live.records_of_type(self.host, kind);
+            records.retain(|record| !self.is_own(record) && record.holder().is_none());
+            let Some(txt) = records.first().and_then(|_| self.live.own_txt(self.host, kind)) else {
+                continue;
+            };
+            let is_asked_for =
+                self.requesters.iter().any(|source| source.sets_of(self.host).any(|set| set.kind == *kind));
+            let fix = match planned.plan.outcome {
+                HostOutcome::Served if is_asked_for => {
+                    "if it is outdated, delete it in Cloudflare".to_owned()
+                }
+                HostOutcome::Frozen | HostOutcome::Served
+                    if self.inputs.settings.deletes && !is_address(kind) =>
+                {
+                    format!(
+                        "if it is unused, delete it in Cloudflare, or else the TXT record {}",
+                        txt.record.name
+                    )
+                }
+                _ => continue,
+            };
+            let values = Vec::from_iter(
+                records.iter().map(|record| format!("{:?}", record.content.trim_matches('"'))),
+            );
+            let text = format!(
+                "kflare did not publish its {kind} value {}, and leaves it alone; {fix}",
+                listed(&values)
+            );
+            let object = planned.source.map(|source| source.key.member());
+            problems.push(Problem::new(object, self.host, Reason::RecordShared, &text));
+        }
+        problems
+    }
+
     /// Returns true if a writer that takes precedence has taken the host's records of this type.
     fn has_lost(&self, kind: &str) -> bool {
         let mut records = Vec::from(self.live.records(self.host));
-        records.retain(|record| collide(&record.kind, kind));
+        records.retain(|record| {
+            collide(&record.kind, kind)
+                && (record.is_address() || self.is_own(record) || record.holder().is_some())
+        });
         self.holders
             .permit(&self.request(Action::Serve, kind), &records)
             .is_err_and(|refusal| is_per_type(&refusal))
@@ -310,7 +400,8 @@ impl<'s> HostPlanner<'_, 's> {
                 !self.inputs.has_tenants || self.txt.is_none_or(|txt| txt.namespace() == blocked.namespace);
             is_in_the_way
                 && may_take
-                && colliding.all(|record| self.live.own_txt(self.host, &record.kind).is_some())
+                && colliding
+                    .all(|record| self.is_own(record) && self.live.own_txt(self.host, &record.kind).is_some())
         })
     }
 }

@@ -1,6 +1,6 @@
 //! Looks up a zone's records, and the TXT records that make them one publisher's.
 
-use super::settings::Settings;
+use super::settings::{Settings, TYPES};
 use crate::dns::external_dns::OwnershipTxt;
 use crate::dns::{LiveRecord, ZoneRecords};
 
@@ -28,6 +28,21 @@ impl<'r> LiveZone<'r> {
     /// The TXT records of any owner for a host's records of one type. The first one decides.
     pub(super) fn txts(&self, host: &str, kind: &str) -> Vec<OwnershipTxt<'r>> {
         self.zone.txts_of(&self.settings.spec.registry, host, kind)
+    }
+
+    /// Returns each host and type that an ownership TXT record may stand for, whether the spec includes them or not.
+    pub(super) fn sets_of_txt(&self, txt: &LiveRecord) -> Vec<(String, &'static str)> {
+        let registry = &self.settings.spec.registry;
+        let mut sets = Vec::new();
+        for kind in TYPES {
+            // A name in the format before version 0.12 of external-dns has no type.
+            for host in [registry.hosts(&txt.name, kind), registry.hosts(&txt.name, "")].concat() {
+                if self.txts(&host, kind).iter().any(|found| found.record.id == txt.id) {
+                    sets.push((host, kind));
+                }
+            }
+        }
+        sets
     }
 
     pub(super) fn is_own(&self, txt: &OwnershipTxt<'_>) -> bool {

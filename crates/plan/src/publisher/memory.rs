@@ -1,9 +1,10 @@
-//! Defines what a publisher keeps between its reconciles. After a restart, it is rebuilt by reading Cloudflare.
+//! Defines what a publisher keeps between its reconciles. After a restart, it is rebuilt from the status and from Cloudflare.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::hash::{DefaultHasher, Hash, Hasher};
 
 use crate::dns::batches::Batches;
+use crate::dns::published::PublishedRecords;
 use crate::dns::{RecentWrites, ZoneInfo};
 use crate::model::published::Problem;
 use crate::model::{Hold, OwnerKey};
@@ -22,6 +23,9 @@ pub struct Memory {
     pub(super) zone_list: Option<ZoneList>,
     /// By zone ID.
     pub(super) zones: BTreeMap<String, ZoneMemory>,
+    /// The publisher's records by zone ID, once they have been read from its status. A zone that the spec leaves out keeps
+    /// them, because that may be a typo.
+    pub(super) published: Option<BTreeMap<String, PublishedRecords>>,
     /// When the reconcile is due that only some zones need.
     pub(super) recheck: Option<Moment>,
     /// The digests of the Warnings that have been published.

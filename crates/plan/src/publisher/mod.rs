@@ -6,6 +6,7 @@
 //! settings     spec                         -> filters and defaults
 //! endpoints    settings + objects           -> the record sets that each object asks for
 //! tenants      the objects of a zone        -> those that may use each host
+//! own_records  live records + the status    -> the records that are the publisher's
 //! winners      the objects of one host      -> the record sets that win
 //! host         live records + those sets    -> the host's writes, with `record_set` for each type
 //! records      all hosts of a zone          -> their plans
@@ -21,6 +22,7 @@ mod host;
 mod inputs;
 mod live;
 mod memory;
+mod own_records;
 mod publication;
 mod record_set;
 mod records;

@@ -12,7 +12,8 @@ use super::source::{RecordSet, Source};
 use super::targets::has_target;
 use crate::dns::external_dns::resource;
 use crate::dns::permit::Permit;
-use crate::dns::{DesiredRecord, LiveRecord, RecordWrite, Refusal, ZoneInfo, host};
+use crate::dns::published::{Fact, PublishedRecords};
+use crate::dns::{DesiredRecord, LiveRecord, RecordWrite, Refusal, ZoneInfo, collide, host};
 use crate::model::host_proof::{Ownership, Proof};
 use crate::model::published::Problem;
 use crate::routing::model::comment::truncated;
@@ -31,6 +32,7 @@ pub(super) struct SetPlanner<'a> {
     pub(super) inputs: &'a Inputs,
     pub(super) zone: &'a ZoneInfo,
     pub(super) live: &'a LiveZone<'a>,
+    pub(super) published: &'a PublishedRecords,
     pub(super) source: &'a Source,
     pub(super) set: &'a RecordSet,
     /// Asks for permission to change or delete a record in order to publish the set.
@@ -43,6 +45,13 @@ impl SetPlanner<'_> {
         let (host, kind) = (&*self.set.host, self.set.kind);
         if self.inputs.adopted.contains(host) {
             return None;
+        }
+        if let Some(record) = self.added_in_the_way() {
+            return Some(format!(
+                "it has a record of type {} that kflare did not publish; delete that in Cloudflare, or {}",
+                record.kind,
+                self.how_to_adopt()
+            ));
         }
         let existing = self.live.records_of_type(host, kind);
         if !existing.is_empty() {
@@ -67,9 +76,29 @@ impl SetPlanner<'_> {
             (_, None) => return None,
         };
         Some(format!(
-            "{why}; if it is meant to be this publisher's, correct spec.registry, or else list the host in annotation {ADOPT_HOSTS} of DNSPublisher {} to replace it",
-            self.inputs.publisher.name
+            "{why}; if it is meant to be this publisher's, correct spec.registry, or else {}",
+            self.how_to_adopt()
         ))
+    }
+
+    fn how_to_adopt(&self) -> String {
+        format!(
+            "list the host in annotation {ADOPT_HOSTS} of DNSPublisher {} to replace it",
+            self.inputs.publisher.name
+        )
+    }
+
+    /// Returns a record that someone has added under a TXT record of the publisher, and that cannot exist beside the set.
+    fn added_in_the_way(&self) -> Option<&LiveRecord> {
+        let (host, kind) = (&*self.set.host, self.set.kind);
+        self.live.records(host).iter().copied().find(|record| {
+            let excludes_set = collide(&record.kind, kind) && (kind == "CNAME" || record.kind == "CNAME");
+            excludes_set && !self.is_own(record) && self.live.own_txt(host, &record.kind).is_some()
+        })
+    }
+
+    fn is_own(&self, record: &LiveRecord) -> bool {
+        self.published.has(Fact::Record(&record.id))
     }
 
     fn is_in_sync(&self, existing: &[&LiveRecord]) -> bool {
@@ -99,6 +128,7 @@ impl SetPlanner<'_> {
                 writes.extend(self.update(record, desired.changes(record), proof)?);
             }
         }
+        unmatched.retain(|record| self.is_own(record));
         if let Some(proof) = &proof {
             // Updating a record that is no longer needed leaves the name without a gap.
             for desired in missing.drain(..missing.len().min(unmatched.len())) {

@@ -6,9 +6,11 @@ use super::host::{HostPlanner, PlannedHost};
 use super::inputs::Inputs;
 use super::live::LiveZone;
 use super::memory::ZoneMemory;
+use super::own_records::Survey;
 use super::source::Source;
 use super::tenants::{self, Requesters};
 use crate::dns::external_dns::{OwnershipTxt, resource};
+use crate::dns::published::{Fact, PublishedRecords};
 use crate::dns::zone::{Zone, zone_of};
 use crate::dns::{Holders, LiveRecord, ZoneInfo, ZoneRecords};
 use crate::model::published::Problem;
@@ -19,6 +21,10 @@ use crate::registry::Registry;
 pub(super) struct Planned<'s> {
     pub(super) hosts: Vec<PlannedHost<'s>>,
     pub(super) problems: Vec<Problem>,
+    /// The warnings about values that others have added. Nothing waits for those to go, so they cause no polling.
+    pub(super) foreign_values: Vec<Problem>,
+    /// What the publisher knows about its records, before any of the writes.
+    pub(super) published: PublishedRecords,
 }
 
 /// `zones` are all zones of the publisher, because a host belongs only to the one with the longest name.
@@ -28,7 +34,7 @@ pub(super) fn plan<'s>(
     zones: &[Zone],
     live: &[LiveRecord],
     registry: Option<&Registry>,
-    memory: &ZoneMemory,
+    (memory, known): (&ZoneMemory, &PublishedRecords),
 ) -> Planned<'s> {
     let records = &ZoneRecords::new(&zone.zone, live);
     let live = &LiveZone { settings: &inputs.settings, zone: records };
@@ -44,17 +50,53 @@ pub(super) fn plan<'s>(
     }
     let requesters = tenants::restrict(requesters, inputs, live, &mut planned.problems);
 
-    let protectors = Protectors::new(&inputs.sources, memory);
     let mut hosts = BTreeSet::from_iter(live.published_hosts().filter(is_in_zone));
     hosts.extend(requesters.keys());
+    let is_settled = memory.unsettled_until <= inputs.now;
+    let published = Survey { inputs, live, registry, known }.run(&hosts, &requesters, is_settled);
+    let vacated = vacated_hosts(live, &published, &hosts);
+    hosts.extend(vacated.iter().map(String::as_str).filter(is_in_zone));
+
+    let protectors = Protectors::new(&inputs.sources, memory);
     for host in hosts {
-        let txt = live.published_txt(host);
+        let txt = if vacated.contains(host) { live.any_own_txt(host) } else { live.published_txt(host) };
         let protector = txt.and_then(|txt| protectors.of(host, txt));
         let requesters = requesters.get(host).map_or(&[][..], Vec::as_slice);
-        let planner = HostPlanner { inputs, zone, live, holders, host, requesters, txt, protector };
-        planned.hosts.push(planner.plan(&mut planned.problems));
+        let published = &published;
+        let planner =
+            HostPlanner { inputs, zone, live, published, holders, host, requesters, txt, protector };
+        let host = planner.plan(&mut planned.problems);
+        planned.foreign_values.extend(planner.foreign_values(&host));
+        planned.hosts.push(host);
     }
+    planned.published = published;
     planned
+}
+
+/// Returns the hosts that have lost their records and objects, but still have a TXT record that the publisher has used. It
+/// would make a record that someone creates there look like the publisher's.
+fn vacated_hosts(
+    live: &LiveZone<'_>,
+    published: &PublishedRecords,
+    in_use: &BTreeSet<&str>,
+) -> BTreeSet<String> {
+    let mut vacated = BTreeSet::new();
+    if !live.settings.deletes {
+        return vacated;
+    }
+    // Deriving hosts from a name is slow, so the TXT records of the hosts in use are ruled out first.
+    let sets = in_use.iter().flat_map(|host| live.settings.types.iter().map(move |kind| (host, kind)));
+    let needed =
+        BTreeSet::from_iter(sets.flat_map(|(host, kind)| live.txts(host, kind)).map(|txt| &txt.record.id));
+    for txt in live.zone.publisher_txts().filter(|txt| !needed.contains(&txt.record.id)) {
+        if live.is_own(&txt) && published.has(Fact::UsedTxt(&txt.record.id)) {
+            let hosts = Vec::from_iter(live.sets_of_txt(txt.record).into_iter().map(|(host, _)| host));
+            if !hosts.iter().any(|host| in_use.contains(host.as_str())) {
+                vacated.extend(hosts);
+            }
+        }
+    }
+    vacated
 }
 
 /// The objects that are frozen or observed. They protect their records even for hosts that they no longer name.

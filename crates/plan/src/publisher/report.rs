@@ -8,6 +8,7 @@ use kinds::Reason;
 use super::memory::{Memory, digest};
 use super::publication::Publication;
 use super::source::Source;
+use crate::dns::published::PublishedRecords;
 use crate::dns::zone::zone_of;
 use crate::limits::POLL_INTERVAL_MAX;
 use crate::model::published::{Problem, Published};
@@ -33,6 +34,7 @@ impl Publication {
         let published = Published {
             hosts: failure.is_none().then(|| memory.zones.values().map(|zone| zone.published).sum()),
             hold: failure.or_else(|| self.hold(memory, &problems)),
+            records: memory.published.as_ref().map(PublishedRecords::to_status),
             recheck,
             problems,
         };

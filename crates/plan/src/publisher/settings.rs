@@ -18,7 +18,7 @@ use crate::routing::model::Watched;
 use crate::routing::model::domain_filter::{Domain, DomainFilter};
 
 /// The types that can be managed.
-const TYPES: [&str; 7] = ["A", "AAAA", "CNAME", "MX", "NS", "SRV", "TXT"];
+pub(super) const TYPES: [&str; 7] = ["A", "AAAA", "CNAME", "MX", "NS", "SRV", "TXT"];
 
 #[derive(Debug, Default, Deserialize)]
 #[serde(rename_all = "camelCase", default, deny_unknown_fields)]

@@ -4,7 +4,7 @@ use std::net::IpAddr;
 
 use kinds::hooks::domain_name::canonical;
 
-use crate::dns::{LiveRecord, host, is_reserved_text};
+use crate::dns::{DesiredRecord, LiveRecord, host, is_reserved_text};
 
 /// A target with the type of its record.
 #[derive(Clone, Copy)]
@@ -61,15 +61,31 @@ fn numbers_and_name(target: &str, count: usize) -> Option<String> {
     Some(words.join(" "))
 }
 
+/// Returns the target of a live record in the form in which it is compared.
+pub(super) fn target_of(record: &LiveRecord) -> Option<String> {
+    match (&*record.kind, record.priority) {
+        ("TXT", _) => Some(comparable("TXT", &record.content)),
+        (kind @ ("MX" | "SRV"), Some(priority)) => {
+            normalized(kind, &format!("{priority} {}", record.content))
+        }
+        (kind, _) => normalized(kind, &record.content),
+    }
+}
+
+/// Returns a normalized target as [`target_of`] would return it. Cloudflare may add quotes to a text, and split a long one.
+pub(super) fn comparable(kind: &str, target: &str) -> String {
+    if kind == "TXT" { target.trim_matches('"').replace("\" \"", "") } else { target.to_owned() }
+}
+
 /// Returns true if a live record has this normalized target.
 pub(super) fn has_target(record: &LiveRecord, target: &str) -> bool {
-    // Cloudflare may add quotes to a text, and split a long one.
-    let unquoted = |text: &str| text.trim_matches('"').replace("\" \"", "");
-    match (&*record.kind, record.priority) {
-        ("TXT", _) => unquoted(&record.content) == unquoted(target),
-        (kind @ ("MX" | "SRV"), Some(priority)) => {
-            normalized(kind, &format!("{priority} {}", record.content)).as_deref() == Some(target)
-        }
-        (kind, _) => normalized(kind, &record.content).as_deref() == Some(target),
+    target_of(record) == Some(comparable(&record.kind, target))
+}
+
+/// Returns the target of a record that is to be created, as [`target_of`] will return it.
+pub(super) fn desired_target(desired: &DesiredRecord) -> String {
+    match (desired.kind, desired.other.get("priority")) {
+        ("MX", Some(priority)) => format!("{priority} {}", desired.content),
+        (kind, _) => comparable(kind, &desired.content),
     }
 }

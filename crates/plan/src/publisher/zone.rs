@@ -13,10 +13,11 @@ use super::host::PlannedHost;
 use super::memory::{HeldHost, Memory, ZoneMemory};
 use super::publication::{Publication, items};
 use super::records::{Planned, plan};
-use super::removals;
+use super::{own_records, removals};
 use crate::audit::records::describe;
 use crate::audit::{Cause, ChangeRecord};
 use crate::dns::batches::{deletes, hash_of};
+use crate::dns::published::PublishedRecords;
 use crate::dns::zone::zone_of;
 use crate::dns::{HostOutcome, HostPlan, LiveRecord, RecordWrite, ZoneInfo, host_entry, parse_records};
 use crate::limits::{
@@ -35,6 +36,7 @@ pub struct ZoneSync<'p> {
     member: &'p Member,
     zone: &'p ZoneInfo,
     memory: &'p mut ZoneMemory,
+    published: &'p mut PublishedRecords,
     live: Vec<LiveRecord>,
     planned: Planned<'p>,
     registry_stage: RegistryStage,
@@ -52,6 +54,8 @@ impl<'p> ZoneSync<'p> {
         let Some(zone) = publication.infos.iter().find(|info| info.zone.id == zone_id) else {
             return Ok(None);
         };
+        let published = memory.published.get_or_insert_with(|| PublishedRecords::from_status(&member.object));
+        let published = published.entry(zone_id.to_owned()).or_default();
         let (memory, now) = (memory.zones.entry(zone_id.to_owned()).or_default(), publication.inputs.now);
         let has_hosts =
             || publication.hosts().any(|host| zone_of(host, &publication.zones) == Some(&zone.zone));
@@ -79,13 +83,20 @@ impl<'p> ZoneSync<'p> {
         memory.due = None;
         memory.batches.failure = None;
         let (planned, registry_stage) = (Planned::default(), RegistryStage::Cached);
-        Ok(Some(Self { publication, member, zone, memory, live, planned, registry_stage }))
+        Ok(Some(Self { publication, member, zone, memory, published, live, planned, registry_stage }))
     }
 
     /// Plans the zone. If that returns a request, the caller meets it and plans again with the new registry.
     pub fn plan(&mut self, registry: Option<&Registry>) -> Option<Request> {
         let Self { publication, member, zone, .. } = *self;
-        self.planned = plan(&publication.inputs, zone, &publication.zones, &self.live, registry, self.memory);
+        self.planned = plan(
+            &publication.inputs,
+            zone,
+            &publication.zones,
+            &self.live,
+            registry,
+            (self.memory, self.published),
+        );
         self.withhold(Reason::AccessApplicationNotReady, |host| awaited_login(member, &host.plan));
         self.registry_request(registry?)
     }
@@ -143,7 +154,10 @@ impl<'p> ZoneSync<'p> {
     pub fn select(&mut self) {
         let inputs = &self.publication.inputs;
         self.memory.differences.clear();
-        if inputs.is_observed {
+        if !inputs.is_observed {
+            // While the publisher observes, external-dns still creates records, so the take-over comes later.
+            *self.published = std::mem::take(&mut self.planned.published);
+        } else {
             let writes = self.planned.hosts.iter_mut().flat_map(|host| host.plan.writes.drain(..));
             self.memory.differences.extend(writes.map(|write| write.summary()));
         }
@@ -176,6 +190,7 @@ impl<'p> ZoneSync<'p> {
     pub fn absorb(&mut self, act: &Act, outcome: &Outcome, now: Moment) -> Vec<ChangeRecord> {
         let sent = Vec::from_iter(&self.memory.batches.sending);
         let changes = describe(&self.live, &sent, outcome, |plan, _| self.cause(plan));
+        own_records::absorb(self.published, &sent, outcome);
         let doing = format!("write the DNS records of zone {}", self.zone.zone.name);
         let (hold, unsettled_for) = match (outcome, act.parts.first()) {
             (Outcome::Done(_), _) => (None, READS_MAY_LAG),
@@ -214,7 +229,13 @@ impl<'p> ZoneSync<'p> {
         self.withhold(Reason::CloudflareSyncFailed, |host| {
             Some(format!("Cloudflare rejected its records: {}", refused.get(&host.plan.host)?.why))
         });
-        let Self { publication, zone, memory, planned: Planned { hosts, problems }, .. } = self;
+        let Self {
+            publication,
+            zone,
+            memory,
+            planned: Planned { hosts, mut problems, foreign_values, .. },
+            ..
+        } = self;
         let now = publication.inputs.now;
         if now < memory.unsettled_until {
             memory.recheck_by(memory.unsettled_until);
@@ -244,6 +265,7 @@ impl<'p> ZoneSync<'p> {
         memory.held = held;
         memory.has_own = hosts.iter().any(|host| host.plan.is_owned);
         memory.published = hosts.iter().filter(|host| host.plan.outcome == HostOutcome::Served).count();
+        problems.extend(foreign_values);
         memory.problems = problems;
         memory.digest = Some(publication.zone_digest(&zone.zone));
         Ok(hosts.iter().any(|host| deletes(&host.plan)))

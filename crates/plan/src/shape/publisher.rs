@@ -4,9 +4,10 @@ use serde_json::{Value, json};
 
 use super::driver::Driver;
 use super::object;
+use crate::dns::published::STATUS_FIELD;
 use crate::limits::PROBLEMS_SHOWN;
 use crate::model::published::Problem;
-use crate::model::{Member, Snapshot};
+use crate::model::{Member, Snapshot, remove};
 
 pub(super) const DRIVER: Driver = Driver {
     reads: |_| Vec::new(),
@@ -22,11 +23,15 @@ fn remark(_: &Snapshot, member: &Member) -> Option<String> {
     Some(format!("{object}{}{}", first.message, more.unwrap_or_default()))
 }
 
-/// Writes the number of hosts and the warnings.
+/// Writes the published records, the number of hosts and the warnings.
 pub(crate) fn record(member: &Member, status: &mut Value) {
-    let Some((published, hosts)) = member.published.as_ref().and_then(|it| Some((it, it.hosts?))) else {
-        return;
-    };
+    let Some(published) = &member.published else { return };
+    match &published.records {
+        Some(Value::Null) => drop(remove(status, &format!("/{STATUS_FIELD}"))),
+        Some(records) => status[STATUS_FIELD] = records.clone(),
+        None => {}
+    }
+    let Some(hosts) = published.hosts else { return };
     let shown = |Problem { object, host, reason, message }: &Problem| {
         let object = object.as_ref().map(ToString::to_string).unwrap_or_default();
         json!({ "object": object, "host": host, "reason": reason.name(), "message": message })

@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 ae21b90bd141acc2fd35c18c42820ebd92e967f092351d02bde28b50ce0eb0af) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 bd462c185708518c1d02d0bd3e1f6e775247c79664316a33cdda45c742fe67dd) by kindgen, do not edit.
 managerCluster:
 # Watch kflare resources
 - apiGroups: [kflare.dev]

@@ -7,7 +7,8 @@ use kinds::{Reason, Resource};
 
 use crate::OwnerKey;
 use crate::dns::external_dns::{OwnershipTxt, resource};
-use crate::dns::{Publishers, ZoneRecords};
+use crate::dns::published::{Fact, PublishedRecords};
+use crate::dns::{LiveRecord, Publishers, ZoneRecords};
 use crate::model::policy;
 use crate::routing::dns::Takeover;
 use crate::routing::dns::desired::{DesiredHost, DesiredHosts};
@@ -29,6 +30,7 @@ pub(super) fn takeovers<'a>(
     if inferred.is_empty() {
         return takeovers;
     }
+    let known = publishers.published_in(&zone.zone.id);
     for (host, desired_host) in &desired.hosts {
         let (DesiredHost::Serve { adopter, .. }, Some(routes)) = (desired_host, desired.named_by.get(host))
         else {
@@ -55,10 +57,18 @@ pub(super) fn takeovers<'a>(
                     .iter()
                     .any(|(own, publisher)| own.record.id == txt.record.id && is_writing(publisher))
         };
-        let all_have_txts = addresses.iter().all(|record| inferred.contains_key(&*record.id));
+        // An address that someone has added to a published host needs an adoption, like any other.
+        let is_added = |record: &LiveRecord, txts: &[OwnershipTxt<'_>]| {
+            let knows_set =
+                |known: &&PublishedRecords| txts.iter().any(|txt| known.knows_txt(&txt.record.id));
+            known.iter().filter(knows_set).any(|known| !known.has(Fact::Record(&record.id)))
+        };
+        let are_all_published = addresses
+            .iter()
+            .all(|record| inferred.get(&*record.id).is_some_and(|txts| !is_added(record, txts)));
         if let Some(route) = routes.first()
             && !txts.is_empty()
-            && all_have_txts
+            && are_all_published
             && txts.iter().all(may_take)
         {
             // One TXT record stands for all records of its type.

@@ -1,0 +1,174 @@
+//! Decides which records are the publisher's. It changes and deletes only those.
+//!
+//! A record needs the publisher's TXT record for its name and type, or its host in `kflare.dev/adopt-hosts`. It is then the
+//! publisher's if one of these holds:
+//!
+//! - kflare created it, or has counted it as its own before.
+//! - An object asks for its value.
+//! - It is an A, AAAA or CNAME record, and kflare cannot know who made it. That is so when it first sees the TXT record, as
+//!   after an upgrade, a take-over or a rebuild, and while another cluster of this owner publishes the host too.
+//! - Its host is adopted, and it is an address or is replaced by a value that an object asks for.
+
+use std::collections::BTreeSet;
+
+use super::inputs::Inputs;
+use super::live::LiveZone;
+use super::source::Source;
+use super::targets::{desired_target, has_target, target_of};
+use super::tenants::Requesters;
+use crate::audit::confirmation;
+use crate::dns::published::{Fact, PublishedRecords};
+use crate::dns::{
+    self, Action, Holder, HostPlan, LiveRecord, RecordWrite, Request, Writer, is_address, is_reserved_text,
+};
+use crate::model::Outcome;
+use crate::registry::{Registry, Situation};
+
+/// Brings what a publisher knows up to date with a zone's list.
+pub(super) struct Survey<'a> {
+    pub(super) inputs: &'a Inputs,
+    pub(super) live: &'a LiveZone<'a>,
+    pub(super) registry: Option<&'a Registry>,
+    /// What the publisher knew before.
+    pub(super) known: &'a PublishedRecords,
+}
+
+impl Survey<'_> {
+    /// Returns what is known after looking at these hosts. Unless `is_settled`, the list may lack a recent write, so nothing
+    /// is forgotten.
+    pub(super) fn run(
+        &self,
+        hosts: &BTreeSet<&str>,
+        requesters: &Requesters<'_>,
+        is_settled: bool,
+    ) -> PublishedRecords {
+        let mut known = if is_settled { self.still_listed() } else { self.known.clone() };
+        for host in hosts {
+            let requesters = requesters.get(host).map_or(&[][..], Vec::as_slice);
+            for kind in &self.inputs.settings.types {
+                self.add_set(&mut known, host, kind, requesters);
+            }
+        }
+        // A record that appears under such a TXT record later is not the publisher's.
+        for txt in self.live.zone.publisher_txts().filter(|txt| self.live.is_own(txt)) {
+            if !known.knows_txt(&txt.record.id) && self.has_no_records(txt.record) {
+                known.add(Fact::LeftoverTxt(&txt.record.id));
+            }
+        }
+        known
+    }
+
+    /// What is known about the records that still exist. It includes those that the spec leaves out for now.
+    fn still_listed(&self) -> PublishedRecords {
+        let mut known = PublishedRecords::default();
+        for LiveRecord { id, kind, .. } in self.live.zone.all {
+            let facts = [Fact::Record(id), Fact::UsedTxt(id), Fact::LeftoverTxt(id)];
+            let possible = if kind == "TXT" { &facts[..] } else { &facts[..1] };
+            if let Some(fact) = possible.iter().find(|fact| self.known.has(**fact)) {
+                known.add(*fact);
+            }
+        }
+        known
+    }
+
+    /// Returns true if none of the hosts that a TXT record may stand for has a record of its type.
+    fn has_no_records(&self, txt: &LiveRecord) -> bool {
+        let mut sets = self.live.sets_of_txt(txt).into_iter();
+        sets.all(|(host, kind)| self.live.records_of_type(&host, kind).is_empty())
+    }
+
+    /// Adds what there is to know about the records of one name and type.
+    fn add_set(&self, known: &mut PublishedRecords, host: &str, kind: &str, requesters: &[&Source]) {
+        let records = self.live.records_of_type(host, kind);
+        let sets = requesters.iter().flat_map(|source| source.sets_of(host)).filter(|set| set.kind == kind);
+        let asked = Vec::from_iter(sets.flat_map(|set| &set.targets));
+        if records.is_empty() && asked.is_empty() {
+            return;
+        }
+        let is_adopted = self.inputs.adopted.contains(host);
+        if self.live.own_txt(host, kind).is_none() && !is_adopted {
+            return;
+        }
+        let mut txts = self.live.txts(host, kind);
+        txts.retain(|txt| self.live.is_own(txt));
+        let is_first_sight = !txts.iter().any(|txt| self.known.knows_txt(&txt.record.id));
+        for txt in &txts {
+            known.remove(Fact::LeftoverTxt(&txt.record.id));
+            known.add(Fact::UsedTxt(&txt.record.id));
+        }
+
+        let (mut own, mut others): (Vec<_>, Vec<_>) = records.into_iter().partition(|record| {
+            self.was_published(record) || asked.iter().any(|target| has_target(record, target))
+        });
+        if is_address(kind) {
+            if !others.is_empty() && (is_adopted || is_first_sight || self.is_shared_with_sibling(host)) {
+                own.append(&mut others);
+            }
+        } else if is_adopted && own.is_empty() {
+            own.extend(
+                others.into_iter().filter(|record| asked.iter().any(|target| replaces(target, record))),
+            );
+        }
+        for record in own {
+            known.add(Fact::Record(&record.id));
+        }
+    }
+
+    fn was_published(&self, record: &LiveRecord) -> bool {
+        self.known.has(Fact::Record(&record.id))
+            || target_of(record).is_some_and(|target| {
+                self.known.has(Fact::Sent { host: &record.name, kind: &record.kind, target: &target })
+            })
+    }
+
+    fn is_shared_with_sibling(&self, host: &str) -> bool {
+        let Some(registry) = self.registry else { return false };
+        let holders =
+            dns::in_registry(registry, &Request::new(Writer::Publisher, Action::Serve, host, ""), &[]);
+        holders.iter().any(|holder| matches!(holder, Holder::HostEntry(Situation::SameOwner(_))))
+    }
+}
+
+/// Notes the records that a batch with these plans has created or deleted, or may have.
+pub(super) fn absorb(known: &mut PublishedRecords, plans: &[&HostPlan], outcome: &Outcome) {
+    let Some(is_confirmed) = confirmation(outcome) else { return };
+    let mut writes = Vec::from_iter(plans.iter().flat_map(|plan| &plan.writes));
+    writes.sort_by_key(|write| write.batch_order());
+    for (position, write) in writes.into_iter().enumerate() {
+        let new_id = outcome.result(position).and_then(|record| record["id"].as_str());
+        match (write, new_id) {
+            (RecordWrite::Create(desired), Some(id)) if is_reserved_text(&desired.content) => {
+                known.add(Fact::UsedTxt(id))
+            }
+            (RecordWrite::Create(_), Some(id)) => known.add(Fact::Record(id)),
+            (RecordWrite::Create(desired), None) => {
+                known.add(Fact::Sent {
+                    host: &desired.name,
+                    kind: desired.kind,
+                    target: &desired_target(desired),
+                });
+            }
+            (RecordWrite::Delete { id, .. }, _) if is_confirmed => {
+                known.remove(Fact::Record(id));
+                known.remove(Fact::UsedTxt(id));
+            }
+            (RecordWrite::Delete { .. } | RecordWrite::Update { .. }, _) => {}
+        }
+    }
+}
+
+/// Returns true if a target takes the place of a record of an adopted host. The TXT records of one name serve different
+/// purposes, so an SPF policy replaces another, but not a site verification.
+fn replaces(target: &str, record: &LiveRecord) -> bool {
+    record.kind != "TXT" || purpose(target) == purpose(&record.content)
+}
+
+/// The start of a text that says what it is for, such as `v=spf1` or `google-site-verification`. Empty if it has none.
+fn purpose(text: &str) -> &str {
+    let text = text.trim_matches('"');
+    match text.split_once('=') {
+        Some(("v", _)) => text.split([' ', ';']).next().unwrap_or_default(),
+        Some((name, _)) => name,
+        None => "",
+    }
+}
