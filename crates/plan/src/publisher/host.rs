@@ -63,6 +63,8 @@ pub(super) struct HostPlanner<'a, 's> {
     pub(super) txt: Option<OwnershipTxt<'a>>,
     /// The frozen or observed object that the host was published for.
     pub(super) protector: Option<&'s Source>,
+    /// Whether the records that no requester asks for stay, because their object was refused for the sake of another host.
+    pub(super) keeps_unasked: bool,
 }
 
 /// Why the records of a host stay as they are.
@@ -179,7 +181,7 @@ impl<'s> HostPlanner<'_, 's> {
                 Err(refusal) => return Err(refusal),
             }
         }
-        let removals = self.removals(&served, |kind| winners.contains_key(kind))?;
+        let removals = self.removals(&served, |kind| self.keeps_unasked || winners.contains_key(kind))?;
         plan.writes.extend(removals.writes);
         let is_refused = !winners.is_empty() && plan.writes.is_empty() && self.txt.is_none();
         plan.outcome = if !served.is_empty() {

@@ -8,7 +8,7 @@ use super::live::LiveZone;
 use super::memory::ZoneMemory;
 use super::own_records::Survey;
 use super::source::Source;
-use super::tenants::{self, Requesters};
+use super::tenants::{self, Admitted, Requesters};
 use crate::dns::external_dns::{OwnershipTxt, resource};
 use crate::dns::published::{Fact, PublishedRecords};
 use crate::dns::zone::{Zone, zone_of};
@@ -48,7 +48,7 @@ pub(super) fn plan<'s>(
             requesters.entry(host).or_default().push(source);
         }
     }
-    let requesters = tenants::restrict(requesters, inputs, live, &mut planned.problems);
+    let Admitted { requesters, kept } = tenants::restrict(requesters, inputs, live, &mut planned.problems);
 
     let mut hosts = BTreeSet::from_iter(live.published_hosts().filter(is_in_zone));
     hosts.extend(requesters.keys());
@@ -62,9 +62,19 @@ pub(super) fn plan<'s>(
         let txt = if vacated.contains(host) { live.any_own_txt(host) } else { live.published_txt(host) };
         let protector = txt.and_then(|txt| protectors.of(host, txt));
         let requesters = requesters.get(host).map_or(&[][..], Vec::as_slice);
-        let published = &published;
-        let planner =
-            HostPlanner { inputs, zone, live, published, holders, host, requesters, txt, protector };
+        let (published, keeps_unasked) = (&published, kept.contains(host));
+        let planner = HostPlanner {
+            inputs,
+            zone,
+            live,
+            published,
+            holders,
+            host,
+            requesters,
+            txt,
+            protector,
+            keeps_unasked,
+        };
         let host = planner.plan(&mut planned.problems);
         planned.foreign_values.extend(planner.foreign_values(&host));
         planned.hosts.push(host);

@@ -1,18 +1,25 @@
 //! Decides which objects may use a host under `--host-ownership=namespace`.
 //!
 //! A host belongs to the namespace of its routes, else to the one that its TXT record names, else to that of the oldest
-//! object. The owner of a wildcard also owns the unpublished hosts below it.
+//! object. The owner of a wildcard or of a delegation also owns the unpublished hosts below it.
+//!
+//! A record also needs the permission of every other host whose answers it changes:
+//!
+//! - A name with an underscore label, such as `_acme-challenge.www`, belongs to the owner of the host that it speaks for.
+//! - An NS record changes every host below it.
+//! - A wildcard that is not proxied answers for the underscore names of the host above it.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::Timestamp;
+use kinds::hooks::domain_name::is_below;
 use kinds::{Reason, names};
 
 use super::inputs::Inputs;
 use super::live::LiveZone;
 use super::source::Source;
 use crate::OwnerKey;
-use crate::dns::host::covering;
+use crate::dns::host::{covering, parents};
 use crate::model::published::Problem;
 use crate::routing::index::ForeignHosts;
 use crate::routing::model::Owner;
@@ -39,17 +46,27 @@ impl Claim<'_> {
     }
 }
 
+/// The objects that may use each host.
+#[derive(Default)]
+pub(super) struct Admitted<'s> {
+    pub(super) requesters: Requesters<'s>,
+    /// The hosts whose records stay although their object is refused, because it is refused only for the sake of another
+    /// host. Anyone could otherwise have a record deleted by claiming that host.
+    pub(super) kept: BTreeSet<&'s str>,
+}
+
 /// Removes the objects that may not use a host, with a warning for each.
 pub(super) fn restrict<'s>(
     mut requesters: Requesters<'s>,
     inputs: &Inputs,
     live: &LiveZone<'_>,
     problems: &mut Vec<Problem>,
-) -> Requesters<'s> {
+) -> Admitted<'s> {
     for (host, sources) in &mut requesters {
         sources.retain(|source| {
             // A route that was refused the host must not take it from the namespace that has it.
-            if live.is_owned_by(host, source.namespace()) {
+            let is_owned = |name: &str| live.is_owned_by(name, source.namespace());
+            if is_owned(host) || spoken_for(host).is_some_and(is_owned) {
                 return true;
             }
             let Some(message) = inputs.route_owners.refusal(source.namespace(), host) else { return true };
@@ -59,23 +76,32 @@ pub(super) fn restrict<'s>(
     }
     requesters.retain(|_, sources| !sources.is_empty());
     if !inputs.has_tenants {
-        return requesters;
+        return Admitted { requesters, ..Admitted::default() };
     }
 
-    let owners = Owners { requesters: &requesters, live };
-    let mut allowed = Requesters::new();
+    let owners = Owners { requesters: &requesters, inputs, live };
+    let mut admitted = Admitted::default();
     for (host, sources) in &requesters {
-        let Some(owner) = owners.of(host) else { continue };
         for source in sources {
-            if owner.allows(source) {
-                allowed.entry(host).or_default().push(source);
+            let message = if let Some(owner) = owners.refusing(host, source) {
+                format!("it belongs to {}; {}", owner.key.member(), how_to_share())
+            } else if let Some(why) = owners.affected_host_refusal(host, source) {
+                if live.is_owned_by(host, source.namespace()) {
+                    admitted.kept.insert(host);
+                    format!(
+                        "its records are left as they are, because they change the answers for another host: {why}"
+                    )
+                } else {
+                    format!("it would change the answers for another host: {why}")
+                }
             } else {
-                let message = format!("it belongs to {}; {}", owner.source.key.member(), how_to_share());
-                problems.push(source.problem(host, Reason::HostNotAllowed, &message));
-            }
+                admitted.requesters.entry(host).or_default().push(source);
+                continue;
+            };
+            problems.push(source.problem(host, Reason::HostNotAllowed, &message));
         }
     }
-    allowed
+    admitted
 }
 
 fn how_to_share() -> String {
@@ -85,19 +111,89 @@ fn how_to_share() -> String {
     )
 }
 
-/// Finds the owners of hosts among a publisher's objects.
+/// Returns the host that a name with an underscore label speaks for, such as `example.com` for `s1._domainkey.example.com`.
+fn spoken_for(name: &str) -> Option<&str> {
+    let from_label = match name.rsplit_once("._") {
+        Some((_, rest)) => rest,
+        None => name.strip_prefix('_')?,
+    };
+    Some(from_label.split_once('.')?.1)
+}
+
+/// Finds the owners of hosts.
 struct Owners<'a, 's> {
     requesters: &'a Requesters<'s>,
+    inputs: &'a Inputs,
     live: &'a LiveZone<'a>,
 }
 
 impl<'s> Owners<'_, 's> {
-    fn of(&self, host: &str) -> Option<Claim<'s>> {
-        match self.best_claim(host) {
-            // A wildcard does not take a host that is published already.
-            Some(claim) if claim.is_published => Some(claim),
-            _ => covering(host).filter_map(|name| self.best_claim(&name)).min_by_key(Claim::rank),
+    /// Returns the object that owns a host, if it does not let `source` use it.
+    fn refusing(&self, host: &str, source: &Source) -> Option<&'s Source> {
+        if spoken_for(host).is_some_and(|other| self.has_owner(other)) {
+            // It is not given to the first object that names it.
+            return None;
         }
+        self.of(host).filter(|owner| !owner.allows(source)).map(|owner| owner.source)
+    }
+
+    /// Says which other host does not permit the records that `source` asks for.
+    fn affected_host_refusal(&self, host: &str, source: &Source) -> Option<String> {
+        let mut affected = BTreeSet::from_iter(spoken_for(host));
+        for set in source.sets_of(host) {
+            if set.kind == "NS" {
+                let of_objects = self.requesters.keys().copied().chain(self.inputs.route_owners.hosts());
+                let all = of_objects.chain(self.live.zone.hosts());
+                // An underscore name has no say of its own if the host that it speaks for has an owner.
+                let has_a_say = |name: &str| !spoken_for(name).is_some_and(|other| self.has_owner(other));
+                affected.extend(all.filter(|name| *name != host && is_below(name, host) && has_a_say(name)));
+            }
+            // A published wildcard is exempt, or a later claim to the host above could freeze it.
+            let can_answer_challenge = matches!(set.kind, "CNAME" | "TXT") && !set.proxied;
+            if can_answer_challenge && !self.live.is_owned_by(host, source.namespace()) {
+                affected.extend(host.strip_prefix("*."));
+            }
+        }
+        affected.into_iter().find_map(|other| self.refusal(other, source))
+    }
+
+    /// Says who owns a host that `source` need not name itself, if that owner does not share it.
+    fn refusal(&self, host: &str, source: &Source) -> Option<String> {
+        let namespace = source.namespace();
+        if !self.live.is_owned_by(host, namespace)
+            && let Some(message) = self.inputs.route_owners.refusal(namespace, host)
+        {
+            return Some(message);
+        }
+        if let Some(owner) = self.of(host).filter(|owner| !owner.allows(source)) {
+            return Some(format!("{host} belongs to {}; {}", owner.source.key.member(), how_to_share()));
+        }
+        let txts = self.inputs.publishers.txts(self.live.zone, host);
+        let (txt, _) = txts.iter().find(|(txt, _)| txt.namespace() != namespace)?;
+        Some(format!(
+            "another DNSPublisher publishes {host} for namespace {}; use another host",
+            txt.namespace()
+        ))
+    }
+
+    /// Returns true if an object of this publisher, a route or another publisher has a host.
+    fn has_owner(&self, host: &str) -> bool {
+        self.of(host).is_some()
+            || self.inputs.route_owners.hosts().any(|of_route| of_route == host)
+            || !self.inputs.publishers.txts(self.live.zone, host).is_empty()
+    }
+
+    /// Returns the owner of a host among the publisher's objects.
+    fn of(&self, host: &str) -> Option<Claim<'s>> {
+        // Neither a wildcard nor a delegation takes a host that is published already.
+        if let Some(claim) = self.best_claim(host).filter(|claim| claim.is_published) {
+            return Some(claim);
+        }
+        // A delegation that is not published may itself be refused.
+        let delegated = parents(host).filter(|name| !self.live.records_of_type(name, "NS").is_empty());
+        let delegations =
+            delegated.filter_map(|name| self.best_claim(name)).filter(|claim| claim.is_published);
+        covering(host).filter_map(|name| self.best_claim(&name)).chain(delegations).min_by_key(Claim::rank)
     }
 
     /// Returns the best claim among the objects that name exactly this host.

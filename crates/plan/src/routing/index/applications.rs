@@ -36,6 +36,11 @@ impl ForeignHosts {
         }
     }
 
+    /// The hosts that have an owner.
+    pub(crate) fn hosts(&self) -> impl Iterator<Item = &str> {
+        self.0.keys().map(String::as_str)
+    }
+
     /// The reason why a namespace may not have an application for this host, which may contain wildcards.
     #[must_use]
     pub fn refusal(&self, namespace: &str, host: &str) -> Option<String> {
