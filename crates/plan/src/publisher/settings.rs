@@ -11,7 +11,7 @@ use serde_json::Value;
 use super::sources::KINDS;
 use super::targets::{Target, type_of};
 use crate::dns::external_dns::TxtRegistry;
-use crate::dns::{host, is_address};
+use crate::dns::{host, is_address, is_reserved_name};
 use crate::model::access::selects;
 use crate::model::selector;
 use crate::routing::model::Watched;
@@ -161,6 +161,11 @@ impl Settings {
                 "spec.registry: gives no valid DNS name; use letters, digits, dots, - and _, as in `k8s.`"
                     .to_owned(),
             );
+        }
+        if is_reserved_name(&txt_name) {
+            return Err(format!(
+                "spec.registry: gives names such as {txt_name}, which kflare reserves; use another prefix or suffix"
+            ));
         }
         let mut types = Vec::from(TYPES);
         if spec.record_types.is_empty() {

@@ -105,11 +105,11 @@ fn existing_id<'t>(task: &ApplyTask<'t>, step: &'t Result<Step, Hold>) -> Option
 /// Returns the member's next step, or in its place what the registry requires first.
 pub(crate) fn guard(task: &ApplyTask<'_>, step: Result<Step, Hold>) -> Result<Step, Hold> {
     let member = task.member;
-    let Some(registry) = member.registry.as_deref() else { return step };
     if policy::is_observed(member) || step == Ok(Step::Reading) {
         return step;
     }
     ensure_name_is_not_reserved(task)?;
+    let Some(registry) = member.registry.as_deref() else { return step };
     let target = Target::of(task, &step);
     let situation = match target.id {
         Some(id) => {
@@ -149,6 +149,7 @@ pub(crate) fn guard(task: &ApplyTask<'_>, step: Result<Step, Hold>) -> Result<St
     }
 }
 
+/// This applies without `--owner-id` too, because one malformed record makes the registry unreadable for all other clusters.
 fn ensure_name_is_not_reserved(task: &ApplyTask<'_>) -> Result<(), Hold> {
     match (task.member.kind.hooks.tenancy.dns_name)(&task.desired.canonical) {
         Some((name, _)) if registry::is_reserved(name) => {

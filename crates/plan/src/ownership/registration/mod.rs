@@ -1,4 +1,5 @@
-//! Applies the ownership registry to resources of every kind. Without `--owner-id`, nothing here has an effect.
+//! Applies the ownership registry to resources of every kind. Without `--owner-id`, only the check for
+//! reserved names has an effect.
 //!
 //! `apply` reclaims and registers objects, and `deletion` keeps those that another cluster holds. Both act on the
 //! situation that `registry` reports.
