@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use kinds::hooks::access_application::{covers, split};
 use kinds::json::{as_items, as_text};
 use kinds::names::routing::APPLICATION_KIND;
 use kinds::{Reason, Resource, names};
@@ -26,27 +27,15 @@ pub(super) fn addresses(application: &Resource) -> BTreeSet<String> {
     all.map(|it| as_text(it).to_ascii_lowercase()).collect()
 }
 
-/// Splits an address into its host and path.
-pub(super) fn split(address: &str) -> (&str, &str) {
-    address.split_at(address.find('/').unwrap_or(address.len()))
-}
-
 /// An address of an application that matches a host.
 pub(super) struct Address<'h> {
+    text: &'h str,
     host: &'h str,
     pub(super) path: &'h str,
     application: &'h Resource,
 }
 
 impl Address<'_> {
-    /// `/admin` covers itself and all below it, but `/admin/*` does not cover `/admin`.
-    fn covers(&self, path: &str) -> bool {
-        let path = path.to_ascii_lowercase();
-        let mut parents =
-            path.match_indices('/').flat_map(|(at, _)| [&path[..at], &path[..=at]]).chain([&*path]);
-        parents.any(|it| matches_pattern(self.path, it, '/'))
-    }
-
     fn is_more_specific_than(&self, other: &Self) -> bool {
         let [own, other] =
             [self, other].map(|it| (!it.host.contains('*'), it.path.trim_end_matches(['*', '/']).len()));
@@ -57,7 +46,7 @@ impl Address<'_> {
 pub(super) fn of_host<'h>(hosts: &'h Hosts<'_>, name: &str) -> Vec<Address<'h>> {
     let all = hosts.matching(name).flat_map(|it| &it.applications).map(|(address, application)| {
         let (host, path) = split(address);
-        Address { host, path, application }
+        Address { text: address, host, path, application }
     });
     all.filter(|it| matches_pattern(it.host, name, '.')).collect()
 }
@@ -78,7 +67,7 @@ pub(super) fn link(
         let notices = hosts.notices(rule.owner.as_ref()?, as_text(&rule.json["hostname"]));
         notices.into_iter().find(|it| it.0 == Reason::AccessNotReady).map(|it| State::Broken.because(it.1))
     });
-    let covering = Vec::from_iter(addresses.iter().filter(|it| it.covers(&probe.start)));
+    let covering = Vec::from_iter(addresses.iter().filter(|it| covers(it.text, host, &probe.start)));
     let best = covering.iter().filter(|it| !covering.iter().any(|other| other.is_more_specific_than(it)));
     let verdicts = Vec::from_iter(best.map(|it| (it.application, verdict(hosts.snapshot, it.application))));
     let Some((application, (mut access, health))) = verdicts.iter().max_by_key(|(_, it)| it.1.state).cloned()
@@ -120,7 +109,7 @@ fn refusal(check: &Value, application: &Resource, access: Access) -> Option<Heal
     let audience = application.status_str("/aud")?;
     (access == Access::Public || as_items(&check["audTag"]).iter().all(|it| it != audience)).then(|| {
         State::Broken.because(format!(
-            "cloudflared answers 403, because this application does not issue the token that the route requires; give the path its own route, or correct annotation {}",
+            "cloudflared answers 403, because this application does not issue the token that the route requires; give the path its own route, or correct annotation {} or the address of the route's application",
             names::ACCESS
         ))
     })

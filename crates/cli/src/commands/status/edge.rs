@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use kinds::hooks::access_application;
 use kinds::hooks::domain_name::canonical;
 use kinds::json::{as_items, as_text};
 use kinds::names::routing::{PARAMETERS_KIND, RECORD_KIND, TUNNEL_DOMAIN};
@@ -10,7 +11,6 @@ use plan::model::resources::zone_kind;
 use plan::routing::index::TunnelSource;
 use plan::routing::model::events::{concerns, is_about_records};
 
-use super::access;
 use super::hosts::{Entry, Hosts, WORKER_ROUTE, is_custom_domain, tunnel_address};
 use super::report::{Health, Link, State, Step};
 use super::trace::Probe;
@@ -280,7 +280,7 @@ pub(super) fn worker_routes<'h>(hosts: &'h Hosts<'_>, host: &str) -> Vec<(&'h st
         all.filter(|(name, _)| name.strip_prefix('*').map_or(name == host, |end| host.ends_with(end)));
     let mut found = Vec::from_iter(matching.map(|(name, route)| {
         let pattern = as_text(&route.spec["pattern"]);
-        let path = access::split(pattern.split_once("://").map_or(pattern, |it| it.1)).1;
+        let path = access_application::split(pattern.split_once("://").map_or(pattern, |it| it.1)).1;
         ((name == host, name.len()), if path.is_empty() { "/" } else { path }, *route)
     }));
     found.sort_by_key(|(host, path, _)| (*host, !path.ends_with('*'), path.len()));

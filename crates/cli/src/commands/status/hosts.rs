@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use kinds::hooks::access_application;
 use kinds::hooks::domain_name::canonical;
 use kinds::json::{as_items, as_text};
 use kinds::names::routing::{
@@ -140,7 +141,9 @@ impl<'s> Hosts<'s> {
     fn add_resource(&mut self, kind: &'static Kind, resource: &'s Resource) {
         if kind.name == APPLICATION_KIND {
             for address in access::addresses(resource) {
-                self.pattern_entry(access::split(&address).0).applications.push((address, resource));
+                self.pattern_entry(access_application::split(&address).0)
+                    .applications
+                    .push((address, resource));
             }
             return;
         }

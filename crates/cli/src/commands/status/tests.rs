@@ -8,6 +8,7 @@ use serde_json::json;
 use super::report::{Access, State};
 use super::*;
 use crate::cluster::optional::tests::denying;
+use crate::commands::plan::tests::access_routes::traced_by_plan;
 use crate::commands::plan::tests::gateways::{options, route, serve_both};
 use crate::commands::plan::tests::{apply, in_world, run};
 
@@ -373,5 +374,34 @@ fn a_published_host_is_traced_to_its_target() {
         "#]].assert_eq(
             &["web.example.com", "web.example.org"].map(|it| traced(&snapshot, it).unwrap()).concat(),
         );
+    });
+}
+
+#[test]
+fn plan_status_and_the_operator_agree_on_what_an_application_covers() {
+    in_world(options(), async |world| {
+        serve_both(world, "").await;
+        let route = ingress("app", "origin", 80)
+            .replace("app}", "app, annotations: {kflare.dev/access: admin}}")
+            .replace("\"/\"", "\"/admin\"");
+        let spec = "accountRef: {name: main}, domain: 'app.example.com/admin/*'";
+        apply(world, &(route + &resource("AccessApplication", "admin", spec)));
+
+        // An application for the whole host issues a token for `/admin`, but not the one that the route requires.
+        for more in [String::new(), resource("AccessApplication", "app", &spec.replace("/admin/*", ""))] {
+            apply(world, &more);
+            run(world).await;
+            let snapshot = read(world, denying(world, |_| false)).await;
+            for (url, is_refused) in
+                [("https://app.example.com/admin", true), ("https://app.example.com/admin/x", false)]
+            {
+                let (plan, status) = (traced_by_plan(world, url).await, traced(&snapshot, url).unwrap());
+                assert_eq!(plan["protected"], true, "{plan}");
+                assert_eq!(plan.get("refused").is_some(), is_refused, "{plan}");
+                assert_eq!(status.contains("cloudflared answers 403"), is_refused, "{status}");
+            }
+        }
+        let events = world.kubernetes.list("Event");
+        assert!(events.iter().any(|event| event["reason"] == "AccessTokenRefused"), "{events:?}");
     });
 }

@@ -92,8 +92,12 @@ fn host(zone: &str, plan: &HostPlan) -> Value {
 
 fn reached(reached: &UrlMatch) -> Value {
     match &reached.rule {
-        Ok(MatchedRule { tunnel: (id, _), number, service, is_protected }) => {
-            json!({ "url": reached.url, "tunnel": shown(id), "rule": number, "service": service, "protected": is_protected })
+        Ok(MatchedRule { tunnel: (id, _), number, service, is_protected, is_refused }) => {
+            let mut json = json!({ "url": reached.url, "tunnel": shown(id), "rule": number, "service": service, "protected": is_protected });
+            if *is_refused {
+                json["refused"] = true.into();
+            }
+            json
         }
         Err(why) => json!({ "url": reached.url, "unknown": why }),
     }

@@ -65,6 +65,8 @@ pub(crate) struct MatchedRule {
     pub(crate) number: usize,
     pub(crate) service: String,
     pub(crate) is_protected: bool,
+    /// Whether cloudflared answers 403, because the route's Access application does not cover the URL.
+    pub(crate) is_refused: bool,
 }
 
 impl RoutingPlan {
@@ -207,6 +209,7 @@ impl RoutingPlan {
             number: found.number,
             service: found.rule.service.clone(),
             is_protected: found.rule.is_protected,
+            is_refused: found.is_refused,
         })
     }
 }

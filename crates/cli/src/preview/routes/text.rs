@@ -226,9 +226,16 @@ fn urls(out: &mut String, served: &RoutingPlan, has_examples: bool, style: Style
         return;
     }
     let row = |reached: &super::UrlMatch| match &reached.rule {
-        Ok(MatchedRule { tunnel: (_, tunnel), number, service, is_protected }) => {
+        Ok(MatchedRule { tunnel: (_, tunnel), number, service, is_protected, is_refused }) => {
             let to = service_in(service).unwrap_or_else(|| service.clone());
-            let to = if *is_protected { format!("{to}, behind Access") } else { to };
+            let to = if *is_refused {
+                "cloudflared answers 403, because the route's Access application does not cover the URL"
+                    .to_owned()
+            } else if *is_protected {
+                format!("{to}, behind Access")
+            } else {
+                to
+            };
             [reached.url.clone().into(), tunnel.clone().into(), number.to_string().into(), to.into()]
         }
         Err(why) => [reached.url.clone().into(), "".into(), "".into(), Cell::new(why, Tone::Unsure)],

@@ -9,8 +9,22 @@ use crate::json::{items, text};
 const PRIVATE: [&str; 5] = ["cidr", "hostname", "l4_protocol", "port_range", "vnet_id"];
 
 /// Splits an address into its host and path.
-pub(super) fn split(uri: &str) -> (&str, &str) {
+#[must_use]
+pub fn split(uri: &str) -> (&str, &str) {
     uri.split_at(uri.find('/').unwrap_or(uri.len()))
+}
+
+/// Returns true if an address of an application covers the URL with this host and path.
+///
+/// `/admin` covers itself and everything below it. `/admin/*` covers `/admin/` and everything below, but not `/admin`.
+#[must_use]
+pub fn covers(address: &str, host: &str, path: &str) -> bool {
+    let address = address.to_ascii_lowercase();
+    let (own_host, own_path) = split(&address);
+    let path = if path.is_empty() { "/".to_owned() } else { path.to_ascii_lowercase() };
+    let parents = path.match_indices('/').flat_map(|(slash, _)| [&path[..slash], &path[..=slash]]);
+    domain_name::matches_pattern(own_host, host, '.')
+        && parents.chain([&*path]).any(|parent| domain_name::matches_pattern(own_path, parent, '/'))
 }
 
 /// Normalizes the host of an address. The case of its path matters.
@@ -74,4 +88,25 @@ pub(super) fn hosts(object: &Value) -> Vec<String> {
     let others = items(object, "destinations").iter().filter(|it| !is_public(it));
     let others = others.map(|_| "a destination that is not public".to_owned());
     uris(object).into_iter().map(host).chain(others).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn a_final_wildcard_does_not_cover_its_own_parent() {
+        let paths = ["", "/admin", "/admin/", "/Admin/users", "/administrator"];
+        for (address, expected) in [
+            ("app.example.com", [true, true, true, true, true]),
+            ("*.example.com/*", [true, true, true, true, true]),
+            ("app.example.com/admin", [false, true, true, true, false]),
+            ("app.example.com/admin/*", [false, false, true, true, false]),
+            ("example.com", [false; 5]),
+        ] {
+            assert_eq!(
+                paths.map(|path| super::covers(address, "app.example.com", path)),
+                expected,
+                "{address}"
+            );
+        }
+    }
 }

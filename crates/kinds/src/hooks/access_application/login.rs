@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use serde_json::Value;
 
-use super::addresses::{split, uris};
+use super::addresses::{covers, split, uris};
 use crate::generated::access_application::KIND;
 use crate::hooks::domain_name::{canonical, is_below, matches_pattern};
 use crate::json::{as_text, items, text};
@@ -57,10 +57,7 @@ pub(super) fn opens(application: &Resource, list: &mut Lister<'_>) -> Option<Str
     let others = Vec::from_iter(others.iter().flat_map(uris));
     let mut open = BTreeSet::new();
     for (pattern, path) in stored(application).map(split) {
-        let is_wider = |(host, own): (&str, &str)| {
-            matches_pattern(host, pattern, '.') && format!("{path}/").starts_with(&format!("{own}/"))
-        };
-        if others.iter().map(|it| split(it)).any(is_wider) {
+        if others.iter().any(|other| covers(other, pattern, path)) {
             continue;
         }
         open.extend(served_outside_zones(pattern, list));

@@ -8,6 +8,7 @@ use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
 
+pub use self::addresses::{covers, split};
 use self::addresses::{is_private, is_public, normalized};
 pub(crate) use self::login::{AFTER_APPLICATION, awaited_login};
 pub use self::login::{overlaps, unprotected_hosts};

@@ -9,6 +9,7 @@ use std::sync::Arc;
 use cf_api::token::Secret;
 use kinds::Key;
 use kinds::cloudflared::Configuration;
+use kinds::hooks::access_application::split;
 use serde_json::{Value, json};
 
 use super::Index;
@@ -21,7 +22,9 @@ use crate::dns::{HostOutcome, HostPlan, host};
 use crate::model::{Act, CredId, Lookup, MemberId, OwnerKey, Projection};
 use crate::predict::placeholder_id;
 use crate::routing::dns::desired::{DesiredHost, TunnelName, desired_hosts};
-use crate::routing::model::{DefaultTunnelAccess, Exposed, NOT_FOUND, Notice, OWNER, OWNERS, Selection};
+use crate::routing::model::{
+    Application, DefaultTunnelAccess, Exposed, NOT_FOUND, Notice, OWNER, OWNERS, Selection, forwards,
+};
 use crate::routing::source::gateway::GATEWAYS;
 use crate::routing::source::member_of;
 use crate::routing::tunnel::change::{Change, NewConfig, change};
@@ -87,6 +90,8 @@ pub struct Routes {
     pub rival: Option<String>,
     /// The ID of the tunnel that each host's record would point to.
     leads: BTreeMap<String, String>,
+    /// The cluster's Access applications.
+    applications: Vec<Application>,
     /// The owners that would use the default tunnel, if none was configured.
     unsaid: BTreeSet<MemberId>,
 }
@@ -100,6 +105,8 @@ pub struct UrlMatch<'r> {
     pub rule: &'r Rule,
     /// The rule's position in the list, starting at 1.
     pub number: usize,
+    /// Whether cloudflared answers 403, because the rule requires the token of an application that does not cover the URL.
+    pub is_refused: bool,
 }
 
 impl Routes {
@@ -123,6 +130,8 @@ impl Routes {
             routes.tunnels.push(tunnel);
         }
         routes.opened = opened_in(&routes.tunnels, predicted.protected, index.is_partial);
+        routes.applications =
+            index.topology.applications.iter().flat_map(BTreeMap::values).cloned().collect();
         routes.leads = leads(&routes.tunnels);
         routes.zones =
             predicted.hosts.into_iter().map(|(zone, hosts)| (zone, hosts.into_values().collect())).collect();
@@ -183,7 +192,15 @@ impl Routes {
         let root = if url.matches('/').count() == "//".len() { "/" } else { "" };
         let index = configuration.rule_for_url(&format!("{url}{root}")).map_err(|error| error.to_string())?;
         let rule = tunnel.rules.get(index).ok_or("the URL matches a rule that kflare did not plan")?;
-        Ok(UrlMatch { tunnel, rule, number: index + 1 })
+        let (_, path) = split(url.split_once("//").map_or(url, |(_, rest)| rest));
+        let check = rule.origin.as_ref().map(|origin| &origin["access"]);
+        let is_required = |application: &&Application| {
+            application.check.as_ref().is_ok_and(|own| Some(&json!(own)) == check)
+        };
+        let required = self.applications.iter().find(is_required);
+        let is_refused = forwards(&rule.service)
+            && required.is_some_and(|application| !application.covers_url(&host, path));
+        Ok(UrlMatch { tunnel, rule, number: index + 1, is_refused })
     }
 
     /// The reason that a host's desired DNS record would not be written, in which case requests never reach its rule.

@@ -5,7 +5,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use kinds::hooks::access_application::unprotected_hosts;
+use kinds::hooks::access_application::{covers, split, unprotected_hosts};
 use kinds::json::items;
 use kinds::names::PAUSED;
 use kinds::{Key, Reason, Resource};
@@ -17,7 +17,6 @@ use super::notice::{Notice, Severity};
 use super::options::OriginSettings;
 use super::path::Path;
 use crate::OwnerKey;
-use crate::dns::host::matches_pattern;
 use crate::model::awaited;
 
 /// The `originRequest.access` setting of a tunnel rule.
@@ -112,17 +111,19 @@ impl Application {
 
     /// The host pattern and the path, without a final wildcard, of each address.
     pub(crate) fn addresses(&self) -> impl Iterator<Item = (&str, &str)> {
-        let all = self.domains.iter().map(|domain| domain.split_at(domain.find('/').unwrap_or(domain.len())));
+        let all = self.domains.iter().map(|domain| split(domain));
         all.map(|(host, path)| (host, path.trim_end_matches("/*").trim_end_matches('/')))
     }
 
-    pub(crate) fn covers(&self, host: &str, path: &Path) -> bool {
-        let start = path.literal_start().to_ascii_lowercase();
-        self.addresses().any(|(name, own)| {
-            let mut parents = start.match_indices('/').map(|(end, _)| &start[..end]).chain([&*start]);
-            matches_pattern(name, host, '.')
-                && (own.is_empty() || parents.any(|parent| matches_pattern(own, parent, '/')))
-        })
+    /// Returns true if it covers the URL with this host and path.
+    pub(crate) fn covers_url(&self, host: &str, path: &str) -> bool {
+        self.domains.iter().any(|address| covers(address, host, path))
+    }
+
+    /// Returns true if it covers everything below a route's path. The path itself may still be uncovered, as `/admin` is by
+    /// `/admin/*`. cloudflared refuses that one URL, so the rest need not be closed.
+    pub(crate) fn covers_below(&self, host: &str, path: &Path) -> bool {
+        self.covers_url(host, &format!("{}/", path.literal_start()))
     }
 }
 

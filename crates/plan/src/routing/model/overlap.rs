@@ -16,6 +16,12 @@ impl Path {
         start.trim_end_matches('/').to_owned()
     }
 
+    /// Whether it matches a request with this path.
+    pub(crate) fn matches(&self, request: &str) -> bool {
+        let Some(expression) = self.expression() else { return true };
+        PathExpression::parse(&expression).is_ok_and(|expression| expression.matches(request.as_bytes()))
+    }
+
     /// Whether it matches the start of another path, or an arbitrary request below that.
     pub(crate) fn may_cover(&self, other: &Self) -> bool {
         let (start, expression) = (other.literal_start(), self.expression());

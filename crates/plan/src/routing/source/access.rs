@@ -95,7 +95,7 @@ pub(crate) fn resolve(
         Some(one) if one.account.as_deref().zip(inputs.account).is_some_and(|(its, ours)| its != ours) => {
             "is not in the tunnel's Cloudflare account; name one that is".to_owned()
         }
-        Some(one @ Application { check: Ok(check), .. }) if one.covers(host, path) => return Ok(check.clone()),
+        Some(one @ Application { check: Ok(check), .. }) if one.covers_below(host, path) => return Ok(check.clone()),
         Some(_) => format!(
             "does not cover {:?}; add that to its spec.destinations, and see its Ready condition",
             format!("{host}{}", path.literal_start())

@@ -62,7 +62,13 @@ fn refused<'a>(
     };
     if is_required(other) {
         let text = other.bypass.map(|why| format!("admits some requests without a token, through {why}"));
-        return Vec::from_iter(text.map(|text| refusal(host, exposure.path.clone(), text)));
+        let mut refusals = Vec::from_iter(text.map(|text| refusal(host, exposure.path.clone(), text)));
+        let start = exposure.path.literal_start();
+        if !other.covers_url(host, &start) && exposure.path.matches(&start) {
+            let text = "covers only what is below it; remove the final /* from its address".to_owned();
+            refusals.push(refusal(host, Path::new(PathKind::Exact, &start), text));
+        }
+        return refusals;
     }
     let mut addresses = other.addresses().filter(|(name, _)| overlaps(name, host)).peekable();
     let Some(own) = addresses
@@ -77,7 +83,7 @@ fn refused<'a>(
             if name.contains('*') { host } else { name },
             Path::new(PathKind::Prefix, &text.replace('*', "")),
         );
-        let path = if other.covers(host, &exposure.path) && text.len() <= exposure.path.text.len() {
+        let path = if other.covers_below(host, &exposure.path) && text.len() <= exposure.path.text.len() {
             exposure.path.clone()
         } else {
             Some(path)

@@ -12,6 +12,12 @@ fn protected(name: &str, parent: &str) -> String {
     route(name, parent).replace("metadata: {", "metadata: {annotations: {kflare.dev/access: all}, ")
 }
 
+/// Returns the JSON of a plan that traces a URL through the current state.
+pub(crate) async fn traced_by_plan(world: &World, url: &str) -> Value {
+    json::render(&ask(world, Ask { urls: &[url], ..Ask::apply("") }).await.unwrap())["ingresses"]["urls"][0]
+        .clone()
+}
+
 #[test]
 fn the_plan_says_what_is_protected_closed_or_becomes_public() {
     in_world(options(), async |world| {

@@ -1,6 +1,6 @@
 //! Tests of `kflare plan` against the in-memory Kubernetes and Cloudflare APIs, and their shared helpers.
 
-mod access_routes;
+pub(crate) mod access_routes;
 mod attribution;
 mod buckets;
 mod doubts;
