@@ -1,6 +1,5 @@
 //! Collects the warnings about a resource whose reconcile has succeeded.
 
-use kinds::hooks::external_dns;
 use kinds::{Reason, names};
 use serde_json::Value;
 
@@ -15,8 +14,13 @@ pub(crate) fn of(snapshot: &Snapshot, member: &Member, stored: &[FieldDiff]) -> 
         (member.kind.hooks.messages.remark)(&member.object.spec, live, &context::found_parents(member))
             .or_else(|| (shape::of(member.kind).remark)(snapshot, member))
             .or_else(|| registration::remark(member));
-    let all =
-        [remark, waits_for(member), missing_cloudflared(member), stored_form::remark(stored), rival(member)];
+    let all = [
+        remark,
+        waits_for(member),
+        missing_cloudflared(member),
+        stored_form::remark(stored),
+        shared_record(member),
+    ];
     all.into_iter().flatten().reduce(|one, other| format!("{one}; {other}"))
 }
 
@@ -36,13 +40,13 @@ fn missing_cloudflared(member: &Member) -> Option<String> {
     })
 }
 
-/// Only the whole list shows that another tool has marked an adopted object, so without it the last warning stands.
-fn rival(member: &Member) -> Option<String> {
+/// Returns the warning that another tool has marked an adopted object as its own. Only the whole list shows that, so without
+/// one the last warning still applies.
+pub(crate) fn shared_record(member: &Member) -> Option<String> {
     if member.progress.listed {
         return member.progress.rivals.get(member.external_id()?).cloned();
     }
-    let mut warnings = member.object.condition()?["message"].as_str()?.split("; ");
-    warnings.find(|it| it.starts_with(external_dns::WARNING)).map(str::to_owned)
+    member.object.condition_of(names::RECORD_SHARED)?["message"].as_str().map(str::to_owned)
 }
 
 /// Returns the Event for a write that visitors notice only after a further step.

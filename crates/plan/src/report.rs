@@ -245,9 +245,11 @@ fn record_conditions(
         Some(hold) if hold.reason == Reason::Paused => {
             (old.ready().unwrap_or("Unknown"), hold.reason, hold.message.clone())
         }
-        Some(hold) => {
-            ("False", member.kind.reported(hold.reason), gitops::advise(&old.metadata, hold.message.clone()))
-        }
+        Some(hold) => (
+            "False",
+            member.kind.reported(hold.reason),
+            gitops::advise(&old.metadata, member.kind.reported(hold.reason), hold.message.clone()),
+        ),
     };
     for note in policy::attempts(member).map(|attempt| attempt.to_string()) {
         if !message.contains(&note) {
@@ -269,11 +271,11 @@ fn record_conditions(
             "lastTransitionTime": transition_time(old, name, state, now),
         })
     };
-    let is_stalled = hold.is_some_and(|hold| hold.reason.stalls() && !hold.may_clear);
-    let awaits_prune = hold.is_some_and(|hold| hold.may_clear) && gitops::may_await_prune(old, now);
-    let others = [(names::STALLED, is_stalled), (names::AWAITING_PRUNE, awaits_prune)];
-    let others = others.map(|(name, applies)| (name, applies.then(|| condition(name, "True"))));
-    set_conditions(status, condition(names::READY, ready), others);
+    set_conditions(
+        status,
+        condition(names::READY, ready),
+        other_conditions(member, hold, now, |name| condition(name, "True")),
+    );
     let old_message = old.condition().and_then(|old| old["message"].as_str());
     let is_new_remark = remark
         .zip(old_message)
@@ -286,6 +288,34 @@ fn record_conditions(
     let event = || Event { normal, reason, note: shortened(&message, limits::NOTE_BYTES_MAX) };
     let has_changed = old.ready() != Some(ready) || !old.has_reason(reason);
     (reason, (has_changed || is_new_remark).then(event))
+}
+
+/// Returns each of kflare's conditions besides `Ready`, with its value if it applies. `like_ready` builds one that has the
+/// reason and the message of `Ready`.
+fn other_conditions(
+    member: &Member,
+    hold: Option<&Hold>,
+    now: Timestamp,
+    like_ready: impl Fn(&str) -> Value,
+) -> [(&'static str, Option<Value>); 4] {
+    let is_stalled = hold.is_some_and(|hold| hold.reason.stalls() && !hold.may_clear);
+    let awaits_prune =
+        hold.is_some_and(|hold| hold.may_clear) && gitops::may_await_prune(&member.object, now);
+    let awaits_connector = hold.is_some_and(|hold| hold.awaits_connector);
+    let warning = if hold.is_none() { remarks::shared_record(member) } else { None };
+    let shared = warning.map(|warning| {
+        let mut condition = like_ready(names::RECORD_SHARED);
+        condition["reason"] = Reason::RecordShared.name().into();
+        condition["message"] = one_line(&warning, limits::MESSAGE_BYTES_MAX).into();
+        condition
+    });
+    let when = |applies: bool, name| (name, applies.then(|| like_ready(name)));
+    [
+        when(is_stalled, names::STALLED),
+        when(awaits_prune, names::AWAITING_PRUNE),
+        when(awaits_connector, names::AWAITING_CONNECTOR),
+        (names::RECORD_SHARED, shared),
+    ]
 }
 
 fn synced(member: &Member, remark: Option<&str>) -> String {
@@ -357,7 +387,7 @@ fn transition_time(old: &Resource, name: &str, state: &str, now: Timestamp) -> V
 }
 
 /// Sets `Ready`, and sets or removes kflare's other conditions. Those of other writers are left unchanged.
-fn set_conditions(status: &mut Value, ready: Value, others: [(&str, Option<Value>); 2]) {
+fn set_conditions(status: &mut Value, ready: Value, others: [(&str, Option<Value>); 4]) {
     let mut list = match status["conditions"].take() {
         Value::Array(list) => list,
         _ => Vec::new(),

@@ -19,7 +19,7 @@ pub const HERITAGE: &str = "heritage=external-dns";
 pub const PREFIXES: [&str; 2] = ["external-dns.kubernetes.io/", "external-dns.alpha.kubernetes.io/"];
 
 /// The start of the warning about a record that external-dns regards as its own.
-pub const WARNING: &str = "external-dns may revert or delete the record";
+const WARNING: &str = "external-dns may revert or delete the record";
 
 /// The types that can be in a name.
 pub const TYPES: [&str; 11] =

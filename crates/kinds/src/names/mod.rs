@@ -131,6 +131,10 @@ pub const READY: &str = "Ready";
 pub const STALLED: &str = "Stalled";
 /// The condition type of a resource that Argo CD has just applied, while pruning another may still make it Ready.
 pub const AWAITING_PRUNE: &str = "AwaitingPrune";
+/// The condition type of a Tunnel whose deletion waits for nothing but its cloudflared, which may therefore stop.
+pub const AWAITING_CONNECTOR: &str = "AwaitingConnector";
+/// The condition type of a DNSRecord whose record external-dns regards as its own.
+pub const RECORD_SHARED: &str = "RecordShared";
 /// Default name of the leader election Lease.
 pub const LEASE: &str = "a634e97e.kflare.dev";
 

@@ -34,10 +34,8 @@ fn object_step(task: &DeleteTask<'_>) -> Result<Step, Hold> {
     }
     // Dependents keep working while the object stays, unless they need a Secret that is deleted with the resource.
     // A token can be revoked only while its account exists.
-    let kind_of = |dependent: &String| kinds::kind(dependent.split(' ').next()?);
     if policy::is_deleted_with_crd(snapshot, member)
-        && !(member.kind.secret.is_some()
-            && member.dependents.iter().filter_map(kind_of).any(|it| it.traits().is_credential))
+        && !(member.kind.secret.is_some() && member.has_dependent_credential)
         && (member.kind.issued.is_none_or(|row| row.once.is_some()) || member.dependents.is_empty())
     {
         return Ok(release(member));

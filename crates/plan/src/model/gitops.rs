@@ -2,7 +2,7 @@
 
 use jiff::Timestamp;
 use kinds::resource::Meta;
-use kinds::{Kind, Resource, names};
+use kinds::{Kind, Reason, Resource};
 
 use crate::limits::AWAITING_PRUNE_MAX;
 
@@ -13,7 +13,7 @@ const ARGO_WAVE: &str = "argocd.argoproj.io/sync-wave";
 const ARGO_OPTIONS: &str = "argocd.argoproj.io/sync-options";
 const FLUX_LABEL: &str = "kustomize.toolkit.fluxcd.io/name";
 const FLUX_ADVICE: &str =
-    "under Flux, commit the annotation, or set it with --field-manager=flux-client-side-apply";
+    "under Flux, commit any annotation that you add, or set it with --field-manager=flux-client-side-apply";
 
 /// Returns the annotation that makes Argo CD prune a resource only after it has applied the successor. Otherwise it prunes
 /// waves in reverse order, and waits for each deletion to finish. Options from Git are left alone.
@@ -42,11 +42,37 @@ pub(crate) fn prune(metadata: &mut Meta, relevant: impl Fn(&str) -> bool) {
     metadata.annotations.retain(|name, _| name == ARGO_TRACKING || relevant(name));
 }
 
-/// Completes a message that advises an annotation. Flux removes what a plain `kubectl annotate` has set.
-pub(crate) fn advise(metadata: &Meta, message: String) -> String {
-    let is_advice = message.contains("annotat") && message.contains(names::GROUP);
-    if !is_advice || message.contains(FLUX_ADVICE) || !metadata.labels.contains_key(FLUX_LABEL) {
-        return message;
+/// The reasons whose usual fix is to add an annotation, such as an adoption or a deletion policy.
+const FIXED_BY_ANNOTATION: [Reason; 22] = [
+    Reason::AccessNotReady,
+    Reason::AdoptionAmbiguous,
+    Reason::AlreadyExists,
+    Reason::AwaitingSuccessor,
+    Reason::BecamePublic,
+    Reason::BucketNotEmpty,
+    Reason::DNSRecordConflict,
+    Reason::DeletionBlocked,
+    Reason::HostNotAllowed,
+    Reason::HostnameConflict,
+    Reason::InUse,
+    Reason::ListInUse,
+    Reason::NameConflict,
+    Reason::OwnerConflict,
+    Reason::PatternConflict,
+    Reason::RecordConflict,
+    Reason::RegistryUnavailable,
+    Reason::RouteConflict,
+    Reason::RulesetConflict,
+    Reason::TitleConflict,
+    Reason::TunnelConflict,
+    Reason::UpdateBlocked,
+];
+
+/// Completes the message for a reason that an annotation may fix. Flux removes what a plain `kubectl annotate` has set.
+pub(crate) fn advise(metadata: &Meta, reason: Reason, message: String) -> String {
+    if FIXED_BY_ANNOTATION.contains(&reason) && metadata.labels.contains_key(FLUX_LABEL) {
+        format!("{message}; {FLUX_ADVICE}")
+    } else {
+        message
     }
-    format!("{message}; {FLUX_ADVICE}")
 }

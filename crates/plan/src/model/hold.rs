@@ -25,13 +25,22 @@ pub struct Hold {
     /// Whether deleting another resource may end the hold, as when one release replaces an A record with a CNAME. Such
     /// a hold never sets `Stalled`, which would make Helm or Flux give up before the deletion finishes.
     pub may_clear: bool,
+    /// Whether a deletion waits for nothing but the cloudflared that kflare runs for the resource.
+    pub awaits_connector: bool,
 }
 
 impl Hold {
     /// Creates a hold that is retried according to the reason's retry class.
     #[must_use]
     pub fn new(reason: Reason, message: impl Into<String>) -> Self {
-        Self { reason, message: message.into(), retry_after: None, token_rejected: false, may_clear: false }
+        Self {
+            reason,
+            message: message.into(),
+            retry_after: None,
+            token_rejected: false,
+            may_clear: false,
+            awaits_connector: false,
+        }
     }
 
     /// Creates the hold for a request that got no response. `doing` follows "cannot" in the message.

@@ -254,6 +254,8 @@ pub struct Member {
     pub dependents: Vec<String>,
     /// How many of `dependents` no longer reference this resource in their spec, but still use its object.
     pub former_dependents: usize,
+    /// Whether one of `dependents` is a credential that must be revoked.
+    pub has_dependent_credential: bool,
     /// The Deployment of the cloudflared that must stop before the object of this resource can be deleted.
     pub connector: Option<Key>,
     /// The resource that takes over the object of this one, which is being deleted.
@@ -328,6 +330,7 @@ impl Member {
             secrets: BTreeMap::new(),
             dependents: Vec::new(),
             former_dependents: 0,
+            has_dependent_credential: false,
             connector: None,
             successor: None,
             wanted_by: Vec::new(),

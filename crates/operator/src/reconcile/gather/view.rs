@@ -198,6 +198,7 @@ impl<'c> CacheView<'c> {
                 continue;
             }
             member.dependents.push(child.to_string());
+            member.has_dependent_credential |= of.traits().is_credential;
             if let Some(Lookup::Found(child)) =
                 of.traits().has_bindings.then(|| cache.get(of.name, &child.key))
             {

@@ -212,7 +212,7 @@ impl Status {
         let is_unchanged = cx.index.is_unchanged_since_start(key);
         let reported = cx.index.reported.entry(key.clone()).or_default();
         let advised = |event: Event| Event {
-            note: one_line(&gitops::advise(&object.metadata, event.note), NOTE_BYTES_MAX),
+            note: one_line(&gitops::advise(&object.metadata, event.reason, event.note), NOTE_BYTES_MAX),
             ..event
         };
         let mut events: Vec<Event> = notices.iter().map(event).map(advised).collect();
