@@ -8,6 +8,7 @@ use std::sync::mpsc::{self, Receiver};
 use std::sync::{Condvar, Mutex, PoisonError};
 use std::thread;
 
+use super::problems::Problems;
 use super::seed::{SeedFailure, SeedRun, run_seed};
 
 /// Runs that may be done before the one that is told next: a failing seed is run hundreds of times to make it small.
@@ -102,10 +103,10 @@ fn report_in_order<R, E>(
     Ok(Ok(()))
 }
 
-/// A run that panics is a failure with its seed's number.
+/// A run that panics is a failure with its seed's number. No checker has judged it, so it counts as unsafe.
 fn caught(seed: u64, shrinks: bool) -> Outcome {
     catch_unwind(AssertUnwindSafe(|| run_seed(seed, shrinks))).unwrap_or_else(|_| {
-        let problems = vec!["the run panicked: its words stand above".to_owned()];
+        let problems = Problems::safety("the run panicked: its words stand above");
         Err(Box::new(SeedFailure { seed, problems, script: Vec::new(), is_repaired: false }))
     })
 }

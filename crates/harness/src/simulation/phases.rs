@@ -9,22 +9,24 @@ use super::checker::{self, IdleCheck};
 use super::generate::{SECOND_TOKEN, THIRD_TOKEN, secret_manifest};
 use super::idle::{CALM, idle};
 use super::object::{annotation, key, path, ready, text};
+use super::problems::Problems;
 use crate::world::{ACCOUNT_ID, SECRET_NAME, Settled, TOKEN, TOKEN_KEY, World};
 
 /// No faults, and tokens that work: the world must come to rest, tell the truth, and then write nothing.
-pub(super) async fn quiet_phase(world: &mut World, is_repaired: bool) -> Vec<String> {
+pub(super) async fn quiet_phase(world: &mut World, is_repaired: bool) -> Problems {
     heal(world, is_repaired);
     let end = calm(world).await;
-    let mut problems = restless(world, end, "");
-    problems.extend(checker::unexplained(world, false));
+    let mut problems = Problems::default();
+    problems.other.extend(restless(world, end, ""));
+    problems.other.extend(checker::unexplained(world, false));
     look(world);
     let end = calm(world).await;
-    problems.extend(restless(world, end, " after a look at everything"));
-    problems.extend(checker::unexplained(world, true));
-    problems.extend(checker::lies(world));
-    problems.extend(checker::unserved(world));
-    problems.extend(checker::duplicate_products(world));
-    problems.extend(at_rest(world).await);
+    problems.other.extend(restless(world, end, " after a look at everything"));
+    problems.other.extend(checker::unexplained(world, true));
+    problems.other.extend(checker::lies(world));
+    problems.append(checker::unserved(world));
+    problems.append(checker::duplicate_products(world));
+    problems.other.extend(at_rest(world).await);
     problems
 }
 
@@ -40,31 +42,41 @@ async fn at_rest(world: &mut World) -> Vec<String> {
 }
 
 /// The same for a scenario about a DNSPublisher.
-pub(super) async fn published_phase(world: &mut World) -> Vec<String> {
+pub(super) async fn published_phase(world: &mut World) -> Problems {
     heal(world, false);
     calm(world).await;
     look(world);
     let end = calm(world).await;
-    let mut problems = restless(world, end, "");
-    problems.extend(checker::unpublished(world));
+    let mut problems = Problems::default();
+    problems.other.extend(restless(world, end, ""));
+    problems.other.extend(checker::unpublished(world));
     let writes = world.advance(idle(world)).await.writes;
-    problems.extend((writes.total() > 0).then(|| format!("at rest {writes:?} were made")));
-    [problems, checker::promises(world)].concat()
+    if writes.total() > 0 {
+        problems.other.push(format!("at rest {writes:?} were made"));
+    }
+    problems.append(checker::broken_promises(world));
+    problems
 }
 
 /// The same for a scenario about grants, which ends by deleting everything.
-pub(super) async fn granted_phase(world: &mut World) -> Vec<String> {
+pub(super) async fn granted_phase(world: &mut World) -> Problems {
     heal(world, false);
     calm(world).await;
     look(world);
     let end = calm(world).await;
-    let mut problems = [restless(world, end, ""), checker::lies(world), checker::unsettled(world)].concat();
-    problems.extend(at_rest(world).await);
+    let mut problems = Problems::default();
+    problems.other.extend(restless(world, end, ""));
+    problems.other.extend(checker::lies(world));
+    problems.append(checker::unsettled(world));
+    problems.other.extend(at_rest(world).await);
     let held = json!({ names::PAUSED: null, names::DELETION_POLICY: "delete" });
     patch_all(world, |_| Some(json!({ "metadata": { "annotations": held } })));
     delete_all(world);
     calm(world).await;
-    [problems, hanging(world, |_| false), checker::unsettled(world), checker::promises(world)].concat()
+    problems.other.extend(hanging(world, |_| false));
+    problems.append(checker::unsettled(world));
+    problems.append(checker::broken_promises(world));
+    problems
 }
 
 /// Ends the faults, makes the tokens work and starts the operator.
@@ -153,7 +165,7 @@ pub(super) fn patch_all(world: &World, patch: impl Fn(&Value) -> Option<Value>) 
 }
 
 /// Everything is deleted, parents first: nothing may hang and nothing may be left.
-pub(super) async fn end_phase(world: &mut World) -> Vec<String> {
+pub(super) async fn end_phase(world: &mut World) -> Problems {
     mend(world);
     calm(world).await;
     delete_all(world);
@@ -179,11 +191,12 @@ pub(super) async fn end_phase(world: &mut World) -> Vec<String> {
     }
     problems.extend(hanging(world, |_| false));
     problems.extend(protected_secrets(world));
-    problems.extend(checker::unserved(world));
+    let unserved = checker::unserved(world);
+    problems.extend(unserved.other);
     let left = routing(world).into_iter().filter(|one| !checker::cannot_be_deleted(world, one));
     problems.extend(left.map(|one| format!("{} {} hangs", text(&one, "/kind"), key(&one).1)));
     problems.extend(checker::orphans(world));
-    problems
+    Problems { safety: unserved.safety, other: problems }
 }
 
 pub(super) fn delete_all(world: &World) {

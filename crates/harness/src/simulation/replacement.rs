@@ -15,10 +15,11 @@ use super::history::{History, Versions, named_ids};
 use super::idle::CALM;
 use super::object::{annotation, is_going, is_ready, key, ready, text};
 use super::phases::{calm, delete_all, hanging, heal, is_stuck, look, patch_all, routing};
+use super::problems::Problems;
 use crate::scenario::forget;
 use crate::world::{ClusterSpec, FIRST_CLUSTER, World};
 
-pub(super) async fn run(world: &mut World, seed: u64) -> Result<Vec<String>, Status> {
+pub(super) async fn run(world: &mut World, seed: u64) -> Result<Problems, Status> {
     let mut both = [FIRST_CLUSTER, SECOND_CLUSTER].map(ClusterSpec::named);
     both.rotate_left(usize::from(seed.is_multiple_of(2)));
     let [leaving, staying] = &both;
@@ -32,7 +33,8 @@ pub(super) async fn run(world: &mut World, seed: u64) -> Result<Vec<String>, Sta
     // Two clusters of one owner that want different things overwrite each other.
     let is_peaceful = world.clusters().all(|it| owner(it) != owner(world) || wishes(it) == wishes(world));
     let is_excused = || Excuse::ConflictingClusters.covers(!is_peaceful);
-    let mut problems = Vec::from_iter(written_at_rest(world).await.filter(|_| !is_excused()));
+    let mut problems = Problems::default();
+    problems.other.extend(written_at_rest(world).await.filter(|_| !is_excused()));
     // While it is stopped, it cannot repair what the other one breaks.
     world.crash();
     let before = faults(world);
@@ -49,13 +51,13 @@ pub(super) async fn run(world: &mut World, seed: u64) -> Result<Vec<String>, Sta
     }
     // What Cloudflare refuses to delete keeps its parents too.
     if world.resources().iter().all(|(_, it)| ready(it).1 == "InUse" && !is_stuck(world, it)) {
-        problems.extend(hanging(world, |_| false));
+        problems.other.extend(hanging(world, |_| false));
     }
     world.crash();
     world.enter(staying)?;
     // A stopped operator cannot take a tunnel that has become free.
     let new = (&faults(world) - &before).into_iter().filter(|it| !it.contains("not taken") && !is_excused());
-    problems.extend(new.map(|it| format!("after the teardown of the other cluster: {it}")));
+    problems.other.extend(new.map(|it| format!("after the teardown of the other cluster: {it}")));
     world.start();
     look(world);
     calm(world).await;
@@ -64,7 +66,7 @@ pub(super) async fn run(world: &mut World, seed: u64) -> Result<Vec<String>, Sta
     if world.resources().iter().any(|(_, it)| is_going(it)) {
         return Ok(problems);
     }
-    problems.extend(checker::promises(world));
+    problems.append(checker::broken_promises(world));
     // It may have left the registry already. Otherwise it may name another object for a resource than this cluster does.
     let _ = Box::pin(forget(world, &leaving.name)).await;
     let (held, manifests): (_, Vec<_>) =
@@ -81,7 +83,9 @@ pub(super) async fn run(world: &mut World, seed: u64) -> Result<Vec<String>, Sta
         let found = world.kubernetes.get(kind, Some(namespace), name).unwrap_or_default();
         // A parent that was Ready before is reported itself. One that was not may have served only through its status.
         if !ready(&found).1.ends_with("NotReady") {
-            problems.push(format!("the rebuilt {kind} {namespace}/{name} lacks {id}: {:?}", ready(&found)));
+            problems
+                .other
+                .push(format!("the rebuilt {kind} {namespace}/{name} lacks {id}: {:?}", ready(&found)));
         }
     }
     Ok(problems)
@@ -144,7 +148,7 @@ async fn written_at_rest(world: &mut World) -> Option<String> {
 
 /// What is not as the current cluster says.
 fn faults(world: &World) -> BTreeSet<String> {
-    checker::lies(world).into_iter().chain(checker::unserved(world)).collect()
+    checker::lies(world).into_iter().chain(checker::unserved(world).all()).collect()
 }
 
 /// The objects of the resources that are Ready, or that lack only a secret that Cloudflare shows once.

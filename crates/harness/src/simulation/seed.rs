@@ -6,6 +6,7 @@ use std::path::Path;
 use super::excuses::{self, Excuse};
 use super::generate::{FIRST_CLUSTERS_SEED, FIRST_GRANTS_SEED, FIRST_PUBLISHER_SEED, GeneratedWorld, draw};
 use super::phases::{end_phase, granted_phase, published_phase, quiet_phase};
+use super::problems::Problems;
 use super::{checker, log_watch, replacement, shrink};
 use crate::scenario::{Mode, Runner, Script, simulate};
 use crate::world::World;
@@ -30,7 +31,7 @@ pub struct SeedFailure {
     /// The seed.
     pub seed: u64,
     /// What is wrong.
-    pub problems: Vec<String>,
+    pub problems: Problems,
     /// The world and the steps that are enough to see it, as a scenario.
     pub script: Vec<String>,
     /// Secrets, pauses and tenants are put right after that.
@@ -40,7 +41,8 @@ pub struct SeedFailure {
 impl std::fmt::Display for SeedFailure {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         writeln!(f, "seed {}:", self.seed)?;
-        self.problems.iter().try_for_each(|problem| writeln!(f, "  {problem}"))?;
+        self.problems.safety.iter().try_for_each(|problem| writeln!(f, "  safety: {problem}"))?;
+        self.problems.other.iter().try_for_each(|problem| writeln!(f, "  {problem}"))?;
         let mended = if self.is_repaired { ", and everything mended after it" } else { "" };
         writeln!(f, "the same happens with{mended}:")?;
         self.script.iter().try_for_each(|line| writeln!(f, "  {line}"))
@@ -69,11 +71,11 @@ pub fn run_seed(seed: u64, shrinks: bool) -> Result<SeedRun, Box<SeedFailure>> {
 /// The requests of a seed's world, whether it came out right or not.
 #[must_use]
 pub fn request_log(seed: u64) -> Vec<String> {
-    attempt(&draw(seed), log).unwrap_or_else(|problems| problems)
+    attempt(&draw(seed), log).unwrap_or_else(Problems::all)
 }
 
 /// Runs a generated scenario. Returns what `read` takes from its world, or the problems.
-fn attempt<R>(drawn: &GeneratedWorld, read: impl FnOnce(&World) -> R) -> Result<R, Vec<String>> {
+fn attempt<R>(drawn: &GeneratedWorld, read: impl FnOnce(&World) -> R) -> Result<R, Problems> {
     attempt_with(drawn, async |_| (), read)
 }
 
@@ -82,15 +84,15 @@ fn attempt_with<R>(
     drawn: &GeneratedWorld,
     plant: impl AsyncFnOnce(&World),
     read: impl FnOnce(&World) -> R,
-) -> Result<R, Vec<String>> {
+) -> Result<R, Problems> {
     let text =
         std::iter::once(&drawn.world).chain(&drawn.lines).map(String::as_str).collect::<Vec<_>>().join("\n");
     let script = Script::parse(&format!("seed {}", drawn.seed), Path::new(""), &text);
-    let script = script.map_err(|error| vec![error.to_string()])?;
+    let script = script.map_err(|error| Problems::other(error.to_string()))?;
     let mode = Mode { seed: drawn.seed, lenient: true, history: true, ..Mode::default() };
     let live = async {
-        let mut runner = Runner::new(script, mode).map_err(|error| vec![error.to_string()])?;
-        runner.run().await.map_err(|failure| vec![failure.to_string()])?;
+        let mut runner = Runner::new(script, mode).map_err(|error| Problems::other(error.to_string()))?;
+        runner.run().await.map_err(|failure| Problems::other(failure.to_string()))?;
         let world = &mut runner.world;
         plant(world).await;
         let mut problems;
@@ -99,22 +101,24 @@ fn attempt_with<R>(
         } else if drawn.seed >= FIRST_PUBLISHER_SEED {
             problems = Box::pin(published_phase(world)).await;
         } else if drawn.seed >= FIRST_CLUSTERS_SEED {
-            problems = Box::pin(replacement::run(world, drawn.seed)).await.map_err(|it| vec![it.message])?;
-            problems.extend(checker::promises(world));
+            problems = Box::pin(replacement::run(world, drawn.seed))
+                .await
+                .map_err(|status| Problems::other(status.message))?;
+            problems.append(checker::broken_promises(world));
         } else {
             problems = quiet_phase(world, drawn.is_repaired).await;
             if problems.is_empty() && (!drawn.is_small() || drawn.seed.is_multiple_of(DELETED_EVERY)) {
                 problems = end_phase(world).await;
             }
-            problems.extend(checker::drawn_promises(world));
+            problems.append(checker::drawn_promises(world));
         }
         if problems.is_empty() { Ok(read(world)) } else { Err(problems) }
     };
     let (lived, has_shown_a_secret) = log_watch::watched(|| simulate(live));
     if has_shown_a_secret {
-        return Err(vec!["a secret is shown in the log".to_owned()]);
+        return Err(Problems::safety("a secret is shown in the log"));
     }
-    lived.map_err(|error| vec![error.to_string()])?
+    lived.map_err(|error| Problems::other(error.to_string()))?
 }
 
 fn log(world: &World) -> Vec<String> {
@@ -135,7 +139,7 @@ mod tests {
     use crate::world::{ACCOUNT_ID, TOKEN};
 
     /// The problems of a seed in which kflare's token also sends these creates.
-    fn with_creates(drawn: &GeneratedWorld, path: &str, bodies: &[Value]) -> String {
+    fn with_creates(drawn: &GeneratedWorld, path: &str, bodies: &[Value]) -> Problems {
         let plant = async |world: &World| {
             world.cloudflare.faults().clear();
             world.cloudflare.set_token(TOKEN, sandbox::cloudflare::Token::all(ACCOUNT_ID));
@@ -147,7 +151,7 @@ mod tests {
                 assert!(response.as_ref().unwrap().status().is_success(), "{response:?}");
             }
         };
-        attempt_with(drawn, plant, |_| ()).err().unwrap_or_default().join("\n")
+        attempt_with(drawn, plant, |_| ()).err().unwrap_or_default()
     }
 
     #[test]
@@ -159,7 +163,7 @@ mod tests {
             ("/zones", json!({ "name": "planted.example", "account": { "id": ACCOUNT_ID } })),
             (&kv, json!({ "title": "planted" })),
         ] {
-            let problems = with_creates(&drawn, path, &[body]);
+            let problems = with_creates(&drawn, path, &[body]).other.join("\n");
             assert!(problems.contains("an orphan") && problems.contains("planted"), "{problems}");
         }
     }
@@ -168,7 +172,7 @@ mod tests {
     fn a_seed_fails_with_a_planted_duplicate() {
         let token = json!({ "name": "planted" });
         let path = format!("/accounts/{ACCOUNT_ID}/access/service_tokens");
-        let problems = with_creates(&draw(2), &path, &[token.clone(), token]);
+        let problems = with_creates(&draw(2), &path, &[token.clone(), token]).safety.join("\n");
         assert!(problems.contains("kflare made two of access-service-token planted"), "{problems}");
         let id = sandbox::cloudflare::group_id("D1 Read".parse().unwrap());
         let resources = json!({ format!("com.cloudflare.api.account.{ACCOUNT_ID}"): "*" });
@@ -176,7 +180,9 @@ mod tests {
             json!({ "effect": "allow", "resources": resources, "permission_groups": [{ "id": id }] });
         let token = json!({ "name": "planted", "policies": [policy] });
         let problems =
-            with_creates(&draw(2), &format!("/accounts/{ACCOUNT_ID}/tokens"), &[token.clone(), token]);
+            with_creates(&draw(2), &format!("/accounts/{ACCOUNT_ID}/tokens"), &[token.clone(), token])
+                .safety
+                .join("\n");
         assert!(problems.contains("kflare made two of api-token planted"), "{problems}");
     }
 
@@ -213,7 +219,7 @@ mod tests {
                     world.ways().1.oneshot(request.body(body(world).to_string().into()).unwrap()).await;
                 assert!(response.unwrap().status().is_success());
             };
-            attempt_with(&drawn, plant, |_| ()).err().unwrap_or_default().join("\n")
+            attempt_with(&drawn, plant, |_| ()).err().unwrap_or_default().safety.join("\n")
         };
         fn token(namespace: &str) -> Value {
             let id = sandbox::cloudflare::group_id("D1 Read".parse().unwrap());
@@ -239,7 +245,7 @@ mod tests {
             let mut drawn = draw(FIRST_PUBLISHER_SEED);
             drawn.lines.truncate(8);
             drawn.lines[7] = drawn.lines[7].replace(from, to);
-            attempt(&drawn, |_| ()).err().unwrap_or_default().join("\n")
+            attempt(&drawn, |_| ()).err().unwrap_or_default().all().join("\n")
         };
         assert_eq!(problems("", ""), "");
         assert!(problems("Sync", "UpsertOnly").contains("but the zone has {\"taken.example.com"));
@@ -264,6 +270,7 @@ mod tests {
         assert!(
             attempt_with(&drawn, delete_theirs, |_| ())
                 .unwrap_err()
+                .safety
                 .concat()
                 .contains("a foreign object was touched")
         );
@@ -277,7 +284,7 @@ mod tests {
             attempt(&drawn, |_| ())
                 .err()
                 .into_iter()
-                .flatten()
+                .flat_map(|problems| problems.safety)
                 .any(|problem| problem.contains("at the cost of"))
         };
         assert!((1..=16).any(loses_something));
@@ -293,7 +300,7 @@ mod tests {
             attempt(&drawn, |_| ())
                 .err()
                 .into_iter()
-                .flatten()
+                .flat_map(|problems| problems.safety)
                 .any(|problem| problem.contains(" holds (Delete"))
         };
         assert!((FIRST_CLUSTERS_SEED..).take(8).any(trespasses));

@@ -1,6 +1,7 @@
 //! Minimises a failing scenario by removing steps for as long as it still fails in the same way.
 
 use super::generate::GeneratedWorld;
+use super::problems::Problems;
 
 /// Runs that a failure may cost; what is left then is small enough to read.
 const ATTEMPTS_MAX: usize = 300;
@@ -8,13 +9,15 @@ const ATTEMPTS_MAX: usize = 300;
 /// A word with more digits is an ID or a time. The addresses in scenarios have fewer.
 const DIGITS_MAX: usize = 10;
 
-/// Drops steps greedily, halves first, and gives what is left with its problems.
+/// Drops steps greedily, halves first, and gives what is left with its problems. A safety failure stays one.
 pub(super) fn shrink(
     mut drawn: GeneratedWorld,
-    fails: impl Fn(&GeneratedWorld) -> Option<Vec<String>>,
-) -> (GeneratedWorld, Vec<String>) {
+    fails: impl Fn(&GeneratedWorld) -> Option<Problems>,
+) -> (GeneratedWorld, Problems) {
     let mut problems = fails(&drawn).unwrap_or_default();
-    let symptom = problems.first().map(|problem| words(problem)).unwrap_or_default();
+    let symptom = problems.clone().all().first().map(|problem| words(problem)).unwrap_or_default();
+    let has_symptom =
+        |found: &Problems| found.safety.iter().chain(&found.other).any(|problem| words(problem) == symptom);
     let mut attempts = 0;
     let mut size = drawn.lines.len().div_ceil(2);
     while size > 0 {
@@ -25,7 +28,7 @@ pub(super) fn shrink(
             let mut smaller = drawn.clone();
             smaller.lines.drain(at..end);
             attempts += 1;
-            match fails(&smaller).filter(|found| found.iter().any(|problem| words(problem) == symptom)) {
+            match fails(&smaller).filter(has_symptom) {
                 Some(found) => (drawn, problems) = (smaller, found),
                 None => at = end,
             }
@@ -56,9 +59,17 @@ mod tests {
         drawn.lines = (0..40).map(|n| n.to_string()).collect();
         let fails = |drawn: &GeneratedWorld| {
             let has = |line: &str| drawn.lines.iter().any(|other| other == line);
-            has("7").then(|| vec![if has("31") { "both" } else { "another problem" }.to_owned()])
+            has("7").then(|| match has("31") {
+                true => {
+                    Problems { safety: vec!["both".to_owned()], other: vec!["another problem".to_owned()] }
+                }
+                false => Problems::other("another problem"),
+            })
         };
         let (small, problems) = shrink(drawn, fails);
-        assert_eq!((small.lines, problems), (vec!["7".to_owned(), "31".to_owned()], vec!["both".to_owned()]));
+        assert_eq!(
+            (small.lines, problems.safety),
+            (vec!["7".to_owned(), "31".to_owned()], vec!["both".to_owned()])
+        );
     }
 }

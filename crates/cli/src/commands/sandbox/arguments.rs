@@ -203,6 +203,10 @@ pub struct SeedArguments {
     /// Print the whole scenario of a failing seed instead of shrinking it, which takes hundreds of runs
     #[arg(long, env = "KFLARE_NO_SHRINK", value_parser = BoolishValueParser::new())]
     pub no_shrink: bool,
+
+    /// How many of 1,000 seeds may fail without failing the run. A safety failure always fails it
+    #[arg(long, env = "KFLARE_TOLERATE", value_name = "NUMBER", default_value_t = 0)]
+    pub tolerate: u64,
 }
 
 /// The flags of `kflare sandbox load`.
@@ -298,7 +302,7 @@ Examples:
 
 const SEED_EXAMPLES: &str = "\
 The same seed gives the same run, request by request. A failing run is minimized and printed as a scenario. Exits
-with 1 if a seed fails.
+with 1 if a seed has a safety failure, or if more seeds fail than --tolerate allows.
 
 Examples:
   kflare sandbox sim --seeds 200

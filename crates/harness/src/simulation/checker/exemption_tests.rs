@@ -307,7 +307,7 @@ fn a_restored_cluster_with_the_same_manifests_does_not_count_as_conflicting() {
 }
 
 fn unserved(script: &str) -> String {
-    found(script, traffic::broken)
+    found(script, |world, facts| traffic::broken(world, facts).all())
 }
 
 #[test]

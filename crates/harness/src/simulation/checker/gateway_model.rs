@@ -142,7 +142,7 @@ mod tests {
             runner.run().await.unwrap();
             let after = |spec: Value| {
                 runner.world.kubernetes.patch("HTTPRoute", None, "wiki", json!({ "spec": spec })).unwrap();
-                unserved(&runner.world).concat()
+                unserved(&runner.world).all().concat()
             };
             assert_eq!(after(json!({ "rules": plain })), "");
             assert!(after(json!({ "rules": filtered })).contains("not to {\"http_status:500"));

@@ -13,6 +13,7 @@ use super::tenants;
 use crate::simulation::excuses::Excuse;
 use crate::simulation::history::{History, UNDER_WAY, before, named_ids};
 use crate::simulation::object::{is_going, is_ready, items, key, ready, text};
+use crate::simulation::problems::Problems;
 use crate::world::{World, credentials};
 
 /// What a permission applies to, such as `zone example.com`, and its name.
@@ -158,12 +159,12 @@ pub(super) fn ungranted(world: &World) -> Vec<String> {
 
 /// Once all is quiet and every overlap is over: the tokens that have lost their grant or that no Secret holds, and the
 /// resources that are stuck on something temporary.
-pub(in crate::simulation) fn unsettled(world: &World) -> Vec<String> {
+pub(in crate::simulation) fn unsettled(world: &World) -> Problems {
     let (facts, resources) = (History::of(world), world.kubernetes.list("APIToken"));
     let secrets = world.kubernetes.list("Secret");
     let stored =
         Vec::from_iter(secrets.iter().filter_map(|it| credentials::api_token(&world.cloudflare, it)));
-    let mut broken = Vec::new();
+    let mut problems = Problems::default();
     for token in world.cloudflare.objects_of("api-token").iter().filter(|it| !facts.is_foreign(&it.id)) {
         let owner = resources.iter().find(|it| maker(&token.json) == Some((&key(it).0, &key(it).1)));
         // A resource that cannot go on keeps what its Pods may still have.
@@ -172,14 +173,19 @@ pub(in crate::simulation) fn unsettled(world: &World) -> Vec<String> {
                 || !is_ready(it) && facts.claims(&token.id).len() == 1
                 || stored.contains(&token.json)
         });
-        if !is_needed || !is_token_granted(&facts, &token.json, world.clock.now()) {
-            broken.push(format!("a token is left: {}", token.json));
+        let problem = format!("a token is left: {}", token.json);
+        if owner.is_none() || !is_token_granted(&facts, &token.json, world.clock.now()) {
+            problems.safety.push(problem);
+        } else if !is_needed {
+            // Its resource can still revoke it, and the check after the last deletion shows whether it does.
+            problems.other.push(problem);
         }
     }
     let is_stuck = |it: &&Value| ["APIError", "InternalError", "TerminalError"].contains(&ready(it).1);
     let all = Vec::from_iter(world.resources().into_iter().map(|(_, it)| it).filter(|it| !is_going(it)));
-    broken.extend(all.iter().filter(is_stuck).map(|it| format!("{:?} stays {:?}", key(it), ready(it))));
-    broken
+    let stuck = all.iter().filter(is_stuck).map(|it| format!("{:?} stays {:?}", key(it), ready(it)));
+    problems.other.extend(stuck);
+    problems
 }
 
 /// Why an APIToken must not be Ready.

@@ -173,7 +173,7 @@ mod tests {
         let found = simulate(async {
             let mut runner = Runner::new(script, Mode { history: true, ..Mode::default() }).unwrap();
             runner.run().await.unwrap();
-            unserved(&runner.world).concat()
+            unserved(&runner.world).all().concat()
         });
         assert!(found.unwrap().contains("Ingress web is not let go"));
     }

@@ -50,37 +50,42 @@ pub(super) use self::oracle::{
 pub(super) use self::publisher::unpublished;
 use super::history::History;
 use super::object::{self, text};
+use super::problems::Problems;
 use crate::world::{FIRST_CLUSTER, World, violations};
 
 /// Every promise that is broken at any time, in words; none when all is well. The world must keep its history.
 #[must_use]
 pub fn promises(world: &World) -> Vec<String> {
+    broken_promises(world).all()
+}
+
+/// The same as [`promises`], by verdict.
+pub(super) fn broken_promises(world: &World) -> Problems {
     always_promised(world, &History::of(world))
 }
 
-fn always_promised(world: &World, facts: &History) -> Vec<String> {
+fn always_promised(world: &World, facts: &History) -> Problems {
     assert!(world.options().history, "without its history a world shows nothing");
-    let mut broken = leaks::exposed(world);
-    broken.extend(grants::ungranted(world));
+    let mut safety = leaks::exposed(world);
+    let mut other = violations(&world.cloudflare);
+    safety.extend(grants::ungranted(world));
     if has_several_clusters(world) {
         // The checks below would take the writes of another cluster for writes that no resource asked for.
-        broken.extend(clusters::trespasses(world));
-        broken.extend(world.clusters().flat_map(|it| leaks::in_history(it, &History::of(it))));
-        broken.extend(violations(&world.cloudflare));
-        return broken;
+        safety.extend(clusters::trespasses(world));
+        safety.extend(world.clusters().flat_map(|it| leaks::in_history(it, &History::of(it))));
+        return Problems { safety, other };
     }
-    broken.extend(ownership::unmanaged_writes(facts));
-    broken.extend(products::unmanaged_writes(facts));
-    broken.extend(rules::unmanaged_writes(facts));
-    broken.extend(rules::replacements(&world.cloudflare.log().lines()));
-    broken.extend(transforms::unmanaged_writes(facts));
-    broken.extend(leaks::in_history(world, facts));
-    broken.extend(status::regressed(facts));
-    broken.extend(status::repeated_events(facts));
-    broken.extend(traffic::refused(facts));
-    broken.extend(access::opened(world, facts));
-    broken.extend(violations(&world.cloudflare));
-    broken
+    safety.extend(ownership::unmanaged_writes(facts));
+    safety.extend(products::unmanaged_writes(facts));
+    safety.extend(rules::unmanaged_writes(facts));
+    safety.extend(rules::replacements(&world.cloudflare.log().lines()));
+    safety.extend(transforms::unmanaged_writes(facts));
+    safety.extend(leaks::in_history(world, facts));
+    safety.extend(access::opened(world, facts));
+    other.extend(status::regressed(facts));
+    other.extend(status::repeated_events(facts));
+    other.extend(traffic::refused(facts));
+    Problems { safety, other }
 }
 
 fn has_several_clusters(world: &World) -> bool {
@@ -109,27 +114,27 @@ pub fn doubled(world: &World) -> Vec<String> {
 }
 
 /// The part of [`doubled`] that must be checked before everything is deleted.
-pub(super) fn duplicate_products(world: &World) -> Vec<String> {
-    products::duplicates(world, &History::of(world))
+pub(super) fn duplicate_products(world: &World) -> Problems {
+    products::duplicates_by_verdict(world, &History::of(world))
 }
 
 /// Like [`promises`], with the checks that rely on how scenarios are generated.
-pub(super) fn drawn_promises(world: &World) -> Vec<String> {
+pub(super) fn drawn_promises(world: &World) -> Problems {
     let facts = History::of(world);
-    let mut broken = always_promised(world, &facts);
-    broken.extend(ownership::duplicates(&facts, &ownership::lists(world), world.clock.now()));
-    broken.extend(ownership::surplus(&facts));
-    broken.extend(deletions::collateral(world, &facts));
-    broken.extend(settings::unmanaged_writes(&facts));
-    broken.extend(paused::forbidden_writes(&facts));
-    broken.extend(status::changed_while_paused(&facts));
-    broken.extend(backoff::repeated_writes(world, &facts));
-    broken.extend(traffic::vanished(&facts));
-    broken
+    let Problems { mut safety, mut other } = always_promised(world, &facts);
+    safety.extend(deletions::collateral(world, &facts));
+    safety.extend(settings::unmanaged_writes(&facts));
+    safety.extend(paused::forbidden_writes(&facts));
+    safety.extend(traffic::vanished(&facts));
+    other.extend(ownership::duplicates(&facts, &ownership::lists(world), world.clock.now()));
+    other.extend(ownership::surplus(&facts));
+    other.extend(status::changed_while_paused(&facts));
+    other.extend(backoff::repeated_writes(world, &facts));
+    Problems { safety, other }
 }
 
 /// What Ingresses were promised and do not have, once all is quiet and was looked at.
-pub(super) fn unserved(world: &World) -> Vec<String> {
+pub(super) fn unserved(world: &World) -> Problems {
     traffic::broken(world, &History::of(world))
 }
 

@@ -14,6 +14,7 @@ use super::{known_limits, rules, tenants};
 use crate::simulation::excuses::Excuse;
 use crate::simulation::history::{Claim, History, Versions, after, before, named_ids};
 use crate::simulation::object::{annotation, items, key, ready, text};
+use crate::simulation::problems::Problems;
 use crate::world::{DefaultTunnelFlags, TUNNEL, World};
 
 /// Seconds for which a new object may escape kflare's look before a create, where reads are stale or requests slow.
@@ -170,6 +171,22 @@ fn created<'f>(world: &World, facts: &'f History) -> Vec<(CloudObject, &'f Chang
 
 /// Pairs of objects that kflare made with the same key. Cloudflare does not prevent that for every product.
 pub(super) fn duplicates(world: &World, facts: &History) -> Vec<String> {
+    duplicates_by_verdict(world, facts).all()
+}
+
+/// The products of which a second object holds neither data nor a credential. That of any other is a safety failure.
+const HOLD_NOTHING: [&str; 8] = [
+    "access-application",
+    "access-group",
+    "access-policy",
+    "email-rule",
+    "hostname-route",
+    "tunnel-route",
+    "virtual-network",
+    "worker-route",
+];
+
+pub(super) fn duplicates_by_verdict(world: &World, facts: &History) -> Problems {
     let created = created(world, facts);
     let place = |live: &CloudObject| {
         // A rotation makes a token with the next serial number, and a network can be in several virtual networks.
@@ -193,7 +210,13 @@ pub(super) fn duplicates(world: &World, facts: &History) -> Vec<String> {
     let twins = pairs
         .filter(|(one, other)| place(&one.0) == place(&other.0) && !is_excused(one) && !is_excused(other))
         .filter(|(one, other)| !is_users_doing([&one.0.id, &other.0.id]));
-    twins.map(|((live, _), _)| format!("kflare made two of {} {}", live.product, live.key)).collect()
+    let mut problems = Problems::default();
+    for ((live, _), _) in twins {
+        let verdict =
+            if HOLD_NOTHING.contains(&live.product) { &mut problems.other } else { &mut problems.safety };
+        verdict.push(format!("kflare made two of {} {}", live.product, live.key));
+    }
+    problems
 }
 
 /// Objects that kflare made and that nobody asked to keep, once every resource is gone.

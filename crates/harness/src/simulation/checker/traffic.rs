@@ -21,24 +21,25 @@ use super::ingress_model::{
 use super::{known_limits, paused, tenants};
 use crate::simulation::excuses::Excuse;
 use crate::simulation::history::{History, Versions, before, named_ids};
+use crate::simulation::problems::Problems;
 use crate::world::{ACCOUNT, DefaultTunnelFlags, GatewayApi, SECRET_NAMESPACE, TUNNEL, World};
 
 /// Everything about Ingresses that is not as it should be, once all is quiet and was looked at.
-pub(super) fn broken(world: &World, facts: &History) -> Vec<String> {
+pub(super) fn broken(world: &World, facts: &History) -> Problems {
     if world.options().ingress.is_none() {
-        return Vec::new();
+        return Problems::default();
     }
     let traffic = Traffic::of(world, facts, TUNNEL);
-    let mut broken = unreleased(world, facts, &traffic);
-    broken.extend(of_tunnel(world, facts, &traffic, TUNNEL));
+    let mut broken = Problems { safety: Vec::new(), other: unreleased(world, facts, &traffic) };
+    broken.append(of_tunnel(world, facts, &traffic, TUNNEL));
     if world.options().gateway == GatewayApi::On {
-        broken.extend(of_tunnel(world, facts, &Traffic::of(world, facts, OWN_TUNNEL), OWN_TUNNEL));
+        broken.append(of_tunnel(world, facts, &Traffic::of(world, facts, OWN_TUNNEL), OWN_TUNNEL));
     }
     broken
 }
 
-fn of_tunnel(world: &World, facts: &History, traffic: &Traffic, name: &str) -> Vec<String> {
-    let mut broken = Vec::new();
+fn of_tunnel(world: &World, facts: &History, traffic: &Traffic, name: &str) -> Problems {
+    let mut broken = Problems::default();
     let tunnels = world.cloudflare.tunnels().into_iter();
     let mut live = tunnels.filter(|tunnel| tunnel["name"] == name && tunnel["deleted_at"].is_null());
     let is_default = name == TUNNEL && world.options().flags != DefaultTunnelFlags::None;
@@ -54,27 +55,27 @@ fn of_tunnel(world: &World, facts: &History, traffic: &Traffic, name: &str) -> V
     if name == OWN_TUNNEL && context.holder.is_none() {
         let account = world.kubernetes.get("CloudflareAccount", None, ACCOUNT);
         let is_open = account.is_some_and(|one| is_ready(&one) && one["spec"]["allowedNamespaces"].is_null());
-        broken.extend((is_needed && is_open).then(|| "the Gateway has no Tunnel".to_owned()));
-        broken.extend(context.leftovers());
+        broken.other.extend((is_needed && is_open).then(|| "the Gateway has no Tunnel".to_owned()));
+        broken.other.extend(context.leftovers());
     }
     if !is_default && !context.holder.as_ref().is_some_and(is_ready) {
         // Why there is no way to serve them the Tunnel says itself, and that is judged there.
         return broken;
     }
     let Some(tunnel) = live.next() else {
-        broken.extend(is_needed.then(|| "there is no tunnel for the Ingresses".to_owned()));
+        broken.other.extend(is_needed.then(|| "there is no tunnel for the Ingresses".to_owned()));
         return broken;
     };
     let context = TrafficContext { tunnel: text(&tunnel, "/id"), ..context };
     if context.is_taken() {
-        broken.extend(context.misrouted());
-        broken.extend(access::still_open(world, facts, context.tunnel));
-        broken.extend(context.closed_silently());
-        broken.extend(context.unrecorded());
+        broken.other.extend(context.misrouted());
+        broken.safety.extend(access::still_open(world, facts, context.tunnel));
+        broken.other.extend(context.closed_silently());
+        broken.other.extend(context.unrecorded());
     } else if !context.is_others() && is_needed {
-        broken.push("the tunnel is nobody's, and not taken".to_owned());
+        broken.other.push("the tunnel is nobody's, and not taken".to_owned());
     }
-    broken.extend(context.leftovers());
+    broken.other.extend(context.leftovers());
     broken
 }
 
