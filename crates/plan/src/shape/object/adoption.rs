@@ -93,13 +93,19 @@ pub(crate) fn take_over(task: &ApplyTask<'_>, candidates: &[Value]) -> Result<Op
             .routes
             .list_is_filtered
             .then(|| format!("; a token also sees none without {}", member.kind.permissions.read));
+        let fix = if adopt_id.is_some() {
+            format!("remove annotation {}", names::ADOPT_ID)
+        } else if member.object.annotation(names::TAKE_FROM).is_some() {
+            format!("set annotation {} to adopt-or-create", names::ADOPTION_POLICY)
+        } else {
+            format!("remove annotation {}", names::ADOPTION_POLICY)
+        };
         return Err(Hold::new(
             Reason::NotFound,
             format!(
-                "found no {} to adopt that matches {}; to create it, remove annotation {}{}",
+                "found no {} to adopt that matches {}; to create it, {fix}{}",
                 member.kind.name,
                 desired.key,
-                if adopt_id.is_some() { names::ADOPT_ID } else { names::ADOPTION_POLICY },
                 hidden.unwrap_or_default()
             ),
         ));
