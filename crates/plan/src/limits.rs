@@ -268,3 +268,7 @@ pub(crate) const SELECTED_VALUE_MAX: usize = 63;
 /// The most hashes that a DNSPublisher's status stores, two for a typical host. They take 800 kB, which is about half of what
 /// Kubernetes allows for a resource. A publisher with more keeps them only in memory.
 pub const PUBLISHED_HASHES_MAX: usize = 100_000;
+
+/// How often a DNSPublisher writes the same records to a status that does not get them. A failed write is retried, but an
+/// older CRD drops the field every time.
+pub(crate) const UNSTORED_WRITES_MAX: u8 = 3;

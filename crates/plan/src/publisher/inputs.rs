@@ -11,6 +11,7 @@ use super::memory::digest;
 use super::settings::Settings;
 use super::source::Source;
 use super::sources::{Namespaces, Sources, uses};
+use crate::dns::published::STATUS_FIELD;
 use crate::dns::zone::Zone;
 use crate::dns::{Publishers, list_publishers};
 use crate::model::{Hold, Lookup, Member, OwnerKey, access, policy};
@@ -70,6 +71,8 @@ pub(super) struct Inputs {
     pub(super) scope: WatchScope,
     /// Whether `--host-ownership` gives each host to one namespace.
     pub(super) has_tenants: bool,
+    /// Whether the status has `publishedRecords`.
+    pub(super) has_stored_records: bool,
     pub(super) is_observed: bool,
     pub(super) is_preview: bool,
     pub(super) now: Moment,
@@ -118,6 +121,7 @@ impl Inputs {
             adopted: adopted.map(str::to_ascii_lowercase).collect(),
             take_from: object.annotation(names::TAKE_FROM).map(str::to_owned),
             route_hosts: cluster.routing.map(Index::tunnel_hosts).unwrap_or_default(),
+            has_stored_records: !object.status[STATUS_FIELD].is_null(),
             has_tenants: member.settings.has_tenants,
             external_changes: cluster.external_changes,
             publishers: Publishers::new(list_publishers(cluster.resources))

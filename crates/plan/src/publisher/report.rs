@@ -4,13 +4,14 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use kinds::Reason;
+use serde_json::Value;
 
 use super::memory::{Memory, digest};
 use super::publication::Publication;
 use super::source::Source;
 use crate::dns::published::PublishedRecords;
 use crate::dns::zone::zone_of;
-use crate::limits::POLL_INTERVAL_MAX;
+use crate::limits::{POLL_INTERVAL_MAX, UNSTORED_WRITES_MAX};
 use crate::model::published::{Problem, Published};
 use crate::model::{Event, Hold, MemberId, listed};
 
@@ -34,13 +35,26 @@ impl Publication {
         let published = Published {
             hosts: failure.is_none().then(|| memory.zones.values().map(|zone| zone.published).sum()),
             hold: failure.or_else(|| self.hold(memory, &problems)),
-            records: memory.published.as_ref().map(PublishedRecords::to_status),
+            records: self.records_for_status(memory),
             recheck,
             problems,
         };
         memory.reported = reported;
         memory.recheck = recheck.map(|delay| self.inputs.now + delay);
         (published, events)
+    }
+
+    /// Returns the value of `status.publishedRecords`, unless the API server keeps dropping it, as it does with an older CRD.
+    fn records_for_status(&self, memory: &mut Memory) -> Option<Value> {
+        let records = PublishedRecords::to_status(memory.published.as_ref()?);
+        if self.inputs.has_stored_records || records.is_null() {
+            memory.unstored = (0, 0);
+            return Some(records);
+        }
+        let (value, (last_value, writes)) = (digest(&records.to_string()), memory.unstored);
+        let writes = if value == last_value { writes.saturating_add(1) } else { 1 };
+        memory.unstored = (value, writes);
+        if writes > UNSTORED_WRITES_MAX { None } else { Some(records) }
     }
 
     fn problems(&self, memory: &Memory) -> Vec<Problem> {
