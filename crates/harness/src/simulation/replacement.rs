@@ -23,13 +23,7 @@ pub(super) async fn run(world: &mut World, seed: u64) -> Result<Problems, Status
     let mut both = [FIRST_CLUSTER, SECOND_CLUSTER].map(ClusterSpec::named);
     both.rotate_left(usize::from(seed.is_multiple_of(2)));
     let [leaving, staying] = &both;
-    for prepare in [|world: &mut World| heal(world, true), look] {
-        for cluster in &both {
-            world.enter(cluster)?;
-            prepare(world);
-        }
-        calm(world).await;
-    }
+    converge(world, &both).await?;
     // Two clusters of one owner that want different things overwrite each other.
     let is_peaceful = world.clusters().all(|it| owner(it) != owner(world) || wishes(it) == wishes(world));
     let is_excused = || Excuse::ConflictingClusters.covers(!is_peaceful);
@@ -91,6 +85,18 @@ pub(super) async fn run(world: &mut World, seed: u64) -> Result<Problems, Status
     Ok(problems)
 }
 
+/// Ends the faults of these clusters, and lets them read everything again. The last one is then the current one.
+pub(super) async fn converge(world: &mut World, clusters: &[ClusterSpec]) -> Result<(), Status> {
+    for prepare in [|world: &mut World| heal(world, true), look] {
+        for cluster in clusters {
+            world.enter(cluster)?;
+            prepare(world);
+        }
+        calm(world).await;
+    }
+    Ok(())
+}
+
 /// Whether a deletion says that it waits for another cluster, and such a cluster has a resource of the kind that it names.
 pub(super) fn waits_for_another_cluster(world: &World, resource: &Value) -> bool {
     let Some((_, held)) = ready(resource).2.split_once("would destroy or break ") else { return false };
@@ -134,7 +140,7 @@ pub(super) fn wishes(cluster: &World) -> Vec<Value> {
         .collect()
 }
 
-async fn written_at_rest(world: &mut World) -> Option<String> {
+pub(super) async fn written_at_rest(world: &mut World) -> Option<String> {
     let since = world.clock.now();
     world.advance(CALM).await;
     let change = History::of(world).changes.into_iter().find(|it| it.at > since && it.who != OUT_OF_BAND)?;

@@ -4,10 +4,12 @@ use std::collections::BTreeSet;
 use std::path::Path;
 
 use super::excuses::{self, Excuse};
-use super::generate::{FIRST_CLUSTERS_SEED, FIRST_GRANTS_SEED, FIRST_PUBLISHER_SEED, GeneratedWorld, draw};
+use super::generate::{
+    FIRST_CLUSTERS_SEED, FIRST_GRANTS_SEED, FIRST_MIXED_SEED, FIRST_PUBLISHER_SEED, GeneratedWorld, draw,
+};
 use super::phases::{end_phase, granted_phase, published_phase, quiet_phase};
 use super::problems::Problems;
-use super::{checker, log_watch, replacement, shrink};
+use super::{checker, log_watch, mixed, replacement, shrink};
 use crate::scenario::{Mode, Runner, Script, simulate};
 use crate::world::World;
 
@@ -96,7 +98,11 @@ fn attempt_with<R>(
         let world = &mut runner.world;
         plant(world).await;
         let mut problems;
-        if drawn.seed >= FIRST_GRANTS_SEED {
+        if drawn.seed >= FIRST_MIXED_SEED {
+            problems = Box::pin(mixed::run(world, drawn.seed))
+                .await
+                .map_err(|status| Problems::other(status.message))?;
+        } else if drawn.seed >= FIRST_GRANTS_SEED {
             problems = Box::pin(granted_phase(world)).await;
         } else if drawn.seed >= FIRST_PUBLISHER_SEED {
             problems = Box::pin(published_phase(world)).await;
@@ -274,6 +280,43 @@ mod tests {
                 .concat()
                 .contains("a foreign object was touched")
         );
+    }
+
+    #[test]
+    fn mixed_seeds_fail_if_the_owners_do_not_see_each_other() {
+        let takes_a_record = |seed| {
+            let mut drawn = draw(seed);
+            for line in drawn.lines.iter_mut().filter(|line| line.ends_with(" owner=staging")) {
+                line.push_str(" registry=other.test");
+            }
+            drawn.lines.insert(0, "cf create zone other.test".to_owned());
+            let problems = attempt(&drawn, |_| ()).err().unwrap_or_default();
+            problems.safety.iter().any(|problem| problem.contains(" took the record of "))
+        };
+        assert!((FIRST_MIXED_SEED..).take(8).any(takes_a_record));
+    }
+
+    #[test]
+    fn a_mixed_seed_fails_if_a_persons_record_is_deleted() {
+        let mut drawn = draw(FIRST_MIXED_SEED);
+        drawn.lines.truncate(drawn.lines.iter().position(|line| line == "settle").unwrap() + 1);
+        drawn.lines.push("cf create record h0.example.com TXT content=verification".to_owned());
+        let delete_it = async |world: &World| {
+            let mut records = world.cloudflare.records_anywhere().into_iter();
+            let (_, record) = records.find(|(_, record)| record["name"] == "h0.example.com").unwrap();
+            let zone =
+                world.cloudflare.zones().into_iter().find(|zone| zone["name"] == "example.com").unwrap();
+            let path = format!(
+                "/zones/{}/dns_records/{}",
+                zone["id"].as_str().unwrap(),
+                record["id"].as_str().unwrap()
+            );
+            let request = http::Request::delete(path).header("authorization", format!("Bearer {TOKEN}"));
+            let response = world.ways().1.oneshot(request.body(Default::default()).unwrap()).await;
+            assert!(response.unwrap().status().is_success());
+        };
+        let problems = attempt_with(&drawn, delete_it, |_| ()).unwrap_err();
+        assert!(problems.safety.concat().contains("wrote a record that a person made"), "{problems:?}");
     }
 
     #[test]

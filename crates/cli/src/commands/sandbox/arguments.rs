@@ -192,7 +192,7 @@ pub struct SeedArguments {
     #[arg(long, env = "KFLARE_SEEDS", value_name = "NUMBER", default_value_t = 50, value_parser = clap::value_parser!(u64).range(1..))]
     pub seeds: u64,
 
-    /// First seed. Those from 1000000000000 on are small scenarios about protected routes, and those from 2000000000000 on have two clusters
+    /// First seed. Each multiple of 1000000000000 starts another sort of scenario: protected routes, two clusters, a DNSPublisher, grants, and all writers of a host together
     #[arg(long, env = "KFLARE_SEED", value_name = "NUMBER", default_value_t = 1)]
     pub seed: u64,
 

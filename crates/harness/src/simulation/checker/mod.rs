@@ -9,6 +9,7 @@ mod clusters;
 mod deletions;
 mod gateway_model;
 mod grants;
+mod hosts;
 mod idle;
 mod ingress;
 mod ingress_model;
@@ -39,6 +40,7 @@ use serde_json::Value;
 
 pub(super) use self::gateway_model::OWN;
 pub(super) use self::grants::unsettled;
+pub(super) use self::hosts::taken_records;
 pub(super) use self::idle::IdleCheck;
 pub(super) use self::known_limits::cannot_be_deleted;
 pub(super) use self::leaks::SECRET_MARKER;

@@ -3,6 +3,7 @@
 
 use std::collections::BTreeSet;
 
+use kinds::names::routing::PUBLISHER_KIND;
 use sandbox::cloudflare::{Change, OUT_OF_BAND};
 use serde_json::{Map, Value, json};
 
@@ -32,6 +33,8 @@ pub(super) fn lies(world: &World, facts: &History) -> Vec<String> {
             _ if object["status"]["observedGeneration"] != object["metadata"]["generation"] => {
                 Some("it is Ready for a generation that nobody looked at".to_owned())
             }
+            // It is Ready whatever becomes of its hosts, which have checkers of their own.
+            PUBLISHER_KIND => None,
             _ => match Oracle::of(kind) {
                 Some(oracle) => oracle.mismatch(&Subject { world, facts, live, kind, object: &object }),
                 None => Some("its kind has no oracle".to_owned()),

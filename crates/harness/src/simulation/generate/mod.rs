@@ -9,6 +9,7 @@ mod faults;
 mod gateway;
 mod grants;
 mod ingress;
+mod mixed;
 mod objects;
 mod products;
 mod publisher;
@@ -21,6 +22,7 @@ pub use self::access::FIRST_ACCESS_SEED;
 pub use self::clusters::FIRST_CLUSTERS_SEED;
 pub(super) use self::clusters::SECOND_CLUSTER;
 pub use self::grants::FIRST_GRANTS_SEED;
+pub use self::mixed::FIRST_MIXED_SEED;
 use self::objects::{Account, Record, Zone};
 pub(super) use self::objects::{SECOND_TOKEN, THIRD_TOKEN, secret_manifest};
 pub use self::publisher::FIRST_PUBLISHER_SEED;
@@ -72,6 +74,7 @@ impl GeneratedWorld {
 #[must_use]
 pub fn draw(seed: u64) -> GeneratedWorld {
     match seed {
+        FIRST_MIXED_SEED.. => mixed::draw(seed),
         FIRST_GRANTS_SEED.. => grants::draw(seed),
         FIRST_PUBLISHER_SEED.. => publisher::draw(seed),
         FIRST_CLUSTERS_SEED.. => clusters::add(one_cluster(seed)),
