@@ -5,8 +5,8 @@ use std::path::Path;
 use std::sync::atomic::{AtomicU64, Ordering};
 
 use harness::simulation::{
-    FIRST_ACCESS_SEED, FIRST_CLUSTERS_SEED, FIRST_GRANTS_SEED, FIRST_PUBLISHER_SEED, in_order, request_log,
-    run_seed, sweep,
+    FIRST_ACCESS_SEED, FIRST_CLUSTERS_SEED, FIRST_GRANTS_SEED, FIRST_MIXED_SEED, FIRST_PUBLISHER_SEED,
+    in_order, request_log, run_seed, sweep,
 };
 
 use crate::budget;
@@ -61,18 +61,29 @@ fn a_crash_at_a_write_changes_nothing_in_the_end() {
 
 #[test]
 fn seeds_converge_and_keep_every_promise() {
-    let kept = kept_seeds();
+    let kept = seeds_in("seeds.txt");
     let seeds: Vec<u64> = (1..=budget::runs(SEEDS_BUDGET, SEEDS))
         .chain(FIRST_ACCESS_SEED..FIRST_ACCESS_SEED + budget::runs(ACCESS_BUDGET, SEEDS))
         .chain(FIRST_PUBLISHER_SEED..FIRST_PUBLISHER_SEED + budget::runs(SEEDS_BUDGET, SEEDS))
         .chain(FIRST_GRANTS_SEED..FIRST_GRANTS_SEED + budget::runs(ACCESS_BUDGET, SEEDS))
         .chain(FIRST_CLUSTERS_SEED..FIRST_CLUSTERS_SEED + budget::runs(CLUSTERS_BUDGET, SEEDS))
+        .chain(FIRST_MIXED_SEED..FIRST_MIXED_SEED + budget::runs(CLUSTERS_BUDGET, SEEDS))
         .chain(budget::sample(&kept, KEPT_BUDGET).into_iter().copied())
         .collect();
     let failures = all(&seeds, |seed| {
         run_seed(*seed, true).err().map(|failure| failure.to_string()).into_iter().collect()
     });
     assert!(failures.is_empty(), "{} seeds fail:\n{}", failures.len(), failures.join("\n"));
+}
+
+#[test]
+fn the_known_seeds_still_fail() {
+    let known = seeds_in("known_seeds.txt");
+    let passing = all(&budget::sample(&known, KEPT_BUDGET), |&seed| match run_seed(*seed, false) {
+        Ok(_) => vec![seed.to_string()],
+        Err(_) => Vec::new(),
+    });
+    assert!(passing.is_empty(), "move these from known_seeds.txt to seeds.txt: {passing:?}");
 }
 
 #[test]
@@ -92,9 +103,9 @@ fn the_same_seed_gives_the_same_request_log() {
     assert!(differing.is_empty(), "{}", differing.join("\n"));
 }
 
-/// Seeds that once failed: the first word of each line.
-fn kept_seeds() -> Vec<u64> {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/it/seeds.txt");
+/// The first word of each line of a file of seeds.
+fn seeds_in(name: &str) -> Vec<u64> {
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/it").join(name);
     let text = std::fs::read_to_string(path).unwrap();
     let lines = text.lines().filter(|line| !line.starts_with('#') && !line.trim().is_empty());
     lines.map(|line| line.split_whitespace().next().unwrap().parse().unwrap()).collect()
