@@ -36,7 +36,9 @@ pub(crate) use self::publishers::Publishers;
 pub use self::publishers::list_publishers;
 pub(crate) use self::recent_writes::RecentWrites;
 pub use self::record::{DesiredRecord, LiveRecord, tunnel_target};
-pub(crate) use self::record::{collide, is_address, parse_record, parse_records};
+pub(crate) use self::record::{
+    RecordNamespaces, collide, is_address, parse_record, parse_records, record_namespaces,
+};
 pub use self::write::RecordWrite;
 pub(crate) use self::zone_info::ZoneInfo;
 pub(crate) use self::zone_records::{ZoneRecords, is_reserved_name, is_reserved_text};

@@ -215,6 +215,8 @@ fn check_host_entry(request: &Request<'_>, situation: &Situation<'_>) -> Result<
         (Situation::OtherOwner(other), Action::Delete) if request.writer == Writer::Record => {
             refuse(Cause::StillNeeded, other.keeps("DNS records stay"))
         }
+        // A DNSPublisher whose host was taken still removes its own TXT record.
+        (Situation::OtherOwner(_), Action::Disown) if request.writer == Writer::Publisher => Ok(()),
         (Situation::OtherOwner(other), _) => refuse(Cause::OtherOwner, other_owner_message(request, other)),
 
         (Situation::SameOwner(_) | Situation::UsedByOtherOwner(_), Action::Serve | Action::Change) => Ok(()),

@@ -63,8 +63,8 @@ pub(super) struct HostPlanner<'a, 's> {
     pub(super) txt: Option<OwnershipTxt<'a>>,
     /// The frozen or observed object that the host was published for.
     pub(super) protector: Option<&'s Source>,
-    /// Whether the records that no requester asks for stay, because their object was refused for the sake of another host.
-    pub(super) keeps_unasked: bool,
+    /// The objects that were refused for the sake of another host. Their records stay.
+    pub(super) refused: &'a [&'s Source],
 }
 
 /// Why the records of a host stay as they are.
@@ -181,7 +181,10 @@ impl<'s> HostPlanner<'_, 's> {
                 Err(refusal) => return Err(refusal),
             }
         }
-        let removals = self.removals(&served, |kind| self.keeps_unasked || winners.contains_key(kind))?;
+        // If a host cannot change between an address and a CNAME, it keeps what it has.
+        let is_asked_for =
+            |kind: &str| !self.refused.is_empty() || winners.keys().any(|asked| collide(asked, kind));
+        let removals = self.removals(&served, is_asked_for)?;
         plan.writes.extend(removals.writes);
         let is_refused = !winners.is_empty() && plan.writes.is_empty() && self.txt.is_none();
         plan.outcome = if !served.is_empty() {
@@ -231,11 +234,7 @@ impl<'s> HostPlanner<'_, 's> {
             holders.push(Holder::Record);
         }
         let mut records = Vec::from(self.live.records(self.host));
-        // Another cluster's DNSRecord may add a value that is not an address without taking the host.
-        records.retain(|record| {
-            record.is_address()
-                || (record.kind == set.kind && (self.is_own(record) || record.holder().is_some()))
-        });
+        records.retain(|record| record.is_address() || (record.kind == set.kind && self.competes(record)));
         holders.extend(self.holders.find(&request, &records));
 
         let permit = &|record: &LiveRecord| self.permit(Action::Change, record);
@@ -246,6 +245,7 @@ impl<'s> HostPlanner<'_, 's> {
             published: self.published,
             source,
             set,
+            refused: self.refused,
             permit,
         };
         match (dns::permit(&request, &holders), planner.conflict()) {
@@ -272,7 +272,7 @@ impl<'s> HostPlanner<'_, 's> {
                 Some(proof) if is_replaced => proof,
                 _ => continue,
             };
-            let (mut records, foreign): (Vec<_>, Vec<_>) = self
+            let (own, foreign): (Vec<_>, Vec<_>) = self
                 .live
                 .records_of_type(self.host, kind)
                 .into_iter()
@@ -280,40 +280,49 @@ impl<'s> HostPlanner<'_, 's> {
             // A route replaces the record itself, so that the host has no gap.
             let is_needed = is_asked_for(kind) || self.awaits_route(kind);
             let is_unwanted = !is_needed && self.inputs.settings.deletes;
-            let makes_room;
-            if records.is_empty() && foreign.is_empty() {
-                records = self.vacated_txts(kind, served, &removals.writes);
-                makes_room = !records.is_empty() && self.has_lost(kind);
-                if !makes_room && !is_unwanted {
-                    continue;
-                }
+            let is_vacated = own.is_empty() && foreign.is_empty();
+            let makes_room = self.has_lost(kind) || (!is_vacated && self.blocks_dns_record(kind));
+            if !makes_room && !is_unwanted && (is_vacated || !is_replaced) {
+                continue;
+            }
+            let txts = if is_vacated {
+                self.vacated_txts(kind, served, &removals.writes)
+            } else if makes_room || foreign.is_empty() || is_address(kind) {
+                let txts = self.live.txts(self.host, kind);
+                txts.iter().filter(|txt| self.live.is_own(txt)).map(|txt| txt.record).collect()
             } else {
-                makes_room = self.has_lost(kind) || self.blocks_dns_record(kind);
-                if !makes_room && !is_replaced && !is_unwanted {
-                    continue;
-                }
-                // Beside the values of others, an object could not publish again without the TXT record. With it, their
-                // addresses would count as the publisher's after a rebuild.
-                if makes_room || foreign.is_empty() || is_address(kind) {
-                    let txts = self.live.txts(self.host, kind);
-                    records.extend(txts.iter().filter(|txt| self.live.is_own(txt)).map(|txt| txt.record));
+                // Beside the values of others, an object could not publish again without the TXT record. Their addresses
+                // are an exception, because with it they would count as the publisher's after a rebuild.
+                Vec::new()
+            };
+            // The TXT record of a host that is lost or empty may go, even if another owner has taken the host.
+            let txt_action =
+                if served.is_empty() && (makes_room || is_vacated) { Action::Disown } else { action };
+            removals.makes_room |= makes_room && (!is_vacated || !txts.is_empty());
+            for (action, records) in [(action, own), (txt_action, txts)] {
+                for record in records {
+                    match self.permit(action, record) {
+                        Ok(permit) => {
+                            removals.writes.push(RecordWrite::delete(permit, record, proof.clone()))
+                        }
+                        // The record is now that of the writer that has taken the host.
+                        Err(refusal) if is_per_type(&refusal) && !is_replaced => {}
+                        Err(refusal) => return Err(refusal),
+                    }
                 }
             }
-            for record in records {
-                match self.permit(action, record) {
-                    Ok(permit) => removals.writes.push(RecordWrite::delete(permit, record, proof.clone())),
-                    // The record is now that of the writer that has taken the host.
-                    Err(refusal) if is_per_type(&refusal) && !is_replaced => {}
-                    Err(refusal) => return Err(refusal),
-                }
-            }
-            removals.makes_room |= makes_room;
         }
         Ok(removals)
     }
 
     fn is_own(&self, record: &LiveRecord) -> bool {
         self.published.has(Fact::Record(&record.id))
+    }
+
+    /// Returns true if the holder of a record takes the host's records of its type. A DNSRecord can add a value that is not
+    /// an address, such as a site verification, beside those of the publisher.
+    fn competes(&self, record: &LiveRecord) -> bool {
+        record.is_address() || record.is_read_only || self.is_own(record)
     }
 
     /// Returns the publisher's TXT records for a type that the host has no records of any more.
@@ -372,10 +381,7 @@ impl<'s> HostPlanner<'_, 's> {
     /// Returns true if a writer that takes precedence has taken the host's records of this type.
     fn has_lost(&self, kind: &str) -> bool {
         let mut records = Vec::from(self.live.records(self.host));
-        records.retain(|record| {
-            collide(&record.kind, kind)
-                && (record.is_address() || self.is_own(record) || record.holder().is_some())
-        });
+        records.retain(|record| collide(&record.kind, kind) && self.competes(record));
         self.holders
             .permit(&self.request(Action::Serve, kind), &records)
             .is_err_and(|refusal| is_per_type(&refusal))

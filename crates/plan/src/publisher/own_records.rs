@@ -31,6 +31,8 @@ pub(super) struct Survey<'a> {
     pub(super) registry: Option<&'a Registry>,
     /// What the publisher knew before.
     pub(super) known: &'a PublishedRecords,
+    /// The refused objects whose records stay.
+    pub(super) kept: &'a Requesters<'a>,
 }
 
 impl Survey<'_> {
@@ -44,9 +46,12 @@ impl Survey<'_> {
     ) -> PublishedRecords {
         let mut known = if is_settled { self.still_listed() } else { self.known.clone() };
         for host in hosts {
-            let requesters = requesters.get(host).map_or(&[][..], Vec::as_slice);
+            let mut requesters = requesters.get(host).cloned().unwrap_or_default();
+            // Any other refused object could make a foreign value count as the publisher's.
+            let kept = self.kept.get(host).into_iter().flatten();
+            requesters.extend(kept.filter(|source| self.live.is_owned_by(host, source.namespace())));
             for kind in &self.inputs.settings.types {
-                self.add_set(&mut known, host, kind, requesters);
+                self.add_set(&mut known, host, kind, &requesters);
             }
         }
         // A record that appears under such a TXT record later is not the publisher's.
@@ -157,18 +162,13 @@ pub(super) fn absorb(known: &mut PublishedRecords, plans: &[&HostPlan], outcome:
     }
 }
 
-/// Returns true if a target takes the place of a record of an adopted host. The TXT records of one name serve different
-/// purposes, so an SPF policy replaces another, but not a site verification.
+/// Returns true if a target takes the place of a record of an adopted host. A name has at most one policy of a sort, such as
+/// SPF, but any number of other TXT records, such as site verifications.
 fn replaces(target: &str, record: &LiveRecord) -> bool {
-    record.kind != "TXT" || purpose(target) == purpose(&record.content)
+    record.kind != "TXT" || policy(target).is_some_and(|sort| policy(&record.content) == Some(sort))
 }
 
-/// The start of a text that says what it is for, such as `v=spf1` or `google-site-verification`. Empty if it has none.
-fn purpose(text: &str) -> &str {
-    let text = text.trim_matches('"');
-    match text.split_once('=') {
-        Some(("v", _)) => text.split([' ', ';']).next().unwrap_or_default(),
-        Some((name, _)) => name,
-        None => "",
-    }
+/// The sort of policy that a text is, such as `spf1` for `v=spf1 -all`.
+fn policy(text: &str) -> Option<&str> {
+    text.trim_matches('"').strip_prefix("v=")?.split([' ', ';']).next()
 }

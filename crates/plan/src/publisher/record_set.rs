@@ -35,6 +35,8 @@ pub(super) struct SetPlanner<'a> {
     pub(super) published: &'a PublishedRecords,
     pub(super) source: &'a Source,
     pub(super) set: &'a RecordSet,
+    /// The refused objects whose records stay.
+    pub(super) refused: &'a [&'a Source],
     /// Asks for permission to change or delete a record in order to publish the set.
     pub(super) permit: &'a dyn Fn(&LiveRecord) -> Result<Permit, Refusal>,
 }
@@ -128,7 +130,11 @@ impl SetPlanner<'_> {
                 writes.extend(self.update(record, desired.changes(record), proof)?);
             }
         }
-        unmatched.retain(|record| self.is_own(record));
+        // A name has only one CNAME, so that of a refused object gives way.
+        let is_kept = |record: &LiveRecord| {
+            kind != "CNAME" && self.refused.iter().any(|source| source.asks_for_value(record))
+        };
+        unmatched.retain(|record| self.is_own(record) && !is_kept(record));
         if let Some(proof) = &proof {
             // Updating a record that is no longer needed leaves the name without a gap.
             for desired in missing.drain(..missing.len().min(unmatched.len())) {

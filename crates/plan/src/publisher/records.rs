@@ -8,13 +8,12 @@ use super::live::LiveZone;
 use super::memory::ZoneMemory;
 use super::own_records::Survey;
 use super::source::Source;
-use super::tenants::{self, Admitted, Requesters};
+use super::tenants::{self, Admitted, Others, Requesters};
 use crate::dns::external_dns::{OwnershipTxt, resource};
 use crate::dns::published::{Fact, PublishedRecords};
 use crate::dns::zone::{Zone, zone_of};
 use crate::dns::{Holders, LiveRecord, ZoneInfo, ZoneRecords};
 use crate::model::published::Problem;
-use crate::registry::Registry;
 
 /// The plans of a zone's hosts, sorted by name, and the warnings.
 #[derive(Default)]
@@ -33,11 +32,12 @@ pub(super) fn plan<'s>(
     zone: &ZoneInfo,
     zones: &[Zone],
     live: &[LiveRecord],
-    registry: Option<&Registry>,
+    others: Others<'_>,
     (memory, known): (&ZoneMemory, &PublishedRecords),
 ) -> Planned<'s> {
     let records = &ZoneRecords::new(&zone.zone, live);
     let live = &LiveZone { settings: &inputs.settings, zone: records };
+    let registry = others.registry;
     let holders = Holders { zone: records, publishers: &inputs.publishers, registry };
     let is_in_zone = |host: &&str| inputs.settings.includes(host) && zone_of(host, zones) == Some(&zone.zone);
     let mut planned = Planned::default();
@@ -48,12 +48,14 @@ pub(super) fn plan<'s>(
             requesters.entry(host).or_default().push(source);
         }
     }
-    let Admitted { requesters, kept } = tenants::restrict(requesters, inputs, live, &mut planned.problems);
+    let Admitted { requesters, kept } =
+        tenants::restrict(requesters, inputs, live, others, &mut planned.problems);
 
     let mut hosts = BTreeSet::from_iter(live.published_hosts().filter(is_in_zone));
     hosts.extend(requesters.keys());
     let is_settled = memory.unsettled_until <= inputs.now;
-    let published = Survey { inputs, live, registry, known }.run(&hosts, &requesters, is_settled);
+    let published =
+        Survey { inputs, live, registry, known, kept: &kept }.run(&hosts, &requesters, is_settled);
     let vacated = vacated_hosts(live, &published, &hosts);
     hosts.extend(vacated.iter().map(String::as_str).filter(is_in_zone));
 
@@ -62,19 +64,9 @@ pub(super) fn plan<'s>(
         let txt = if vacated.contains(host) { live.any_own_txt(host) } else { live.published_txt(host) };
         let protector = txt.and_then(|txt| protectors.of(host, txt));
         let requesters = requesters.get(host).map_or(&[][..], Vec::as_slice);
-        let (published, keeps_unasked) = (&published, kept.contains(host));
-        let planner = HostPlanner {
-            inputs,
-            zone,
-            live,
-            published,
-            holders,
-            host,
-            requesters,
-            txt,
-            protector,
-            keeps_unasked,
-        };
+        let (published, refused) = (&published, kept.get(host).map_or(&[][..], Vec::as_slice));
+        let planner =
+            HostPlanner { inputs, zone, live, published, holders, host, requesters, txt, protector, refused };
         let host = planner.plan(&mut planned.problems);
         planned.foreign_values.extend(planner.foreign_values(&host));
         planned.hosts.push(host);

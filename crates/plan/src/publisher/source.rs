@@ -5,7 +5,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use jiff::Timestamp;
 use kinds::Reason;
 
+use super::targets::has_target;
 use crate::dns::AllowedNamespaces;
+use crate::dns::LiveRecord;
 use crate::model::OwnerKey;
 use crate::model::published::Problem;
 
@@ -55,6 +57,12 @@ impl Source {
 
     pub(super) fn asks_for(&self, host: &str) -> bool {
         self.sets_of(host).next().is_some()
+    }
+
+    /// Returns true if it asks for the name, type and value of a record.
+    pub(super) fn asks_for_value(&self, record: &LiveRecord) -> bool {
+        let sets = self.sets_of(&record.name).filter(|set| set.kind == record.kind);
+        sets.flat_map(|set| &set.targets).any(|target| has_target(record, target))
     }
 
     pub(super) fn namespace(&self) -> &str {

@@ -3,7 +3,8 @@
 //! A host belongs to the namespace of its routes, else to the one that its TXT record names, else to that of the oldest
 //! object. The owner of a wildcard or of a delegation also owns the unpublished hosts below it.
 //!
-//! A record also needs the permission of every other host whose answers it changes:
+//! A record also needs the permission of every other host whose answers it changes. Without `--host-ownership`, that still
+//! holds for the hosts of another owner ID.
 //!
 //! - A name with an underscore label, such as `_acme-challenge.www`, belongs to the owner of the host that it speaks for.
 //! - An NS record changes every host below it.
@@ -20,7 +21,9 @@ use super::live::LiveZone;
 use super::source::Source;
 use crate::OwnerKey;
 use crate::dns::host::{covering, parents};
+use crate::dns::{self, Action, Holder, LiveRecord, RecordNamespaces, Request, Writer};
 use crate::model::published::Problem;
+use crate::registry::{Registry, Situation};
 use crate::routing::index::ForeignHosts;
 use crate::routing::model::Owner;
 
@@ -50,9 +53,16 @@ impl Claim<'_> {
 #[derive(Default)]
 pub(super) struct Admitted<'s> {
     pub(super) requesters: Requesters<'s>,
-    /// The hosts whose records stay although their object is refused, because it is refused only for the sake of another
-    /// host. Anyone could otherwise have a record deleted by claiming that host.
-    pub(super) kept: BTreeSet<&'s str>,
+    /// The objects that are refused only for the sake of another host. The records that they have stay, because anyone
+    /// could otherwise have a record deleted by claiming that host.
+    pub(super) kept: Requesters<'s>,
+}
+
+/// What else tells who has a host.
+#[derive(Clone, Copy)]
+pub(super) struct Others<'a> {
+    pub(super) registry: Option<&'a Registry>,
+    pub(super) record_namespaces: &'a RecordNamespaces,
 }
 
 /// Removes the objects that may not use a host, with a warning for each.
@@ -60,6 +70,7 @@ pub(super) fn restrict<'s>(
     mut requesters: Requesters<'s>,
     inputs: &Inputs,
     live: &LiveZone<'_>,
+    others: Others<'_>,
     problems: &mut Vec<Problem>,
 ) -> Admitted<'s> {
     for (host, sources) in &mut requesters {
@@ -75,19 +86,19 @@ pub(super) fn restrict<'s>(
         });
     }
     requesters.retain(|_, sources| !sources.is_empty());
-    if !inputs.has_tenants {
+    if !inputs.has_tenants && others.registry.is_none_or(|registry| registry.others().next().is_none()) {
         return Admitted { requesters, ..Admitted::default() };
     }
 
-    let owners = Owners { requesters: &requesters, inputs, live };
+    let owners = Owners { requesters: &requesters, inputs, live, others };
     let mut admitted = Admitted::default();
     for (host, sources) in &requesters {
         for source in sources {
             let message = if let Some(owner) = owners.refusing(host, source) {
                 format!("it belongs to {}; {}", owner.key.member(), how_to_share())
             } else if let Some(why) = owners.affected_host_refusal(host, source) {
-                if live.is_owned_by(host, source.namespace()) {
-                    admitted.kept.insert(host);
+                if has_records(live, host, source) {
+                    admitted.kept.entry(host).or_default().push(source);
                     format!(
                         "its records are left as they are, because they change the answers for another host: {why}"
                     )
@@ -102,6 +113,13 @@ pub(super) fn restrict<'s>(
         }
     }
     admitted
+}
+
+/// Returns true if a host is published for an object's namespace, or has a value that the object asks for.
+fn has_records(live: &LiveZone<'_>, host: &str, source: &Source) -> bool {
+    let has_value =
+        |record: &&LiveRecord| live.own_txt(host, &record.kind).is_some() && source.asks_for_value(record);
+    live.is_owned_by(host, source.namespace()) || live.records(host).iter().any(has_value)
 }
 
 fn how_to_share() -> String {
@@ -125,13 +143,21 @@ struct Owners<'a, 's> {
     requesters: &'a Requesters<'s>,
     inputs: &'a Inputs,
     live: &'a LiveZone<'a>,
+    others: Others<'a>,
 }
 
 impl<'s> Owners<'_, 's> {
     /// Returns the object that owns a host, if it does not let `source` use it.
     fn refusing(&self, host: &str, source: &Source) -> Option<&'s Source> {
-        if spoken_for(host).is_some_and(|other| self.has_owner(other)) {
-            // It is not given to the first object that names it.
+        if !self.inputs.has_tenants {
+            return None;
+        }
+        // An underscore name is not given to the first object that names it. But one that is published stays with its
+        // namespace until the host that it speaks for is served, because anyone can name a host.
+        let is_published = self.live.published_txt(host).is_some();
+        if spoken_for(host)
+            .is_some_and(|other| self.has_owner(other) && (!is_published || self.is_served(other)))
+        {
             return None;
         }
         self.of(host).filter(|owner| !owner.allows(source)).map(|owner| owner.source)
@@ -148,18 +174,44 @@ impl<'s> Owners<'_, 's> {
                 let has_a_say = |name: &str| !spoken_for(name).is_some_and(|other| self.has_owner(other));
                 affected.extend(all.filter(|name| *name != host && is_below(name, host) && has_a_say(name)));
             }
-            // A published wildcard is exempt, or a later claim to the host above could freeze it.
+            // A wildcard that answers already is exempt, or a later claim to the host above could freeze it.
             let can_answer_challenge = matches!(set.kind, "CNAME" | "TXT") && !set.proxied;
-            if can_answer_challenge && !self.live.is_owned_by(host, source.namespace()) {
+            let answers_already = self.live.is_owned_by(host, source.namespace())
+                && self.live.records_of_type(host, set.kind).iter().any(|record| !record.proxied);
+            if can_answer_challenge && !answers_already {
                 affected.extend(host.strip_prefix("*."));
             }
         }
-        affected.into_iter().find_map(|other| self.refusal(other, source))
+        affected
+            .into_iter()
+            .find_map(|other| self.other_owner_refusal(other).or_else(|| self.refusal(other, source)))
+    }
+
+    /// Says which cluster of another owner holds a host, or the DNSRecord of one of its addresses.
+    fn other_owner_refusal(&self, host: &str) -> Option<String> {
+        let take_from = self.inputs.take_from.as_deref();
+        let request = Request { take_from, ..Request::new(Writer::Publisher, Action::Serve, host, "") };
+        let holders = dns::in_registry(self.others.registry?, &request, &self.live.zone.addresses(host));
+        holders.iter().find_map(|holder| match holder {
+            Holder::HostEntry(Situation::OtherOwner(other))
+            | Holder::RecordEntry(Situation::OtherOwner(other)) => {
+                Some(format!("{other} holds {host}; use another host, or publish the record there"))
+            }
+            _ => None,
+        })
     }
 
     /// Says who owns a host that `source` need not name itself, if that owner does not share it.
     fn refusal(&self, host: &str, source: &Source) -> Option<String> {
+        if !self.inputs.has_tenants {
+            return None;
+        }
         let namespace = source.namespace();
+        if self.others.record_namespaces.get(host).is_some_and(|namespaces| !namespaces.contains(namespace)) {
+            return Some(format!(
+                "{host} belongs to a DNSRecord in another namespace; use another host, or ask for a DNSRecord there"
+            ));
+        }
         if !self.live.is_owned_by(host, namespace)
             && let Some(message) = self.inputs.route_owners.refusal(namespace, host)
         {
@@ -176,10 +228,19 @@ impl<'s> Owners<'_, 's> {
         ))
     }
 
-    /// Returns true if an object of this publisher, a route or another publisher has a host.
+    /// Returns true if an object of this publisher, a route, a DNSRecord or another publisher has a host.
     fn has_owner(&self, host: &str) -> bool {
         self.of(host).is_some()
             || self.inputs.route_owners.hosts().any(|of_route| of_route == host)
+            || self.others.record_namespaces.contains_key(host)
+            || !self.inputs.publishers.txts(self.live.zone, host).is_empty()
+    }
+
+    /// Returns true if the owner of a host has also got its records.
+    fn is_served(&self, host: &str) -> bool {
+        self.of(host).is_some_and(|claim| claim.is_published)
+            || !self.live.zone.route_txts(host).is_empty()
+            || self.others.record_namespaces.contains_key(host)
             || !self.inputs.publishers.txts(self.live.zone, host).is_empty()
     }
 

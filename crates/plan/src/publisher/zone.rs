@@ -13,13 +13,17 @@ use super::host::PlannedHost;
 use super::memory::{HeldHost, Memory, ZoneMemory};
 use super::publication::{Publication, items};
 use super::records::{Planned, plan};
+use super::tenants::Others;
 use super::{own_records, removals};
 use crate::audit::records::describe;
 use crate::audit::{Cause, ChangeRecord};
 use crate::dns::batches::{deletes, hash_of};
 use crate::dns::published::PublishedRecords;
 use crate::dns::zone::zone_of;
-use crate::dns::{HostOutcome, HostPlan, LiveRecord, RecordWrite, ZoneInfo, host_entry, parse_records};
+use crate::dns::{
+    HostOutcome, HostPlan, LiveRecord, RecordNamespaces, RecordWrite, ZoneInfo, host_entry, parse_records,
+    record_namespaces,
+};
 use crate::limits::{
     CREATE_COMPLETES_WITHIN, HOST_BATCH_MAX, POLL_INTERVAL_MAX, READS_MAY_LAG, REJECTED_HOST_RETRY,
 };
@@ -38,6 +42,8 @@ pub struct ZoneSync<'p> {
     memory: &'p mut ZoneMemory,
     published: &'p mut PublishedRecords,
     live: Vec<LiveRecord>,
+    /// Empty unless hosts belong to namespaces.
+    record_namespaces: RecordNamespaces,
     planned: Planned<'p>,
     registry_stage: RegistryStage,
 }
@@ -83,7 +89,22 @@ impl<'p> ZoneSync<'p> {
         memory.due = None;
         memory.batches.failure = None;
         let (planned, registry_stage) = (Planned::default(), RegistryStage::Cached);
-        Ok(Some(Self { publication, member, zone, memory, published, live, planned, registry_stage }))
+        let record_namespaces = if publication.inputs.has_tenants {
+            record_namespaces(&live, resources)
+        } else {
+            RecordNamespaces::new()
+        };
+        Ok(Some(Self {
+            publication,
+            member,
+            zone,
+            memory,
+            published,
+            live,
+            record_namespaces,
+            planned,
+            registry_stage,
+        }))
     }
 
     /// Plans the zone. If that returns a request, the caller meets it and plans again with the new registry.
@@ -94,7 +115,7 @@ impl<'p> ZoneSync<'p> {
             zone,
             &publication.zones,
             &self.live,
-            registry,
+            Others { registry, record_namespaces: &self.record_namespaces },
             (self.memory, self.published),
         );
         self.withhold(Reason::AccessApplicationNotReady, |host| awaited_login(member, &host.plan));
