@@ -68,7 +68,7 @@ fn seeds_converge_and_keep_every_promise() {
         .chain(FIRST_GRANTS_SEED..FIRST_GRANTS_SEED + budget::runs(ACCESS_BUDGET, SEEDS))
         .chain(FIRST_CLUSTERS_SEED..FIRST_CLUSTERS_SEED + budget::runs(CLUSTERS_BUDGET, SEEDS))
         .chain(FIRST_MIXED_SEED..FIRST_MIXED_SEED + budget::runs(CLUSTERS_BUDGET, SEEDS))
-        .chain(budget::sample(&kept, KEPT_BUDGET).into_iter().copied())
+        .chain(budget::sample(&kept, KEPT_BUDGET).into_iter().map(|(seed, _)| *seed))
         .collect();
     let failures = all(&seeds, |seed| {
         run_seed(*seed, true).err().map(|failure| failure.to_string()).into_iter().collect()
@@ -79,9 +79,9 @@ fn seeds_converge_and_keep_every_promise() {
 #[test]
 fn the_known_seeds_still_fail() {
     let known = seeds_in("known_seeds.txt");
-    let passing = all(&budget::sample(&known, KEPT_BUDGET), |&seed| match run_seed(*seed, false) {
-        Ok(_) => vec![seed.to_string()],
-        Err(_) => Vec::new(),
+    let passing = all(&budget::sample(&known, KEPT_BUDGET), |(seed, note)| match run_seed(*seed, false) {
+        Ok(run) if !note.starts_with("excused:") || run.excuses.is_empty() => vec![seed.to_string()],
+        Ok(_) | Err(_) => Vec::new(),
     });
     assert!(passing.is_empty(), "move these from known_seeds.txt to seeds.txt: {passing:?}");
 }
@@ -103,10 +103,11 @@ fn the_same_seed_gives_the_same_request_log() {
     assert!(differing.is_empty(), "{}", differing.join("\n"));
 }
 
-/// The first word of each line of a file of seeds.
-fn seeds_in(name: &str) -> Vec<u64> {
+/// The seed and the note of each line of a file of seeds.
+fn seeds_in(name: &str) -> Vec<(u64, String)> {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/it").join(name);
     let text = std::fs::read_to_string(path).unwrap();
     let lines = text.lines().filter(|line| !line.starts_with('#') && !line.trim().is_empty());
-    lines.map(|line| line.split_whitespace().next().unwrap().parse().unwrap()).collect()
+    let split = lines.map(|line| line.split_once(' ').unwrap_or((line, "")));
+    split.map(|(seed, note)| (seed.parse().unwrap(), note.trim().to_owned())).collect()
 }

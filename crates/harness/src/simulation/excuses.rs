@@ -36,7 +36,8 @@ excuses! {
     LateCommit: "a create that had timed out took effect after its retry",
     WrongClock: "the clock was wrong by over five minutes while a create was unconfirmed",
     Unreadable: "a deletion did not wait for a dependent that the token could not read",
-    Unregistered: "another cluster's claim was missing, because Cloudflare refused its registration",
+    Unregistered: "another cluster's claim was missing, because Cloudflare refused its registration or a crash delayed it",
+    Tie: "two owners wrote to one free host at the same moment, and the DNSRecord got it",
     LostSource: "a DNSRecord lost its source while its create or adoption was unconfirmed, and its record stayed",
     // A person removed what kflare relies on.
     HandEdit: "a person changed the label, status, annotation or finalizer that recorded the object",

@@ -296,14 +296,19 @@ mod tests {
         assert!((FIRST_MIXED_SEED..).take(8).any(takes_a_record));
     }
 
-    #[test]
-    fn a_mixed_seed_fails_if_a_persons_record_is_deleted() {
+    /// The safety failures of a mixed scenario with these steps, in which the first cluster then deletes a record. The owners
+    /// have separate registries, so that both can write to one host.
+    fn after_deleting(steps: &[String], content: &str) -> String {
         let mut drawn = draw(FIRST_MIXED_SEED);
-        drawn.lines.truncate(drawn.lines.iter().position(|line| line == "settle").unwrap() + 1);
-        drawn.lines.push("cf create record h0.example.com TXT content=verification".to_owned());
-        let delete_it = async |world: &World| {
+        let green = drawn.lines.iter().position(|line| line.ends_with(" owner=staging")).unwrap();
+        drawn.lines[green].push_str(" registry=other.test");
+        drawn.lines.truncate(green + drawn.lines[green..].iter().position(|line| line == "settle").unwrap());
+        drawn.lines.insert(0, "cf create zone other.test".to_owned());
+        drawn.lines.push("cluster main".to_owned());
+        drawn.lines.extend_from_slice(steps);
+        let delete = async |world: &World| {
             let mut records = world.cloudflare.records_anywhere().into_iter();
-            let (_, record) = records.find(|(_, record)| record["name"] == "h0.example.com").unwrap();
+            let (_, record) = records.find(|(_, record)| record["content"] == content).unwrap();
             let zone =
                 world.cloudflare.zones().into_iter().find(|zone| zone["name"] == "example.com").unwrap();
             let path = format!(
@@ -315,8 +320,31 @@ mod tests {
             let response = world.ways().1.oneshot(request.body(Default::default()).unwrap()).await;
             assert!(response.unwrap().status().is_success());
         };
-        let problems = attempt_with(&drawn, delete_it, |_| ()).unwrap_err();
-        assert!(problems.safety.concat().contains("wrote a record that a person made"), "{problems:?}");
+        attempt_with(&drawn, delete, |_| ()).err().unwrap_or_default().safety.concat()
+    }
+
+    #[test]
+    fn a_mixed_seed_fails_if_a_persons_record_is_deleted() {
+        let problems =
+            after_deleting(&["cf create record h0.example.com A content=192.0.2.7".to_owned()], "192.0.2.7");
+        assert!(problems.contains("wrote a record that a person made"), "{problems}");
+    }
+
+    #[test]
+    fn neither_an_earlier_crash_nor_a_later_dns_record_excuses_a_deletion() {
+        let record = |content: &str| {
+            let spec = json!({ "zoneRef": { "name": "z" }, "name": "h0.example.com", "type": "A", "content": content });
+            let metadata = json!({ "name": "h0" });
+            format!(
+                "apply {}",
+                json!({ "apiVersion": "kflare.dev/v1alpha1", "kind": "DNSRecord", "metadata": metadata, "spec": spec })
+            )
+        };
+        let (first, second) = (record("198.51.100.10"), record("198.51.100.20"));
+        let steps =
+            [&first, "advance 2m", "crash", "start", "cluster green", &second, "advance 5m", "cluster main"];
+        let problems = after_deleting(&steps.map(str::to_owned), "198.51.100.10");
+        assert!(problems.contains("took the record of DNSRecord default/h0 in main"), "{problems}");
     }
 
     #[test]

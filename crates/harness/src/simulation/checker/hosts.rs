@@ -13,7 +13,7 @@ use serde_json::Value;
 use super::tenants;
 use crate::simulation::excuses::Excuse;
 use crate::simulation::history::{History, UNDER_WAY, UNHEARD, Versions, before, named_ids};
-use crate::simulation::object::{annotation, is_going, text};
+use crate::simulation::object::{annotation, is_going, is_ready, text};
 use crate::world::{ACCOUNT, FIRST_CLUSTER, World};
 
 /// Seconds between a read and the write that relies on it, without and with faults or latency.
@@ -62,7 +62,7 @@ impl Requester<'_> {
     fn is_served_by(&self, version: &Value, record: &Value) -> bool {
         match self.rank {
             Rank::Record => {
-                named_ids("DNSRecord", version) == [text(record, "/id")]
+                named_ids("DNSRecord", version).contains(&text(record, "/id"))
                     && version["spec"]["content"] == record["content"]
             }
             Rank::Route => {
@@ -120,6 +120,14 @@ impl Cluster<'_> {
                         && requester.is_served_by(&version.object, record)
                 })
         })
+    }
+
+    /// Returns true if a DNSRecord has not been Ready since a crash, so that its new record may lack an entry.
+    fn crashed_before_registering(&self, victim: &Requester<'_>, change: &Change) -> bool {
+        let mut versions = victim.life.between(victim.life.began(), change.at);
+        victim.rank == Rank::Record
+            && self.world.has_restarted()
+            && !versions.any(|version| is_ready(&version.object))
     }
 
     /// Returns true if an object recently had an annotation. For a Service, the DNSPublisher has it.
@@ -182,7 +190,7 @@ pub(in crate::simulation) fn taken_records(world: &World) -> Vec<String> {
     let mut broken = Vec::new();
     for (position, change) in changes.iter().enumerate() {
         let Some(record) = changed_record(change) else { continue };
-        let name = change.who.split_once('@').map_or(FIRST_CLUSTER, |(_, name)| name);
+        let name = cluster_of(change);
         let Some(writer) = clusters.iter().find(|cluster| cluster.world.name == name) else { continue };
         let host = text(record, "/name");
         let what = format!("({:?}, {}): {host} {}", change.kind, change.at, record["content"]);
@@ -205,6 +213,8 @@ pub(in crate::simulation) fn taken_records(world: &World) -> Vec<String> {
             };
             if !may_take(writer, change, host, &victim)
                 && !Excuse::Race.covers(is_inexact() && holder.victim(change, record, slack[1]).is_none())
+                && !Excuse::Tie.covers(was_tie(&clusters, holder, change, host))
+                && !Excuse::Unregistered.covers(holder.crashed_before_registering(&victim, change))
             {
                 broken.push(format!(
                     "cluster {name} took the record of {} in {} {what}",
@@ -215,6 +225,33 @@ pub(in crate::simulation) fn taken_records(world: &World) -> Vec<String> {
         }
     }
     broken
+}
+
+fn cluster_of(change: &Change) -> &str {
+    change.who.split_once('@').map_or(FIRST_CLUSTER, |(_, name)| name)
+}
+
+/// Returns true if another cluster's DNSRecord created a record for the host just as the holder first wrote the changed one.
+/// Neither could see the other in the registry then.
+fn was_tie(clusters: &[Cluster<'_>], holder: &Cluster<'_>, change: &Change, host: &str) -> bool {
+    let changes = &holder.facts.changes;
+    let is_holders = |write: &&Change| write.who != OUT_OF_BAND && cluster_of(write) == holder.world.name;
+    let Some(first) = changes.iter().filter(is_holders).find(|write| write.id == change.id) else {
+        return false;
+    };
+    let is_inexact =
+        clusters.iter().any(|cluster| cluster.facts.disturbances.unseen_since(first.at).is_some());
+    let slack = SLACK[usize::from(is_inexact)];
+    changes.iter().any(|create| {
+        let is_for_host = create.after.as_ref().is_some_and(|record| record["name"] == host);
+        let mut others = clusters.iter().filter(|other| other.world.name != holder.world.name);
+        create.kind == ChangeKind::Create
+            && is_for_host
+            && create.at.duration_since(first.at).abs().as_secs() < slack
+            && others.any(|other| {
+                cluster_of(create) == other.world.name && !other.facts.claims(&create.id).is_empty()
+            })
+    })
 }
 
 /// Returns the record that kflare deleted or gave another content.
