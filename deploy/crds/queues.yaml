@@ -1,10 +1,10 @@
-# Generated from kinds/queue.toml (sha256 67a0939f71f3fbf3ee8b56effae3ad8339639ebdd27e601ceecc388e51079715) by kindgen, do not edit.
+# Generated from kinds/queue.toml (sha256 9fd74e152771f299956648592c07b8e6816a730171e7b7cdea099766f67d0676) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/queue.toml (sha256 67a0939f71f3fbf3ee8b56effae3ad8339639ebdd27e601ceecc388e51079715) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/queue.toml (sha256 9fd74e152771f299956648592c07b8e6816a730171e7b7cdea099766f67d0676) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: queues.kflare.dev
 spec:

@@ -1,4 +1,4 @@
-# Generated from kinds/queue.toml (sha256 67a0939f71f3fbf3ee8b56effae3ad8339639ebdd27e601ceecc388e51079715) by kindgen, do not edit.
+# Generated from kinds/queue.toml (sha256 9fd74e152771f299956648592c07b8e6816a730171e7b7cdea099766f67d0676) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: Queue
 metadata:

@@ -27,6 +27,7 @@ mod nested;
 mod overrides;
 pub(crate) mod pages_domain;
 pub(crate) mod pages_project;
+pub(crate) mod queue;
 pub(crate) mod r2_bucket;
 pub(crate) mod r2_custom_domain;
 pub mod rule;

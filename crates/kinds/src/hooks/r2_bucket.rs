@@ -24,7 +24,7 @@ pub(crate) static HOOKS: Hooks = hooks! {
     derived_hooks!(KIND);
     conversion { canonical: |it, _| canonical(it), compared, export }
     checks { refused, blocks }
-    messages { expires }
+    messages { expires: |_, from, to| expires(from, to) }
 };
 
 fn rule_form(list: &str) -> Form {

@@ -264,7 +264,7 @@ groups! {
         /// The first checks come sooner.
         recheck: fn(wire: &Value) -> Option<Duration> = |_| None,
         /// Describes the stored data that Cloudflare will delete over time once a field changes `from` one value `to` another.
-        expires: fn(from: &Value, to: &Value) -> Vec<String> = |_, _| Vec::new(),
+        expires: fn(field: &str, from: &Value, to: &Value) -> Vec<String> = |_, _, _| Vec::new(),
         /// Returns a warning if creating or updating the object with these fields makes data public.
         publishes: fn(spec: &Value, written: &Value) -> Option<String> = |_, _| None,
     }

@@ -24,9 +24,9 @@ impl Risks {
                 _ => continue,
             };
             risks.published = risks.published.or((kind.hooks.messages.publishes)(&resource.spec, written));
-            risks
-                .expiring
-                .extend(diffs.iter().flat_map(|diff| (kind.hooks.messages.expires)(&diff.from, &diff.to)));
+            risks.expiring.extend(
+                diffs.iter().flat_map(|diff| (kind.hooks.messages.expires)(diff.field, &diff.from, &diff.to)),
+            );
         }
         risks
     }
