@@ -266,8 +266,17 @@ reasons! {
     /// A cluster with another `--owner-id` holds the object, or the tunnel of a route. Change the spec, or take the object
     /// over with the annotation `kflare.dev/take-from`.
     OwnerConflict => Look,
-    /// The ownership registry cannot be read or written, so kflare neither takes an existing object nor deletes one. The
-    /// message names the cause.
+    /// Another cluster with the same `--owner-id` writes the object, and the spec differs from it; or that cluster gets time
+    /// to create it. Apply the change there, raise `--cluster-priority` here, or forget that cluster. Also an Event on a route.
+    Standby => Look,
+    /// Event on a route: a host has a tunnel in each of two clusters, and the one that does not serve it could take over.
+    StandbyReady => None,
+    /// Event on a route: the same, but that cluster could not take over. The message says what it lacks.
+    StandbyNotReady => None,
+    /// Event on a route: kflare has moved a host's CNAME between the tunnels of two clusters. The message says why.
+    HostMoved => None,
+    /// The ownership registry cannot be read or written, so kflare neither takes an existing object nor deletes one. Beside
+    /// another cluster of its owner, it changes none either. The message names the cause.
     RegistryUnavailable => Fault,
     /// Another resource already manages this DNS record. Remove one of the two.
     RecordConflict => Look,

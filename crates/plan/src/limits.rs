@@ -77,7 +77,7 @@ pub(crate) const ROTATION_OVERLAP: &str = "24h";
 /// How far a token's expiry may exceed its grant, so that a correction of the clock revokes nothing.
 pub(crate) const TOKEN_CLOCK_SKEW: Duration = Duration::from_secs(300);
 
-/// The time within which a living cluster lists a new token in the registry, even if its first attempts fail.
+/// The time within which a living cluster lists a token in the registry, or lists it again, even if its first attempts fail.
 pub(crate) const TOKEN_REGISTERED_WITHIN: Duration = Duration::from_secs(900);
 
 /// An object is renewed when one part in this many of its lifetime is left, which leaves time for outages.
@@ -243,17 +243,50 @@ pub(crate) const EXPLAINED_SETTINGS_MAX: usize = 3;
 /// settings that the spec names.
 pub(crate) const REFUSED_SETTING_RECHECK: Duration = Duration::from_secs(3_600);
 
-/// How often a cluster shows in the ownership registry that it is alive. That costs four writes a day.
+/// How often a cluster without peers shows in the ownership registry that it is alive. That costs four writes a day.
 pub const REGISTRY_RENEWAL: Duration = Duration::from_hours(6);
+
+/// The same for a cluster with a living peer, which takes over if the renewals stop.
+pub(crate) const PEER_RENEWAL: Duration = Duration::from_mins(5);
+
+/// How late a renewal may be before the cluster assumes that it was out of touch. It allows for one failed attempt.
+pub const RENEWAL_OVERDUE: Duration = Duration::from_mins(2);
+
+/// How often a cluster reads the first record of every cluster, which tells whether anything has changed.
+pub const REGISTRY_POLL_INTERVAL: Duration = Duration::from_mins(1);
+
+/// The time within which a running cluster answers a new peer, or restores its records. It allows for a few failed polls.
+pub(crate) const PEER_ANSWERS_WITHIN: Duration = Duration::from_mins(5);
+
+/// How long a peer may go without a renewal before another cluster writes in its place. It survives two failed renewals.
+pub(crate) const PEER_SILENT_AFTER: Duration = Duration::from_mins(15);
+
+/// How long a cluster lets a senior partner create an object first. It covers a GitOps tool's usual minute between syncs.
+pub(crate) const PEER_CREATES_WITHIN: Duration = Duration::from_secs(90);
+
+/// How long the serving tunnel must be down before `--failover` moves its hosts. A restart of cloudflared takes less.
+pub(crate) const FAILOVER_AFTER: Duration = Duration::from_mins(2);
+
+/// How long a tunnel must be connected before a higher priority moves hosts to it, so that an unstable one gets none.
+pub(crate) const SWITCH_AFTER: Duration = Duration::from_mins(5);
+
+/// How often `--failover` lists the tunnels. With [`FAILOVER_AFTER`], that leaves 30 seconds of three minutes for the move.
+pub(crate) const FAILOVER_POLL_INTERVAL: Duration = Duration::from_secs(30);
 
 /// How long a cluster counts as alive after that. It survives a night's outage, and three failed renewals.
 pub const REGISTRY_ALIVE: Duration = Duration::from_hours(24);
+
+/// The most hosts that the annotation `kflare.dev/kept-hosts` lists. They take at most a tenth of what Kubernetes allows.
+pub(crate) const KEPT_HOSTS_NOTED_MAX: usize = 100;
 
 /// The maximum length of the name of an owner or a cluster, which every record of the registry repeats.
 pub const REGISTRY_NAME_MAX: usize = 48;
 
 /// The entries in one record of the registry. With the longest names, they stay within the 2,048 characters of a TXT record.
 pub(crate) const REGISTRY_ENTRIES_PER_RECORD: usize = 72;
+
+/// The same for a cluster's first record, which has four more fields.
+pub(crate) const REGISTRY_ENTRIES_IN_FIRST_RECORD: usize = 68;
 
 /// How long a conflict counts as healthy for Argo CD. A sync sees that within seconds, and a conflict that no prune
 /// ends must not stay hidden.

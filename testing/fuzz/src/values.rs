@@ -107,7 +107,7 @@ fn check_registry(text: &str) {
     registry.fold([json!({ "id": "1", "name": name, "content": text })].into_iter(), false);
     let other = registry.others().next().expect("a record counts even if it is malformed").clone();
     is_fit(&other.to_string(), 2 * CHARACTERS_MAX);
-    let written = registry.changes(&other.entries);
+    let written = registry.changes(&other.entries, usize::MAX);
     registry.fold(written.into_iter().map(|change| change.item), false);
     assert_eq!(registry.own().map(|own| own.entries.clone()).unwrap_or_default(), other.entries);
 }

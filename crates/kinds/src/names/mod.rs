@@ -58,6 +58,10 @@ pub const DELETING: &str = "kflare.dev/deleting";
 /// Tunnel that an IngressClass references.
 pub const TUNNEL_TAKEN: &str = "kflare.dev/tunnel-taken";
 
+/// Annotation beside [`TUNNEL_TAKEN`] with the hosts that the tunnel serves only because another cluster holds them,
+/// separated by commas.
+pub const KEPT_HOSTS: &str = "kflare.dev/kept-hosts";
+
 /// All annotations: first those that users set, then those that kflare sets.
 pub const ANNOTATIONS: &[&str] = &[
     PAUSED,
@@ -74,6 +78,7 @@ pub const ANNOTATIONS: &[&str] = &[
     DELETING,
     issued::PREVIOUS_SECRET,
     TUNNEL_TAKEN,
+    KEPT_HOSTS,
 ];
 
 /// Label on the Kubernetes objects that run cloudflared for a Tunnel. The value is the tunnel's ID.
@@ -133,6 +138,10 @@ pub const STALLED: &str = "Stalled";
 pub const AWAITING_PRUNE: &str = "AwaitingPrune";
 /// The condition type of a Tunnel whose deletion waits for nothing but its cloudflared, which may therefore stop.
 pub const AWAITING_CONNECTOR: &str = "AwaitingConnector";
+/// The condition type of a resource that gives another cluster of its owner time to create and register its object.
+pub const AWAITING_PEER: &str = "AwaitingPeer";
+/// The condition type of a CloudflareAccount whose ownership registry lists another living cluster of this owner.
+pub const HAS_PEERS: &str = "HasPeers";
 /// The condition type of a DNSRecord whose record external-dns regards as its own.
 pub const RECORD_SHARED: &str = "RecordShared";
 /// Default name of the leader election Lease.

@@ -8,7 +8,7 @@ use kinds::Resource;
 use kinds::names::TAKE_FROM;
 
 use super::entry::{self, Entry};
-use super::record::Record;
+use super::record::{Header, Record};
 
 /// Identifies this cluster.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -21,6 +21,10 @@ pub struct Identity {
     pub name: String,
     /// When the operator's namespace was created.
     pub created: Timestamp,
+    /// The value of `--cluster-priority`.
+    pub priority: i32,
+    /// The value of `--failover`.
+    pub fails_over: bool,
 }
 
 impl Identity {
@@ -36,7 +40,8 @@ impl Identity {
             Some(name) => name.to_owned(),
             None => created.strftime("%F").to_string(),
         };
-        Self { owner: owner.to_owned(), name: format!("{name}-{}", &id[..Self::SUFFIX]), id, created }
+        let name = format!("{name}-{}", &id[..Self::SUFFIX]);
+        Self { owner: owner.to_owned(), name, id, created, ..Self::default() }
     }
 }
 
@@ -51,6 +56,8 @@ pub struct Cluster {
     pub name: String,
     /// When it last wrote a record.
     pub alive: Timestamp,
+    /// The further fields of its first record. `None` if it runs a release without standbys.
+    pub header: Option<Header>,
     /// What it holds.
     pub entries: BTreeSet<Entry>,
     pub(super) records: Vec<Record>,
@@ -65,15 +72,27 @@ impl Cluster {
             Some(newest) => (newest.owner.clone(), newest.cluster.clone(), newest.alive),
             None => (String::new(), id.to_owned(), Timestamp::default()),
         };
-        Self { id: id.to_owned(), owner, name, alive, entries, records }
+        // After a rollback, the first record may still have fields that the older release no longer keeps up to date.
+        let header = contents().filter(|content| content.alive == alive).find_map(|content| content.header);
+        Self { id: id.to_owned(), owner, name, alive, header, entries, records }
+    }
+
+    /// Its `--cluster-priority`.
+    #[must_use]
+    pub fn priority(&self) -> i32 {
+        self.header.map_or(0, |header| header.priority)
     }
 
     pub(crate) fn entries_for(&self, object: u64) -> impl Iterator<Item = &Entry> {
         entry::for_object(&self.entries, object)
     }
 
-    pub(super) fn holds(&self, object: u64) -> bool {
+    pub(crate) fn holds(&self, object: u64) -> bool {
         self.entries_for(object).next().is_some()
+    }
+
+    pub(crate) fn manages(&self, object: u64) -> bool {
+        self.entries_for(object).any(Entry::manages)
     }
 
     /// Describes the first of its records that cannot be parsed.
@@ -104,7 +123,26 @@ impl Cluster {
 
     /// The message for a resource whose object belongs to this cluster's owner.
     pub(crate) fn holds_object(&self, take_from: Option<&str>) -> String {
-        format!("{self} holds this object, so nothing is written; {}", self.how_to_take(take_from))
+        let (take, forget) = (self.how_to_take(take_from), self.how_to_forget());
+        format!("{self} holds this object, so nothing is written; {take}; {forget}")
+    }
+
+    /// Says that this cluster is the writer of `what`, such as "this object", and how to change that.
+    pub(crate) fn writes(&self, what: &str) -> String {
+        if self.header.is_none() {
+            return format!(
+                "cluster {} writes {what}, because it runs an older kflare; change it there, upgrade it, or, {}",
+                self.name,
+                self.how_to_forget()
+            );
+        }
+        format!(
+            "cluster {} writes {what}; change it there, raise this cluster's --cluster-priority above {}, use another \
+             --owner-id, or, {}",
+            self.name,
+            self.priority(),
+            self.how_to_forget()
+        )
     }
 
     /// Says that something is not deleted because this cluster holds it. `what` is a phrase such as "the object stays".

@@ -51,7 +51,8 @@ impl Entry {
     }
 
     /// The `holder` and `name`, which together identify a resource.
-    pub(crate) const fn resource(&self) -> (u64, u32) {
+    #[must_use]
+    pub const fn resource(&self) -> (u64, u32) {
         (self.holder, self.name)
     }
 
@@ -104,6 +105,12 @@ pub(super) fn hash<'p>(parts: impl IntoIterator<Item = &'p str>) -> u64 {
     let hasher =
         parts.into_iter().fold(Sha256::new(), |hasher, part| hasher.chain_update(part).chain_update([0]));
     hasher.finalize().first_chunk().map_or(0, |bytes| u64::from_be_bytes(*bytes))
+}
+
+/// Returns the first 64 bits of the SHA-256 hash of the encoded entries.
+pub(super) fn digest(entries: &BTreeSet<Entry>) -> u64 {
+    let bytes = Vec::from_iter(entries.iter().flat_map(|entry| entry.encode()));
+    Sha256::digest(bytes).first_chunk().map_or(0, |bytes| u64::from_be_bytes(*bytes))
 }
 
 /// Shortens a hash for [`Entry::name`]. The result is never zero, which marks the entries of a tunnel itself.

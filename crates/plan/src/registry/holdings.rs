@@ -12,8 +12,10 @@ pub struct Request {
     pub is_fresh: bool,
     /// The entries for objects that the reconcile has verified.
     pub add: Vec<Entry>,
-    /// The entries of resources that are being deleted.
+    /// The entries that are given up.
     pub remove: Vec<Entry>,
+    /// The `holder` and `name` of the resources that are being deleted, and give up all of their entries.
+    pub release: Vec<(u64, u32)>,
     /// The [`Entry::holder`] of routes whose entries `add` replaces.
     pub replace: Option<u64>,
 }
@@ -30,12 +32,17 @@ impl Request {
         self.is_fresh |= other.is_fresh;
         self.add.extend(other.add);
         self.remove.extend(other.remove);
+        self.release.extend(other.release);
     }
 
     /// Removes the entries that the request gives up from `known`, and adds the new ones.
     pub fn apply(&self, known: &mut BTreeSet<Entry>) {
-        let removed = BTreeSet::from_iter(&self.remove);
-        known.retain(|entry| Some(entry.holder) != self.replace && !removed.contains(entry));
+        let (removed, released) = (BTreeSet::from_iter(&self.remove), BTreeSet::from_iter(&self.release));
+        known.retain(|entry| {
+            Some(entry.holder) != self.replace
+                && !removed.contains(entry)
+                && !released.contains(&entry.resource())
+        });
         known.extend(&self.add);
     }
 }
@@ -50,15 +57,35 @@ pub struct Holdings {
     pub unsettled: Option<BTreeSet<(u64, u32)>>,
     /// The `holder` of each tunnel and zone that routes use. `None` stands for all, while those are unknown.
     pub routes: Option<BTreeSet<u64>>,
+    /// The resources that an earlier process registered, and that this one has never seen. They keep their objects, because
+    /// a cluster that was restored from a snapshot lacks resources that nobody has deleted.
+    pub absent: BTreeSet<(u64, u32)>,
 }
 
 impl Holdings {
+    /// Sets [`Self::absent`] to those of `unseen` that the caches do not show either, and removes the others from `unseen`.
+    pub fn find_absent(&mut self, unseen: &mut BTreeSet<(u64, u32)>) {
+        if !unseen.is_empty() {
+            for present in
+                self.recorded.iter().map(Entry::resource).chain(self.unsettled.iter().flatten().copied())
+            {
+                unseen.remove(&present);
+            }
+        }
+        self.absent.clone_from(unseen);
+    }
+
     /// Returns true if an entry stays although no status records its object.
-    fn keeps(&self, entry: &Entry) -> bool {
+    fn keeps(&self, entry: &Entry, registry: &Registry) -> bool {
         if entry.is_route {
             self.routes.as_ref().is_none_or(|holders| holders.contains(&entry.holder))
         } else {
+            // A partner's entry serves a reclaim as well, and this cluster could never write for a resource that it lacks.
+            let is_with_partner = || {
+                registry.peers().any(|peer| registry.is_running_partner(peer) && peer.manages(entry.object))
+            };
             self.unsettled.as_ref().is_none_or(|resources| resources.contains(&entry.resource()))
+                || (entry.manages() && self.absent.contains(&entry.resource()) && !is_with_partner())
         }
     }
 }
@@ -76,7 +103,7 @@ impl Registry {
             .recorded
             .iter()
             .map(|entry| Entry { is_taken: self.stays_taken(entry, known), ..*entry });
-        let kept = known.iter().filter(|entry| holdings.keeps(entry)).copied();
+        let kept = known.iter().filter(|entry| holdings.keeps(entry, self)).copied();
         let added = request.add.iter().copied();
         recorded.chain(kept).chain(added).filter(|entry| self.may_list(entry)).collect()
     }

@@ -5,21 +5,27 @@
 //!
 //! | Module | Job |
 //! |---|---|
-//! | `situation` | Judges who holds an object. Start here |
+//! | `situation` | Judges who holds an object, and who writes it. Start here |
+//! | `peers` | Judges whether another cluster is alive, and which of two is senior |
+//! | `routes` | Names the entries for rules, logins and tunnels |
 //! | `holdings` | Derives the entries that this cluster should have |
-//! | `changes` | Plans the writes to this cluster's records, and applies responses |
+//! | `changes` | Plans the writes to this cluster's records |
+//! | `reading` | Applies responses |
 //! | `cluster`, `entry`, `record` | The data and its stored format |
 
 mod changes;
 mod cluster;
 mod entry;
 mod holdings;
+mod peers;
+mod reading;
 mod record;
+mod routes;
 mod situation;
 #[cfg(test)]
 mod tests;
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::Timestamp;
 use kinds::{Key, Kind, names};
@@ -28,9 +34,9 @@ pub use self::changes::Change;
 pub use self::cluster::{Cluster, Identity};
 pub use self::entry::{Entry, Role};
 pub use self::holdings::{Holdings, Request};
-pub use self::record::is_valid_name;
+pub use self::peers::Relation;
+pub use self::record::{Header, is_valid_name};
 pub(crate) use self::situation::{Expiry, Query, Reclaimable, Situation};
-use crate::limits::REGISTRY_ALIVE;
 
 /// Begins the message for a failed write. The name of the zone follows.
 pub const UNWRITTEN: &str = "cannot write the ownership registry in zone";
@@ -56,10 +62,28 @@ pub struct Registry {
     pub clusters: Vec<Cluster>,
     /// The time of the last attempt to read it.
     pub now: Timestamp,
-    /// Why that attempt failed.
+    /// The time of the last read that succeeded.
+    pub read_at: Option<Timestamp>,
+    /// Why the last attempt failed.
     pub unread: Option<String>,
     /// Why this cluster's records could not be written.
     pub unwritten: Option<String>,
+    /// Whether some of its entries are missing only because the zone has no room for another record.
+    pub is_full: bool,
+    /// Whether writes are only simulated, as in a dry run and with `--observe-only`.
+    pub is_simulated: bool,
+    /// Whether a CloudflareAccount's status says that there was a peer.
+    pub had_peers: bool,
+    /// This cluster's [`Header::since`].
+    pub since: Timestamp,
+    /// This cluster's [`Header::up`].
+    pub up: Timestamp,
+    /// Whether this process has seen records of this cluster. It then keeps its `since`, even while it holds nothing.
+    pub was_registered: bool,
+    /// When this process last found that its first record had been deleted.
+    pub vanished: Option<Timestamp>,
+    /// The objects that peers managed within the last day and manage no more, each with the time when that was noticed.
+    pub released: BTreeMap<u64, Timestamp>,
     /// The [`Holdings::unsettled`] resources. Empty unless other clusters have entries.
     pub unsettled: BTreeSet<(u64, u32)>,
 }
@@ -130,17 +154,6 @@ impl Registry {
         self.clusters.iter().filter(|cluster| cluster.id != self.identity.id)
     }
 
-    /// Returns true if a cluster has renewed its records recently.
-    #[must_use]
-    pub fn is_alive(&self, cluster: &Cluster) -> bool {
-        self.now.duration_since(cluster.alive).as_secs_f64() < REGISTRY_ALIVE.as_secs_f64()
-    }
-
-    /// The other living clusters of this owner.
-    pub fn siblings(&self) -> impl Iterator<Item = &Cluster> {
-        self.others().filter(|other| other.owner == self.identity.owner && self.is_alive(other))
-    }
-
     /// Says why the entries of the other clusters are unknown.
     #[must_use]
     pub fn read_error(&self) -> Option<String> {
@@ -155,7 +168,10 @@ impl Registry {
     /// Says why the registry cannot be read or written.
     #[must_use]
     pub fn failure(&self) -> Option<String> {
-        self.read_error().or_else(|| Some(format!("{UNWRITTEN} {}: {}", self.zone, self.unwritten.as_ref()?)))
+        let full = "the zone has no room for another record, so this cluster is not fully registered; delete a record, or \
+                    forget a lost cluster";
+        let unwritten = self.unwritten.as_deref().or(self.is_full.then_some(full));
+        self.read_error().or_else(|| Some(format!("{UNWRITTEN} {}: {}", self.zone, unwritten?)))
     }
 
     /// Counts the objects that a cluster manages and no other one holds.
@@ -169,15 +185,5 @@ impl Registry {
             }
         }
         objects.len()
-    }
-
-    /// Returns the warning that another living cluster of this owner writes too.
-    #[must_use]
-    pub fn sibling_warning(&self) -> Option<String> {
-        let other = self.siblings().next()?;
-        Some(format!(
-            "{other} is alive too, so both write and neither deletes what the other holds; {}",
-            other.how_to_forget()
-        ))
     }
 }

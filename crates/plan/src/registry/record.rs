@@ -41,7 +41,32 @@ pub(super) struct Content {
     pub(super) owner: String,
     pub(super) cluster: String,
     pub(super) alive: Timestamp,
+    pub(super) header: Option<Header>,
     pub(super) entries: Vec<Entry>,
+}
+
+/// The fields that only a cluster's first record has. A release without standbys does not write them.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Header {
+    /// The value of `--cluster-priority`.
+    pub priority: i32,
+    /// When the cluster first registered.
+    pub since: Timestamp,
+    /// Since when it has been in touch with the registry without a gap.
+    pub up: Timestamp,
+    /// A hash of the entries in all of its records.
+    pub(super) digest: u64,
+}
+
+impl Header {
+    fn from_fields(fields: &BTreeMap<&str, &str>) -> Option<Self> {
+        Some(Self {
+            priority: fields.get("priority")?.parse().ok()?,
+            since: fields.get("since")?.parse().ok()?,
+            up: fields.get("up")?.parse().ok()?,
+            digest: u64::from_str_radix(fields.get("digest")?, 16).ok()?,
+        })
+    }
 }
 
 impl Record {
@@ -56,6 +81,10 @@ impl Record {
 
     pub(super) fn number(&self) -> &str {
         self.name.split('.').next().unwrap_or_default()
+    }
+
+    pub(super) fn is_first(&self) -> bool {
+        self.number() == "1"
     }
 
     pub(super) fn cluster_id(&self) -> &str {
@@ -85,15 +114,20 @@ impl Content {
             owner: owner.to_owned(),
             cluster: cluster.to_owned(),
             alive: fields.get("alive")?.parse().ok()?,
+            header: Header::from_fields(fields),
             entries: bytes.chunks(ENTRY_BYTES).map(Entry::decode).collect::<Option<_>>()?,
         })
     }
 
     pub(super) fn render(&self) -> String {
-        let Self { owner, cluster, alive, entries } = self;
+        let Self { owner, cluster, alive, header, entries } = self;
+        let header = header.map_or_else(String::new, |Header { priority, since, up, digest }| {
+            format!("priority={priority};since={since:.0};up={up:.0};digest={digest:016x};")
+        });
         let entries = STANDARD.encode(Vec::from_iter(entries.iter().flat_map(|entry| entry.encode())));
-        let text =
-            format!("kflare={VERSION};owner={owner};cluster={cluster};alive={alive:.0};entries={entries}");
+        let text = format!(
+            "kflare={VERSION};owner={owner};cluster={cluster};alive={alive:.0};{header}entries={entries}"
+        );
         let strings = text.as_bytes().chunks(STRING_BYTES_MAX).map(String::from_utf8_lossy);
         format!("\"{}\"", Vec::from_iter(strings).join("\" \""))
     }

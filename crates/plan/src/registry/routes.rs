@@ -1,0 +1,87 @@
+//! Names the entries that routes have besides those of their hosts, and says what they tell about the other clusters.
+
+use super::{Cluster, Entry, Registry};
+
+impl Registry {
+    /// Returns the [`Entry::holder`] of the routes in the tunnel or zone with this ID.
+    pub(crate) fn routes_holder(&self, parent_id: &str) -> u64 {
+        self.hash(&["routes", parent_id])
+    }
+
+    /// Returns the [`Entry::object`] that a resource of this kind would register for the same object.
+    pub(crate) fn object_of_kind(&self, kind: &str, id: &str) -> u64 {
+        kinds::kind(kind).map_or(0, |kind| self.object(kind, "", id))
+    }
+
+    /// Returns the [`Entry::object`] of a tunnel's rule. A cluster manages it only while it has a backend for it.
+    pub(crate) fn rule(&self, tunnel: &str, host: Option<&str>, path: Option<&str>) -> u64 {
+        self.hash(&["tunnel rule", tunnel, host.unwrap_or_default(), path.unwrap_or_default()])
+    }
+
+    /// Returns the [`Entry::object`] with which a cluster asks for a login on a tunnel's rule.
+    pub(crate) fn login(&self, tunnel: &str, host: Option<&str>, path: Option<&str>) -> u64 {
+        self.hash(&["login", tunnel, host.unwrap_or_default(), path.unwrap_or_default()])
+    }
+
+    /// Returns the [`Entry::object`] which says that a host's route has an adoption policy.
+    pub(crate) fn adoption(&self, host: &str) -> u64 {
+        self.hash(&["adopt", host])
+    }
+
+    /// Returns the [`Entry::object`] with which a cluster remembers that a tunnel was a peer's, for when that is forgotten.
+    pub(crate) fn peer_tunnel(&self, tunnel: &str) -> u64 {
+        self.hash(&["peer tunnel", tunnel])
+    }
+
+    /// Returns true if a cluster's routes use the tunnel with this ID.
+    #[must_use]
+    pub fn has_tunnel(&self, cluster: &Cluster, tunnel: &str) -> bool {
+        let object = self.object_of_kind(kinds::names::routing::PARAMETERS_KIND, tunnel);
+        cluster.entries_for(object).any(|entry| entry.is_route)
+    }
+
+    /// Returns a peer that has a backend for a rule. The entries of an older release do not tell, so any of them counts.
+    pub(crate) fn serving_peer(&self, rule: u64) -> Option<&Cluster> {
+        let serves =
+            |peer: &Cluster| if peer.header.is_some() { peer.manages(rule) } else { peer.holds(rule) };
+        self.peers().find(|peer| serves(peer) && self.may_be_serving(peer))
+    }
+
+    /// Returns a peer that asks for a login, which no cluster may then remove.
+    pub(crate) fn peer_with_login(&self, login: u64) -> Option<&Cluster> {
+        self.peers().find(|peer| peer.holds(login) && self.may_be_serving(peer))
+    }
+
+    /// Returns true if this owner's clusters list a rule, but none of them has a backend for it.
+    pub(crate) fn lacks_backend(&self, rule: u64) -> bool {
+        let clusters = self.own().into_iter().chain(self.peers().filter(|peer| self.may_be_serving(peer)));
+        let holders = Vec::from_iter(clusters.filter(|cluster| cluster.holds(rule)));
+        !holders.is_empty()
+            && holders.iter().all(|cluster| cluster.header.is_some() && !cluster.manages(rule))
+    }
+
+    /// Returns the peers whose routes hold a host, each with the [`Entry::name`] of its tunnel. A release without standbys is
+    /// left out.
+    pub(crate) fn peers_at_host(&self, host: u64) -> impl Iterator<Item = (&Cluster, u32)> {
+        let peers = self.peers().filter(|peer| peer.header.is_some() && self.may_be_serving(peer));
+        peers.filter_map(move |peer| {
+            let entry = peer.entries_for(host).find(|entry| entry.is_route && entry.manages())?;
+            Some((peer, entry.name))
+        })
+    }
+
+    /// Returns true if a peer has rules in a tunnel that lead to its own backends.
+    #[must_use]
+    pub fn is_served_by_peer(&self, tunnel: &str) -> bool {
+        let configuration = self.object_of_kind(kinds::names::routing::CONFIGURATION_KIND, tunnel);
+        let holder = self.routes_holder(tunnel);
+        self.peers().filter(|peer| self.may_be_serving(peer)).any(|peer| {
+            let is_rule = |entry: &Entry| entry.holder == holder && entry.name != 0;
+            peer.entries_for(configuration).any(|entry| !entry.is_route && entry.manages())
+                || peer
+                    .entries
+                    .iter()
+                    .any(|entry| is_rule(entry) && (entry.manages() || peer.header.is_none()))
+        })
+    }
+}
