@@ -112,6 +112,10 @@ pub struct RegistryConfig {
     pub zone: String,
     /// The value of `--cluster-name`.
     pub name: Option<String>,
+    /// The value of `--cluster-priority`.
+    pub priority: i32,
+    /// The value of `--failover`.
+    pub fails_over: bool,
     /// The operator's Lease, which identifies the cluster together with its namespace.
     pub lease: Key,
 }

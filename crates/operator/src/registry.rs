@@ -24,7 +24,7 @@ use crate::timings::deadline::{Parked, ReconcileTimer};
 
 /// The registry of one account, as a command has read it.
 pub struct Opened {
-    /// [`Registry::doubt`] says whether the read failed.
+    /// [`Registry::read_error`] says whether the read failed.
     pub registry: Registry,
     /// The account's CloudflareAccounts.
     pub accounts: Vec<Resource>,
@@ -106,6 +106,18 @@ impl Opened {
         opened
     }
 
+    /// Lists the names of the account's tunnels by their ID. The registry has only hashes, and a token may not see any tunnel.
+    pub async fn tunnels(&self) -> BTreeMap<String, String> {
+        for token in &self.tokens {
+            let time = &ReconcileTimer::start(self.timeout, Parked::default());
+            let client = Client { cloudflare: &self.cloudflare, token, cred: &flag_token(), time };
+            if let Ok(tunnels) = client.tunnels(&self.registry.account).await {
+                return tunnels;
+            }
+        }
+        BTreeMap::new()
+    }
+
     /// Deletes a cluster's records.
     ///
     /// # Errors
@@ -124,7 +136,7 @@ impl Opened {
             result = client.read(&mut self.registry, false).await;
             let cluster = self.registry.clusters.iter().find(|it| Some(&*it.id) == forgotten);
             if let (Ok(()), Some(changes)) = (&result, cluster.map(Cluster::removal)) {
-                result = client.write(&mut self.registry, &changes).await;
+                result = client.write(&mut self.registry, &changes).await.map_err(|error| error.why);
             }
             if result.is_ok() {
                 break;

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use kinds::{Reason, Resource};
 use plan::CredId;
+use plan::MemberId;
 use serde_json::Value;
 
 use super::{Cache, object};
@@ -69,6 +70,17 @@ impl Cache {
             }
         }
         census
+    }
+
+    /// Returns the resources whose reason may end when another cluster of this owner changes what it holds.
+    pub(crate) fn waiting_for_peers(&self) -> impl Iterator<Item = MemberId> {
+        const REASONS: [Reason; 4] =
+            [Reason::Standby, Reason::AlreadyExists, Reason::InUse, Reason::RegistryUnavailable];
+        self.stores.values().flat_map(|store| {
+            let waits = |reason| REASONS.map(KnownReason::Known).contains(&reason);
+            let rows = store.rows.iter().filter(move |(_, row)| waits(row.readiness.reason));
+            rows.map(|(key, _)| MemberId::new(store.kind, key.clone()))
+        })
     }
 
     /// Returns each account, and where its API token is stored.

@@ -63,7 +63,7 @@ impl Cache {
         Holdings {
             recorded,
             unsettled: Some(unsettled).filter(|_| self.is_synced() && self.unlisted.is_empty()),
-            routes: None,
+            ..Holdings::default()
         }
     }
 }

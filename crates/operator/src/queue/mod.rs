@@ -189,6 +189,11 @@ impl Queue {
         }
     }
 
+    /// The interval between drift checks, if there are any.
+    pub(crate) const fn drift_interval(&self) -> Option<Duration> {
+        self.schedules.drift
+    }
+
     /// Records the start of a unit's reconcile. Its next drift check and resync are scheduled from this time.
     pub fn begins(&mut self, unit: &UnitKey, now: Instant) {
         if let Some(unit) = self.units.get_mut(unit) {

@@ -30,7 +30,7 @@ pub(crate) struct Schedule {
 #[derive(Debug)]
 pub(crate) struct Schedules {
     resync: Duration,
-    drift: Option<Duration>,
+    pub(super) drift: Option<Duration>,
     seed: u64,
     units: BTreeMap<UnitKey, Schedule>,
 }

@@ -1,5 +1,7 @@
 //! Reads and writes the records of one ownership registry with one token.
 
+use std::collections::BTreeMap;
+
 use cf_api::budget::Class;
 use cf_api::request::{Method, Request};
 use cf_api::token::Secret;
@@ -7,7 +9,8 @@ use kinds::names::REGISTRY_LABEL;
 use kinds::table::Paging;
 use plan::model::{CredId, Projection};
 use plan::registry::{Change, Registry};
-use plan::routing::reconcile::acts::{BATCH, RECORDS};
+use plan::routing::reconcile::ALL_TUNNELS_PAGE;
+use plan::routing::reconcile::acts::{BATCH, RECORDS, TUNNELS};
 use serde_json::{Value, json};
 
 use crate::cloudflare::{CallError, CallOptions, Cloudflare, pages};
@@ -58,6 +61,15 @@ impl Client<'_> {
         })
     }
 
+    /// Lists the names of an account's tunnels by their ID.
+    pub(crate) async fn tunnels(&self, account: &str) -> Result<BTreeMap<String, String>, String> {
+        let request = Request::new(Method::Get, TUNNELS, &[account]).map_err(|error| error.to_string())?;
+        let listed = self.list(request.query("is_deleted", "false"), ALL_TUNNELS_PAGE).await?;
+        let name =
+            |tunnel: Value| Some((tunnel["id"].as_str()?.to_owned(), tunnel["name"].as_str()?.to_owned()));
+        Ok(listed.iter().filter_map(name).collect())
+    }
+
     /// Reads the records. See [`Registry::fold`] for `keeps_own`.
     pub(crate) async fn read(&self, registry: &mut Registry, keeps_own: bool) -> Result<(), String> {
         // After a failure the zone is looked up again, because it may have been replaced.
@@ -65,23 +77,54 @@ impl Client<'_> {
             Some(zone) => (zone, keeps_own),
             None => (self.zone_id(registry).await?, false),
         };
-        let request = Request::new(Method::Get, RECORDS, &[&zone]).map_err(|error| error.to_string())?;
-        let request = request.query("type", "TXT").query("name.contains", format!(".{REGISTRY_LABEL}."));
-        registry.fold(self.list(request, RECORDS_PAGE).await?.iter(), keeps_own);
+        registry.fold(self.list(all_records(&zone)?, RECORDS_PAGE).await?.iter(), keeps_own);
         registry.zone_id = Some(zone);
         Ok(())
     }
 
+    /// Reads the first record of each cluster, and the rest only if those show a change.
+    pub(super) async fn poll(&self, registry: &mut Registry, keeps_own: bool) -> Result<(), String> {
+        if let Some(zone) = &registry.zone_id {
+            let listed = self.list(all_records(zone)?.query("name.startswith", "1."), RECORDS_PAGE).await?;
+            if registry.fold_renewals(listed.iter(), keeps_own) {
+                return Ok(());
+            }
+        }
+        self.read(registry, keeps_own).await
+    }
+
     /// Writes changes to a registry that has been read.
-    pub(crate) async fn write(&self, registry: &mut Registry, changes: &[Change]) -> Result<(), String> {
+    pub(crate) async fn write(&self, registry: &mut Registry, changes: &[Change]) -> Result<(), WriteError> {
         for changes in changes.chunks(cf_api::limits::BATCH_MAX_FREE) {
             let (zone, body) = (registry.zone_id.as_deref().unwrap_or_default(), batch(changes));
-            let request = Request::new(Method::Post, BATCH, &[zone]).map_err(|error| error.to_string())?;
+            let request = Request::new(Method::Post, BATCH, &[zone])
+                .map_err(|error| WriteError { why: error.to_string(), is_full: false })?;
             let answer = self.cloudflare.call(self.token, &request.body(body.clone()), self.options()).await;
-            registry.absorb(&body, &answer.map_err(described)?.result);
+            registry.absorb(&body, &answer?.result);
         }
         Ok(())
     }
+}
+
+/// A write that has failed.
+pub(crate) struct WriteError {
+    pub(crate) why: String,
+    /// Whether the zone has no room for the new records.
+    pub(super) is_full: bool,
+}
+
+impl From<CallError> for WriteError {
+    fn from(error: CallError) -> Self {
+        Self {
+            is_full: matches!(&error, CallError::Api(error) if error.exceeds_quota()),
+            why: described(error),
+        }
+    }
+}
+
+fn all_records(zone: &str) -> Result<Request, String> {
+    let request = Request::new(Method::Get, RECORDS, &[zone]).map_err(|error| error.to_string())?;
+    Ok(request.query("type", "TXT").query("name.contains", format!(".{REGISTRY_LABEL}.")))
 }
 
 pub(super) fn batch(changes: &[Change]) -> Value {

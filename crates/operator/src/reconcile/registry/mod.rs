@@ -1,22 +1,26 @@
 //! The I/O of the ownership registry, whose decisions are in `plan::registry`.
 //!
 //! Every read and write goes through [`Registrar::sync`], one at a time for each account. A reconcile calls it when `plan`
-//! asks for that. The registry's own unit, [`run`], calls it after changes, at each drift check and to renew the cluster.
+//! asks for that. The registry's own unit, [`run`], calls it after changes and once a minute.
 
 pub(crate) mod client;
+mod ledger;
 pub(crate) mod sources;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::time::Duration;
 
-use plan::limits::{POLL_INTERVAL_MAX, POLL_INTERVAL_MIN, READS_MAY_LAG, REGISTRY_RENEWAL};
-use plan::registry::{Entry, Holdings, Identity, Registry, Request};
+use cf_api::budget::Class;
+use plan::limits::{POLL_INTERVAL_MAX, REGISTRY_POLL_INTERVAL, REGISTRY_RENEWAL, RENEWAL_OVERDUE};
+use plan::registry::{Cluster, Identity, Registry, Request};
 use plan::{MemberId, NextCheck};
 use tokio::sync::OnceCell;
 use tokio::time::Instant;
 
 use self::client::Client;
+use self::ledger::{Ledger, Reading};
 use crate::config::RegistryConfig;
 use crate::queue::{Requeue, Slice};
 use crate::reconcile::Context;
@@ -33,19 +37,6 @@ pub struct Registrar {
     ledgers: Mutex<BTreeMap<String, Arc<tokio::sync::Mutex<Ledger>>>>,
     /// The registries as last seen, by account ID. Reading one never waits for a request.
     seen: Mutex<BTreeMap<String, Arc<Registry>>>,
-}
-
-/// What this process remembers about one registry.
-#[derive(Default)]
-struct Ledger {
-    /// The entries that this cluster should have. They outlast the deletion of its records.
-    known: BTreeSet<Entry>,
-    /// Whether `known` includes what an earlier process registered.
-    is_loaded: bool,
-    read: Option<Instant>,
-    written: Option<Instant>,
-    /// The position of the token that worked last.
-    token: usize,
 }
 
 fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
@@ -80,8 +71,26 @@ impl Registrar {
         request: &Request,
         time: &ReconcileTimer,
     ) -> Arc<Registry> {
-        let (asked, ledger) =
-            (Instant::now(), Arc::clone(lock(&self.ledgers).entry(account.to_owned()).or_default()));
+        let asked = Instant::now();
+        // A dry run writes nothing, so one read serves all of it.
+        let is_current = |read| !request.is_fresh || read > asked || context.effects.overlay().is_some();
+        let reading = |ledger: &Ledger| match ledger.read.is_some_and(is_current) {
+            true => Reading::Nothing,
+            false => Reading::Everything,
+        };
+        self.sync_reading(context, account, request, reading, time).await
+    }
+
+    /// Like [`Self::sync`]. `reading` says how much must be read even if nothing is written.
+    async fn sync_reading(
+        &self,
+        context: &Context,
+        account: &str,
+        request: &Request,
+        reading: impl FnOnce(&Ledger) -> Reading,
+        time: &ReconcileTimer,
+    ) -> Arc<Registry> {
+        let ledger = Arc::clone(lock(&self.ledgers).entry(account.to_owned()).or_default());
         let mut ledger = match ledger.try_lock() {
             Ok(ledger) => ledger,
             Err(_) => {
@@ -90,10 +99,17 @@ impl Registrar {
             }
         };
         let before = lock(&self.seen).get(account).cloned().unwrap_or_default();
-        let mut registry =
-            Registry { account: account.to_owned(), now: (context.clock)(), ..Registry::clone(&before) };
-        let zone =
-            sources::zone(&context.shared.lock().cache, account).unwrap_or_else(|| self.config.zone.clone());
+        let mut registry = Registry {
+            account: account.to_owned(),
+            now: (context.clock)(),
+            is_simulated: self.is_read_only,
+            ..Registry::clone(&before)
+        };
+        let zone = {
+            let cache = &context.shared.lock().cache;
+            registry.had_peers = sources::had_peers(cache, account);
+            sources::zone(cache, account).unwrap_or_else(|| self.config.zone.clone())
+        };
         if std::mem::replace(&mut registry.zone, zone) != registry.zone {
             (registry.zone_id, ledger.read) = (None, None);
         }
@@ -104,111 +120,38 @@ impl Registrar {
         {
             Ok(identity) => {
                 registry.identity = identity.clone();
-                // A dry run writes nothing, so one read serves all of it.
-                let is_current =
-                    |read| !request.is_fresh || read > asked || context.effects.overlay().is_some();
-                let needs_read = !ledger.read.is_some_and(is_current);
-                Box::pin(self.update(context, (&mut ledger, &mut registry), request, needs_read, time)).await;
+                let reading = reading(&ledger);
+                Box::pin(update(context, (&mut ledger, &mut registry), request, reading, time)).await;
             }
             Err(why) => registry.unread = Some(why),
         }
         let registry = Arc::new(registry);
         lock(&self.seen).insert(account.to_owned(), Arc::clone(&registry));
         if news(&before) != news(&registry) && context.effects.overlay().is_none() {
-            self.announce(context, &registry);
+            self.announce(context, &before, &registry);
         }
         registry
     }
 
-    /// Reads and writes a registry with the first of the account's tokens that can, unless nothing has changed.
-    async fn update(
-        &self,
-        context: &Context,
-        (ledger, registry): (&mut Ledger, &mut Registry),
-        request: &Request,
-        needs_read: bool,
-        time: &ReconcileTimer,
-    ) {
-        let (holdings, tokens) = sources::of_account(&context.shared.lock(), registry);
-        request.apply(&mut ledger.known);
-        let wanted = registry.desired_entries(&ledger.known, &holdings, request);
-        if !needs_read && registry.unread.is_none() {
-            let changes = registry.changes(&wanted);
-            if changes.is_empty() || self.is_read_only {
-                registry.absorb(&client::batch(&changes), &client::batch(&changes));
-                (ledger.known, registry.unwritten) = (wanted, None);
-                return;
-            }
-        }
-        let (mut unread, mut has_read) = (None, false);
-        for at in (0..tokens.len()).map(|turn| (ledger.token + turn) % tokens.len()).collect::<Vec<_>>() {
-            let attempt = async {
-                let (cred, token) = &sources::token(context, &tokens[at]).await?;
-                let client = Client { cloudflare: &context.sender.cloudflare, token, cred, time };
-                self.exchange(&client, (ledger, registry), &holdings, request).await
-            };
-            match attempt.await {
-                Ok(()) => has_read = true,
-                Err(why) => drop(unread.get_or_insert(why)),
-            }
-            if has_read && registry.unwritten.is_none() {
-                ledger.token = at;
-                break;
-            }
-        }
-        registry.unread = (!has_read).then(|| unread.unwrap_or_else(|| NO_TOKEN.to_owned()));
-    }
-
-    /// Fails if the registry cannot be read. A failed write is stored in it.
-    async fn exchange(
-        &self,
-        client: &Client<'_>,
-        (ledger, registry): (&mut Ledger, &mut Registry),
-        holdings: &Holdings,
-        request: &Request,
-    ) -> Result<(), String> {
-        let began = Instant::now();
-        client.read(registry, ledger.written.is_some_and(|at| at.elapsed() < READS_MAY_LAG)).await?;
-        let listed = registry.own().map(|own| own.entries.clone()).unwrap_or_default();
-        if !std::mem::replace(&mut ledger.is_loaded, true) {
-            ledger.known.extend(&listed);
-            request.apply(&mut ledger.known);
-        }
-        ledger.known = registry.desired_entries(&ledger.known, holdings, request);
-        let has_others = registry.others().next().is_some();
-        registry.unsettled = holdings.unsettled.iter().filter(|_| has_others).flatten().copied().collect();
-        let changes = registry.changes(&ledger.known);
-        (ledger.read, registry.unwritten) = (Some(began), None);
-        if changes.is_empty() || self.is_read_only {
-            registry.absorb(&client::batch(&changes), &client::batch(&changes));
-            return Ok(());
-        }
-        registry.unwritten = client.write(registry, &changes).await.err();
-        ledger.written = registry.unwritten.is_none().then(Instant::now);
-        // Another cluster may be giving up the same objects right now, and one of the two must see that nobody is left.
-        let given_up = BTreeSet::from_iter(listed.difference(&ledger.known).map(|entry| entry.object));
-        if registry.others().any(|other| other.entries.iter().any(|entry| given_up.contains(&entry.object))) {
-            client.read(registry, ledger.written.is_some()).await?;
-        }
-        Ok(())
-    }
-
     /// Reports a change in the other clusters or in the registry's health, and queues what depends on it.
-    fn announce(&self, context: &Context, registry: &Registry) {
-        if let Some(warning) =
-            registry.failure().or_else(|| registry.sibling_warning().filter(|_| !self.is_read_only))
-        {
+    fn announce(&self, context: &Context, before: &Registry, registry: &Registry) {
+        let warning = registry.failure().or_else(|| registry.loss());
+        if let Some(warning) = warning.or_else(|| registry.sibling_warning().filter(|_| !self.is_read_only)) {
             tracing::warn!(account = registry.account, "{warning}");
         }
         let seen = lock(&self.seen).clone();
         let siblings = BTreeSet::from_iter(seen.values().flat_map(|it| it.siblings()).map(|it| &it.id));
-        context
-            .shared
-            .metrics
-            .registry(siblings.len(), seen.values().filter(|it| it.failure().is_some()).count());
+        let unexpected =
+            BTreeSet::from_iter(seen.values().flat_map(|it| it.unexpected_siblings()).map(|it| &it.id));
+        let failed = seen.values().filter(|it| it.failure().is_some()).count();
+        context.shared.metrics.registry(siblings.len(), unexpected.len(), failed);
+
         let mut state = context.shared.lock();
-        let accounts = sources::accounts(&state.cache, &registry.account).collect();
-        state.wake_all(accounts);
+        let mut woken = BTreeSet::from_iter(sources::accounts(&state.cache, &registry.account));
+        if [before, registry].iter().any(|it| it.peers().next().is_some() || it.loss().is_some()) {
+            woken.extend(state.cache.waiting_for_peers());
+        }
+        state.wake_all(woken);
         state.update_routing_index(|index, wakes| index.registry_changed(&registry.account, wakes));
         state.resync_publishers();
         state.wake_registry();
@@ -217,35 +160,89 @@ impl Registrar {
     }
 }
 
+/// Reads and writes a registry with the first of the account's tokens that can, unless nothing has changed.
+async fn update(
+    context: &Context,
+    (ledger, registry): (&mut Ledger, &mut Registry),
+    request: &Request,
+    reading: Reading,
+    time: &ReconcileTimer,
+) {
+    let (mut holdings, tokens) = sources::of_account(&context.shared.lock(), registry);
+    let reading = ledger.prepare(registry, &mut holdings, request, reading);
+    if reading == Reading::Nothing {
+        return;
+    }
+    ledger.polled = Some(Instant::now());
+    let (mut unread, mut has_read) = (None, false);
+    for at in (0..tokens.len()).map(|turn| (ledger.token + turn) % tokens.len()).collect::<Vec<_>>() {
+        let attempt = async {
+            let (cred, token) = &sources::token(context, &tokens[at]).await?;
+            let client = Client { cloudflare: &context.sender.cloudflare, token, cred, time };
+            ledger.exchange(&client, registry, &mut holdings, request, reading).await
+        };
+        match attempt.await {
+            Ok(()) => has_read = true,
+            Err(why) => drop(unread.get_or_insert(why)),
+        }
+        if has_read && registry.unwritten.is_none() {
+            ledger.token = at;
+            break;
+        }
+    }
+    // No write depends on a poll, so one that fails is not worth a warning and a reconcile of every route.
+    let is_blip =
+        reading == Reading::Poll && registry.read_at.is_some_and(|at| registry.now < at + RENEWAL_OVERDUE);
+    registry.unread = (!has_read && !is_blip).then(|| unread.unwrap_or_else(|| NO_TOKEN.to_owned()));
+}
+
 /// Hashes what other units depend on.
 fn news(registry: &Registry) -> u64 {
-    let others = registry
-        .others()
-        .map(|it| (&it.name, registry.is_alive(it), registry.keeps_routes_of(it), &it.entries));
-    let health = (registry.read_error().is_some(), registry.unwritten.is_some());
+    let state_of_peer = |peer: &Cluster| (registry.relation(peer), registry.is_silent(peer), peer.priority());
+    let others = registry.others().map(|it| {
+        let as_peer = (it.owner == registry.identity.owner).then(|| state_of_peer(it));
+        (&it.name, registry.is_alive(it), registry.has_written_recently(it), as_peer, &it.entries)
+    });
+    let health = [registry.read_error(), registry.failure(), registry.loss()].map(|it| it.is_some());
     BuildHasherDefault::<DefaultHasher>::default().hash_one((Vec::from_iter(others), health))
 }
 
 /// Brings the registries of all accounts up to date.
 pub(crate) async fn run(context: &Context, slice: &Slice) -> Vec<(MemberId, Requeue)> {
-    let (mut renewal, mut has_failed) = (REGISTRY_RENEWAL, false);
+    let (accounts, poll_interval, read_interval) = {
+        let state = context.shared.lock();
+        let poll_interval = state.queue.timings().pause(REGISTRY_POLL_INTERVAL);
+        let read_interval =
+            state.queue.drift_interval().map_or(REGISTRY_RENEWAL, |it| it.min(REGISTRY_RENEWAL));
+        (sources::account_ids(&state), poll_interval, read_interval)
+    };
+    let is_due = |last: Option<Instant>, interval: Duration| last.is_none_or(|at| at.elapsed() >= interval);
+    let (mut next_poll, mut is_polled) = (poll_interval, false);
     if let Some(registrar) = &context.registrar {
-        let is_fresh = slice.members.values().any(|due| due.class != cf_api::budget::Class::User);
-        let (request, accounts) =
-            (Request { is_fresh, ..Request::default() }, sources::account_ids(&context.shared.lock()));
         lock(&registrar.seen).retain(|account, _| accounts.contains(account));
-        for account in accounts {
+        for account in &accounts {
+            let reading = |ledger: &Ledger| {
+                if is_due(ledger.read, read_interval) {
+                    // A poll does not show a record that was deleted by hand, or a change by a release without standbys.
+                    Reading::Everything
+                } else if is_due(ledger.polled, poll_interval) {
+                    Reading::Poll
+                } else {
+                    next_poll = next_poll.min(
+                        poll_interval.saturating_sub(ledger.polled.map_or(Duration::ZERO, |at| at.elapsed())),
+                    );
+                    Reading::Nothing
+                }
+            };
             let time = ReconcileTimer::start(context.reconcile_timeout, context.parked.clone());
-            let registry = registrar.sync(context, &account, &request, &time).await;
-            (renewal, has_failed) =
-                (renewal.min(registry.renewal_in()), has_failed || registry.failure().is_some());
+            let registry =
+                registrar.sync_reading(context, account, &Request::default(), reading, &time).await;
+            is_polled |= registry.has_peers() || (registry.unread.is_none() && registry.unwritten.is_none());
         }
     }
-    let next = if has_failed {
-        NextCheck::Pending(POLL_INTERVAL_MAX)
-    } else {
-        NextCheck::Unsettled(renewal.max(POLL_INTERVAL_MIN))
+    let again = match is_polled || accounts.is_empty() {
+        true => Requeue::After(next_poll, Class::Drift),
+        false => Requeue::of(NextCheck::Pending(POLL_INTERVAL_MAX), context.shared.lock().queue.timings()),
     };
-    let again = Requeue::of(next, context.shared.lock().queue.timings());
     slice.members.keys().map(|member| (member.clone(), again)).collect()
 }

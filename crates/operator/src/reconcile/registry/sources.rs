@@ -33,7 +33,8 @@ pub(crate) async fn identity(client: &kube::Client, config: &RegistryConfig) -> 
     })?;
     let metadata = object::meta(namespace.unwrap_or_default().metadata);
     let namespace = Resource { metadata, ..Resource::default() };
-    Ok(Identity::new(&config.owner, config.name.as_deref(), &namespace, &config.lease.name))
+    let identity = Identity::new(&config.owner, config.name.as_deref(), &namespace, &config.lease.name);
+    Ok(Identity { priority: config.priority, fails_over: config.fails_over, ..identity })
 }
 
 /// Returns the zone that one of an account's CloudflareAccounts names in place of `--registry-zone`.
@@ -45,6 +46,14 @@ pub(super) fn zone(cache: &Cache, account: &str) -> Option<String> {
     zone_of(&Vec::from_iter(
         accounts(cache, account).filter_map(|it| cache.get(it.kind, &it.key).found().cloned()),
     ))
+}
+
+/// Returns true if the status of one of an account's CloudflareAccounts says that this cluster has a peer.
+pub(super) fn had_peers(cache: &Cache, account: &str) -> bool {
+    accounts(cache, account).any(|it| {
+        let found = cache.get(it.kind, &it.key);
+        found.found().is_some_and(|account| account.condition_of(kinds::names::HAS_PEERS).is_some())
+    })
 }
 
 /// Returns the CloudflareAccounts with this account ID.

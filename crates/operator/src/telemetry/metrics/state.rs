@@ -38,6 +38,7 @@ pub(super) struct StateMetrics {
     drift_held: Seconds,
     drift_corrections: Family<Kind, Counter>,
     siblings: Gauge,
+    unexpected_siblings: Gauge,
     failing_registries: Gauge,
 }
 
@@ -71,6 +72,12 @@ impl StateMetrics {
         registry.register("kflare_drift_corrections", corrections, self.drift_corrections.clone());
         let siblings = "Other living clusters with this owner ID";
         registry.register("kflare_registry_other_clusters", siblings, self.siblings.clone());
+        let unexpected = "Other living clusters with this owner ID, except running ones that are meant to be a standby or the writer";
+        registry.register(
+            "kflare_registry_unexpected_clusters",
+            unexpected,
+            self.unexpected_siblings.clone(),
+        );
         let failing = "Accounts whose ownership registry cannot be read or written";
         registry.register("kflare_registry_failing_accounts", failing, self.failing_registries.clone());
         registry.register("kflare_cache_objects", "Objects in the cache", self.cached.clone());
@@ -146,8 +153,10 @@ impl Metrics {
         self.state.drift_corrections.get_or_create(&Kind { kind }).inc();
     }
 
-    /// Records the number of this owner's other living clusters, and of the ownership registries that fail.
-    pub fn registry(&self, siblings: usize, failing: usize) {
+    /// Records the number of this owner's other living clusters, of the unexpected ones among them, and of the ownership
+    /// registries that fail.
+    pub fn registry(&self, siblings: usize, unexpected: usize, failing: usize) {
+        self.state.unexpected_siblings.set(gauge_value(unexpected));
         self.state.siblings.set(gauge_value(siblings));
         self.state.failing_registries.set(gauge_value(failing));
     }
