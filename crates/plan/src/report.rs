@@ -281,6 +281,7 @@ fn record_conditions(
         .zip(old_message)
         .is_some_and(|(remark, old)| old != message && remark.split("; ").any(|it| !old.contains(it)));
     let normal = ready == "True" && remark.is_none()
+        || hold.is_some_and(|hold| hold.awaits_peer)
         || matches!(
             reason,
             Reason::Paused | Reason::AwaitingSuccessor | Reason::ReplacingItems | Reason::IPListNotReady
@@ -297,7 +298,7 @@ fn other_conditions(
     hold: Option<&Hold>,
     now: Timestamp,
     like_ready: impl Fn(&str) -> Value,
-) -> [(&'static str, Option<Value>); 4] {
+) -> [(&'static str, Option<Value>); 6] {
     let is_stalled = hold.is_some_and(|hold| hold.reason.stalls() && !hold.may_clear);
     let awaits_prune =
         hold.is_some_and(|hold| hold.may_clear) && gitops::may_await_prune(&member.object, now);
@@ -309,12 +310,21 @@ fn other_conditions(
         condition["message"] = one_line(&warning, limits::MESSAGE_BYTES_MAX).into();
         condition
     });
+    let peers = registration::has_peers(member).then(|| {
+        let mut condition = like_ready(names::HAS_PEERS);
+        condition["reason"] = names::HAS_PEERS.into();
+        condition["message"] =
+            "another cluster has the same owner ID; run `kflare clusters` to list them".into();
+        condition
+    });
     let when = |applies: bool, name| (name, applies.then(|| like_ready(name)));
     [
         when(is_stalled, names::STALLED),
         when(awaits_prune, names::AWAITING_PRUNE),
         when(awaits_connector, names::AWAITING_CONNECTOR),
+        when(hold.is_some_and(|hold| hold.awaits_peer), names::AWAITING_PEER),
         (names::RECORD_SHARED, shared),
+        (names::HAS_PEERS, peers),
     ]
 }
 
@@ -364,6 +374,7 @@ fn next(member: &Member, hold: Option<&Hold>, now: Timestamp) -> NextCheck {
         (_, Some(after)) if hold.reason == Reason::RateLimited => {
             NextCheck::Throttled(after.max(limits::CATCH_UP_DELAY))
         }
+        (_, Some(after)) if hold.awaits_peer => NextCheck::After(after, Class::Retry),
         (Retry::Look, _) if policy::is_observed(member) => NextCheck::Unsettled(next_poll_delay(member, now)),
         // The other settings still need their drift checks.
         (Retry::Rejected, after) if member.kind.traits().has_settings && !hold.token_rejected => {
@@ -387,7 +398,7 @@ fn transition_time(old: &Resource, name: &str, state: &str, now: Timestamp) -> V
 }
 
 /// Sets `Ready`, and sets or removes kflare's other conditions. Those of other writers are left unchanged.
-fn set_conditions(status: &mut Value, ready: Value, others: [(&str, Option<Value>); 4]) {
+fn set_conditions(status: &mut Value, ready: Value, others: [(&str, Option<Value>); 6]) {
     let mut list = match status["conditions"].take() {
         Value::Array(list) => list,
         _ => Vec::new(),

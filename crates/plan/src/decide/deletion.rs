@@ -17,7 +17,9 @@ use crate::shape;
 pub(crate) fn step(task: &DeleteTask<'_>) -> Result<Step, Hold> {
     match object_step(task)? {
         step @ Step::Kubernetes(Write::Release, _) => {
-            Ok(issued_secret::discard(task.member)?.unwrap_or(step))
+            let first =
+                issued_secret::discard(task.member)?.or_else(|| registration::withdraw_entries(task.member));
+            Ok(first.unwrap_or(step))
         }
         step => Ok(step),
     }

@@ -17,7 +17,7 @@ use crate::model::{
     Act, CreateIntent, CredId, Decision, Member, MemberCall, MemberId, MemberStep, Part, Patch, Proof,
     Request, Snapshot, Step, Write, batch, reading_context,
 };
-use crate::ownership::read_only;
+use crate::ownership::{read_only, registration};
 use crate::{registry, shape};
 
 /// Returns the next stage of writes for the unit, or [`Decision::Done`] if there are none.
@@ -94,7 +94,10 @@ pub(crate) fn steps<'s>(
     let mut steps: Vec<_> =
         members.into_iter().map(|(id, member)| (id, member, step(snapshot, id, member, now))).collect();
     (shape::of_unit(snapshot).arrange)(snapshot, &mut steps);
-    steps.iter_mut().for_each(|(_, member, step)| read_only::guard(member, step));
+    for (_, member, step) in &mut steps {
+        read_only::guard(member, step);
+        registration::guard_move(member, step);
+    }
     steps
 }
 

@@ -27,6 +27,8 @@ pub struct Hold {
     pub may_clear: bool,
     /// Whether a deletion waits for nothing but the cloudflared that kflare runs for the resource.
     pub awaits_connector: bool,
+    /// Whether the resource gives a peer time to create and register its object.
+    pub awaits_peer: bool,
 }
 
 impl Hold {
@@ -40,6 +42,7 @@ impl Hold {
             token_rejected: false,
             may_clear: false,
             awaits_connector: false,
+            awaits_peer: false,
         }
     }
 

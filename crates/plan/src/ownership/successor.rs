@@ -239,7 +239,7 @@ pub(crate) fn hand_over(snapshot: &Snapshot, id: &MemberId, member: &Member) -> 
 /// field, so it would not clear it.
 fn ensure_no_expiry_is_forgotten(member: &Member, successor: &Successor) -> Result<(), Hold> {
     let expires = |field: &&&str| {
-        !(member.kind.hooks.messages.expires)(&Value::Null, &member.object.spec[field]).is_empty()
+        !(member.kind.hooks.messages.expires)(field, &Value::Null, &member.object.spec[field]).is_empty()
     };
     let Some(field) = successor.omitted_sets.iter().find(expires).filter(|_| !successor.is_observed) else {
         return Ok(());

@@ -19,6 +19,7 @@ use crate::model::{
     ensure_update_applied, hold_from_fault, policy, set_fields, unusable_id,
 };
 use crate::ownership::claim::{is_newer_than_status, proof_of, time};
+use crate::ownership::registration;
 use crate::shape::object::{entries, update};
 
 /// The field name under which the removal of a secret appears in plans and logs.
@@ -36,6 +37,7 @@ fn outdated<'d>(member: &Member, desired: &'d Desired, live: &Value) -> Option<(
     let is_current = member.progress.upload.done
         || is_same && !is_modified(member, &route, live)
         || is_same && is_from_sibling(member, live)
+        || has_unknown_secrets(member, live)
         || has_same_content(member, live);
     (!is_current).then_some((route, upload))
 }
@@ -62,6 +64,13 @@ pub(crate) fn applied_fields(member: &Member) -> Vec<&str> {
 pub(crate) fn has_same_content(member: &Member, live: &Value) -> bool {
     is_as_exported(member, live)
         || member.upload().is_some_and(|it| it.secrets.is_empty()) && is_from_sibling(member, live)
+}
+
+/// Whether the object's writer is a peer that has uploaded the same content, with secrets that cannot be compared.
+fn has_unknown_secrets(member: &Member, live: &Value) -> bool {
+    member.upload().is_some_and(|it| !it.secrets.is_empty())
+        && registration::writer(member).is_some()
+        && is_from_sibling(member, live)
 }
 
 /// Whether another cluster of this owner made the object's last upload, with the same content as far as that can be compared.
@@ -335,6 +344,10 @@ fn refusal(message: String) -> Hold {
 /// Stores the receipt and the references of an upload in the status. Call it only if the object matches the upload.
 pub(super) fn record_receipt(member: &Member, status: &mut Value) {
     let (Some(upload), Some(status)) = (member.upload(), status.as_object_mut()) else { return };
+    // Without a receipt, this cluster uploads its own secrets once it is the writer.
+    if member.live.seen().is_some_and(|live| has_unknown_secrets(member, live)) {
+        return;
+    }
     let mut references = BTreeSet::new();
     for reference in member.kind.references.iter().filter(|reference| !reference.parent) {
         let targets = reference.targets(&member.object);

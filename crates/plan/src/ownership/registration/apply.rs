@@ -5,6 +5,7 @@ use kinds::{Reason, names};
 use serde_json::Value;
 
 use super::lookup::{self, reclaimable, take_from};
+use super::standby;
 use crate::dns::Action;
 use crate::limits::POLL_INTERVAL_MIN;
 use crate::model::create_intent::CreateIntent;
@@ -111,41 +112,60 @@ pub(crate) fn guard(task: &ApplyTask<'_>, step: Result<Step, Hold>) -> Result<St
     ensure_name_is_not_reserved(task)?;
     let Some(registry) = member.registry.as_deref() else { return step };
     let target = Target::of(task, &step);
-    let situation = match target.id {
-        Some(id) => {
-            let query = Query::new(lookup::object(registry, member, id), Expiry::WithCluster);
-            registry.before_change(Query { take_from: take_from(member), ..query })
-        }
-        None => Situation::Nobody,
-    };
-    let conflict = match situation {
-        // Any owner may refer to a shared object, such as a zone.
-        Situation::OtherOwner(_) if member.kind.is_shared() && !target.is_changed => None,
-        Situation::OtherOwner(other) => {
-            Some(Hold::new(Reason::OwnerConflict, other.holds_object(take_from(member))))
-        }
-        Situation::Nobody
-        | Situation::ThisCluster
-        | Situation::SameOwner(_)
-        | Situation::UsedByOtherOwner(_)
-        | Situation::Unknown(_) => match lookup::check_host(registry, member, Action::Serve) {
-            Ok(()) => None,
-            Err(refusal) => Some(Hold::new(refusal.reason(member.kind.identity.conflict), refusal.message)),
-        },
-    };
+    let changes = standby::changes(member, &step);
+    let query = target.id.map(|id| Query {
+        destroys_data: registry.peers().next().is_some() && !standby::losses(member, &changes).is_empty(),
+        ..lookup::query(registry, member, id)
+    });
+    let situation = query.map_or(Situation::Nobody, |query| registry.before_change(query));
+    let conflict = conflict(registry, member, &target, &situation);
 
     // The cached registry is enough only for an object that needs nothing.
     let is_acquiring = !target.is_recorded && (target.exists || member.found.seen().is_some());
-    let is_changing = target.is_changed && !member.progress.create.done;
+    let is_changing = (target.is_changed && !member.progress.create.done) || !changes.is_empty();
     if !member.progress.registry.is_fresh && (is_acquiring || is_changing || conflict.is_some()) {
         return Ok(Step::Registry(Request::fresh()));
     }
     if let Some(hold) = conflict {
         return Err(hold);
     }
-    match register(registry, member, &target, situation)? {
-        Some(request) => Ok(Step::Registry(request)),
-        None => step,
+    if situation == Situation::Nobody && step.as_ref().is_err_and(|hold| hold.reason == Reason::AlreadyExists)
+    {
+        standby::await_registration(registry, member, task.now)?;
+    }
+    let hold = standby::hold(registry, member, &situation, &changes);
+    let only_refers = match situation {
+        Situation::OtherOwner(_) => true,
+        _ => hold.is_some() && query.is_some_and(|query| registry.is_newcomer(query)),
+    };
+    match (register(registry, member, &target, &situation, only_refers)?, hold) {
+        (Some(request), _) => Ok(Step::Registry(request)),
+        (None, Some(hold)) => Err(hold),
+        (None, None) => step,
+    }
+}
+
+/// Returns the hold for an object or a host that belongs to someone else.
+fn conflict(
+    registry: &Registry,
+    member: &Member,
+    target: &Target<'_>,
+    situation: &Situation<'_>,
+) -> Option<Hold> {
+    match situation {
+        // Any owner may refer to a shared object, such as a zone.
+        Situation::OtherOwner(_) if member.kind.is_shared() && !target.is_changed => None,
+        Situation::OtherOwner(other) => {
+            Some(Hold::new(Reason::OwnerConflict, other.holds_object(take_from(member))))
+        }
+        _ => {
+            // An adoption that changes a record also takes its host from the routes and DNSPublishers of other clusters.
+            let is_taking = target.is_changed && !target.is_recorded && *situation == Situation::Nobody;
+            let refusal =
+                lookup::check_host(registry, member, if is_taking { Action::Change } else { Action::Serve })
+                    .err()?;
+            Some(Hold::new(refusal.reason(member.kind.identity.conflict), refusal.message))
+        }
     }
 }
 
@@ -167,7 +187,8 @@ fn register(
     registry: &Registry,
     member: &Member,
     target: &Target<'_>,
-    situation: Situation<'_>,
+    situation: &Situation<'_>,
+    only_refers: bool,
 ) -> Result<Option<Request>, Hold> {
     let (Some(id), true) = (target.id, target.exists) else { return Ok(None) };
     let mut entry = lookup::entry(registry, member, id);
@@ -177,13 +198,15 @@ fn register(
         let hold = Hold::new(member.kind.identity.conflict, message);
         return Err(Hold { retry_after: Some(POLL_INTERVAL_MIN), ..hold });
     }
-    if let Situation::OtherOwner(_) = situation {
+    if only_refers {
         entry = entry.referring();
     }
     let is_missing = target.is_used && !registry.has(&entry);
     let has_asked = member.progress.registry.has_asked;
     let failure = match situation {
-        Situation::Unknown(why) => Some(why),
+        Situation::Unknown(why) | Situation::OutOfTouch(why) => Some(why.clone()),
+        // The entry of an earlier cluster protects the object until the zone has room for this cluster's.
+        _ if registry.is_full && registry.reclaimable(&entry).is_some() => None,
         _ if is_missing && has_asked => registry.failure(),
         _ => None,
     };

@@ -1,9 +1,11 @@
-//! Applies the registry to a resource that is being deleted. Its object stays if another cluster holds it.
+//! Applies the registry to a resource that is being deleted. Its object stays if another cluster holds it, and the deletion
+//! waits if that cluster may be lost.
 
 use kinds::{Kind, Reason, names};
 
 use super::lookup;
-use crate::dns::Action;
+use crate::dns::{Action, Cause};
+use crate::limits::POLL_INTERVAL_MAX;
 use crate::model::create_intent::CreateIntent;
 use crate::model::step::Step;
 use crate::ownership::patches::release;
@@ -27,6 +29,13 @@ pub(crate) fn before_deletion(member: &Member) -> Result<Option<Step>, Hold> {
             Ok(None)
         }
         Verdict::Keep(_) => Ok(Some(withdraw(registry, member))),
+        Verdict::Postpone(why) => {
+            let message = format!(
+                "the deletion waits, because {why}; to keep the object instead, annotate the resource with {}: retain",
+                names::DELETION_POLICY
+            );
+            Err(Hold { retry_after: Some(POLL_INTERVAL_MAX), ..Hold::new(Reason::InUse, message) })
+        }
         Verdict::Wait(why) => {
             let message = format!(
                 "{why}; the deletion waits, unless you annotate the resource with {}: retain",
@@ -42,6 +51,8 @@ enum Verdict {
     Delete,
     /// It stays for another cluster, as this warning says.
     Keep(String),
+    /// Only a peer that may be lost holds it, as this text says. Nobody would be left to delete it later.
+    Postpone(String),
     /// The registry cannot be read, for this reason.
     Wait(String),
 }
@@ -52,6 +63,8 @@ fn verdict(registry: &Registry, member: &Member) -> Verdict {
         // A create got no response. No cluster can have registered an unknown ID, but the registry must still be readable.
         objects.push(lookup::object(registry, member, ""));
     }
+    // A cluster without records has already left its objects to the peers. They cannot see it, so they would never answer.
+    let has_withdrawn = registry.own().is_none() && registry.failure().is_none();
     for object in objects {
         let query = Query::new(object, expiry_of(member.kind));
         let situation = if may_have_deleted_registry(registry, member) {
@@ -61,20 +74,30 @@ fn verdict(registry: &Registry, member: &Member) -> Verdict {
         };
         match situation {
             Situation::Nobody | Situation::ThisCluster => {}
-            Situation::SameOwner(other)
+            // A newcomer has never had the object, so it does not wait to delete it.
+            Situation::MayBeLost(peer)
+                if !has_withdrawn && (member.recorded_id().is_some() || !registry.is_newcomer(query)) =>
+            {
+                return Verdict::Postpone(format!("{peer} holds the object too; {}", peer.how_to_forget()));
+            }
+            Situation::MayBeLost(other)
+            | Situation::SameOwner(other)
             | Situation::UsedByOtherOwner(other)
+            | Situation::Standby(other)
             | Situation::OtherOwner(other) => {
                 return Verdict::Keep(other.keeps("the object stays"));
             }
-            Situation::Unknown(why) => return Verdict::Wait(why),
+            Situation::Unknown(why) | Situation::OutOfTouch(why) => return Verdict::Wait(why),
         }
     }
-    if ids_to_delete(member).next().is_some()
-        && let Err(refusal) = lookup::check_host(registry, member, Action::Delete)
-    {
-        return Verdict::Keep(refusal.message);
+    if ids_to_delete(member).next().is_none() {
+        return Verdict::Delete;
     }
-    Verdict::Delete
+    match lookup::check_host(registry, member, Action::Delete) {
+        Ok(()) => Verdict::Delete,
+        Err(refusal) if refusal.cause == Cause::MayBeNeeded => Verdict::Postpone(refusal.message),
+        Err(refusal) => Verdict::Keep(refusal.message),
+    }
 }
 
 fn ids_to_delete(member: &Member) -> impl Iterator<Item = &str> {
@@ -100,16 +123,24 @@ fn may_have_deleted_registry(registry: &Registry, member: &Member) -> bool {
 /// the later one finds no other holder and deletes the object.
 fn withdraw(registry: &Registry, member: &Member) -> Step {
     let resource = registry.entry(member.kind, &member.object.key()).resource();
-    let remove: Vec<Entry> = ids_to_delete(member)
-        .flat_map(|id| registry.own_entries_for(lookup::object(registry, member, id)))
-        .filter(|entry| entry.resource() == resource)
-        .copied()
-        .collect();
-    if remove.is_empty() || member.progress.registry.has_asked {
+    let mut entries =
+        ids_to_delete(member).flat_map(|id| registry.own_entries_for(lookup::object(registry, member, id)));
+    if entries.all(|entry| entry.resource() != resource) || member.progress.registry.has_asked {
         release(member)
     } else {
-        Step::Registry(Request { remove, ..Request::fresh() })
+        Step::Registry(Request { release: vec![resource], ..Request::fresh() })
     }
+}
+
+/// Removes all entries of a deleted member before its finalizer. A later process would keep them, because it cannot tell a
+/// deleted resource from one that a restored snapshot lacks.
+pub(crate) fn withdraw_entries(member: &Member) -> Option<Step> {
+    let registry = member.registry.as_deref()?;
+    if member.progress.registry.has_asked || member.kind.parent().is_none() || registry.is_simulated {
+        return None;
+    }
+    let release = vec![registry.entry(member.kind, &member.object.key()).resource()];
+    Some(Step::Registry(Request { release, ..Request::default() }))
 }
 
 /// Fails if the member's object is the zone that has the registry, and the registry lists anything else.

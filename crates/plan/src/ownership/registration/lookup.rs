@@ -21,6 +21,15 @@ pub(super) fn object(registry: &Registry, member: &Member, external: &str) -> u6
     registry.object(member.kind, &member.kind.partition(&member.object), external)
 }
 
+/// Returns the query for a change to the member's object with this ID.
+pub(super) fn query<'m>(registry: &Registry, member: &'m Member, external: &str) -> Query<'m> {
+    Query {
+        take_from: take_from(member),
+        has_matched: member.progress.create.done || member.recorded_id() == Some(external),
+        ..Query::new(object(registry, member, external), Expiry::WithCluster)
+    }
+}
+
 /// Returns the member's entry for the object with this ID.
 pub(super) fn entry(registry: &Registry, member: &Member, external: &str) -> Entry {
     let object = object(registry, member, external);

@@ -1,27 +1,41 @@
 //! Applies the ownership registry to resources of every kind. Without `--owner-id`, only the check for
 //! reserved names has an effect.
 //!
-//! `apply` reclaims and registers objects, and `deletion` keeps those that another cluster holds. Both act on the
-//! situation that `registry` reports.
+//! `apply` reclaims and registers objects, `standby` leaves changes to a peer that writes them, and `deletion` keeps the
+//! objects that another cluster holds. All act on the situation that `registry` reports.
 
 mod apply;
 mod deletion;
 mod lookup;
+mod standby;
 
 pub(crate) use self::apply::{guard, reclaim};
 pub(crate) use self::deletion::{
-    before_deletion, event, has_other_clusters, holder_of_affected, last_update,
+    before_deletion, event, has_other_clusters, holder_of_affected, last_update, withdraw_entries,
 };
 pub(crate) use self::lookup::{is_shared, reclaimable, take_from};
+pub(crate) use self::standby::{await_senior, guard_move, writer};
 use crate::Member;
+use crate::model::snapshot::Credential;
 
 /// Returns an account's warning about its registry.
 pub(crate) fn remark(account: &Member) -> Option<String> {
     let registry = account.registry.as_deref()?;
     // Other kinds share the registry, but only the kind with the token reports on it.
     account.kind.secret?;
-    match registry.failure() {
+    match registry.failure().or_else(|| registry.loss()) {
         None if !account.settings.observes_only => registry.sibling_warning(),
         failure => failure,
+    }
+}
+
+/// Returns true if an account's status must say that this cluster has a peer. A process that cannot read the registry learns
+/// it from there.
+pub(crate) fn has_peers(account: &Member) -> bool {
+    match &account.registry {
+        _ if account.kind.secret.is_none() => false,
+        Some(registry) => registry.has_peers(),
+        None if matches!(account.credential, Credential::Usable(_)) => false,
+        None => account.object.condition_of(kinds::names::HAS_PEERS).is_some(),
     }
 }

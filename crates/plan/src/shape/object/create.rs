@@ -112,6 +112,9 @@ fn create(
     if let Some(hold) = over_quota(member) {
         return Err(hold);
     }
+    if intent.is_none() {
+        registration::await_senior(task)?;
+    }
     let fresh = CreateIntent::for_create(desired.key.clone(), expected, now);
     let mut annotations = vec![(names::CREATING, Value::String(fresh.to_string()))];
     if policy::is_adopted(member.kind, &member.object) {

@@ -41,7 +41,7 @@ pub(super) const DRIVER: Driver = Driver {
         renewal::remark(member).or_else(|| rotation::remark(member)).or_else(|| update::remark(member))
     },
     recheck: |_| None,
-    next_check: renewal::next_check,
+    next_check: |member, now| update::standby_check(member).or_else(|| renewal::next_check(member, now)),
     predict: predict::predict,
     created: |result, _| Some(result),
     differences: |kind, resource, desired, live, parents| {

@@ -85,7 +85,11 @@ fn is_lost(member: &Member, stored: Stored) -> bool {
 pub(super) fn step(task: &ApplyTask<'_>, external: &str) -> Result<Option<Step>, Hold> {
     let ApplyTask { snapshot, id, member, .. } = *task;
     let new = snapshot.memory.unstored.get(id).filter(|new| issued_secret::id(member) == Some(&new.id));
-    let step = match only_copy::step(member, new) {
+    let step = only_copy::step(member, new);
+    if registration::writer(member).is_some() {
+        return step;
+    }
+    let step = match step {
         Ok(None) => rotate(task, external),
         step => step,
     };
@@ -172,7 +176,11 @@ pub(super) fn predict(member: &Member, part: &Part, result: &mut Value, placehol
 /// Records the request in the status too, so that deleting the Secret does not repeat it.
 pub(super) fn record(member: &Member, status: &mut Value) {
     if member.kind.once().is_some() {
-        status[LAST_REQUEST] = last_request(member).into();
+        // A standby whose Secret is no longer current has seen the writer serve the request, if the writer runs.
+        let writer = registration::writer(member).zip(member.registry.as_deref());
+        let is_served = writer.is_some_and(|(writer, registry)| registry.is_running_partner(writer))
+            && Stored::of(member) != Stored::Current;
+        status[LAST_REQUEST] = last_request(member).max(if is_served { requested(member) } else { 0 }).into();
     }
 }
 
@@ -185,6 +193,20 @@ pub(super) fn remark(member: &Member) -> Option<String> {
         );
     }
     let stored = Stored::of(member);
+    if let Some(writer) = registration::writer(member) {
+        let name = &writer.name;
+        return match stored {
+            Stored::Current if requested(member) <= last_request(member) => None,
+            Stored::Current => {
+                Some(format!("only cluster {name} rotates the secret, so raise spec.rotation.request there"))
+            }
+            Stored::Outdated | Stored::Missing => Some(format!(
+                "the credentials in Secret {key} are {}, and Cloudflare shows them only once: copy that Secret from cluster \
+                 {name}, which rotates them",
+                stored.name()
+            )),
+        };
+    }
     (stored != Stored::Current).then(|| {
         format!(
             "the credentials in Secret {key} are {}, and Cloudflare shows them only once: create that Secret anew with \

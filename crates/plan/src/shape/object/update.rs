@@ -16,7 +16,7 @@ use crate::model::{
     ApplyTask, FieldDiff, Hold, Member, Planned, Step, Write, awaited, differences, ensure_update_applied,
     merge_patch, policy, remove, request_body, secret_input,
 };
-use crate::ownership::{issued_secret, proof_of, sharing, stored_form};
+use crate::ownership::{issued_secret, proof_of, registration, sharing, stored_form};
 use crate::shape::{singleton, switches, upload};
 
 /// Returns true if a field's own request is a POST: by default for its first change, and the reverse after Cloudflare
@@ -34,6 +34,16 @@ pub(super) const fn method_of(route: &OwnCall) -> Method {
     }
 }
 
+/// Returns the delay until a standby with secrets is checked again. It is Ready although they cannot be compared, but it must
+/// send its own once it is the writer, and report when the writer has rotated one.
+pub(super) fn standby_check(member: &Member) -> Option<std::time::Duration> {
+    registration::writer(member)?;
+    let has_secrets = member.kind.once().is_some()
+        || member.upload().is_some_and(|upload| !upload.secrets.is_empty())
+        || secret_input::differences(member).next().is_some();
+    has_secrets.then_some(crate::limits::POLL_INTERVAL_MAX)
+}
+
 /// Compares an object that the member owns with its spec, and plans the writes that remove the differences.
 pub(crate) fn step(task: &ApplyTask<'_>, live: &Value, external: &str) -> Result<Step, Hold> {
     let ApplyTask { snapshot, id, member, context, desired, .. } = *task;
@@ -43,7 +53,8 @@ pub(crate) fn step(task: &ApplyTask<'_>, live: &Value, external: &str) -> Result
     let mut diffs = differences(member.kind, &member.object, applied, desired, &compared, &context.parents);
     stored_form::tolerate(member, &mut diffs);
     diffs.retain(|diff| !sub_resource::is_stored_form(member, diff));
-    diffs.extend(secret_input::differences(member));
+    // Cloudflare does not return secrets, and a standby assumes that the writer has sent the same.
+    diffs.extend(secret_input::differences(member).filter(|_| registration::writer(member).is_none()));
     let secret = match member.kind.once() {
         _ if policy::is_observed(member) => Ok(None),
         Some(_) => rotation::step(task, external),
