@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 bd462c185708518c1d02d0bd3e1f6e775247c79664316a33cdda45c742fe67dd) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 1a67801560fc16e59084b66c9876bb09642435a4ed14ab75f7f6e46888f8edb3) by kindgen, do not edit.
 apiVersion: v1
 kind: Namespace
 metadata:

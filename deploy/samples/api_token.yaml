@@ -1,4 +1,4 @@
-# Generated from kinds/api_token.toml (sha256 bf6d474fce4b0b073afa33f7e4d5f2c54bb57e14d57c61d8991ea340c24c0a08) by kindgen, do not edit.
+# Generated from kinds/api_token.toml (sha256 0c03ac01037521ad3f8fe08e52e70f00de5463d1b39e3a46275695aa47256312) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: CloudflareAccount
 metadata:

@@ -1,5 +1,7 @@
 //! Chooses the tokens to revoke: those without a grant, those that no Secret holds, and those of a deleted resource.
 
+use std::collections::BTreeSet;
+
 use cf_api::request::Method;
 use jiff::Timestamp;
 use kinds::json::text;
@@ -112,23 +114,20 @@ fn is_of_other_cluster(member: &Member, token: &Value) -> bool {
     name::serial(member, token).is_none() && cluster_of(token) != Some(Tag::new(member, 0).cluster)
 }
 
-/// Returns true if the cluster that created the token holds none of its tokens for this resource any more.
+/// Returns true if the cluster that created the token was seen to give up its tokens for this resource, and holds none of them.
 fn is_abandoned(member: &Member, token: &Value, now: Timestamp) -> bool {
     // Without a registry, nothing tells whether that cluster is alive.
     let Some(registry) = member.registry.as_deref() else { return false };
+    let object = |token: &Value| registry.object(member.kind, "", text(token, "id"));
     let is_released = |token: &Value| {
-        let object = registry.object(member.kind, "", text(token, "id"));
-        match registry.before_deletion(Query::new(object, Expiry::WithCluster)) {
-            // A new token may not be registered yet.
-            Situation::Nobody | Situation::ThisCluster => time(&token["issued_on"])
-                .is_some_and(|issued| issued + limits::TOKEN_REGISTERED_WITHIN <= now),
-            Situation::SameOwner(_)
-            | Situation::UsedByOtherOwner(_)
-            | Situation::OtherOwner(_)
-            | Situation::Unknown(_) => false,
-        }
+        let situation = registry.before_deletion(Query::new(object(token), Expiry::WithCluster));
+        // A new token may not be registered yet.
+        let is_old =
+            time(&token["issued_on"]).is_some_and(|issued| issued + limits::TOKEN_REGISTERED_WITHIN <= now);
+        is_old && matches!(situation, Situation::Nobody | Situation::ThisCluster)
     };
-    tokens(member).iter().filter(|other| cluster_of(other) == cluster_of(token)).all(is_released)
+    let of_cluster = || tokens(member).iter().filter(|other| cluster_of(other) == cluster_of(token));
+    of_cluster().all(is_released) && of_cluster().any(|token| registry.is_abandoned(object(token)))
 }
 
 /// Revokes tokens although the member has a hold. A tenant can cause one at will, for example with a pause or an invalid
@@ -219,10 +218,20 @@ pub(super) fn ids_of_other_clusters(member: &Member) -> Vec<String> {
     others.map(|token| text(token, "id").to_owned()).collect()
 }
 
-/// Returns the warning about tokens of other clusters, which only a registry would let kflare revoke.
+/// Returns the warning about tokens of other clusters that no registry has shown, so that kflare cannot revoke them.
 pub(super) fn remark(member: &Member) -> Option<String> {
-    let ids = ids_of_other_clusters(member);
-    if member.registry.is_some() || ids.is_empty() {
+    let is_known = |token: &Value| {
+        member.registry.as_deref().is_some_and(|registry| {
+            let object = registry.object(member.kind, "", text(token, "id"));
+            registry.is_listed_by_sibling(object) || registry.released.contains_key(&object)
+        })
+    };
+    let others = Vec::from_iter(tokens(member).iter().filter(|token| is_of_other_cluster(member, token)));
+    let known =
+        BTreeSet::from_iter(others.iter().filter(|token| is_known(token)).map(|token| cluster_of(token)));
+    let unknown = others.iter().filter(|token| !known.contains(&cluster_of(token)));
+    let ids = Vec::from_iter(unknown.map(|token| text(token, "id").to_owned()));
+    if ids.is_empty() {
         return None;
     }
     Some(format!(
