@@ -58,15 +58,19 @@ pub(crate) fn in_registry<'r>(
     request: &Request<'_>,
     records: &[&LiveRecord],
 ) -> Vec<Holder<'r>> {
-    if registry.others().next().is_none() && registry.unread.is_none() {
+    if registry.others().next().is_none() && registry.unread.is_none() && registry.vanished.is_none() {
         // This saves two hashes for each host of a single cluster.
         return Vec::new();
     }
-    // Routes and DNSPublishers infer a deletion from what their cluster lacks, so a rebuilt cluster must wait longer.
+    // Routes and DNSPublishers infer a deletion from what their cluster lacks, and have no finalizer that could wait.
     let is_inferred =
         matches!(request.action, Action::Delete | Action::Disown) && request.writer != Writer::Record;
     let expiry = if is_inferred { Expiry::WithRoutes } else { Expiry::WithCluster };
-    let query = |object| Query { object, expiry, take_from: request.take_from, tunnels: request.tunnels };
+    let query = |object| Query {
+        take_from: request.take_from,
+        tunnels: request.tunnels,
+        ..Query::new(object, expiry)
+    };
 
     let mut holders = Vec::new();
     if let Some(kind) = kinds::kind(RECORD_KIND) {
@@ -77,14 +81,14 @@ pub(crate) fn in_registry<'r>(
     }
     let host = query(host_object(registry, request.host));
     holders.push(Holder::HostEntry(match request.action {
-        Action::Serve | Action::Change => registry.before_change(host),
+        Action::Serve | Action::Change | Action::Move => registry.before_change(host),
         Action::Delete => registry.before_deletion(host),
         Action::Disown => registry.last_known(host),
     }));
     holders
 }
 
-fn host_object(registry: &Registry, host: &str) -> u64 {
+pub(crate) fn host_object(registry: &Registry, host: &str) -> u64 {
     registry.hash(&["host", host])
 }
 

@@ -29,9 +29,9 @@ mod zone_info;
 mod zone_records;
 
 pub(crate) use self::allowed_namespaces::AllowedNamespaces;
-pub(crate) use self::holders::{Holders, host_entry, in_registry};
+pub(crate) use self::holders::{Holders, host_entry, host_object, in_registry};
 pub(crate) use self::permit::{Action, Cause, Holder, Refusal, Request, Writer, permit};
-pub use self::plan::{Conflict, HostOutcome, HostPlan};
+pub use self::plan::{Conflict, HostOutcome, HostPlan, Standby};
 pub(crate) use self::publishers::Publishers;
 pub use self::publishers::list_publishers;
 pub(crate) use self::recent_writes::RecentWrites;

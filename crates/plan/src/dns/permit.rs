@@ -39,6 +39,8 @@ pub(crate) enum Action {
     Serve,
     /// Update or replace existing records, in order to serve the host.
     Change,
+    /// Point a route's records at the tunnel of another cluster of this owner, or back. `routing::dns::failover` decides that.
+    Move,
     /// Delete a record of its own that it no longer needs.
     Delete,
     /// Delete its ownership TXT record and leave the host's records, as the deletion policy `retain` does.
@@ -109,6 +111,10 @@ pub(crate) enum Cause {
     OtherOwner,
     /// Another cluster still needs what would be deleted.
     StillNeeded,
+    /// A peer that may be lost holds what would be deleted, so the deletion is tried again later.
+    MayBeNeeded,
+    /// A peer writes the host's records.
+    Standby,
     /// The registry cannot be read.
     RegistryUnreadable,
 }
@@ -121,7 +127,8 @@ impl Refusal {
                 conflict
             }
             Cause::OtherOwner | Cause::RecordElsewhere { is_other_owner: true } => Reason::OwnerConflict,
-            Cause::StillNeeded => Reason::ObjectKept,
+            Cause::StillNeeded | Cause::MayBeNeeded => Reason::ObjectKept,
+            Cause::Standby => Reason::Standby,
             Cause::RegistryUnreadable => Reason::RegistryUnavailable,
         }
     }
@@ -165,7 +172,7 @@ fn check(request: &Request<'_>, holder: &Holder<'_>) -> Result<(), Refusal> {
 
         // A DNSPublisher comes last, but its host stays with its namespace.
         (Route | CustomDomain | Publisher, Holder::Publisher { name, namespace }) => {
-            let is_taking = !request.has_host && matches!(request.action, Action::Serve | Action::Change);
+            let is_taking = !request.has_host && !matches!(request.action, Action::Delete | Action::Disown);
             if is_taking && request.namespace.is_some_and(|own| own != *namespace) {
                 let message =
                     format!("a DNSPublisher publishes {name} for namespace {namespace}; use another host");
@@ -190,14 +197,22 @@ fn check(request: &Request<'_>, holder: &Holder<'_>) -> Result<(), Refusal> {
 fn check_record_entry(request: &Request<'_>, situation: &Situation<'_>) -> Result<(), Refusal> {
     let (other, is_other_owner) = match *situation {
         // The host's entry answers for a registry that cannot be read.
-        Situation::Nobody | Situation::ThisCluster | Situation::Unknown(_) => return Ok(()),
+        Situation::Nobody | Situation::ThisCluster | Situation::Unknown(_) | Situation::OutOfTouch(_) => {
+            return Ok(());
+        }
         // While one cluster replaces another, both may serve the host as long as they agree on the record.
-        Situation::SameOwner(_) if request.action == Action::Serve => return Ok(()),
+        Situation::MayBeLost(_) | Situation::SameOwner(_) | Situation::Standby(_)
+            if request.action == Action::Serve =>
+        {
+            return Ok(());
+        }
         // An earlier release let `take-from` override a DNSRecord, and such a host stays where it is.
         Situation::UsedByOtherOwner(_) if request.has_host && request.action != Action::Delete => {
             return Ok(());
         }
-        Situation::SameOwner(other) => (other, false),
+        Situation::MayBeLost(other) | Situation::SameOwner(other) | Situation::Standby(other) => {
+            (other, false)
+        }
         Situation::UsedByOtherOwner(other) | Situation::OtherOwner(other) => (other, true),
     };
     let message = format!(
@@ -219,16 +234,33 @@ fn check_host_entry(request: &Request<'_>, situation: &Situation<'_>) -> Result<
         (Situation::OtherOwner(_), Action::Disown) if request.writer == Writer::Publisher => Ok(()),
         (Situation::OtherOwner(other), _) => refuse(Cause::OtherOwner, other_owner_message(request, other)),
 
-        (Situation::SameOwner(_) | Situation::UsedByOtherOwner(_), Action::Serve | Action::Change) => Ok(()),
+        (Situation::Standby(writer), Action::Change) => {
+            refuse(Cause::Standby, format!("its DNS records differ, but {}", writer.writes("them")))
+        }
         (
-            Situation::SameOwner(other) | Situation::UsedByOtherOwner(other),
+            Situation::MayBeLost(_)
+            | Situation::SameOwner(_)
+            | Situation::UsedByOtherOwner(_)
+            | Situation::Standby(_),
+            Action::Serve | Action::Change | Action::Move,
+        ) => Ok(()),
+        (Situation::MayBeLost(other), Action::Delete | Action::Disown) => {
+            refuse(Cause::MayBeNeeded, other.keeps("DNS records stay"))
+        }
+        (
+            Situation::SameOwner(other) | Situation::UsedByOtherOwner(other) | Situation::Standby(other),
             Action::Delete | Action::Disown,
         ) => refuse(Cause::StillNeeded, other.keeps("DNS records stay")),
 
-        // An outage of the registry stops neither new hosts, nor changes to a writer's own, nor a deletion that retains.
-        (Situation::Unknown(_), Action::Serve | Action::Disown) => Ok(()),
+        // An outage of the registry stops neither new hosts, nor a failover, nor a deletion that retains. Without a peer, it does
+        // not stop changes to a writer's own records either.
+        (Situation::Unknown(_) | Situation::OutOfTouch(_), Action::Serve | Action::Move | Action::Disown) => {
+            Ok(())
+        }
         (Situation::Unknown(_), Action::Change) if request.has_host => Ok(()),
-        (Situation::Unknown(why), Action::Change | Action::Delete) => refuse(Cause::RegistryUnreadable, why),
+        (Situation::Unknown(why) | Situation::OutOfTouch(why), Action::Change | Action::Delete) => {
+            refuse(Cause::RegistryUnreadable, why)
+        }
     }
 }
 
@@ -242,7 +274,7 @@ fn other_owner_message(request: &Request<'_>, other: &Cluster) -> String {
             )
         }
         (Writer::Route | Writer::CustomDomain | Writer::Publisher, take_from) => {
-            format!("{other} holds it; {}", other.how_to_take(take_from))
+            format!("{other} holds it; {}; {}", other.how_to_take(take_from), other.how_to_forget())
         }
     }
 }

@@ -2,7 +2,9 @@
 
 use std::fmt;
 
-use super::permit::Refusal;
+use kinds::Reason;
+
+use super::permit::{Cause, Refusal};
 use super::write::RecordWrite;
 
 /// Why a host cannot be served.
@@ -30,6 +32,15 @@ impl fmt::Display for Conflict {
     }
 }
 
+/// What a host's routes are told about this cluster and its peers.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Standby {
+    /// The reason of the Event.
+    pub reason: Reason,
+    /// Its text, which follows the name of the host.
+    pub text: String,
+}
+
 /// The planned outcome for the DNS records of one host.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum HostOutcome {
@@ -37,6 +48,8 @@ pub enum HostOutcome {
     Served,
     /// The same, but another tool regards the record as its own, as this warning says.
     Shared(String),
+    /// This cluster holds the host, but a peer serves it or writes its records.
+    Standby(Standby),
     /// A record that kflare does not manage blocks the host, and is left unchanged.
     Conflict(Conflict),
     /// Cloudflare rejected the writes, with this error message.
@@ -76,6 +89,10 @@ impl HostPlan {
     /// Whether a newer read of the registry might allow more.
     pub(crate) fn is_refused_by_registry(&self) -> bool {
         self.refusal.as_ref().is_some_and(|refusal| refusal.is_from_registry())
+    }
+
+    pub(crate) fn is_refused_for(&self, cause: Cause) -> bool {
+        self.refusal.as_ref().is_some_and(|refusal| refusal.cause == cause)
     }
 
     /// Whether the plan updates or deletes an existing record.

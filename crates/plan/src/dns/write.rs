@@ -111,6 +111,7 @@ impl fmt::Display for Proof {
             }
             Self::Owned(ownership) => ownership.fmt(f),
             Self::OwnerRecord => write!(f, "names a managed tunnel"),
+            Self::BetweenClusters => write!(f, "moves between two clusters of this owner"),
             Self::PointsAtManagedTunnel => write!(f, "points at a managed tunnel"),
             Self::Adoption(key) => write!(f, "adopted by {key}"),
         }

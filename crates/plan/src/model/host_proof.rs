@@ -32,6 +32,8 @@ pub enum Proof {
     OwnerRecord,
     /// The record already points to a managed tunnel.
     PointsAtManagedTunnel,
+    /// The registry shows that the host moves between the tunnels of two clusters of this owner.
+    BetweenClusters,
     /// This route requests adoption of the record.
     Adoption(OwnerKey),
 }

@@ -86,7 +86,11 @@ struct Removals {
 const fn is_per_type(refusal: &Refusal) -> bool {
     match refusal.cause {
         Cause::Precedence | Cause::OtherNamespace | Cause::RecordElsewhere { .. } => true,
-        Cause::OtherOwner | Cause::StillNeeded | Cause::RegistryUnreadable => false,
+        Cause::OtherOwner
+        | Cause::StillNeeded
+        | Cause::MayBeNeeded
+        | Cause::Standby
+        | Cause::RegistryUnreadable => false,
     }
 }
 
@@ -112,6 +116,10 @@ impl<'s> HostPlanner<'_, 's> {
         if let Err(refusal) = self.decide(&winners, &mut planned.plan, problems) {
             problems
                 .push(planned.withhold(refusal.reason(Reason::DNSRecordConflict), refusal.message.clone()));
+            if refusal.cause == Cause::MayBeNeeded {
+                // Its entry shows later that this cluster has given the host up.
+                planned.plan.outcome = HostOutcome::Frozen;
+            }
             planned.plan.refusal = Some(Box::new(refusal));
         }
         planned

@@ -130,7 +130,12 @@ impl Survey<'_> {
         let Some(registry) = self.registry else { return false };
         let holders =
             dns::in_registry(registry, &Request::new(Writer::Publisher, Action::Serve, host, ""), &[]);
-        holders.iter().any(|holder| matches!(holder, Holder::HostEntry(Situation::SameOwner(_))))
+        holders.iter().any(|holder| {
+            matches!(
+                holder,
+                Holder::HostEntry(Situation::MayBeLost(_) | Situation::SameOwner(_) | Situation::Standby(_))
+            )
+        })
     }
 }
 

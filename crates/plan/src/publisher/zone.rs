@@ -21,8 +21,8 @@ use crate::dns::batches::{deletes, hash_of};
 use crate::dns::published::PublishedRecords;
 use crate::dns::zone::zone_of;
 use crate::dns::{
-    HostOutcome, HostPlan, LiveRecord, RecordNamespaces, RecordWrite, ZoneInfo, host_entry, parse_records,
-    record_namespaces,
+    self, HostOutcome, HostPlan, LiveRecord, RecordNamespaces, RecordWrite, ZoneInfo, host_entry,
+    parse_records, record_namespaces,
 };
 use crate::limits::{
     CREATE_COMPLETES_WITHIN, HOST_BATCH_MAX, POLL_INTERVAL_MAX, READS_MAY_LAG, REJECTED_HOST_RETRY,
@@ -129,15 +129,18 @@ impl<'p> ZoneSync<'p> {
         let (mut add, mut is_contested) = (Vec::new(), false);
         for host in hosts {
             is_contested |= host.plan.is_refused_by_registry();
-            if host.plan.outcome != HostOutcome::Served || inputs.is_observed {
+            let is_standby = host.plan.is_refused_for(dns::Cause::Standby);
+            if (host.plan.outcome != HostOutcome::Served && !is_standby) || inputs.is_observed {
                 continue;
             }
             let entry = host_entry(registry, &host.plan.host, inputs.take_from.as_deref());
             let entry = Entry { holder: publisher.holder, name: publisher.name, ..entry };
-            if !registry.has(&entry) {
-                add.push(entry);
-                is_contested |= host.is_adopting;
+            if registry.has(&entry) || (is_standby && registry.has(&entry.referring())) {
+                continue;
             }
+            // A newcomer that differs only refers to the host.
+            add.push(if is_standby { entry.referring() } else { entry });
+            is_contested |= host.is_adopting;
         }
         let changes_a_record = hosts.iter().any(|host| host.plan.changes_a_record());
         match self.registry_stage {
