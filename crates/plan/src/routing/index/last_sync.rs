@@ -14,6 +14,7 @@ use crate::dns::{HostOutcome, HostPlan, RecentWrites, ZoneInfo};
 use crate::model::Lookup;
 use crate::routing::dns::audit::SyncedHosts;
 use crate::routing::dns::desired::{DesiredHost, DesiredHosts, TunnelName};
+use crate::routing::dns::failover::Connection;
 use crate::routing::model::{Moment, Notice};
 use crate::routing::tunnel::handover::{LeavingHost, PendingHost, Routes};
 use crate::routing::tunnel::host_ownership::Served;
@@ -101,6 +102,23 @@ pub(crate) struct LastRulesSync {
     pub(crate) held: BTreeSet<OwnerKey>,
     /// The rules that were kept then because of the ownership registry.
     pub(crate) left: Option<LeftRules>,
+    /// The hosts that this cluster no longer serves in full, and that a peer holds on another tunnel.
+    pub(crate) leaving: BTreeMap<String, Leaving>,
+    /// Whether a route has a backend. `None` until the rules have been assembled.
+    pub(crate) has_backend: Option<bool>,
+    /// The value of `kflare.dev/kept-hosts` that this process has last read or written. Empty if there is none.
+    pub(crate) noted_hosts: Option<String>,
+}
+
+/// Whether the rules of a host may stop serving, which its zone's reconcile decides.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Leaving {
+    /// It has not decided yet.
+    Asked,
+    /// The CNAME still points at this tunnel, and the peer cannot take it yet.
+    Stays,
+    /// They may.
+    Free,
 }
 
 /// Rules that this cluster no longer wants, but may not remove.
@@ -113,8 +131,8 @@ pub(crate) struct LeftRules {
 /// Why rules are not removed.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum KeptBecause {
-    /// Another cluster holds them, as this warning says.
-    OtherCluster(String),
+    /// The cluster with this name holds them, as the warning says.
+    OtherCluster { name: String, warning: String },
     /// It is unknown whether one does, because of this error.
     RegistryUnreadable(String),
 }
@@ -123,7 +141,7 @@ impl KeptBecause {
     /// The warning, if the rules stay for good.
     pub(crate) fn warning(&self) -> Option<String> {
         match self {
-            Self::OtherCluster(warning) => Some(warning.clone()),
+            Self::OtherCluster { warning, .. } => Some(warning.clone()),
             Self::RegistryUnreadable(_) => None,
         }
     }
@@ -167,13 +185,15 @@ pub(crate) struct LastRecordsSync {
     pub(crate) addresses: BTreeSet<String>,
     /// The names of the CNAMEs that have been reported as left behind.
     pub(crate) orphans: BTreeSet<String>,
-    /// Hosts whose records Cloudflare refused to delete, with the error.
-    pub(crate) not_removed: BTreeMap<String, String>,
+    /// Hosts whose records could not be deleted, each with the warning that says why.
+    pub(crate) not_removed: BTreeMap<String, Notice>,
+    /// The connections of the tunnels between which the zone's hosts can move, as they were last listed.
+    pub(crate) connections: BTreeMap<String, Connection>,
     /// Hosts whose records were left unchanged, for any reason, by the last complete reconcile.
     pub(crate) untouched: BTreeSet<String>,
     /// The writes that a list may not show yet.
     pub(crate) written: RecentWrites,
-    /// Warnings for owners that have a host on another tunnel than their own.
+    /// Notices for owners that have a host on another tunnel than their own, or that have a standby.
     pub(crate) beaten: BTreeMap<OwnerKey, Vec<Notice>>,
     /// The hosts that have been in sync, used to tell drift from an edit.
     pub(crate) synced: SyncedHosts,
@@ -311,12 +331,22 @@ impl OwnedTunnel {
     }
 }
 
+/// The predicted rules of a tunnel that other clusters have a say in.
+#[derive(Debug)]
+pub(crate) struct SharedRules {
+    pub(crate) rules: Vec<Rule>,
+    /// The name of the cluster for which rules are kept.
+    pub(crate) kept_for: Option<String>,
+}
+
 /// The details that the reconciles of a preview collect. The planned writes alone do not explain why a tunnel rule exists
 /// or a DNS record is kept.
 #[derive(Debug, Default)]
 pub(crate) struct Predicted {
     /// Each tunnel's configuration before any write, by tunnel ID.
     pub(crate) configurations: BTreeMap<String, Lookup<Value>>,
+    /// The rules of each tunnel that other clusters have a say in, by tunnel ID.
+    pub(crate) shared: BTreeMap<String, SharedRules>,
     /// The Tunnel resources that no class refers to any more, each with the Cloudflare tunnel it released.
     pub(crate) left: BTreeMap<Key, TunnelName>,
     /// The tunnels that kflare's DNS records point to and that were found to be deleted.

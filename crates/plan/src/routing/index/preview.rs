@@ -7,9 +7,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use cf_api::token::Secret;
-use kinds::Key;
 use kinds::cloudflared::Configuration;
 use kinds::hooks::access_application::split;
+use kinds::{Key, Reason};
 use serde_json::{Value, json};
 
 use super::Index;
@@ -18,7 +18,7 @@ use super::last_sync::{Predicted, TunnelOwnership};
 use super::tunnels::{ManagedTunnel, TunnelSource};
 use super::view::RoutingView;
 use crate::dns::zone::zone_of;
-use crate::dns::{HostOutcome, HostPlan, host};
+use crate::dns::{HostOutcome, HostPlan, Standby, host};
 use crate::model::{Act, CredId, Lookup, MemberId, OwnerKey, Projection};
 use crate::predict::placeholder_id;
 use crate::routing::dns::desired::{DesiredHost, TunnelName, desired_hosts};
@@ -63,6 +63,8 @@ pub struct TunnelRoutes {
     pub is_others: bool,
     /// The TunnelConfiguration that manages the rules, if any.
     pub holder: Option<MemberId>,
+    /// The name of the cluster for which rules are kept, if any are.
+    pub kept_for: Option<String>,
     /// The full predicted configuration, used to match URLs and to check that cloudflared would accept it.
     config: Value,
 }
@@ -216,6 +218,9 @@ impl Routes {
         }
         match self.zones.values().flatten().find(|plan| plan.host == name)?.outcome {
             HostOutcome::Conflict(_) => Some("the host has a conflicting DNS record"),
+            HostOutcome::Standby(Standby {
+                reason: Reason::StandbyReady | Reason::StandbyNotReady, ..
+            }) => Some("another cluster serves the host through its own tunnel"),
             HostOutcome::Claimed { is_elsewhere: true } => Some("a DNSRecord points the host elsewhere"),
             _ => None,
         }
@@ -333,7 +338,11 @@ impl TunnelRoutes {
         let standing = found.as_ref().and_then(Lookup::found).map(live_rules).unwrap_or_default();
         let known = exposed.len();
         exposed.extend(unwatched(standing, &BTreeMap::new(), view, index));
-        let assembled = assemble(&exposed, standing, &RetainedRules::new(), &index.config.cluster_domain);
+        let mut assembled = assemble(&exposed, standing, &RetainedRules::new(), &index.config.cluster_domain);
+        let mut kept_for = None;
+        if let Some(shared) = predicted.shared.remove(&tunnel.id) {
+            (assembled.rules, kept_for) = (shared.rules, shared.kept_for);
+        }
         exposed.truncate(known);
         exposed.retain(|one| !one.is_elsewhere);
         let config = match (change(found.as_ref().unwrap_or(&Lookup::Missing), &assembled.rules), &found) {
@@ -362,7 +371,7 @@ impl TunnelRoutes {
             taken => (matches!(taken, TunnelOwnership::No(_)), None),
         };
         let (rules, deleted) = (assembled.rules, &served.deleted_tunnels | &predicted.deleted_tunnels);
-        (Self { object, tunnel, deleted, exposed, rules, live, is_others, holder, config }, notices)
+        (Self { object, tunnel, deleted, exposed, rules, live, is_others, holder, kept_for, config }, notices)
     }
 
     /// The reason that cloudflared would reject the configuration, in which case it is not written.

@@ -38,6 +38,21 @@ pub fn concerns(note: &str, host: &str) -> bool {
     }
 }
 
+/// Whether an Event says where a host is served and whether its standby is ready. The newest one for a host applies.
+#[must_use]
+pub const fn is_about_standby(reason: Reason) -> bool {
+    matches!(reason, Reason::StandbyReady | Reason::StandbyNotReady)
+}
+
+/// Begins the text of such an Event, after its host.
+pub(crate) const SERVED_BY: &str = "is served by";
+
+/// Whether a note is that of such an Event, or ends one.
+#[must_use]
+pub fn is_state_of_standby(note: &str) -> bool {
+    note.contains(&format!("\" {SERVED_BY} "))
+}
+
 /// Returns the Event that ends the Warning with this note.
 #[must_use]
 pub fn resolved(note: &str) -> Event {

@@ -7,6 +7,7 @@ use kinds::names::routing::GATEWAY_KIND;
 use kinds::{Reason, names};
 
 use super::sources::{OWNER, OWNERS};
+use crate::dns::Standby;
 use crate::model::{MemberId, OwnerKey};
 
 /// The effect of a source's own notice.
@@ -176,9 +177,16 @@ pub enum Notice {
         "cannot configure the tunnel: a connected cloudflared, possibly of another cluster, serves hosts that no {OWNER} here names ({0}); give each cluster its own tunnel name, or set --adopt-tunnel-configuration, which takes those hosts offline"
     )]
     TunnelInUse(String),
-    /// This cluster of another owner holds the tunnel.
-    #[error("cannot configure the tunnel: {0} holds it; give each owner its own tunnel name")]
-    TunnelOfOwner(String),
+    /// A cluster of another owner holds the tunnel.
+    #[error(
+        "cannot configure the tunnel: {other} holds it; give each owner its own tunnel name, or, {forget}"
+    )]
+    TunnelOfOwner {
+        /// That cluster.
+        other: String,
+        /// How to forget it.
+        forget: String,
+    },
     /// A deleted owner leaves its rules and records to another cluster.
     #[error("{0}")]
     Kept(String),
@@ -248,6 +256,14 @@ pub enum Notice {
         /// Cloudflare's error message.
         why: String,
     },
+    /// The deletion of a host's records has not been sent, because another cluster may need them.
+    #[error("host {host:?} is still public, because kflare {why}; its deletion waits until then")]
+    RemovalWaits {
+        /// The host of the rule.
+        host: String,
+        /// Why the ownership registry cannot be used.
+        why: String,
+    },
     /// The route is being deleted, but this annotation or flag forbids writes.
     #[error("the deletion waits, and the hosts stay public, because {0} forbids writes; remove it to delete the tunnel rules and DNS records, after setting annotation {key} to \"retain\" if the CNAMEs should stay", key = names::DELETION_POLICY)]
     DeletionFrozen(String),
@@ -293,6 +309,15 @@ fn how_to_adopt(kind: &str) -> String {
 }
 
 impl Notice {
+    /// Tells a host's routes about this cluster and its peers.
+    pub(crate) fn of_standby(host: &str, Standby { reason, text }: &Standby) -> Self {
+        let severity = match reason {
+            Reason::StandbyReady | Reason::HostMoved => Severity::Normal,
+            _ => Severity::Advisory,
+        };
+        Self::OfSource(severity, *reason, format!("host {host:?} {text}"))
+    }
+
     /// The Event's reason.
     #[must_use]
     pub const fn reason(&self) -> Reason {
@@ -317,7 +342,7 @@ impl Notice {
             Self::ForeignRules(_) | Self::TunnelInUse(_) | Self::RulesOverwritten => {
                 Reason::TunnelConfigurationConflict
             }
-            Self::TunnelOfOwner(_) => Reason::OwnerConflict,
+            Self::TunnelOfOwner { .. } => Reason::OwnerConflict,
             Self::Kept(_) => Reason::ObjectKept,
             Self::AddressContested { .. } => Reason::FieldConflict,
             Self::HostNotAllowed { .. } | Self::HostAddedTooLate { .. } => Reason::HostNotAllowed,
@@ -330,6 +355,7 @@ impl Notice {
             Self::ConfigurationNotApplied(_) => Reason::ConfigurationNotApplied,
             Self::NotWritten(_)
             | Self::NotRemoved { .. }
+            | Self::RemovalWaits { .. }
             | Self::Rival(_)
             | Self::NoTunnel(..)
             | Self::TunnelDeleted(_) => Reason::CloudflareSyncFailed,

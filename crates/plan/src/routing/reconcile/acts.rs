@@ -5,7 +5,7 @@
 use std::collections::BTreeMap;
 
 use cf_api::request::{Method, PathError, Request as Call};
-use kinds::names::{TUNNEL_TAKEN, routing as names};
+use kinds::names::routing as names;
 use kinds::{Key, Resource};
 use serde_json::{Map, Value, json};
 
@@ -188,13 +188,11 @@ pub(crate) fn create_tunnel(gateway: &MemberId, manifest: Value) -> Act {
     kubernetes(gateway, Write::Prepare, Patch { verb, ..patch })
 }
 
-/// Annotates a Tunnel resource with the ID of the Cloudflare tunnel whose whole configuration kflare manages for
-/// routes. `None` removes the annotation. The patch includes the UID, so it fails if the Tunnel has been recreated.
+/// Sets or removes an annotation on a Tunnel. The patch includes the UID, so it fails if the Tunnel has been recreated.
 #[must_use]
-pub fn taken(member: &MemberId, object: &Resource, tunnel: Option<&str>) -> Act {
-    let annotations = json!({ TUNNEL_TAKEN: tunnel });
-    let body = json!({ "metadata": { "uid": object.metadata.uid, "annotations": annotations } });
-    let write = if tunnel.is_some() { Write::Claim } else { Write::UpdateAnnotations };
+pub fn annotate_tunnel(member: &MemberId, object: &Resource, (key, value): (&str, Option<&str>)) -> Act {
+    let body = json!({ "metadata": { "uid": object.metadata.uid, "annotations": { key: value } } });
+    let write = if value.is_some() { Write::Claim } else { Write::UpdateAnnotations };
     kubernetes(member, write, Patch::merge(Target::Kind(names::PARAMETERS_KIND), object.key(), body))
 }
 

@@ -26,6 +26,9 @@ pub const NO_CONFIGURATION: i64 = 1055;
 /// The page size for tunnels and zones, which is the API's maximum for zones.
 pub(crate) const PAGE: u32 = 50;
 
+/// The page size for all tunnels of an account, which is the API's maximum, so that each poll takes one request.
+pub const ALL_TUNNELS_PAGE: u32 = 1_000;
+
 /// The page size for DNS records, so that nearly every zone takes one request.
 pub(crate) const RECORDS_PAGE: u32 = 5_000;
 
@@ -58,6 +61,8 @@ pub enum RegistryStage {
 pub enum Endpoint {
     /// The tunnels with this name, including deleted ones.
     Tunnels(String),
+    /// All tunnels that are not deleted.
+    AllTunnels,
     /// The tunnel with this ID.
     Tunnel(String),
     /// The configuration of the tunnel with this ID.
@@ -223,6 +228,9 @@ impl Answers {
         let get = |path, ids: &[&str]| Request::new(Method::Get, path, ids);
         let (request, page) = match &endpoint {
             Endpoint::Tunnels(name) => (get(acts::TUNNELS, &[account])?.query("name", name), Some(PAGE)),
+            Endpoint::AllTunnels => {
+                (get(acts::TUNNELS, &[account])?.query("is_deleted", "false"), Some(ALL_TUNNELS_PAGE))
+            }
             Endpoint::Tunnel(id) => (get(acts::TUNNEL, &[account, id])?, None),
             Endpoint::Configuration(id) => (get(acts::CONFIGURATION, &[account, id])?, None),
             Endpoint::Connections(id) => (get(acts::CONNECTIONS, &[account, id])?, None),

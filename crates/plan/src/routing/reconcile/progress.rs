@@ -7,7 +7,7 @@ use kinds::hooks::domain_name::is_below;
 
 use crate::dns::zone::{Zone, zone_of};
 use crate::routing::dns::host_notices;
-use crate::routing::index::last_sync::AccountZones;
+use crate::routing::index::last_sync::{AccountZones, Leaving};
 use crate::routing::index::tunnels::ManagedTunnel;
 use crate::routing::index::view::RoutingView;
 use crate::routing::index::{Index, TunnelSource};
@@ -31,7 +31,11 @@ impl Index {
         since: u64,
     ) -> bool {
         let is_gone = |served: &ManagedTunnel| {
-            let is_seen = served.rules.at >= Some(since) && self.records_in_sync(served, hosts, since);
+            let is_moving =
+                |host| served.rules.leaving.get(host).is_some_and(|state| *state != Leaving::Stays);
+            let is_seen = served.rules.at >= Some(since)
+                && self.records_in_sync(served, hosts, since)
+                && !hosts.iter().any(is_moving);
             served.was_never_ours() || is_seen && !self.records.values().any(|seen| seen.may_keep(hosts))
         };
         match source {
@@ -96,12 +100,10 @@ impl Index {
         self.records.iter().any(|(id, seen)| (seen.may_inherit_a_write || self.may_land(id)) && holds(id))
     }
 
-    /// Warnings for the hosts whose records Cloudflare refused to delete. They do not block other routes.
+    /// Warnings for the hosts whose records could not be deleted. They do not block other routes.
     pub(super) fn not_removed(&self, hosts: &BTreeSet<String>) -> impl Iterator<Item = Notice> {
         let refused = self.records.values().flat_map(|seen| &seen.not_removed);
-        refused
-            .filter(|(host, _)| hosts.contains(*host))
-            .map(|(host, why)| Notice::NotRemoved { host: host.clone(), why: why.clone() })
+        refused.filter(|(host, _)| hosts.contains(*host)).map(|(_, notice)| notice.clone())
     }
 
     /// Whether the records are in sync in every zone that may contain these hosts.

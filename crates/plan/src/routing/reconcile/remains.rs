@@ -2,11 +2,11 @@
 //!
 //! No other reconcile tracks such a tunnel's rules and records, so they are read here, and only for a leaving route.
 
-use kinds::Resource;
 use kinds::hooks::domain_name::is_below;
 use kinds::names::DELETION_POLICY;
 use kinds::names::connector::PREDECESSOR;
 use kinds::names::routing::TUNNEL_DOMAIN;
+use kinds::{Reason, Resource};
 
 use super::step::Flow;
 use super::unit::UnitContext;
@@ -25,10 +25,9 @@ use crate::routing::tunnel::rules::{live_rules, summary};
 /// The ways to remove a rule or record of a tunnel that kflare has not taken.
 const ADVICE: &str = "delete it in Cloudflare, or set --adopt-tunnel-configuration if all of the tunnel's rules are this cluster's";
 
-/// Returns a tunnel that kflare has refused to take, with its account. Another owner's tunnel has nothing of this cluster.
+/// Returns a tunnel that kflare has refused to take, with its account. Another cluster's tunnel has nothing of this cluster.
 fn refused(served: &ManagedTunnel) -> Option<(&TunnelName, &String)> {
-    let is_refused =
-        matches!(&served.taken, TunnelOwnership::No(why) if !matches!(why, Notice::TunnelOfOwner(_)));
+    let is_refused = matches!(&served.taken, TunnelOwnership::No(why) if !matches!(why, Notice::TunnelOfOwner { .. } | Notice::OfSource(_, Reason::Standby, _)));
     served.tunnel.as_ref().zip(served.account.as_ref()).filter(|_| is_refused)
 }
 

@@ -3,6 +3,8 @@
 //! The finalizer is removed only after reconciles that saw the Ingress's deletion or change of class have confirmed
 //! that its rules and records are cleaned up.
 
+use std::collections::BTreeSet;
+
 use cf_api::budget::Class;
 use cf_api::error::Class as ErrorClass;
 use cf_api::sanitize::one_line;
@@ -18,7 +20,7 @@ use crate::model::{Event, Outcome, OwnerKey, Reply, Source, gitops};
 use crate::routing::index::Index;
 use crate::routing::index::last_sync::{AddressWrites, Reported};
 use crate::routing::index::view::{Routed, RoutingView};
-use crate::routing::model::events::{replaces, resolved};
+use crate::routing::model::events::{host_of, is_about_standby, replaces, resolved};
 use crate::routing::model::{Exposed, Moment, Notice, OwnerState, is_observed};
 use crate::routing::source::RouteSource;
 
@@ -90,6 +92,12 @@ impl Unit for Status {
             let (count, notice) =
                 before.map_or((1, None), |before| (before.count.saturating_add(1), before.notice));
             reported.address = leads.then_some(AddressWrites { value: tunnel, count, last: cx.now, notice });
+        }
+        if object.is_deleting() {
+            // Without its finalizer, the route may be gone before the next reconcile.
+            cx.effects
+                .events
+                .extend(reported.queued.drain(..).map(|notice| (object.clone(), event(&notice))));
         }
         cx.effects.events.extend(self.kept.take().map(|notice| (object.clone(), event(&notice))));
         if self.is_released {
@@ -216,11 +224,28 @@ impl Status {
             ..event
         };
         let mut events: Vec<Event> = notices.iter().map(event).map(advised).collect();
-        reported
-            .ended
-            .extend(reported.notices.iter().filter(|it| !it.normal && !events.contains(it)).cloned());
+        reported.ended.extend(
+            reported
+                .notices
+                .iter()
+                .filter(|it| !it.normal && !is_about_standby(it.reason) && !events.contains(it))
+                .cloned(),
+        );
         reported.has_recovered |= !reported.ended.is_empty();
-        cx.effects.may_repeat_events = reported.has_recovered;
+        // Being in sync does not end the state of a standby, so only another state or an Event of its own does.
+        let old_states = Vec::from_iter(
+            reported.notices.iter().filter(|it| is_about_standby(it.reason) && !events.contains(it)),
+        );
+        let states = BTreeSet::from_iter(
+            events.iter().filter(|it| is_about_standby(it.reason)).map(|it| host_of(&it.note)),
+        );
+        let ended_states = Vec::from_iter(
+            old_states
+                .iter()
+                .filter(|old| !states.contains(&host_of(&old.note)))
+                .map(|old| resolved(&old.note)),
+        );
+        cx.effects.may_repeat_events = reported.has_recovered || !old_states.is_empty() || !states.is_empty();
         let is_done = self.settled.is_some()
             && reported.settled != self.settled
             && (reported.has_recovered || !(is_unchanged && reported.settled.is_none()));
@@ -231,6 +256,7 @@ impl Status {
         if notices.iter().any(Notice::blocks_sync) {
             events.extend(reported.ended.drain(..).map(|warning| resolved(&warning.note)));
         }
+        events.extend(ended_states);
         events.extend(reported.queued.drain(..).map(|notice| event(&notice)));
         events.extend(is_done.then(|| event(&Notice::Synced)));
         (reported.notices, reported.settled) = (current, self.settled);
@@ -239,10 +265,11 @@ impl Status {
 }
 
 impl Index {
-    /// Returns the published Warnings that still apply, each with the kind and the object that it is about.
+    /// Returns the published Warnings and states of standbys that still apply, each with the kind and the object that it is about.
     pub fn standing_warnings(&self) -> impl Iterator<Item = (&'static str, Resource, &Event)> {
         self.reported.iter().flat_map(move |(owner, reported)| {
-            let warnings = reported.notices.iter().filter(|event| !event.normal);
+            let warnings =
+                reported.notices.iter().filter(|event| !event.normal || is_about_standby(event.reason));
             warnings.filter_map(move |event| {
                 Some((owner.kind, self.object(owner.kind, &owner.member().key)?, event))
             })

@@ -118,15 +118,7 @@ pub(super) fn is_connected(source: &TunnelSource, id: &str, seen: &Answers) -> F
 
 /// The tunnel ID in the ownership annotation of `source`, if there is one.
 pub(super) fn recorded(source: &TunnelSource, seen: &Answers, cx: &UnitContext<'_>) -> Flow<Option<String>> {
-    let TunnelSource::Tunnel(key) = source else {
-        return Ok(seen.cluster(ClusterQuery::Lease)?[TUNNEL_TAKEN].as_str().map(str::to_owned));
-    };
-    match cx.resources.get(PARAMETERS_KIND, key) {
-        Lookup::Unknown(why) => {
-            Err(ReconcileError::fault(format!("cannot read {PARAMETERS_KIND} {key}: {why}")).into())
-        }
-        tunnel => Ok(tunnel.found().and_then(|tunnel| tunnel.annotation(TUNNEL_TAKEN)).map(str::to_owned)),
-    }
+    annotation(source, TUNNEL_TAKEN, seen, cx)
 }
 
 /// The write that sets the ownership annotation of `source` to this tunnel ID, or removes it.
@@ -136,18 +128,42 @@ pub(super) fn record(
     seen: &Answers,
     cx: &UnitContext<'_>,
 ) -> Flow<Act> {
+    annotate(source, (TUNNEL_TAKEN, id), seen, cx)
+}
+
+/// The value of an annotation on the Lease or Tunnel of `source`.
+pub(super) fn annotation(
+    source: &TunnelSource,
+    name: &str,
+    seen: &Answers,
+    cx: &UnitContext<'_>,
+) -> Flow<Option<String>> {
+    let TunnelSource::Tunnel(key) = source else {
+        return Ok(seen.cluster(ClusterQuery::Lease)?[name].as_str().map(str::to_owned));
+    };
+    match cx.resources.get(PARAMETERS_KIND, key) {
+        Lookup::Unknown(why) => {
+            Err(ReconcileError::fault(format!("cannot read {PARAMETERS_KIND} {key}: {why}")).into())
+        }
+        tunnel => Ok(tunnel.found().and_then(|tunnel| tunnel.annotation(name)).map(str::to_owned)),
+    }
+}
+
+/// The write that sets or removes an annotation on the Lease or Tunnel of `source`.
+pub(super) fn annotate(
+    source: &TunnelSource,
+    annotation: (&str, Option<&str>),
+    seen: &Answers,
+    cx: &UnitContext<'_>,
+) -> Flow<Act> {
     let TunnelSource::Tunnel(key) = source else {
         // Without leader election, the Lease may not exist.
         let exists = !seen.cluster(ClusterQuery::Lease)?.is_null();
-        return Ok(acts::annotate_lease(
-            &seen.member,
-            Key::new(&cx.index.config.namespace, cx.index.config.lease),
-            exists,
-            (TUNNEL_TAKEN, id),
-        ));
+        let lease = Key::new(&cx.index.config.namespace, cx.index.config.lease);
+        return Ok(acts::annotate_lease(&seen.member, lease, exists, annotation));
     };
     match cx.resources.get(PARAMETERS_KIND, key) {
-        Lookup::Found(object) => Ok(acts::taken(&seen.member, &object, id)),
+        Lookup::Found(object) => Ok(acts::annotate_tunnel(&seen.member, &object, annotation)),
         _ => Err(ReconcileError::fault(format!("{PARAMETERS_KIND} {key} no longer exists")).into()),
     }
 }

@@ -104,7 +104,7 @@ impl Serialize for Rule {
 
 impl Rule {
     /// Whether a live rule equals this one, apart from its empty fields.
-    fn is(&self, live: &Value) -> bool {
+    pub(crate) fn is(&self, live: &Value) -> bool {
         if let Some(kept) = &self.kept {
             return fields(kept).eq(fields(live));
         }

@@ -15,4 +15,5 @@ pub mod opened;
 pub(crate) mod order;
 pub(crate) mod retained;
 pub mod rules;
+pub(crate) mod shared;
 mod withheld;

@@ -5,9 +5,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use kinds::names::TAKE_FROM;
 
 use super::entries::{self, register};
-use crate::dns::{HostOutcome, HostPlan, host_entry};
+use crate::dns::{HostOutcome, HostPlan, host_entry, host_object};
 use crate::model::access;
-use crate::registry::{Entry, Registry, Request};
+use crate::registry::{Entry, Expiry, Query, Registry, Request, Situation};
 use crate::routing::dns::desired::{DesiredHost, DesiredHosts, TunnelName};
 use crate::routing::index::Index;
 use crate::routing::index::tunnels::ManagedTunnel;
@@ -71,23 +71,32 @@ impl<'a> ZoneHosts<'a> {
         registry: &Registry,
         plans: &[HostPlan],
         take_from: &BTreeMap<&str, String>,
+        peer_tunnels: &BTreeSet<String>,
     ) -> Vec<Entry> {
-        let holder = entries::holder(registry, self.zone);
+        let holder = registry.routes_holder(self.zone);
         let mut entries = Vec::new();
-        for HostPlan { host, outcome, .. } in plans {
+        let note = |object| Entry { object, holder, is_route: true, ..Entry::default() }.referring();
+        for plan @ HostPlan { host, outcome, .. } in plans {
             match (outcome, self.desired.hosts.get(host)) {
-                (HostOutcome::Served | HostOutcome::Shared(_), Some(DesiredHost::Serve { tunnel, .. })) => {
+                (
+                    HostOutcome::Served | HostOutcome::Shared(_) | HostOutcome::Standby(_),
+                    Some(DesiredHost::Serve { tunnel, adopter, .. }),
+                ) => {
                     let entry = host_entry(registry, host, take_from.get(host.as_str()).map(String::as_str));
                     entries.push(Entry { holder, name: registry.name(&tunnel.id), is_route: true, ..entry });
+                    entries.extend(adopter.is_some().then(|| note(registry.adoption(host))));
                 }
+                (HostOutcome::LetGo { .. }, _) => entries.extend(given_up(registry, holder, plan)),
                 // Records that stay as they are keep the entry that they have.
                 (HostOutcome::Frozen | HostOutcome::Waiting, _) => {
-                    let listed = registry.own_entries_for(host_entry(registry, host, None).object);
+                    let objects = [host_object(registry, host), registry.adoption(host)];
+                    let listed = objects.into_iter().flat_map(|object| registry.own_entries_for(object));
                     entries.extend(listed.filter(|entry| entry.holder == holder));
                 }
                 _ => {}
             }
         }
+        entries.extend(peer_tunnels.iter().map(|tunnel| note(registry.peer_tunnel(tunnel))));
         // After a start, some tunnels are known before others. The plans say nothing about the hosts of the rest.
         if self.index.served.values().any(|served| self.is_unplanned(served)) {
             let planned_hosts = BTreeSet::from_iter(entries.iter().map(|entry| entry.object));
@@ -102,7 +111,7 @@ impl<'a> ZoneHosts<'a> {
         }
         // This keeps other clusters from deleting the zone.
         if !entries.is_empty() {
-            let zone = entries::object(registry, zone_kind(), self.zone);
+            let zone = registry.object_of_kind(zone_kind(), self.zone);
             entries.push(entries::entry(registry, self.zone, zone, None).referring());
         }
         entries
@@ -116,15 +125,17 @@ impl<'a> ZoneHosts<'a> {
         }
     }
 
-    /// Registers the hosts that are served, and reads the registry if the plans depend on it. After either, the caller runs
-    /// again and plans with the new registry.
+    /// Registers the hosts that this cluster holds and the `peer_tunnels` that serve some of them, and reads the registry if the
+    /// plans depend on it. After either, the caller runs again and plans with the new registry. Returns true if a host keeps its
+    /// entry although the plans delete it.
     pub(crate) fn register(
         &self,
         plans: &[HostPlan],
         take_from: &BTreeMap<&str, String>,
+        peer_tunnels: &BTreeSet<String>,
         answers: &Answers,
-    ) -> Flow<()> {
-        let Some(registry) = self.registry(answers)? else { return Ok(()) };
+    ) -> Flow<bool> {
+        let Some(registry) = self.registry(answers)? else { return Ok(false) };
         // An entry for a host that turns out to be another owner's would lock that owner out, so the read comes first.
         let is_contested = plans.iter().any(|plan| {
             matches!(plan.outcome, HostOutcome::Conflict(_)) || (plan.changes_a_record() && !plan.is_owned)
@@ -134,7 +145,29 @@ impl<'a> ZoneHosts<'a> {
         }
         let needs_read = !is_contested
             && plans.iter().any(|plan| plan.changes_a_record() || plan.is_refused_by_registry());
-        register(answers, registry, self.zone, self.entries(registry, plans, take_from), needs_read)?;
-        Ok(())
+        register(
+            answers,
+            registry,
+            self.zone,
+            self.entries(registry, plans, take_from, peer_tunnels),
+            needs_read,
+        )?;
+        let is_deleted =
+            |plan: &&HostPlan| matches!(plan.outcome, HostOutcome::LetGo { .. }) && !plan.writes.is_empty();
+        let holder = registry.routes_holder(self.zone);
+        Ok(plans.iter().filter(is_deleted).any(|plan| given_up(registry, holder, plan).is_some()))
     }
+}
+
+/// Returns the entry for a host that this cluster has given up, while its other holders may be lost. Without the entry, the
+/// host would look like one that only they have had, which is never deleted.
+fn given_up(registry: &Registry, holder: u64, plan: &HostPlan) -> Option<Entry> {
+    registry.others().next()?;
+    let object = host_object(registry, &plan.host);
+    let entry = registry.own_entries_for(object).find(|entry| entry.holder == holder)?;
+    let is_pending = !plan.writes.is_empty() || plan.refusal.is_some();
+    let is_left_to_peer =
+        matches!(registry.last_known(Query::new(object, Expiry::WithRoutes)), Situation::SameOwner(_));
+    (is_pending && !is_left_to_peer && registry.others().any(|other| other.holds(object)))
+        .then(|| entry.referring())
 }

@@ -1,19 +1,21 @@
 //! Applies the ownership registry to routes. Without `--owner-id`, nothing here has an effect.
 //!
-//! `tunnel` registers a tunnel and its rules, and `hosts` the hosts of a zone. Both act on the situation that `registry`
+//! `tunnel` registers a tunnel, `rules` its rules, and `hosts` the hosts of a zone. All act on the situation that `registry`
 //! reports.
 
 mod entries;
 mod hosts;
+mod rules;
 mod tunnel;
 
 use std::collections::BTreeSet;
 
 pub(super) use self::hosts::ZoneHosts;
-pub(super) use self::tunnel::{TunnelRegistry, restore_order};
+pub(super) use self::rules::Left;
+pub(super) use self::tunnel::TunnelRegistry;
 use crate::registry::Registry;
 use crate::routing::index::Index;
-use crate::routing::index::last_sync::KeptBecause;
+use crate::routing::index::last_sync::{KeptBecause, Leaving};
 use crate::routing::model::Wakes;
 
 impl Index {
@@ -28,9 +30,9 @@ impl Index {
             if *served.account.as_ref()? != registry.account {
                 continue;
             }
-            holders.insert(entries::holder(registry, &served.tunnel.as_ref()?.id));
+            holders.insert(registry.routes_holder(&served.tunnel.as_ref()?.id));
             for info in &self.zones.get(&registry.account)?.zones {
-                holders.insert(entries::holder(registry, &info.zone.id));
+                holders.insert(registry.routes_holder(&info.zone.id));
             }
         }
         Some(holders)
@@ -42,6 +44,25 @@ impl Index {
             self.wake_rules_of(source, wakes);
         }
         self.wake_records(account, wakes);
+    }
+
+    /// Queues the tunnels that hold back a rule of one of these hosts, if their zone's reconcile has decided about it. `stays`
+    /// says whether the host's CNAME must go on pointing at the tunnel with an ID.
+    pub(super) fn answer_leaving(
+        &mut self,
+        hosts: &BTreeSet<String>,
+        stays: impl Fn(&str, &str) -> bool,
+        wakes: &mut Wakes,
+    ) {
+        let mut changed = BTreeSet::new();
+        for (source, served) in &mut self.served {
+            let Some(tunnel) = &served.tunnel else { continue };
+            for (host, state) in served.rules.leaving.iter_mut().filter(|(host, _)| hosts.contains(*host)) {
+                *state = if stays(host, &tunnel.id) { Leaving::Stays } else { Leaving::Free };
+                changed.extend((*state == Leaving::Free).then(|| source.clone()));
+            }
+        }
+        changed.iter().for_each(|source| self.wake_rules_of(source, wakes));
     }
 
     /// Returns why rules of these hosts have not been removed.

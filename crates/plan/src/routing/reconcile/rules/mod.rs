@@ -2,35 +2,37 @@
 //!
 //! Cloudflare does not say which rule it rejects, so a rejected list is followed by shorter ones.
 
+mod live;
+mod other_clusters;
 mod served_hosts;
 
-use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use cf_api::budget::Class;
 use cf_api::error::Class as ErrorClass;
 use kinds::names::TUNNEL_TAKEN;
-use serde_json::{Value, json};
+use serde_json::Value;
 
-use super::registration::{TunnelRegistry, restore_order};
+use self::other_clusters::Others;
+use super::registration::TunnelRegistry;
 use super::step::{Flow, end, may_land, send};
 use super::unit::{Unit, UnitContext};
-use super::{Answers, Endpoint, ReconcileError, takeover};
-use crate::limits::{CATCH_UP_DELAY, OVERWRITES_REPORTED, READS_MAY_LAG};
+use super::{Answers, ReconcileError, takeover};
+use crate::limits::{CATCH_UP_DELAY, OVERWRITES_REPORTED};
 use crate::model::unit::Projection;
 use crate::routing::dns::desired::TunnelName;
 use crate::routing::index::attribution::{of_served, unwatched, warning};
-use crate::routing::index::last_sync::TunnelOwnership;
+use crate::routing::index::last_sync::{Leaving, TunnelOwnership};
 use crate::routing::index::tunnels::ManagedTunnel;
 use crate::routing::index::view::RoutingView;
-use crate::routing::index::{Index, LastRulesSync, LeftRules, OwnedTunnel, Removal, Routed, TunnelSource};
-use crate::routing::model::{Exposed, HoldReason, Notice, OwnerState, UNAVAILABLE};
+use crate::routing::index::{Index, LastRulesSync, OwnedTunnel, Removal, Routed, TunnelSource};
+use crate::routing::model::{Exposed, HoldReason, Notice, OwnerState};
 use crate::routing::tunnel::audit::{TunnelState, rule_changes};
 use crate::routing::tunnel::change::{Change, NewConfig, change, derived, differs};
 use crate::routing::tunnel::handover::{RetainedRules, Routes, live_routes, routed, routes};
+use crate::routing::tunnel::host_ownership;
 use crate::routing::tunnel::rules::{Assembled, Rule, assemble, assemble_without_suspects, live_rules};
-use crate::routing::tunnel::{attribution, host_ownership};
 use crate::{Lookup, NextCheck, Outcome, OwnerKey, Reply};
 
 pub(super) struct Rules {
@@ -41,8 +43,10 @@ pub(super) struct Rules {
     exposed: Vec<Arc<Exposed>>,
     /// Whether `exposed` and `staying` reflect the live rules.
     is_attributed: bool,
-    /// The rules that stay for other clusters. Their placeholder is the last of `exposed`.
-    left: Option<LeftRules>,
+    /// What other clusters mean for the rules. The placeholder for those that stay is the last of `exposed`.
+    others: Others,
+    /// Whether the write that is being sent is that of `kflare.dev/kept-hosts`.
+    is_noting: bool,
     /// The response with the live configuration, if the tunnel has one.
     live: Option<Arc<Value>>,
     version: i64,
@@ -89,7 +93,7 @@ impl Unit for Rules {
         let tunnel = (&self.source, &*self.tunnel.id, is_registered);
         let owned = takeover::owned(tunnel, self.live_rules(), &self.view, seen, cx)?;
         if !std::mem::replace(&mut self.is_attributed, true) {
-            self.compare_with_last(seen, cx);
+            self.compare_with_last(registry.as_ref().is_some_and(TunnelRegistry::is_shared), seen, cx);
             self.attribute(cx);
         }
         if self.write.is_none() {
@@ -106,6 +110,13 @@ impl Unit for Rules {
     }
 
     fn absorb(&mut self, outcome: Outcome, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<()> {
+        if std::mem::take(&mut self.is_noting) {
+            // Only `kflare status` reads the annotation, so a failure must not hold up the rules.
+            if let Some(last) = self.last(cx.index).filter(|_| !matches!(outcome, Outcome::Done(_))) {
+                last.noted_hosts = None;
+            }
+            return Ok(());
+        }
         let Some(PendingWrite { assembled, .. }) = self.write.take() else {
             let Outcome::Done(Reply::Kubernetes(object)) = &outcome else {
                 return Err(seen.failed(&outcome, takeover::RECORDING).into());
@@ -119,6 +130,7 @@ impl Unit for Rules {
         if let Outcome::Done(Reply::Cloudflare(answer)) = outcome {
             self.version = answer["version"].as_i64().unwrap_or(self.version);
             cx.index.report_opened(&self.source, self.live_rules(), &assembled.rules, cx.wakes);
+            self.after_write(cx);
             return self.in_sync(assembled, seen, cx);
         }
         let error = seen.failed(&outcome, "write the tunnel's rules");
@@ -175,7 +187,8 @@ impl Rules {
             tunnel,
             view,
             is_attributed: false,
-            left: None,
+            others: Others::default(),
+            is_noting: false,
             live: None,
             version: 0,
             staying: RetainedRules::new(),
@@ -204,87 +217,15 @@ impl Rules {
         differs(self.live.as_ref().map(|_| self.live_rules()), wanted)
     }
 
-    /// The live rules as they may be kept. One whose CA file is no longer mounted would make cloudflared reject them all,
-    /// so it returns 503 instead. So does one that a protected route may have left public.
-    fn keepable_rules(&self, index: &Index) -> Cow<'_, [Value]> {
-        let mut rules = Cow::Borrowed(self.live_rules());
-        let is_first = !index.is_preview() && index.of(&self.source).is_some_and(|it| it.rules.at.is_none());
-        let unknown = if is_first { self.live_rules() } else { &[] };
-        let left = attribution::left_by_protected(
-            unknown,
-            &self.exposed,
-            &self.tunnel.id,
-            &index.config.cluster_domain,
-        );
-        for (at, rule) in self.live_rules().iter().enumerate() {
-            let file = rule["originRequest"]["caPool"].as_str().filter(|file| !file.is_empty());
-            let lacks_file =
-                file.zip(index.config.connector.as_ref()).is_some_and(|(file, it)| !it.may_have_file(file));
-            if (lacks_file || left.contains(&at))
-                && let Some(Value::Object(rule)) = rules.to_mut().get_mut(at)
-            {
-                rule.remove("originRequest");
-                rule.insert("service".to_owned(), json!(UNAVAILABLE));
-            }
-        }
-        rules
-    }
-
-    /// Reads the configuration. Ends the reconcile if the tunnel is deleted, or the response predates our last write.
-    fn read(&mut self, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<()> {
-        let (written, is_deleted) =
-            self.last(cx.index).map_or((0, false), |last| (last.version, last.is_deleted));
-        if is_deleted {
-            return self.stop(seen, cx);
-        }
-        let endpoint = Endpoint::Configuration(self.tunnel.id.clone());
-        let Some(answer) = seen.get(&self.source, endpoint.clone(), "read the tunnel's rules")? else {
-            self.stop_if_deleted(seen, cx)?;
-            cx.index.tunnel_is_missing(&self.source, cx.wakes);
-            return end(NextCheck::Wait);
-        };
-        self.live = seen.objects.get(&endpoint).filter(|_| answer["config"].is_object()).cloned();
-        self.version = answer["version"].as_i64().unwrap_or_default();
-        if let Some(predicted) = &mut cx.index.predicted {
-            let copy =
-                || self.live.as_ref().map_or(Lookup::Missing, |it| Lookup::Found(it["config"].clone()));
-            predicted.configurations.entry(self.tunnel.id.clone()).or_insert_with(copy);
-        }
-        if self.version < written {
-            // A deleted tunnel permanently responds as if it never had rules.
-            self.stop_if_deleted(seen, cx)?;
-            return end(NextCheck::After(READS_MAY_LAG, Class::Retry));
-        }
-        Ok(())
-    }
-
-    fn stop_if_deleted(&mut self, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<()> {
-        if !seen.is_deleted(&self.source, &self.tunnel.id)? {
-            return Ok(());
-        }
-        cx.index.tunnel_is_missing(&self.source, cx.wakes);
-        self.last(cx.index).into_iter().for_each(|last| last.is_deleted = true);
-        self.stop(seen, cx)
-    }
-
-    /// Ends the reconcile of a deleted tunnel. It has no rules, so owners that are being deleted need not wait.
-    fn stop(&mut self, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<()> {
-        self.next = NextCheck::Resync;
-        let nothing = assemble(&[], &[], &RetainedRules::new(), &cx.index.config.cluster_domain);
-        let ended = self.in_sync(nothing, seen, cx);
-        cx.effects.served_paths = None;
-        cx.index.wake_every_owner(cx.wakes);
-        ended
-    }
-
-    /// Notices another writer, and finds the rules to retain for handovers. A preview retains none.
-    fn compare_with_last(&mut self, seen: &Answers, cx: &mut UnitContext<'_>) {
+    /// Notices another writer unless the tunnel `is_shared` with a peer, and finds the rules to retain for handovers. A preview
+    /// retains none.
+    fn compare_with_last(&mut self, is_shared: bool, seen: &Answers, cx: &mut UnitContext<'_>) {
         let is_own_write = cx.index.unanswered.contains_key(&seen.member);
         if !cx.index.is_preview()
             && let Some(last) = self.last(cx.index)
         {
             let is_replaced = |synced| self.version > last.version && self.differs(synced);
-            if !is_own_write && last.synced.as_deref().is_some_and(is_replaced) {
+            if !is_own_write && !is_shared && last.synced.as_deref().is_some_and(is_replaced) {
                 let is_new =
                     last.overwrites.len() < OVERWRITES_REPORTED && last.overwrites.insert(self.version);
                 cx.effects.is_overwritten = last.overwrites.len() == OVERWRITES_REPORTED;
@@ -312,17 +253,15 @@ impl Rules {
         seen: &Answers,
         cx: &mut UnitContext<'_>,
     ) -> Flow<()> {
-        let (live, domain) = (self.keepable_rules(cx.index), &cx.index.config.cluster_domain);
-        let mut whole = assemble(&self.exposed, &live, &self.staying, domain);
-        let keep = |it: &TunnelRegistry<'_>| it.keep_rules(&whole.rules, &live, self.differs(&whole.rules));
-        if let Some((placeholder, left)) = registry.map(keep).transpose()?.flatten() {
-            let all = [&self.exposed[..], &[placeholder]].concat();
-            // The registry protects the records of these rules. This cluster is done with their hosts.
-            whole =
-                Assembled { kept_hosts: whole.kept_hosts, ..assemble(&all, &live, &self.staying, domain) };
-            restore_order(&mut whole.rules, &live);
-            (self.exposed, self.left) = (all, Some(left));
-        }
+        let whole = match registry {
+            Some(registry) => self.assemble_beside_others(registry, seen, cx)?,
+            None => assemble(
+                &self.exposed,
+                &self.keepable_rules(cx.index),
+                &self.staying,
+                &cx.index.config.cluster_domain,
+            ),
+        };
         let is_new = |one: &Arc<Exposed>| one.standing == OwnerState::Held(HoldReason::MissingFinalizer);
         let is_unused = self.live_rules().is_empty() && self.view.released.is_empty();
         if is_unused && !self.exposed.is_empty() && self.exposed.iter().all(is_new) && !cx.index.is_preview()
@@ -354,7 +293,8 @@ impl Rules {
     }
 
     /// Makes `assembled` the next write. Ends the reconcile if the tunnel has these rules already.
-    fn propose(&mut self, assembled: Assembled, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<()> {
+    fn propose(&mut self, mut assembled: Assembled, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<()> {
+        self.give_way(&mut assembled, cx);
         let (removed, changed) = match change(&self.config(), &assembled.rules) {
             Change::Put { removed, changed } => (removed, changed),
             // cloudflared that starts without a configuration may never load a later one.
@@ -449,7 +389,7 @@ impl Rules {
     fn in_sync(&self, assembled: Assembled, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<()> {
         let routes = (!cx.index.is_preview()).then(|| routes(&assembled.rules));
         let served_hosts = self.served_hosts(cx.index);
-        let left = self.left.as_ref();
+        let left = self.others.left.as_ref();
         let Some(last) = self.last(cx.index) else { return end(self.next) };
         let (outdone, is_first) = (assembled.outdone(), last.at.is_none());
         let is_overwritten = last.overwrites.len() == OVERWRITES_REPORTED;
@@ -478,6 +418,7 @@ impl Rules {
             synced: Some(assembled.rules.into()),
             ..std::mem::take(last)
         };
+        last.leaving.retain(|_, state| *state != Leaving::Free);
         cx.effects.warnings.extend(kept);
         let UnitContext { index, wakes, .. } = cx;
         // If a delayed removal was cancelled and is later planned again, its delay starts over.

@@ -42,7 +42,8 @@ impl Rules {
 
     /// Returns the hosts of rules that are in sync, including those that stay for another cluster.
     pub(super) fn served_hosts(&self, index: &Index) -> Option<Served> {
-        let (left, own) = (self.left.as_ref(), self.exposed.len() - usize::from(self.left.is_some()));
+        let left = self.others.left.as_ref();
+        let own = self.exposed.len() - usize::from(left.is_some());
         (index.config.host_ownership == HostOwnership::Namespace).then(|| {
             let reserved = host_ownership::reserved(self.live_rules(), &index.config.cluster_domain);
             let reserved = reserved.filter(|(host, _)| left.is_some_and(|left| left.hosts.contains(host)));

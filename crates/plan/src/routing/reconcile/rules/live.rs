@@ -1,0 +1,93 @@
+//! Reads a tunnel's live rules, and notices that the tunnel was deleted.
+
+use std::borrow::Cow;
+
+use cf_api::budget::Class;
+use serde_json::{Value, json};
+
+use super::Rules;
+use crate::limits::READS_MAY_LAG;
+use crate::routing::index::Index;
+use crate::routing::model::UNAVAILABLE;
+use crate::routing::reconcile::step::{Flow, end};
+use crate::routing::reconcile::unit::UnitContext;
+use crate::routing::reconcile::{Answers, Endpoint};
+use crate::routing::tunnel::attribution;
+use crate::routing::tunnel::handover::RetainedRules;
+use crate::routing::tunnel::rules::assemble;
+use crate::{Lookup, NextCheck};
+
+impl Rules {
+    /// The live rules as they may be kept. One whose CA file is no longer mounted would make cloudflared reject them all,
+    /// so it returns 503 instead. So does one that a protected route may have left public.
+    pub(super) fn keepable_rules(&self, index: &Index) -> Cow<'_, [Value]> {
+        let mut rules = Cow::Borrowed(self.live_rules());
+        let is_first = !index.is_preview() && index.of(&self.source).is_some_and(|it| it.rules.at.is_none());
+        let unknown = if is_first { self.live_rules() } else { &[] };
+        let left = attribution::left_by_protected(
+            unknown,
+            &self.exposed,
+            &self.tunnel.id,
+            &index.config.cluster_domain,
+        );
+        for (at, rule) in self.live_rules().iter().enumerate() {
+            let file = rule["originRequest"]["caPool"].as_str().filter(|file| !file.is_empty());
+            let lacks_file =
+                file.zip(index.config.connector.as_ref()).is_some_and(|(file, it)| !it.may_have_file(file));
+            if (lacks_file || left.contains(&at))
+                && let Some(Value::Object(rule)) = rules.to_mut().get_mut(at)
+            {
+                rule.remove("originRequest");
+                rule.insert("service".to_owned(), json!(UNAVAILABLE));
+            }
+        }
+        rules
+    }
+
+    /// Reads the configuration. Ends the reconcile if the tunnel is deleted, or the response predates our last write.
+    pub(super) fn read(&mut self, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<()> {
+        let (written, is_deleted) =
+            self.last(cx.index).map_or((0, false), |last| (last.version, last.is_deleted));
+        if is_deleted {
+            return self.stop(seen, cx);
+        }
+        let endpoint = Endpoint::Configuration(self.tunnel.id.clone());
+        let Some(answer) = seen.get(&self.source, endpoint.clone(), "read the tunnel's rules")? else {
+            self.stop_if_deleted(seen, cx)?;
+            cx.index.tunnel_is_missing(&self.source, cx.wakes);
+            return end(NextCheck::Wait);
+        };
+        self.live = seen.objects.get(&endpoint).filter(|_| answer["config"].is_object()).cloned();
+        self.version = answer["version"].as_i64().unwrap_or_default();
+        if let Some(predicted) = &mut cx.index.predicted {
+            let copy =
+                || self.live.as_ref().map_or(Lookup::Missing, |it| Lookup::Found(it["config"].clone()));
+            predicted.configurations.entry(self.tunnel.id.clone()).or_insert_with(copy);
+        }
+        if self.version < written {
+            // A deleted tunnel permanently responds as if it never had rules.
+            self.stop_if_deleted(seen, cx)?;
+            return end(NextCheck::After(READS_MAY_LAG, Class::Retry));
+        }
+        Ok(())
+    }
+
+    pub(super) fn stop_if_deleted(&mut self, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<()> {
+        if !seen.is_deleted(&self.source, &self.tunnel.id)? {
+            return Ok(());
+        }
+        cx.index.tunnel_is_missing(&self.source, cx.wakes);
+        self.last(cx.index).into_iter().for_each(|last| last.is_deleted = true);
+        self.stop(seen, cx)
+    }
+
+    /// Ends the reconcile of a deleted tunnel. It has no rules, so owners that are being deleted need not wait.
+    fn stop(&mut self, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<()> {
+        self.next = NextCheck::Resync;
+        let nothing = assemble(&[], &[], &RetainedRules::new(), &cx.index.config.cluster_domain);
+        let ended = self.in_sync(nothing, seen, cx);
+        cx.effects.served_paths = None;
+        cx.index.wake_every_owner(cx.wakes);
+        ended
+    }
+}

@@ -1,0 +1,210 @@
+//! Assembles a tunnel's rules with regard to the other clusters, and reports what stays public for them.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use cf_api::budget::Class;
+use kinds::Reason;
+use kinds::listing::abridged;
+use kinds::names::KEPT_HOSTS;
+
+use super::Rules;
+use crate::limits::{KEPT_HOSTS_NOTED_MAX, NAMES_SHOWN, READS_MAY_LAG};
+use crate::routing::index::LeftRules;
+use crate::routing::index::last_sync::{KeptBecause, Leaving, SharedRules};
+use crate::routing::model::{Notice, OwnerState, Severity, forwards};
+use crate::routing::reconcile::registration::{Left, TunnelRegistry};
+use crate::routing::reconcile::step::{Flow, send};
+use crate::routing::reconcile::unit::UnitContext;
+use crate::routing::reconcile::{Answers, takeover};
+use crate::routing::tunnel::attribution::of_other_clusters;
+use crate::routing::tunnel::live::LiveRule;
+use crate::routing::tunnel::rules::{Assembled, Source, assemble};
+use crate::routing::tunnel::shared::{Sharing, restore_order};
+use crate::{NextCheck, OwnerKey};
+
+/// What the other clusters mean for a tunnel's rules.
+#[derive(Default)]
+pub(super) struct Others {
+    /// The rules that stay for them.
+    pub(super) left: Option<LeftRules>,
+    sharing: Sharing,
+    /// The Warnings about rules that stay public.
+    notices: Vec<(OwnerKey, Notice)>,
+    has_peers: bool,
+    /// Whether this reconcile has written `kflare.dev/kept-hosts`.
+    has_noted: bool,
+}
+
+impl Rules {
+    /// Assembles and registers the rules of all owners, plus those that stay for other clusters.
+    pub(super) fn assemble_beside_others(
+        &mut self,
+        registry: &TunnelRegistry<'_>,
+        seen: &Answers,
+        cx: &mut UnitContext<'_>,
+    ) -> Flow<Assembled> {
+        let (live, domain) = (self.keepable_rules(cx.index), &cx.index.config.cluster_domain);
+        let leaving =
+            cx.index.of(&self.source).map(|served| served.rules.leaving.clone()).unwrap_or_default();
+        let mut whole = assemble(&self.exposed, &live, &self.staying, domain);
+        let has_backend = whole.rules.iter().any(|rule| rule.owner().is_some() && forwards(&rule.service));
+        let differs = self.differs(&whole.rules);
+        let mut left = registry.left(&whole.rules, &live, &leaving);
+        let mut all = self.exposed.clone();
+        if !left.rules.is_empty() {
+            all.push(of_other_clusters(&Vec::from_iter(left.rules.iter().map(|(rule, _)| *rule))));
+            // The registry protects the records of these rules. This cluster is done with their hosts.
+            whole =
+                Assembled { kept_hosts: whole.kept_hosts, ..assemble(&all, &live, &self.staying, domain) };
+            restore_order(&mut whole.rules, &live);
+        }
+        let sharing = registry.sharing(&whole.rules, &self.exposed, &live, &leaving, &mut left);
+        registry.register(&whole.rules, &self.exposed, &live, &left, differs)?;
+
+        let (notices, public_hosts) = (self.still_public(&left), public_hosts(&left));
+        let hosts = left.rules.iter().filter_map(|(rule, _)| rule.host.map(str::to_owned)).collect();
+        let kept = left.rules.first().map(|(_, why)| LeftRules { hosts, why: why.clone() });
+        let leaving = left.leaving;
+        self.note_kept_hosts(public_hosts, seen, cx)?;
+        self.store_for_other_units(leaving, has_backend, cx);
+        let has_peers = registry.registry.peers().next().is_some();
+        (self.exposed, self.others) =
+            (all, Others { left: kept, sharing, notices, has_peers, has_noted: true });
+        Ok(whole)
+    }
+
+    /// Returns a Warning for each route that has the host or the Service of a rule which stays, since it may have given that up.
+    fn still_public(&self, left: &Left<'_>) -> Vec<(OwnerKey, Notice)> {
+        let mut by_key: BTreeMap<&str, Vec<&(LiveRule<'_>, KeptBecause)>> = BTreeMap::new();
+        for kept in left.rules.iter().filter(|(rule, _)| forwards(rule.service)) {
+            for key in kept.0.host.into_iter().chain([kept.0.service]) {
+                by_key.entry(key).or_default().push(kept);
+            }
+        }
+        let mut notices = Vec::new();
+        for route in
+            self.exposed.iter().filter(|one| !by_key.is_empty() && one.standing == OwnerState::Served)
+        {
+            let keys = route.named_hosts().chain(route.served().iter().map(|path| &*path.service));
+            let kept = Vec::from_iter(keys.filter_map(|key| by_key.get(key)).flatten());
+            let Some((_, why)) = kept.first() else { continue };
+            let urls = BTreeSet::from_iter(
+                kept.iter()
+                    .map(|(rule, _)| format!("{} {}", rule.host.unwrap_or("*"), rule.path.unwrap_or("/"))),
+            );
+            let why = match why {
+                KeptBecause::OtherCluster { warning, .. } => warning.clone(),
+                KeptBecause::RegistryUnreadable(why) => format!("kflare {why}"),
+            };
+            let urls = abridged(urls.into_iter(), NAMES_SHOWN, ", ");
+            let text = format!("the tunnel still serves {urls}, which no route here asks for: {why}");
+            notices.push((
+                route.owner.key.clone(),
+                Notice::OfSource(Severity::Advisory, Reason::ObjectKept, text),
+            ));
+        }
+        notices
+    }
+
+    /// Keeps `kflare.dev/kept-hosts` up to date. A deleted route leaves no other trace in the cluster.
+    fn note_kept_hosts(&mut self, hosts: String, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<()> {
+        if cx.index.is_preview() || self.others.has_noted {
+            return Ok(());
+        }
+        let noted = match self.last(cx.index).and_then(|last| last.noted_hosts.clone()) {
+            Some(noted) => noted,
+            None => takeover::annotation(&self.source, KEPT_HOSTS, seen, cx)?.unwrap_or_default(),
+        };
+        let value = Some(hosts.as_str()).filter(|hosts| !hosts.is_empty());
+        let act = if noted == hosts {
+            None
+        } else {
+            Some(takeover::annotate(&self.source, (KEPT_HOSTS, value), seen, cx)?)
+        };
+        if let Some(last) = self.last(cx.index) {
+            last.noted_hosts = Some(hosts);
+        }
+        (self.others.has_noted, self.is_noting) = (true, act.is_some());
+        act.map_or(Ok(()), send)
+    }
+
+    /// Asks the zones about the hosts that are `leaving`, and tells the connector whether it has anything to serve.
+    fn store_for_other_units(&self, leaving: BTreeSet<String>, has_backend: bool, cx: &mut UnitContext<'_>) {
+        let Some(last) = self.last(cx.index) else { return };
+        let before = std::mem::take(&mut last.leaving);
+        let is_new = leaving.iter().any(|host| !before.contains_key(host));
+        for host in leaving {
+            let state = before.get(&host).copied().unwrap_or(Leaving::Asked);
+            last.leaving.insert(host, state);
+        }
+        if last.has_backend.replace(has_backend).is_some_and(|before| before != has_backend) {
+            cx.index.wake_connector(&self.source, cx.wakes);
+        }
+        if is_new {
+            self.wake_zones_of_account(cx);
+        }
+    }
+
+    fn wake_zones_of_account(&self, cx: &mut UnitContext<'_>) {
+        if let Some(account) = cx.index.of(&self.source).and_then(|served| served.account.as_ref()) {
+            cx.index.wake_records(account, cx.wakes);
+        }
+    }
+
+    /// Makes a list give way to the other clusters, and adds the Warnings about that.
+    pub(super) fn give_way(&mut self, assembled: &mut Assembled, cx: &mut UnitContext<'_>) {
+        let Others { left, sharing, notices, .. } = &self.others;
+        for rule in assembled
+            .rules
+            .iter()
+            .filter(|rule| !sharing.overrides.is_empty() && rule.source != Source::Guard)
+        {
+            let notice = sharing.overrides.get(&rule.place()).and_then(|found| found.notice.clone());
+            assembled.notices.extend(rule.owner().cloned().zip(notice));
+        }
+        assembled.notices.extend(notices.iter().cloned());
+        sharing.apply(&mut assembled.rules, self.live_rules());
+        if let Some(predicted) =
+            cx.index.predicted.as_mut().filter(|_| self.others.has_peers || left.is_some())
+        {
+            let kept_for = match left {
+                Some(LeftRules { why: KeptBecause::OtherCluster { name, .. }, .. }) => Some(name.clone()),
+                _ => None,
+            };
+            predicted
+                .shared
+                .insert(self.tunnel.id.clone(), SharedRules { rules: assembled.rules.clone(), kept_for });
+        }
+        // The registry does not show when the writer changes a rule.
+        if sharing.overrides.values().any(|found| found.notice.is_some()) {
+            self.recheck_soon();
+        }
+    }
+
+    /// A peer may have written the list at the same moment, and new rules can make this cluster a ready standby.
+    pub(super) fn after_write(&mut self, cx: &mut UnitContext<'_>) {
+        if self.others.has_peers {
+            self.recheck_soon();
+            if cx.index.records.values().any(|zone| !zone.connections.is_empty()) {
+                self.wake_zones_of_account(cx);
+            }
+        }
+    }
+
+    fn recheck_soon(&mut self) {
+        let delay = match self.next {
+            NextCheck::After(delay, _) => delay.min(READS_MAY_LAG),
+            _ => READS_MAY_LAG,
+        };
+        self.next = NextCheck::After(delay, Class::Drift);
+    }
+}
+
+/// Returns the value of `kflare.dev/kept-hosts`.
+fn public_hosts(left: &Left<'_>) -> String {
+    let is_public =
+        |(rule, why): &&(LiveRule<'_>, KeptBecause)| forwards(rule.service) && why.warning().is_some();
+    let hosts = left.rules.iter().filter(is_public).filter_map(|(rule, _)| rule.host);
+    let hosts = BTreeSet::from_iter(hosts);
+    Vec::from_iter(hosts.into_iter().take(KEPT_HOSTS_NOTED_MAX)).join(",")
+}
