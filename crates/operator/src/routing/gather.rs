@@ -119,9 +119,11 @@ impl ReconcileContext<'_> {
             Endpoint::Configuration(_) => Operation::GetTunnelConfiguration,
             Endpoint::Zones => Operation::ListZones,
             Endpoint::Records(_) => Operation::ListDnsRecords,
-            Endpoint::Tunnels(_) | Endpoint::Tunnel(_) | Endpoint::Connections(_) | Endpoint::Token(_) => {
-                Operation::Tunnel
-            }
+            Endpoint::Tunnels(_)
+            | Endpoint::AllTunnels
+            | Endpoint::Tunnel(_)
+            | Endpoint::Connections(_)
+            | Endpoint::Token(_) => Operation::Tunnel,
         };
         let response =
             self.context.read_at(&self.place(operation), read, &self.account, &self.tokens, &self.time).await;

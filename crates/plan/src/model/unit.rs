@@ -48,6 +48,8 @@ pub enum Projection {
     Tunnel,
     /// The zones that route hosts can belong to. Keyed by account ID.
     HostZones,
+    /// The connections of the tunnels between which hosts can move, if other clusters have their own. Keyed by account ID.
+    PeerTunnels,
     /// The cloudflared connector that runs in the cluster. Keyed by tunnel ID.
     Connector,
     /// The annotation that records whether any Gateway is served. Keyed by the name of kflare's Lease.
@@ -58,11 +60,12 @@ pub enum Projection {
 
 impl Projection {
     /// The projections that all sources share.
-    pub const SHARED: [Self; 6] = [
+    pub const SHARED: [Self; 7] = [
         Self::TunnelRules,
         Self::HostRecords,
         Self::Tunnel,
         Self::HostZones,
+        Self::PeerTunnels,
         Self::Connector,
         Self::GatewayMarker,
     ];
@@ -76,6 +79,7 @@ impl Projection {
             Self::Owner(name) => name,
             Self::Tunnel => "IngressTunnel",
             Self::HostZones => "HostZones",
+            Self::PeerTunnels => "PeerTunnels",
             Self::Connector => "Connector",
             Self::GatewayMarker => "GatewayMarker",
             Self::Registry => "Registry",
@@ -91,6 +95,7 @@ impl Projection {
             Self::Owner(_)
             | Self::Tunnel
             | Self::HostZones
+            | Self::PeerTunnels
             | Self::Connector
             | Self::GatewayMarker
             | Self::Registry => None,

@@ -2,16 +2,17 @@
 
 use std::collections::BTreeSet;
 
+use kinds::Reason;
 use serde_json::{Map, Value};
 
 use super::desired::{DesiredHost, TunnelName};
-use super::scope::{LiveRecords, OtherWriters, Takeover, ZoneScope};
+use super::scope::{LiveRecords, OtherWriters, Placement, Takeover, ZoneScope};
 use crate::OwnerKey;
 use crate::dns::owner_record::{self, OwnerRecord};
 use crate::dns::permit::Permit;
 use crate::dns::{
-    Action, Conflict, DesiredRecord, Holder, Holders, HostOutcome, HostPlan, LiveRecord, RecordWrite,
-    Refusal, Request, Writer, tunnel_target,
+    Action, Cause, Conflict, DesiredRecord, Holder, Holders, HostOutcome, HostPlan, LiveRecord, RecordWrite,
+    Refusal, Request, Standby, Writer, tunnel_target,
 };
 use crate::model::host_proof::{CnameTarget, Ownership, Proof};
 use crate::routing::model::RecordAttributes;
@@ -60,16 +61,26 @@ impl<'a> HostPlanner<'a> {
                     if desired == Some(&DesiredHost::Retain) { Action::Disown } else { Action::Delete };
                 (HostOutcome::Claimed { is_elsewhere }, self.delete_owner_records(action))
             }
-            Some(DesiredHost::Serve { tunnel, adopter, .. }) => match self.serve(tunnel, adopter.as_ref()) {
-                Ok(writes) => (HostOutcome::Served, Ok(writes)),
-                Err(Obstacle::Unproven(why)) => {
-                    (HostOutcome::Conflict(Conflict::adoptable(why)), Ok(Vec::new()))
+            Some(DesiredHost::Serve { tunnel, adopter, .. }) => match self.placement() {
+                Some(Placement::Elsewhere(standby)) => {
+                    let permitted = self.permit(Action::Serve, "CNAME", &self.addresses);
+                    self.outcome(
+                        HostOutcome::Standby(standby.clone()),
+                        permitted.map(|_| Vec::new()).map_err(Obstacle::from),
+                    )
                 }
-                Err(Obstacle::Refused(refusal)) => {
-                    (HostOutcome::Conflict(Conflict::refused(&*refusal.message)), Err(refusal))
+                Some(Placement::Give(to, standby)) => {
+                    self.outcome(HostOutcome::Standby(standby.clone()), self.serve(to, None))
+                }
+                Some(Placement::Take) | None => {
+                    self.outcome(HostOutcome::Served, self.serve(tunnel, adopter.as_ref()))
                 }
             },
             _ if !self.scope.desired_hosts.is_complete => (HostOutcome::Waiting, Ok(Vec::new())),
+            _ if let Some(Placement::Give(to, _)) = self.placement() => {
+                // The host goes on working, so this needs no confirmation even if it is only inferred.
+                self.outcome(HostOutcome::LetGo { is_derived: false }, self.serve(to, None))
+            }
             Some(DesiredHost::Retain) => {
                 (HostOutcome::LetGo { is_derived: false }, self.delete_owner_records(Action::Disown))
             }
@@ -83,6 +94,37 @@ impl<'a> HostPlanner<'a> {
         HostPlan { host: self.host.clone(), outcome, writes, is_owned: self.is_owned(), refusal }
     }
 
+    /// Returns the `intended` outcome with its writes, or else that of the obstacle.
+    fn outcome(
+        &self,
+        intended: HostOutcome,
+        writes: Result<Vec<RecordWrite>, Obstacle>,
+    ) -> (HostOutcome, Result<Vec<RecordWrite>, Refusal>) {
+        match writes {
+            Ok(writes) => (intended, Ok(writes)),
+            Err(Obstacle::Unproven(why)) => (HostOutcome::Conflict(Conflict::adoptable(why)), Ok(Vec::new())),
+            // The host is served, only not with the records that this cluster would write.
+            Err(Obstacle::Refused(refusal))
+                if self.is_owned() && matches!(refusal.cause, Cause::Standby | Cause::RegistryUnreadable) =>
+            {
+                let text = format!("stays as it is: {}", refusal.message);
+                (HostOutcome::Standby(Standby { reason: Reason::Standby, text }), Err(refusal))
+            }
+            Err(Obstacle::Refused(refusal)) => {
+                (HostOutcome::Conflict(Conflict::refused(&*refusal.message)), Err(refusal))
+            }
+        }
+    }
+
+    fn placement(&self) -> Option<&'a Placement> {
+        self.others.placements.get(self.host)
+    }
+
+    /// Returns the proof for a host that moves between two clusters.
+    fn moving(&self) -> Option<Proof> {
+        matches!(self.placement()?, Placement::Take | Placement::Give(..)).then_some(Proof::BetweenClusters)
+    }
+
     fn is_owned(&self) -> bool {
         self.standing.owned.contains(self.host)
     }
@@ -90,6 +132,7 @@ impl<'a> HostPlanner<'a> {
     /// Asks for permission to write a record of this type, as far as these records are concerned.
     fn permit(&self, action: Action, kind: &str, records: &[&LiveRecord]) -> Result<Permit, Refusal> {
         let (host, others) = (self.host.as_str(), self.others);
+        let action = if action == Action::Change && self.moving().is_some() { Action::Move } else { action };
         let request = Request {
             has_host: self.is_owned(),
             namespace: others
@@ -166,7 +209,7 @@ impl<'a> HostPlanner<'a> {
             }
             _ => None,
         };
-        proof.or_else(|| adopter.cloned().map(Proof::Adoption)).ok_or_else(|| {
+        self.moving().or(proof).or_else(|| adopter.cloned().map(Proof::Adoption)).ok_or_else(|| {
             if is_foreign_tunnel {
                 "its CNAME points at a tunnel that kflare does not manage".to_owned()
             } else {
@@ -219,8 +262,8 @@ impl<'a> HostPlanner<'a> {
 
     /// Returns the proof that a CNAME may be created for a host that has none, in place of its other addresses.
     fn free(&self, adopter: Option<&OwnerKey>) -> Result<Proof, String> {
-        if let Some(route) = adopter {
-            return Ok(Proof::Adoption(route.clone()));
+        if let Some(proof) = self.moving().or_else(|| adopter.cloned().map(Proof::Adoption)) {
+            return Ok(proof);
         }
         if let Some(address) = self.addresses.first() {
             return Err(format!("it has a record of type {} that kflare did not create", address.kind));

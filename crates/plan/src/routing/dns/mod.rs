@@ -6,6 +6,7 @@
 
 pub(crate) mod audit;
 pub mod desired;
+pub(crate) mod failover;
 mod host;
 mod notices;
 mod scope;
@@ -18,7 +19,7 @@ use kinds::names::routing as names;
 use self::desired::TunnelName;
 use self::host::HostPlanner;
 pub use self::notices::host_notices;
-pub(crate) use self::scope::{LiveRecords, OtherWriters, Takeover, ZoneScope};
+pub(crate) use self::scope::{LiveRecords, OtherWriters, Placement, Takeover, ZoneScope};
 use super::model::sources::OWNER;
 use crate::dns::{HostOutcome, HostPlan, LiveRecord, owner_record};
 
@@ -88,6 +89,7 @@ impl fmt::Display for HostPlan {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match &self.outcome {
             HostOutcome::Served | HostOutcome::Shared(_) => write!(f, "{} served", self.host),
+            HostOutcome::Standby(standby) => write!(f, "{} {}", self.host, standby.text),
             HostOutcome::Conflict(why) => write!(f, "{} conflict: {why}", self.host),
             HostOutcome::Rejected(why) => write!(f, "{} rejected: {why}", self.host),
             HostOutcome::Claimed { is_elsewhere: false } => write!(f, "{} claimed by a DNSRecord", self.host),

@@ -35,6 +35,7 @@ pub fn host_notices<'p>(
                 }
                 (_, Some(HostOutcome::Rejected(why))) => Notice::DnsRejected { host, why: why.clone() },
                 (_, Some(HostOutcome::Claimed { is_elsewhere: true })) => Notice::HostClaimed { kind, host },
+                (_, Some(HostOutcome::Standby(standby))) => Notice::of_standby(&host, standby),
                 (_, Some(HostOutcome::Shared(why))) => Notice::OfSource(
                     Severity::Advisory,
                     Reason::RecordShared,

@@ -7,7 +7,7 @@ use kinds::names::routing as names;
 use super::desired::{DesiredHosts, TunnelName};
 use crate::OwnerKey;
 use crate::dns::zone::{Zone, zone_of};
-use crate::dns::{LiveRecord, Publishers, ZoneRecords};
+use crate::dns::{LiveRecord, Publishers, Standby, ZoneRecords};
 use crate::model::host_proof::CnameTarget;
 use crate::registry::Registry;
 use crate::routing::model::comment::Template;
@@ -35,7 +35,7 @@ pub(crate) struct ZoneScope<'a> {
 }
 
 impl ZoneScope<'_> {
-    pub(super) fn is_here(&self, host: &str) -> bool {
+    pub(crate) fn is_here(&self, host: &str) -> bool {
         zone_of(host, self.zones).is_some_and(|zone| zone.id == self.zone.id)
     }
 
@@ -68,6 +68,18 @@ pub(crate) struct OtherWriters<'a> {
     pub(crate) claimants: Option<BTreeMap<&'a str, &'a OwnerKey>>,
     /// For each host that external-dns or a DNSPublisher has: how a route takes it over, or why it cannot.
     pub(crate) takeovers: BTreeMap<&'a str, Result<Takeover<'a>, String>>,
+    /// The hosts that a peer serves through its own tunnel, and those that move between clusters.
+    pub(crate) placements: BTreeMap<String, Placement>,
+}
+
+/// Where a host is served, if clusters of this owner have different tunnels for it.
+pub(crate) enum Placement {
+    /// It stays on a peer's tunnel.
+    Elsewhere(Standby),
+    /// It moves to this cluster's tunnel.
+    Take,
+    /// It moves to a peer's tunnel, after which the routes are told this.
+    Give(TunnelName, Standby),
 }
 
 /// A route's take-over of a host from external-dns or a DNSPublisher.
@@ -80,7 +92,7 @@ pub(crate) struct Takeover<'a> {
 /// The zone's records, and the hosts among them that this cluster's routes own.
 pub(crate) struct LiveRecords<'a> {
     pub(crate) zone: ZoneRecords<'a>,
-    pub(super) owned: BTreeSet<String>,
+    pub(crate) owned: BTreeSet<String>,
 }
 
 impl<'a> LiveRecords<'a> {

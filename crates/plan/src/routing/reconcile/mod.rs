@@ -11,6 +11,7 @@
 //! | `HostZones` | account | `zones` | Lists the account's zones |
 //! | `TunnelRules` | tunnel | `rules`, `takeover` | Replaces the tunnel's list of rules |
 //! | `HostRecords` | zone | `records` | Writes the CNAME and ownership TXT record of each host |
+//! | `PeerTunnels` | account | `peer_tunnels` | Queues the zones when a tunnel that may get or lose hosts goes up or down |
 //! | `Owner` | owner | `status` or `conditions`; `progress`, `remains` | Writes the finalizer, the status and Events |
 //! | `GatewayMarker` | operator | `marker` | Records whether any Gateway is served |
 //!
@@ -22,6 +23,7 @@ mod conditions;
 mod error;
 mod marker;
 mod observed;
+mod peer_tunnels;
 mod progress;
 mod records;
 mod registration;
@@ -42,7 +44,7 @@ use kinds::Key;
 
 pub use self::error::ReconcileError;
 pub use self::observed::{
-    Access, Answer, Answers, ClusterQuery, Endpoint, NO_CONFIGURATION, Query, RegistryStage,
+    ALL_TUNNELS_PAGE, Access, Answer, Answers, ClusterQuery, Endpoint, NO_CONFIGURATION, Query, RegistryStage,
 };
 pub(crate) use self::observed::{PAGE, RECORDS_PAGE};
 pub use self::step::{Flow, NextStep};
@@ -96,7 +98,8 @@ impl Reconcile {
             _ if cx.index.rival.is_some() => end(NextCheck::After(PREDECESSOR_RECHECK, Class::Retry)),
             Projection::HostZones => zones::Zones::begin(&place.name, cx).map(boxed),
             Projection::TunnelRules => rules::Rules::begin(&place.name, class, cx).map(boxed),
-            Projection::HostRecords => records::Records::begin(&place.name, class, cx).map(boxed),
+            Projection::HostRecords => records::Records::begin(&place.name, class, time, cx).map(boxed),
+            Projection::PeerTunnels => Ok(boxed(peer_tunnels::PeerTunnels::new(&place.name, time))),
             Projection::Connector => return None,
             Projection::Registry => end(NextCheck::Forget),
         };

@@ -140,7 +140,7 @@ pub(super) fn assert_proven(live: &[LiveRecord], plans: &[HostPlan]) {
                 assert!(kind == "TXT" && record.content.contains(names::CONTROLLER), "{write}")
             }
             Proof::Adoption(_) => {}
-            Proof::Owned(_) | Proof::PointsAtManagedTunnel => panic!("{write}"),
+            Proof::Owned(_) | Proof::PointsAtManagedTunnel | Proof::BetweenClusters => panic!("{write}"),
         }
     }
 }

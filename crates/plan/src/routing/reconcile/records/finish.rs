@@ -6,7 +6,7 @@ use cf_api::budget::Class;
 use kinds::hooks::domain_name::is_below;
 
 use super::{Answers, Batches, Flow, Planned, Records, UnitContext};
-use crate::dns::{HostOutcome, HostPlan};
+use crate::dns::{HostOutcome, HostPlan, Standby};
 use crate::limits::{MOVE_RECHECK, NEW_CONFLICT_RECHECK, POLL_INTERVAL_MAX};
 use crate::routing::index::last_sync::LastRecordsSync;
 use crate::routing::model::notice::Notice;
@@ -16,7 +16,7 @@ use crate::{NextCheck, OwnerKey};
 impl Records {
     /// Stores the result and queues the affected routes and tunnels.
     pub(super) fn finish(&mut self, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<NextCheck> {
-        let (Planned { plans, postponed, has_unknown_tunnels, undeleted }, zone) =
+        let (Planned { plans, postponed, has_unknown_tunnels, undeleted, placements }, zone) =
             (self.planned.take().unwrap_or_default(), &self.facts.zone);
         if self.batches.star_refused && !std::mem::replace(&mut self.last(cx.index).hashes_wildcards, true) {
             // Some writes may have been applied, so start over with a fresh list.
@@ -29,8 +29,9 @@ impl Records {
             return failure.map_or(Ok(NextCheck::Now(seen.class)), |failure| Err(failure.into()));
         }
         let (may_land, is_whole) = (cx.index.may_land(&zone.id), self.elsewhere.is_empty());
-        let last = self.last(cx.index);
         let rejection = |plan: &HostPlan| refused.get(&plan.host).map(|rejection| rejection.why.clone());
+        self.store_placements(&plans, &placements, failure.is_none() && self.removal_waits.is_none(), cx);
+        let last = self.last(cx.index);
         if failure.is_none() {
             // If Cloudflare rejected the update, the CNAME still points to the old tunnel.
             last.lead(
@@ -46,30 +47,29 @@ impl Records {
             last.tunnels.extend(before.filter(|one| self.elsewhere.contains(&one.host)).map(|one| one.from));
         }
         if failure.is_none() && self.removal_waits.is_none() {
-            let with =
-                |is_it: fn(&HostOutcome) -> bool| plans.iter().filter(move |plan| is_it(&plan.outcome));
-            let let_go = with(|outcome| matches!(outcome, HostOutcome::LetGo { .. }));
-            last.not_removed = let_go
-                .filter_map(|plan| Some((plan.host.clone(), rejection(plan)?)))
-                .chain(undeleted)
-                .collect();
-            last.untouched =
-                with(|outcome| *outcome == HostOutcome::Frozen).map(|plan| plan.host.clone()).collect();
-            last.untouched.extend(self.elsewhere.clone());
+            last.not_removed = not_removed(&plans, rejection).chain(undeleted).collect();
+            let frozen = plans.iter().filter(|plan| plan.outcome == HostOutcome::Frozen);
+            last.untouched = frozen.map(|plan| &plan.host).chain(&self.elsewhere).cloned().collect();
             last.desired_digest = is_whole.then_some(self.digest);
             last.tunnels =
                 if may_land || !is_whole { std::mem::take(&mut last.tunnels) } else { self.leads_to() };
-            if with(|outcome| *outcome == HostOutcome::Waiting).count() == 0 {
+            if plans.iter().all(|plan| plan.outcome != HostOutcome::Waiting) {
                 last.in_sync_except(&self.elsewhere, self.view.at);
             }
         }
-        let news = self.store_conflicts(last, plans.iter().map(|plan| (plan, rejection(plan))));
+        let news = self.store_conflicts(
+            last,
+            plans.iter().map(|plan| (plan, rejection(plan))),
+            &placements.standbys,
+        );
         // No event signals that a conflicting record was deleted in the dashboard, so poll.
         let polls = has_unknown_tunnels
+            || !placements.connections.is_empty()
             || last.conflicts.values().any(|outcome| !matches!(outcome, HostOutcome::Claimed { .. }));
         last.failure.take_if(|_| is_whole);
         last.due_for = last.due_for.filter(|digest| *digest != self.digest);
         let has_news = !news.is_empty();
+        let is_waiting = !self.unconnected.is_empty() || placements.needs_recheck(seen.class);
         cx.index.wake_handed_over(cx.wakes);
         cx.index.wake_owners(news, cx.wakes);
         // A failure frees no tunnel, and the tunnel's reconcile would queue this zone again without backoff.
@@ -81,7 +81,7 @@ impl Records {
             // A rules reconcile that ran in the meantime could not queue this zone, because it was already running.
             _ if cx.index.may_depart(&self.account, &zone.id) => Ok(NextCheck::Now(seen.class)),
             (_, Some(next)) => Ok(next),
-            _ if !self.unconnected.is_empty() => Ok(NextCheck::After(MOVE_RECHECK, Class::Drift)),
+            _ if is_waiting => Ok(NextCheck::After(MOVE_RECHECK, Class::Drift)),
             // A host that moves here from another installation is in conflict until that one has deleted its records.
             _ if polls && has_news => Ok(NextCheck::After(NEW_CONFLICT_RECHECK, Class::Drift)),
             // A detached reconcile queues the zone when it ends, and its backoff must keep growing.
@@ -97,12 +97,14 @@ impl Records {
         &self,
         last: &mut LastRecordsSync,
         plans: impl Iterator<Item = (&'p HostPlan, Option<String>)>,
+        standbys: &BTreeMap<String, Standby>,
     ) -> Vec<OwnerKey> {
         let conflicts = plans.filter_map(|(plan, rejection)| match (&plan.outcome, rejection) {
             (_, Some(why)) => Some((plan.host.clone(), HostOutcome::Rejected(why))),
             (
                 HostOutcome::Conflict(_)
                 | HostOutcome::Shared(_)
+                | HostOutcome::Standby(_)
                 | HostOutcome::Claimed { is_elsewhere: true },
                 None,
             ) => Some((plan.host.clone(), plan.outcome.clone())),
@@ -119,6 +121,11 @@ impl Records {
                 beaten.entry(key.clone()).or_default().push(Notice::MoveWaits(host.clone()));
             }
         }
+        for (host, standby) in standbys {
+            for key in self.desired.named_by.get(host).into_iter().flatten() {
+                beaten.entry(key.clone()).or_default().push(Notice::of_standby(host, standby));
+            }
+        }
         let kept = last.conflicts.clone().into_iter().filter(|(host, _)| self.elsewhere.contains(host));
         let conflicts = conflicts.chain(kept).collect();
         let hosts = changed(&last.conflicts, &conflicts);
@@ -127,4 +134,15 @@ impl Records {
         (last.conflicts, last.beaten) = (conflicts, beaten);
         news
     }
+}
+
+/// Returns a warning for each released host whose records Cloudflare has refused to delete.
+fn not_removed(
+    plans: &[HostPlan],
+    rejection: impl Fn(&HostPlan) -> Option<String>,
+) -> impl Iterator<Item = (String, Notice)> {
+    let let_go = plans.iter().filter(|plan| matches!(plan.outcome, HostOutcome::LetGo { .. }));
+    let_go.filter_map(move |plan| {
+        Some((plan.host.clone(), Notice::NotRemoved { host: plan.host.clone(), why: rejection(plan)? }))
+    })
 }

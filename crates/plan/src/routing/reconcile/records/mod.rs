@@ -6,39 +6,37 @@
 mod detach;
 mod external_dns;
 mod finish;
+mod hosts;
+mod placement;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use cf_api::budget::Class;
 use cf_api::error::Class as ErrorClass;
+use jiff::Timestamp;
 use kinds::hooks::domain_name::is_below;
 use kinds::limits::{dns_batch, dns_comment};
 
-use self::external_dns::takeovers;
+use self::placement::Placements;
 use super::acts::without_copies;
-use super::registration::ZoneHosts;
 use super::step::{Flow, NextStep, end, send};
 use super::takeover::is_connected;
 use super::unit::{Unit, UnitContext};
 use super::{Answers, Endpoint, ReconcileError};
 use crate::dns::batches::{Batches, deletes};
 use crate::dns::zone::{Zone, zone_of};
-use crate::dns::{
-    Cause, HostOutcome, HostPlan, LiveRecord, Publishers, ZoneInfo, list_publishers, parse_records,
-};
+use crate::dns::{Cause, HostOutcome, HostPlan, LiveRecord, ZoneInfo, parse_records};
 use crate::limits::{CATCH_UP_DELAY, HOST_BATCH_MAX, REJECTED_HOST_RETRY, UNKNOWN_TUNNELS_MAX};
 use crate::model::unit::Projection;
 use crate::routing::dns::audit::{self, ZoneState};
 use crate::routing::dns::desired::{DesiredHost, DesiredHosts, TunnelName};
-use crate::routing::dns::{
-    LiveRecords, OtherWriters, ZoneScope, orphans, plan_zone, proves_ownership, unknown_tunnels,
-};
+use crate::routing::dns::{LiveRecords, ZoneScope, orphans, proves_ownership, unknown_tunnels};
 use crate::routing::index::last_sync::{LastRecordsSync, TunnelOwnership};
 use crate::routing::index::tunnels::ManagedTunnel;
 use crate::routing::index::view::RoutingView;
 use crate::routing::index::{Index, Removal, Routed, TunnelSource};
-use crate::routing::model::{HostOwnership, Moment, OWNER, RECORDS_OF_ZONE};
+use crate::routing::model::{Moment, Notice, OWNER, RECORDS_OF_ZONE};
 use crate::routing::tunnel::handover::{LeavingHost, departures};
 use crate::{MemberId, NextCheck, Outcome};
 
@@ -56,6 +54,10 @@ pub(super) struct Records {
     desired: DesiredHosts,
     digest: u64,
     began: Moment,
+    /// The same by the clock.
+    time: Timestamp,
+    /// The hosts whose rules wait for this reconcile to move them to a peer.
+    leaving: BTreeSet<String>,
     live: Option<Vec<LiveRecord>>,
     planned: Option<Planned>,
     /// Whether `batches` has its plans.
@@ -78,8 +80,9 @@ struct Planned {
     postponed: Vec<LeavingHost>,
     /// Whether some tunnels were not looked up because of `UNKNOWN_TUNNELS_MAX`.
     has_unknown_tunnels: bool,
-    /// The hosts whose records stay until the ownership registry can be read, each with the error.
-    undeleted: BTreeMap<String, String>,
+    /// The hosts whose records stay until the ownership registry can be read, each with its warning.
+    undeleted: BTreeMap<String, Notice>,
+    placements: Placements,
 }
 
 impl Unit for Records {
@@ -118,6 +121,7 @@ impl Unit for Records {
         let last = self.last(cx.index);
         last.synced.applied(plans.iter().copied(), desired);
         last.written.add(&self.batches.sending, cx.now);
+        self.report_moves(cx);
         Ok(())
     }
 
@@ -159,8 +163,8 @@ impl Unit for Records {
 }
 
 impl Records {
-    pub(super) fn begin(zone: &str, class: Class, cx: &mut UnitContext<'_>) -> Flow<Self> {
-        let begun = Self::snapshot(zone, class, cx).and_then(|records| {
+    pub(super) fn begin(zone: &str, class: Class, time: Timestamp, cx: &mut UnitContext<'_>) -> Flow<Self> {
+        let begun = Self::snapshot(zone, class, time, cx).and_then(|records| {
             cx.wait_for_finalizers(Projection::HostRecords, zone, &records.view).map(|()| records)
         });
         if let (Err(_), Some(last)) = (&begun, cx.index.records.get_mut(zone)) {
@@ -170,7 +174,7 @@ impl Records {
     }
 
     /// Until kflare owns a tunnel in the account, records are read only to prove ownership.
-    fn snapshot(zone: &str, class: Class, cx: &mut UnitContext<'_>) -> Flow<Self> {
+    fn snapshot(zone: &str, class: Class, time: Timestamp, cx: &mut UnitContext<'_>) -> Flow<Self> {
         let (view, index) = (cx.index.view(), &*cx.index);
         let Some((account, facts)) = index.zone(zone) else { return end(NextCheck::Forget) };
         let asks = |(source, served): (&TunnelSource, &ManagedTunnel)| match &served.taken {
@@ -195,6 +199,11 @@ impl Records {
             zones: index.zone_names(account),
             facts: facts.clone(),
             began: cx.now,
+            time,
+            leaving: index
+                .within(account)
+                .flat_map(|(_, served)| served.rules.leaving.keys().cloned())
+                .collect(),
             view,
             source,
             tunnels,
@@ -209,6 +218,7 @@ impl Records {
             elsewhere: BTreeSet::new(),
             detached: None,
         };
+        records.leaving = records.leaving.iter().filter(|host| records.is_here(host)).cloned().collect();
         for desired in records.desired.hosts.values_mut().filter(|_| !facts.allows_tags()) {
             if let DesiredHost::Serve { attributes, .. } = desired {
                 Arc::make_mut(attributes).tags = None;
@@ -312,7 +322,7 @@ impl Records {
             deleted.extend(seen.is_deleted(&self.source, &id)?.then_some(id));
         }
         let unknown: BTreeSet<String> = unknown.collect();
-        let mut plans =
+        let (mut plans, placements) =
             self.plan_hosts(&ZoneScope { deleted_tunnels: &deleted, ..scope }, &standing, seen, cx)?;
         let undeleted = plans.iter().filter_map(awaits_registry).collect();
         plans.retain(|plan| !self.elsewhere.contains(&plan.host));
@@ -349,33 +359,7 @@ impl Records {
             postponed.retain(|leaving| leaving.may_cut_traffic(&routes) && !released.contains(&leaving.host));
             plans.retain(|plan| !postponed.iter().any(|leaving| leaving.host == plan.host));
         }
-        Ok(Planned { plans, postponed, has_unknown_tunnels: !unknown.is_empty(), undeleted })
-    }
-
-    /// Plans the hosts with regard to the zone's other writers, and registers those that are served.
-    fn plan_hosts(
-        &self,
-        scope: &ZoneScope<'_>,
-        standing: &LiveRecords<'_>,
-        seen: &Answers,
-        cx: &UnitContext<'_>,
-    ) -> Flow<Vec<HostPlan>> {
-        let (index, resources, desired) = (&*cx.index, cx.resources, &self.desired);
-        let (account, zone, tunnels) = (&self.account, &self.facts.zone.id, &self.tunnels);
-        let hosts = ZoneHosts { account, zone, desired, tunnels, index, resources };
-        let publishers = Publishers::new(list_publishers(resources));
-        let has_tenants = index.config.host_ownership == HostOwnership::Namespace;
-        let others = OtherWriters {
-            registry: hosts.registry(seen)?,
-            take_from: hosts.take_from_by_host(),
-            claimants: (has_tenants && !publishers.is_empty()).then(|| self.view.claimants()),
-            takeovers: takeovers(desired, &standing.zone, &publishers, index),
-            publishers,
-        };
-        let mut plans = plan_zone(scope, standing, &others);
-        plans.retain(|plan| index.config.domains.includes(&plan.host));
-        hosts.register(&plans, &others.take_from, seen)?;
-        Ok(plans)
+        Ok(Planned { plans, postponed, has_unknown_tunnels: !unknown.is_empty(), undeleted, placements })
     }
 
     /// Drops the plans that would move a host from a connected tunnel to one without a cloudflared.
@@ -420,12 +404,12 @@ impl Records {
     }
 }
 
-/// Returns the host and the error, if its records cannot be deleted until the registry can be read.
-fn awaits_registry(plan: &HostPlan) -> Option<(String, String)> {
+/// Returns the host and its warning, if its records cannot be deleted until the registry can be read.
+fn awaits_registry(plan: &HostPlan) -> Option<(String, Notice)> {
     let refusal = plan.refusal.as_deref()?;
-    let is_deletion = !matches!(plan.outcome, HostOutcome::Conflict(_));
-    (is_deletion && refusal.cause == Cause::RegistryUnreadable)
-        .then(|| (plan.host.clone(), refusal.message.clone()))
+    let is_deletion = !matches!(plan.outcome, HostOutcome::Conflict(_) | HostOutcome::Standby(_));
+    let notice = || Notice::RemovalWaits { host: plan.host.clone(), why: refusal.message.clone() };
+    (is_deletion && refusal.cause == Cause::RegistryUnreadable).then(|| (plan.host.clone(), notice()))
 }
 
 fn hosts_of<'r>(all: &[&'r Routed]) -> BTreeSet<&'r String> {

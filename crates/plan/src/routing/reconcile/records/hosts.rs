@@ -1,0 +1,108 @@
+//! Plans a zone's hosts with regard to its other writers and the other clusters, and reports what has moved between those.
+
+use std::collections::BTreeMap;
+
+use kinds::Key;
+
+use super::external_dns::takeovers;
+use super::placement::{Placements, Placer};
+use super::{Answers, Flow, Records, UnitContext};
+use crate::dns::{HostOutcome, HostPlan, Publishers, list_publishers};
+use crate::model::unit::Projection;
+use crate::routing::dns::{LiveRecords, OtherWriters, ZoneScope, plan_zone};
+use crate::routing::model::{HostOwnership, Notice};
+use crate::routing::reconcile::registration::ZoneHosts;
+use crate::routing::source::member_of;
+
+impl Records {
+    /// Plans the hosts, and registers those that this cluster holds.
+    pub(super) fn plan_hosts(
+        &self,
+        scope: &ZoneScope<'_>,
+        standing: &LiveRecords<'_>,
+        seen: &Answers,
+        cx: &UnitContext<'_>,
+    ) -> Flow<(Vec<HostPlan>, Placements)> {
+        let (index, resources, desired) = (&*cx.index, cx.resources, &self.desired);
+        let (account, zone, tunnels) = (&self.account, &self.facts.zone.id, &self.tunnels);
+        let hosts = ZoneHosts { account, zone, desired, tunnels, index, resources };
+        let publishers = Publishers::new(list_publishers(resources));
+        let has_tenants = index.config.host_ownership == HostOwnership::Namespace;
+        let registry = hosts.registry(seen)?;
+        let mut placements = Placements::default();
+        if let Some(registry) = registry {
+            let placer = Placer {
+                scope,
+                standing,
+                registry,
+                source: &self.source,
+                seen,
+                now: self.time,
+                tenants_domain: has_tenants.then_some(&index.config.cluster_domain),
+                tunnels: None,
+                rules: BTreeMap::new(),
+                result: placements,
+            };
+            placements = placer.place_all()?;
+        }
+        let others = OtherWriters {
+            registry,
+            take_from: hosts.take_from_by_host(),
+            claimants: (has_tenants && !publishers.is_empty()).then(|| self.view.claimants()),
+            takeovers: takeovers(desired, &standing.zone, &publishers, index),
+            placements: std::mem::take(&mut placements.hosts),
+            publishers,
+        };
+        let mut plans = plan_zone(scope, standing, &others);
+        plans.retain(|plan| index.config.domains.includes(&plan.host));
+        placements.has_kept_entries =
+            hosts.register(&plans, &others.take_from, &placements.serving_tunnels, seen)?;
+        Ok((plans, placements))
+    }
+
+    /// Queues an Event for each host that the last batch has moved between two clusters.
+    pub(super) fn report_moves(&self, cx: &mut UnitContext<'_>) {
+        let Some(planned) = &self.planned else { return };
+        for HostPlan { host, .. } in &self.batches.sending {
+            let Some(moved) = planned.placements.moves.get(host) else { continue };
+            for route in self.desired.named_by.get(host).into_iter().flatten() {
+                cx.wakes.extend(member_of(route));
+                if let Some(reported) = cx.index.reported.get_mut(route) {
+                    reported.queued.push(Notice::of_standby(host, moved));
+                }
+            }
+        }
+    }
+
+    /// Starts the poll of the tunnels that the plans depend on, and tells the tunnels which of their `leaving` hosts may go.
+    /// `is_written` says whether the plans' writes have been applied.
+    pub(super) fn store_placements(
+        &self,
+        plans: &[HostPlan],
+        placements: &Placements,
+        is_written: bool,
+        cx: &mut UnitContext<'_>,
+    ) {
+        let before = std::mem::replace(&mut self.last(cx.index).connections, placements.connections.clone());
+        if before.is_empty() && !placements.connections.is_empty() {
+            cx.wakes.push(Projection::PeerTunnels.member(Key::new("", &self.account)));
+        }
+        let mut answered = self.leaving.clone();
+        answered.retain(|host| is_written && !self.elsewhere.contains(host));
+        let mut staying = BTreeMap::new();
+        for plan in plans.iter().filter(|plan| self.leaving.contains(&plan.host)) {
+            if plan.outcome == HostOutcome::Waiting {
+                answered.remove(&plan.host);
+            } else if matches!(plan.outcome, HostOutcome::LetGo { .. }) && plan.is_refused_by_registry() {
+                staying.insert(plan.host.as_str(), None);
+            }
+        }
+        for record in self.live.iter().flatten().filter(|record| record.is_address()) {
+            staying.entry(&record.name).and_modify(|tunnel| *tunnel = record.tunnel());
+        }
+        let stays = |host: &str, tunnel: &str| {
+            staying.get(host).into_iter().flatten().any(|at: &String| at.eq_ignore_ascii_case(tunnel))
+        };
+        cx.index.answer_leaving(&answered, stays, cx.wakes);
+    }
+}
