@@ -49,7 +49,7 @@ pub use self::hold::Hold;
 pub use self::lag::Lag;
 pub use self::live::{LiveObjects, LiveSecret, TokenHash};
 pub use self::predecessor::{inline_token, predecessor};
-pub use self::removal::remove;
+pub use self::removal::{remove, stop};
 pub use self::settings::{Location, Owner, Replicas, Settings};
 pub use self::step::{Apply, Difference, Migration, Removal, Step, Target};
 pub use self::subset::quantity;

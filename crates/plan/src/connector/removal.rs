@@ -27,7 +27,26 @@ pub fn remove(location: &Location, standing: &LiveObjects, class: &str) -> Decis
         let proof = format!("neither its Tunnel nor an {class} asks for it, and its label {label} is {id}");
         Ok(ours.and_then(|found| removal(&layout, found, proof)))
     };
-    match next() {
+    decision(next())
+}
+
+/// Returns the action that stops a connector for now. Only its Deployment is deleted, which an autoscaler cannot undo.
+#[must_use]
+pub fn stop(location: &Location, standing: &LiveObjects) -> Decision {
+    let next = || -> Result<Option<Removal>, Hold> {
+        let layout = Layout::of(location)?;
+        known(&standing.deployments, "the connector's Deployment")?;
+        let mut deployments = standing.deployments.found().into_iter().flatten();
+        let ours = deployments.find(|it| location.is_connector(it) && layout.owns(it) && !is_terminating(it));
+        let proof =
+            "another cluster serves the tunnel, and this one has no route with a backend in it".to_owned();
+        Ok(ours.and_then(|found| removal(&layout, (Target::Deployment, found), proof)))
+    };
+    decision(next())
+}
+
+fn decision(next: Result<Option<Removal>, Hold>) -> Decision {
+    match next {
         Ok(Some(removal)) => Decision::Step(Box::new(Step::Remove(removal))),
         Ok(None) => Decision::Done,
         Err(hold) => Decision::Hold(hold),

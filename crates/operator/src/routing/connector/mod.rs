@@ -14,7 +14,7 @@ use kinds::{Key, Resource};
 use kube::core::ApiResource;
 use plan::connector::{
     ConnectorConfig, Decision, Hold, Location, Owner, Settings, Target, TokenHash, decide, predecessor,
-    remove,
+    remove, stop,
 };
 use plan::limits::{CONNECTOR_POLL_INTERVAL, POLL_INTERVAL_MIN};
 use plan::model::namespace_owner;
@@ -62,6 +62,11 @@ pub(super) async fn run(work: &mut ReconcileContext<'_>) -> Result<NextCheck, Re
         ConnectorNeed::Keep => Ok(NextCheck::After(CONNECTOR_POLL_INTERVAL, Class::Drift)),
         ConnectorNeed::Untaken => Ok(NextCheck::Wait),
         ConnectorNeed::Run(source) => {
+            match is_spare(work, &source, &tunnel).await? {
+                Some(false) => {}
+                Some(true) => return stand_down(work, &config, &source, &tunnel).await,
+                None => return Ok(NextCheck::After(CONNECTOR_POLL_INTERVAL, Class::Retry)),
+            }
             let token = token(work, &source, &tunnel, config.token_interval).await?;
             let is_lagging = health::is_lagging(work, &source, &tunnel).await;
             let mut observed = None;
@@ -82,6 +87,41 @@ pub(super) async fn run(work: &mut ReconcileContext<'_>) -> Result<NextCheck, Re
             end(work, &key, &location, at).await
         }
     }
+}
+
+/// See [`plan::routing::index::Index::is_connector_spare`].
+async fn is_spare(
+    work: &mut ReconcileContext<'_>,
+    source: &TunnelSource,
+    tunnel: &str,
+) -> Result<Option<bool>, ReconcileError> {
+    let Some(registrar) = &work.context.registrar else { return Ok(Some(false)) };
+    let mut answers = Answers::new(work.member.clone(), work.class);
+    let account = work.resolve(&mut answers, |answers| Ok(answers.access(source)?.account.clone())).await?;
+    let registry = registrar.cached(work.context, &account, &work.time).await;
+    Ok(work.plan(|cx| cx.index.is_connector_spare(tunnel, &registry, cx.resources)).flatten())
+}
+
+/// Keeps a connector from running while only another cluster can answer the tunnel's requests.
+async fn stand_down(
+    work: &ReconcileContext<'_>,
+    config: &ConnectorConfig,
+    source: &TunnelSource,
+    tunnel: &str,
+) -> Result<NextCheck, ReconcileError> {
+    health::forget(work, tunnel);
+    // A GitOps tool may wait for a Gateway before it applies the routes that would start the connector.
+    work.plan(|cx| cx.index.set_connector_available(tunnel, Some(true), cx.resources, cx.wakes));
+    let (location, parts, listed, _) = match source {
+        TunnelSource::Default => default_tunnel(work, config).await?,
+        TunnelSource::Tunnel(key) => of_tunnel(work, key, tunnel)?,
+    };
+    match stop(&location, &parts.standing(listed).await?) {
+        Decision::Done => {}
+        Decision::Hold(hold) => return Err(ReconcileError::fault(hold.to_string())),
+        Decision::Step(step) => parts.send(&step, None).await?,
+    }
+    Ok(NextCheck::After(CONNECTOR_POLL_INTERVAL, Class::Drift))
 }
 
 /// Applies steps until the connector's objects are in sync. Leaves the last state that it read in `observed`, also on

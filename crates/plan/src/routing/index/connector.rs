@@ -8,6 +8,7 @@ use super::token::CachedToken;
 use super::tunnels::tunnel_id;
 use super::{Index, TunnelSource};
 use crate::ownership::connector::waits_for_connector;
+use crate::registry::Registry;
 use crate::routing::model::{Notice, Resources, Selection, Wakes};
 use crate::{Lookup, MemberId};
 
@@ -102,6 +103,29 @@ impl Index {
             return ConnectorNeed::Keep;
         }
         ConnectorNeed::End(key.clone())
+    }
+
+    /// Whether a connector would only take requests from a peer that serves the tunnel, without being able to answer them.
+    /// `None` until the tunnel's rules have been assembled.
+    #[must_use]
+    pub fn is_connector_spare(&self, id: &str, registry: &Registry, cache: &dyn Resources) -> Option<bool> {
+        if !registry.is_served_by_peer(id) || !cache.claims(CONFIGURATION_KIND, &[id]).is_empty() {
+            return Some(false);
+        }
+        let private_routes = kinds::KINDS.iter().filter(|kind| kind.hooks.tenancy.reach.is_some());
+        let is_this_tunnel =
+            |(kind, key): &(&str, Key)| *kind == PARAMETERS_KIND && cache.external_id(kind, key) == Some(id);
+        if private_routes
+            .flat_map(|kind| cache.all(kind.name))
+            .any(|route| cache.references(&route).iter().any(is_this_tunnel))
+        {
+            return Some(false);
+        }
+        match self.source_of(id).and_then(|source| self.of(source)).filter(|served| served.ours().is_some()) {
+            Some(served) => served.rules.has_backend.map(|has_backend| !has_backend),
+            // No route of this cluster uses the tunnel.
+            None => Some(true),
+        }
     }
 
     /// Whether a class of any controller references the Tunnel, or may do so.
