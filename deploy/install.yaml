@@ -7021,7 +7021,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/api_token.toml (sha256 bf6d474fce4b0b073afa33f7e4d5f2c54bb57e14d57c61d8991ea340c24c0a08)
+    kflare.dev/generated-from: Generated from kinds/api_token.toml (sha256 0c03ac01037521ad3f8fe08e52e70f00de5463d1b39e3a46275695aa47256312)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -15793,7 +15793,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/queue.toml (sha256 67a0939f71f3fbf3ee8b56effae3ad8339639ebdd27e601ceecc388e51079715)
+    kflare.dev/generated-from: Generated from kinds/queue.toml (sha256 9fd74e152771f299956648592c07b8e6816a730171e7b7cdea099766f67d0676)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:

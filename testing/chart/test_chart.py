@@ -235,6 +235,10 @@ class Registry(unittest.TestCase):
         self.assertEqual(release.env, {**before.env, "OWNER_ID": "production", "REGISTRY_ZONE": "example.com"})
         self.assertEqual(before.env.keys() & {"OWNER_ID", "REGISTRY_ZONE", "CLUSTER_NAME"}, set())
 
+    def test_a_standby_gets_its_priority_and_failover(self) -> None:
+        release = quick(*self.OWNER, "--set", "clusterPriority=-1,failover=true")
+        self.assertEqual((release.env["CLUSTER_PRIORITY"], release.env["FAILOVER"]), ("-1", "true"))
+
     def test_the_uninstall_container_gets_them_too(self) -> None:
         release = quick(*values("tunnel"), *self.OWNER, "--set", "clusterName=blue,prepareUninstall=true")
         self.assertEqual(release.env["CLUSTER_NAME"], "blue")
@@ -523,6 +527,8 @@ class Errors(unittest.TestCase):
             "registryZone=example.com": "registryZone needs ownerID",
             "ownerID=a/b,registryZone=example.com": "ownerID",
             f"clusterName={'a' * 42}": "clusterName",
+            "clusterPriority=high": "clusterPriority",
+            "failover=true": "ownerID",
             "watchNamespaces={Team_A}": "watchNamespaces",
             "cloudflareRateLimit=many": "cloudflareRateLimit",
             "cloudflare.apiToken=t,cloudflare.accountId=a": "set cloudflare.tunnelName",

@@ -69,6 +69,12 @@ registryZone: ""
 # release's namespace.
 # @schema {"pattern": "^([A-Za-z0-9][A-Za-z0-9._-]{0,40})?$"}
 clusterName: ""
+# -- Rank of this cluster among those with the same `ownerID`. The highest writes the objects that several hold, and gets the
+# hosts if each has [its own tunnel](../failover.md).
+# @schema {"type": ["integer"], "minimum": -2147483648, "maximum": 2147483647}
+clusterPriority: 0
+# -- Move hosts to this cluster's tunnel when that of another cluster with the same `ownerID` has been down for two minutes.
+failover: false
 
 ## Gateway API
 

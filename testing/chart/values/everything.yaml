@@ -8,6 +8,8 @@ cloudflareAccount: {create: true, name: everything}
 ownerID: production
 registryZone: example.com
 clusterName: blue
+clusterPriority: 1
+failover: true
 protectData: true
 image: {repository: registry.example.com/kflare, digest: "sha256:0000000000000000000000000000000000000000000000000000000000000000"}
 imagePullSecrets: [{name: registry}]

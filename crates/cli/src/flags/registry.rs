@@ -1,6 +1,7 @@
 //! The flags of the ownership registry.
 
 use clap::Args;
+use clap::builder::BoolishValueParser;
 use kinds::Key;
 use kinds::hooks::domain_name;
 use operator::config::RegistryConfig;
@@ -30,13 +31,27 @@ pub struct RegistryArguments {
     /// Defaults to the day on which the operator's namespace was created. A suffix makes it unique.
     #[arg(long, hide_short_help = true, help_heading = OWNERSHIP, env = "CLUSTER_NAME", value_name = "NAME", value_parser = |text: &str| name(text, REGISTRY_NAME_MAX - Identity::SUFFIX - 1))]
     pub cluster_name: Option<String>,
+
+    /// Rank of this cluster among those with the same owner ID
+    ///
+    /// Of the clusters that hold an object, the one with the highest priority writes it, and among equals the oldest. If
+    /// each cluster has its own tunnel, hosts move to the highest priority once its tunnel has been connected for five minutes.
+    #[arg(long, hide_short_help = true, help_heading = OWNERSHIP, env = "CLUSTER_PRIORITY", value_name = "NUMBER", default_value_t = 0, allow_negative_numbers = true)]
+    pub cluster_priority: i32,
+
+    /// Move hosts to this cluster's tunnel when the tunnel of another cluster with the same owner ID is down
+    ///
+    /// That happens after two minutes. kflare neither stops the other cluster nor copies its data.
+    #[arg(long, hide_short_help = true, help_heading = OWNERSHIP, env = "FAILOVER", value_parser = BoolishValueParser::new())]
+    pub failover: bool,
 }
 
 impl RegistryArguments {
     /// Returns the settings, if a zone is named. Their owner is empty without `--owner-id`.
     pub(crate) fn config(&self, lease: Key) -> Option<RegistryConfig> {
         let (owner, name) = (self.owner_id.clone().unwrap_or_default(), self.cluster_name.clone());
-        Some(RegistryConfig { owner, zone: self.registry_zone.clone()?, name, lease })
+        let (priority, fails_over) = (self.cluster_priority, self.failover);
+        Some(RegistryConfig { owner, zone: self.registry_zone.clone()?, name, priority, fails_over, lease })
     }
 }
 

@@ -81,6 +81,6 @@
   description: "The registry fails for {{ $value }} of the accounts, so adoptions and deletions may wait."
 
 - alert: KflareSeveralClusters
-  expr: max(kflare_registry_other_clusters{RELEASE}) > 0
+  expr: max(kflare_registry_unexpected_clusters{RELEASE}) > 0
   summary: Another cluster has the same owner ID
-  description: "Other living clusters with this owner ID: {{ $value }}. All write, and none deletes what another holds."
+  description: "Clusters with this owner ID that have the same priority, or have stopped: {{ $value }}. Run kflare clusters."

@@ -26,6 +26,8 @@ domainFilters: []
 ownerID: ""
 registryZone: ""
 clusterName: ""
+clusterPriority: 0
+failover: false
 gatewayAPI:
   enabled: false
   gatewayClassName: cloudflare-tunnel

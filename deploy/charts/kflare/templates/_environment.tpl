@@ -28,6 +28,8 @@ that a flag in extraArgs overrides a value instead of repeating a flag.
     "OWNER_ID" $v.ownerID
     "REGISTRY_ZONE" $v.registryZone
     "CLUSTER_NAME" $v.clusterName
+    "CLUSTER_PRIORITY" (int $v.clusterPriority)
+    "FAILOVER" $v.failover
     "DEFAULT_DELETION_POLICY" $v.defaultDeletionPolicy
     "DELETION_GUARDS" (ternary "" "false" $v.deletionGuards)
     "PROTECT_DATA" $v.protectData

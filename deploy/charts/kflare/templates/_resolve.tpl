@@ -155,6 +155,8 @@ values files for STRRL's chart carry keys for other tools. Maps that are in $ope
   {{- fail "ownerID needs registryZone: the zone for the ownership registry's TXT records, such as example.com." -}}
 {{- else if and $v.registryZone (not $v.ownerID) -}}
   {{- fail "registryZone needs ownerID: a name that stays the same when you rebuild the cluster, such as production." -}}
+{{- else if and (or $v.failover (int $v.clusterPriority)) (not $v.ownerID) -}}
+  {{- fail "clusterPriority and failover need ownerID: the same name in each cluster, such as production." -}}
 {{- end -}}
 {{- end -}}
 

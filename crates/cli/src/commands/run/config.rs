@@ -63,6 +63,11 @@ pub(super) fn config(arguments: &RunArguments, namespace: &str) -> anyhow::Resul
     if registry.owner_id.is_none() && registry.registry_zone.is_some() {
         anyhow::bail!("--registry-zone has no effect without --owner-id: set both, or neither");
     }
+    if registry.owner_id.is_none() && (registry.failover || registry.cluster_priority != 0) {
+        anyhow::bail!(
+            "--failover and --cluster-priority have no effect without --owner-id: give each cluster the same ID"
+        );
+    }
     let host = ["POD_NAME", "HOSTNAME"]
         .iter()
         .find_map(|name| std::env::var(name).ok().filter(|host| !host.is_empty()));

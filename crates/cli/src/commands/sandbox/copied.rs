@@ -12,7 +12,7 @@ use crate::manifest::Manifest;
 use crate::manifest::apply::strip_server_fields;
 
 /// The annotations that refer to an existing Cloudflare object.
-const ANNOTATIONS: [&str; 7] = [
+const ANNOTATIONS: [&str; 8] = [
     names::ADOPTED,
     names::ADOPT_ID,
     names::ADOPTION_POLICY,
@@ -20,6 +20,7 @@ const ANNOTATIONS: [&str; 7] = [
     names::CREATING,
     names::DELETING,
     names::TUNNEL_TAKEN,
+    names::KEPT_HOSTS,
 ];
 
 /// Removes the cluster's state from the copied manifests, and adds a Secret with a dummy token where a copied account
