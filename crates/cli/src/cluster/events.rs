@@ -7,7 +7,7 @@ use k8s_openapi::api::events::v1::Event;
 use kinds::{Key, Reason, Resource, names};
 use kube::{Api, Client, ResourceExt};
 use operator::limits::NEW_LEADER_PERIOD;
-use plan::routing::model::events::resolved;
+use plan::routing::model::events::{host_of, is_state_of_standby, resolved};
 
 use super::list::list;
 use super::{ClusterError, timed_request};
@@ -23,6 +23,8 @@ pub(crate) struct Events {
     by_uid: BTreeMap<String, Vec<Event>>,
     /// Whether the leader is so new that it may not have reported its Warnings yet.
     pub(crate) is_leader_new: bool,
+    /// The value of `kflare.dev/kept-hosts` on the Lease, which is read for the leader anyway.
+    pub(crate) kept_hosts: String,
 }
 
 impl Events {
@@ -36,10 +38,14 @@ impl Events {
     ) -> Result<Self, ClusterError> {
         let leases = Api::<Lease>::namespaced(client.clone(), &lease.namespace);
         let lease = timed_request(server, format!("Lease {lease}"), leases.get(&lease.name)).await;
-        let held = lease
-            .ok()
-            .and_then(|it| it.spec)
-            .filter(|it| it.holder_identity.iter().any(|name| !name.is_empty()));
+        let lease = lease.ok();
+        let kept_hosts = lease
+            .as_ref()
+            .and_then(|it| it.annotations().get(names::KEPT_HOSTS))
+            .cloned()
+            .unwrap_or_default();
+        let held =
+            lease.and_then(|it| it.spec).filter(|it| it.holder_identity.iter().any(|name| !name.is_empty()));
         // Both times are from the operator's clock, which may differ from this machine's.
         let (acquired, renewed) = held.and_then(|it| it.acquire_time.zip(it.renew_time)).unzip();
         let term =
@@ -59,7 +65,7 @@ impl Events {
                 newer.push(event);
             }
         }
-        Ok(Self { by_uid, is_leader_new })
+        Ok(Self { by_uid, is_leader_new, kept_hosts })
     }
 
     /// The reasons and notes of an object's Warnings and of its Events for being in sync, newest first.
@@ -68,6 +74,21 @@ impl Events {
         let all = all
             .filter(|it| it.type_.as_deref() == Some("Warning") || it.reason.as_deref().is_some_and(is_sync));
         all.filter_map(|it| it.reason.as_deref().zip(it.note.as_deref()))
+    }
+
+    /// Returns whether the standby of a route's host is ready, and the note that says so and names where it is served.
+    pub(crate) fn standby(&self, route: &Resource, host: &str) -> Option<(bool, &str)> {
+        // An Event that says that a state has ended hides only that state, and not the older ones.
+        self.by_uid.get(&route.metadata.uid)?.iter().find_map(|event| {
+            let (reason, note) = event.reason.as_deref().zip(event.note.as_deref())?;
+            match reason {
+                _ if host_of(note) != Some(host) => None,
+                _ if reason == Reason::StandbyReady.name() => Some(Some((true, note))),
+                _ if reason == Reason::StandbyNotReady.name() => Some(Some((false, note))),
+                _ if reason == Reason::WarningResolved.name() && is_state_of_standby(note) => Some(None),
+                _ => None,
+            }
+        })?
     }
 }
 

@@ -1,5 +1,6 @@
 //! The `kflare clusters` command: lists the ownership registry, and deletes the records of a lost cluster.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use anyhow::{Context, bail};
@@ -10,7 +11,7 @@ use kinds::Key;
 use operator::Config;
 use operator::registry::Opened;
 use operator::telemetry::log;
-use plan::registry::{Cluster, Identity, Registry};
+use plan::registry::{Cluster, Identity, Registry, Relation};
 use serde_json::json;
 
 use crate::cluster::installation::{Installation, OperatorArguments, Secrets};
@@ -65,8 +66,9 @@ pub enum Action {
 }
 
 const EXAMPLES: &str = "\
-A cluster counts as alive for 24 hours after it last wrote its records. Until it is forgotten, its owner can reclaim its
-objects, and no other cluster deletes those that hold data.
+Of the clusters with one owner ID, the writer changes the objects that several hold, and the others are standbys. A cluster is
+silent 15 minutes after it last wrote its records, and no longer alive after 24 hours. A predecessor has not written since this
+cluster was installed. Until a cluster is forgotten, its owner can reclaim its objects, and no other deletes those that hold data.
 
 Examples:
   kflare clusters
@@ -85,7 +87,7 @@ pub fn execute(arguments: &ClustersArguments) -> anyhow::Result<()> {
         let mut all = Box::pin(open(arguments)).await?;
         match &arguments.name {
             Some(name) => forget(&mut all, name, arguments.yes).await?,
-            None => print(&listed(&all, arguments.output))?,
+            None => print(&listed(&all, arguments.output).await)?,
         }
         all.iter().find_map(|it| it.registry.read_error()).map_or(Ok(()), |why| bail!("{why}"))
     });
@@ -129,40 +131,90 @@ fn clusters(all: &[Opened]) -> impl Iterator<Item = (&Registry, &Cluster)> {
     all.iter().flat_map(|it| it.registry.clusters.iter().map(|cluster| (&it.registry, cluster)))
 }
 
-fn listed(all: &[Opened], output: Format) -> String {
+/// One cluster in one registry.
+struct Row<'r> {
+    registry: &'r Registry,
+    cluster: &'r Cluster,
+    state: &'static str,
+    role: &'static str,
+    /// The names of the tunnels that its routes use.
+    tunnels: Vec<String>,
+}
+
+async fn rows(all: &[Opened]) -> Vec<Row<'_>> {
+    let mut rows = Vec::new();
+    for opened @ Opened { registry, .. } in all {
+        let has_routes = registry.clusters.iter().flat_map(|it| &it.entries).any(|entry| entry.is_route);
+        let tunnels = if has_routes { opened.tunnels().await } else { BTreeMap::new() };
+        for cluster in &registry.clusters {
+            let view = registry.view_of_owner(&cluster.owner);
+            let state = state(registry, &view, cluster);
+            let role = match state {
+                "this cluster" | "alive" if cluster.header.is_none() => "writer (older release)",
+                "this cluster" | "alive" if view.senior() == Some(cluster) => "writer",
+                "this cluster" | "alive" => "standby",
+                _ => "",
+            };
+            let used = tunnels.iter().filter(|(id, _)| registry.has_tunnel(cluster, id));
+            rows.push(Row {
+                registry,
+                cluster,
+                state,
+                role,
+                tunnels: used.map(|(_, name)| name.clone()).collect(),
+            });
+        }
+    }
+    rows
+}
+
+/// `view` is the registry as a cluster of the same owner sees it.
+fn state(registry: &Registry, view: &Registry, cluster: &Cluster) -> &'static str {
+    if cluster.id == registry.identity.id {
+        "this cluster"
+    } else if cluster.owner.is_empty() {
+        "unreadable"
+    } else if !registry.has_written_recently(cluster) {
+        "not alive"
+    } else if cluster.id == view.identity.id {
+        "alive"
+    } else if view.relation(cluster) == Relation::Predecessor {
+        "predecessor"
+    } else if view.is_silent(cluster) {
+        "silent"
+    } else {
+        "alive"
+    }
+}
+
+async fn listed(all: &[Opened], output: Format) -> String {
+    let rows = rows(all).await;
     if output == Format::Json {
-        let item = |(registry, it): (&Registry, &Cluster)| {
+        let item = |Row { registry, cluster: it, state, role, tunnels }: &Row<'_>| {
             json!({
                 "account": registry.account, "zone": registry.zone, "id": it.id, "name": it.name, "owner": it.owner,
-                "lastSeen": it.alive.to_string(), "alive": registry.is_alive(it), "current": it.id == registry.identity.id,
-                "entries": it.entries.len(),
+                "lastSeen": it.alive.to_string(), "alive": registry.has_written_recently(it),
+                "current": it.id == registry.identity.id, "entries": it.entries.len(),
+                "priority": it.priority(), "state": state, "writer": role.starts_with("writer"), "tunnels": tunnels,
             })
         };
         return format::json(
-            &json!({ "version": FORMAT_VERSION, "clusters": Vec::from_iter(clusters(all).map(item)) }),
+            &json!({ "version": FORMAT_VERSION, "clusters": Vec::from_iter(rows.iter().map(item)) }),
         );
     }
-    let row = |(registry, it): (&Registry, &Cluster)| {
-        let state = match registry.is_alive(it) {
-            _ if it.id == registry.identity.id => "this cluster",
-            _ if it.owner.is_empty() => "unreadable",
-            true => "alive",
-            false => "not alive",
-        };
-        [&*registry.zone, &it.name, &it.owner, &it.alive.to_string(), state, &it.entries.len().to_string()]
+    let cells = |Row { registry, cluster: it, state, role, tunnels }: &Row<'_>| {
+        let (seen, priority, entries) =
+            (it.alive.to_string(), it.priority().to_string(), it.entries.len().to_string());
+        [&*registry.zone, &it.name, &it.owner, &priority, &seen, state, role, &tunnels.join(", "), &entries]
             .map(Cell::from)
     };
-    match Vec::from_iter(clusters(all).map(row)) {
+    match Vec::from_iter(rows.iter().map(cells)) {
         rows if rows.is_empty() && all.iter().any(|it| it.registry.unread.is_some()) => String::new(),
         rows if rows.is_empty() => "The ownership registry lists no cluster.\n".to_owned(),
         rows => {
-            table::lines(
-                ["ZONE", "CLUSTER", "OWNER", "LAST SEEN", "STATE", "ENTRIES"],
-                &rows,
-                TableStyle::default(),
-            )
-            .join("\n")
-                + "\n"
+            let heading =
+                ["ZONE", "CLUSTER", "OWNER", "PRIORITY", "LAST SEEN", "STATE", "ROLE", "TUNNELS", "ENTRIES"];
+            table::lines(heading, &rows, TableStyle::default()).join("\n") + "\n"
         }
     }
 }
@@ -183,13 +235,14 @@ async fn forget(all: &mut [Opened], name: &str, is_confirmed: bool) -> anyhow::R
     }
     for (registry, cluster) in found.into_iter().filter(|(_, it)| it.id == id) {
         let (zone, lone) = (&registry.zone, registry.held_only_by(cluster));
+        let minutes = registry.now.duration_since(cluster.alive).as_mins().max(0);
         print(&format!(
-            "The records of {} in zone {zone} will be deleted. It was last seen at {}.\n\
+            "The records of {} in zone {zone} will be deleted. It was last seen at {}, {minutes} min ago.\n\
              Objects that no other cluster holds: {lone}. Such objects stay in Cloudflare, but can then only be adopted.\n",
             harmless(&cluster.to_string()),
             cluster.alive
         ))?;
-        if registry.is_alive(cluster) {
+        if registry.has_written_recently(cluster) {
             print(
                 "If it still runs, other clusters may delete its objects until it has written its records again.\n",
             )?;
@@ -202,4 +255,37 @@ async fn forget(all: &mut [Opened], name: &str, is_confirmed: bool) -> anyhow::R
         opened.forget(&id).await.map_err(anyhow::Error::msg)?;
     }
     print("The cluster is forgotten.\n")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::commands::plan::tests::clusters::{STANDBY, beside_serving_cluster};
+
+    #[test]
+    fn each_cluster_is_listed_with_its_state_role_and_tunnel() {
+        let senior_standby = STANDBY.replace("tunnel=green", "tunnel=green priority=1");
+        for (steps, expected) in [
+            (STANDBY.to_owned(), ["0 alive writer edge", "0 this cluster standby green"]),
+            (senior_standby, ["0 alive standby edge", "1 this cluster writer green"]),
+            (format!("crash\n{STANDBY}\nadvance 5m"), ["0 predecessor  edge", "0 this cluster writer green"]),
+            (
+                format!("{STANDBY}\ncluster main\ncrash\ncluster green\nadvance 20m"),
+                ["0 silent  edge", "0 this cluster writer green"],
+            ),
+        ] {
+            beside_serving_cluster(&steps, async |world| {
+                let (client, cloudflare, config) = world.ways();
+                let all = Opened::all(&client, &cloudflare, &config, config.registry.as_ref().unwrap())
+                    .await
+                    .unwrap();
+                let mut rows = rows(&all).await;
+                rows.sort_by_key(|row| row.tunnels.clone());
+                let shown = rows.iter().map(|row| {
+                    format!("{} {} {} {}", row.cluster.priority(), row.state, row.role, row.tunnels.concat())
+                });
+                assert_eq!(Vec::from_iter(shown), expected, "{steps}");
+            });
+        }
+    }
 }

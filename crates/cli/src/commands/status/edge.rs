@@ -91,6 +91,7 @@ pub(super) fn resolve(hosts: &Hosts<'_>, host: &str) -> Resolution {
     {
         (record.health, to.is_proxied) = (failure, None);
     }
+    to.links.extend(super::clusters::links(hosts, name, entry));
     to
 }
 

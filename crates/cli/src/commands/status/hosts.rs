@@ -22,7 +22,7 @@ use serde_json::{Value, json};
 use super::health::NOT_RECONCILED;
 use super::published::{self, Publication};
 use super::report::{Health, Link, State, Step};
-use super::{access, unserved};
+use super::{access, clusters, unserved};
 use crate::cluster::snapshot::{Snapshot, targets};
 
 pub(super) const WORKER_ROUTE: &str = "WorkerRoute";
@@ -35,6 +35,8 @@ const ANY: &str = "*";
 pub(super) struct Entry<'s> {
     /// Whether kflare is meant to serve the host. Otherwise it is traced only on request.
     pub(super) is_listed: bool,
+    /// Whether the tunnel has rules for it that stay for another cluster.
+    pub(super) is_kept: bool,
     pub(super) records: Vec<&'s Resource>,
     pub(super) publications: Vec<Publication>,
     pub(super) domains: Vec<(&'static Kind, &'s Resource)>,
@@ -108,6 +110,7 @@ impl<'s> Hosts<'s> {
         hosts.add_owners(snapshot.view());
         published::add(&mut hosts);
         unserved::add(&mut hosts);
+        clusters::add_kept(&mut hosts);
         hosts
     }
 

@@ -5,6 +5,7 @@
 
 mod access;
 mod arguments;
+mod clusters;
 mod edge;
 mod health;
 mod hosts;

@@ -125,6 +125,8 @@ pub(super) struct Link {
 pub(super) enum Step {
     Zone,
     DNS,
+    /// The cluster that serves the host, if others hold it too.
+    Cluster,
     Access,
     Worker,
     Tunnel,

@@ -9,6 +9,7 @@ use super::report::{Access, State};
 use super::*;
 use crate::cluster::optional::tests::denying;
 use crate::commands::plan::tests::access_routes::traced_by_plan;
+use crate::commands::plan::tests::clusters::{STANDBY, beside_serving_cluster};
 use crate::commands::plan::tests::gateways::{options, route, serve_both};
 use crate::commands::plan::tests::{apply, in_world, run};
 
@@ -404,4 +405,29 @@ fn plan_status_and_the_operator_agree_on_what_an_application_covers() {
         let events = world.kubernetes.list("Event");
         assert!(events.iter().any(|event| event["reason"] == "AccessTokenRefused"), "{events:?}");
     });
+}
+
+#[test]
+fn a_host_shows_where_it_is_served_and_what_stays_public() {
+    for (steps, expected) in [
+        (STANDBY.to_owned(), "through tunnel \"edge\": this cluster, its standby, is ready"),
+        (format!("{STANDBY}\ncluster main"), "served by this cluster: its standby, cluster green-"),
+        (
+            format!("{STANDBY}\ncf disconnect tunnel green\nadvance 3m"),
+            "is not ready, because its tunnel has no connected",
+        ),
+        (
+            "cluster green\napply class.yaml web.yaml\nadvance 3m\ndelete ingress/web\nadvance 2m".to_owned(),
+            "kept for another cluster",
+        ),
+        (
+            "cf create record 1.0123._kflare TXT content=kflare=2\ndelete ingress/web\nadvance 2m".to_owned(),
+            "still public",
+        ),
+    ] {
+        beside_serving_cluster(&steps, async |world| {
+            let text = traced(&read(world, world.ways().0).await, "web.example.com").unwrap();
+            assert!(text.contains(expected) && !text.contains("rejected"), "{steps}\n{text}");
+        });
+    }
 }

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use plan::model::message::listed;
 
-use super::report::{Access, Health, Host, Link, Node, Report, State, Trace};
+use super::report::{Access, Health, Host, Link, Node, Report, State, Step, Trace};
 use crate::output::{OTHERS_IN_JSON, Page, Tone, counted, reason};
 
 pub(super) fn render(report: &Report, is_trace: bool, page: Page) -> String {
@@ -91,8 +91,9 @@ impl Text {
             *counts.entry(host.access).or_default() += 1;
             for trace in &host.paths {
                 let broken = first_broken(trace);
-                let warnings =
-                    trace.links.iter().filter(|it| broken.is_none() && it.health.state > State::Ok);
+                // Where a host is served is worth a line even if all is well.
+                let is_shown = |link: &&Link| link.health.state > State::Ok || link.step == Step::Cluster;
+                let warnings = trace.links.iter().filter(|_| broken.is_none()).filter(is_shown);
                 for link in warnings.chain(broken) {
                     let names =
                         causes.entry((&link.health, format!("{:?}", link.step), &link.name)).or_default();

@@ -8,7 +8,7 @@ use plan::routing::source::ingress::{INGRESS, INGRESS_CLASS};
 
 use super::hosts::{Hosts, Rule, WORKER_ROUTE};
 use super::report::{Access, Host, Link, State, Step, Trace};
-use super::{access, edge, origin};
+use super::{access, clusters, edge, origin};
 
 /// Requests that take the same way.
 pub(super) struct Probe<'h> {
@@ -112,6 +112,10 @@ pub(super) fn host(hosts: &Hosts<'_>, name: &str, path: Option<&str>) -> Host {
                 links: vec![link.clone()],
             })),
         }
+    }
+    if entry.is_some_and(|(_, it)| it.is_kept) {
+        paths.retain(|_| is_served);
+        paths.push(Trace { path: "kept".to_owned(), access: Access::Unknown, links: vec![clusters::kept()] });
     }
     let state = paths.iter().flat_map(|it| &it.links).map(|it| it.health.state).max();
     Host { name: name.to_owned(), state: state.unwrap_or(State::Unchecked), access, paths }

@@ -9,7 +9,7 @@ use operator::preview::uninstall::ConnectorObject;
 use plan::model::{Act, MemberId, OwnerKey, Projection, Request, Target, Write};
 use plan::routing::index::preview::{Routes, TunnelRoutes};
 use plan::routing::model::exposure::OwnerState;
-use plan::routing::reconcile::acts::taken;
+use plan::routing::reconcile::acts::annotate_tunnel;
 use plan::routing::source::ingress::INGRESS;
 use plan::routing::tunnel::attribution::OF_OTHER_CLUSTERS;
 use plan::routing::tunnel::rules::{Rule, Source};
@@ -63,9 +63,9 @@ impl Removals {
         own_tunnels.retain(|tunnel| !is_kept(Some(&tunnel.key())));
         let held = held.into_iter().filter(|key| key.kind != INGRESS.kind).collect();
         let noted = tunnels.iter().filter(|(_, tunnel)| tunnel.annotation(TUNNEL_TAKEN).is_some());
-        let notes = noted
-            .filter(|(key, _)| !is_kept(Some(key)))
-            .map(|(key, tunnel)| taken(&Projection::Tunnel.member(key.clone()), tunnel, None));
+        let notes = noted.filter(|(key, _)| !is_kept(Some(key))).map(|(key, tunnel)| {
+            annotate_tunnel(&Projection::Tunnel.member(key.clone()), tunnel, (TUNNEL_TAKEN, None))
+        });
         let notes = notes.collect();
         Self { routes, cloudflare_writes, finalizers, connectors, notes, own_tunnels, held, spared }
     }

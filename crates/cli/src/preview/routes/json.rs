@@ -34,6 +34,7 @@ fn tunnel(tunnel: &TunnelRoutes, served: &RoutingPlan) -> Value {
         "id": shown(&tunnel.tunnel.id),
         "object": object,
         "others": tunnel.is_others,
+        "keptFor": tunnel.kept_for,
         "rules": tunnel.rules.iter().map(|one| rule(one, tunnel)).collect::<Vec<_>>(),
         "removed": served.removed(tunnel),
         "refused": refusal(tunnel),
@@ -69,6 +70,7 @@ fn host(zone: &str, plan: &HostPlan) -> Value {
         HostOutcome::Conflict(plan::dns::Conflict { why, .. }) | HostOutcome::Rejected(why) => {
             ("conflict", Some(why))
         }
+        HostOutcome::Standby(standby) => ("standby", Some(&standby.text)),
         HostOutcome::Claimed { .. } => ("claimed", None),
         HostOutcome::Frozen => ("frozen", None),
         HostOutcome::LetGo { .. } => ("let-go", None),

@@ -66,6 +66,23 @@ fn sign(sign: &str, tone: Tone) -> Cell {
     Cell::new(sign, tone)
 }
 
+/// Says where a rule comes from.
+fn source(rule: &plan::routing::tunnel::rules::Rule, tunnel: &TunnelRoutes) -> String {
+    match &rule.source {
+        Source::Declared(key) => label(key),
+        Source::Kept(key) if key.name == OF_OTHER_CLUSTERS => match &tunnel.kept_for {
+            Some(cluster) => format!("(kept for cluster {cluster})"),
+            None => "(kept for another cluster)".to_owned(),
+        },
+        Source::Kept(key) if key.namespace.is_empty() => "(kept)".to_owned(),
+        Source::Kept(key) => format!("kept for {}", label(key)),
+        Source::Guard if rule.path.is_some() => "(path guard)".to_owned(),
+        Source::Guard => "(host catch-all)".to_owned(),
+        Source::Last(Some(key)) => format!("default backend of {}", label(key)),
+        Source::Last(None) => "(catch-all)".to_owned(),
+    }
+}
+
 fn rules(out: &mut String, served: &RoutingPlan, tunnel: &TunnelRoutes, style: Style) {
     let name = match (&tunnel.object, tunnel.tunnel.name.as_str()) {
         (Some(object), _) => format!("Rules of Tunnel {object}"),
@@ -87,16 +104,7 @@ fn rules(out: &mut String, served: &RoutingPlan, tunnel: &TunnelRoutes, style: S
             Difference::New => sign("+", Tone::Good),
             Difference::Unchanged | Difference::Unknown => sign("", Tone::Plain),
         };
-        let from = match &rule.source {
-            Source::Declared(key) => label(key),
-            Source::Kept(key) if key.name == OF_OTHER_CLUSTERS => "(kept for another cluster)".to_owned(),
-            Source::Kept(key) if key.namespace.is_empty() => "(kept)".to_owned(),
-            Source::Kept(key) => format!("kept for {}", label(key)),
-            Source::Guard if rule.path.is_some() => "(path guard)".to_owned(),
-            Source::Guard => "(host catch-all)".to_owned(),
-            Source::Last(Some(key)) => format!("default backend of {}", label(key)),
-            Source::Last(None) => "(catch-all)".to_owned(),
-        };
+        let from = source(rule, tunnel);
         let service = match &rule.origin {
             Some(origin) => format!("{} {}", rule.service, shown_value(origin)),
             None => rule.service.clone(),
@@ -207,6 +215,7 @@ fn outcome(host: &HostPlan) -> Option<(Tone, String)> {
         HostOutcome::Claimed { is_elsewhere: true } => {
             (Tone::Unsure, "managed by a DNSRecord that points elsewhere".to_owned())
         }
+        HostOutcome::Standby(standby) => (Tone::Faint, standby.text.clone()),
         HostOutcome::Frozen => (Tone::Faint, "left unchanged".to_owned()),
         HostOutcome::Waiting => (Tone::Faint, "deletion postponed: some state could not be read".to_owned()),
         HostOutcome::Served | HostOutcome::Shared(_) | HostOutcome::LetGo { .. } => return None,

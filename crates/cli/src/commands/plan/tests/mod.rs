@@ -3,6 +3,7 @@
 pub(crate) mod access_routes;
 mod attribution;
 mod buckets;
+pub(crate) mod clusters;
 mod doubts;
 mod exported;
 pub(crate) mod gateways;

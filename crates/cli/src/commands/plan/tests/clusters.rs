@@ -1,0 +1,45 @@
+//! Tests plans beside another cluster of the same owner, and sets up such clusters for the tests of other commands.
+
+use std::path::Path;
+
+use harness::scenario::{Mode, Runner, Script, simulate};
+
+use super::*;
+
+/// A cluster with the chart's defaults, whose tunnel `edge` serves `web.example.com`.
+const SERVING: &str = "world owner=prod registry=example.com drift=1h grace=30s ingress=on
+    cf create zone example.com status=active
+    apply class.yaml web.yaml
+    settle
+    cf connect tunnel edge
+    advance 1m";
+
+/// The steps that add a ready standby with a tunnel of its own.
+pub(crate) const STANDBY: &str = "cluster green tunnel=green
+    apply class.yaml web.yaml
+    settle
+    cf connect tunnel green
+    advance 3m";
+
+/// Runs `test` after the scenario `steps`, which follow those for a serving cluster.
+pub(crate) fn beside_serving_cluster(steps: &str, test: impl AsyncFnOnce(&mut World)) {
+    let script = Script::parse("test", Path::new("../../scenarios/ingress"), &format!("{SERVING}\n{steps}"));
+    simulate(async {
+        let mut runner = Runner::new(script.unwrap(), Mode::default()).unwrap();
+        runner.run().await.unwrap();
+        test(&mut runner.world).await;
+    })
+    .unwrap();
+}
+
+#[test]
+fn a_narrowed_rule_is_shown_as_kept_for_the_cluster_that_holds_it() {
+    beside_serving_cluster("cluster green\napply class.yaml web.yaml\nadvance 3m\ncrash", async |world| {
+        let narrowed =
+            include_str!("../../../../../../scenarios/ingress/web.yaml").replace("path: /", "path: /public");
+        let findings = ask(world, Ask::apply(&narrowed)).await.unwrap();
+        let text = text::render(&findings, Style { colour: false, verbose: true, columns: None });
+        assert!(text.contains("(kept for cluster main-"), "{text}");
+        assert!(!text.lines().any(|line| line.trim_start().starts_with("- ")), "{text}");
+    });
+}
