@@ -11,7 +11,7 @@ use tokio::net::TcpStream;
 use tokio::time::{Instant, timeout};
 
 use super::cluster::LOOK;
-use crate::world::{ACCOUNT, ACCOUNT_ID, DefaultTunnelFlags, Flags, OWNER, SECRET_NAMESPACE, TOKEN, TUNNEL};
+use crate::world::{ACCOUNT, ACCOUNT_ID, DefaultTunnelFlags, Flags, OWNER, SECRET_NAMESPACE, TOKEN};
 
 /// How long a process may take until it leads: a killed predecessor's Lease has to end first.
 pub(super) const LEADS_MAX: Duration = Duration::from_secs(60);
@@ -112,10 +112,20 @@ impl Process {
         match orders.ingress {
             Some(DefaultTunnelFlags::Token) => {
                 command.env("CLOUDFLARE_API_TOKEN", TOKEN);
-                command.args(["--cloudflare-account-id", ACCOUNT_ID, "--cloudflare-tunnel-name", TUNNEL]);
+                command.args([
+                    "--cloudflare-account-id",
+                    ACCOUNT_ID,
+                    "--cloudflare-tunnel-name",
+                    orders.operator.tunnel(),
+                ]);
             }
             Some(DefaultTunnelFlags::Account) => {
-                command.args(["--cloudflare-account", ACCOUNT, "--cloudflare-tunnel-name", TUNNEL]);
+                command.args([
+                    "--cloudflare-account",
+                    ACCOUNT,
+                    "--cloudflare-tunnel-name",
+                    orders.operator.tunnel(),
+                ]);
             }
             Some(DefaultTunnelFlags::None) | None => {}
         }

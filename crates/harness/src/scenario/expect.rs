@@ -181,7 +181,11 @@ fn record_is(
         Err(_) if count == Some(0) => Vec::new(),
         Err(message) => return Err(message),
     };
-    counted(&found, count, fields)
+    let mut fields = fields.clone();
+    if let Some(content) = fields.get_mut("content") {
+        objects::resolve_tunnel(api, content)?;
+    }
+    counted(&found, count, &fields)
 }
 
 fn counted(found: &[Value], count: Option<usize>, fields: &BTreeMap<String, Value>) -> Result<(), String> {

@@ -109,6 +109,14 @@ fn found(
     Ok(objects)
 }
 
+/// Replaces a record's content `@tunnel/NAME` with the address of that tunnel.
+pub(super) fn resolve_tunnel(api: &Cloudflare, content: &mut Value) -> Result<(), String> {
+    if let Some(tunnel) = content.as_str().and_then(|text| text.strip_prefix("@tunnel/")) {
+        *content = format!("{}.cfargotunnel.com", id_of(api, "tunnel", tunnel)?).into();
+    }
+    Ok(())
+}
+
 /// The ID of the first object with this key.
 pub(super) fn id_of(api: &Cloudflare, product: &str, key: &str) -> Result<String, String> {
     first(api, product, key).map(|object| object.id)

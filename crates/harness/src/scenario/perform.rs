@@ -131,9 +131,8 @@ fn cloudflare(api: &Cloudflare, edit: &CloudflareEdit) -> Result<(), String> {
             let mut body = object_of(fields);
             body["name"] = json!(name);
             body["type"] = json!(record.kind);
-            if let Some(tunnel) = text(&body, "content").strip_prefix("@tunnel/") {
-                body["content"] =
-                    json!(format!("{}.cfargotunnel.com", objects::id_of(api, "tunnel", tunnel)?));
+            if let Some(content) = body.get_mut("content") {
+                objects::resolve_tunnel(api, content)?;
             }
             api.put_record(&zone, body).map(drop).map_err(|errors| refusal(&errors))
         }

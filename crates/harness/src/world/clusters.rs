@@ -19,6 +19,12 @@ pub struct ClusterSpec {
     pub owner: Option<String>,
     /// `--registry-zone`.
     pub zone: Option<String>,
+    /// `--cluster-priority`.
+    pub priority: Option<i32>,
+    /// `--failover`.
+    pub fails_over: Option<bool>,
+    /// `--cloudflare-tunnel-name`.
+    pub tunnel: Option<String>,
     /// `--observe-only`.
     pub observes: Option<bool>,
     /// Whether its operator waits for `start`.
@@ -41,7 +47,10 @@ impl ClusterSpec {
         if let Some(registry) = &mut flags.registry {
             registry.zone = self.zone.clone().unwrap_or_else(|| registry.zone.clone());
             registry.name = Some(self.name.clone());
+            registry.priority = self.priority.unwrap_or(registry.priority);
+            registry.fails_over = self.fails_over.unwrap_or(registry.fails_over);
         }
+        flags.tunnel = self.tunnel.clone().or(flags.tunnel.take());
         flags.settings.observes_only = self.observes.unwrap_or(flags.settings.observes_only);
     }
 }
@@ -85,9 +94,9 @@ impl World {
                 ..new
             });
         }
-        let mut others = std::mem::take(&mut self.others);
+        let (mut others, forgotten) = (std::mem::take(&mut self.others), std::mem::take(&mut self.forgotten));
         others.iter_mut().filter(|it| it.name == spec.name).for_each(|it| std::mem::swap(self, it));
-        self.others = others;
+        (self.others, self.forgotten) = (others, forgotten);
         spec.configure(&mut self.options.operator);
         self.restore(backup.unwrap_or_default())?;
         if is_new && !spec.is_stopped {
@@ -98,7 +107,7 @@ impl World {
 
     /// Drops another cluster unless it runs, so that the checkers no longer count what it held.
     pub(crate) fn discard(&mut self, name: &str) {
-        self.others.retain(|it| it.name != name || it.is_running());
+        self.forgotten.extend(self.others.extract_if(.., |it| it.name == name && !it.is_running()));
     }
 
     /// Returns what a backup tool would save, with whatever others depend on first.

@@ -10,6 +10,8 @@ use operator::config::RegistryConfig;
 use plan::model::settings::Settings;
 use serde_json::json;
 
+use super::fixture::TUNNEL;
+
 /// The kinds that routes and their applications read. Renewing the watches of all others is a third of a small simulation.
 static ROUTING_KINDS: LazyLock<Vec<&kinds::Kind>> = LazyLock::new(|| {
     let names = ["CloudflareAccount", "Zone", "DNSRecord", "DNSPublisher", "Tunnel", "TunnelConfiguration"];
@@ -33,11 +35,19 @@ pub struct Flags {
     pub rate_limit: Option<u64>,
     /// `--owner-id` and the flags that go with it.
     pub registry: Option<RegistryConfig>,
+    /// `--cloudflare-tunnel-name`, if it is not [`TUNNEL`].
+    pub tunnel: Option<String>,
     /// In this process, only the kinds that routes read are served, as if the other CRDs were missing.
     pub has_few_kinds: bool,
 }
 
 impl Flags {
+    /// The name of the default tunnel.
+    #[must_use]
+    pub fn tunnel(&self) -> &str {
+        self.tunnel.as_deref().unwrap_or(TUNNEL)
+    }
+
     /// Configures an operator in this process, whose pauses are scaled by `factor`.
     pub(super) fn apply(&self, config: &mut Config, factor: f64) {
         config.settings = Arc::new(self.scaled(factor));
@@ -77,9 +87,18 @@ impl Flags {
         ];
         let registry = self.registry.iter().flat_map(|it| {
             let name = it.name.clone().map(|name| ("cluster-name", name));
-            [("owner-id", it.owner.clone()), ("registry-zone", it.zone.clone())].into_iter().chain(name)
+            // An earlier release does not know these flags.
+            let priority = (it.priority != 0).then(|| ("cluster-priority", it.priority.to_string()));
+            let required = [("owner-id", it.owner.clone()), ("registry-zone", it.zone.clone())];
+            required.into_iter().chain(name).chain(priority)
         });
-        flags.into_iter().chain(registry).map(|(name, value)| format!("--{name}={value}")).collect()
+        let failover = self.registry.iter().filter(|it| it.fails_over).map(|_| "--failover".to_owned());
+        flags
+            .into_iter()
+            .chain(registry)
+            .map(|(name, value)| format!("--{name}={value}"))
+            .chain(failover)
+            .collect()
     }
 
     fn scaled(&self, factor: f64) -> Settings {

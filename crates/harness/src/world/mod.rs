@@ -55,6 +55,8 @@ pub struct World {
     pub name: String,
     /// The other clusters on the same Cloudflare.
     others: Vec<World>,
+    /// The clusters that were forgotten while they were stopped.
+    pub(crate) forgotten: Vec<World>,
     options: Options,
     replicas: Vec<Replica>,
     /// How many were ever started: each has a name of its own.
@@ -141,6 +143,7 @@ impl World {
             clock,
             name: FIRST_CLUSTER.to_owned(),
             others: Vec::new(),
+            forgotten: Vec::new(),
             options,
             replicas: Vec::new(),
             started: 0,

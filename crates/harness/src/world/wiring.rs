@@ -21,7 +21,7 @@ use sandbox::kubernetes::ApiServer;
 use sandbox::serve::ResponseBody;
 use tower::util::{MapRequest, MapResponse};
 
-use super::fixture::{ACCOUNT, ACCOUNT_ID, OWNER, SECRET_NAMESPACE, TOKEN, TUNNEL};
+use super::fixture::{ACCOUNT, ACCOUNT_ID, OWNER, SECRET_NAMESPACE, TOKEN};
 use super::{DefaultTunnelFlags, FIRST_CLUSTER, Gate, GatewayApi, Options, Side};
 
 /// How the operators of a world call themselves in their Lease, each with a number.
@@ -98,7 +98,7 @@ fn ingress(template: &str, options: &Options) -> RoutingConfig {
             gateway_controller: (options.gateway != GatewayApi::Off)
                 .then(|| kinds::names::gateway::CONTROLLER.to_owned()),
         },
-        flags: access.map(|access| DefaultTunnel { name: TUNNEL.to_owned(), access }),
+        flags: access.map(|access| DefaultTunnel { name: options.operator.tunnel().to_owned(), access }),
         namespace: SECRET_NAMESPACE.to_owned(),
         lease: kinds::names::LEASE,
         observes_only: false,

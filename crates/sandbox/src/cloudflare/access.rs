@@ -47,9 +47,13 @@ fn credential<'a>(world: &'a World, headers: &HeaderMap) -> Option<&'a Credentia
     bearer(headers).ok().and_then(|secret| world.credentials.get(&key_of(secret)))
 }
 
-/// The id of the token of a request, for the log; empty when it is unknown.
+/// The id of the token of a request, for the log; empty when it is unknown. The name of its client follows an `@`.
 pub(super) fn who(world: &World, headers: &HeaderMap) -> String {
-    credential(world, headers).map_or_else(String::new, |credential| credential.id.to_string())
+    let token = credential(world, headers).map_or_else(String::new, |credential| credential.id.to_string());
+    match headers.get(CLIENT_HEADER).and_then(|it| it.to_str().ok()) {
+        Some(client) => format!("{token}@{client}"),
+        None => token,
+    }
 }
 
 /// Whose rate limit a request counts against, for the log; empty when nobody is known to ask.

@@ -43,6 +43,8 @@ pub(super) fn setup(words: &mut Words) -> Result<Setup, Problem> {
             Some(("observe", state)) => settings.observes_only = is_on(state)?,
             Some(("owner", id)) => first.owner = Some(id.to_owned()),
             Some(("registry", zone)) => first.zone = Some(zone.to_owned()),
+            Some(("priority", number)) => first.priority = Some(priority(number)?),
+            Some(("failover", state)) => first.fails_over = Some(is_on(state)?),
             Some(("guards", state)) => settings.skips_deletion_guards = !is_on(state)?,
             Some(("protect-data", state)) => settings.protects_data = is_on(state)?,
             Some(("adopt-identical", state)) => settings.adopts_identical = is_on(state)?,
@@ -84,12 +86,24 @@ pub(super) fn cluster(words: &mut Words) -> Result<ClusterSpec, Problem> {
             Some(("owner", id)) => spec.owner = Some(id.to_owned()),
             Some(("registry", zone)) => spec.zone = Some(zone.to_owned()),
             Some(("observe", state)) => spec.observes = Some(is_on(state)?),
+            Some(("priority", number)) => spec.priority = Some(priority(number)?),
+            Some(("failover", state)) => spec.fails_over = Some(is_on(state)?),
+            Some(("tunnel", name)) => spec.tunnel = Some(name.to_owned()),
             Some(("from", name)) => spec.from = Some(name.to_owned()),
             _ => {
                 return Err(Problem::unknown(
                     "`cluster` option",
                     &word,
-                    ["owner=", "registry=", "observe=", "stopped", "from="],
+                    [
+                        "owner=",
+                        "registry=",
+                        "priority=",
+                        "failover=",
+                        "tunnel=",
+                        "observe=",
+                        "stopped",
+                        "from=",
+                    ],
                 ));
             }
         }
@@ -98,7 +112,7 @@ pub(super) fn cluster(words: &mut Words) -> Result<ClusterSpec, Problem> {
 }
 
 /// The options of `world`, for suggestions in an error message.
-const WORLD_OPTIONS: [&str; 28] = [
+const WORLD_OPTIONS: [&str; 30] = [
     "empty",
     "stopped",
     "latency=",
@@ -114,6 +128,8 @@ const WORLD_OPTIONS: [&str; 28] = [
     "observe=",
     "owner=",
     "registry=",
+    "priority=",
+    "failover=",
     "grace=",
     "guards=",
     "protect-data=",
@@ -131,4 +147,8 @@ const WORLD_OPTIONS: [&str; 28] = [
 
 fn is_on(state: &str) -> Result<bool, Problem> {
     Ok(one_of("value", state, ["off", "on"])? == 1)
+}
+
+fn priority(number: &str) -> Result<i32, Problem> {
+    number.parse().map_err(|_| Problem::unknown("priority", number, ["0", "1", "-1"]))
 }
