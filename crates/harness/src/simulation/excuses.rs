@@ -47,7 +47,6 @@ excuses! {
     Unreachable: "an object stayed because its resource had lost its account, zone or host",
     Replaced: "an object stayed because its resource had moved to another",
     NoToken: "a finalizer stayed while the account or Tunnel could not be used",
-    ConflictingClusters: "two clusters of one owner had different manifests, or got them in an order that matters",
     LostCluster: "a right was given by a cluster that was lost with the history of its grants",
     // The outcome is the safe one.
     HeldElsewhere: "a deletion waited for a route, domain or rule of another cluster",

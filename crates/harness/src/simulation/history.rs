@@ -1,7 +1,7 @@
 //! The history of a simulated run, for the checkers to query: every version of every Kubernetes object, and every
 //! change in Cloudflare. It is built from the sandbox's own logs, independently of the `plan` crate.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::{SignedDuration, Timestamp};
 use kinds::names;
@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 use super::disturbances::Disturbances;
 use super::excuses::Excuse;
 use super::object::{annotation, items, label, path, text};
-use crate::world::World;
+use crate::world::{FIRST_CLUSTER, World};
 
 /// Seconds for which a request may still take effect after its manifest has changed. It times out after two and a half minutes.
 pub(super) const UNDER_WAY: i64 = 180;
@@ -36,6 +36,8 @@ pub(super) struct History {
     /// Without a policy, objects stay.
     pub(super) keeps_by_default: bool,
     pub(super) disturbances: Disturbances,
+    /// The kind and ID of each object that a resource in another cluster has named. `None` with only one cluster.
+    elsewhere: Option<BTreeSet<(String, String)>>,
 }
 
 /// The versions of one object, oldest first.
@@ -141,6 +143,43 @@ impl History {
         Self { keeps_by_default, disturbances, ..Self::new(versions, changes) }
     }
 
+    /// The same for each of several clusters, to which the writes of the others are like edits in the dashboard. What those have
+    /// created or adopted is not foreign.
+    pub(super) fn of_each_cluster(world: &World) -> Vec<(&World, Self)> {
+        let mut all = Vec::from_iter(world.clusters().map(|cluster| (cluster, Self::of(cluster))));
+        let mut named = Vec::from_iter(all.iter().map(|(_, facts)| facts.named_objects()));
+        named.extend(world.forgotten.iter().map(|cluster| Self::of(cluster).named_objects()));
+        for (position, (cluster, facts)) in all.iter_mut().enumerate() {
+            for change in facts.changes.iter_mut().filter(|change| cluster_of(change) != Some(&cluster.name))
+            {
+                OUT_OF_BAND.clone_into(&mut change.who);
+            }
+            let others = named.iter().enumerate().filter(|(other, _)| *other != position);
+            facts.elsewhere = Some(others.flat_map(|(_, named)| named).cloned().collect());
+        }
+        all
+    }
+
+    /// The kind and ID of each object that a resource has named, and of the default tunnel once it is taken.
+    fn named_objects(&self) -> BTreeSet<(String, String)> {
+        let mut named = BTreeSet::new();
+        for life in self.lives.values() {
+            let ids = BTreeSet::from_iter(
+                life.versions.iter().flat_map(|version| named_ids(&life.kind, &version.object)),
+            );
+            named.extend(ids.into_iter().map(|id| (life.kind.clone(), id.to_owned())));
+        }
+        let leases = self.others_of("Lease").flat_map(|life| &life.versions);
+        let taken = leases.map(|lease| annotation(&lease.object, names::TUNNEL_TAKEN));
+        named.extend(taken.filter(|id| !id.is_empty()).map(|id| ("Tunnel".to_owned(), id.to_owned())));
+        named
+    }
+
+    /// Whether a resource of this kind in another cluster has named an object, so that this cluster may reclaim it.
+    pub(super) fn is_named_elsewhere(&self, kind: &str, id: &str) -> bool {
+        self.elsewhere.as_ref().is_some_and(|named| named.contains(&(kind.to_owned(), id.to_owned())))
+    }
+
     /// Puts in order what happened, oldest first.
     pub(super) fn new(versions: Vec<Version>, changes: Vec<Change>) -> Self {
         let mut facts = Self {
@@ -151,6 +190,7 @@ impl History {
             domains: BTreeMap::new(),
             keeps_by_default: false,
             disturbances: Disturbances::default(),
+            elsewhere: None,
         };
         for version in versions {
             let key = |pointer| text(&version.object, pointer).to_owned();
@@ -221,6 +261,7 @@ impl History {
     /// True when somebody else than kflare made this object of Cloudflare's.
     pub(super) fn is_foreign(&self, id: &str) -> bool {
         self.makers.get(id).is_none_or(|(who, _)| who == OUT_OF_BAND)
+            && self.elsewhere.iter().flatten().all(|(_, named)| named != id)
     }
 
     /// When an object of Cloudflare's was made.
@@ -236,7 +277,11 @@ impl History {
 
     /// Asks for [`Excuse::Race`], for something that happened before a write.
     pub(super) fn could_miss(&self, happened: Timestamp, write: Timestamp) -> bool {
-        Excuse::Race.covers(self.disturbances.unseen_since(write).is_some_and(|since| since <= happened))
+        // Two clusters that get one commit write at the same moment.
+        let is_simultaneous = self.elsewhere.is_some() && before(write, 1) <= happened;
+        Excuse::Race.covers(
+            is_simultaneous || self.disturbances.unseen_since(write).is_some_and(|since| since <= happened),
+        )
     }
 
     /// Like [`Self::could_miss`], for the last dashboard edit of the object that `write` changed.
@@ -320,6 +365,16 @@ impl History {
         };
         self.of_kind("DNSRecord").filter(wants).collect()
     }
+}
+
+/// The name of the cluster whose operator made a change, if any did.
+pub(super) fn cluster_of(change: &Change) -> Option<&str> {
+    (change.who != OUT_OF_BAND).then(|| cluster_named_in(&change.who))
+}
+
+/// The name of the cluster that the author of a request or change belongs to.
+pub(super) fn cluster_named_in(who: &str) -> &str {
+    who.split_once('@').map_or(FIRST_CLUSTER, |(_, name)| name)
 }
 
 /// Whether an object is a record of the ownership registry.

@@ -11,24 +11,24 @@ use serde_json::{Value, json};
 use super::checker;
 use super::excuses::Excuse;
 use super::generate::SECOND_CLUSTER;
-use super::history::{History, Versions, named_ids};
+use super::history::{History, named_ids};
 use super::idle::CALM;
 use super::object::{annotation, is_going, is_ready, key, ready, text};
-use super::phases::{calm, delete_all, hanging, heal, is_stuck, look, patch_all, routing};
+use super::phases::{calm, delete_all, hanging, heal, is_stuck, look, patch_all};
 use super::problems::Problems;
 use crate::scenario::forget;
 use crate::world::{ClusterSpec, FIRST_CLUSTER, World};
+
+/// The longest chain of resources that wait for each other: a route, its Worker, its storage, and their zone.
+const PARENTS_MAX: usize = 4;
 
 pub(super) async fn run(world: &mut World, seed: u64) -> Result<Problems, Status> {
     let mut both = [FIRST_CLUSTER, SECOND_CLUSTER].map(ClusterSpec::named);
     both.rotate_left(usize::from(seed.is_multiple_of(2)));
     let [leaving, staying] = &both;
     converge(world, &both).await?;
-    // Two clusters of one owner that want different things overwrite each other.
-    let is_peaceful = world.clusters().all(|it| owner(it) != owner(world) || wishes(it) == wishes(world));
-    let is_excused = || Excuse::ConflictingClusters.covers(!is_peaceful);
     let mut problems = Problems::default();
-    problems.other.extend(written_at_rest(world).await.filter(|_| !is_excused()));
+    problems.other.extend(written_at_rest(world).await);
     // While it is stopped, it cannot repair what the other one breaks.
     world.crash();
     let before = faults(world);
@@ -38,7 +38,11 @@ pub(super) async fn run(world: &mut World, seed: u64) -> Result<Problems, Status
     });
     delete_all(world);
     calm(world).await;
-    if world.resources().iter().any(|(_, it)| waits_for_another_cluster(world, it)) {
+    // A parent starts to wait only once its children are gone.
+    for _ in 0..PARENTS_MAX {
+        if !world.resources().iter().any(|(_, it)| waits_for_another_cluster(world, it)) {
+            break;
+        }
         let retain = json!({ "metadata": { "annotations": { names::DELETION_POLICY: "retain" } } });
         patch_all(world, |it| waits_for_another_cluster(world, it).then(|| retain.clone()));
         calm(world).await;
@@ -50,7 +54,7 @@ pub(super) async fn run(world: &mut World, seed: u64) -> Result<Problems, Status
     world.crash();
     world.enter(staying)?;
     // A stopped operator cannot take a tunnel that has become free.
-    let new = (&faults(world) - &before).into_iter().filter(|it| !it.contains("not taken") && !is_excused());
+    let new = (&faults(world) - &before).into_iter().filter(|it| !it.contains("not taken"));
     problems.other.extend(new.map(|it| format!("after the teardown of the other cluster: {it}")));
     world.start();
     look(world);
@@ -60,7 +64,7 @@ pub(super) async fn run(world: &mut World, seed: u64) -> Result<Problems, Status
     if world.resources().iter().any(|(_, it)| is_going(it)) {
         return Ok(problems);
     }
-    problems.append(checker::broken_promises(world));
+    problems.append(checker::drawn_promises(world));
     // It may have left the registry already. Otherwise it may name another object for a resource than this cluster does.
     let _ = Box::pin(forget(world, &leaving.name)).await;
     let (held, manifests): (_, Vec<_>) =
@@ -99,45 +103,15 @@ pub(super) async fn converge(world: &mut World, clusters: &[ClusterSpec]) -> Res
 
 /// Whether a deletion says that it waits for another cluster, and such a cluster has a resource of the kind that it names.
 pub(super) fn waits_for_another_cluster(world: &World, resource: &Value) -> bool {
+    // The other cluster has stopped, so it may be lost.
+    if ready(resource).2.contains("the deletion waits, because")
+        && ready(resource).2.contains("kflare clusters forget")
+    {
+        return true;
+    }
     let Some((_, held)) = ready(resource).2.split_once("would destroy or break ") else { return false };
     let mut others = world.clusters().filter(|it| it.name != world.name).flat_map(World::resources);
     Excuse::HeldElsewhere.covers(others.any(|(kind, _)| held.starts_with(kind)))
-}
-
-fn owner(cluster: &World) -> Option<&str> {
-    cluster.options().operator.registry.as_ref().map(|it| &*it.owner)
-}
-
-/// The manifests of a cluster, which of them are Ready, their objects, and what depends on the order of past edits: the
-/// priority of a rule with an invalid spec, and the routes that lost a path to an older one.
-pub(super) fn wishes(cluster: &World) -> Vec<Value> {
-    let inputs = ["ConfigMap", "Service", "IngressClass"].map(|kind| cluster.kubernetes.list(kind)).concat();
-    let facts = History::of(cluster);
-    let conflicts = facts.events().map(Versions::last).filter(|it| it["reason"] == "PathConflict");
-    let lost = BTreeSet::from_iter(conflicts.map(|it| text(it, "/involvedObject/uid")));
-    let wish = |it: Value| {
-        let mut annotations = it["metadata"]["annotations"].as_object().cloned().unwrap_or_default();
-        annotations.retain(|key, _| !key.starts_with("kubectl.") && !is_state(key));
-        json!([
-            it["kind"],
-            key(&it),
-            it["spec"],
-            it["data"],
-            annotations,
-            is_ready(&it),
-            it["status"]["appliedPriority"],
-            lost.contains(text(&it, "/metadata/uid")),
-            named_ids(text(&it, "/kind"), &it).first()
-        ])
-    };
-    cluster
-        .resources()
-        .into_iter()
-        .map(|(_, it)| it)
-        .chain(routing(cluster))
-        .chain(inputs)
-        .map(wish)
-        .collect()
 }
 
 pub(super) async fn written_at_rest(world: &mut World) -> Option<String> {
@@ -170,8 +144,15 @@ fn held(world: &World) -> BTreeMap<(&'static str, String), (String, String)> {
 }
 
 fn is_state(annotation: &str) -> bool {
-    [names::ADOPTED, names::CREATING, names::DELETING, names::TUNNEL_TAKEN, names::RECONCILE_AT]
-        .contains(&annotation)
+    [
+        names::ADOPTED,
+        names::CREATING,
+        names::DELETING,
+        names::TUNNEL_TAKEN,
+        names::KEPT_HOSTS,
+        names::RECONCILE_AT,
+    ]
+    .contains(&annotation)
 }
 
 /// Removes from an object what kflare wrote, and drops an object that it generated.

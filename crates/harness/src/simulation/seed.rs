@@ -110,7 +110,7 @@ fn attempt_with<R>(
             problems = Box::pin(replacement::run(world, drawn.seed))
                 .await
                 .map_err(|status| Problems::other(status.message))?;
-            problems.append(checker::broken_promises(world));
+            problems.append(checker::drawn_promises(world));
         } else {
             problems = quiet_phase(world, drawn.is_repaired).await;
             if problems.is_empty() && (!drawn.is_small() || drawn.seed.is_multiple_of(DELETED_EVERY)) {

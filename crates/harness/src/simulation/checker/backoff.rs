@@ -12,7 +12,7 @@ use sandbox::kubernetes::Author;
 use sandbox::request_log::Line;
 
 use super::oracle::MODELS;
-use crate::simulation::history::{History, after, before};
+use crate::simulation::history::{History, after, before, cluster_named_in};
 use crate::simulation::object::annotation;
 use crate::world::World;
 
@@ -25,7 +25,8 @@ const TRIGGER_LAG: i64 = 15;
 
 /// Describes each write that was repeated too often.
 pub(super) fn repeated_writes(world: &World, facts: &History) -> Vec<String> {
-    let requests = world.cloudflare.log().lines();
+    let mut requests = world.cloudflare.log().lines();
+    requests.retain(|line| cluster_named_in(&line.who) == world.name);
     too_frequent(&requests, &triggers(world, facts, &requests), |line| senders(facts, line))
 }
 

@@ -1,23 +1,25 @@
 //! Checks each write against what the other clusters hold: no cluster deletes an object, record or tunnel rule that another
-//! living cluster holds, and no owner changes what another owner holds.
+//! living cluster holds, no cluster replaces a rule that another serves with an error, and no owner changes what another owner
+//! holds.
 //!
 //! It does not read the registry. A cluster holds what a Ready resource names, and the hosts of an Ingress with an address.
 
 use std::collections::BTreeSet;
 
 use kinds::names;
-use sandbox::cloudflare::{Change, ChangeKind, OUT_OF_BAND, ObjectKind};
+use sandbox::cloudflare::{Change, ChangeKind, ObjectKind};
 use sandbox::request_log::Line;
 use serde_json::Value;
 
+use super::access_model::{access_keys, routes};
 use super::oracle::SettingsModel;
 use super::products::{self, json};
 use super::transforms::{self, TRANSFORMS};
 use super::{ingress_model, settings};
 use crate::simulation::excuses::Excuse;
-use crate::simulation::history::{History, Versions, before, named_ids};
-use crate::simulation::object::{annotation, is_going, is_ready, items, text};
-use crate::world::{FIRST_CLUSTER, World};
+use crate::simulation::history::{History, Versions, after, before, cluster_of, named_ids};
+use crate::simulation::object::{annotation, is_going, is_ready, items, key, text};
+use crate::world::World;
 
 /// Seconds for which a cluster certainly counts as alive after its last request: 24 hours after a renewal every six.
 const ALIVE: i64 = 18 * 3_600;
@@ -27,6 +29,10 @@ const SLACK: [i64; 2] = [1, 200];
 
 /// Seconds after which a cluster has repeated a failed write to the registry.
 const RETRY_MAX: i64 = 660;
+
+/// Seconds between two reads of the registry, and after which a cluster that has not answered is a predecessor.
+const POLL: i64 = 60;
+const ANSWERS_WITHIN: i64 = 300;
 
 struct Cluster<'w> {
     world: &'w World,
@@ -41,6 +47,17 @@ impl Cluster<'_> {
     fn is_alive(&self, change: &Change) -> bool {
         let since = before(change.at, ALIVE);
         self.world.kubernetes.log().lines().iter().any(|line| since < line.at && line.at <= change.at)
+    }
+
+    /// Whether this cluster's operator made no request between a minute after `successor` began and a minute before the change,
+    /// and so cannot have answered it.
+    fn is_predecessor_of(&self, successor: &Self, change: &Change) -> bool {
+        let Some(began) = successor.world.kubernetes.log().lines().first().map(|line| line.at) else {
+            return false;
+        };
+        let (from, to) = (after(began, POLL), before(change.at, POLL));
+        after(began, ANSWERS_WITHIN) <= change.at
+            && self.world.kubernetes.log().lines().iter().all(|line| line.at < from || to < line.at)
     }
 
     /// The resources that ever named the object that changed.
@@ -80,6 +97,17 @@ impl Cluster<'_> {
             ),
             _ => return None,
         };
+        self.serving(tunnel, &lost, change, slack)
+    }
+
+    /// Returns an Ingress that had one of these hosts on a tunnel throughout the `slack` seconds before the change.
+    fn serving(
+        &self,
+        tunnel: &str,
+        hosts: &BTreeSet<String>,
+        change: &Change,
+        slack: i64,
+    ) -> Option<&Versions> {
         let class = |name: &str| {
             let life = self.facts.other(["IngressClass", "", name]);
             life.filter(|life| throughout(life, change, slack, |_| true)).map(|life| life.last().clone())
@@ -90,9 +118,75 @@ impl Cluster<'_> {
                 && annotation(it, names::PAUSED).is_empty()
                 && ingress_model::is_controlled(it, class)
                 && (change.object != ObjectKind::DnsRecord || ingress_model::manages_records(it))
-                && !ingress_model::hosts(it).is_disjoint(&lost)
+                && !ingress_model::hosts(it).is_disjoint(hosts)
         };
         self.facts.others_of("Ingress").find(|life| throughout(life, change, slack, needs))
+    }
+
+    /// Returns an Ingress that had a backend for a rule which the change replaced with an error. Closing a public rule does not
+    /// count if `writer` has asked for a login on its host.
+    fn stopped(&self, change: &Change, writer: &Self, slack: i64) -> Option<&Versions> {
+        let (old, new) = (change.before.as_ref()?, change.after.as_ref()?);
+        let is_error = |rule: &Value| text(rule, "/service").starts_with("http_status:");
+        let is_stopped = |rule: &&Value| {
+            let is_same = |it: &&Value| it["hostname"] == rule["hostname"] && it["path"] == rule["path"];
+            let is_closed = rule["originRequest"]["access"]["required"] != true
+                && writer.protects(text(rule, "/hostname"));
+            !is_error(rule)
+                && !is_closed
+                && items(new, "/config/ingress").iter().find(is_same).is_some_and(is_error)
+        };
+        let is_there =
+            |name| self.facts.other(name).is_some_and(|life| throughout(life, change, slack, |_| true));
+        items(old, "/config/ingress").iter().filter(is_stopped).find_map(|rule| {
+            let mut backend = text(rule, "/service").split_once("://")?.1.split('.');
+            let (service, namespace) = backend.next().zip(backend.next())?;
+            let ingress =
+                self.serving(&change.id, &[text(rule, "/hostname").to_owned()].into(), change, slack)?;
+            let has_path = |it: &Value| {
+                let paths = items(it, "/spec/rules")
+                    .iter()
+                    .filter(|it| it["host"] == rule["hostname"])
+                    .flat_map(|it| items(it, "/http/paths"));
+                let mut to_service = paths.filter(|it| it["backend"]["service"]["name"] == service);
+                to_service.any(|it| {
+                    text(rule, "/path").replace('\\', "").contains(text(it, "/path").trim_end_matches('/'))
+                })
+            };
+            let is_its = |it: &Value| {
+                it["metadata"]["namespace"] == namespace && has_path(it) && self.has_login(it, change, slack)
+            };
+            (is_there(["Service", namespace, service]) && throughout(ingress, change, slack, is_its))
+                .then_some(ingress)
+        })
+    }
+
+    /// Whether a route has ever asked for a login on a host.
+    fn protects(&self, host: &str) -> bool {
+        let asks = |name| {
+            self.facts
+                .other(name)
+                .is_some_and(|life| life.versions.iter().any(|it| access_keys(&it.object).next().is_some()))
+        };
+        routes(&self.facts)
+            .iter()
+            .any(|(route, _)| route.host == host && route.chain.iter().copied().any(asks))
+    }
+
+    /// Whether an Ingress needs no application, or had it throughout.
+    fn has_login(&self, ingress: &Value, change: &Change, slack: i64) -> bool {
+        let is_named = |it: &Value| {
+            key(it)
+                == (
+                    text(ingress, "/metadata/namespace").to_owned(),
+                    annotation(ingress, names::ACCESS).to_owned(),
+                )
+        };
+        access_keys(ingress).next().is_none()
+            || self
+                .facts
+                .of_kind("AccessApplication")
+                .any(|life| throughout(life, change, slack, |it| is_named(it) && is_ready(it)))
     }
 
     fn has_taken_from(&self, other: &Self) -> bool {
@@ -143,12 +237,13 @@ fn could_not_register(Cluster { world, facts }: &Cluster<'_>, change: &Change) -
 }
 
 pub(super) fn trespasses(world: &World) -> Vec<String> {
-    let all = Vec::from_iter(world.clusters().map(|world| Cluster { world, facts: History::of(world) }));
+    among(&Vec::from_iter(world.clusters().map(|world| Cluster { world, facts: History::of(world) })))
+}
+
+fn among(all: &[Cluster<'_>]) -> Vec<String> {
     let mut broken = Vec::new();
-    for change in
-        all[0].facts.changes.iter().filter(|it| it.who != OUT_OF_BAND && it.kind != ChangeKind::Create)
-    {
-        let name = change.who.split_once('@').map_or(FIRST_CLUSTER, |(_, name)| name);
+    for change in all[0].facts.changes.iter().filter(|it| it.kind != ChangeKind::Create) {
+        let Some(name) = cluster_of(change) else { continue };
         let Some(writer) = all.iter().find(|it| it.world.name == name && it.owner().is_some()) else {
             continue;
         };
@@ -160,11 +255,19 @@ pub(super) fn trespasses(world: &World) -> Vec<String> {
             let victim = |slack| {
                 let holder = other.holder(change, slack);
                 let holder = holder.filter(|it| is_deletion || !writer.may_update(change, other, it, slack));
-                holder.or_else(|| other.user(change, slack))
+                let route = || other.user(change, slack).or_else(|| other.stopped(change, writer, slack));
+                holder.or_else(|| {
+                    route().filter(|_| {
+                        other.owner() != writer.owner() || !other.is_predecessor_of(writer, change)
+                    })
+                })
             };
             let Some(life) = victim(SLACK[0]) else { continue };
             let is_inexact = || all.iter().any(|it| it.facts.disturbances.unseen_since(change.at).is_some());
-            if (other.owner() != writer.owner() || other.is_alive(change))
+            // A cluster that has held an object for so long beside a lost one has had its owner ID renamed.
+            let is_of_other_owner =
+                || other.owner() != writer.owner() && writer.holder(change, ALIVE).is_none();
+            if (other.is_alive(change) || is_of_other_owner())
                 && !writer.has_taken_from(other)
                 && !Excuse::Race.covers(is_inexact() && victim(SLACK[1]).is_none())
                 && !Excuse::Unregistered.covers(could_not_register(other, change))
@@ -180,4 +283,45 @@ pub(super) fn trespasses(world: &World) -> Vec<String> {
         }
     }
     broken
+}
+
+#[cfg(test)]
+mod tests {
+    use std::path::Path;
+
+    use serde_json::json;
+
+    use super::*;
+    use crate::scenario::{Mode, Runner, Script, simulate};
+
+    /// Whether the checker objects if the second of two clusters writes 503 for their host after these steps.
+    fn objects_to_an_error(steps: &str) -> bool {
+        let text = format!(
+            "world owner=prod registry=example.com ingress=on\ncf create zone example.com status=active\n\
+             apply class.yaml web.yaml\nsettle\ncluster green\napply class.yaml web.yaml\nadvance 2m\ncrash\n{steps}\nadvance 5s"
+        );
+        let script = Script::parse("test", Path::new("../../scenarios/ingress"), &text).unwrap();
+        let run = async {
+            let mut runner = Runner::new(script, Mode { history: true, ..Mode::default() }).unwrap();
+            runner.run().await.unwrap();
+            let api = &runner.world.cloudflare;
+            let id = api.tunnels()[0]["id"].as_str().unwrap().to_owned();
+            let mut config = api.tunnel_configuration(&id).unwrap()["config"].clone();
+            config["ingress"][0]["service"] = json!("http_status:503");
+            api.configure_tunnel(&id, &config).unwrap();
+            let mut all = Vec::from_iter(
+                runner.world.clusters().map(|world| Cluster { world, facts: History::of(world) }),
+            );
+            all[0].facts.changes.last_mut().unwrap().who = "kflare@green".to_owned();
+            !among(&all).is_empty()
+        };
+        simulate(run).unwrap()
+    }
+
+    #[test]
+    fn an_error_in_place_of_a_rule_that_another_cluster_serves_is_found() {
+        assert!(objects_to_an_error("delete service/web"));
+        assert!(!objects_to_an_error("annotate ingress/web kflare.dev/access=login"));
+        assert!(!objects_to_an_error("cluster main\ncrash\ndelete service/web"));
+    }
 }

@@ -5,8 +5,8 @@ use serde_json::{Value, json};
 
 use super::tests::after;
 use super::{backoff, deletions, known_limits, ownership, paused, ready, reasons, traffic};
+use crate::simulation::excuses;
 use crate::simulation::history::History;
-use crate::simulation::{excuses, replacement};
 use crate::world::World;
 use crate::world::gateway::{OTHER_CONTROLLER, manifest, verdict};
 
@@ -296,14 +296,6 @@ fn a_restart_excuses_no_unmarked_record_at_another_host() {
 fn served_ingress() -> String {
     let files = format!("{SCENARIOS}/ingress/class.yaml {SCENARIOS}/ingress/web.yaml");
     format!("world ingress=on\ncf create zone example.com status=active\napply {files}\nadvance 2m\n")
-}
-
-#[test]
-fn a_restored_cluster_with_the_same_manifests_does_not_count_as_conflicting() {
-    let script = served_ingress() + "cluster green from=main\nadvance 5m";
-    let wishes = after(&script, |it| Vec::from_iter(it.world.clusters().map(replacement::wishes)));
-    assert!(wishes.len() == 2 && !wishes[0].is_empty());
-    assert_eq!(wishes[0], wishes[1]);
 }
 
 fn unserved(script: &str) -> String {

@@ -12,9 +12,11 @@ use serde_json::Value;
 
 use super::tenants;
 use crate::simulation::excuses::Excuse;
-use crate::simulation::history::{History, UNDER_WAY, UNHEARD, Versions, before, named_ids};
+use crate::simulation::history::{
+    History, UNDER_WAY, UNHEARD, Versions, before, cluster_named_in, named_ids,
+};
 use crate::simulation::object::{annotation, is_going, is_ready, text};
-use crate::world::{ACCOUNT, FIRST_CLUSTER, World};
+use crate::world::{ACCOUNT, World};
 
 /// Seconds between a read and the write that relies on it, without and with faults or latency.
 const SLACK: [i64; 2] = [1, 200];
@@ -228,7 +230,7 @@ pub(in crate::simulation) fn taken_records(world: &World) -> Vec<String> {
 }
 
 fn cluster_of(change: &Change) -> &str {
-    change.who.split_once('@').map_or(FIRST_CLUSTER, |(_, name)| name)
+    cluster_named_in(&change.who)
 }
 
 /// Returns true if another cluster's DNSRecord created a record for the host just as the holder first wrote the changed one.

@@ -63,28 +63,38 @@ pub fn promises(world: &World) -> Vec<String> {
 
 /// The same as [`promises`], by verdict.
 pub(super) fn broken_promises(world: &World) -> Problems {
-    always_promised(world, &History::of(world))
+    in_every_cluster(world, always_promised)
+}
+
+/// Runs the checks of the whole world, and `of_cluster` for each cluster.
+fn in_every_cluster(world: &World, of_cluster: fn(&World, &History) -> Problems) -> Problems {
+    assert!(world.options().history, "without its history a world shows nothing");
+    let mut problems = Problems { safety: leaks::exposed(world), other: violations(&world.cloudflare) };
+    problems.safety.extend(grants::ungranted(world));
+    problems.safety.extend(rules::replacements(&world.cloudflare.log().lines()));
+    if !has_several_clusters(world) {
+        problems.append(of_cluster(world, &History::of(world)));
+        return problems;
+    }
+    problems.safety.extend(clusters::trespasses(world));
+    for (cluster, facts) in History::of_each_cluster(world) {
+        let Problems { safety, other } = of_cluster(cluster, &facts);
+        let named = |all: Vec<String>| {
+            all.into_iter().map(|it| format!("in cluster {}: {it}", cluster.name)).collect()
+        };
+        problems.append(Problems { safety: named(safety), other: named(other) });
+    }
+    problems
 }
 
 fn always_promised(world: &World, facts: &History) -> Problems {
-    assert!(world.options().history, "without its history a world shows nothing");
-    let mut safety = leaks::exposed(world);
-    let mut other = violations(&world.cloudflare);
-    safety.extend(grants::ungranted(world));
-    if has_several_clusters(world) {
-        // The checks below would take the writes of another cluster for writes that no resource asked for.
-        safety.extend(clusters::trespasses(world));
-        safety.extend(world.clusters().flat_map(|it| leaks::in_history(it, &History::of(it))));
-        return Problems { safety, other };
-    }
-    safety.extend(ownership::unmanaged_writes(facts));
+    let mut safety = ownership::unmanaged_writes(facts);
     safety.extend(products::unmanaged_writes(facts));
     safety.extend(rules::unmanaged_writes(facts));
-    safety.extend(rules::replacements(&world.cloudflare.log().lines()));
     safety.extend(transforms::unmanaged_writes(facts));
     safety.extend(leaks::in_history(world, facts));
     safety.extend(access::opened(world, facts));
-    other.extend(status::regressed(facts));
+    let mut other = status::regressed(facts);
     other.extend(status::repeated_events(facts));
     other.extend(traffic::refused(facts));
     Problems { safety, other }
@@ -94,13 +104,15 @@ fn has_several_clusters(world: &World) -> bool {
     world.name != FIRST_CLUSTER || world.clusters().count() > 1
 }
 
-/// The protected requests that any write left open, or with several clusters, the writes to what another one holds.
-/// [`promises`] includes them.
+/// The protected requests that any write left open, and the writes to what another cluster holds. [`promises`] includes them.
 pub(crate) fn left_open(world: &World) -> Vec<String> {
-    match has_several_clusters(world) {
-        true => clusters::trespasses(world),
-        false => access::opened(world, &History::of(world)),
+    if !has_several_clusters(world) {
+        return access::opened(world, &History::of(world));
     }
+    let opened = History::of_each_cluster(world)
+        .into_iter()
+        .flat_map(|(cluster, facts)| access::opened(cluster, &facts));
+    opened.chain(clusters::trespasses(world)).collect()
 }
 
 /// Objects that kflare created twice. DNS records are judged over the whole run, and other objects as they are now.
@@ -122,17 +134,18 @@ pub(super) fn duplicate_products(world: &World) -> Problems {
 
 /// Like [`promises`], with the checks that rely on how scenarios are generated.
 pub(super) fn drawn_promises(world: &World) -> Problems {
-    let facts = History::of(world);
-    let Problems { mut safety, mut other } = always_promised(world, &facts);
-    safety.extend(deletions::collateral(world, &facts));
-    safety.extend(settings::unmanaged_writes(&facts));
-    safety.extend(paused::forbidden_writes(&facts));
-    safety.extend(traffic::vanished(&facts));
-    other.extend(ownership::duplicates(&facts, &ownership::lists(world), world.clock.now()));
-    other.extend(ownership::surplus(&facts));
-    other.extend(status::changed_while_paused(&facts));
-    other.extend(backoff::repeated_writes(world, &facts));
-    Problems { safety, other }
+    in_every_cluster(world, |world, facts| {
+        let Problems { mut safety, mut other } = always_promised(world, facts);
+        safety.extend(deletions::collateral(world, facts));
+        safety.extend(settings::unmanaged_writes(facts));
+        safety.extend(paused::forbidden_writes(facts));
+        safety.extend(traffic::vanished(facts));
+        other.extend(ownership::duplicates(facts, &ownership::lists(world), world.clock.now()));
+        other.extend(ownership::surplus(facts));
+        other.extend(status::changed_while_paused(facts));
+        other.extend(backoff::repeated_writes(world, facts));
+        Problems { safety, other }
+    })
 }
 
 /// What Ingresses were promised and do not have, once all is quiet and was looked at.

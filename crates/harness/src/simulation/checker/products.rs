@@ -15,7 +15,7 @@ use crate::simulation::excuses::Excuse;
 use crate::simulation::history::{Claim, History, Versions, after, before, named_ids};
 use crate::simulation::object::{annotation, items, key, ready, text};
 use crate::simulation::problems::Problems;
-use crate::world::{DefaultTunnelFlags, TUNNEL, World};
+use crate::world::{DefaultTunnelFlags, World};
 
 /// Seconds for which a new object may escape kflare's look before a create, where reads are stale or requests slow.
 const UNSEEN: i64 = 180;
@@ -99,7 +99,9 @@ pub(super) fn unmanaged_writes(facts: &History) -> Vec<String> {
             facts.changes.iter().take(position).filter(|other| other.kind == ChangeKind::Create);
         let made =
             creates.rfind(|other| is_same_object(other, change)).filter(|made| made.who == OUT_OF_BAND);
-        if made.is_some_and(|made| !may_change(facts, model, made, change)) {
+        if !facts.is_named_elsewhere(model.kind, &change.id)
+            && made.is_some_and(|made| !may_change(facts, model, made, change))
+        {
             broken.push(format!(
                 "a foreign object was touched ({:?}, {}): {}",
                 change.kind,
@@ -250,7 +252,7 @@ fn resources<'f>(
 fn may_stay(world: &World, facts: &History, live: &CloudObject, made: &Change) -> bool {
     let (owners, wanting) = resources(facts, live, made);
     let is_default_tunnel = live.product == "tunnel"
-        && live.key == TUNNEL
+        && live.key == world.options().operator.tunnel()
         && world.options().ingress.is_some()
         && world.options().flags != DefaultTunnelFlags::None;
     // An object that is edited before any resource names it cannot be recognised as the result of a create. Nor can one

@@ -72,6 +72,7 @@ pub(super) fn repeated_events(facts: &History) -> Vec<String> {
             Reason::DriftCorrected.name(),
             Reason::FieldConflict.name(),
             Reason::HandedOff.name(),
+            Reason::ObjectKept.name(),
             Reason::RecordReplaced.name(),
             Reason::SecretRotated.name(),
             Reason::StillPublic.name(),

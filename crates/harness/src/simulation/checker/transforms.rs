@@ -46,7 +46,9 @@ pub(super) fn unmanaged_writes(facts: &History) -> Vec<String> {
             })
         };
         let mut holders = holders(facts, change);
-        holders.retain(|life| may_take(facts, life, &change.id));
+        holders.retain(|life| {
+            facts.is_named_elsewhere(MANAGED_TRANSFORM, &change.id) || may_take(facts, life, &change.id)
+        });
         facts.was_asked(change.at, |seconds| {
             let mut resources = recent(&holders, change.at, seconds).into_iter();
             resources

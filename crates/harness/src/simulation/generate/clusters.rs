@@ -1,4 +1,5 @@
-//! Adds a second cluster to a generated scenario: a twin, a restored backup, or one of another owner.
+//! Adds a second cluster to a generated scenario: a twin, a restored backup, or one of another owner. It may have another
+//! priority, and its own tunnel.
 
 use super::GeneratedWorld;
 use crate::random::Random;
@@ -26,7 +27,15 @@ pub(super) fn add(mut drawn: GeneratedWorld) -> GeneratedWorld {
         [vec![format!("cluster {SECOND_CLUSTER}{options}")], lines, vec!["cluster main".to_owned()]].concat()
     };
     drawn.lines.insert(0, "cf create zone registry.test".to_owned());
-    drawn.lines.extend(in_second(earlier, options));
+    // These come from another stream, so that they do not shift the draws of the manifests.
+    let mut roles = Random::new(drawn.seed.rotate_left(17));
+    let rank = roles.pick(&["", "", " priority=1", " priority=-1 failover=on"]).copied().unwrap_or_default();
+    let has_own_tunnel = roles.chance(30) && !options.contains("from");
+    let tunnel = if has_own_tunnel { format!(" tunnel={SECOND_CLUSTER}") } else { String::new() };
+    drawn.lines.extend(in_second(earlier, &format!("{options}{rank}{tunnel}")));
+    if has_own_tunnel {
+        drawn.lines.extend(["settle".to_owned(), format!("cf connect tunnel {SECOND_CLUSTER}")]);
+    }
     // The chance in percent that an edit reaches both clusters.
     let shared = if random.chance(50) { 100 } else { 70 };
     for line in later {
