@@ -8,6 +8,7 @@ mod config_maps;
 mod counts;
 mod environment;
 mod export;
+mod failover;
 mod ingresses;
 mod latency;
 mod objects;
@@ -127,6 +128,12 @@ pub fn run(order: BenchOptions<'_>, tell: &dyn Fn(String)) -> Result<Table, Benc
     for name in settings::ROWS.into_iter().filter(|name| is_sandbox && order.wants(&[name])) {
         tell(format!("counting the calls of {name}"));
         table.rows.push(crate::scenario::simulate(settings::measure(name)).map_err(BenchError::Runtime)??);
+    }
+    if is_sandbox && order.wants(&failover::ROWS) {
+        tell("measuring failover".to_owned());
+        table
+            .rows
+            .extend(crate::scenario::simulate(failover::in_virtual_time()).map_err(BenchError::Runtime)??);
     }
     if is_sandbox && order.wants(&registry::ROWS) {
         tell("measuring the ownership registry".to_owned());

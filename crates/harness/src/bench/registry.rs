@@ -15,9 +15,10 @@ pub(super) const ROWS: [&str; 3] = ["registry-idle", "registry-create", "registr
 const RECORDS: usize = 10_000;
 /// The memory that the registry may add to creating them, in KiB.
 const MEMORY_MAX: u64 = 5 * 1024;
-const DRIFT: Duration = Duration::from_mins(10);
-/// The drift checks that are counted. They end before the first renewal.
-const CHECKS: u32 = 30;
+/// The chart's default.
+const DRIFT: Duration = Duration::from_hours(1);
+/// The time at rest that is counted. It ends before the first renewal.
+const MINUTES: u64 = 240;
 
 fn flags(has_owner: bool) -> Flags {
     let mut flags = Flags::default();
@@ -74,26 +75,29 @@ async fn world(has_owner: bool, records: usize) -> Result<World, BenchError> {
     Ok(world)
 }
 
+/// Counts the calls of a world that is at rest.
+async fn at_rest(world: &mut World) -> Counts {
+    world.cloudflare.log().reset();
+    world.advance(Duration::from_mins(MINUTES)).await;
+    Counts::cloudflare(&world.cloudflare.log().counts())
+}
+
 pub(super) async fn in_virtual_time() -> Result<[Row; 2], BenchError> {
-    let mut counts = [Counts::default(); 2];
-    for (has_owner, counts) in [false, true].into_iter().zip(&mut counts) {
-        let mut world = world(has_owner, 1).await?;
-        world.cloudflare.log().reset();
-        world.advance(DRIFT * CHECKS).await;
-        *counts = Counts::cloudflare(&world.cloudflare.log().counts());
-    }
-    // The intervals have jitter, so the counts are rounded.
-    let more = (counts[1].reads.saturating_sub(counts[0].reads) + u64::from(CHECKS / 2)) / u64::from(CHECKS);
-    let shown = format!("{more} more reads, {} writes", counts[1].writes);
+    let without = at_rest(&mut world(false, RECORDS).await?).await;
+    let mut world = world(true, RECORDS).await?;
+    let with = at_rest(&mut world).await;
+    let lines = world.cloudflare.log().lines();
+    let polls = lines.iter().filter(|line| line.path.contains("name.startswith=1.")).count();
+    let more = with.reads.saturating_sub(without.reads);
     let idle = row(
         0,
-        "drift check with an owner ID".to_owned(),
-        shown,
-        "<= 1 more read, 0 writes",
-        more <= 1 && counts[1].writes == 0,
+        format!("{MINUTES} minutes at rest with {RECORDS} entries"),
+        format!("{more} more reads, {polls} of them of one record, {} writes", with.writes),
+        "<= 1 more read a minute, 0 writes",
+        // The drift checks have jitter, so the other run may lack one.
+        more <= MINUTES + without.reads.div_ceil(MINUTES / 60) && with.writes == 0,
     );
 
-    let mut world = world(true, RECORDS).await?;
     world.crash();
     let changes = world.cloudflare.history().len();
     world.enter(&ClusterSpec { is_stopped: true, ..ClusterSpec::named("rebuilt") })?;
