@@ -97,8 +97,11 @@ impl Client<'_> {
     pub(crate) async fn write(&self, registry: &mut Registry, changes: &[Change]) -> Result<(), WriteError> {
         for changes in changes.chunks(cf_api::limits::BATCH_MAX_FREE) {
             let (zone, body) = (registry.zone_id.as_deref().unwrap_or_default(), batch(changes));
-            let request = Request::new(Method::Post, BATCH, &[zone])
-                .map_err(|error| WriteError { why: error.to_string(), is_full: false })?;
+            let request = Request::new(Method::Post, BATCH, &[zone]).map_err(|error| WriteError {
+                why: error.to_string(),
+                is_full: false,
+                is_forbidden: false,
+            })?;
             let answer = self.cloudflare.call(self.token, &request.body(body.clone()), self.options()).await;
             registry.absorb(&body, &answer?.result);
         }
@@ -111,12 +114,15 @@ pub(crate) struct WriteError {
     pub(crate) why: String,
     /// Whether the zone has no room for the new records.
     pub(super) is_full: bool,
+    /// Whether the token may not write to the zone.
+    pub(super) is_forbidden: bool,
 }
 
 impl From<CallError> for WriteError {
     fn from(error: CallError) -> Self {
         Self {
             is_full: matches!(&error, CallError::Api(error) if error.exceeds_quota()),
+            is_forbidden: matches!(&error, CallError::Api(error) if error.may_lack_permission()),
             why: described(error),
         }
     }

@@ -1,12 +1,17 @@
 //! Reads one registry and writes this cluster's records in it, with what the process remembers between those calls.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
 
 use plan::limits::{QUOTA_RECHECK, READS_MAY_LAG};
+use plan::model::CredId;
 use plan::registry::{Change, Entry, Holdings, Registry, Request};
 use tokio::time::Instant;
 
 use super::client::{self, Client};
+
+/// The pause after a token was refused a write. Every reconcile that needs an entry would otherwise send the same write again.
+const FORBIDDEN_PAUSE: Duration = Duration::from_secs(5);
 
 /// How much of a registry must be read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -31,6 +36,8 @@ pub(super) struct Ledger {
     written: Option<Instant>,
     /// When the zone last had no room, and how many records the registry had then.
     full: Option<(Instant, usize)>,
+    /// When each token was last refused a write, and why.
+    forbidden: BTreeMap<CredId, (Instant, String)>,
     /// The position of the token that worked last.
     pub(super) token: usize,
 }
@@ -116,6 +123,11 @@ impl Ledger {
                 simulate(registry, &changes);
                 return Ok(());
             }
+            if let Some((_, why)) =
+                self.forbidden.get(client.cred).filter(|(at, _)| at.elapsed() < FORBIDDEN_PAUSE)
+            {
+                return Err(why.clone());
+            }
             let added = changes.iter().filter(|change| change.adds_a_record()).count();
             match client.write(registry, &changes).await {
                 Ok(()) => {
@@ -127,6 +139,9 @@ impl Ledger {
                 }
                 Err(error) => {
                     self.written = None;
+                    if error.is_forbidden {
+                        self.forbidden.insert(client.cred.clone(), (Instant::now(), error.why.clone()));
+                    }
                     return Err(error.why);
                 }
             }
