@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use kinds::{Reason, Resource};
+use kinds::{Kind, Reason, Resource};
 use plan::CredId;
 use plan::MemberId;
 use serde_json::Value;
@@ -81,6 +81,14 @@ impl Cache {
             let rows = store.rows.iter().filter(move |(_, row)| waits(row.readiness.reason));
             rows.map(|(key, _)| MemberId::new(store.kind, key.clone()))
         })
+    }
+
+    /// Returns the resources that may have secrets which only the writer sends. A standby's are Ready without that.
+    pub(crate) fn with_secrets(&self) -> impl Iterator<Item = MemberId> {
+        let has_secrets =
+            |kind: &Kind| kind.content_routes().is_some() || kind.once().is_some() || !kind.inputs.is_empty();
+        let stores = self.stores.values().filter(move |store| has_secrets(store.kind));
+        stores.flat_map(|store| store.rows.keys().map(|key| MemberId::new(store.kind, key.clone())))
     }
 
     /// Returns each account, and where its API token is stored.

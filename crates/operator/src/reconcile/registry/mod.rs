@@ -151,6 +151,10 @@ impl Registrar {
         if [before, registry].iter().any(|it| it.peers().next().is_some() || it.loss().is_some()) {
             woken.extend(state.cache.waiting_for_peers());
         }
+        let senior = |registry: &Registry| registry.senior().map(|cluster| cluster.id.clone());
+        if before.peers().next().is_some() && senior(before) != senior(registry) {
+            woken.extend(state.cache.with_secrets());
+        }
         state.wake_all(woken);
         state.update_routing_index(|index, wakes| index.registry_changed(&registry.account, wakes));
         state.resync_publishers();
