@@ -84,10 +84,11 @@ impl Cluster<'_> {
     /// Returns an Ingress that needed a CNAME record or a tunnel rule that the change removed.
     fn user(&self, change: &Change, slack: i64) -> Option<&Versions> {
         let (old, new) = (change.before.as_ref()?, change.after.as_ref().unwrap_or(&Value::Null));
+        // A rule that answers with 404 only keeps a host from the default backend, and goes with that.
         let hosts = |it: &Value| {
-            BTreeSet::from_iter(
-                items(it, "/config/ingress").iter().map(|rule| text(rule, "/hostname").to_owned()),
-            )
+            let rules =
+                items(it, "/config/ingress").iter().filter(|rule| rule["service"] != "http_status:404");
+            BTreeSet::from_iter(rules.map(|rule| text(rule, "/hostname").to_owned()))
         };
         let (tunnel, lost) = match change.object {
             ObjectKind::TunnelConfiguration => (&*change.id, &hosts(old) - &hosts(new)),
@@ -132,9 +133,14 @@ impl Cluster<'_> {
             let is_same = |it: &&Value| it["hostname"] == rule["hostname"] && it["path"] == rule["path"];
             let is_closed = rule["originRequest"]["access"]["required"] != true
                 && writer.protects(text(rule, "/hostname"));
+            // Only an HTTPRoute yields 500. If this cluster has one too, it outranks the Ingress here as well.
+            let stops = |it: &Value| {
+                is_error(it)
+                    && !(it["service"] == "http_status:500" && self.has_http_route(&rule["hostname"], change))
+            };
             !is_error(rule)
                 && !is_closed
-                && items(new, "/config/ingress").iter().find(is_same).is_some_and(is_error)
+                && items(new, "/config/ingress").iter().find(is_same).is_some_and(stops)
         };
         let is_there =
             |name| self.facts.other(name).is_some_and(|life| throughout(life, change, slack, |_| true));
@@ -159,6 +165,11 @@ impl Cluster<'_> {
             (is_there(["Service", namespace, service]) && throughout(ingress, change, slack, is_its))
                 .then_some(ingress)
         })
+    }
+
+    fn has_http_route(&self, host: &Value, change: &Change) -> bool {
+        let mut routes = self.facts.others_of("HTTPRoute").filter_map(|life| life.at(change.at));
+        routes.any(|route| items(route, "/spec/hostnames").contains(host))
     }
 
     /// Whether a route has ever asked for a login on a host.
