@@ -27,6 +27,9 @@ const PRESERVE_UNKNOWN_FIELDS: &str = "x-kubernetes-preserve-unknown-fields";
 /// Status fields that are written only if a spec field is set. A CRD that lacks both still works.
 const CONDITIONAL_STATUS: [(&str, &str); 1] = [("status.content", "spec.contentFrom")];
 
+/// Status fields that kflare stops writing when the API server drops them. A CRD that lacks them still works.
+const OPTIONAL_STATUS: [&str; 1] = ["status.publishedRecords"];
+
 /// An installed CRD that lacks something this version of kflare uses.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct OutdatedCrd {
@@ -148,7 +151,9 @@ fn gap(ours: &Value, resources: Option<&Value>, theirs: Option<&Value>) -> Optio
                 .iter()
                 .any(|(status, spec)| *status == it && missing.iter().any(|it| it == spec))
         };
-        is_fatal |= missing.iter().any(|it| it.starts_with("status") && !is_unused(it));
+        is_fatal |= missing
+            .iter()
+            .any(|it| it.starts_with("status") && !is_unused(it) && !OPTIONAL_STATUS.contains(&it.as_str()));
     }
     (!missing.is_empty()).then(|| OutdatedCrd {
         definition: word("/metadata/name").to_owned(),
@@ -222,6 +227,16 @@ mod tests {
             outdated(&world.ways().0, "http://x").await
         });
         assert_eq!(looked.unwrap(), []);
+    }
+
+    #[test]
+    fn a_publisher_runs_with_a_crd_that_cannot_store_its_records() {
+        let (outdated, _) = of_cluster(|crd| {
+            if crd["spec"]["names"]["kind"] == "DNSPublisher" {
+                properties(crd, "status").remove("publishedRecords");
+            }
+        });
+        assert_eq!(Vec::from_iter(outdated.iter().map(OutdatedCrd::is_fatal)), [false]);
     }
 
     #[test]
