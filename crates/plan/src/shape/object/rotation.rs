@@ -15,6 +15,7 @@ use crate::model::{
     ensure_update_applied, policy, unusable_id,
 };
 use crate::ownership::{issued_secret, only_copy, proof_of, registration};
+use crate::registry::Request;
 
 /// The field under which plans and logs show a rotation.
 const FIELD: &str = "secret";
@@ -87,6 +88,12 @@ pub(super) fn step(task: &ApplyTask<'_>, external: &str) -> Result<Option<Step>,
     let new = snapshot.memory.unstored.get(id).filter(|new| issued_secret::id(member) == Some(&new.id));
     let step = only_copy::step(member, new);
     if registration::writer(member).is_some() {
+        // A new request is left to the writer for good, so the registry must show that it still is the writer.
+        let is_new_request =
+            requested(member) > last_request(member) && Stored::of(member) != Stored::Current;
+        if is_new_request && !member.progress.registry.is_fresh && matches!(step, Ok(None)) {
+            return Ok(Some(Step::Registry(Request::fresh())));
+        }
         return step;
     }
     let step = match step {
