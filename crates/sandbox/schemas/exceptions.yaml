@@ -832,3 +832,15 @@
   flaw: missing
   why: An application with only private destinations has no domain.
   source: Issues 4938 and 5529 of Cloudflare's Terraform provider
+- operation: PUT /accounts/{}/tokens/{}
+  side: request
+  at: [/body/expires_on, /body/condition]
+  flaw: "null"
+  why: An update keeps an expiry or a condition that it omits, and null is reported to clear the expiry.
+  source: Cloudflare's Terraform provider, issues 7131 and 2253
+- operation: "*/access/service_tokens*"
+  side: answer
+  at: [/result/leak_reported_at, /result/leak_reporter, /result/leak_report_url, /result/*/leak_reported_at, /result/*/leak_reporter, /result/*/leak_report_url]
+  flaw: unknown
+  why: A token whose secret was found in public has these fields.
+  source: Cloudflare's changelog of 2026-11-11

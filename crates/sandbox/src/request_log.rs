@@ -3,10 +3,11 @@
 //! Tests use it to assert on API calls and to check that two runs with the same seed send the same requests. It stores
 //! no headers and no secrets. Its size is bounded: old entries are dropped, but the counters still include them.
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::{Arc, Mutex, PoisonError};
 
 use jiff::Timestamp;
+use serde_json::Value;
 
 use crate::fault::Fault;
 
@@ -22,6 +23,9 @@ const OTHERS: &str = "/{other}";
 
 /// Characters of a path that are kept: the longest that a client of ours sends, and lines without end are no use.
 const PATH_MAX: usize = 16 * 1_024;
+
+/// Places of empty values that are kept. The kinds have a few dozen, and other clients can send any number.
+const EMPTY_VALUES_MAX: usize = 1_000;
 
 /// One answered (or unanswered) request.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -51,6 +55,23 @@ pub struct Line {
 struct Inner {
     lines: VecDeque<Line>,
     counts: BTreeMap<(String, String), u64>,
+    empty_values: BTreeSet<String>,
+}
+
+/// Adds the JSON pointer of each null and each empty string, list and object. A `*` stands for every index of a list.
+fn find_empty(value: &Value, pointer: &str, found: &mut BTreeSet<String>) {
+    match value {
+        Value::Array(items) if !items.is_empty() => {
+            items.iter().for_each(|item| find_empty(item, &format!("{pointer}/*"), found));
+        }
+        Value::Object(members) if !members.is_empty() => {
+            members.iter().for_each(|(name, it)| find_empty(it, &format!("{pointer}/{name}"), found));
+        }
+        Value::String(text) if !text.is_empty() => {}
+        Value::Bool(_) | Value::Number(_) => {}
+        _ if pointer.is_empty() || found.len() >= EMPTY_VALUES_MAX => {}
+        _ => _ = found.insert(pointer.to_owned()),
+    }
 }
 
 /// The log of one world. Clones share it.
@@ -73,6 +94,20 @@ impl RequestLog {
             inner.lines.pop_front();
         }
         inner.lines.push_back(line);
+    }
+
+    /// Notes where the JSON of a request body has empty values. In a multipart body, each JSON part is a line.
+    pub(crate) fn note_empty_values(&self, body: &[u8]) {
+        let lines = body.split(|byte| *byte == b'\n').filter(|line| line.starts_with(b"{"));
+        for json in lines.filter_map(|line| serde_json::from_slice::<Value>(line).ok()) {
+            find_empty(&json, "", &mut self.lock().empty_values);
+        }
+    }
+
+    /// Returns the JSON pointers of the empty values in the requests since the last call.
+    #[must_use]
+    pub fn take_empty_values(&self) -> BTreeSet<String> {
+        std::mem::take(&mut self.lock().empty_values)
     }
 
     /// All lines that are still held, oldest first.
@@ -125,6 +160,15 @@ mod tests {
         let (body, who, subject) = Default::default();
         let (method, path, route) = (text(method), text(path), text(path));
         Line { at, method, route, path, status: 404, body, who, subject, fault: None }
+    }
+
+    #[test]
+    fn empty_values_are_found_at_any_depth_and_in_a_multipart_body() {
+        let log = RequestLog::default();
+        log.note_empty_values(br#"{"a": "", "b": {"c": {}}, "d": [{"e": []}], "f": false, "g": 0}"#);
+        log.note_empty_values(b"--x\r\n\r\n{\"h\": null}\r\n--x--");
+        assert_eq!(Vec::from_iter(log.take_empty_values()), ["/a", "/b/c", "/d/*/e", "/h"]);
+        assert!(log.take_empty_values().is_empty());
     }
 
     #[test]

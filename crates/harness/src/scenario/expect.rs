@@ -1,6 +1,6 @@
 //! Evaluates the `expect` commands of a scenario. A failed check reports the actual state.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use sandbox::cloudflare::Cloudflare;
@@ -12,6 +12,7 @@ use super::perform::records;
 use super::run::Runner;
 use super::script::{Expectation, ObjectName, RecordName};
 use super::{objects, rules, transcript, tunnels};
+use crate::simulation::EndState;
 use crate::world::{Side, credentials, gateway};
 
 /// Between two looks at what is not yet as expected.
@@ -47,8 +48,7 @@ async fn check_once<S: Environment>(runner: &Runner<S>, expectation: &Expectatio
         },
         Expectation::Field(object, pointer, wanted) => {
             let object = world.find(object).await?.ok_or("the object does not exist")?;
-            let found = object.pointer(pointer);
-            equal(found, wanted.as_ref())
+            equal(object.pointer(pointer), wanted.as_ref())
         }
         Expectation::Credentials(secret, wanted) => {
             let secret = world.find(secret).await?.ok_or("the object does not exist")?;
@@ -99,8 +99,24 @@ async fn check_once<S: Environment>(runner: &Runner<S>, expectation: &Expectatio
         Expectation::Events(object, reason, count) => {
             events(&world.list("Event").await?, object, reason, *count)
         }
+        Expectation::Snapshot(is_same) => snapshot(runner.snapshot.as_ref(), world.cloudflare(), *is_same),
+        Expectation::EmptyValues(allowed) => empty_values(&runner.window.empty_values, allowed),
         Expectation::NoFinalizers => no_finalizers(world).await,
     }
+}
+
+fn snapshot(snapshot: Option<&EndState>, api: &Cloudflare, is_same: bool) -> Result<(), String> {
+    let snapshot = snapshot.ok_or("there is no snapshot; add the command `snapshot` before this line")?;
+    match (snapshot.difference(&EndState::of_values(api)), is_same) {
+        (Some(difference), true) => Err(format!("Cloudflare differs from the snapshot:\n{difference}")),
+        (None, false) => Err("nothing has changed in Cloudflare since the snapshot".to_owned()),
+        _ => Ok(()),
+    }
+}
+
+fn empty_values(sent: &BTreeSet<String>, allowed: &[String]) -> Result<(), String> {
+    let found = Vec::from_iter(sent.iter().filter(|it| !allowed.contains(it)).map(String::as_str));
+    if found.is_empty() { Ok(()) } else { Err(format!("found empty values at {}", found.join(" "))) }
 }
 
 /// The `access` setting of a rule that this AccessApplication protects.

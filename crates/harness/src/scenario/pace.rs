@@ -81,6 +81,8 @@ const fn is_edit(command: &Command) -> bool {
 fn is_beyond(command: &Command) -> bool {
     match command {
         Command::Jump { .. } | Command::Compact | Command::Cluster(_) | Command::Forget(_) => true,
+        // A real API server takes an unknown time to serve a changed CRD.
+        Command::Rollback(..) => true,
         Command::Fault(order) => order.side == Side::Kubernetes,
         Command::Crash(Some(point)) => point.whose != Some(Side::Cloudflare),
         // The operator's own account is in it.

@@ -14,7 +14,7 @@ use super::run::Runner;
 use super::script::{CloudflareEdit, Command, FaultSpec, IdField, ObjectName, RecordName};
 use super::{objects, switches, tunnels};
 use crate::text_file;
-use crate::world::{ACCOUNT_ID, Side, TOKEN};
+use crate::world::{ACCOUNT_ID, ResourceType, Side, TOKEN};
 
 /// Bytes of a file that a script applies: far above any fixture.
 const FILE_BYTES_MAX: u64 = 4 * 1024 * 1024;
@@ -31,7 +31,7 @@ pub(super) async fn at_once<S: Environment>(runner: &mut Runner<S>, command: &Co
             }
             Ok(())
         }
-        Command::ApplyInline(object) => world.apply(object.clone()).await,
+        Command::ApplyInline(object) => world.apply(objects::with_ids(world.cloudflare(), object)?).await,
         Command::Delete(object) if object.name == "*" => delete_all(world, object).await,
         Command::Delete(object) => world.delete(object).await,
         Command::Patch(object, patch) => {
@@ -71,8 +71,41 @@ pub(super) async fn at_once<S: Environment>(runner: &mut Runner<S>, command: &Co
         Command::Cluster(spec) => world.unreal(NeedsSandbox::Enter(spec)),
         Command::Forget(name) => Box::pin(forget(world, name)).await,
         Command::Compact => world.unreal(NeedsSandbox::Compact),
-        Command::Settle { .. } | Command::Advance(_) | Command::Plan(_) | Command::Expect(_) => Ok(()),
+        Command::Rollback(object, fields) => roll_back(world, object, fields).await,
+        Command::Settle { .. }
+        | Command::Advance(_)
+        | Command::Plan(_)
+        | Command::Snapshot
+        | Command::Expect(_) => Ok(()),
     }
+}
+
+/// Installs a CRD without these spec fields, and then the current one again. The object is written under each: the first
+/// write drops the fields, and the second stores the defaults with which Kubernetes would read it.
+async fn roll_back(world: &impl Environment, object: &ObjectName, fields: &[String]) -> Result<(), String> {
+    let kind = kinds::kind(&object.resource.kind).ok_or("only kflare's own kinds can be rolled back")?;
+    let resource = ResourceType::named("crd").ok_or("the sandbox has no CRDs")?;
+    let name = format!("{}.{}", kind.plural, kinds::names::GROUP);
+    let crd = ObjectName { resource, namespace: String::new(), name };
+    let current = world.find(&crd).await?.ok_or("the CRD is not installed")?["spec"]["versions"].take();
+    let mut older = current.clone();
+    let schema = &mut older[0]["schema"]["openAPIV3Schema"]["properties"]["spec"];
+    // The rules may name the fields, and a spec that keeps unknown fields would lose nothing.
+    if let Some(schema) = schema.as_object_mut() {
+        schema.remove("x-kubernetes-validations");
+        schema.remove("x-kubernetes-preserve-unknown-fields");
+    }
+    for field in fields {
+        let removed = schema["properties"].as_object_mut().and_then(|all| all.remove(field));
+        removed.ok_or_else(|| format!("{} has no spec field {field}", kind.name))?;
+    }
+    for (versions, mark) in [(older, json!("true")), (current, Value::Null)] {
+        world.patch(&crd, json!({ "spec": { "versions": versions } })).await?;
+        world
+            .patch(object, json!({ "metadata": { "annotations": { "example.com/written": mark } } }))
+            .await?;
+    }
+    Ok(())
 }
 
 /// Does what `kflare clusters forget` does.

@@ -1,7 +1,7 @@
 //! Runs a scenario line by line in a fresh environment, advances time and records the transcript. Edits are delegated
 //! to `perform`, and checks to `expect`.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
 use futures::future::LocalBoxFuture;
@@ -15,7 +15,7 @@ use super::error::{Failure, ScriptError};
 use super::script::{Command, ObjectName, Script, Step};
 use super::transcript::{self, Transcript};
 use super::{expect, perform, switches};
-use crate::simulation::checker;
+use crate::simulation::{EndState, checker};
 use crate::world::{CrashPoint, Options, Settled, World, Writes, violations};
 
 /// Renders the text of `kflare plan` for one object. It is passed in because the command lives in the `cli` crate.
@@ -70,6 +70,7 @@ pub struct Finished {
 pub(super) struct Window {
     pub(super) writes: Writes,
     pub(super) calls: BTreeMap<(String, String), u64>,
+    pub(super) empty_values: BTreeSet<String>,
 }
 
 /// A running scenario.
@@ -83,6 +84,8 @@ pub struct Runner<S = World> {
     /// Requests to Cloudflare up to the end of the last command that let time pass. Whatever comes after it belongs to the
     /// next: where time is real, it passes all the time.
     counted: BTreeMap<(String, String), u64>,
+    /// Cloudflare's objects at the last `snapshot`.
+    pub(super) snapshot: Option<EndState>,
     transcript: Transcript,
 }
 
@@ -179,7 +182,8 @@ impl<S: Environment> Runner<S> {
         if let Some((_, line)) = &script.world {
             transcript.command(line);
         }
-        Self { world, script, mode, window: Window::default(), counted: BTreeMap::new(), transcript }
+        let (window, counted) = Default::default();
+        Self { world, script, mode, window, counted, snapshot: None, transcript }
     }
 
     /// Runs all steps; ends at the first that fails.
@@ -231,6 +235,10 @@ impl<S: Environment> Runner<S> {
                 self.counted = self.world.cloudflare().log().counts();
                 Ok(())
             }
+            Command::Snapshot => {
+                self.snapshot = Some(EndState::of_values(self.world.cloudflare()));
+                Ok(())
+            }
             Command::Expect(expectation) => expect::check(self, expectation).await,
             command => perform::at_once(self, command).await,
         }
@@ -273,7 +281,8 @@ impl<S: Environment> Runner<S> {
         }
         calls.retain(|_, count| *count > 0);
         self.transcript.passed(&resources(&self.world).await?, settled, &calls);
-        self.window = Window { writes: settled.writes, calls };
+        let empty_values = self.world.cloudflare().log().take_empty_values();
+        self.window = Window { writes: settled.writes, calls, empty_values };
         Ok(())
     }
 }

@@ -181,6 +181,10 @@ pub enum Command {
     PointAtObject(ObjectName, IdField, &'static str, String),
     /// Sets or, without a value, removes an annotation.
     Annotate(ObjectName, String, Option<String>),
+    /// Drops these fields from an object's spec, as a rollback of its CRD does.
+    Rollback(ObjectName, Vec<String>),
+    /// Remembers all objects in Cloudflare.
+    Snapshot,
     /// Lets time pass.
     Advance(Duration),
     /// Sets the clock of the operator's machine by hand.
@@ -386,6 +390,10 @@ pub enum Expectation {
     Writes(Side, u64),
     /// Events with this reason about an object.
     Events(ObjectName, String, usize),
+    /// Cloudflare's objects are those of the last `snapshot`, or (false) they differ.
+    Snapshot(bool),
+    /// The requests of the last `settle` or `advance` had empty values only at these JSON pointers.
+    EmptyValues(Vec<String>),
     /// No object carries a finalizer of kflare.
     NoFinalizers,
 }

@@ -10,6 +10,21 @@ use sandbox::cloudflare::{
 use super::script::Setup;
 use super::tunnels;
 
+const KNOWN: &str = "rate-limit, txt-quoted, lower-case-targets and \
+    initializing (on, off), culprit=pointer, identical=81057, coexistence=specific, \
+    private-proxied=unproxied|accept, hang-record=NAME|off, zone-names=unicode|punycode, \
+    rate-limit-header=counting|constant, unknown-zone=404|400, rate-limit-code=971, record-quota=N, \
+    lag=SECONDSs, access-lag=SECONDSs, route-lag=SECONDSs, policy-lag=SECONDSs, stores=PRODUCT/POINTER:VALUE|off, \
+    worker-size=BYTES, list-quota=N, rule-quota=N, \
+    list-operation-fails=TEXT, list-operations-exclusive=on|off, upload-keeps-secrets=on|off, \
+    workers-subdomain=on|off, tunnel-unconfigured=not-found|version-0|version-1, \
+    hostless-rules=refused|accepted, zero-trust=on|off, team-name=NAME, access-needs-active-zone=on|off, \
+    email-needs-active-zone=on|off, email-address-cooldown=on|off, token-keeps-restrictions=on|off, \
+    unknown-token=1003|7003, renamed-permission=OLD_NAME>NEW_NAME, \
+    tunnel-rules=N, tunnel-names-repeat, tunnel-warp-routing, tunnel-create-tells-token, \
+    tunnel-origin-request, tunnel-lists-deleted, \
+    tunnel-tells-connections and tunnel-connections-linger (on, off)";
+
 /// The switches that the `world` line names.
 pub(super) fn initial(setup: &Setup) -> Result<Switches, String> {
     let mut switches = Switches::default();
@@ -70,6 +85,12 @@ fn set(switches: &mut Switches, name: &str, value: &str) -> Result<(), String> {
         ("access-needs-active-zone", "on" | "off") => switches.access_needs_active_zone = on,
         ("email-needs-active-zone", "on" | "off") => switches.email_needs_active_zone = on,
         ("email-address-cooldown", "on" | "off") => switches.email_address_cooldown = on,
+        ("token-keeps-restrictions", "on" | "off") => switches.tokens.keeps_restrictions = on,
+        ("unknown-token", "1003" | "7003") => switches.tokens.unknown_has_no_route = value == "7003",
+        ("renamed-permission", names) if names.contains('>') => {
+            let names = names.replace('_', " ");
+            switches.tokens.renamed_group = names.split_once('>').map(|(old, new)| (old.into(), new.into()));
+        }
         ("lag", seconds) => {
             let lag = seconds_of(name, seconds)?;
             switches.lag.list_after_create = lag;
@@ -77,23 +98,7 @@ fn set(switches: &mut Switches, name: &str, value: &str) -> Result<(), String> {
         }
         ("access-lag", seconds) => switches.lag.access_after_create = seconds_of(name, seconds)?,
         _ if tunnels::switch(switches, name, value) => {}
-        _ => {
-            return Err(format!(
-                "unknown switch cf.{name}={value}; expected one of: rate-limit, txt-quoted, lower-case-targets and \
-                 initializing (on, off), culprit=pointer, identical=81057, coexistence=specific, \
-                 private-proxied=unproxied|accept, hang-record=NAME|off, zone-names=unicode|punycode, \
-                 rate-limit-header=counting|constant, unknown-zone=404|400, rate-limit-code=971, record-quota=N, \
-                 lag=SECONDSs, access-lag=SECONDSs, route-lag=SECONDSs, policy-lag=SECONDSs, stores=PRODUCT/POINTER:VALUE|off, \
-                 worker-size=BYTES, list-quota=N, rule-quota=N, \
-                 list-operation-fails=TEXT, list-operations-exclusive=on|off, upload-keeps-secrets=on|off, \
-                 workers-subdomain=on|off, tunnel-unconfigured=not-found|version-0|version-1, \
-                 hostless-rules=refused|accepted, zero-trust=on|off, team-name=NAME, access-needs-active-zone=on|off, \
-                 email-needs-active-zone=on|off, email-address-cooldown=on|off, \
-                 tunnel-rules=N, tunnel-names-repeat, tunnel-warp-routing, tunnel-create-tells-token, \
-                 tunnel-origin-request, tunnel-lists-deleted, \
-                 tunnel-tells-connections and tunnel-connections-linger (on, off)"
-            ));
-        }
+        _ => return Err(format!("unknown switch cf.{name}={value}; expected one of: {KNOWN}")),
     }
     Ok(())
 }

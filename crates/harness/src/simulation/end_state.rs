@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use sandbox::cloudflare::CloudObject;
+use sandbox::cloudflare::{CloudObject, Cloudflare};
 use serde_json::{Value, json};
 
 use super::history::is_of_registry;
@@ -53,26 +53,28 @@ impl EndState {
         for cluster in world.clusters() {
             of_cluster(cluster, |line| add(format!("{}: {line}", cluster.name)));
         }
-        let mut objects = world.cloudflare.objects();
-        // They have times, and hashes of IDs.
-        objects.iter_mut().filter(|it| is_of_registry(&it.json)).for_each(|it| it.json = Value::Null);
-        // A token that replaces a lost one has another serial number and value.
-        for token in objects.iter_mut().filter(|it| it.product == "api-token") {
-            (token.json["name"], token.json["s3_secret"]) = (Value::Null, Value::Null);
-        }
-        // Other objects refer to these by ID. Nothing refers to a record, and there can be thousands of them.
-        let targets = objects.iter().filter(|object| object.product != "record");
-        let mut keys: BTreeMap<&str, &str> = targets.map(|object| (&*object.id, &*object.key)).collect();
-        keys.extend(objects.iter().filter_map(|object| Some((object.json["aud"].as_str()?, &*object.key))));
-        for CloudObject { product, scope, key, json, .. } in &objects {
-            let scope = keys.get(scope.as_str()).copied().unwrap_or(scope);
-            // A rule that was created without a ref has its ID as its key.
-            add(format!("cloudflare {product} {} in {scope} {}", without_ids(key), steady(json, &keys)));
-        }
+        of_objects(world.cloudflare.objects(), &mut add);
         // Cloudflare remembers deleted tunnels, which shows a duplicate that was cleaned up.
         for tunnel in world.cloudflare.tunnels().iter().filter(|tunnel| tunnel["deleted_at"].is_string()) {
             add(format!("cloudflare deleted tunnel {}", tunnel["name"]));
         }
+        Self { lines }
+    }
+
+    /// Reads only Cloudflare's objects, in which a cleared field equals one that was never set.
+    pub(crate) fn of_values(api: &Cloudflare) -> Self {
+        let mut objects = api.objects();
+        for token in objects.iter_mut().filter(|object| object.product == "api-token") {
+            token.json["expires"] = token.json["expires_on"].is_string().into();
+        }
+        for token in objects.iter_mut().filter(|object| object.product == "access-service-token") {
+            token.json["disabled"] = (token.json["enabled"].take() == false).into();
+        }
+        // A rule is always sent whole, and `false` may be its whole effect.
+        let has_fields = |object: &&mut CloudObject| object.product != "rule";
+        objects.iter_mut().filter(has_fields).for_each(|object| drop_unset(&mut object.json));
+        let mut lines = BTreeMap::new();
+        of_objects(objects, |line| *lines.entry(line).or_default() += 1);
         Self { lines }
     }
 
@@ -94,6 +96,37 @@ impl EndState {
             lines.push(format!("  and {more} more"));
         }
         if lines.is_empty() { None } else { Some(lines.join("\n")) }
+    }
+}
+
+fn of_objects(mut objects: Vec<CloudObject>, mut add: impl FnMut(String)) {
+    // They have times, and hashes of IDs.
+    objects.iter_mut().filter(|it| is_of_registry(&it.json)).for_each(|it| it.json = Value::Null);
+    // A token that replaces a lost one has another serial number and value.
+    for token in objects.iter_mut().filter(|it| it.product == "api-token") {
+        (token.json["name"], token.json["s3_secret"]) = (Value::Null, Value::Null);
+    }
+    // Other objects refer to these by ID. Nothing refers to a record, and there can be thousands of them.
+    let targets = objects.iter().filter(|object| object.product != "record");
+    let mut keys: BTreeMap<&str, &str> = targets.map(|object| (&*object.id, &*object.key)).collect();
+    keys.extend(objects.iter().filter_map(|object| Some((object.json["aud"].as_str()?, &*object.key))));
+    for CloudObject { product, scope, key, json, .. } in &objects {
+        let scope = keys.get(scope.as_str()).copied().unwrap_or(scope);
+        // A rule that was created without a ref has its ID as its key.
+        add(format!("cloudflare {product} {} in {scope} {}", without_ids(key), steady(json, &keys)));
+    }
+}
+
+/// Removes the members that are null, false or empty, which Cloudflare treats like absent ones.
+fn drop_unset(value: &mut Value) {
+    let unset = [Value::Null, json!(false), json!(""), json!([]), json!({})];
+    match value {
+        Value::Array(items) => items.iter_mut().for_each(drop_unset),
+        Value::Object(members) => {
+            members.values_mut().for_each(drop_unset);
+            members.retain(|_, it| !unset.contains(it));
+        }
+        _ => {}
     }
 }
 
@@ -141,6 +174,8 @@ fn resource(object: &Value) -> String {
     // cannot know the outcome of that process's attempts. An expired annotation has no effect, so it is ignored here.
     let ours: BTreeMap<&String, String> = annotations
         .filter(|(key, _)| key.starts_with(kinds::names::GROUP) && *key != kinds::names::CREATING)
+        // It has the resource's UID.
+        .filter(|(key, _)| *key != kinds::names::SPEC_STAMP)
         .map(|(key, value)| (key, without_ids(value.as_str().unwrap_or_default())))
         .collect();
     let shown = json!({

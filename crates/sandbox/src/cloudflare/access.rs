@@ -86,6 +86,10 @@ pub(super) fn authenticate(
         let is_expired = credential.token.status_at(now) == TokenStatus::Expired;
         return Err(if is_expired && !verifies { Gateway::ExpiredToken } else { unknown() }.into());
     }
+    // Verifying a token ignores its address filter.
+    if !verifies && super::token_calls::denies_every_address(credential) {
+        return Err(Gateway::Unauthorized.into());
+    }
     let actor = actor_of(credential);
     Ok(match headers.get(CLIENT_HEADER).and_then(|it| it.to_str().ok()).filter(|_| !verifies) {
         Some(client) => Actor { id: format!("{}@{client}", actor.id).into(), ..actor },

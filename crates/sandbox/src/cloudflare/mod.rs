@@ -49,7 +49,7 @@ pub use self::service::{CloudflareService, STALE_FOR};
 pub use self::state::{CLIENT_HEADER, Change, ChangeKind, OUT_OF_BAND, ObjectKind};
 pub use self::switches::{
     BatchErrorDetail, CoexistenceCode, ContentBesideData, IdenticalCode, InnerWildcard, Lag, PrivateProxied,
-    RateLimitCode, Switches, TooLarge, Unconfigured, UnknownZone, VerifyInactive,
+    RateLimitCode, Switches, TokenSwitches, TooLarge, Unconfigured, UnknownZone, VerifyInactive,
 };
 pub use self::token::{Permission, PermissionGroup, Scope, Token, TokenKind, TokenStatus, UnknownPermission};
 pub use self::token_calls::group_id;

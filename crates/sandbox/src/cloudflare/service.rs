@@ -173,6 +173,7 @@ fn handle(shared: &Arc<Shared>, arrived: &Arrived) -> Outcome {
         Outcome::Answer(answer) => answer.status,
         Outcome::NeverAnswered | Outcome::Reset => 0,
     };
+    shared.log.note_empty_values(&arrived.body);
     shared.log.push(Line {
         at: now,
         method: arrived.method.to_string(),

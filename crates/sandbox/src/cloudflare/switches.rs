@@ -220,6 +220,8 @@ pub struct Switches {
     pub tunnel_origin_request: bool,
     /// A list without `is_deleted` includes deleted tunnels, as it did until December 2025.
     pub tunnel_lists_deleted: bool,
+    /// The variants of the routes for API tokens.
+    pub tokens: TokenSwitches,
     /// The answer to a tunnel's creation has its token and credentials, as recorded.
     pub tunnel_create_tells_token: bool,
     /// Tunnels list their connections, as they did until 2025; else the list is empty.
@@ -277,6 +279,18 @@ impl Switches {
     }
 }
 
+/// What reports disagree on about API tokens.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct TokenSwitches {
+    /// An update cannot remove an expiry or a condition, not even with null.
+    pub keeps_restrictions: bool,
+    /// A deleted token answers with code 7003 instead of 1003.
+    pub unknown_has_no_route: bool,
+    /// The former and the new name of a permission group that keeps its ID.
+    pub renamed_group: Option<(String, String)>,
+}
+
 impl Default for Switches {
     fn default() -> Self {
         Self {
@@ -310,6 +324,7 @@ impl Default for Switches {
             tunnel_warp_routing: true,
             tunnel_origin_request: false,
             tunnel_lists_deleted: false,
+            tokens: TokenSwitches::default(),
             tunnel_create_tells_token: true,
             tunnel_tells_connections: false,
             tunnel_connections_linger: false,

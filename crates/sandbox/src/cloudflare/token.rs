@@ -232,7 +232,10 @@ pub struct UnknownPermission {
 }
 
 /// The groups that the API and the dashboard name differently, in that order.
-const API_NAMES: [(&str, &str); 6] = [
+const API_NAMES: [(&str, &str); 9] = [
+    ("Pages", "Cloudflare Pages"),
+    ("Custom Errors", "Custom Error Rules"),
+    ("Managed headers", "Managed Headers"),
     ("Zone Transform Rules", "Transform Rules"),
     ("Dynamic URL Redirects", "Single Redirect"),
     ("Cache Settings", "Cache Rules"),
@@ -246,7 +249,7 @@ impl FromStr for Permission {
 
     /// Accepts the dashboard's name of a group, which ends in `Edit`, and the API's, which ends in `Write`.
     fn from_str(name: &str) -> Result<Self, Self::Err> {
-        let mut wanted = name.replace(" Write", " Edit");
+        let mut wanted = name.replace(" Write", " Edit").replace("Argo Tunnel (Legacy)", "Cloudflare Tunnel");
         if let Some((group, access)) = wanted.rsplit_once(' ')
             && let Some((_, shown)) = API_NAMES.iter().find(|(api, _)| api.eq_ignore_ascii_case(group))
         {

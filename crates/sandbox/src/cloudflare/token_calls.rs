@@ -39,6 +39,11 @@ enum TokenRefusal {
     Field { field: &'static str },
     #[error("At most {max} tokens can exist")]
     TooMany { max: usize },
+    /// Reported in issue 7241 of Cloudflare's Terraform provider.
+    #[error("Failed common permission check against resources")]
+    Lacking,
+    #[error("Could not route to this token, perhaps your object identifier is invalid?")]
+    NoRoute,
 }
 
 impl Coded for TokenRefusal {
@@ -46,13 +51,14 @@ impl Coded for TokenRefusal {
         match self {
             Self::NotFound => 1003,
             Self::Name => 400,
-            Self::Group | Self::Field { .. } | Self::TooMany { .. } => 1001,
+            Self::Group | Self::Field { .. } | Self::TooMany { .. } | Self::Lacking => 1001,
+            Self::NoRoute => 7003,
         }
     }
 
     fn status(&self) -> u16 {
         match self {
-            Self::NotFound => 404,
+            Self::NotFound | Self::NoRoute => 404,
             _ => 400,
         }
     }
@@ -122,8 +128,18 @@ pub(super) fn object(credential: &Credential, now: Timestamp) -> Value {
             object[field] = json!(whole_seconds(time));
         }
     }
-    credential.condition.iter().for_each(|condition| object["condition"] = condition.clone());
+    if let Some(condition) = credential.condition.as_ref().filter(|_| !denies_every_address(credential)) {
+        object["condition"] = condition.clone();
+    }
     object
+}
+
+/// An address filter without addresses is reported to let no request through, and not to show in a read (issue 897 of
+/// Cloudflare's Terraform provider).
+pub(super) fn denies_every_address(credential: &Credential) -> bool {
+    let is_empty = |list: &Value| list.as_array().is_none_or(Vec::is_empty);
+    let filter = credential.condition.as_ref().and_then(|condition| condition.get("request_ip"));
+    filter.is_some_and(|filter| is_empty(&filter["in"]) && is_empty(&filter["not_in"]))
 }
 
 /// The secret's key and credential of the token that a call is about.
@@ -134,7 +150,14 @@ fn found(world: &World, call: &Call) -> Result<(String, Credential), ApiErrors> 
         .iter()
         .find(|(_, credential)| &*credential.id == token_id(call) && credential.token.kind == kind)
         .map(|(key, credential)| (key.clone(), credential.clone()))
-        .ok_or_else(|| TokenRefusal::NotFound.into())
+        .ok_or_else(|| {
+            if world.switches.tokens.unknown_has_no_route {
+                TokenRefusal::NoRoute
+            } else {
+                TokenRefusal::NotFound
+            }
+            .into()
+        })
 }
 
 pub(super) fn list(world: &mut World, now: Timestamp, call: &Call) -> Result<Reply, ApiErrors> {
@@ -142,19 +165,23 @@ pub(super) fn list(world: &mut World, now: Timestamp, call: &Call) -> Result<Rep
     let page = Page::of(&call.query, SHORT_LIST, world.switches.too_large_per_page)?;
     let mut rows: Vec<&Credential> =
         world.credentials.values().filter(|credential| credential.token.kind == kind).collect();
+    if call.query.get("include_expired").is_none_or(|value| value != "true") {
+        rows.retain(|credential| credential.token.status_at(now) != TokenStatus::Expired);
+    }
     rows.sort_by(|a, b| (&a.name, &a.id).cmp(&(&b.name, &b.id)));
     let (part, info) = page.cut(&rows);
     let objects: Vec<Value> = part.iter().map(|credential| object(credential, now)).collect();
-    Ok(Reply::page(Value::Array(objects).to_string(), info))
+    Ok(Reply::page(renamed(world, objects.into()).to_string(), info))
 }
 
 pub(super) fn get(world: &mut World, now: Timestamp, call: &Call) -> Result<Reply, ApiErrors> {
-    Ok(Reply::value(&object(&found(world, call)?.1, now)))
+    Ok(Reply::value(&renamed(world, object(&found(world, call)?.1, now))))
 }
 
 pub(super) fn create(world: &mut World, now: Timestamp, call: &Call) -> Result<Reply, ApiErrors> {
     let kind = kind_of(world, call)?;
-    Ok(Reply::value(&issue(world, now, &call.actor, kind, &call.json()?)?))
+    let token = issue(world, now, &call.actor, kind, &call.json()?)?;
+    Ok(Reply::value(&renamed(world, token)))
 }
 
 /// Creates a token, and returns it with its value.
@@ -170,7 +197,8 @@ pub(super) fn issue(
         return Err(TokenRefusal::TooMany { max }.into());
     }
     let (name, token, policies) = wanted(body, kind, TokenStatus::Active)?;
-    let (id, condition) = (world.ids.next(), body.get("condition").cloned());
+    ensure_may_pass_on(actor, &token)?;
+    let (id, condition) = (world.ids.next(), body.get("condition").filter(|it| !it.is_null()).cloned());
     let secret = new_secret(world, &token.kind);
     let credential = Credential {
         name,
@@ -186,9 +214,24 @@ pub(super) fn issue(
     Ok(answer)
 }
 
+/// A token can pass on a permission on zones only if it has that permission itself.
+fn ensure_may_pass_on(actor: &Actor, token: &Token) -> Result<(), TokenRefusal> {
+    let mut on_zones = token.permissions.iter().filter(|permission| permission.scope().ends_with(".zone"));
+    if on_zones.all(|permission| actor.grants(*permission)) { Ok(()) } else { Err(TokenRefusal::Lacking) }
+}
+
+/// An omitted expiry or condition stays, and null clears it (issues 7131 and 2253 of Cloudflare's Terraform provider).
 pub(super) fn update(world: &mut World, now: Timestamp, call: &Call) -> Result<Reply, ApiErrors> {
-    let id = found(world, call)?.1.id;
-    Ok(Reply::value(&change(world, now, &call.actor, &id, Some(&call.json()?))?))
+    let (credential, mut body) = (found(world, call)?.1, call.json()?);
+    if let Some(body) = body.as_object_mut() {
+        if world.switches.tokens.keeps_restrictions {
+            body.retain(|_, value| !value.is_null());
+        }
+        body.entry("expires_on").or_insert(json!(credential.token.expires_on.map(whole_seconds)));
+        body.entry("condition").or_insert(json!(credential.condition));
+    }
+    let token = change(world, now, &call.actor, &credential.id, Some(&body))?;
+    Ok(Reply::value(&renamed(world, token)))
 }
 
 pub(super) fn delete(world: &mut World, now: Timestamp, call: &Call) -> Result<Reply, ApiErrors> {
@@ -216,9 +259,11 @@ pub(super) fn change(
                 Some(Some("expired")) => TokenStatus::Expired,
                 Some(_) => return Err(TokenRefusal::Field { field: "status" }.into()),
             };
-            (credential.name, credential.token, credential.policies) =
-                wanted(body, credential.token.kind.clone(), status)?;
-            (credential.condition, credential.modified_on) = (body.get("condition").cloned(), now);
+            let (name, token, policies) = wanted(body, credential.token.kind.clone(), status)?;
+            ensure_may_pass_on(actor, &token)?;
+            (credential.name, credential.token, credential.policies) = (name, token, policies);
+            credential.condition = body.get("condition").filter(|it| !it.is_null()).cloned();
+            credential.modified_on = now;
             Some(object(credential, now))
         }
         None => {
@@ -262,7 +307,21 @@ pub fn group_id(permission: Permission) -> String {
     digest_of(&[b"permission group", permission.name().as_bytes()])[..32].to_owned()
 }
 
-pub(super) fn groups(_: &mut World, _: Timestamp, call: &Call) -> Result<Reply, ApiErrors> {
+/// Gives the groups in a response the names that Cloudflare has changed since.
+fn renamed(world: &World, mut response: Value) -> Value {
+    fn rename(value: &mut Value, old: &str, new: &str) {
+        match value {
+            Value::String(name) if name == old => new.clone_into(name),
+            Value::Array(items) => items.iter_mut().for_each(|item| rename(item, old, new)),
+            Value::Object(members) => members.values_mut().for_each(|it| rename(it, old, new)),
+            _ => {}
+        }
+    }
+    world.switches.tokens.renamed_group.iter().for_each(|(old, new)| rename(&mut response, old, new));
+    response
+}
+
+pub(super) fn groups(world: &mut World, _: Timestamp, call: &Call) -> Result<Reply, ApiErrors> {
     let fits = |key: &str, value: &str| call.query.get(key).is_none_or(|wanted| wanted == value);
     let groups: Vec<Value> = Permission::ALL
         .into_iter()
@@ -276,7 +335,7 @@ pub(super) fn groups(_: &mut World, _: Timestamp, call: &Call) -> Result<Reply, 
             })
         })
         .collect();
-    Ok(Reply::value(&Value::Array(groups)))
+    Ok(Reply::value(&renamed(world, groups.into())))
 }
 
 /// The name, the token and its policies that a body asks for.

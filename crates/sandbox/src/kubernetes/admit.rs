@@ -179,8 +179,21 @@ pub(crate) fn read_back(endpoint: &Endpoint, value: &mut Value) -> bool {
     value.get("status").is_some() != had
 }
 
+/// Whether a write raises `metadata.generation`. Kubernetes prunes the stored object when it reads it, so it is no change
+/// to lose a field that the CRD no longer has.
+pub(crate) fn raises_generation(endpoint: &Endpoint, new: &Value, old: &Value) -> bool {
+    if !differs_in_generation(endpoint, new, old) {
+        return false;
+    }
+    let Some(schema) = endpoint.served().and_then(|version| version.schema.as_ref()) else { return true };
+    let mut read = old.clone();
+    schema.prune(&mut read);
+    schema.default(&mut read);
+    differs_in_generation(endpoint, new, &read)
+}
+
 /// True when the two differ in what `metadata.generation` counts.
-pub(crate) fn differs_in_generation(endpoint: &Endpoint, new: &Value, old: &Value) -> bool {
+fn differs_in_generation(endpoint: &Endpoint, new: &Value, old: &Value) -> bool {
     let counts = |field: &str| field != "metadata" && !(field == "status" && endpoint.has_status());
     let (Some(new), Some(old)) = (new.as_object(), old.as_object()) else { return false };
     let fields = new.keys().chain(old.keys());

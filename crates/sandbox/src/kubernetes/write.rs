@@ -257,7 +257,7 @@ impl<'a> Writer<'a> {
         if value == *previous && !is_unfilled {
             return Ok(Arc::clone(old));
         }
-        if endpoint.resource.has_generation && admit::differs_in_generation(endpoint, &value, previous) {
+        if endpoint.resource.has_generation && admit::raises_generation(endpoint, &value, previous) {
             let generation = previous["metadata"]["generation"].as_u64().unwrap_or_default();
             value["metadata"]["generation"] = json!(generation + 1);
         }

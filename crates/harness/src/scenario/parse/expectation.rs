@@ -35,6 +35,15 @@ pub(super) fn read(words: &mut Words) -> Result<Expectation, Problem> {
             };
             Ok(Expectation::Events(object, reason.to_owned(), at_most_usize(number(count)?)))
         }
+        "snapshot" => {
+            let word = words.need("`same` or `differs`")?;
+            Ok(Expectation::Snapshot(super::one_of("comparison", &word, ["same", "differs"])? == 0))
+        }
+        "empty" => match words.need("`none` or `only`")?.as_str() {
+            "none" => Ok(Expectation::EmptyValues(Vec::new())),
+            "only" => Ok(Expectation::EmptyValues(words.rest())),
+            other => Err(Problem::unknown("set of empty values", other, ["none", "only"])),
+        },
         "finalizers" => match words.need("`none`")?.as_str() {
             "none" => Ok(Expectation::NoFinalizers),
             other => Err(Problem::unknown("number of finalizers", other, ["none"])),

@@ -34,6 +34,8 @@ pub(super) const USAGES: &[(&str, &str)] = &[
     ("patch", "patch KIND/NAME [-n NAMESPACE] [status] {JSON}"),
     ("annotate", "annotate KIND/NAME [-n NAMESPACE] KEY=VALUE|KEY-"),
     ("point", "point KIND/NAME [-n NAMESPACE] annotation|label KEY NAME [TYPE] | … KEY PRODUCT KEY"),
+    ("rollback", "rollback KIND/NAME [-n NAMESPACE] FIELD…"),
+    ("snapshot", "snapshot"),
     ("settle", "settle [writes=N]"),
     ("advance", "advance DURATION"),
     ("jump", "jump DURATION|-DURATION"),
@@ -48,7 +50,10 @@ pub(super) const USAGES: &[(&str, &str)] = &[
     ("start", "start"),
     ("cluster", "cluster NAME [owner=ID] [registry=ZONE] [observe=on] [stopped] [from=NAME]"),
     ("forget", "forget NAME"),
-    ("expect", "expect KIND/NAME … | cf … | calls … | writes N | events … | finalizers none"),
+    (
+        "expect",
+        "expect KIND/NAME … | cf … | calls … | writes N | events … | snapshot … | empty … | finalizers none",
+    ),
 ];
 
 impl Script {
@@ -156,6 +161,11 @@ fn command(verb: &str, words: &mut Words) -> Result<Command, Problem> {
         "patch" => patch(words)?,
         "point" => point(words)?,
         "annotate" => annotate(words)?,
+        "rollback" => {
+            let (object, first) = (object(words)?, words.need("the spec field")?);
+            Command::Rollback(object, [first].into_iter().chain(words.rest()).collect())
+        }
+        "snapshot" => Command::Snapshot,
         "settle" => Command::Settle { writes: settle_writes(words)? },
         "advance" => Command::Advance(duration(&words.need("the duration")?)?),
         "jump" => {

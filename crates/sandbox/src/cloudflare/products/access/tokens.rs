@@ -26,6 +26,10 @@ const FOREVER: SignedDuration = SignedDuration::from_hours(100 * 8760);
 const VERSION: &str = "client_secret_version";
 const OVERLAP_END: &str = "previous_client_secret_expires_at";
 const IN_USE: Error = Error(400, 12139, "access.api.error.service_token_in_use");
+/// What Cloudflare adds when it disables a token whose secret it has found in public. A rotation is assumed to remove it.
+const LEAK: [&str; 3] = ["leak_reported_at", "leak_reporter", "leak_report_url"];
+/// Cloudflare documents the status, but no code.
+const LEAKED: Error = Error(409, 12130, "access.api.error.conflict: rotate the leaked secret first");
 const PERMISSION: PermissionGroup =
     PermissionGroup::account("Access: Service Tokens Read", "Access: Service Tokens Edit", CATEGORY);
 
@@ -93,6 +97,16 @@ fn prepare(world: &mut World, write: &Write<'_>, json: &mut Value) -> Outcome<()
     if json["enabled"].is_null() && before["enabled"].is_boolean() {
         json["enabled"] = before["enabled"].clone();
     }
+    if write.method.is_some() {
+        if has_leaked(before) && json["enabled"] == true {
+            return Err(LEAKED.into());
+        }
+        LEAK.into_iter().filter(|it| !before[it].is_null()).for_each(|it| json[it] = before[it].clone());
+    } else {
+        LEAK.into_iter()
+            .filter(|it| !write.body[it].is_null())
+            .for_each(|it| json[it] = write.body[it].clone());
+    }
     set_overlap(json, write.body)?;
     // In recorded responses, the lifetime starts again at an update.
     match time(&write.body["expires_at"]) {
@@ -103,6 +117,10 @@ fn prepare(world: &mut World, write: &Write<'_>, json: &mut Value) -> Outcome<()
     }
     set_times(json, now);
     Ok(())
+}
+
+fn has_leaked(token: &Value) -> bool {
+    !token[LEAK[0]].is_null()
 }
 
 /// A token has at most two secrets, so a rotation ends the overlap of the one before.
@@ -131,6 +149,12 @@ fn act(world: &mut World, context: &Context<'_>, call: &Call) -> Outcome {
     let mut token = TOKENS.table(world).get(context.scope, call.id(1)).ok_or(TOKENS.not_found)?.clone();
     let before = token.json.clone();
     if call.routed.row.template.ends_with("/rotate") {
+        if has_leaked(&before) && !call.json()?[OVERLAP_END].is_null() {
+            return Err(INVALID.about(OVERLAP_END));
+        }
+        if let Some(members) = token.json.as_object_mut() {
+            members.retain(|name, _| !LEAK.contains(&name.as_str()));
+        }
         rotate(world, &mut token.json, context.now);
         set_overlap(&mut token.json, &call.json()?)?;
         token.json[VERSION] = (version(&before) + 1).into();

@@ -11,6 +11,14 @@ fn access(path: &str) -> String {
 /// The conformance test runs this and [`tokens`].
 pub(super) async fn applications(scene: &Scene) {
     let token = scene.put("access-service-token", json!({ "name": "CI" }));
+    let leak = json!({ "name": "Leaked", "enabled": false, "leak_reported_at": "2026-01-01T00:00:00Z" });
+    let leaked = format!("service_tokens/{}", scene.put("access-service-token", leak));
+    assert!(scene.get(&access(&leaked)).await.result()["leak_reported_at"].is_string());
+    assert_eq!(
+        scene.ask("PUT", &access(&leaked), json!({ "name": "Leaked", "enabled": true })).await.status,
+        409
+    );
+    scene.cloudflare.delete_object("access-service-token", "Leaked").unwrap();
     let rules = json!({ "name": "Bots", "include": [{ "service_token": { "token_id": token } }] });
     let group = scene.put("access-group", rules.clone());
     let policy =

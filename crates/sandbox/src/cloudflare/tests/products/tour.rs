@@ -35,6 +35,7 @@ pub(in crate::cloudflare::tests) async fn as_kflare(scene: &Scene) {
     storage::public_bucket(scene).await;
     access::applications(scene).await;
     access::tokens(scene).await;
+    token_expiry(scene).await;
     settings::tour(scene).await;
     private_networks(scene).await;
     items(scene).await;
@@ -279,4 +280,22 @@ async fn large_project(scene: &Scene, script: &str) {
         account(&format!("queues/{}/consumers", scene.put("queue", json!({ "queue_name": "events" }))));
     let consumer = json!({ "type": "worker", "script_name": "app" });
     life_cycle(scene, &path, "consumer_id", consumer, &[("PUT", json!({ "type": "http_pull" }))]).await;
+}
+
+/// An update keeps the expiry of an API token unless it sends null.
+async fn token_expiry(scene: &Scene) {
+    let group = scene.get(&account("tokens/permission_groups")).await.result()[0]["id"].clone();
+    let resources = json!({ format!("com.cloudflare.api.account.{ACCOUNT}"): "*" });
+    let policy = json!({ "effect": "allow", "permission_groups": [{ "id": group }], "resources": resources });
+    let body = json!({ "name": "app", "policies": [policy] });
+    let with_expiry = |expiry: Value| {
+        let mut body = body.clone();
+        body["expires_on"] = expiry;
+        body
+    };
+    let made = scene.ask("POST", &account("tokens"), with_expiry(json!("2030-01-01T00:00:00Z"))).await;
+    let path = account(&format!("tokens/{}", made.id()));
+    assert!(scene.ask("PUT", &path, body.clone()).await.result()["expires_on"].is_string());
+    assert!(scene.ask("PUT", &path, with_expiry(Value::Null)).await.result()["expires_on"].is_null());
+    scene.ask("DELETE", &path, Value::Null).await.ok();
 }
