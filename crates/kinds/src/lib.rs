@@ -2,6 +2,7 @@
 //! hold kind-specific logic. Also has the well-known names, condition reasons and Cloudflare limits, and a model of how
 //! cloudflared validates a tunnel configuration. This crate does no I/O and has no reconcile logic.
 
+pub mod address;
 pub mod cloudflared;
 pub mod duration;
 pub mod export;
@@ -11,6 +12,7 @@ pub mod json;
 pub mod limits;
 pub mod listing;
 pub mod names;
+pub mod permission_names;
 pub mod reason;
 pub mod resource;
 pub mod secret_input;

@@ -96,8 +96,8 @@ reasons! {
     /// the token.
     TokenExpired => None,
     /// Event on a CloudflareAccount: its API token is disabled. `Ready` has the reason `InvalidToken`. Enable or replace
-    /// the token.
-    TokenDisabled => None,
+    /// the token. Also the reason of an AccessServiceToken that Cloudflare has disabled. The message names the next step.
+    TokenDisabled => Wait,
     /// Event on a CloudflareAccount: the API rate limit does not allow drift checks as often as configured. The message
     /// gives the interval that is possible. Raise `--drift-check-interval` to at least that value.
     DriftBehind => None,
@@ -365,7 +365,7 @@ reasons! {
     UnknownAnnotation => None,
     /// Event on an Ingress: it has annotations of another ingress controller that restrict access or change routing.
     /// kflare serves the Ingress without them. Route the tunnel to that controller, or remove the annotations. Also used
-    /// for DNS tags in a zone whose plan allows none, and for an `http-host-header` that is not a host.
+    /// for an `http-host-header` that is not a host, and for an annotation or a filter of a DNSPublisher that has no effect.
     AnnotationNotEnforced => None,
     /// Event on an Ingress: a Service or IngressClass that it references could not be read. Its existing tunnel rules
     /// and DNS records stay unchanged until you fix that object.

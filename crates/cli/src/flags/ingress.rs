@@ -26,7 +26,8 @@ const INGRESS: &str = "Ingress";
 pub struct IngressArguments {
     /// API token for the default tunnel
     ///
-    /// It needs the permissions Zone Read, DNS Edit and Cloudflare Tunnel Edit. Prefer setting the environment variable
+    /// It needs the permissions Zone Read, DNS Edit and Cloudflare Tunnel Edit, which the dashboard may list as
+    /// Argo Tunnel (Legacy). Prefer setting the environment variable
     /// from a Secret, because other users can see the arguments of a process.
     #[arg(long, env = "CLOUDFLARE_API_TOKEN", value_name = "TOKEN", hide_env_values = true, value_parser = trimmed)]
     pub cloudflare_api_token: Option<String>,

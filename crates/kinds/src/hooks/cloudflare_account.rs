@@ -9,7 +9,11 @@ use crate::json;
 use crate::table::{self, Hooks, Parents, SpecError};
 
 /// The hooks for CloudflareAccount.
-pub static HOOKS: Hooks = hooks! { Hooks::NONE; conversion { body, canonical, key, loose_key: key } };
+pub static HOOKS: Hooks = hooks! {
+    Hooks::NONE;
+    conversion { body, canonical, key, loose_key: key }
+    messages { remark: |spec, _, _| misspelled_grant(spec) }
+};
 
 /// The length of every Cloudflare account ID.
 const ID_DIGITS: usize = 32;
@@ -32,6 +36,22 @@ fn canonical(wire: &Value, _parents: &Parents<'_>) -> Value {
 
 fn key(canonical: &Value) -> BTreeMap<&'static str, String> {
     BTreeMap::from([("id", json::text(canonical, "id").to_owned())])
+}
+
+/// Warns of a granted permission that no token can ever match.
+fn misspelled_grant(spec: &Value) -> Option<String> {
+    for (index, grant) in json::items(spec, "tokenGrants").iter().enumerate() {
+        for field in ["permissions", "accountPermissions"] {
+            for name in json::items(grant, field).iter().map(json::as_text) {
+                if let Some(meant) = crate::permission_names::misspelling_of(name) {
+                    return Some(format!(
+                        "spec.tokenGrants[{index}].{field}: {name:?} is no permission that kflare knows; did you mean {meant:?}?"
+                    ));
+                }
+            }
+        }
+    }
+    None
 }
 
 #[cfg(test)]

@@ -1,5 +1,7 @@
 //! Hooks for TunnelHostnameRoute.
 
+use std::net::Ipv4Addr;
+
 use serde_json::Value;
 
 use super::derived::{self, derived_hooks};
@@ -15,8 +17,18 @@ pub(crate) const HOOKS: Hooks = hooks! {
     conversion { canonical }
     exposure { stays_public: |spec| Some(format!("enrolled devices can still reach {}", spec["hostname"])) }
     tenancy { reach: Some(|spec, _| Reach { virtual_network: None, address: Some(hostname(spec)) }) }
-    messages { publishes: |spec, written| reachable(spec, written, "hostname") }
+    messages {
+        publishes: |spec, written| reachable(spec, written, "hostname"),
+        remark: |spec, _, _| is_an_address(spec),
+    }
 };
+
+fn is_an_address(spec: &Value) -> Option<String> {
+    let address: Ipv4Addr = text(spec, "hostname").parse().ok()?;
+    Some(format!(
+        "spec.hostname is an IP address, which no DNS query asks for; use a TunnelRoute with the network {address}/32"
+    ))
+}
 
 /// Cloudflare drops a leading wildcard.
 fn hostname(route: &Value) -> String {

@@ -13,6 +13,7 @@ use crate::table::{Hooks, Parents};
 pub static HOOKS: Hooks = hooks! {
     derived_hooks!(KIND);
     conversion { canonical, preserve }
+    adoption { described }
     exposure { stays_public: |spec| Some(format!("the route {} is still in effect", spec["pattern"])) }
     tenancy { host }
 };
@@ -31,6 +32,12 @@ fn canonical(route: &Value, _parents: &Parents<'_>) -> Value {
     let [scheme, host, path] = parts(text(route, "pattern"));
     let script = route["script"].as_str().filter(|script| !script.is_empty());
     json!({ "pattern": format!("{scheme}{}{path}", host.to_ascii_lowercase()), "script": script })
+}
+
+/// Names the Worker that an adoption would take the route from.
+fn described(route: &Value) -> Option<String> {
+    let script = route["script"].as_str().filter(|script| !script.is_empty())?;
+    Some(format!("{}, which leads to Worker {script}; that Worker would lose it", text(route, "pattern")))
 }
 
 fn host(route: &Value, _zone: &Resource) -> Option<String> {

@@ -54,6 +54,10 @@ pub const CREATING: &str = "kflare.dev/creating";
 /// gone. A later 403 and an empty lookup count as proof of deletion only if this annotation is present.
 pub const DELETING: &str = "kflare.dev/deleting";
 
+/// Annotation that sums up the spec of a resource without `status.syncedHash`, so that a field which a rollback of the CRD
+/// drops is noticed.
+pub const SPEC_STAMP: &str = "kflare.dev/spec-stamp";
+
 /// Annotation with the ID of the tunnel whose entire configuration kflare owns. It is set on kflare's Lease, or on the
 /// Tunnel that an IngressClass references.
 pub const TUNNEL_TAKEN: &str = "kflare.dev/tunnel-taken";
@@ -76,6 +80,7 @@ pub const ANNOTATIONS: &[&str] = &[
     RECONCILE_AT,
     CREATING,
     DELETING,
+    SPEC_STAMP,
     issued::PREVIOUS_SECRET,
     TUNNEL_TAKEN,
     KEPT_HOSTS,

@@ -114,6 +114,8 @@ groups! {
         key: fn(canonical: &Value) -> BTreeMap<&'static str, String> = |_| BTreeMap::new(),
         /// Returns the key without the parts that adoption may change, such as a DNS record's content.
         loose_key: fn(canonical: &Value) -> BTreeMap<&'static str, String> = |_| BTreeMap::new(),
+        /// The location of a field whose empty value a create must send, because it means something or is required.
+        creates_empty: Option<&'static str> = None,
         /// Normalizes an object and a request body, in that order, if the meaning of the body depends on the object.
         compared: fn(wire: &Value, body: &Value) -> Option<[Value; 2]> = |_, _| None,
         /// Adds to the body of a PUT or a merge patch what the existing object has and no spec can express.
@@ -164,6 +166,10 @@ groups! {
         usable_if: Option<(&'static str, fn(&Value) -> bool)> = None,
         /// Returns a message if a write would destroy data or widen access without the spec saying so.
         blocks: fn(update: &FieldUpdate<'_>) -> Option<String> = |_| None,
+        /// Returns a message if Cloudflare has turned off a credential that matches its spec. The resource is not Ready.
+        disabled: fn(spec: &Value, wire: &Value) -> Option<String> = |_, _| None,
+        /// Whether the secret of a credential has leaked, so that a rotation must end it at once.
+        has_leaked: fn(wire: &Value) -> bool = |_| false,
         /// For settings: returns a message if a toggle would overwrite one of the objects of [`super::Kind::parent_read`].
         unsafe_to_turn_on: fn(objects: &Value) -> Option<String> = |_| None,
     }
@@ -217,8 +223,11 @@ groups! {
         takes_host: bool = false,
         /// Whether Cloudflare creates a DNS record for the hostname in the key, and refuses to replace another.
         brings_record: bool = false,
-        /// Returns what the deletion of a resource's object would leave open to anyone. It may list zones and their records.
+        /// Returns what would be left open to anyone by the deletion of a resource's object or, if the resource is not being
+        /// deleted, by its update. It may list zones and their records.
         opens: Option<fn(resource: &Resource, list: &mut Lister<'_>) -> Option<String>> = None,
+        /// For a kind whose update can open something: returns the spec, extended to keep what the object protects now.
+        keeps_closed: Option<fn(resource: &Resource) -> Value> = None,
         /// Says what is still public if the object outlives its resource.
         stays_public: fn(spec: &Value) -> Option<String> = |_| None,
     }
@@ -238,6 +247,8 @@ groups! {
         excludes: fn(one: &Value, other: &Value, parent: &Resource) -> bool = |_, _, _| false,
         /// For a part of a private network: returns what a spec makes reachable, which [`super::Kind::restricted_to`] grants.
         reach: Option<fn(spec: &Value, parents: &Parents<'_>) -> Reach> = None,
+        /// Returns the private address to which Cloudflare would send public requests for a normalized object.
+        private_origin: fn(canonical: &Value) -> Option<&str> = |_| None,
         /// Whether a spec asks kflare to run cloudflared, which a restricted account must grant.
         asks_for_cloudflared: fn(spec: &Value) -> bool = |_| false,
         /// Whether a spec or an object has public access turned off. That change does not wait for its references.

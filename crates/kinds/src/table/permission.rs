@@ -32,7 +32,11 @@ impl Permission {
     /// Returns another name under which the dashboard may list the permission with this name.
     #[must_use]
     pub fn alias(name: &str) -> Option<String> {
-        let aliases = [("Turnstile Sites", "Turnstile"), ("Account Rulesets", "Bulk URL Redirects")];
+        let aliases = [
+            ("Turnstile Sites", "Turnstile"),
+            ("Account Rulesets", "Bulk URL Redirects"),
+            ("Cloudflare Tunnel", "Argo Tunnel (Legacy)"),
+        ];
         aliases.iter().find_map(|(own, other)| Some(format!("{other}{}", name.strip_prefix(own)?)))
     }
 }

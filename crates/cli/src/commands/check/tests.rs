@@ -344,10 +344,10 @@ fn permissions_follow_policies_and_fields() {
           Zone: Read              the zone of Zone default/c  Zone
 
         The token of the default tunnel needs:
-          PERMISSION               ON           FOR
-          Cloudflare Tunnel: Edit  the account  Ingress
-          DNS: Edit                example.com  Ingress
-          Zone: Read               example.com  Ingress
+          PERMISSION                                               ON           FOR
+          Cloudflare Tunnel: Edit (or Argo Tunnel (Legacy): Edit)  the account  Ingress
+          DNS: Edit                                                example.com  Ingress
+          Zone: Read                                               example.com  Ingress
     "#]]
     .assert_eq(&needs(&text).unwrap().render(false));
     let class = include_str!("../../../../../scenarios/ingress/class.yaml");

@@ -51,7 +51,7 @@ pub(super) fn tunnel(report: &mut Report, subject: &str, tunnel: Option<&Value>,
     let (verdict, said) = match tunnel.map(|it| as_text(&it["status"])) {
         None => (
             unless_unused,
-            "it does not exist in Cloudflare; the operator needs Cloudflare Tunnel: Edit to create it"
+            "it does not exist in Cloudflare; the operator needs Cloudflare Tunnel: Edit, or Argo Tunnel (Legacy): Edit, to create it"
                 .to_owned(),
         ),
         Some("healthy") => (Verdict::Passed, "cloudflared is connected".to_owned()),

@@ -1,8 +1,8 @@
-//! Keeps a hostname from being served without its login: before its application exists, and after it is deleted.
+//! Keeps a hostname from being served without its login: before its application exists, and after that is edited or deleted.
 
 use std::collections::BTreeSet;
 
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use super::addresses::{covers, split, uris};
 use crate::generated::access_application::KIND;
@@ -48,15 +48,37 @@ pub(crate) fn awaited_login(host: &str, before: &str, application: &Resource) ->
         .then(|| format!("{host} would be public without its login"))
 }
 
-/// Names the hosts that only this application puts behind a login.
+/// Returns the addresses that an application is about to give up. That is all of them if it is being deleted.
+fn former(application: &Resource) -> Vec<&str> {
+    let kept = if application.is_deleting() { Vec::new() } else { uris(&application.spec) };
+    let is_kept = |uri: &str| {
+        let (pattern, path) = split(uri);
+        kept.iter().any(|it| it.eq_ignore_ascii_case(uri) || covers(it, pattern, path))
+    };
+    stored(application).filter(|uri| !is_kept(uri)).collect()
+}
+
+/// Returns the spec with the former addresses as further destinations.
+pub(super) fn with_former_addresses(application: &Resource) -> Value {
+    let mut spec = application.spec.clone();
+    let added = former(application).into_iter().map(|uri| json!({ "uri": uri }));
+    spec["destinations"] = items(&application.spec, "destinations").iter().cloned().chain(added).collect();
+    spec
+}
+
+/// Names the hosts that are about to lose their only login.
 pub(super) fn opens(application: &Resource, list: &mut Lister<'_>) -> Option<String> {
+    let former = former(application);
+    if former.is_empty() {
+        return None;
+    }
     let mut others = list(KIND.name, None);
     others.retain(|it| {
         KIND.id_of(it) != KIND.external_id(application) && it["type"] != "bookmark" && !admits_everyone(it)
     });
     let others = Vec::from_iter(others.iter().flat_map(uris));
     let mut open = BTreeSet::new();
-    for (pattern, path) in stored(application).map(split) {
+    for (pattern, path) in former.into_iter().map(split) {
         if others.iter().any(|other| covers(other, pattern, path)) {
             continue;
         }

@@ -44,7 +44,7 @@ pub static HOOKS: Hooks = hooks! {
     deletion {
         unmanaged: |it, wire| policies::unlisted(&it.spec, wire).map(|it| ("policy", it["name"].to_string())).collect(),
     }
-    exposure { widens, opens: Some(login::opens) }
+    exposure { widens, opens: Some(login::opens), keeps_closed: Some(login::with_former_addresses) }
     tenancy { hosts: addresses::hosts }
     messages { remark: |spec, wire, parents| policies::remark(spec, wire, parents).or_else(|| kept(spec, wire)) }
 };

@@ -42,7 +42,8 @@ pub(super) fn body(entries: &[Value]) -> Result<Value, SpecError> {
     let complete = |(at, entry): (usize, &Value)| {
         let place = format!("policies[{at}]");
         let mut policy = if is_own(entry) && entry.get("id").is_none() {
-            access_policy::with_duration(access_rules::completed(entry.clone(), &format!("{place}."))?)
+            access_rules::completed(entry.clone(), &format!("{place}."))?;
+            access_policy::with_duration(entry.clone())
         } else if entry.as_object().is_some_and(|it| it.len() > 1) {
             return Err(invalid(
                 &place,
@@ -92,6 +93,8 @@ pub(super) fn preserve(body: &mut Value, wire: &Value) {
     for (policy, at) in matched(body, wire) {
         if let Some(entry) = at.and_then(|at| body["policies"].get_mut(at)) {
             let precedence = entry["precedence"].take();
+            // Only an existing policy has anything to clear.
+            LISTS.into_iter().for_each(|list| entry[list] = json!(items(entry, list)));
             derived::preserve(&POLICY, entry, policy);
             (entry["id"], entry["precedence"]) = (policy["id"].clone(), precedence);
         }

@@ -4,6 +4,7 @@ use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
 
 use serde_json::Value;
 
+use crate::address::is_private_text;
 use crate::json::text;
 
 /// Normalizes an IPv4 address. Invalid input is returned unchanged.
@@ -50,20 +51,15 @@ fn is_hostname(content: &str) -> bool {
             .is_some_and(|(_, last)| last.starts_with(char::is_alphabetic))
 }
 
+/// Returns the address of a spec or a record that is proxied to a private address.
+pub(super) fn private_origin(record: &Value) -> Option<&str> {
+    Some(text(record, "content")).filter(|content| record["proxied"] == true && is_private_text(content))
+}
+
 /// The proxy cannot reach a private address, unless the account has Private Origins. kflare cannot read whether it has.
 pub(super) fn likely_refused(spec: &Value) -> Option<&'static str> {
-    let is_private = match text(spec, "content").parse().ok()? {
-        IpAddr::V4(it) => {
-            // 100.64.0.0/10 is the shared address space (RFC 6598), which VPNs and some clusters use.
-            let is_shared = matches!(it.octets(), [100, 64..=127, ..]);
-            it.is_private() || it.is_loopback() || it.is_link_local() || it.is_unspecified() || is_shared
-        }
-        IpAddr::V6(it) => {
-            it.is_unique_local() || it.is_loopback() || it.is_unicast_link_local() || it.is_unspecified()
-        }
-    };
-    (is_private && spec["proxied"] == true).then_some(
-        "Cloudflare refuses to proxy a private address unless the account has Private Origins; set spec.proxied to \
-         false, or use a public address or spec.tunnelRef",
-    )
+    private_origin(spec).map(|_| {
+        "Cloudflare refuses to proxy a private address unless the account has Private Origins, which makes that address \
+         public; set spec.proxied to false, or use a public address or spec.tunnelRef"
+    })
 }

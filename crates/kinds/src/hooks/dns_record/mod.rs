@@ -63,6 +63,7 @@ pub static HOOKS: Hooks = hooks! {
             Some((record["name"].as_str()?, ["A", "AAAA", "CNAME"].contains(&record["type"].as_str()?)))
         },
         excludes,
+        private_origin: address::private_origin,
     }
     messages {
         remark: |spec, _, parents| {

@@ -27,7 +27,7 @@ fn a_plan_notes_private_addresses_other_domains_and_closed_applications() {
         expect_test::expect![[r#"
             Note: AccessApplication default/app: no policy admits anyone, so every request is denied; add an AccessPolicy with the decision allow to spec.policies.
             Note: DNSRecord default/other: spec.name is not in the zone example.com, so the record is named app.example.org.example.com; recreate the DNSRecord with the Zone of that domain in spec.zoneRef, or with the full name in spec.name if it is right.
-            Note: DNSRecord default/lan, DNSRecord default/nas: Cloudflare refuses to proxy a private address unless the account has Private Origins; set spec.proxied to false, or use a public address or spec.tunnelRef.
+            Note: DNSRecord default/lan, DNSRecord default/nas: Cloudflare refuses to proxy a private address unless the account has Private Origins, which makes that address public; set spec.proxied to false, or use a public address or spec.tunnelRef.
         "#]].assert_eq(&text::notes(&findings));
     });
 }
