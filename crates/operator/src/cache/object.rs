@@ -15,6 +15,7 @@ use kinds::{Key, Kind, Reason, Resource, names};
 use kube::core::{ApiResource, DynamicResourceScope, GroupVersionKind};
 use kube::{Api, Client};
 use plan::connector::Target;
+use plan::model::rollback::has_lost_fields;
 use plan::routing::model::watched::Watched;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -134,7 +135,8 @@ pub fn token_place(reference: &SecretReference, resource: &Resource) -> Option<(
 pub fn fingerprint(resource: &Resource) -> u64 {
     let Meta { uid, generation, deletion_timestamp, finalizers, labels, annotations, .. } =
         &resource.metadata;
-    digest(&(uid, generation, deletion_timestamp, finalizers, labels, annotations, &resource.status))
+    let spec = (generation, has_lost_fields(resource));
+    digest(&(uid, spec, deletion_timestamp, finalizers, labels, annotations, &resource.status))
 }
 
 /// Hashes the fields whose change triggers a reconcile of the objects that reference this one.
@@ -150,7 +152,7 @@ pub fn visible(kind: &Kind, resource: &Resource) -> u64 {
     let created = kind.status.iter().find(|field| field.wire == kind.identity.created);
     let object = (kind.shown_id(resource), created.and_then(|field| resource.status_str(field.status)));
     // Observed children go on while their parent has drifted.
-    let state = (resource.ready(), resource.has_reason(Reason::DriftDetected));
+    let state = (resource.ready(), resource.has_reason(Reason::DriftDetected), has_lost_fields(resource));
     // A policy that is misplaced on an account protects the account's resources.
     let policies = kind.secret.map(|_| plan::protective::on_account(&resource.metadata).count());
     digest(&(uid, generation, resource.is_deleting(), state, object, bounds, policies))

@@ -4,13 +4,14 @@ use std::time::Duration;
 
 use cf_api::error::Class as ErrorClass;
 use jiff::Timestamp;
-use kinds::Reason;
+use kinds::{Reason, names};
 use serde_json::{Value, json};
 
 use crate::limits;
 use crate::model::api_error::{credentials, hold_from_verifying, is_transient};
 use crate::model::{
     Event, Hold, Member, Observed, ReadFault, Step, access, at_seconds, context, hold_from_fault, remove,
+    rollback,
 };
 use crate::ownership::{prepare, protection};
 
@@ -21,8 +22,9 @@ pub const TOKEN_EXPIRES_AT: &str = "/tokenExpiresAt";
 
 /// Adds the finalizer, protects the token Secret, then verifies the token and the account.
 pub(crate) fn step(member: &Member) -> Result<Step, Hold> {
-    if !member.object.has_finalizer() {
-        return Ok(prepare(member, Vec::new(), None));
+    let stamp = rollback::outdated_annotation(member).map(|stamp| (names::SPEC_STAMP, json!(stamp)));
+    if !member.object.has_finalizer() || stamp.is_some() {
+        return Ok(prepare(member, Vec::from_iter(stamp), None));
     }
     let context = context::for_apply(member)?;
     if let Some(step) = protection::protect(member) {

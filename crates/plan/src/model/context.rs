@@ -18,7 +18,9 @@ use crate::model::act::CredId;
 use crate::model::create_intent::CreateIntent;
 use crate::model::hold::Hold;
 use crate::model::snapshot::{Credential, Lookup, Member, Snapshot, has_managed, holder};
-use crate::model::{applied_list, followed, grants, hosts, inputs, namesakes, policy, secret_input};
+use crate::model::{
+    applied_list, followed, grants, hosts, inputs, namesakes, policy, rollback, secret_input,
+};
 
 /// The values that every Cloudflare request for a member needs.
 #[derive(Clone, Debug)]
@@ -54,6 +56,7 @@ impl<'m> Context<'m> {
 /// Returns the member's Cloudflare account ID, provided that its namespace is allowed to use the account.
 pub fn account_of(member: &Member) -> Result<&str, Hold> {
     let account = account(member)?;
+    rollback::ensure_parents_are_intact(member)?;
     allowed(member, account)?;
     account_id(account).ok_or_else(|| {
         Hold::new(Reason::AccountNotReady, format!("CloudflareAccount {} has no account ID", account.key()))
@@ -75,6 +78,7 @@ pub enum Teardown<'m> {
 /// Resolves the context for a create or update, or returns the reason why the member must wait.
 pub fn for_apply(member: &Member) -> Result<Context<'_>, Hold> {
     access::ensure_watched(member)?;
+    rollback::ensure_intact(member)?;
     if !hosts::is_withdrawing(member) {
         access::ensure_granted(member)?;
     }
@@ -130,13 +134,13 @@ fn waits_for_dependents(reference: &Reference, resource: &Resource) -> bool {
         && kinds::kind(reference.kind).is_some_and(has_object)
 }
 
-/// Whether a referenced object works, although its Secret has a problem. That must not hold up a revocation of access.
+/// Whether a referenced object is in place, although its credential has a problem. That must not hold up a revocation of access.
 fn lacks_only_its_secret(reference: &Reference, resource: &Resource) -> bool {
     let Some(kind) = kinds::kind(reference.kind).filter(|_| !resource.is_deleting()) else { return false };
     let inputs = kind.inputs.iter().filter(|input| input.wire.is_some());
-    let mut reasons = inputs
-        .flat_map(|input| [input.not_found, input.key_missing])
-        .chain(kind.once().and(kind.issued).map(|row| row.conflict));
+    let mut reasons = inputs.flat_map(|input| [input.not_found, input.key_missing]).chain(
+        kind.once().and(kind.issued).into_iter().flat_map(|row| [row.conflict, Reason::TokenDisabled]),
+    );
     has_managed(kind, resource) && reasons.any(|reason| resource.has_reason(reason))
 }
 
@@ -159,6 +163,9 @@ fn ensure_not_taken(member: &Member, reference: &Reference, resource: &Resource)
 /// deletion.
 #[must_use]
 pub fn for_deletion(member: &Member) -> Teardown<'_> {
+    if let Err(hold) = rollback::ensure_parents_are_intact(member) {
+        return Teardown::Held(hold);
+    }
     match access::ensure_parent_grants(member, &member.object.spec) {
         Err(hold) if hold.reason == Reason::ZoneReferenceNotAllowed => return Teardown::ParentGone,
         Err(hold) => return Teardown::Held(hold),

@@ -33,6 +33,7 @@ pub mod published;
 pub mod read;
 pub mod request;
 pub mod resources;
+pub mod rollback;
 pub(crate) mod secret_input;
 pub mod selector;
 pub mod settings;

@@ -2,30 +2,20 @@
 
 use std::collections::BTreeSet;
 
-use kinds::Reason;
 use serde_json::{Value, json};
 
 pub(crate) use crate::model::snapshot::SYNCED_HASH;
-use crate::model::{Hold, Member, followed, is_set, secret_input};
+use crate::model::{Hold, Member, followed, is_set, rollback, secret_input};
 use crate::ownership::fingerprint::digest;
 
 /// Hashes everything that the desired state depends on: the spec, through its generation, the Cloudflare IDs of the
 /// referenced resources, secret inputs, a followed address, and the content of an upload.
 /// While the hash equals the one in the status, any difference in Cloudflare is drift.
 ///
-/// The generation and the number of values in the spec follow it. A status field of their own would be lost in the very
-/// rollback that they reveal.
+/// The [stamp](rollback::stamp) of the spec follows it. A status field of its own would be lost in the very rollback that it
+/// reveals.
 pub(crate) fn synced_hash(member: &Member) -> String {
-    let generation = member.object.metadata.generation;
-    format!("{}-{generation}-{}", hash_at(member, generation), values(&member.object.spec))
-}
-
-fn values(spec: &Value) -> usize {
-    match spec {
-        Value::Object(members) => members.values().map(values).sum::<usize>() + 1,
-        Value::Array(items) => items.iter().map(values).sum::<usize>() + 1,
-        _ => 1,
-    }
+    format!("{}-{}", hash_at(member, member.object.metadata.generation), rollback::stamp(&member.object))
 }
 
 /// Returns the parts of the recorded [`synced_hash`]. Earlier versions recorded only the first.
@@ -33,28 +23,15 @@ fn recorded(member: &Member) -> impl Iterator<Item = &str> {
     member.object.status[SYNCED_HASH].as_str().into_iter().flat_map(|all| all.split('-'))
 }
 
-/// Fails if the spec has lost fields without an edit, which happens when its CRD is rolled back. A write would clear them
-/// in Cloudflare.
+/// Fails if a spec that an earlier version left without a stamp has lost a field that kflare has written.
 pub(crate) fn ensure_nothing_vanished(member: &Member) -> Result<(), Hold> {
     let Member { kind, object, .. } = member;
-    let mut numbers = recorded(member).skip(1).filter_map(|part| part.parse::<usize>().ok());
-    let has_vanished = match numbers.next().zip(numbers.next()) {
-        Some((generation, count)) => {
-            object.metadata.generation.try_into() == Ok(generation) && values(&object.spec) < count
-        }
-        None => {
-            let is_gone = |name: &&str| kind.field(name).is_some() && !is_set(object, name);
-            recorded(member).next().is_some()
-                && was_in_sync(member)
-                && object.applied_fields().iter().any(is_gone)
-        }
-    };
-    if !has_vanished {
-        return Ok(());
-    }
-    let message = "fields have vanished from the spec without an edit, as after a rollback of the CRDs, so nothing is \
-                   written; upgrade the CRDs and apply the manifest again, or edit the spec to go on without them";
-    Err(Hold::new(Reason::UpdateBlocked, message))
+    let is_gone = |name: &&str| kind.field(name).is_some() && !is_set(object, name);
+    let has_vanished = !rollback::is_stamped(object)
+        && recorded(member).next().is_some()
+        && was_in_sync(member)
+        && object.applied_fields().iter().any(is_gone);
+    if has_vanished { Err(rollback::blocked()) } else { Ok(()) }
 }
 
 fn hash_at(member: &Member, generation: i64) -> String {

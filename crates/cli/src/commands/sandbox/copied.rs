@@ -12,13 +12,14 @@ use crate::manifest::Manifest;
 use crate::manifest::apply::strip_server_fields;
 
 /// The annotations that refer to an existing Cloudflare object.
-const ANNOTATIONS: [&str; 8] = [
+const ANNOTATIONS: [&str; 9] = [
     names::ADOPTED,
     names::ADOPT_ID,
     names::ADOPTION_POLICY,
     names::MANAGEMENT_POLICY,
     names::CREATING,
     names::DELETING,
+    names::SPEC_STAMP,
     names::TUNNEL_TAKEN,
     names::KEPT_HOSTS,
 ];

@@ -7,6 +7,7 @@ use super::requested::asks_for_connector;
 use super::token::CachedToken;
 use super::tunnels::tunnel_id;
 use super::{Index, TunnelSource};
+use crate::model::rollback::has_lost_fields;
 use crate::ownership::connector::waits_for_connector;
 use crate::registry::Registry;
 use crate::routing::model::{Notice, Resources, Selection, Wakes};
@@ -99,7 +100,7 @@ impl Index {
             return ConnectorNeed::Later;
         }
         let is_deletion_held = object.is_deleting() && !waits_for_connector(&object);
-        if is_deletion_held || asks_for_connector(&object) {
+        if is_deletion_held || asks_for_connector(&object) || has_lost_fields(&object) {
             return ConnectorNeed::Keep;
         }
         ConnectorNeed::End(key.clone())
