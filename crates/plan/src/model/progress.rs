@@ -161,6 +161,8 @@ pub(crate) struct SecretProgress {
     pub(crate) checked: bool,
     /// This reconcile has failed to revoke a token, and does not try again.
     pub(crate) revocation_failed: bool,
+    /// Why this reconcile could not update the token. It is no hold, because the token may still have to be renewed.
+    pub(crate) update_failure: Option<Box<Hold>>,
     /// The Event for the rotation that this reconcile made.
     pub(crate) event: Option<Box<Event>>,
 }

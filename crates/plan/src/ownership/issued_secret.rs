@@ -36,13 +36,16 @@ pub fn recorded(member: &Member) -> Option<Key> {
 pub(crate) fn is_free(member: &Member) -> Result<(), Hold> {
     let (Some(row), Some(key)) = (member.kind.issued, wanted(member)) else { return Ok(()) };
     match secret(member, &key)? {
-        Some(secret) if !is_ours(member, secret) => Err(Hold::new(
-            row.conflict,
-            format!(
+        Some(secret) if !is_ours(member, secret) => {
+            let message = format!(
                 "Secret {key} already exists and is not owned by this {}; set spec.{} to another name, or delete the Secret if nothing uses it",
                 member.kind.name, row.field
-            ),
-        )),
+            );
+            // In a rename, the Secret is deleted with the old resource.
+            let may_clear = secret.secret.annotation(names::issued::GENERATED_FOR).is_some()
+                || only_copy::is_from_kflare(secret);
+            Err(Hold { may_clear, ..Hold::new(row.conflict, message) })
+        }
         _ => Ok(()),
     }
 }

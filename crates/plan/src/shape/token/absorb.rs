@@ -1,6 +1,6 @@
 //! Applies the outcome of a write to the snapshot, and predicts it for a dry run.
 
-use cf_api::error::Class as ErrorClass;
+use cf_api::error::{ApiError, Class as ErrorClass};
 use cf_api::request::Request as Call;
 use cf_api::token::Secret;
 use jiff::Timestamp;
@@ -9,6 +9,8 @@ use kinds::json::as_text;
 use serde_json::Value;
 
 use super::{observe, secret};
+use crate::limits::REJECTED_TOKEN_RECHECK;
+use crate::model::api_error::credentials;
 use crate::model::{
     Act, Event, Hold, Member, Observed, OneTimeSecret, Outcome, Part, Reply, Snapshot, Write, call_of,
     hold_from_rejected_write,
@@ -18,6 +20,9 @@ use crate::shape::object::rejection;
 
 /// The field under which plans and logs show that a token replaces another.
 pub(super) const REPLACED: &str = "previousToken";
+
+/// The only sign of that error, whose code is also that of an invalid request.
+const LACKS_GRANTED_PERMISSION: &str = "permission check";
 
 pub(super) fn absorb(snapshot: &mut Snapshot, act: &Act, outcome: Outcome, now: Timestamp) {
     // Tokens are never written in batches.
@@ -43,18 +48,38 @@ pub(super) fn absorb(snapshot: &mut Snapshot, act: &Act, outcome: Outcome, now: 
         }
         (write, outcome) => {
             member.progress.secret.revocation_failed |= matches!(write, Write::Delete(_));
-            let Outcome::Refused(error) = outcome else {
-                return rejection::unanswered(snapshot, part, &outcome, now);
-            };
-            member.progress.rejected = if error.may_have_happened() { None } else { call_of(write) };
-            member.progress.hold = Some(hold_from_rejected_write(member, part, &error, None));
+            match outcome {
+                Outcome::Refused(error) => {
+                    member.progress.rejected = if error.may_have_happened() { None } else { call_of(write) };
+                    member.progress.hold = Some(refusal(member, part, &error));
+                }
+                _ => rejection::unanswered(snapshot, part, &outcome, now),
+            }
+            if let (Write::Update(..), Some(member)) = (write, snapshot.members.get_mut(&part.member)) {
+                member.progress.secret.update_failure = member.progress.hold.take().map(Box::new);
+            }
         }
     }
+}
+
+/// Builds the hold for a refused write. Cloudflare answers 400 if the account's token lacks a permission that it passes on.
+fn refusal(member: &Member, part: &Part, error: &ApiError) -> Hold {
+    if !error.text().contains(LACKS_GRANTED_PERMISSION) {
+        return hold_from_rejected_write(member, part, error, None);
+    }
+    let advice = format!(
+        "the token of {} can pass on only the permissions that it has, so ask the account's owner to give it those in the spec",
+        credentials(member)
+    );
+    let hold = hold_from_rejected_write(member, part, error, Some(&advice));
+    Hold { retry_after: Some(REJECTED_TOKEN_RECHECK), ..hold }
 }
 
 /// Takes the value out of a new token, so that the snapshot never holds it as plain text.
 fn created(member: &mut Member, part: &Part, mut token: Value, now: Timestamp) -> Option<OneTimeSecret> {
     member.progress.create.done = true;
+    (member.progress.secret.update_failure, member.progress.rejected) = (None, None);
+    member.progress.update.fields.clear();
     let value = issued_secret::take(member, &mut token);
     let value = value.and_then(|value| Secret::parse(value.as_str()?.as_bytes()).ok());
     let (Some(id), Some(value)) = (token["id"].as_str().map(str::to_owned), value) else {

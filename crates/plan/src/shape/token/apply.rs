@@ -5,6 +5,7 @@ use std::time::Duration;
 use cf_api::request::Method;
 use jiff::Timestamp;
 use kinds::json::text;
+use kinds::reason::Retry;
 use kinds::{Reason, names};
 use serde_json::{Value, json};
 
@@ -33,6 +34,8 @@ enum Replacement {
     Expiring,
     /// The token no longer works, or its Secret is lost.
     Lost,
+    /// Cloudflare has kept a restriction that an update should have removed.
+    Restricted,
 }
 
 pub(super) fn step(task: &ApplyTask<'_>) -> Result<Step, Hold> {
@@ -177,6 +180,7 @@ fn describe(member: &Member, replacement: Replacement, now: Timestamp) -> FieldD
         Replacement::Requested => "current",
         Replacement::Expiring => "expiring",
         Replacement::Lost => "former",
+        Replacement::Restricted => "restricted",
     };
     let has_overlap = duration(overlap(member)).is_some_and(|overlap| !overlap.is_zero());
     let fate = if has_overlap && in_use(member, now).is_some() {
@@ -198,6 +202,16 @@ fn maintain(
     let name = name::of(member, name::serial(member, token).unwrap_or_default());
     // A tenant can edit the receipt, and a forged time must not extend the token beyond its grant.
     let issued = stored.receipt.issued.min(now);
+    if let Some(failure) = &member.progress.secret.update_failure {
+        return despite_failed_update(task, desired, failure, (token, issued));
+    }
+    let differences = desired.change(member, token, &name, expiry(member, issued)).differences;
+    let is_kept = |it: &FieldDiff| {
+        member.progress.update.fields.contains(it.field) && (it.to.is_null() || it.to == json!([]))
+    };
+    if differences.iter().any(is_kept) {
+        return create(task, desired, Some(Replacement::Restricted));
+    }
     let step = update(task, desired, token, &name, expiry(member, issued))?;
     if step != Step::Done {
         return Ok(step);
@@ -221,6 +235,29 @@ fn maintain(
     } else {
         Ok(Step::Done)
     }
+}
+
+/// Replaces a token before the expiry that it still has, and until then reports why it cannot be updated.
+fn despite_failed_update(
+    task: &ApplyTask<'_>,
+    desired: &DesiredToken,
+    failure: &Hold,
+    (token, issued): (&Value, Timestamp),
+) -> Result<Step, Hold> {
+    let ApplyTask { member, now, .. } = *task;
+    let due =
+        [renewal(member, issued), lifetime::last_renewal(member, token, issued)].into_iter().flatten().min();
+    let mut hold = failure.clone();
+    match due {
+        Some(due) if due <= now => return create(task, desired, Some(Replacement::Expiring)),
+        // The other failures are retried anyway.
+        Some(due) if hold.reason.retry() == Retry::Rejected => {
+            let left = due.duration_since(now).unsigned_abs() + Duration::from_secs(1);
+            hold.retry_after = Some(hold.retry_after.unwrap_or(limits::RENEWAL_RECHECK_MAX).min(left));
+        }
+        _ => {}
+    }
+    Err(hold)
 }
 
 /// Returns true if the member has a creating annotation, but none of its creates can still take effect.

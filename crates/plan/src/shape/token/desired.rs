@@ -7,12 +7,13 @@ use ipnet::IpNet;
 use jiff::Timestamp;
 use kinds::Reason;
 use kinds::json::{as_items, as_text, items, put, text};
+use kinds::permission_names::nearest_of;
 use serde_json::{Value, json};
 
 use super::lifetime::time;
-use super::observe;
 use super::rights::{self, AskedRight, Right, Scope};
-use crate::model::{FieldDiff, Hold, Member, is_placeholder_id, remove};
+use super::{groups, observe};
+use crate::model::{FieldDiff, Hold, Member, is_placeholder_id};
 
 const ALLOWED_IPS: &str = "/condition/request_ip/in";
 
@@ -91,16 +92,20 @@ impl DesiredToken {
     fn body(&self, live: &Value, name: &str, expiry: Option<Timestamp>) -> Value {
         let mut body = json!({ "name": name, "policies": self.policies });
         for pointer in UNMANAGED {
-            if let Some(value) = live.pointer(pointer).filter(|value| !value.is_null()) {
+            if let Some(value) =
+                live.pointer(pointer).filter(|value| !value.is_null() && **value != json!([]))
+            {
                 put(&mut body, pointer, value.clone());
             }
         }
-        put(&mut body, ALLOWED_IPS, json!(self.allowed_ips));
-        if self.allowed_ips.is_empty() {
-            remove(&mut body, ALLOWED_IPS);
+        // Cloudflare keeps what an update omits, and an empty address filter may let no request through.
+        if !self.allowed_ips.is_empty() {
+            put(&mut body, ALLOWED_IPS, json!(self.allowed_ips));
+        } else if body.get("condition").is_none() && live.pointer(ALLOWED_IPS).is_some() {
+            body["condition"] = Value::Null;
         }
-        if let Some(expiry) = expiry {
-            body["expires_on"] = expiry.to_string().into();
+        if expiry.is_some() || !live["expires_on"].is_null() {
+            body["expires_on"] = json!(expiry);
         }
         body
     }
@@ -150,13 +155,11 @@ fn policies(member: &Member, account: &str, jurisdiction: &str) -> Result<Value,
 
 /// Returns the ID of the permission group that a right names.
 fn group_id<'m>(member: &'m Member, field: &str, right: &Right) -> Result<&'m str, Hold> {
-    let asked = right.permission.as_deref().unwrap_or_default();
-    let has_scope = |group: &&Value| items(group, "scopes").iter().any(|scope| scope == right.scope.name());
-    let groups = Vec::from_iter(observe::groups(member).iter().filter(has_scope));
-    if let Some(group) = groups.iter().find(|group| rights::is_same_permission(text(group, "name"), asked)) {
+    if let Some(group) = groups::of(member, right) {
         return Ok(text(group, "id"));
     }
-    let fix = match kinds::spelling::nearest(asked, groups.iter().map(|group| text(group, "name"))) {
+    let names = groups::in_scope(member, right.scope).map(|group| text(group, "name"));
+    let fix = match nearest_of(right.permission.as_deref().unwrap_or_default(), names) {
         Some(name) => format!("did you mean {name:?}?"),
         None => "use the API's name of a permission group".to_owned(),
     };

@@ -1,11 +1,12 @@
 //! Checks a right against the grants of the CloudflareAccount.
 
 use jiff::{SignedDuration, Timestamp};
-use kinds::Reason;
 use kinds::json::{as_text, items};
+use kinds::permission_names::{self, is_same};
+use kinds::{Key, Reason};
 use serde_json::Value;
 
-use super::rights::{self, AskedRight, BUCKET_READ, BUCKET_WRITE, Right, Scope, is_same_permission};
+use super::rights::{self, AskedRight, BUCKET_READ, BUCKET_WRITE, Right, Scope};
 use crate::limits::TOKEN_CLOCK_SKEW;
 use crate::model::{Hold, Member, access, context};
 use crate::shape::renewal::duration;
@@ -70,26 +71,34 @@ pub(super) fn refusal(
         Some((_, limit)) => format!(
             "CloudflareAccount {account} grants {right} for at most {limit}; set spec.duration to that or less"
         ),
-        None => format!(
-            "CloudflareAccount {account} does not grant namespace {namespace:?} {right}; {}remove it, or ask the \
-             account's owner to add it to spec.{field}",
-            suggestion(grants, right)
-        ),
+        None => not_granted(member, &account, grants, right),
     }))
 }
 
-/// Starts the advice with a granted permission whose name is close to that of the right, if there is one.
-fn suggestion(grants: &[Value], right: &Right) -> String {
+/// Says that no grant has a right, and whether the token or a grant seems to have misspelled its permission.
+fn not_granted(member: &Member, account: &Key, grants: &[Value], right: &Right) -> String {
+    let (namespace, field) = (&member.object.metadata.namespace, rights::route(member).grants);
     let asked = right.permission.as_deref().unwrap_or_default();
-    let granted = grants.iter().flat_map(|grant| items(grant, "permissions")).map(as_text);
-    match kinds::spelling::nearest(asked, granted) {
-        Some(name) if !is_same_permission(name, asked) => format!("did you mean {name:?}? Otherwise "),
-        _ => String::new(),
+    if let Some(meant) = permission_names::misspelling_of(asked) {
+        return format!(
+            "{asked:?} is not granted, and is no permission that kflare knows; did you mean {meant:?}?"
+        );
     }
+    let lists =
+        grants.iter().flat_map(|grant| ["permissions", "accountPermissions"].map(|it| items(grant, it)));
+    let is_meant =
+        |name: &&str| permission_names::misspelling_of(name).is_some_and(|meant| is_same(&meant, asked));
+    let advice = match lists.flatten().map(as_text).find(is_meant) {
+        Some(wrong) => format!("ask the account's owner to correct {wrong:?} in"),
+        None => "remove it, or ask the account's owner to add it to".to_owned(),
+    };
+    format!(
+        "CloudflareAccount {account} does not grant namespace {namespace:?} {right}; {advice} spec.{field}"
+    )
 }
 
-fn is_never_granted(right: &Right) -> bool {
-    let name = right.permission.as_deref().map(rights::normalized).unwrap_or_default();
+pub(super) fn is_never_granted(right: &Right) -> bool {
+    let name = right.permission.as_deref().map(permission_names::normalized).unwrap_or_default();
     NEVER_GRANTED.iter().any(|part| name.contains(part))
 }
 
@@ -97,10 +106,9 @@ fn is_never_granted(right: &Right) -> bool {
 fn covers(grant: &Value, right: &Right) -> bool {
     let (permission, target) = (right.permission.as_deref(), right.target.as_deref());
     match right.scope {
-        Scope::Account => lists(grant, "accountPermissions", permission, is_same_permission),
+        Scope::Account => lists(grant, "accountPermissions", permission, is_same),
         Scope::Zone => {
-            lists(grant, "permissions", permission, is_same_permission)
-                && lists(grant, "zones", target, str::eq)
+            lists(grant, "permissions", permission, is_same) && lists(grant, "zones", target, str::eq)
         }
         Scope::Bucket => {
             let has_access = match permission {

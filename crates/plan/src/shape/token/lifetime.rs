@@ -38,6 +38,13 @@ pub(super) fn renewal(member: &Member, issued: Timestamp) -> Option<Timestamp> {
     Some(end - lifetime / RENEWAL_SHARE)
 }
 
+/// Returns when a token must be replaced if it keeps the expiry that it has. `None` if a new one would not live longer.
+pub(super) fn last_renewal(member: &Member, token: &Value, issued: Timestamp) -> Option<Timestamp> {
+    let end =
+        time(&token["expires_on"]).filter(|end| deadline(member).is_none_or(|deadline| *end < deadline))?;
+    Some(end - end.duration_since(issued) / RENEWAL_SHARE)
+}
+
 /// Returns when a token was issued, by the operator's clock. It may have waited for its Secret since, so this is derived
 /// from its expiry where possible.
 pub(super) fn issued_at(member: &Member, token: &Value, now: Timestamp) -> Timestamp {

@@ -10,12 +10,14 @@
 //! | `observe`, `absorb` | Plan the reads, and apply the responses to reads and writes |
 //! | `desired`, `lifetime` | Translate the spec into a request body and an expiry |
 //! | `rights`, `grants` | Read the rights of a spec or a token, and check them against the account's grants |
+//! | `groups` | Finds the permission group that a right names, also after Cloudflare has renamed it |
 //! | `name`, `secret` | The formats of a token's name and of its Secret |
 
 mod absorb;
 mod apply;
 mod desired;
 mod grants;
+mod groups;
 mod lifetime;
 mod name;
 mod observe;
@@ -36,7 +38,7 @@ pub(super) const DRIVER: Driver = Driver {
     absorb: absorb::absorb,
     claimed: |_| (),
     record: secret::record,
-    remark: |_, member| revoke::remark(member),
+    remark: |_, member| groups::remark(member).or_else(|| revoke::remark(member)),
     next_check: apply::next_check,
     predict: absorb::predict,
     ..object::DRIVER

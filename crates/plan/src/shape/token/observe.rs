@@ -96,7 +96,11 @@ pub(super) fn next_read(member: &Member) -> Option<Read> {
     let get = |path, id: &str| request(Method::Get, path, &context, id);
     let routes = &member.kind.routes;
     match member.found {
-        Observed::Unread => return read(ReadTarget::Lookup, get(routes.collection, "")?, routes.list),
+        Observed::Unread => {
+            // A token can expire during its overlap, and must still be deleted.
+            let all = get(routes.collection, "")?.query("include_expired", "true");
+            return read(ReadTarget::Lookup, all, routes.list);
+        }
         Observed::Seen(..) => {}
         Observed::Absent(_) | Observed::Failed(_) => return None,
     }
@@ -194,7 +198,8 @@ fn fold_items(member: &mut Member, what: ReadTarget, items: &[Value], began: Tim
 }
 
 fn fold_fault(member: &mut Member, what: ReadTarget, fault: &ReadFault, began: Timestamp) {
-    let is_not_found = matches!(fault, ReadFault::Api(error) if error.class() == ErrorClass::NotFound);
+    // Cloudflare may answer for a deleted token as for an unknown path. The ID is well-formed, and the list lacks it too.
+    let is_not_found = matches!(fault, ReadFault::Api(error) if error.class() == ErrorClass::NotFound || error.doubts_identifier());
     match what {
         ReadTarget::Detail(path) => {
             member.details.insert(path, Observed::Failed(fault.clone()));

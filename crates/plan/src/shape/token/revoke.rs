@@ -12,7 +12,7 @@ use super::lifetime::{deadline, is_usable, time};
 use super::name::{self, Tag};
 use super::observe::{self, find, tokens};
 use super::rights::{self, Right};
-use super::{grants, secret};
+use super::{grants, groups, secret};
 use crate::limits;
 use crate::model::request::request;
 use crate::model::{
@@ -53,7 +53,14 @@ fn exceeds_grants(member: &Member, token: &Value, now: Timestamp) -> bool {
         return true;
     }
     let expiry = time(&token["expires_on"]);
-    rights::held(token, observe::zones(member)).iter().any(|right| lacks_grant(member, right, expiry, now))
+    // The grants have the names of the spec, which may no longer be those of Cloudflare.
+    let may_be_renamed = |right: &Right| {
+        !grants::is_never_granted(right)
+            && groups::may_be_renamed(member, token, right)
+            && grants::ensure_granted(member, expiry, now).is_ok()
+    };
+    let held = rights::held(token, observe::zones(member));
+    held.iter().any(|right| lacks_grant(member, right, expiry, now) && !may_be_renamed(right))
 }
 
 fn lacks_grant(member: &Member, right: &Right, expiry: Option<Timestamp>, now: Timestamp) -> bool {

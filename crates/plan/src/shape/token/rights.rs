@@ -56,6 +56,12 @@ pub(super) struct Right {
     pub(super) permission: Option<String>,
 }
 
+impl Right {
+    pub(super) fn has_target_of(&self, other: &Self) -> bool {
+        self.scope == other.scope && self.target == other.target
+    }
+}
+
 impl fmt::Display for Right {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let permission = self.permission.as_deref().unwrap_or("?");
@@ -71,16 +77,6 @@ impl fmt::Display for Right {
 
 pub(super) const fn route(member: &Member) -> TokenRoute {
     if let Shape::Token(route) = member.kind.shape { route } else { TokenRoute { groups: "", grants: "" } }
-}
-
-/// Gives the dashboard's `DNS: Edit` and the API's `DNS Write` one spelling.
-pub(super) fn normalized(permission: &str) -> String {
-    let lower = permission.to_lowercase().replace(':', " ");
-    Vec::from_iter(lower.split_whitespace().map(|word| if word == "edit" { "write" } else { word })).join(" ")
-}
-
-pub(super) fn is_same_permission(one: &str, other: &str) -> bool {
-    normalized(one) == normalized(other)
 }
 
 /// Returns the resource that an entry of `zones` or `buckets` refers to.
