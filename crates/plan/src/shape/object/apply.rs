@@ -9,7 +9,8 @@ use super::create::acquire;
 use super::delete::delete;
 use super::fold::ensure_complete;
 use super::rename::check_rename;
-use super::{parent_read, sub_resource};
+use super::{opening, parent_read, sub_resource};
+use crate::limits;
 use crate::model::{
     ApplyTask, CreateIntent, Hold, Observed, Proof, Step, access, hold_from_fault, hosts, policy,
     recently_written,
@@ -18,7 +19,6 @@ use crate::ownership::claim::{self, ensure_owned, named};
 use crate::ownership::creating::renew_after_clock_change;
 use crate::ownership::patches::{claim, lacks_parent_finalizer, observe, renew_create_intent};
 use crate::ownership::{clear_create_intent, duplicates, ensure_no_conflict};
-use crate::shape::object::update;
 use crate::shape::{singleton, upload};
 
 /// Returns the step that brings the member's object closer to its spec.
@@ -85,9 +85,15 @@ fn owned(task: &ApplyTask<'_>, live: &Value, external: &str) -> Result<Step, Hol
     if let Some(step) = check_rename(task, live)? {
         return Ok(step);
     }
-    let update = if member.kind.content_routes().is_some() { upload::update } else { update::step };
+    let update = if member.kind.content_routes().is_some() { upload::update } else { opening::update };
     match update(task, live, external)? {
-        Step::Done => parent_read::finish(member),
+        Step::Done => match (member.kind.hooks.checks.disabled)(&member.object.spec, live) {
+            Some(why) => {
+                let retry_after = Some(limits::POLL_INTERVAL_MAX);
+                Err(Hold { retry_after, ..Hold::new(Reason::TokenDisabled, why) })
+            }
+            None => parent_read::finish(member),
+        },
         step => Ok(step),
     }
 }

@@ -14,14 +14,15 @@ use crate::model::lag::no_create_in_flight;
 use crate::model::request::request;
 use crate::model::{
     ApplyTask, CreateIntent, Hold, Intent, Member, Observed, Planned, Proof, Step, Write, awaited,
-    create_body, full_key, hold_from_fault, hosts, policy, private_network, request_body, secret_input,
-    unusable_id,
+    create_body, full_key, hold_from_fault, hosts, is_set, policy, private_network, remove, request_body,
+    secret_input, unusable_id,
 };
 use crate::ownership::creating::{await_create, duplicates, take_back_create_intent};
 use crate::ownership::fingerprint::fingerprint_of_create;
 use crate::ownership::patches::{claim, clear_create_intent, prepare};
 use crate::ownership::{issued_secret, registration};
 use crate::shape::{singleton, upload};
+use kinds::table::WhenUnset;
 
 /// Chooses the next step for a member that has no object yet: recover one that kflare created earlier, adopt an
 /// existing one, or create one.
@@ -96,6 +97,7 @@ fn create(
         return Err(Hold::new(Reason::InvalidSpec, missing.to_string()));
     }
     awaited::ensure_in_place(member, &desired.canonical, &Value::Null, &context.parents)?;
+    private_network::ensure_may_publish(member, &desired.canonical, &Value::Null)?;
     private_network::ensure_nothing_is_diverted(member)?;
     issued_secret::is_free(member)?;
     secret_input::ensure_given(member, &desired.body, &[])?;
@@ -130,7 +132,10 @@ fn send_create(task: &ApplyTask<'_>) -> Result<Step, Hold> {
     let method = if routes.upsert { Method::Put } else { Method::Post };
     let (method, path, body) = match singleton::write(member, desired) {
         Some((method, body)) => (method, routes.item, body),
-        None => (method, routes.collection, create_body(member.kind, &desired.body, context.parent)),
+        None => {
+            let body = create_body(member.kind, &desired.body, context.parent);
+            (method, routes.collection, without_unset(member, body))
+        }
     };
     if let Some(content) = &desired.upload {
         return upload::create(task, content, body);
@@ -144,6 +149,20 @@ fn send_create(task: &ApplyTask<'_>) -> Result<Step, Hold> {
     let planned =
         Planned { write, call, batchable, why: displace::differences(member), proof: Proof::NotNeeded };
     Ok(Step::Cloudflare(context.cred.clone(), vec![planned]))
+}
+
+/// Removes the empty values with which an update clears the fields that the spec does not set. A new object has nothing
+/// to clear, and Cloudflare's own clients omit them.
+fn without_unset(member: &Member, mut body: Value) -> Value {
+    let meaningful = member.kind.hooks.conversion.creates_empty;
+    for field in member.kind.fields.iter().filter(|field| Some(field.wire) != meaningful) {
+        let is_unset = !is_set(&member.object, field.name) || field.unset == WhenUnset::Default(r#""""#);
+        let is_empty = |value: &Value| *value == "" || value.as_array().is_some_and(Vec::is_empty);
+        if is_unset && body.pointer(field.wire).is_some_and(is_empty) {
+            remove(&mut body, field.wire);
+        }
+    }
+    body
 }
 
 /// Returns the hold for a member whose create would exceed the quota.

@@ -11,6 +11,7 @@ use kinds::{Kind, Reason, names};
 use serde_json::Value;
 
 use super::delete::object_to_delete;
+use super::opening;
 use crate::model::request::request;
 use crate::model::{
     Context, DeleteTask, DeletionState, Hold, Member, NEEDS_PERMISSION, Observed, ReadFault, ReadResponse,
@@ -339,10 +340,18 @@ impl Search<'_> {
     }
 }
 
-/// Returns what deleting the member's object affects. The losses of an unguarded deletion matter only to a dry run and
-/// to other clusters.
+/// Returns what deleting the member's object affects, or what its update would open. The losses of an unguarded deletion
+/// matter only to a dry run and to other clusters.
 #[must_use]
 pub fn losses(snapshot: &Snapshot, member: &Member) -> Losses {
+    if opening::is_guarded_edit(member)
+        && let (Ok(context), Some(external)) = (reading_context(member), member.recorded_id())
+    {
+        let (state, losses) = (&snapshot.deletions, Losses::default());
+        let mut search = Search { state, member, context: &context, external, losses };
+        search.add_opened();
+        return search.losses;
+    }
     let is_wanted = member.object.is_deleting()
         && (is_guarded(member)
             || snapshot.deletions.simulated.is_some()
@@ -434,7 +443,7 @@ fn restores(snapshot: &Snapshot, member: &Member, external: &str) -> bool {
         && !(policy::is_observed(member) || policy::is_paused(&member.object))
 }
 
-fn objection(deleted: &Kind, losses: &Losses) -> Option<Hold> {
+pub(super) fn objection(deleted: &Kind, losses: &Losses) -> Option<Hold> {
     let in_use = |message: String| Some(Hold::new(Reason::InUse, message));
     if !losses.objects.is_empty() {
         let names = losses.objects.iter().map(|lost| format!("{} {}", lost.kind, lost.name));

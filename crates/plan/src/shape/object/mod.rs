@@ -12,6 +12,7 @@ mod identical;
 pub(super) mod listing;
 pub(super) mod losses;
 pub(super) mod need;
+mod opening;
 pub(super) mod parent_read;
 mod predict;
 pub(super) mod read;

@@ -118,14 +118,19 @@ fn rotate(task: &ApplyTask<'_>, external: &str) -> Result<Option<Step>, Hold> {
         return Ok(Some(check));
     }
     let overlap = member.object.spec_str("/rotation/overlap").unwrap_or(limits::ROTATION_OVERLAP);
+    // Cloudflare refuses an overlap for a secret that has leaked.
+    let has_leaked = member.live.seen().is_some_and(member.kind.hooks.checks.has_leaked);
     let to = match stored {
+        _ if has_leaked => "rotated; the leaked one ends at once".to_owned(),
         Stored::Outdated => "rotated again; the outdated one may stop working at once".to_owned(),
         _ => format!("rotated; the previous one works for {overlap}"),
     };
     let why = vec![FieldDiff { field: FIELD, from: stored.name().into(), to: to.into() }];
     ensure_update_applied(member, &why)?;
     let mut body = json!({});
-    put(&mut body, once.overlap, at_seconds(now + renewal::duration(overlap).unwrap_or_default()).into());
+    if !has_leaked {
+        put(&mut body, once.overlap, at_seconds(now + renewal::duration(overlap).unwrap_or_default()).into());
+    }
     let call = request(Method::Post, row.path, context, external).ok_or_else(|| unusable_id(external))?;
     let write = Write::Update(external.to_owned(), body.clone());
     Ok(Some(Step::call(context, write, call.body(body), why, proof_of(member, external))))

@@ -14,7 +14,7 @@ use crate::model::request::request;
 use crate::model::snapshot::has_managed;
 use crate::model::{
     ApplyTask, FieldDiff, Hold, Member, Planned, Step, Write, awaited, differences, ensure_update_applied,
-    merge_patch, policy, remove, request_body, secret_input,
+    merge_patch, policy, private_network, remove, request_body, secret_input,
 };
 use crate::ownership::{issued_secret, proof_of, registration, sharing, stored_form};
 use crate::shape::{singleton, switches, upload};
@@ -76,6 +76,7 @@ pub(crate) fn step(task: &ApplyTask<'_>, live: &Value, external: &str) -> Result
     ensure_update_applied(member, &diffs)?;
     if !policy::is_observed(member) {
         ensure_not_blocked(task, live, &diffs)?;
+        private_network::ensure_may_publish(member, &desired.canonical, live)?;
         awaited::ensure_in_place(member, &desired.canonical, live, &context.parents)?;
     }
     sub_resource::ensure_applied(member, &diffs)?;

@@ -1,0 +1,53 @@
+//! Makes an edit that removes a protection wait as a deletion would.
+//!
+//! The rest of the edit is written at once. What is to be protected next may itself be waiting for that, and so may a
+//! revocation of access.
+
+use kinds::{Reason, names};
+use serde_json::Value;
+
+use super::{losses, update};
+use crate::limits;
+use crate::model::{ApplyTask, Desired, Hold, Member, Step, is_guarded, next_poll_delay, policy};
+use crate::ownership::synced::was_in_sync;
+
+/// Whether the member has an edit that may remove a protection. Reverting a change made outside kflare is no edit.
+pub(super) fn is_guarded_edit(member: &Member) -> bool {
+    member.kind.hooks.exposure.keeps_closed.is_some()
+        && !member.object.is_deleting()
+        && is_guarded(member)
+        && !policy::is_observed(member)
+        && !was_in_sync(member)
+}
+
+/// Plans the update of an object, without the part that would leave something open to anyone.
+pub(super) fn update(task: &ApplyTask<'_>, live: &Value, external: &str) -> Result<Step, Hold> {
+    let ApplyTask { snapshot, member, context, now, .. } = *task;
+    let losses = losses::losses(snapshot, member);
+    if !losses.pending.is_empty() {
+        return Ok(Step::Reading);
+    }
+    let objection = losses::objection(member.kind, &losses);
+    let (Some(mut hold), Some(keeps_closed)) = (objection, member.kind.hooks.exposure.keeps_closed) else {
+        return update::step(task, live, external);
+    };
+    let desired = Desired::of(member.kind, &keeps_closed(&member.object), &context.parents);
+    let desired = desired.map_err(|_| hold.clone())?;
+    let step = update::step(&ApplyTask { desired: &desired, ..*task }, live, external)?;
+    if step != Step::Done {
+        return Ok(step);
+    }
+    hold.message = format!(
+        "the edit is applied, except that the former addresses are kept: {}; to make them public, annotate the {} with \
+         {}: delete until it is Ready",
+        hold.message,
+        member.kind.name,
+        names::DELETION_POLICY
+    );
+    if hold.reason == Reason::InUse {
+        let reads = u32::try_from(snapshot.deletions.responses.len()).unwrap_or(u32::MAX);
+        hold.retry_after = Some(next_poll_delay(member, now).max(limits::GUARD_PAUSE_PER_READ * reads));
+        hold.may_clear = true;
+    }
+    Err(hold)
+}
