@@ -224,3 +224,6 @@ pub(crate) const PUBLIC_ADDRESS_INTERVAL: Duration = Duration::from_secs(60);
 
 const _: () = assert!(SLICE_FULL <= SLICE_MAX);
 const _: () = assert!(EVENT_NAME_MAX + 1 + 16 <= 253);
+
+/// The time in which `kubectl apply` creates the manifests that follow one in a file. It takes milliseconds for each.
+pub const APPLY_TAKES: Duration = Duration::from_secs(1);

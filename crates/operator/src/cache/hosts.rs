@@ -36,6 +36,21 @@ impl Cache {
                 woken.extend(after.into_iter().flat_map(|(_, reason)| self.blocked(kind, reason)));
             }
         }
+        let became = |test: fn(&ObjectSummary) -> bool| {
+            change.after.as_ref().is_some_and(test) && !change.before.as_ref().is_some_and(test)
+        };
+        // The other resource may have become Ready before this status arrived.
+        if became(|seen| seen.awaits) && change.before.is_some() {
+            woken.push(change.member.clone());
+        }
+        // The resources that settings wait for say in their message whether those settings are on.
+        let settings = kinds::kind(change.member.kind).filter(|kind| kind.traits().has_settings);
+        if let Some((other, _)) = settings.and_then(|kind| kind.hooks.exposure.after)
+            && became(|seen| seen.ready_generation.is_some())
+            && change.before.is_some()
+        {
+            woken.extend(self.all(other).filter(|it| it.key.namespace == change.member.key.namespace));
+        }
         if change.frees_host() {
             woken.extend(self.waiting_for_a_host(
                 kinds::kind(change.member.kind).is_some_and(|it| it.routes.batch.is_some()),

@@ -36,6 +36,8 @@ pub struct ObjectSummary {
     pub claim: Option<Arc<str>>,
     /// The generation for which it is Ready, meaning that the claimed Cloudflare object matches that spec.
     pub ready_generation: Option<i64>,
+    /// A hash of the desired state that was last in sync. It also changes with an input or a followed address.
+    pub synced: u64,
     /// A hash of its immutable spec fields. Resources with the same hash may compete for one Cloudflare object.
     pub wants: u64,
     /// The objects that it refers to.
@@ -46,6 +48,8 @@ pub struct ObjectSummary {
     pub name: Option<Box<str>>,
     /// Whether kflare has yet to bring its object in sync.
     pub is_awaited: bool,
+    /// Whether it reports that its write waits for a resource of another kind.
+    pub awaits: bool,
     /// Whether it is a list that rules must wait for.
     pub lacks_first_items: bool,
 }

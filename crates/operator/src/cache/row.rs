@@ -113,6 +113,7 @@ impl Row {
                 visible: object::visible(kind, resource),
                 claim,
                 ready_generation: resource.observed_generation().filter(|_| ready),
+                synced: object::digest(&resource.status[plan::model::snapshot::SYNCED_HASH]),
                 wants: object::wants(kind, resource),
                 references: kind.dependencies(resource).into(),
                 lists: kind.lists(resource).into(),
@@ -120,6 +121,7 @@ impl Row {
                     .name_id(resource)
                     .or_else(|| kind.named_reference()?.plain_name(resource))
                     .map(Box::from),
+                awaits: kind.hooks.exposure.after.is_some_and(|(_, reason)| resource.has_reason(reason)),
                 is_awaited: plan::model::awaited::is_expected(resource) && !is_in_place,
                 lacks_first_items: plan::shape::lacks_first_items(kind, resource),
             },

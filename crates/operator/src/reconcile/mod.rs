@@ -6,6 +6,7 @@
 
 pub mod age;
 mod audit;
+mod awaited;
 mod calls;
 mod context;
 mod detach;
@@ -167,6 +168,7 @@ impl<'c> Reconcile<'c> {
     }
 
     async fn rounds(&mut self) {
+        let mut is_confirmed = false;
         for round in 0..self.snapshot.unit.rounds_max() {
             // A list that is applied together with its rule can appear while the rule is being reconciled.
             if round == 0 || self.context.effects.overlay().is_none() {
@@ -182,6 +184,10 @@ impl<'c> Reconcile<'c> {
             }
             match plan::decide(&self.snapshot, self.now()) {
                 Decision::Done => return,
+                Decision::Stage(acts) if !is_confirmed && self.may_overtake(&acts) => {
+                    Box::pin(self.confirm_awaited()).await;
+                    is_confirmed = true;
+                }
                 Decision::Stage(acts) => self.send(acts).await,
                 Decision::Registry(request, asking) => self.sync_registry(&request, &asking).await,
             }

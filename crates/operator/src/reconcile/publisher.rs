@@ -30,6 +30,9 @@ struct Run<'r> {
 impl Reconcile<'_> {
     /// Publishes the records of the unit's member, if it is a DNSPublisher.
     pub(super) async fn publish(&mut self) {
+        if self.snapshot.members.values().take(1).any(Publication::is_due) {
+            self.confirm_awaited().await;
+        }
         let Some((id, member)) =
             self.snapshot.members.first_key_value().filter(|(_, it)| Publication::is_due(it))
         else {

@@ -37,6 +37,7 @@ impl Publication {
         let Member { kind, object, progress, .. } = member;
         kind.lifecycle == Lifecycle::Publishing
             && progress.end.is_none()
+            && !progress.deferred
             && !object.is_deleting()
             && !policy::is_paused(object)
     }

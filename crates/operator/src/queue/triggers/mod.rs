@@ -117,7 +117,8 @@ pub fn route(cache: &Cache, queue: &mut Queue, change: &Change, awaited: bool, n
     }
     if let (Some(before), Some(after)) = (&change.before, &change.after)
         && after.claim.is_some()
-        && (&before.claim, before.ready_generation) != (&after.claim, after.ready_generation)
+        && (&before.claim, before.ready_generation, before.synced)
+            != (&after.claim, after.ready_generation, after.synced)
     {
         // A Cloudflare object was created or updated. Another resource may be waiting to adopt it, or for a conflict to
         // end.

@@ -138,6 +138,12 @@ pub fn from_caches<'d>(
     unknown
 }
 
+/// Renews the resources that each member may have to wait for.
+pub fn awaited(cache: &Cache, snapshot: &mut Snapshot) {
+    let mut known = CacheView::new(cache);
+    snapshot.members.values_mut().for_each(|member| member.awaited = known.awaited(member.kind));
+}
+
 /// Gives each rule that has none yet the list resources that it may have to wait for.
 pub fn lists(cache: &Cache, snapshot: &mut Snapshot) {
     if !matches!(snapshot.unit, UnitKey::Phase { .. }) {

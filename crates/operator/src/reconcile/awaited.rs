@@ -1,0 +1,76 @@
+//! Makes sure that a write does not overtake a resource that it must wait for. The two kinds have separate watches, so the
+//! cache may lack a resource that was applied first.
+
+use kinds::{Kind, Resource};
+use kube::api::ListParams;
+use plan::{Act, Lookup, MemberId, Request};
+
+use super::{Reconcile, gather};
+use crate::cache::scope::kind_apis;
+use crate::cache::{Cache, object};
+use crate::limits::{APPLY_TAKES, KUBERNETES_PAGE};
+
+impl Reconcile<'_> {
+    /// Whether a stage has a write for a resource that may have to wait for another kind.
+    pub(super) fn may_overtake(&self, acts: &[Act]) -> bool {
+        let writes = acts.iter().filter(|act| matches!(act.request, Request::Cloudflare { .. }));
+        let mut members =
+            writes.flat_map(|act| &act.parts).filter_map(|it| self.snapshot.members.get(&it.member));
+        members.any(|member| member.kind.hooks.exposure.after.is_some() && !member.object.is_deleting())
+    }
+
+    /// Gives the members the current resources that they may have to wait for. If the cache is behind, it defers them.
+    pub(super) async fn confirm_awaited(&mut self) {
+        let Some(member) = self.snapshot.members.values().next() else { return };
+        let awaited = member.kind.hooks.exposure.after.and_then(|(name, _)| kinds::kind(name));
+        let is_watched =
+            |kind: &&Kind| self.context.shared.lock().cache.kinds().any(|it| it.name == kind.name);
+        let Some(awaited) = awaited.filter(is_watched).filter(|_| self.context.effects.overlay().is_none())
+        else {
+            return;
+        };
+        // Settings affect a whole zone, so a manifest later in the same apply must count too.
+        if member.kind.traits().has_settings {
+            tokio::time::sleep(APPLY_TAKES).await;
+        }
+        if self.is_cache_current(awaited).await == Some(true) {
+            return gather::awaited(&self.context.shared.lock().cache, &mut self.snapshot);
+        }
+        tokio::time::sleep(plan::limits::CATCH_UP_DELAY).await;
+        for member in self.snapshot.members.values_mut().filter(|member| !member.object.is_deleting()) {
+            member.progress.deferred = true;
+        }
+    }
+
+    /// Whether the cache has the current spec of every resource of a kind. `None` if the uncached list fails.
+    async fn is_cache_current(&self, kind: &'static Kind) -> Option<bool> {
+        let shared = &self.context.shared;
+        let apis = kind_apis(&self.context.sender.kubernetes, kind, &shared.lock().cache.scope.namespaces);
+        for api in apis {
+            let mut next = Some(ListParams::default().limit(KUBERNETES_PAGE));
+            while let Some(params) = next {
+                let page = api.list_metadata(&params).await.ok()?;
+                let cache = &shared.lock().cache;
+                for item in page.items {
+                    let listed = Resource { metadata: object::meta(item.metadata), ..Resource::default() };
+                    if cache.scope.includes(kind, &listed) && !has_spec(cache, kind, &listed) {
+                        return Some(false);
+                    }
+                }
+                next =
+                    page.metadata.continue_.filter(|it| !it.is_empty()).map(|it| params.continue_token(&it));
+            }
+        }
+        Some(true)
+    }
+}
+
+fn has_spec(cache: &Cache, kind: &'static Kind, listed: &Resource) -> bool {
+    let (key, metadata) = (listed.key(), &listed.metadata);
+    if cache.version(&MemberId::new(kind, key.clone())) == Some(&metadata.resource_version) {
+        return true;
+    }
+    // Only the status or the metadata may have changed since.
+    matches!(cache.get(kind.name, &key), Lookup::Found(cached)
+        if cached.metadata.uid == metadata.uid && cached.metadata.generation >= metadata.generation)
+}
