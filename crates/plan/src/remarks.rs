@@ -3,7 +3,7 @@
 use kinds::{Reason, names};
 use serde_json::Value;
 
-use crate::model::{Event, FieldDiff, Member, Snapshot, context, policy};
+use crate::model::{Event, FieldDiff, Member, Snapshot, context, followed, policy, private_network};
 use crate::ownership::{registration, stored_form};
 use crate::shape;
 
@@ -18,6 +18,10 @@ pub(crate) fn of(snapshot: &Snapshot, member: &Member, stored: &[FieldDiff]) -> 
         remark,
         waits_for(member),
         missing_cloudflared(member),
+        // An object that was there before the grants stays.
+        private_network::ensure_may_publish(member, live, &Value::Null).err().map(|hold| hold.message),
+        member.followed_remark.clone(),
+        followed::other_address(snapshot, member),
         stored_form::remark(stored),
         shared_record(member),
     ];

@@ -128,7 +128,7 @@ reconcileTimeout: 5m
 # -- How long a deleted resource waits for a renamed successor to take over its Cloudflare object.
 # @schema duration
 renameGracePeriod: 30s
-# -- URL that tells the cluster's public IPv4 address, for DNSRecords with `contentFrom.publicIP`, such as `https://1.1.1.1/cdn-cgi/trace`.
+# -- URL that tells the cluster's public IPv4 address, for DNSRecords with `contentFrom.publicIP`, such as `https://api.cloudflare.com/cdn-cgi/trace`.
 publicIPv4URL: ""
 # -- The same for IPv6.
 publicIPv6URL: ""

@@ -14,7 +14,7 @@ use plan::dns::owner_record;
 use plan::model::access;
 use plan::model::create_intent::CreateIntent;
 use plan::model::selector;
-use plan::publisher::sources::public_address;
+use plan::publisher::public_address;
 use plan::registry::Registry;
 use plan::routing::model::comment::{Template, Variables};
 use plan::routing::model::domain_filter::{Domain, DomainFilter};

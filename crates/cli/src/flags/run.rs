@@ -125,11 +125,11 @@ pub struct RunArguments {
 
     /// URL that answers with the cluster's public IPv4 address, for DNSRecords with contentFrom.publicIP
     ///
-    /// For example https://1.1.1.1/cdn-cgi/trace. kflare requests it once a minute, and only while such a record exists.
+    /// For example https://api.cloudflare.com/cdn-cgi/trace. kflare requests it once a minute, and only while such a record exists.
     #[arg(long, hide_short_help = true, env = "PUBLIC_IPV4_URL", value_name = "URL", value_parser = trimmed)]
     pub public_ipv4_url: Option<String>,
 
-    /// The same for IPv6, for example https://[2606:4700:4700::1111]/cdn-cgi/trace
+    /// The same for IPv6. The same URL can serve both
     #[arg(long, hide_short_help = true, env = "PUBLIC_IPV6_URL", value_name = "URL", value_parser = trimmed)]
     pub public_ipv6_url: Option<String>,
 

@@ -10,7 +10,7 @@ use serde_json::Value;
 use super::difference::remove;
 use super::hold::Hold;
 use super::inputs;
-use super::snapshot::{Lookup, Member};
+use super::snapshot::{Lookup, Member, Snapshot};
 
 /// The spec field that names the source.
 pub const CONTENT_FROM: &str = "contentFrom";
@@ -80,4 +80,29 @@ pub(crate) fn content(member: &Member) -> Result<Option<String>, Hold> {
             }
         }
     }
+}
+
+/// Whether the member follows an address, which an earlier updater may have left an outdated record for.
+pub(crate) fn follows_address(member: &Member) -> bool {
+    let spec = &member.object.spec;
+    spec.get(CONTENT_FROM).is_some() && matches!(as_text(&spec["type"]), "A" | "AAAA")
+}
+
+/// Returns the warning about records with the member's name and type that no resource manages.
+pub(crate) fn other_address(snapshot: &Snapshot, member: &Member) -> Option<String> {
+    let own = member.kind.id_of(member.live.seen().filter(|_| follows_address(member))?)?;
+    let is_unmanaged = |record: &&Value| {
+        member
+            .kind
+            .id_of(record)
+            .is_some_and(|id| id != own && snapshot.other_holder(&member.id(), id).is_none())
+    };
+    let others = member.found.seen()?.iter().filter(is_unmanaged);
+    let addresses = Vec::from_iter(others.map(|record| as_text(&record[CONTENT]))).join(", ");
+    (!addresses.is_empty()).then(|| {
+        format!(
+            "the name also answers with {addresses}, which no resource of this cluster manages; if that address is \
+             outdated, delete its record in Cloudflare"
+        )
+    })
 }

@@ -1,5 +1,8 @@
 //! Keeps a namespace from exposing a private network or hostname that it was not granted, and from diverting another's.
 
+use std::collections::BTreeMap;
+use std::net::IpAddr;
+
 use ipnet::IpNet;
 use kinds::json::{as_items, as_text, items};
 use kinds::table::hooks::Reach;
@@ -9,7 +12,7 @@ use serde_json::Value;
 use crate::model::access;
 use crate::model::context::{account_of, found_parents};
 use crate::model::hold::Hold;
-use crate::model::snapshot::Member;
+use crate::model::snapshot::{Lookup, Member};
 
 fn reach(member: &Member) -> Option<Reach> {
     Some(member.kind.hooks.tenancy.reach?(&member.object.spec, &found_parents(member)))
@@ -69,13 +72,53 @@ pub(super) fn ensure_granted(member: &Member, account: &Resource) -> Result<(), 
     Err(Hold::new(Reason::NamespaceNotAllowed, message))
 }
 
+/// The account's field with the grants of networks.
+const GRANTS: &str = "networkGrants";
+
+/// Fails unless a namespace may have Cloudflare's proxy send public requests to a private address. In an account with
+/// Private Origins, they take the routes of the default virtual network.
+pub(crate) fn ensure_origin_granted(
+    account: &Resource,
+    (namespace, labels): (&str, &Lookup<BTreeMap<String, String>>),
+    address: &str,
+) -> Result<(), Hold> {
+    let grants = items(&account.spec, GRANTS);
+    let is_restricted = access::has_tenants(account) || !grants.is_empty();
+    let Some(network) = address.parse::<IpAddr>().ok().filter(|_| is_restricted).map(IpNet::from) else {
+        return Ok(());
+    };
+    for (_, grant) in deciding(grants, &Reach { virtual_network: None, address: Some(network.to_string()) }) {
+        if access::includes(&grant["namespaces"], namespace, labels)? {
+            return Ok(());
+        }
+    }
+    let message = format!(
+        "the proxy can make the private address {address} public, and CloudflareAccount {} does not grant that address to \
+         namespace {namespace:?}; turn the proxy off, or ask the account's owner to add both to spec.{GRANTS}",
+        account.key()
+    );
+    Err(Hold::new(Reason::NamespaceNotAllowed, message))
+}
+
+/// Fails if the change from `live`, which is null for a create, to the normalized `wanted` makes a private address public
+/// without a grant.
+pub(crate) fn ensure_may_publish(member: &Member, wanted: &Value, live: &Value) -> Result<(), Hold> {
+    let origin = member.kind.hooks.tenancy.private_origin;
+    match (origin(wanted).filter(|address| origin(live) != Some(address)), member.account.found()) {
+        (Some(address), Some(account)) => {
+            ensure_origin_granted(account, (&member.object.metadata.namespace, &member.namespace), address)
+        }
+        _ => Ok(()),
+    }
+}
+
 /// Fails unless the member's namespace may have kflare run cloudflared, whose Pods can reach every Service.
 pub(super) fn ensure_cloudflared_granted(member: &Member, account: &Resource) -> Result<(), Hold> {
     if !access::has_tenants(account) {
         return Ok(());
     }
     let namespace = &member.object.metadata.namespace;
-    for grant in items(&account.spec, "networkGrants") {
+    for grant in items(&account.spec, GRANTS) {
         if grant["cloudflared"] == true
             && access::includes(&grant["namespaces"], namespace, &member.namespace)?
         {

@@ -113,7 +113,7 @@ pub struct Claim {
 }
 
 /// The status field that stores a hash of the desired state that was last in sync.
-pub(crate) const SYNCED_HASH: &str = "syncedHash";
+pub const SYNCED_HASH: &str = "syncedHash";
 
 /// Whether a resource's status has a field that an observed resource never gets.
 #[must_use]
@@ -228,6 +228,8 @@ pub struct Member {
     pub inputs: BTreeMap<(Source, String), Lookup<Arc<Data>>>,
     /// The address that the spec's `contentFrom` stands for.
     pub followed: Lookup<String>,
+    /// A warning about the choice of that address.
+    pub(crate) followed_remark: Option<String>,
     /// For a DNSPublisher: the result of publishing its records.
     pub published: Option<Box<Published>>,
     /// The CloudflareAccount at the end of the chain of parents. For a CloudflareAccount, the resource itself.
@@ -318,6 +320,7 @@ impl Member {
             neighbours: Arc::default(),
             inputs: BTreeMap::new(),
             followed: Lookup::Unread,
+            followed_remark: None,
             published: None,
             account: Lookup::Unread,
             namespace: Lookup::Unread,

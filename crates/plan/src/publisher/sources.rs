@@ -4,8 +4,8 @@
 //! annotations and addresses that matter here.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::net::IpAddr;
 
+use kinds::address::is_private_text;
 use kinds::hooks::external_dns::PREFIXES;
 use kinds::json::{as_text, items};
 use kinds::table::Lifecycle;
@@ -16,10 +16,8 @@ use super::targets::type_of;
 use crate::model::followed::{CONTENT, CONTENT_FROM};
 use crate::model::{End, Lookup, Member, MemberId, selector};
 use crate::routing::model::{SERVICE, Watched};
-use crate::routing::source::gateway::objects::{GATEWAY, HTTP_ROUTE};
+use crate::routing::source::gateway::objects::{GATEWAY, GRPC_ROUTE, HTTP_ROUTE};
 use crate::routing::source::ingress::INGRESS;
-
-pub(super) const GRPC_ROUTE: Watched = Watched { kind: "GRPCRoute", plural: "GRPCRoutes", ..HTTP_ROUTE };
 
 pub(super) const DNS_ENDPOINT: Watched = Watched {
     kind: "DNSEndpoint",
@@ -321,71 +319,52 @@ impl Sources {
         } else if object.spec.get(CONTENT_FROM).is_some()
             && let Some(used) = uses.first()
         {
-            member.followed = match self.address(used, as_text(&object.spec["type"])) {
-                Ok(address) => Lookup::Found(address),
-                Err(why) => Lookup::Unknown(why),
-            };
+            match self.addresses_for(used, as_text(&object.spec["type"])) {
+                Ok(all) => {
+                    let (address, remark) = choose(&all, as_text(&object.status[CONTENT]));
+                    (member.followed, member.followed_remark) = (Lookup::Found(address.to_owned()), remark);
+                }
+                Err(why) => member.followed = Lookup::Unknown(why),
+            }
         }
     }
 
-    fn address(&self, (kind, key): &Use, record_type: &str) -> Result<String, String> {
-        let Some(key) = key else { return self.public.get(kind).cloned().unwrap_or(Err(String::new())) };
+    /// Returns the addresses of a source that fit a record type. Fails if there is none.
+    fn addresses_for(&self, (kind, key): &Use, record_type: &str) -> Result<Vec<String>, String> {
+        let Some(key) = key else {
+            return Ok(vec![self.public.get(kind).cloned().unwrap_or(Err(String::new()))?]);
+        };
         if let Lookup::Unknown(why) = self.state(kind) {
             return Err(why.clone());
         }
         let missing = || format!("{kind} {key} does not exist; create it, or correct spec.{CONTENT_FROM}");
         let object = self.get(kind, key).ok_or_else(missing)?;
-        let all = addresses(&object);
-        match (all.iter().find(|address| type_of(address) == record_type), all.first()) {
-            (Some(address), _) => Ok((*address).to_owned()),
-            (None, Some(other)) => {
-                Err(format!("{kind} {key} has the address {other}, which needs type {}", type_of(other)))
-            }
-            (None, None) => Err(format!(
-                "{kind} {key} has no address in its status; check its controller or load balancer"
-            )),
+        let (fitting, others): (Vec<_>, Vec<_>) =
+            addresses(&object).into_iter().partition(|address| type_of(address) == record_type);
+        if !fitting.is_empty() {
+            Ok(fitting.into_iter().map(str::to_owned).collect())
+        } else if let Some(other) = others.first() {
+            Err(format!("{kind} {key} has the address {other}, which needs type {}", type_of(other)))
+        } else if *kind == SERVICE.kind && object.spec["type"] != "LoadBalancer" {
+            Err(format!("{kind} {key} has no load balancer; set its type to LoadBalancer"))
+        } else {
+            Err(format!("{kind} {key} has no address in its status; check its controller or load balancer"))
         }
     }
 }
 
-/// Reads the answer of a lookup service: an address alone, or in a line `ip=ADDRESS` as in Cloudflare's trace.
-/// Fails unless it is a public address for this record type.
-pub fn public_address(answer: &str, record_type: &str) -> Result<String, String> {
-    let text = answer.lines().find_map(|line| line.strip_prefix("ip=")).unwrap_or(answer).trim();
-    let address: IpAddr = text.parse().map_err(|_| "its answer is not an IP address".to_owned())?;
-    let is_private = match address.to_canonical() {
-        IpAddr::V4(v4) => {
-            // This network, loopback, multicast and above, and carrier-grade NAT.
-            let is_special = matches!(v4.octets(), [0 | 127 | 224.., ..] | [100, 64..128, ..]);
-            v4.is_private() || v4.is_link_local() || is_special
+/// Chooses the first public address, or else the first. A record that has the first keeps it, with a warning.
+fn choose<'a>(all: &'a [String], current: &str) -> (&'a str, Option<String>) {
+    let first = all.first().map_or("", String::as_str);
+    match all.iter().find(|address| !is_private_text(address)) {
+        Some(public) if public != first && first == current => {
+            let remark = format!(
+                "the record keeps the private address {first}, although its source also has {public}; to move it there, \
+                 apply it once with that address as spec.content"
+            );
+            (first, Some(remark))
         }
-        // Only 2000::/3 is routed globally.
-        IpAddr::V6(v6) => v6.segments()[0] >> 13 != 1,
-    };
-    if is_private {
-        Err(format!("it answers {address}, which is not a public address"))
-    } else if type_of(text) != record_type {
-        Err(format!("it answers {address}, which does not fit type {record_type}"))
-    } else {
-        Ok(address.to_string())
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn only_a_public_address_of_the_right_family_is_followed() {
-        assert_eq!(public_address("203.0.113.7\n", "A").unwrap(), "203.0.113.7");
-        assert_eq!(public_address("fl=1\nip=2001:DB8:0::1\nts=2\n", "AAAA").unwrap(), "2001:db8::1");
-        for answer in
-            ["10.0.0.1", "100.64.0.1", "127.0.0.1", "169.254.0.1", "0.0.0.0", "2001:db8::1", "<html>", ""]
-        {
-            assert!(public_address(answer, "A").is_err(), "{answer}");
-        }
-        for answer in ["fd00::1", "fe80::1", "::1", "::ffff:10.0.0.1", "203.0.113.7"] {
-            assert!(public_address(answer, "AAAA").is_err(), "{answer}");
-        }
+        Some(public) => (public, None),
+        None => (first, None),
     }
 }

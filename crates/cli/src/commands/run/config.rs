@@ -53,10 +53,12 @@ pub(super) fn config(arguments: &RunArguments, namespace: &str) -> anyhow::Resul
     ] {
         let Some(url) = url.as_ref().filter(|it| !it.is_empty()) else { continue };
         let invalid = || {
-            format!("invalid {flag}: use a URL without a user name, such as https://1.1.1.1/cdn-cgi/trace")
+            format!(
+                "invalid {flag}: use a URL without a user name, such as https://api.cloudflare.com/cdn-cgi/trace"
+            )
         };
         let url = url.parse().ok().filter(|_| !url.contains('@')).with_context(invalid)?;
-        config.public_address.insert(record_type, transport::fixed(&url).with_context(invalid)?);
+        config.public_address.insert(record_type, transport::fixed(&url, record_type).with_context(invalid)?);
     }
     arguments.scope.apply(&mut config, namespace);
     let registry = &arguments.scope.registry;

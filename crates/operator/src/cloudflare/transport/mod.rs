@@ -4,6 +4,7 @@
 //! The transport adds no credentials, never retries, and follows no redirects.
 
 mod connect;
+mod family;
 
 use std::time::Duration;
 
@@ -15,6 +16,7 @@ use http_body_util::{BodyExt, Full, LengthLimitError, Limited};
 use tower::util::BoxCloneSyncService;
 use tower::{BoxError, Service, ServiceExt};
 
+use self::family::OneFamily;
 use crate::limits::BODY_MAX;
 
 /// Sends one request, whose URI is relative to the API's base URL, and returns the complete response.
@@ -77,6 +79,13 @@ pub enum TransportBuildError {
 
 /// Builds the production transport. The caller must have installed a process-wide rustls crypto provider.
 pub fn https(base_url: &str) -> Result<Transport, TransportBuildError> {
+    build(base_url, |client| client)
+}
+
+fn build(
+    base_url: &str,
+    configure: impl FnOnce(reqwest::ClientBuilder) -> reqwest::ClientBuilder,
+) -> Result<Transport, TransportBuildError> {
     let base = base_url.trim_end_matches('/').to_owned();
     let parsed: Result<Uri, _> = base.parse();
     let fits = |uri: &Uri| matches!(uri.scheme_str(), Some("http" | "https")) && uri.query().is_none();
@@ -90,12 +99,13 @@ pub fn https(base_url: &str) -> Result<Transport, TransportBuildError> {
         }
         other => TransportBuildError::Tls(other),
     })?;
-    let client = bounded(tls).build().map_err(TransportBuildError::Client)?;
+    let client = configure(bounded(tls)).build().map_err(TransportBuildError::Client)?;
     Ok(over(client, base))
 }
 
-/// Builds a transport that sends every request to one URL, which may have a query.
-pub fn fixed(url: &Uri) -> Result<Transport, TransportBuildError> {
+/// Builds a transport that sends every request to one URL, which may have a query. It connects with the address family of
+/// a record type, because the server tells the address from which it is asked.
+pub fn fixed(url: &Uri, record_type: &str) -> Result<Transport, TransportBuildError> {
     let (scheme, authority) =
         (url.scheme_str().unwrap_or_default(), url.authority().map_or("", |it| it.as_str()));
     let path = url.path_and_query().cloned().map(Uri::from).unwrap_or_default();
@@ -103,7 +113,9 @@ pub fn fixed(url: &Uri) -> Result<Transport, TransportBuildError> {
         request.uri_mut().clone_from(&path);
         request
     };
-    Ok(BoxCloneSyncService::new(https(&format!("{scheme}://{authority}"))?.map_request(to_path)))
+    let resolver = OneFamily { is_ipv6: record_type == "AAAA" };
+    let transport = build(&format!("{scheme}://{authority}"), |client| client.dns_resolver(resolver))?;
+    Ok(BoxCloneSyncService::new(transport.map_request(to_path)))
 }
 
 fn over(client: reqwest::Client, base: String) -> Transport {

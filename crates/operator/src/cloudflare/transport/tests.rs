@@ -190,7 +190,7 @@ async fn the_public_address_is_asked_at_the_whole_url() {
         });
         let mut config = crate::Config::new(std::sync::Arc::new(|| jiff::Timestamp::UNIX_EPOCH));
         let url = format!("http://{address}/trace?format=text").parse().unwrap();
-        config.public_address.insert("A", fixed(&url).unwrap());
+        config.public_address.insert("A", fixed(&url, "A").unwrap());
         let found = crate::watch::sources::look_up("A", &config).await.unwrap_or_else(|why| why);
         assert!(found.contains(expected), "{found}");
         drop(config);

@@ -18,7 +18,7 @@ use serde_json::Value;
 use super::rename::{changes_key, is_renaming};
 use crate::model::create_intent::CreateIntent;
 use crate::model::request::{full_key, loose_key, reading_context};
-use crate::model::{Adoption, context, policy};
+use crate::model::{Adoption, context, followed, policy};
 use crate::ownership::registration;
 use crate::{Act, Member, Observed, Outcome, Snapshot, Write};
 
@@ -171,6 +171,7 @@ impl List {
             let is_edited = member.object.observed_generation() != Some(member.object.metadata.generation);
             let has_new_key = if is_edited { changes_key } else { is_renaming };
             let needs_key = CreateIntent::of(&member.object).is_some()
+                || followed::follows_address(member)
                 || reading_context(member).is_ok_and(|context| has_new_key(member, &context, &item));
             if !member.needs_own_read() {
                 member.live = Observed::Seen(item, began);

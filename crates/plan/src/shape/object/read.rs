@@ -16,7 +16,7 @@ use crate::limits;
 use crate::model::request::request;
 use crate::model::{
     Adoption, Context, CreateIntent, Desired, Intent, Member, Observed, Read, ReadTarget, Snapshot, UnitKey,
-    access, context, hosts, is_id_of, loose_key, policy, reading_context,
+    access, context, followed, hosts, is_id_of, loose_key, policy, reading_context,
 };
 use crate::ownership::{claim, ensure_no_conflict, issued_secret};
 use crate::shape::reading::{id_to_refresh, is_idle};
@@ -197,7 +197,8 @@ pub(crate) fn need(snapshot: &Snapshot, member: &Member, context: &Context<'_>) 
         match &member.live {
             Observed::Unread => return Need::Item(external.to_owned()),
             Observed::Seen(..)
-                if matches!(member.found, Observed::Unread) && watches_for_duplicate(member, context) =>
+                if matches!(member.found, Observed::Unread)
+                    && (watches_for_duplicate(member, context) || followed::follows_address(member)) =>
             {
                 return Need::Lookup;
             }
