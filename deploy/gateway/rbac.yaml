@@ -7,7 +7,7 @@ metadata:
 rules:
 # Watch the objects of Gateway API
 - apiGroups: [gateway.networking.k8s.io]
-  resources: [gatewayclasses, gateways, httproutes, referencegrants]
+  resources: [gatewayclasses, gateways, grpcroutes, httproutes, referencegrants]
   verbs: [list, watch]
 # Watch namespace labels, to evaluate allowedRoutes
 - apiGroups: [""]

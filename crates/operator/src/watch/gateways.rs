@@ -9,9 +9,9 @@ use kinds::names::gateway::SERVES_GATEWAYS;
 use kube::api::ListParams;
 use kube::{Api, Client, ResourceExt};
 use plan::routing::model::{RoutingConfig, Watched};
-use plan::routing::source::gateway::objects::GATEWAY;
+use plan::routing::source::gateway::objects::{GATEWAY, GRPC_ROUTE};
 
-use super::informer::{watch_namespaces, watch_routing};
+use super::informer::{watch_grpc_routes, watch_namespaces, watch_routing};
 use crate::Config;
 use crate::cache::scope::routing_apis;
 use crate::limits::{GATEWAY_API_DENIED_INTERVAL, GATEWAY_API_POLL_INTERVAL};
@@ -63,10 +63,19 @@ pub async fn watch(client: Client, config: Config, shared: Arc<Shared>) {
     let watches: Vec<_> = kinds
         .map(|of| watch_routing(client.clone(), of, Arc::clone(&shared), timings.clone(), *seed))
         .collect();
+    // The roles of earlier releases may lack GRPCRoutes, and so may the CRDs. Routing does not need them.
+    let grpc_routes = async {
+        if may_list(&client, GRPC_ROUTE, &config.scope.namespaces).await.is_ok() {
+            Box::pin(watch_grpc_routes(client.clone(), Arc::clone(&shared), timings.clone(), *seed)).await;
+        }
+    };
     // Otherwise the resources controller watches them.
-    let namespaces =
-        config.kinds.is_empty().then(|| watch_namespaces(client.clone(), shared, timings.clone(), *seed));
-    futures::future::join(
+    let namespaces = config
+        .kinds
+        .is_empty()
+        .then(|| watch_namespaces(client.clone(), Arc::clone(&shared), timings.clone(), *seed));
+    futures::future::join3(
+        grpc_routes,
         futures::future::join_all(watches),
         futures::future::OptionFuture::from(namespaces),
     )
@@ -76,13 +85,17 @@ pub async fn watch(client: Client, config: Config, shared: Arc<Shared>) {
 async fn probe(client: &Client, namespaces: &BTreeSet<String>) -> Result<(), Obstacle> {
     // Discovery comes first, because denied lists fill the cluster's audit log.
     client.list_api_group_resources(GATEWAY.api_version).await?;
-    let kinds = Watched::all().filter(|of| of.is_optional);
-    let apis: Vec<_> = kinds.flat_map(|of| routing_apis(client, of, namespaces)).collect();
-    let one = ListParams::default().limit(1);
-    for api in apis {
-        api.list_metadata(&one).await?;
+    for of in Watched::all().filter(|of| of.is_optional) {
+        may_list(client, of, namespaces).await?;
     }
-    Api::<Namespace>::all(client.clone()).list_metadata(&one).await?;
+    Api::<Namespace>::all(client.clone()).list_metadata(&ListParams::default().limit(1)).await?;
+    Ok(())
+}
+
+async fn may_list(client: &Client, of: Watched, namespaces: &BTreeSet<String>) -> Result<(), Obstacle> {
+    for api in routing_apis(client, of, namespaces) {
+        api.list_metadata(&ListParams::default().limit(1)).await?;
+    }
     Ok(())
 }
 

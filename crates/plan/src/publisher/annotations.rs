@@ -9,6 +9,7 @@ use super::settings::Settings;
 use super::source::RecordSet;
 use super::sources::DNS_ENDPOINT;
 use crate::routing::model::SERVICE;
+use crate::routing::source::gateway::objects::GATEWAY;
 use crate::routing::source::ingress::INGRESS;
 
 /// The annotations, without their prefix, that set something on each record. A DNSEndpoint has them in `providerSpecific`.
@@ -125,7 +126,7 @@ pub(super) fn misspelling(object: &Resource) -> Option<String> {
 pub(super) fn without_effect<'r>(kind: &str, object: &'r Resource) -> Vec<&'r String> {
     let has_no_effect = |key: &&String| match without_prefix(key) {
         Some(name) => !is_read(kind, name),
-        None => *key == names::DELETION_POLICY,
+        None => *key == names::DELETION_POLICY && kind != GATEWAY.kind,
     };
     object.metadata.annotations.keys().filter(has_no_effect).collect()
 }
@@ -133,6 +134,9 @@ pub(super) fn without_effect<'r>(kind: &str, object: &'r Resource) -> Vec<&'r St
 fn is_read(kind: &str, name: &str) -> bool {
     if kind == DNS_ENDPOINT.kind {
         return false;
+    }
+    if kind == GATEWAY.kind {
+        return matches!(name, "controller" | "target");
     }
     match name {
         // The target of a route belongs on its Gateway.

@@ -56,15 +56,11 @@ struct Translator<'a> {
 impl Translator<'_> {
     fn selects(&self, object: &Resource) -> bool {
         let (filters, namespaces) = (self.filters, &self.settings.spec.namespaces);
-        let class = match text(&object.spec, "ingressClassName") {
-            "" => object.annotation(LEGACY_CLASS),
-            class => Some(class),
-        };
         (namespaces.is_empty() || namespaces.contains(&object.metadata.namespace))
             && filters.label_filter.matches(&object.metadata.labels)
             && filters.annotation_filter.matches(&annotations_with_new_prefix(object))
             && (filters.class_names.is_empty()
-                || class.is_some_and(|class| filters.class_names.contains(class)))
+                || class_of(object).is_some_and(|class| filters.class_names.contains(class)))
             && (self.kind == DNS_ENDPOINT.kind || annotations::is_for_external_dns(object))
     }
 
@@ -121,14 +117,28 @@ impl Translator<'_> {
                 &attributes,
             );
         }
-        let Some(why) = found.unresolved else { return };
+        if source.hosts().next().is_some() {
+            source.problems.extend(found.problems);
+        }
+        let is_frozen = found.unresolved.is_some() || found.hosts.is_empty();
+        let Some(why) = found.unresolved.or(found.rejected) else { return };
         for name in names {
             let has_targets = found.hosts.get(&name).is_some_and(|targets| !targets.is_empty());
-            if !name.is_empty() && self.settings.includes(&name) && !has_targets {
+            if name.is_empty() || !self.settings.includes(&name) || has_targets {
+                continue;
+            }
+            // A route usually waits only for a moment, but nothing will give such a Service an address.
+            if self.kind == SERVICE.kind {
+                let text = format!("it gets no record, and any that it has is kept, because {why}");
+                source.warn(&name, Reason::SourceUnavailable, &text);
+                source.kept.insert(name, String::new());
+            } else {
                 source.kept.insert(name, why.clone());
             }
         }
-        source.frozen = Some(why);
+        if is_frozen {
+            source.frozen = Some(why);
+        }
     }
 
     fn host_names(&self, object: &Resource, from: HostnameSource) -> Vec<String> {
@@ -163,7 +173,7 @@ impl Translator<'_> {
         let wants_cluster_ip = annotations::get(object, "internal-hostname").is_some();
         let mut found = HostTargets::default();
         if wants_cluster_ip || (!has_load_balancer && targets.is_empty()) {
-            let why = "only the load balancer of a Service is published; set its type or annotation target";
+            let why = "only the load balancer of a Service is published; set its type to LoadBalancer, or set annotation target";
             found.unresolved = Some(why.to_owned());
         }
         found.hosts.extend(names.iter().map(|name| (name.clone(), targets.clone())));
@@ -296,6 +306,14 @@ impl Translator<'_> {
             source.warn("", Reason::AnnotationNotEnforced, &message);
             source.freeze();
         }
+    }
+}
+
+/// Returns the class of an Ingress.
+pub(super) fn class_of(ingress: &Resource) -> Option<&str> {
+    match text(&ingress.spec, "ingressClassName") {
+        "" => ingress.annotation(LEGACY_CLASS),
+        class => Some(class),
     }
 }
 

@@ -4,14 +4,16 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use kinds::json::{items, text};
 use kinds::names::gateway::GROUP;
-use kinds::{Key, Resource};
+use kinds::{Key, Reason, Resource};
 use serde_json::Value;
 
-use super::annotations::{is_for_external_dns, targets};
+use super::annotations::{is_for_external_dns, targets, without_effect};
 use super::settings::Filters;
 use super::sources::{Namespaces, Sources, addresses};
 use crate::dns::host::covers;
+use crate::model::MemberId;
 use crate::model::access::selects;
+use crate::model::published::Problem;
 use crate::routing::source::gateway::objects::GATEWAY;
 
 /// An object's hosts with their targets.
@@ -20,6 +22,10 @@ pub(super) struct HostTargets {
     pub(super) hosts: BTreeMap<String, BTreeSet<String>>,
     /// Why the object may have further hosts or targets.
     pub(super) unresolved: Option<String>,
+    /// Why a Gateway that allows the route does not serve it. That may be a bad edit, and no withdrawal.
+    pub(super) rejected: Option<String>,
+    /// The warnings for the Gateways that serve it.
+    pub(super) problems: Vec<Problem>,
 }
 
 /// What a route's `parentRef` names.
@@ -77,12 +83,19 @@ impl<'a> Gateways<'a> {
                     parent.key
                 ));
             }
+            let mut listeners = Vec::from_iter(items(&gateway.spec, "listeners"));
+            listeners.retain(|listener| self.allows(listener, gateway, kind, route));
+            if !listeners.is_empty() && statuses.iter().any(|status| status["accepted"] == "False") {
+                found.rejected =
+                    Some(format!("Gateway {} has rejected it; see the conditions in its status", parent.key));
+            }
+            found.problems.extend(annotations_without_effect(gateway));
             let targets = targets(gateway, addresses(gateway));
-            for listener in items(&gateway.spec, "listeners") {
+            for listener in listeners {
                 let is_accepted = statuses
                     .iter()
                     .any(|status| status["accepted"] == "True" && refers_to(&status["parentRef"], listener));
-                if !is_accepted || !self.allows(listener, gateway, kind, route) {
+                if !is_accepted {
                     continue;
                 }
                 for host in names.iter().filter_map(|name| narrower(name, listener["hostname"].as_str())) {
@@ -133,6 +146,17 @@ impl<'a> Gateways<'a> {
             && matches!(text(listener, "protocol"), "HTTP" | "HTTPS")
             && (kinds.is_empty() || kinds.iter().any(|allowed| allowed["kind"] == kind))
     }
+}
+
+fn annotations_without_effect(gateway: &Resource) -> impl Iterator<Item = Problem> {
+    without_effect(GATEWAY.kind, gateway).into_iter().map(|key| {
+        let text = format!(
+            "annotation {key} has no effect on a Gateway, where a DNSPublisher reads only target; set it on each route, or \
+             set its default in the DNSPublisher"
+        );
+        let object = MemberId { kind: GATEWAY.kind, key: gateway.key() };
+        Problem::new(Some(object), "", Reason::AnnotationNotEnforced, &text)
+    })
 }
 
 fn refers_to(reference: &Value, listener: &Value) -> bool {

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use kinds::address::is_private_text;
 use kinds::names::gateway::ADOPT_HOSTS;
 use kinds::names::routing::RECORD_KIND;
 use kinds::{Reason, Resource, names};
@@ -11,9 +12,11 @@ use super::memory::digest;
 use super::settings::Settings;
 use super::source::Source;
 use super::sources::{Namespaces, Sources, uses};
+use super::unmatched;
 use crate::dns::published::STATUS_FIELD;
 use crate::dns::zone::Zone;
 use crate::dns::{Publishers, list_publishers};
+use crate::model::private_network::ensure_origin_granted;
 use crate::model::{Hold, Lookup, Member, OwnerKey, access, policy};
 use crate::routing::index::{ForeignHosts, Index};
 use crate::routing::model::{Moment, Resources, WatchScope};
@@ -57,6 +60,8 @@ pub(super) struct Inputs {
     pub(super) settings: Settings,
     /// Oldest first.
     pub(super) sources: Vec<Source>,
+    /// The warnings about filters that name something that the cluster does not have.
+    pub(super) unmatched: Vec<String>,
     /// The hosts whose records may be replaced without a TXT record.
     pub(super) adopted: BTreeSet<String>,
     /// The value of `kflare.dev/take-from`.
@@ -118,6 +123,7 @@ impl Inputs {
                 member.awaited.len(),
             )),
             host_digests: host_digests(&sources, &route_owners),
+            unmatched: unmatched::in_cluster(&settings, cluster.sources, cluster.namespaces),
             adopted: adopted.map(str::to_ascii_lowercase).collect(),
             take_from: object.annotation(names::TAKE_FROM).map(str::to_owned),
             route_hosts: cluster.routing.map(Index::tunnel_hosts).unwrap_or_default(),
@@ -216,7 +222,7 @@ fn check_account(source: &mut Source, member: &Member, namespaces: &Namespaces) 
     let Some(account) = member.account.found() else { return };
     let labels = namespaces.get(source.namespace()).cloned().map_or(Lookup::Missing, Lookup::Found);
     if access::lists(account, source.namespace(), &labels) {
-        return;
+        return check_private_origins(source, account, &labels);
     }
     if source.hosts().next().is_some() {
         let message = format!(
@@ -228,4 +234,25 @@ fn check_account(source: &mut Source, member: &Member, namespaces: &Namespaces) 
     // The records that were made for it stay, but it has no claim to any other host.
     source.freeze();
     source.kept.clear();
+}
+
+/// Leaves a host as it is if the proxy would lead it to a private address that its namespace was not granted.
+fn check_private_origins(source: &mut Source, account: &Resource, labels: &Lookup<BTreeMap<String, String>>) {
+    let mut refused = BTreeMap::new();
+    for set in source.sets.iter().filter(|set| set.proxied) {
+        for address in set.targets.iter().filter(|target| is_private_text(target)) {
+            if let Err(hold) = ensure_origin_granted(account, (source.namespace(), labels), address) {
+                refused.insert(set.host.clone(), hold);
+            }
+        }
+    }
+    source.sets.retain(|set| !refused.contains_key(&set.host));
+    for (host, hold) in refused {
+        source.warn(
+            &host,
+            hold.reason,
+            &format!("its records are left as they are, because {}", hold.message),
+        );
+        source.kept.insert(host, String::new());
+    }
 }

@@ -4,6 +4,7 @@ use kinds::Reason;
 use kinds::hooks::domain_name::is_below;
 use kinds::limits::dns_comment;
 use kinds::names::gateway::ADOPT_HOSTS;
+use kinds::names::routing::TUNNEL_DOMAIN;
 use serde_json::{Map, Value, json};
 
 use super::inputs::Inputs;
@@ -180,6 +181,13 @@ impl SetPlanner<'_> {
             warn(
                 Reason::AnnotationNotEnforced,
                 "a CNAME has one target, so the others are left out; give it only one",
+            );
+        }
+        let is_to_tunnel = self.set.targets.iter().any(|target| is_below(target, TUNNEL_DOMAIN));
+        if self.set.kind == "CNAME" && is_to_tunnel && !self.set.proxied {
+            warn(
+                Reason::AnnotationNotEnforced,
+                "its target is a tunnel's address, which answers only through Cloudflare's proxy; set cloudflare-proxied to \"true\"",
             );
         }
         if self.set.tags.is_some() && !self.zone.allows_tags() {

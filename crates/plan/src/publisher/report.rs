@@ -9,6 +9,7 @@ use serde_json::Value;
 use super::memory::{Memory, digest};
 use super::publication::Publication;
 use super::source::Source;
+use super::unmatched;
 use crate::dns::published::PublishedRecords;
 use crate::dns::zone::zone_of;
 use crate::limits::{POLL_INTERVAL_MAX, UNSTORED_WRITES_MAX};
@@ -58,11 +59,13 @@ impl Publication {
     }
 
     fn problems(&self, memory: &Memory) -> Vec<Problem> {
-        let mut problems = Vec::new();
+        let (mut problems, mut filters) = (Vec::new(), self.inputs.unmatched.clone());
         if self.zones.is_empty() {
             let message =
                 "no zone that the token can access matches spec.domains and spec.zoneIDs; correct them";
             problems.push(Problem::new(None, "", Reason::ZoneNotFound, message));
+        } else {
+            filters.extend(unmatched::in_account(&self.inputs.settings, &self.zones));
         }
         problems.extend(memory.zones.values().flat_map(|zone| &zone.problems).cloned());
         // With `zoneIDs`, the hosts of other zones are left out on purpose.
@@ -78,6 +81,8 @@ impl Publication {
                 problems.extend(source.problems.iter().cloned());
             }
         }
+        problems
+            .extend(filters.iter().map(|text| Problem::new(None, "", Reason::AnnotationNotEnforced, text)));
         problems
     }
 

@@ -28,7 +28,7 @@ pub(super) struct Spec {
     pub(super) registry: TxtRegistry,
     policy: String,
     pub(super) proxied: bool,
-    domains: Vec<String>,
+    pub(super) domains: Vec<String>,
     exclude_domains: Vec<String>,
     #[serde(rename = "zoneIDs")]
     pub(super) zone_ids: BTreeSet<String>,
@@ -96,6 +96,8 @@ impl Filters {
 pub(super) struct Settings {
     pub(super) spec: Spec,
     pub(super) sources: Vec<(Watched, Filters)>,
+    /// The sources that are written without a value.
+    pub(super) null_sources: Vec<String>,
     /// The types of record that are managed.
     pub(super) types: Vec<&'static str>,
     /// Whether records are deleted once no object asks for them.
@@ -148,7 +150,9 @@ fn parse_sources(spec: &Spec) -> Result<Vec<(Watched, Filters)>, String> {
 
 impl Settings {
     pub(super) fn of(publisher: &Resource) -> Result<Self, String> {
-        let spec = Spec::deserialize(&publisher.spec).map_err(|error| format!("spec: {error}"))?;
+        let mut spec = Spec::deserialize(&publisher.spec).map_err(|error| format!("spec: {error}"))?;
+        let null_sources =
+            spec.sources.extract_if(.., |_, filters| filters.is_null()).map(|(field, _)| field).collect();
         let sources = parse_sources(&spec)?;
         for target in &spec.default_targets {
             if type_of(target) == "CNAME" && host::read(target.trim_end_matches('.')).is_none() {
@@ -175,6 +179,7 @@ impl Settings {
         }
         Ok(Self {
             sources,
+            null_sources,
             types,
             deletes: spec.policy == "Sync",
             domains: parse_domains("domains", &spec.domains)?,

@@ -51,7 +51,7 @@ pub(super) fn winners<'s>(
     sets.sort_by_cached_key(|(source, set)| rank(source, set));
 
     let mut pools: Vec<Pool<'s>> = Vec::new();
-    for (source, set) in sets {
+    for &(source, set) in &sets {
         match pools.iter_mut().find(|pool| pool.accepts(source, set)) {
             Some(pool) => pool.set.targets.extend(set.targets.iter().cloned()),
             None => pools.push(Pool { source, set: set.clone() }),
@@ -73,6 +73,17 @@ pub(super) fn winners<'s>(
             let message =
                 format!("{other} points it elsewhere; give both the same target, or use another host");
             problems.push(pool.source.problem(host, Reason::DNSRecordConflict, &message));
+        }
+    }
+    for (source, set) in sets {
+        let Some(winner) = winners.get(set.kind) else { continue };
+        if set.proxied != winner.set.proxied && set.targets.is_subset(&winner.set.targets) {
+            let message = format!(
+                "it is {}proxied, as {} asks; give both the same cloudflare-proxied",
+                if winner.set.proxied { "" } else { "not " },
+                winner.source.key.member()
+            );
+            problems.push(source.problem(host, Reason::AnnotationNotEnforced, &message));
         }
     }
     winners

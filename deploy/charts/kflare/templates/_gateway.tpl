@@ -19,7 +19,7 @@
 {{/* The rules that Gateway API adds to the unrestricted ClusterRole. deploy/gateway/rbac.yaml explains them. */}}
 {{- define "kflare.gatewayRules" -}}
 {{- $v := .Values -}}
-- {apiGroups: [gateway.networking.k8s.io], resources: [gatewayclasses, gateways, httproutes, referencegrants], verbs: [list, watch]}
+- {apiGroups: [gateway.networking.k8s.io], resources: [gatewayclasses, gateways, grpcroutes, httproutes, referencegrants], verbs: [list, watch]}
 {{- if not $v.customResources }}
 - {apiGroups: [""], resources: [namespaces], verbs: [list, watch]}
 {{- end }}

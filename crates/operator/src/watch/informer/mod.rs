@@ -16,9 +16,12 @@ use kinds::{Key, Kind};
 use kube::runtime::watcher;
 use kube::{Api, Client, ResourceExt};
 use plan::routing::model::watched::Watched;
+use plan::routing::source::gateway::objects::GRPC_ROUTE;
 use tokio::time::Instant;
 
-use self::sinks::{ConfigMaps, Connectors, Namespaces, Objects, RoutingSink, Secrets, SourceSink};
+use self::sinks::{
+    ConfigMaps, Connectors, GrpcRoutes, Namespaces, Objects, RoutingSink, Secrets, SourceSink,
+};
 use crate::cache::Source;
 use crate::cache::scope::{EVERYWHERE, kind_apis, metadata_apis, routing_apis};
 use crate::limits::KUBERNETES_PAGE;
@@ -84,6 +87,13 @@ pub(super) async fn watch_source(
     let apis = routing_apis(&client, of, &shared.lock().cache.scope.namespaces);
     let sink = SourceSink { of, shared: Arc::clone(shared) };
     watch(apis, of.kind, watcher::Config::default(), sink, shared, timings, seed).await;
+}
+
+/// Watches GRPCRoutes, so that a published Gateway can say that they are left out.
+pub(super) async fn watch_grpc_routes(client: Client, shared: Arc<Shared>, timings: Timings, seed: u64) {
+    let apis = routing_apis(&client, GRPC_ROUTE, &shared.lock().cache.scope.namespaces);
+    let sink = GrpcRoutes { shared: Arc::clone(&shared) };
+    watch(apis, GRPC_ROUTE.kind, watcher::Config::default(), sink, &shared, &timings, seed).await;
 }
 
 /// Watches the metadata of the Kubernetes objects that run cloudflared.

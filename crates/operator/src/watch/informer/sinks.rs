@@ -81,6 +81,29 @@ impl Sink<Object> for RoutingSink {
     }
 }
 
+pub(super) struct GrpcRoutes {
+    pub(super) shared: Arc<Shared>,
+}
+
+impl Sink<Object> for GrpcRoutes {
+    fn applied(&mut self, object: Object, _: Source) {
+        let key = key_of(&object);
+        self.shared
+            .lock()
+            .update_routing_index(|index, wakes| index.take_grpc_route(&key, Some(object.into()), wakes));
+    }
+
+    fn deleted(&mut self, object: Object) {
+        self.shared
+            .lock()
+            .update_routing_index(|index, wakes| index.take_grpc_route(&key_of(&object), None, wakes));
+    }
+
+    fn listed(&mut self, held: &BTreeSet<Key>) {
+        self.shared.lock().update_routing_index(|index, _| index.take_grpc_list(held));
+    }
+}
+
 pub(super) struct SourceSink {
     pub(super) of: Watched,
     pub(super) shared: Arc<Shared>,

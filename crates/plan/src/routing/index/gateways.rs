@@ -2,7 +2,9 @@
 
 use std::collections::BTreeSet;
 
+use kinds::names::gateway::PUBLISH_THROUGH;
 use kinds::{Key, Resource};
+use serde_json::Value;
 
 use super::store::Row;
 use super::view::{Destination, RoutingView};
@@ -44,9 +46,28 @@ impl Children for Index {
             .map(Row::object)
             .collect()
     }
+
+    fn grpc_routes(&self) -> Vec<&Resource> {
+        self.grpc_routes.values().collect()
+    }
 }
 
 impl Index {
+    /// Stores a GRPCRoute, or without one its deletion, and queues the published Gateways, which warn of it.
+    pub fn take_grpc_route(&mut self, key: &Key, route: Option<Resource>, wakes: &mut Wakes) {
+        match route {
+            Some(route) => self.grpc_routes.insert(key.clone(), Resource { spec: Value::Null, ..route }),
+            None => self.grpc_routes.remove(key),
+        };
+        let published = self.topology.all(GATEWAY).filter(|one| one.annotation(PUBLISH_THROUGH).is_some());
+        wakes.extend(published.map(|one| GATEWAYS.member(&one.key())));
+    }
+
+    /// Forgets the GRPCRoutes that a new list lacks.
+    pub fn take_grpc_list(&mut self, held: &BTreeSet<Key>) {
+        self.grpc_routes.retain(|key, _| held.contains(key));
+    }
+
     /// Whether the kinds of Gateway API can be read.
     #[must_use]
     pub const fn gateway_api(&self) -> GatewayApi {

@@ -73,6 +73,8 @@ pub struct Index {
     pub(super) replaced_rules: Option<Arc<KnownRules>>,
     /// The watched objects, by kind.
     stores: BTreeMap<&'static str, Store>,
+    /// The GRPCRoutes, which only cause warnings.
+    grpc_routes: BTreeMap<Key, Resource>,
     /// The protective annotations that are misplaced on Namespaces.
     namespaces: BTreeMap<String, Vec<Attempt>>,
     /// The change counter.
@@ -133,6 +135,7 @@ impl Index {
             predicted: None,
             replaced_rules: None,
             stores: Watched::all().map(|of| (of.kind, Store::default())).collect(),
+            grpc_routes: BTreeMap::new(),
             namespaces: BTreeMap::new(),
             changes: 0,
             classes_changed: 0,

@@ -75,6 +75,8 @@ pub(crate) trait Children {
     fn any_protected(&self, parent: Key) -> bool;
     /// The owners that may reference a ListenerSet.
     fn on_listener_sets(&self) -> Vec<Resource>;
+    /// All GRPCRoutes, without their specs.
+    fn grpc_routes(&self) -> Vec<&Resource>;
 }
 
 /// What the conditions of an object are computed from.

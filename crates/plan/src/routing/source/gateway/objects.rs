@@ -21,6 +21,9 @@ pub const HTTP_ROUTE: Watched = Watched {
     prune: |route| selector::prune(&mut route.metadata, is_relevant),
 };
 
+/// A route that kflare does not serve. A DNSPublisher can publish its hosts.
+pub const GRPC_ROUTE: Watched = Watched { kind: "GRPCRoute", plural: "GRPCRoutes", ..HTTP_ROUTE };
+
 /// The kind Gateway.
 pub const GATEWAY: Watched =
     Watched { kind: GATEWAY_KIND, plural: "Gateways", role: Role::Parent, prune, ..HTTP_ROUTE };

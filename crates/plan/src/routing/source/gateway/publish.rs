@@ -315,7 +315,18 @@ pub(super) fn left_out(gateway: &Resource, Inputs { topology, children, .. }: &I
             == Some(false);
     let unmatched = is_none_admitted
         .then(|| "no route is published, because the Gateway's filter matches none; correct it".to_owned());
+    let mut grpc_routes = children.grpc_routes();
+    grpc_routes.retain(|route| {
+        filter::admits(gateway, route) && !verdicts(route, gateway, "True", topology).is_empty()
+    });
+    let of_grpc = |route: &&Resource| {
+        format!(
+            "GRPCRoute {} is not published, because kflare publishes only the hosts of HTTPRoutes; name its host in an HTTPRoute too",
+            route.key()
+        )
+    };
     all.map(notice)
+        .chain(grpc_routes.iter().map(of_grpc))
         .chain(unmatched)
         .map(|text| Notice::OfSource(Advisory, Reason::RouteNotPublished, text))
         .collect()
