@@ -6676,7 +6676,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/access_service_token.toml (sha256
-      dcddaabd8ec25500303ce74ace499be3d7c7d34680180e4b66a4bb92412e6398) by kindgen,
+      51e1003e9b8cd8c0503575412d46b6b458a492628fe9b17ee1a72a207e6f783d) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -11179,7 +11179,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/dns_publisher.toml (sha256 2e5b2e976033b7aaf385f3e7275992a8a40e69b19ecc9938f5cffb9b345c7ba1)
+    kflare.dev/generated-from: Generated from kinds/dns_publisher.toml (sha256 0810b67a8e29a0d2362b64ee53838e45032b0641fc15f03cc2051a583e06e03e)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -11394,6 +11394,7 @@ spec:
                   dnsEndpoints:
                     description: The records that DNSEndpoints list. Their CRD comes
                       from external-dns.
+                    nullable: true
                     properties:
                       annotationFilter:
                         description: Selects objects by their annotations.
@@ -11407,6 +11408,7 @@ spec:
                     x-kubernetes-preserve-unknown-fields: true
                   grpcRoutes:
                     description: The same for GRPCRoutes.
+                    nullable: true
                     properties:
                       annotationFilter:
                         description: Selects objects by their annotations.
@@ -11434,6 +11436,7 @@ spec:
                     description: The hosts of HTTPRoutes, pointed at the `target`
                       annotation or else the address of each Gateway that accepted
                       them.
+                    nullable: true
                     properties:
                       annotationFilter:
                         description: Selects objects by their annotations, in the
@@ -11462,6 +11465,7 @@ spec:
                   ingresses:
                     description: The hosts of Ingresses, pointed at their `target`
                       annotation or else their address.
+                    nullable: true
                     properties:
                       annotationFilter:
                         description: Selects objects by their annotations.
@@ -11488,6 +11492,7 @@ spec:
                   services:
                     description: The `hostname` annotation of Services, pointed at
                       their `target` annotation or else their load balancer.
+                    nullable: true
                     properties:
                       annotationFilter:
                         description: Selects objects by their annotations.

@@ -1,10 +1,10 @@
-# Generated from kinds/access_service_token.toml (sha256 dcddaabd8ec25500303ce74ace499be3d7c7d34680180e4b66a4bb92412e6398) by kindgen, do not edit.
+# Generated from kinds/access_service_token.toml (sha256 51e1003e9b8cd8c0503575412d46b6b458a492628fe9b17ee1a72a207e6f783d) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/access_service_token.toml (sha256 dcddaabd8ec25500303ce74ace499be3d7c7d34680180e4b66a4bb92412e6398) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/access_service_token.toml (sha256 51e1003e9b8cd8c0503575412d46b6b458a492628fe9b17ee1a72a207e6f783d) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: accessservicetokens.kflare.dev
 spec:

@@ -1,10 +1,10 @@
-# Generated from kinds/dns_publisher.toml (sha256 2e5b2e976033b7aaf385f3e7275992a8a40e69b19ecc9938f5cffb9b345c7ba1) by kindgen, do not edit.
+# Generated from kinds/dns_publisher.toml (sha256 0810b67a8e29a0d2362b64ee53838e45032b0641fc15f03cc2051a583e06e03e) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/dns_publisher.toml (sha256 2e5b2e976033b7aaf385f3e7275992a8a40e69b19ecc9938f5cffb9b345c7ba1) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/dns_publisher.toml (sha256 0810b67a8e29a0d2362b64ee53838e45032b0641fc15f03cc2051a583e06e03e) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: dnspublishers.kflare.dev
 spec:
@@ -190,6 +190,7 @@ spec:
                 properties:
                   dnsEndpoints:
                     description: The records that DNSEndpoints list. Their CRD comes from external-dns.
+                    nullable: true
                     properties:
                       annotationFilter:
                         description: Selects objects by their annotations.
@@ -203,6 +204,7 @@ spec:
                     x-kubernetes-preserve-unknown-fields: true
                   grpcRoutes:
                     description: The same for GRPCRoutes.
+                    nullable: true
                     properties:
                       annotationFilter:
                         description: Selects objects by their annotations.
@@ -228,6 +230,7 @@ spec:
                     x-kubernetes-preserve-unknown-fields: true
                   httpRoutes:
                     description: The hosts of HTTPRoutes, pointed at the `target` annotation or else the address of each Gateway that accepted them.
+                    nullable: true
                     properties:
                       annotationFilter:
                         description: Selects objects by their annotations, in the same syntax.
@@ -253,6 +256,7 @@ spec:
                     x-kubernetes-preserve-unknown-fields: true
                   ingresses:
                     description: The hosts of Ingresses, pointed at their `target` annotation or else their address.
+                    nullable: true
                     properties:
                       annotationFilter:
                         description: Selects objects by their annotations.
@@ -278,6 +282,7 @@ spec:
                     x-kubernetes-preserve-unknown-fields: true
                   services:
                     description: The `hostname` annotation of Services, pointed at their `target` annotation or else their load balancer.
+                    nullable: true
                     properties:
                       annotationFilter:
                         description: Selects objects by their annotations.

@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 1a67801560fc16e59084b66c9876bb09642435a4ed14ab75f7f6e46888f8edb3) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 e4affed7455aa2d11c528a44fe697b2dd7cd4b2b4ecc759c7830cfdaafc79891) by kindgen, do not edit.
 # Copy this file beside your kustomization.yaml, and list it there under `configurations`.
 nameReference:
   # kustomize does not know these references of routes either.
@@ -157,6 +157,14 @@ nameReference:
     fieldSpecs:
       - {group: kflare.dev, kind: EmailRouting, path: spec/catchAll/actions/addressRef/name}
       - {group: kflare.dev, kind: EmailRoutingRule, path: spec/actions/addressRef/name}
+  - kind: Gateway
+    group: gateway.networking.k8s.io
+    fieldSpecs:
+      - {group: kflare.dev, kind: DNSRecord, path: spec/contentFrom/gatewayRef/name}
+  - kind: Ingress
+    group: networking.k8s.io
+    fieldSpecs:
+      - {group: kflare.dev, kind: DNSRecord, path: spec/contentFrom/ingressRef/name}
   - kind: KVNamespace
     group: kflare.dev
     fieldSpecs:
@@ -191,6 +199,10 @@ nameReference:
       - {group: kflare.dev, kind: PagesProject, path: spec/production/bindings/secretKeyRef/name}
       - {group: kflare.dev, kind: PagesProject, path: spec/preview/bindings/secretKeyRef/name}
       - {group: kflare.dev, kind: WorkerScript, path: spec/bindings/secretKeyRef/name}
+  - kind: Service
+    version: v1
+    fieldSpecs:
+      - {group: kflare.dev, kind: DNSRecord, path: spec/contentFrom/serviceRef/name}
   - kind: Tunnel
     group: kflare.dev
     fieldSpecs:

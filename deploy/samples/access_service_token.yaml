@@ -1,4 +1,4 @@
-# Generated from kinds/access_service_token.toml (sha256 dcddaabd8ec25500303ce74ace499be3d7c7d34680180e4b66a4bb92412e6398) by kindgen, do not edit.
+# Generated from kinds/access_service_token.toml (sha256 51e1003e9b8cd8c0503575412d46b6b458a492628fe9b17ee1a72a207e6f783d) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: AccessServiceToken
 metadata:

@@ -1,4 +1,4 @@
-# Generated from kinds/dns_publisher.toml (sha256 2e5b2e976033b7aaf385f3e7275992a8a40e69b19ecc9938f5cffb9b345c7ba1) by kindgen, do not edit.
+# Generated from kinds/dns_publisher.toml (sha256 0810b67a8e29a0d2362b64ee53838e45032b0641fc15f03cc2051a583e06e03e) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: DNSPublisher
 metadata:

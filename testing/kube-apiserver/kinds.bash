@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 1a67801560fc16e59084b66c9876bb09642435a4ed14ab75f7f6e46888f8edb3) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 e4affed7455aa2d11c528a44fe697b2dd7cd4b2b4ecc759c7830cfdaafc79891) by kindgen, do not edit.
 # shellcheck shell=bash disable=SC2034
 
 REFERENCED_KINDS=cloudflareaccounts,accessidentityproviders,accessservicetokens,accessgroups,accesspolicies,d1databases,emailroutingaddresses,kvnamespaces,queues,r2buckets,pagesprojects,tunnels,virtualnetworks,workerscripts,zones

@@ -10,6 +10,7 @@ mod expand;
 mod include;
 mod names;
 pub mod project;
+pub mod promises;
 pub mod reasons;
 mod stages;
 pub mod table;

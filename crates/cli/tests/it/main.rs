@@ -18,6 +18,7 @@ mod flags;
 mod hostile;
 mod imports;
 mod portions;
+mod promises;
 mod records;
 mod repository;
 mod scenarios;

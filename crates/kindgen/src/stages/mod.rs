@@ -6,6 +6,7 @@ mod argocd;
 mod chart;
 mod crd;
 mod kustomize;
+mod promises;
 mod rbac;
 mod reasons;
 mod reference;
@@ -15,6 +16,8 @@ mod scenarios;
 mod schema;
 mod selftest;
 
+pub(crate) use self::kustomize::unlisted_references;
+pub(crate) use self::scenarios::filled;
 use crate::MARK;
 use crate::project::{Kind, Project};
 
@@ -48,6 +51,7 @@ pub const STAGES: &[Stage] = &[
     Stage { name: "reference", run: reference::files },
     Stage { name: "reasons", run: reasons::files },
     Stage { name: "scenarios", run: scenarios::files },
+    Stage { name: "promises", run: promises::files },
     Stage { name: "api-server", run: api_server::files },
     Stage { name: "selftest", run: selftest::files },
 ];

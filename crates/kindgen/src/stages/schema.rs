@@ -176,6 +176,7 @@ fn property(field: &Field, name: &str, cost: &str) -> Value {
     set("minProperties", field.one_of.then(|| json!(1)));
     set("maxProperties", field.one_of.then(|| json!(1)));
     set(KEEPS_UNKNOWN, field.strict.then_some(Value::Bool(true)));
+    set("nullable", field.nullable.then_some(Value::Bool(true)));
     let format = field.format.clone().or_else(|| integer_format(field).map(str::to_owned));
     set("format", format.map(|format| json!(format)));
     match field.type_ {

@@ -158,6 +158,9 @@ pub struct Field {
     /// Whether the API server keeps an object's unknown fields, so that kflare can refuse them.
     #[serde(default)]
     pub strict: bool,
+    /// Whether the API server keeps a null, so that kflare can warn of a key without a value.
+    #[serde(default)]
+    pub nullable: bool,
 }
 
 impl Field {

@@ -5,6 +5,7 @@
 mod field;
 mod issued;
 mod manager;
+mod promises;
 mod routes;
 mod settings;
 
@@ -14,6 +15,7 @@ use serde_json::{Map, Value};
 pub use self::field::{Entries, Field, ListType, Operation, OwnCall, OwnMethod, OwnRead, Sent, Type, Unset};
 pub use self::issued::{Issued, Once};
 pub use self::manager::{AccessRule, Alone, Manager, SharedReasons};
+pub use self::promises::{Awaits, FieldCase, Promises, Protects};
 pub use self::routes::{
     ApiUse, Batch, BeforeDelete, Call, ErrorRule, List, ParentRead, ReadBy, Routes, Ruleset, Singleton,
     Update, Upload, Usage,
@@ -135,6 +137,9 @@ pub struct Table {
     pub invalid: Vec<Invalid>,
     /// Set if `kflare selftest` may create an object in a production account.
     pub selftest: Option<Selftest>,
+    /// What the checks of the promises cannot derive, and the exemptions from them.
+    #[serde(default)]
+    pub promises: Promises,
 }
 
 impl Table {

@@ -64,6 +64,7 @@ fn schemas_are_structural() {
         "properties",
         "items",
         "additionalProperties",
+        "nullable",
         "x-kubernetes-list-type",
         "x-kubernetes-list-map-keys",
         "x-kubernetes-preserve-unknown-fields",

@@ -1,4 +1,4 @@
-// Generated from kinds/access_service_token.toml (sha256 dcddaabd8ec25500303ce74ace499be3d7c7d34680180e4b66a4bb92412e6398) by kindgen, do not edit.
+// Generated from kinds/access_service_token.toml (sha256 51e1003e9b8cd8c0503575412d46b6b458a492628fe9b17ee1a72a207e6f783d) by kindgen, do not edit.
 //! The metadata of AccessServiceToken.
 
 use crate::Reason;
@@ -73,6 +73,9 @@ pub(crate) static KIND: Kind = Kind {
             "last_seen_at",
             "client_secret_version",
             "previous_client_secret_expires_at",
+            "leak_reported_at",
+            "leak_reporter",
+            "leak_report_url",
         ],
         zone: None,
     },
@@ -99,6 +102,15 @@ pub(crate) static KIND: Kind = Kind {
             reason: Reason::InUse,
             advice: Some("remove the token from the Access policies and groups that use it"),
             recheck: Some(std::time::Duration::from_secs(60)),
+        },
+        ErrorRule {
+            on: &[Call::Update],
+            status: Some(409),
+            code: None,
+            if_set: Some("enabled"),
+            reason: Reason::TokenDisabled,
+            advice: Some("Cloudflare does not enable a token whose secret has leaked, so raise spec.rotation.request"),
+            recheck: None,
         },
         ErrorRule {
             on: &[Call::Read, Call::Create, Call::Update, Call::Delete],

@@ -32,7 +32,7 @@ pub(super) fn files(project: &Project) -> Vec<File> {
 }
 
 /// Replaces each `<word>` in one pass, so that a value which contains one stays as it is. Empty lines are dropped.
-fn filled(template: &str, words: &[(&str, String)]) -> String {
+pub(crate) fn filled(template: &str, words: &[(&str, String)]) -> String {
     let piece = |(index, piece): (usize, &str)| {
         let known = piece.split_once('>').and_then(|(name, rest)| {
             words.iter().find(|(word, _)| *word == name).map(|(_, value)| format!("{value}{rest}"))

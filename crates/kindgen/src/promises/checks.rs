@@ -1,0 +1,320 @@
+//! Fills the template of each promise, once for each of a kind's subjects.
+
+use std::collections::BTreeSet;
+
+use serde_json::{Value, json};
+
+use super::Checklist;
+use super::manifests::{Manifest, Prerequisites, names_at};
+use super::values::{self, Specs, optional_fields, patched};
+use crate::project::{Kind, Project};
+use crate::stages::filled;
+use crate::table::{Field, Lifecycle, Sample, Sent, Table, Unset};
+
+/// A resource of the kind under test, with its prerequisites.
+struct Scene<'p> {
+    resource: Manifest<'p>,
+    needs: Prerequisites<'p>,
+}
+
+impl<'p> Scene<'p> {
+    /// The resource has the first of these specs. The others may be applied later.
+    fn new(list: &Checklist<'p>, sample: &Sample, specs: &[&Value]) -> Result<Self, String> {
+        let resource = Manifest::new(list.project, list.kind, &sample.name, specs[0]);
+        Ok(Self { resource, needs: Prerequisites::of(list.project, list.kind, sample, specs)? })
+    }
+
+    fn usual(list: &Checklist<'p>) -> Result<Self, String> {
+        let sample = values::sample(&list.kind.table)?;
+        Self::new(list, sample, &[&json!(sample.spec)])
+    }
+
+    /// Returns the resource with another spec.
+    fn with_spec(&self, spec: &Value) -> Manifest<'p> {
+        let mut manifest = self.resource.clone();
+        manifest.object["spec"] = spec.clone();
+        manifest
+    }
+
+    /// Fills a template. `words` take precedence over those that all templates have.
+    fn fill(&self, template: &str, words: &[(&str, String)]) -> String {
+        let common = [
+            ("setup", self.needs.commands("")),
+            ("resource", self.resource.name()),
+            ("apply", self.resource.apply()),
+        ];
+        filled(template, &[words, &common].concat())
+    }
+}
+
+fn field_scene<'p>(list: &Checklist<'p>, field: &Field) -> Result<(Scene<'p>, Value), String> {
+    let Specs { with, without } = values::specs(&list.kind.table, field)?;
+    let mut scene = Scene::new(list, values::sample(&list.kind.table)?, &[&with, &without])?;
+    let case = list.kind.table.promises.fields.get(&field.name);
+    scene.needs.after.extend(case.into_iter().flat_map(|case| case.setup.clone()));
+    // A position names a rule that no resource manages.
+    if list.kind.table.is_rule() && field.name == "position" {
+        let mut other = Manifest::new(list.project, list.kind, "other", &without);
+        other.object["metadata"]["annotations"] = json!({ "kflare.dev/deletion-policy": "retain" });
+        let name = other.name();
+        scene.needs.after.push(format!("{}\nsettle\ndelete {name}", other.apply()));
+        scene.resource.object["spec"]["position"] = json!({ "before": format!("@rule/{name}") });
+    }
+    Ok((scene, without))
+}
+
+pub(super) fn rollback(list: &mut Checklist<'_>) {
+    for field in optional_fields(&list.kind.table) {
+        let fill = |(scene, _): (Scene<'_>, _)| {
+            // Kubernetes refuses to give an immutable field its value back.
+            let is_fixed = field.immutable || field.fields.iter().any(|it| it.immutable);
+            let restore = if is_fixed { "" } else { include_str!("rollback_restore.in") };
+            scene.fill(&[include_str!("rollback.in"), restore].concat(), &[("field", field.name.clone())])
+        };
+        list.add(&field.name, field_scene(list, field).map(fill));
+    }
+}
+
+pub(super) fn unset(list: &mut Checklist<'_>) {
+    let table = &list.kind.table;
+    let is_removable = |field: &&Field| {
+        let is_fixed =
+            field.immutable || field.sent == Sent::Create || field.fields.iter().any(|it| it.immutable);
+        !is_fixed && field.unset != Some(Unset::Required)
+    };
+    // A setting, or a token's right, has no `unset` key: the first is always kept, and the second always removed.
+    let is_sent = |field: &&Field| {
+        let is_secret =
+            table.issued.as_ref().is_some_and(|it| it.field == field.name) || field.name == "rotation";
+        let is_own_shape = table.routes.token.is_some() || table.routes.upload.is_some();
+        field.wire.is_some() || is_own_shape && !is_secret
+    };
+    for field in optional_fields(table).filter(is_removable).filter(is_sent) {
+        let is_kept = field.unset == Some(Unset::Keep)
+            || table.promises.kept.contains(&field.name)
+            || table.routes.settings.is_some() && field.default.is_none();
+        let kept = if is_kept { "snapshot" } else { "" };
+        let fill = |(scene, without): (Scene<'_>, Value)| {
+            let words =
+                [("apply without", scene.with_spec(&without).apply()), ("snapshot if kept", kept.to_owned())];
+            scene.fill(include_str!("unset.in"), &words)
+        };
+        list.add(&field.name, field_scene(list, field).map(fill));
+    }
+}
+
+pub(super) fn dependency(list: &mut Checklist<'_>) {
+    let mut scene = match Scene::usual(list) {
+        Ok(scene) => scene,
+        Err(problem) => return list.add("sample", Err(problem)),
+    };
+    for needed in &mut scene.needs.manifests {
+        let shared = needed.kind.and_then(|kind| kind.table.promises.shared.as_ref());
+        match patched(needed.object["spec"].clone(), shared) {
+            Ok(spec) if shared.is_some() => needed.object["spec"] = spec,
+            Ok(_) => {}
+            Err(problem) => list.gap(&problem),
+        }
+    }
+    let parents = parents(list.project, &scene);
+    for needed in &scene.needs.manifests {
+        let Some(kind) = needed.kind else { continue };
+        let set = optional_fields(&kind.table).filter(|it| needed.object["spec"].get(&it.name).is_some());
+        let fields = Vec::from_iter(set.map(|field| field.name.as_str())).join(" ");
+        let is_parent = parents.contains(&needed.name());
+        if fields.is_empty()
+            || !is_parent && !refers_to(&list.kind.table, &scene.resource.object["spec"], needed)
+        {
+            continue;
+        }
+        let words =
+            [("rollback", format!("rollback {} {fields}", needed.name())), ("restore", needed.apply())];
+        let deletion = if is_parent { include_str!("dependency_deletion.in") } else { "" };
+        list.add(
+            &kind.table.kind,
+            Ok(scene.fill(&[include_str!("dependency.in"), deletion].concat(), &words)),
+        );
+    }
+}
+
+/// Returns the names of the resource's parent, that one's parent and so on.
+fn parents(project: &Project, scene: &Scene<'_>) -> Vec<String> {
+    let (mut names, mut child) = (Vec::new(), &scene.resource);
+    while let Some(kind) = child.kind
+        && let Some(reference) = kind.table.references.iter().find(|it| it.parent)
+        && let Some(parent) = project.parent(kind)
+        && let Some(name) = names_at(&child.object["spec"], &reference.field).pop()
+        && let Some(found) =
+            scene.needs.manifests.iter().find(|it| it.name() == format!("{}/{name}", parent.table.singular))
+    {
+        names.push(found.name());
+        child = found;
+    }
+    names
+}
+
+/// Returns the spec fields of a kind that name another object, each with that object's kind.
+fn references(table: &Table) -> impl Iterator<Item = (&str, String)> {
+    let inputs = table.inputs.iter().map(|it| (it.field.as_str(), format!("{:?}", it.kind)));
+    table.references.iter().map(|it| (it.field.as_str(), it.kind.clone())).chain(inputs)
+}
+
+fn is_named_at(spec: &Value, (path, kind): &(&str, String), other: &Manifest<'_>) -> bool {
+    other.object["kind"] == *kind
+        && names_at(spec, path).iter().any(|name| other.object["metadata"]["name"] == *name)
+}
+
+fn refers_to(table: &Table, spec: &Value, other: &Manifest<'_>) -> bool {
+    references(table).any(|reference| is_named_at(spec, &reference, other))
+}
+
+/// Returns a spec that asks for another object, and whether an edit can lead to it.
+fn other_key(table: &Table, spec: &Value) -> Option<(Value, bool)> {
+    let is_name = |field: &&Field| field.values.is_empty() && spec[&field.name].is_string();
+    let mut fields =
+        table.identity.key.iter().filter_map(|name| table.spec.iter().find(|it| it.name == *name));
+    let field = fields.find(is_name)?;
+    let given = table.promises.other_key.clone();
+    let mut other = spec.clone();
+    other[&field.name] = json!(given.unwrap_or(format!("x{}", spec[&field.name].as_str()?)));
+    Some((other, !field.immutable))
+}
+
+pub(super) fn rename(list: &mut Checklist<'_>) {
+    let table = &list.kind.table;
+    let scene = match Scene::usual(list) {
+        Ok(scene) => scene,
+        Err(problem) => return list.add("sample", Err(problem)),
+    };
+    let spec = &scene.resource.object["spec"];
+    let is_exclusive = table.routes.ruleset.as_ref().is_some_and(|it| it.exclusive.is_some());
+    let competes = table.has_key() || is_exclusive || table.lifecycle == Lifecycle::Publishing;
+    let mut contests = vec![("object", spec.clone(), spec.clone(), competes)];
+    if let Some(issued) = &table.issued {
+        let (mut old, mut new) =
+            (spec.clone(), other_key(table, spec).map_or(spec.clone(), |(other, _)| other));
+        old[&issued.field] = json!({ "name": "credentials" });
+        new[&issued.field] = json!({ "name": "credentials" });
+        contests.push(("secret", old, new, true));
+    }
+    for (contest, old, new, competes) in contests {
+        let [old, new] = [("old", old), ("new", new)].map(|(name, spec)| {
+            let mut manifest = Manifest::new(list.project, list.kind, name, &spec);
+            manifest.object["metadata"]["annotations"] = json!({ "argocd.argoproj.io/tracking-id": name });
+            manifest
+        });
+        let healthy = if competes { "AwaitingPrune=True" } else { "Ready=True" };
+        let words = [
+            ("apply old", old.apply()),
+            ("apply new", new.apply()),
+            ("old", old.name()),
+            ("new", new.name()),
+            ("healthy", healthy.to_owned()),
+        ];
+        for (order, template) in [
+            ("apply-first", include_str!("rename_apply_first.in")),
+            ("prune-first", include_str!("rename_prune_first.in")),
+        ] {
+            list.add(&format!("{contest}-{order}"), Ok(scene.fill(template, &words)));
+        }
+    }
+}
+
+pub(super) fn wake(list: &mut Checklist<'_>) {
+    let table = &list.kind.table;
+    let of_samples =
+        table.samples.iter().rev().map(|sample| Scene::new(list, sample, &[&json!(sample.spec)]));
+    let of_fields = optional_fields(table).map(|field| Ok(field_scene(list, field)?.0));
+    // A scene that cannot be derived is a gap in another promise.
+    let scenes = Vec::from_iter(of_samples.chain(of_fields).filter_map(Result::ok));
+    // One function finds the references of all fields, so each kind of target is checked once.
+    for target in BTreeSet::from_iter(references(table).map(|(_, kind)| kind)) {
+        let found = scenes.iter().find_map(|scene| {
+            let spec = &scene.resource.object["spec"];
+            let mut needed = scene.needs.manifests.iter();
+            Some((scene, needed.find(|it| it.object["kind"] == target && refers_to(table, spec, it))?))
+        });
+        let fill = |(scene, blocker): (&Scene<'_>, &Manifest<'_>)| {
+            // Every scenario starts with an account.
+            let first = if blocker.kind.is_some_and(|it| it.table.secret.is_some()) {
+                format!("{}\ndelete {}\nsettle", blocker.apply(), blocker.name())
+            } else {
+                String::new()
+            };
+            let words = [
+                ("first", first),
+                ("setup", scene.needs.commands(&blocker.name())),
+                ("unblock", blocker.apply()),
+            ];
+            scene.fill(include_str!("wake.in"), &words)
+        };
+        let problem = || format!("make a sample or a value in promises.fields refer to a sample of {target}");
+        list.add(&target, found.map(fill).ok_or_else(problem));
+    }
+    if let Ok(scene) = Scene::usual(list)
+        && let Some((moved, true)) =
+            other_key(table, &scene.resource.object["spec"]).filter(|_| table.identity.claims)
+    {
+        let rival = Manifest::new(list.project, list.kind, "rival", &scene.resource.object["spec"]);
+        let words = [
+            ("apply rival", rival.apply()),
+            ("rival", rival.name()),
+            ("move", scene.with_spec(&moved).apply()),
+        ];
+        list.add("rival", Ok(scene.fill(include_str!("wake_rival.in"), &words)));
+    }
+}
+
+pub(super) fn protection(list: &mut Checklist<'_>) {
+    let Some(protects) = &list.kind.table.promises.protects else {
+        // The test that can see the kind's hooks relies on this exemption.
+        list.is_exempt("");
+        return;
+    };
+    for (name, edit) in &protects.edits {
+        let scenario = Scene::usual(list).and_then(|scene| {
+            let edited = scene.with_spec(&patched(scene.resource.object["spec"].clone(), Some(&edit.patch))?);
+            let words = [
+                ("edit", edited.apply()),
+                ("still", edit.still.clone()),
+                ("create", protects.create.clone()),
+                ("delete", protects.delete.clone()),
+            ];
+            Ok(scene.fill(include_str!("protection.in"), &words))
+        });
+        list.add(name, scenario);
+    }
+}
+
+pub(super) fn watch_order(list: &mut Checklist<'_>) {
+    let Some(awaits) = &list.kind.table.promises.awaits else { return };
+    let fill = |kind: &Kind| {
+        let spec = patched(json!(values::sample(&kind.table)?.spec), Some(&awaits.patch))?;
+        let other = Manifest::new(list.project, kind, "awaited", &spec);
+        let words =
+            [("apply other", other.apply()), ("other", other.name()), ("plural", kind.table.plural.clone())];
+        let mut scene = Scene::usual(list)?;
+        scene.needs.after.extend(awaits.setup.clone());
+        Ok(scene.fill(include_str!("watch_order.in"), &words))
+    };
+    let kind = list.project.kinds.iter().find(|it| it.table.kind == awaits.kind);
+    let scenario = kind.ok_or_else(|| "correct promises.awaits.kind".to_owned()).and_then(fill);
+    list.add(&awaits.kind, scenario);
+}
+
+pub(super) fn empty(list: &mut Checklist<'_>) {
+    let table = &list.kind.table;
+    let keys = table.promises.exempt.keys().filter(|key| key.starts_with("empty /"));
+    let allowed = Vec::from_iter(keys.clone().filter_map(|key| key.strip_prefix("empty "))).join(" ");
+    list.used_exemptions.extend(keys.map(String::as_str));
+    let allowed = if allowed.is_empty() { "none".to_owned() } else { format!("only {allowed}") };
+    let fill = |scene: Scene<'_>| scene.fill(include_str!("empty.in"), &[("allowed", allowed.clone())]);
+    for sample in table.samples.iter().filter(|_| table.lifecycle != Lifecycle::Observed) {
+        list.add(&sample.name, Scene::new(list, sample, &[&json!(sample.spec)]).map(fill));
+    }
+    // The entries of a list have optional fields of their own.
+    let has_entries = |field: &&Field| field.item.as_ref().is_some_and(|item| !item.fields.is_empty());
+    for field in optional_fields(table).filter(has_entries).filter(|field| field.wire.is_some()) {
+        list.add(&field.name, field_scene(list, field).map(|(scene, _)| fill(scene)));
+    }
+}

@@ -1,0 +1,154 @@
+//! Derives the scenarios that check each promise for each kind, and for each field where it applies.
+//!
+//! There are too many to commit, so `crates/cli/tests/it/promises.rs` asks for them when it runs.
+//!
+//! | Module | Job |
+//! |---|---|
+//! | `checks` | Fills the templates, one function for each promise |
+//! | `manifests` | Finds the manifests that a sample needs |
+//! | `values` | Gives each optional field a spec with it and one without it |
+
+mod checks;
+mod manifests;
+mod values;
+
+use crate::project::{Kind, Project};
+
+/// A rule that holds for every kind.
+#[derive(Clone, Copy, Debug)]
+pub struct Promise {
+    /// Its name in exemptions and in the names of checks.
+    pub name: &'static str,
+    /// The rule, in one sentence.
+    pub rule: &'static str,
+    derive: fn(&mut Checklist<'_>),
+}
+
+/// All promises.
+pub const PROMISES: [Promise; 8] = [
+    Promise {
+        name: "rollback",
+        rule: "A field that a CRD rollback drops is no edit",
+        derive: checks::rollback,
+    },
+    Promise {
+        name: "dependency",
+        rule: "Nothing is written or deleted for a resource that depends on one which has lost a field",
+        derive: checks::dependency,
+    },
+    Promise {
+        name: "rename",
+        rule: "A rename finishes in either order, whatever the two resources compete for",
+        derive: checks::rename,
+    },
+    Promise {
+        name: "wake",
+        rule: "A blocked resource is woken when its blocker changes",
+        derive: checks::wake,
+    },
+    Promise {
+        name: "protection",
+        rule: "An edit that removes a protection waits as its deletion would",
+        derive: checks::protection,
+    },
+    Promise {
+        name: "watch-order",
+        rule: "No guard depends on the order of two watches",
+        derive: checks::watch_order,
+    },
+    Promise { name: "empty", rule: "A create sends no empty value", derive: checks::empty },
+    Promise {
+        name: "unset",
+        rule: "Removing a field does in Cloudflare what its `unset` key says",
+        derive: checks::unset,
+    },
+];
+
+/// One scenario.
+#[derive(Clone, Debug)]
+pub struct Check {
+    /// The promise's name.
+    pub promise: &'static str,
+    /// `KIND/PROMISE/SUBJECT`, where the subject is a field, a sample or an order.
+    pub name: String,
+    /// The text of the scenario.
+    pub scenario: String,
+}
+
+/// The checks of one kind.
+#[derive(Debug)]
+pub struct Checklist<'p> {
+    project: &'p Project,
+    /// The kind.
+    pub kind: &'p Kind,
+    /// The checks that it is not exempt from.
+    pub checks: Vec<Check>,
+    /// What has neither a check nor an exemption, and the entries of `[promises]` that have no effect. Each names the fix.
+    pub gaps: Vec<String>,
+    /// The promise whose checks are being derived.
+    promise: &'static str,
+    used_exemptions: Vec<&'p str>,
+}
+
+impl<'p> Checklist<'p> {
+    /// Derives the checks of all kinds.
+    #[must_use]
+    pub fn all(project: &'p Project) -> Vec<Self> {
+        project.kinds.iter().map(|kind| Self::of(project, kind)).collect()
+    }
+
+    fn of(project: &'p Project, kind: &'p Kind) -> Self {
+        let (checks, gaps, used_exemptions) = Default::default();
+        let mut list = Self { project, kind, checks, gaps, promise: "", used_exemptions };
+        for promise in PROMISES {
+            list.promise = promise.name;
+            (promise.derive)(&mut list);
+        }
+        list.promise = "kustomize";
+        for field in crate::stages::unlisted_references(kind) {
+            if !list.is_exempt(&field) {
+                list.gap(&format!("kustomize's file lacks {field}; add it to [[references]] or [[inputs]]"));
+            }
+        }
+        let promises = &kind.table.promises;
+        for (key, reason) in &promises.exempt {
+            if !list.used_exemptions.contains(&key.as_str()) || reason.is_empty() {
+                list.gap(&format!(
+                    "the exemption {key:?} matches no check or has no reason; correct or remove it"
+                ));
+            }
+        }
+        for name in promises.fields.keys() {
+            if !values::optional_fields(&kind.table).any(|field| field.name == *name) {
+                list.gap(&format!("promises.fields.{name} is no optional field; correct or remove it"));
+            }
+        }
+        list
+    }
+
+    fn gap(&mut self, problem: &str) {
+        self.gaps.push(format!("{}: {problem}", self.kind.path));
+    }
+
+    fn is_exempt(&mut self, subject: &str) -> bool {
+        let keys = [format!("{} {subject}", self.promise), self.promise.to_owned()];
+        let found = keys.iter().find_map(|key| self.kind.table.promises.exempt.get_key_value(key));
+        self.used_exemptions.extend(found.map(|(key, _)| key.as_str()));
+        found.is_some()
+    }
+
+    /// Adds a check unless the kind is exempt from it. An error says why it cannot be derived.
+    fn add(&mut self, subject: &str, scenario: Result<String, String>) {
+        let promise = self.promise;
+        match scenario {
+            _ if self.is_exempt(subject) => {}
+            Ok(scenario) => {
+                let name = format!("{}/{promise}/{subject}", self.kind.table.kind);
+                self.checks.push(Check { promise, name, scenario });
+            }
+            Err(problem) => {
+                self.gap(&format!("{problem}, or give promises.exempt.\"{promise} {subject}\" a reason"))
+            }
+        }
+    }
+}
