@@ -57,6 +57,11 @@ pub(super) fn selected(asked: &[&Kind]) -> Vec<&'static Kind> {
     all.filter(|it| names.is_empty() || names.contains(&it.name)).collect()
 }
 
+/// Whether the kind's object is an API token, which has no name in its spec and cannot be exported.
+pub(super) fn is_token(kind: &Kind) -> bool {
+    kind.traits().is_credential
+}
+
 fn name_field(kind: &Kind) -> &'static str {
     kind.identity.key.first().unwrap_or(&DESCRIPTION)
 }
@@ -64,6 +69,10 @@ fn name_field(kind: &Kind) -> &'static str {
 /// Returns the name in a Cloudflare object or a request body.
 pub(super) fn name_of<'o>(kind: &Kind, object: &'o Value) -> Option<&'o str> {
     match kind.identity.format {
+        // kflare names a token after its resource, and adds a tag.
+        _ if is_token(kind) => {
+            Some(object["name"].as_str()?.strip_prefix("kflare default/")?.split_once(" [")?.0)
+        }
         IdFormat::Name => kind.id_of(object),
         _ => object.pointer(kind.field(name_field(kind))?.wire)?.as_str(),
     }
@@ -100,6 +109,9 @@ impl Target {
 
     /// Returns the name that the kind's object gets, or that of its parent for a document.
     pub(super) fn title(&self, kind: &Kind) -> Option<String> {
+        if is_token(kind) {
+            return Some(self.name());
+        }
         Some(self.fill(of(kind)?.spec.get(name_field(kind))?.as_str().unwrap_or("{name}")))
     }
 
@@ -114,6 +126,9 @@ impl Target {
     /// Whether an object has the name of the kind's test object, from before or after the edit.
     pub(super) fn owns(&self, kind: &Kind, object: &Value) -> bool {
         let Some((case, name)) = of(kind).zip(name_of(kind, object)) else { return false };
+        if is_token(kind) {
+            return self.matches("{name}", name);
+        }
         // Cloudflare may spell the zone in Unicode, and appends it to the name of a DNS record.
         let name = name.replace(self.zone_object["name"].as_str().unwrap_or(&self.zone), &self.zone);
         let is_record = kind.name == kinds::names::routing::RECORD_KIND;

@@ -3,7 +3,9 @@
 use std::time::Duration;
 
 use anyhow::{anyhow, bail};
+use cf_api::token::Secret;
 use harness::world::{Options, SECRET_NAME, SECRET_NAMESPACE, TOKEN_KEY, World};
+use k8s_openapi::ByteString;
 use kinds::table::Scope;
 use kinds::{Kind, names};
 use operator::queue::RequeueCause;
@@ -67,6 +69,13 @@ impl Cluster {
             .delete(kind.name, namespace(kind), &self.name)
             .map_err(|it| anyhow!(it.message))?;
         self.wait(kind, Value::is_null).await
+    }
+
+    /// Returns the credential in the Secret of the kind's resource.
+    pub(super) fn issued(&self, kind: &Kind) -> Option<Secret> {
+        let secret = self.world.kubernetes.get("Secret", namespace(kind), &self.name)?;
+        let value: ByteString = serde_json::from_value(secret["data"][kind.issued?.key].clone()).ok()?;
+        Secret::parse(&value.0).ok()
     }
 
     /// Removes a resource whatever its state, so that the operator stops retrying it.

@@ -141,8 +141,17 @@ impl Guard {
     }
 
     /// Sends a call that is not the operator's, and returns Cloudflare's answer.
-    pub(super) async fn send(&self, mut request: Request<Bytes>) -> anyhow::Result<Result<Value, ApiError>> {
-        request.headers_mut().insert(AUTHORIZATION, self.secret.header_value());
+    pub(super) async fn send(&self, request: Request<Bytes>) -> anyhow::Result<Result<Value, ApiError>> {
+        self.send_as(&self.secret, request).await
+    }
+
+    /// The same with another token.
+    pub(super) async fn send_as(
+        &self,
+        token: &Secret,
+        mut request: Request<Bytes>,
+    ) -> anyhow::Result<Result<Value, ApiError>> {
+        request.headers_mut().insert(AUTHORIZATION, token.header_value());
         Ok(self.result(&self.clone().exchange(request).await?))
     }
 

@@ -8,6 +8,7 @@ use anyhow::{Context, anyhow, bail, ensure};
 use bytes::Bytes;
 use cf_api::error::Class;
 use http::{Method, Request};
+use kinds::json::as_text;
 use kinds::{Kind, names};
 use operator::Config;
 use serde_json::{Map, Value, json};
@@ -70,7 +71,8 @@ impl Test<'_> {
     async fn all(&mut self) -> anyhow::Result<()> {
         let (account, target) = (self.account, &self.account.target);
         let secret = json!({ "name": names::SECRET_NAME, "namespace": names::SECRET_NAMESPACE });
-        let spec = json!({ "accountID": target.account, "tokenSecretRef": secret });
+        let grant = json!({ "namespaces": { "names": ["default"] }, "zones": [target.zone], "permissions": ["Zone Read"] });
+        let spec = json!({ "accountID": target.account, "tokenSecretRef": secret, "tokenGrants": [grant] });
         self.observe(ACCOUNT, &spec, json!({ "id": target.account })).await?;
         let spec = json!({ "name": target.zone, "accountRef": { "name": target.name() } });
         self.observe(ZONE, &spec, json!({ "id": target.zone_object["id"], "name": target.zone })).await?;
@@ -156,6 +158,10 @@ impl Test<'_> {
     /// Runs the steps before the delete. Returns the object if all of them pass.
     async fn lifecycle(&self, kind: &'static Kind, case: &Case, row: &mut Row) -> Option<Listed> {
         let mut spec = case.spec.clone();
+        if case::is_token(kind) {
+            self.step(kind, row, "create", self.reconcile(kind, &spec)).await?;
+            return self.step(kind, row, "use", self.use_token(kind)).await;
+        }
         let created = self.step(kind, row, "create", self.write(kind, &spec)).await?;
         let idle = async {
             let writes = self.reconcile(kind, &spec).await?;
@@ -217,6 +223,18 @@ impl Test<'_> {
     async fn write(&self, kind: &'static Kind, spec: &Map<String, Value>) -> anyhow::Result<Written> {
         let writes = self.reconcile(kind, spec).await?;
         Ok(Written { writes, object: self.export(kind, spec).await?.1 })
+    }
+
+    /// Reads the zone with the token that the operator has made. Only such a call shows that its restrictions let it work.
+    async fn use_token(&self, kind: &'static Kind) -> anyhow::Result<Listed> {
+        let (guard, zone) = (&self.account.guard, as_text(&self.account.target.zone_object["id"]));
+        let token = self.cluster.issued(kind).context("the operator has not stored the token")?;
+        let request = Request::get(format!("/zones/{zone}")).body(Bytes::new())?;
+        eventually(async || {
+            guard.send_as(&token, request.clone()).await?.context("the new token cannot read the zone")?;
+            self.find(kind).await?.context("Cloudflare does not list the object")
+        })
+        .await
     }
 
     async fn drift(

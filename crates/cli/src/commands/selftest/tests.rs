@@ -223,7 +223,7 @@ fn skipped_kinds_are_no_failure_but_no_success_either() {
         let outcome = selftest(world, world.ways().1, "--kinds DNSRecord,Tunnel,ZoneSettings").await;
         expect![[r#"
             DNSRecord skipped, permission: the token needs "DNS: Edit" on the zone
-            Tunnel skipped, permission: the token needs "Cloudflare Tunnel: Edit" on the account
+            Tunnel skipped, permission: the token needs "Cloudflare Tunnel: Edit" or "Argo Tunnel (Legacy): Edit" on the account
             ZoneSettings skipped, permission: the token needs "Zone Settings: Read" on the zone
             no object was tested: see why the kinds were skipped"#]]
         .assert_eq(&problems(&outcome));
