@@ -109,6 +109,7 @@ pub(super) fn convert(inventory: &mut Inventory, verifier: &Verifier, namespace:
                 yaml::document(&manifest)
             };
             let converted = specs_of(rule, &mut earlier)
+                .and_then(|specs| within_plan(specs, &zone.wire))
                 .and_then(|specs| specs.into_iter().map(document).collect::<Result<String, _>>());
             match converted {
                 Ok(text) => inventory.page_rules.converted.entry(zone.name.clone()).or_default().push(text),
@@ -116,6 +117,27 @@ pub(super) fn convert(inventory: &mut Inventory, verifier: &Verifier, namespace:
             }
         }
     }
+}
+
+/// Leaves out Origin Cache Control below Enterprise. A Page Rule can set it on every plan, but a cache rule cannot.
+fn within_plan(
+    mut specs: BTreeMap<&'static str, Value>,
+    zone: &Value,
+) -> Result<BTreeMap<&'static str, Value>, String> {
+    let cache = specs.get_mut(CACHE).and_then(Value::as_object_mut);
+    let Some(cache) = cache.filter(|_| zone["plan"]["legacy_id"] != "enterprise") else { return Ok(specs) };
+    if cache.remove("originCacheControl") == Some(json!(false)) {
+        return Err("below Enterprise, a CacheRule cannot turn Origin Cache Control off".to_owned());
+    }
+    if cache.keys().all(|field| matches!(field.as_str(), "expression" | "priority")) {
+        specs.remove(CACHE);
+    }
+    if specs.is_empty() {
+        return Err(
+            "below Enterprise, Origin Cache Control is always on, and it has no other setting".to_owned()
+        );
+    }
+    Ok(specs)
 }
 
 /// Returns the spec of each kind that a Page Rule needs, and adds the rule to the `earlier` ones.

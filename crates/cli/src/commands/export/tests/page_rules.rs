@@ -80,3 +80,26 @@ fn a_token_that_cannot_read_page_rules_exports_the_rest() {
               Page Rules in example.com: an account-owned token cannot read them; use a user's token with "Page Rules: Read""#]].assert_eq(&[refused, owned].map(|it| about_page_rules(&it.summary)).join("\n"));
     });
 }
+
+#[test]
+fn origin_cache_control_is_proposed_only_for_enterprise() {
+    in_world(Options::default(), async |world| {
+        let rules = [
+            ("*/on", "explicit_cache_control", json!("on")),
+            ("*/off", "explicit_cache_control", json!("off")),
+        ];
+        add(
+            world,
+            &world.cloudflare.add_zone(ACCOUNT_ID, "example.com", sandbox::cloudflare::Plan::Free),
+            &rules,
+        );
+        add(
+            world,
+            &world.cloudflare.add_zone(ACCOUNT_ID, "example.org", sandbox::cloudflare::Plan::Enterprise),
+            &rules,
+        );
+        let summary = about_page_rules(&export(world, "").await.unwrap().summary);
+        assert_eq!(summary.matches("in example.com: below Enterprise").count(), 2, "{summary}");
+        assert!(!summary.contains("in example.org: "), "{summary}");
+    });
+}
