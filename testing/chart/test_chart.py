@@ -375,7 +375,7 @@ class Scope(unittest.TestCase):
 
     def test_secret_namespaces_hold_all_access_to_secrets(self) -> None:
         moved = {each for each in self.unlimited if each.resource == "secrets"}
-        moved |= {each for each in self.unlimited if each.resource == "deployments" and each.verb not in READS}
+        moved |= {each for each in self.unlimited if each.resource in {"deployments", "poddisruptionbudgets"} and each.verb not in READS}
         for setting, namespaces in {"rbac.clusterWideSecrets=false": "ops", "secretNamespaces={a,ops}": "ops,a"}.items():
             release = quick("--set", setting)
             self.assertEqual(release.env["SECRET_NAMESPACES"], namespaces)
@@ -430,6 +430,15 @@ class Scope(unittest.TestCase):
             self.assertEqual({each for each in grants if each.resource in unused or STRRL in each.name or "cloudflared" in each.name}, set())
             self.assertEqual({each.verb for each in grants if each.resource == "leases"}, {"create", "get", "update"})
             self.assertEqual({each.verb for each in grants if each.resource in {"ingresses", "services"}}, {"list", "watch"})
+
+    def test_the_manual_says_what_is_left_without_ingresses(self) -> None:
+        manual = (HERE.parents[1] / "docs/install.md").read_text()
+        (row,) = re.findall(r"`serveIngresses=false` \| kflare has no access to (.*)\. It can still read (.*), for ", manual)
+        denied, read = ({name.lower() for name in re.split(", | or | and ", names)} for names in row)
+        grants = quick("--set", "serveIngresses=false").grants()
+        self.assertEqual({each.resource for each in grants} & denied, set())
+        for resource in read:
+            self.assertEqual({each.verb for each in grants if each.resource == resource}, {"list", "watch"}, resource)
 
     def test_an_observer_cannot_disturb_another_ingress_controller(self) -> None:
         release = quick(*values("tunnel"), "--set", "observeOnly=true,customResources=false,cloudflared.replicaCount=2")

@@ -41,8 +41,8 @@ of resolved.roleNamespaces, and `secrets` for each of resolved.secretNamespaces.
   {{- $verbs := dict $place $rule.verbs -}}
   {{- if and $resolved.secretNamespaces (eq $resource "secrets") -}}
     {{- $verbs = dict "secrets" $rule.verbs -}}
-  {{- else if and $resolved.secretNamespaces (eq $resource "deployments") -}}
-    {{- /* A Deployment can mount any Secret of its namespace, and cloudflared cannot run without one. */ -}}
+  {{- else if and $resolved.secretNamespaces (has $resource (list "deployments" "poddisruptionbudgets")) -}}
+    {{- /* A Deployment can mount any Secret of its namespace, and cloudflared cannot run without one. A budget goes with it. */ -}}
     {{- $verbs = dict $place (include "kflare.readVerbs" $rule | fromJsonArray) "secrets" (without $rule.verbs "get" "list" "watch") -}}
   {{- end -}}
   {{- range $place, $list := $verbs -}}
