@@ -133,3 +133,19 @@ fn the_page_of_metrics_names_every_metric() {
     let untold: Vec<_> = names.iter().filter(|name| !is_told(name)).collect();
     assert_eq!(untold, [""; 0], "docs/reference/metrics.md does not name them");
 }
+
+/// Flux removes an annotation that a plain `kubectl annotate` has set, which can delete a record or lift a login.
+#[test]
+fn every_command_that_annotates_works_under_flux_or_says_to_commit() {
+    let mut unsafe_commands = Vec::new();
+    for (name, page) in pages() {
+        for section in page.split("\n#").filter(|section| !section.contains("(gitops.md#annotations)")) {
+            let commands = section
+                .lines()
+                .filter(|line| line.trim_start().starts_with("kubectl") && line.contains(" annotate "));
+            let plain = commands.filter(|line| !line.contains("--field-manager=flux-client-side-apply"));
+            unsafe_commands.extend(plain.map(|line| format!("{}: {line}", name.display())));
+        }
+    }
+    assert!(unsafe_commands.is_empty(), "{}", unsafe_commands.join("\n"));
+}
