@@ -58,21 +58,31 @@ pub fn is_same(one: &str, other: &str) -> bool {
 /// Returns the one of these real names that `name` was probably meant to be.
 #[must_use]
 pub fn nearest_of<'n>(name: &str, real: impl Iterator<Item = &'n str>) -> Option<&'n str> {
-    // Some guides write a row of the dashboard as `Zone - DNS - Edit`.
-    let parts = Vec::from_iter(name.split(" - "));
+    // Some guides write a row of the dashboard as `Zone - DNS - Edit` or `Zone:DNS:Edit`.
+    let separator = if name.contains(' ') { " - " } else { ":" };
+    let parts = Vec::from_iter(name.split(separator));
     let name = normalized(&parts[parts.len().saturating_sub(2)..].join(" "));
     let real = Vec::from_iter(real.map(|it| (normalized(it), it)));
     let found = nearest(&name, real.iter().map(|(normalized, _)| normalized.as_str()))?;
     real.iter().find(|(normalized, _)| normalized == found).map(|(_, name)| *name)
 }
 
+fn well_known() -> Vec<String> {
+    let groups = GROUPS.split('|').chain(ALIASES.map(|(_, current)| current));
+    let all = groups.flat_map(|group| ["Read", "Write"].map(|it| format!("{group} {it}")));
+    all.chain(["Cache Purge".to_owned()]).collect()
+}
+
+/// Whether kflare knows a permission by this name. Cloudflare has not just introduced such a name.
+#[must_use]
+pub fn is_well_known(name: &str) -> bool {
+    well_known().iter().any(|known| is_same(known, name))
+}
+
 /// Returns the well-known permission that `name` looks like a misspelling of.
 #[must_use]
 pub fn misspelling_of(name: &str) -> Option<String> {
-    let groups = GROUPS.split('|').chain(ALIASES.map(|(_, current)| current));
-    let mut known =
-        Vec::from_iter(groups.flat_map(|group| ["Read", "Write"].map(|it| format!("{group} {it}"))));
-    known.push("Cache Purge".to_owned());
+    let known = well_known();
     let found = nearest_of(name, known.iter().map(String::as_str))?;
     (!is_same(found, name)).then(|| found.to_owned())
 }
@@ -98,7 +108,7 @@ mod tests {
 
     #[test]
     fn a_misspelling_gets_the_real_name() {
-        for wrong in ["DNS Wirte", "Zone - DNS - Edit", "DSN: Edit"] {
+        for wrong in ["DNS Wirte", "Zone - DNS - Edit", "Zone:DNS:Edit", "DSN: Edit"] {
             assert_eq!(misspelling_of(wrong).as_deref(), Some("DNS Write"), "{wrong}");
         }
         for right in ["DNS: Edit", "Cache Purge", "Magic Transit Write"] {

@@ -2,6 +2,7 @@
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
+use jiff::Timestamp;
 use sandbox::cloudflare::Cloudflare;
 use serde_json::Value;
 use sha2::{Digest as _, Sha256};
@@ -9,7 +10,13 @@ use sha2::{Digest as _, Sha256};
 /// `current`, `previous` during the overlap of a rotation, or `refused`. The Secret's keys can have any names.
 pub(crate) fn state(api: &Cloudflare, secret: &Value) -> &'static str {
     if !secret["data"]["CF_API_TOKEN"].is_null() {
-        return if api_token(api, secret).is_some_and(|it| it["status"] == "active") {
+        let has_expired = |token: &Value| {
+            token["expires_on"]
+                .as_str()
+                .and_then(|it| it.parse::<Timestamp>().ok())
+                .is_some_and(|end| end <= api.now())
+        };
+        return if api_token(api, secret).is_some_and(|it| it["status"] == "active" && !has_expired(&it)) {
             "current"
         } else {
             "refused"

@@ -71,12 +71,22 @@ pub(super) fn refusal(
         Some((_, limit)) => format!(
             "CloudflareAccount {account} grants {right} for at most {limit}; set spec.duration to that or less"
         ),
-        None => not_granted(member, &account, grants, right),
+        None => not_granted(member, &account, right),
     }))
 }
 
+/// Returns the names of the permissions in all grants of the member's account.
+pub(super) fn permissions(member: &Member) -> impl Iterator<Item = &str> {
+    let grants =
+        member.account.found().into_iter().flat_map(|it| items(&it.spec, rights::route(member).grants));
+    grants
+        .flat_map(|grant| ["permissions", "accountPermissions"].map(|it| items(grant, it)))
+        .flatten()
+        .map(as_text)
+}
+
 /// Says that no grant has a right, and whether the token or a grant seems to have misspelled its permission.
-fn not_granted(member: &Member, account: &Key, grants: &[Value], right: &Right) -> String {
+fn not_granted(member: &Member, account: &Key, right: &Right) -> String {
     let (namespace, field) = (&member.object.metadata.namespace, rights::route(member).grants);
     let asked = right.permission.as_deref().unwrap_or_default();
     if let Some(meant) = permission_names::misspelling_of(asked) {
@@ -84,11 +94,9 @@ fn not_granted(member: &Member, account: &Key, grants: &[Value], right: &Right) 
             "{asked:?} is not granted, and is no permission that kflare knows; did you mean {meant:?}?"
         );
     }
-    let lists =
-        grants.iter().flat_map(|grant| ["permissions", "accountPermissions"].map(|it| items(grant, it)));
     let is_meant =
         |name: &&str| permission_names::misspelling_of(name).is_some_and(|meant| is_same(&meant, asked));
-    let advice = match lists.flatten().map(as_text).find(is_meant) {
+    let advice = match permissions(member).find(is_meant) {
         Some(wrong) => format!("ask the account's owner to correct {wrong:?} in"),
         None => "remove it, or ask the account's owner to add it to".to_owned(),
     };

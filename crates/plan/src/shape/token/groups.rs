@@ -1,7 +1,7 @@
 //! Finds the permission groups that a spec names. A token has a group by its ID, which stays when Cloudflare renames it.
 
 use kinds::json::{items, text};
-use kinds::permission_names::is_same;
+use kinds::permission_names::{is_same, is_well_known, misspelling_of};
 use serde_json::Value;
 
 use super::observe::{self, find};
@@ -48,21 +48,29 @@ fn unnamed(member: &Member, token: &Value, right: &Right) -> Vec<Right> {
     held.filter(|held| held.has_target_of(right) && !is_asked(held)).collect()
 }
 
-/// Whether a right of a token may be one that the spec still asks for under a former name.
-pub(super) fn may_be_renamed(member: &Member, token: &Value, held: &Right) -> bool {
-    let unknown = unknown(member).iter().filter(|right| right.has_target_of(held)).count();
-    let unnamed = unnamed(member, token, held);
-    unnamed.contains(held) && unnamed.len() <= unknown
+/// Whether Cloudflare lists no group with this name, in any scope.
+fn is_gone(member: &Member, name: &str) -> bool {
+    !observe::groups(member).iter().any(|group| is_same(text(group, "name"), name))
 }
 
-/// Returns the group that had the name of a right when the same spec was last in sync.
-fn renamed<'m>(member: &'m Member, right: &Right) -> Option<&'m Value> {
-    let token = find(member, member.recorded_id()?).filter(|_| was_in_sync(member))?;
-    let is_alone = unknown(member).iter().filter(|other| other.has_target_of(right)).count() == 1;
-    match unnamed(member, token, right).as_slice() {
-        [only] if is_alone => named(member, right.scope, only.permission.as_deref()?),
-        _ => None,
+/// Whether a name in a grant may be meant for the permission that a token has: as a typo, or as its former name.
+pub(super) fn may_stand_for(member: &Member, granted: &str, held: &str) -> bool {
+    match misspelling_of(granted) {
+        Some(meant) => is_same(&meant, held),
+        None => !is_well_known(held) && is_gone(member, granted),
     }
+}
+
+/// Returns the group that had the name of a right before Cloudflare renamed it.
+fn renamed<'m>(member: &'m Member, right: &Right) -> Option<&'m Value> {
+    let token = find(member, member.recorded_id()?)?;
+    let is_alone = unknown(member).iter().filter(|other| other.has_target_of(right)).count() == 1;
+    let unnamed = unnamed(member, token, right);
+    let [only] = unnamed.as_slice() else { return None };
+    let (asked, held) = (right.permission.as_deref()?, only.permission.as_deref()?);
+    // After an edit, the spec may instead have a wrong name in place of a right one.
+    let is_evident = was_in_sync(member) || is_well_known(asked) && may_stand_for(member, asked, held);
+    if is_alone && is_evident { named(member, right.scope, held) } else { None }
 }
 
 /// Returns the warning about a permission that Cloudflare has renamed.

@@ -7,6 +7,7 @@ use cf_api::request::{Method, Request as Call};
 use jiff::Timestamp;
 use kinds::hooks::domain_name;
 use kinds::json::{as_items, text};
+use kinds::permission_names::is_well_known;
 use kinds::table::{Paging, ParentRead};
 use kinds::{Kind, Reason};
 use serde_json::{Value, json};
@@ -110,7 +111,13 @@ pub(super) fn next_read(member: &Member) -> Option<Read> {
         return read(ReadTarget::Recorded, get(routes.item, &id)?, None);
     }
     let groups = rights::route(member).groups;
-    if may_get_token && *member.detail(groups) == Observed::Unread {
+    // Only the list of groups shows whether an unfamiliar name has replaced one that is granted.
+    let has_unfamiliar_name = || {
+        let mut held = tokens(member).iter().flat_map(|token| rights::held(token, &[]));
+        !member.object.is_deleting()
+            && held.any(|right| right.permission.is_some_and(|name| !is_well_known(&name)))
+    };
+    if *member.detail(groups) == Observed::Unread && (may_get_token || has_unfamiliar_name()) {
         return read(ReadTarget::Detail(groups), get(groups, "")?, Some(Paging::Single));
     }
     let asks_for_zones = may_get_token && !member.object.spec[ZONES].is_null();

@@ -53,14 +53,15 @@ fn exceeds_grants(member: &Member, token: &Value, now: Timestamp) -> bool {
         return true;
     }
     let expiry = time(&token["expires_on"]);
-    // The grants have the names of the spec, which may no longer be those of Cloudflare.
-    let may_be_renamed = |right: &Right| {
-        !grants::is_never_granted(right)
-            && groups::may_be_renamed(member, token, right)
-            && grants::ensure_granted(member, expiry, now).is_ok()
+    // Neither a typo in a grant nor Cloudflare's renaming of a permission withdraws it.
+    let has_other_name = |right: &Right| {
+        let held = right.permission.as_deref().unwrap_or_default();
+        let mut names = grants::permissions(member).filter(|name| groups::may_stand_for(member, name, held));
+        let named = |name: &str| Right { permission: Some(name.to_owned()), ..right.clone() };
+        !grants::is_never_granted(right) && names.any(|name| !lacks_grant(member, &named(name), expiry, now))
     };
     let held = rights::held(token, observe::zones(member));
-    held.iter().any(|right| lacks_grant(member, right, expiry, now) && !may_be_renamed(right))
+    held.iter().any(|right| lacks_grant(member, right, expiry, now) && !has_other_name(right))
 }
 
 fn lacks_grant(member: &Member, right: &Right, expiry: Option<Timestamp>, now: Timestamp) -> bool {
@@ -236,7 +237,8 @@ pub(super) fn remark(member: &Member) -> Option<String> {
     let others = Vec::from_iter(tokens(member).iter().filter(|token| is_of_other_cluster(member, token)));
     let known =
         BTreeSet::from_iter(others.iter().filter(|token| is_known(token)).map(|token| cluster_of(token)));
-    let unknown = others.iter().filter(|token| !known.contains(&cluster_of(token)));
+    let unknown =
+        others.iter().filter(|token| !known.contains(&cluster_of(token)) && token["status"] != "expired");
     let ids = Vec::from_iter(unknown.map(|token| text(token, "id").to_owned()));
     if ids.is_empty() {
         return None;

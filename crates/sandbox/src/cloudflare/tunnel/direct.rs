@@ -96,7 +96,9 @@ impl Cloudflare {
         self.world().change_tunnel(now, tunnel_id, |tunnel| tunnel.networks = networks)
     }
 
-    fn now(&self) -> Timestamp {
+    /// The time of the sandbox.
+    #[must_use]
+    pub fn now(&self) -> Timestamp {
         self.shared.clock.now()
     }
 }
