@@ -6,9 +6,7 @@ use kinds::table::{Call, Lifecycle};
 use kinds::{Reason, names};
 
 use crate::decide::{account, deletion};
-use crate::model::{
-    ApplyTask, DeleteTask, Hold, Member, MemberId, Snapshot, Step, context, gitops, policy, rollback,
-};
+use crate::model::{ApplyTask, DeleteTask, Hold, Member, MemberId, Snapshot, Step, context, gitops, policy};
 use crate::ownership::patches::annotate;
 use crate::ownership::{clear_deleting, read_only, registration, synced, take_back_create_intent};
 use crate::shape;
@@ -74,9 +72,6 @@ fn apply(snapshot: &Snapshot, id: &MemberId, member: &Member, now: Timestamp) ->
         return account::step(member);
     }
     policy::ensure_valid_management(member)?;
-    if let Some(stamp) = rollback::outdated_annotation(member) {
-        return Ok(annotate(member, (names::SPEC_STAMP, &stamp)));
-    }
     let context = context::for_apply(member)?;
     if member.kind.lifecycle == Lifecycle::Publishing {
         return member.published.as_ref().and_then(|it| it.hold.clone()).map_or(Ok(Step::Done), Err);

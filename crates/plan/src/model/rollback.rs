@@ -2,7 +2,7 @@
 //! does not raise the generation for that.
 //!
 //! The evidence is a *stamp* of the spec, which must itself survive the rollback. A managed resource has it in
-//! `status.syncedHash`. The other kinds have no such field in their released CRDs, so they have it in an annotation.
+//! `status.syncedHash`. An account has no such field in its released CRDs, so it has the stamp in an annotation.
 
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
@@ -87,7 +87,11 @@ pub(crate) fn is_stamped(resource: &Resource) -> bool {
 #[must_use]
 pub fn has_lost_fields(resource: &Resource) -> bool {
     let mut parts = recorded(resource).into_iter().flat_map(|stamp| stamp.split('-'));
-    if parts.next().and_then(|part| part.parse().ok()) != Some(resource.metadata.generation) {
+    // A deletion raises the generation, but is no edit.
+    let generation = resource.metadata.generation;
+    let is_current =
+        |stamped: i64| stamped == generation || resource.is_deleting() && stamped + 1 == generation;
+    if !parts.next().and_then(|part| part.parse().ok()).is_some_and(is_current) {
         return false;
     }
     let Some(values) = parts.next().and_then(|part| part.parse::<usize>().ok()) else { return false };
@@ -97,11 +101,11 @@ pub fn has_lost_fields(resource: &Resource) -> bool {
     now.values < values || now.values == values && hash.is_some_and(|hash| hash != now.hash)
 }
 
-/// Returns the new value of the annotation, if a resource that is not managed needs one.
+/// Returns the new value of the annotation, if an account needs one.
 pub(crate) fn outdated_annotation(member: &Member) -> Option<String> {
     /// The number of required fields, by kind.
     static REQUIRED: LazyLock<BTreeMap<&str, usize>> = LazyLock::new(|| {
-        let unmanaged = kinds::KINDS.iter().filter(|kind| kind.lifecycle != Lifecycle::Managed);
+        let unmanaged = kinds::KINDS.iter().filter(|kind| kind.lifecycle == Lifecycle::Observed);
         unmanaged.map(|kind| (kind.name, items(&kind.spec_schema(), "required").len())).collect()
     });
     let Member { kind, object, .. } = member;

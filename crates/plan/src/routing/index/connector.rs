@@ -100,7 +100,10 @@ impl Index {
             return ConnectorNeed::Later;
         }
         let is_deletion_held = object.is_deleting() && !waits_for_connector(&object);
-        if is_deletion_held || asks_for_connector(&object) || has_lost_fields(&object) {
+        if is_deletion_held
+            || asks_for_connector(&object)
+            || has_lost_fields(&object) && !object.is_deleting()
+        {
             return ConnectorNeed::Keep;
         }
         ConnectorNeed::End(key.clone())
