@@ -226,8 +226,11 @@ groups! {
         /// Returns what would be left open to anyone by the deletion of a resource's object or, if the resource is not being
         /// deleted, by its update. It may list zones and their records.
         opens: Option<fn(resource: &Resource, list: &mut Lister<'_>) -> Option<String>> = None,
-        /// For a kind whose update can open something: returns the spec, extended to keep what the object protects now.
-        keeps_closed: Option<fn(resource: &Resource) -> Value> = None,
+        /// For a kind whose update can open something: returns the spec, extended to keep what the object protects now, except
+        /// what one of the `successors` is to protect.
+        keeps_closed: Option<fn(resource: &Resource, successors: &[&Resource]) -> Value> = None,
+        /// Whether a write for a spec may have to wait for the kind in `after`.
+        may_wait: fn(spec: &Value) -> bool = |_| true,
         /// Says what is still public if the object outlives its resource.
         stays_public: fn(spec: &Value) -> Option<String> = |_| None,
     }

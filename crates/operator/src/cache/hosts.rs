@@ -34,6 +34,9 @@ impl Cache {
             for kind in self.kinds() {
                 let after = kind.hooks.exposure.after.filter(|(name, _)| *name == change.member.kind);
                 woken.extend(after.into_iter().flat_map(|(_, reason)| self.blocked(kind, reason)));
+                if kind.name == change.member.kind && kind.hooks.exposure.keeps_closed.is_some() {
+                    woken.extend(self.blocked(kind, Reason::InUse).filter(|other| *other != change.member));
+                }
             }
         }
         let became = |test: fn(&ObjectSummary) -> bool| {

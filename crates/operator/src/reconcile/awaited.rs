@@ -1,9 +1,9 @@
 //! Makes sure that a write does not overtake a resource that it must wait for. The two kinds have separate watches, so the
 //! cache may lack a resource that was applied first.
 
-use kinds::{Kind, Resource};
+use kinds::{Kind, Reason, Resource};
 use kube::api::ListParams;
-use plan::{Act, Lookup, MemberId, Request};
+use plan::{Act, Hold, Lookup, Member, MemberId, Request};
 
 use super::{Reconcile, gather};
 use crate::cache::scope::kind_apis;
@@ -16,7 +16,7 @@ impl Reconcile<'_> {
         let writes = acts.iter().filter(|act| matches!(act.request, Request::Cloudflare { .. }));
         let mut members =
             writes.flat_map(|act| &act.parts).filter_map(|it| self.snapshot.members.get(&it.member));
-        members.any(|member| member.kind.hooks.exposure.after.is_some() && !member.object.is_deleting())
+        members.any(may_wait)
     }
 
     /// Gives the members the current resources that they may have to wait for. If the cache is behind, it defers them.
@@ -33,36 +33,52 @@ impl Reconcile<'_> {
         if member.kind.traits().has_settings {
             tokio::time::sleep(APPLY_TAKES).await;
         }
-        if self.is_cache_current(awaited).await == Some(true) {
-            return gather::awaited(&self.context.shared.lock().cache, &mut self.snapshot);
+        let is_current = self.is_cache_current(awaited).await;
+        match is_current {
+            Ok(true) => return gather::awaited(&self.context.shared.lock().cache, &mut self.snapshot),
+            Ok(false) => tokio::time::sleep(plan::limits::CATCH_UP_DELAY).await,
+            Err(_) => {}
         }
-        tokio::time::sleep(plan::limits::CATCH_UP_DELAY).await;
-        for member in self.snapshot.members.values_mut().filter(|member| !member.object.is_deleting()) {
-            member.progress.deferred = true;
+        for member in self.snapshot.members.values_mut().filter(|member| may_wait(member)) {
+            match &is_current {
+                Ok(_) => member.progress.deferred = true,
+                Err(error) => {
+                    let message = format!(
+                        "the change waits, because Kubernetes does not list {}: {error}",
+                        awaited.plural
+                    );
+                    member.progress.hold.get_or_insert(Hold::new(Reason::APIError, message));
+                }
+            }
         }
     }
 
-    /// Whether the cache has the current spec of every resource of a kind. `None` if the uncached list fails.
-    async fn is_cache_current(&self, kind: &'static Kind) -> Option<bool> {
+    /// Whether the cache has the current spec of every resource of a kind.
+    async fn is_cache_current(&self, kind: &'static Kind) -> Result<bool, kube::Error> {
         let shared = &self.context.shared;
         let apis = kind_apis(&self.context.sender.kubernetes, kind, &shared.lock().cache.scope.namespaces);
         for api in apis {
             let mut next = Some(ListParams::default().limit(KUBERNETES_PAGE));
             while let Some(params) = next {
-                let page = api.list_metadata(&params).await.ok()?;
+                let page = api.list_metadata(&params).await?;
                 let cache = &shared.lock().cache;
                 for item in page.items {
                     let listed = Resource { metadata: object::meta(item.metadata), ..Resource::default() };
                     if cache.scope.includes(kind, &listed) && !has_spec(cache, kind, &listed) {
-                        return Some(false);
+                        return Ok(false);
                     }
                 }
                 next =
                     page.metadata.continue_.filter(|it| !it.is_empty()).map(|it| params.continue_token(&it));
             }
         }
-        Some(true)
+        Ok(true)
     }
+}
+
+fn may_wait(member: &Member) -> bool {
+    let exposure = &member.kind.hooks.exposure;
+    exposure.after.is_some() && (exposure.may_wait)(&member.object.spec) && !member.object.is_deleting()
 }
 
 fn has_spec(cache: &Cache, kind: &'static Kind, listed: &Resource) -> bool {

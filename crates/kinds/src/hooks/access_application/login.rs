@@ -59,9 +59,11 @@ fn former(application: &Resource) -> Vec<&str> {
 }
 
 /// Returns the spec with the former addresses as further destinations.
-pub(super) fn with_former_addresses(application: &Resource) -> Value {
+pub(super) fn with_former_addresses(application: &Resource, successors: &[&Resource]) -> Value {
     let mut spec = application.spec.clone();
-    let added = former(application).into_iter().map(|uri| json!({ "uri": uri }));
+    let taken = Vec::from_iter(successors.iter().flat_map(|other| uris(&other.spec)));
+    let is_taken = |uri: &&str| taken.iter().any(|it| it.eq_ignore_ascii_case(uri));
+    let added = former(application).into_iter().filter(|uri| !is_taken(uri)).map(|uri| json!({ "uri": uri }));
     spec["destinations"] = items(&application.spec, "destinations").iter().cloned().chain(added).collect();
     spec
 }

@@ -47,6 +47,7 @@ pub static HOOKS: Hooks = hooks! {
     exposure {
         after: AFTER_APPLICATION,
         waits: |wanted, live, other| awaited_login(proxied_name(wanted), proxied_name(live), other),
+        may_wait: |spec| spec["proxied"] == true || spec["tunnelRef"].is_object(),
         takes_host: true,
     }
     deletion {

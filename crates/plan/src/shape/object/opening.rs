@@ -8,7 +8,7 @@ use serde_json::Value;
 
 use super::{losses, update};
 use crate::limits;
-use crate::model::{ApplyTask, Desired, Hold, Member, Step, is_guarded, next_poll_delay, policy};
+use crate::model::{ApplyTask, Desired, Hold, Member, Step, awaited, is_guarded, next_poll_delay, policy};
 use crate::ownership::synced::was_in_sync;
 
 /// Whether the member has an edit that may remove a protection. Reverting a change made outside kflare is no edit.
@@ -31,10 +31,14 @@ pub(super) fn update(task: &ApplyTask<'_>, live: &Value, external: &str) -> Resu
     let (Some(mut hold), Some(keeps_closed)) = (objection, member.kind.hooks.exposure.keeps_closed) else {
         return update::step(task, live, external);
     };
-    let desired = Desired::of(member.kind, &keeps_closed(&member.object), &context.parents);
+    // Cloudflare gives an address to one object only, so a resource that lacks nothing else must get it from this one.
+    let is_successor =
+        |other: &&Member| other.object.has_reason(Reason::AlreadyExists) && awaited::counts(member, other);
+    let successors = Vec::from_iter(member.awaited.iter().filter(is_successor).map(|other| &other.object));
+    let desired = Desired::of(member.kind, &keeps_closed(&member.object, &successors), &context.parents);
     let desired = desired.map_err(|_| hold.clone())?;
     let step = update::step(&ApplyTask { desired: &desired, ..*task }, live, external)?;
-    if step != Step::Done {
+    if step != Step::Done || desired.canonical == task.desired.canonical {
         return Ok(step);
     }
     hold.message = format!(
