@@ -98,7 +98,9 @@ impl Inputs {
         if !cluster.resources.is_ready_for(RECORD_KIND) || !cluster.routing.is_none_or(Index::is_synced) {
             return Err(Hold::new(Reason::APIError, "the DNSRecords and routes have not been listed yet"));
         }
-        if shares_records || cluster.sources.is_partial {
+        let mut unmatched = unmatched::in_cluster(&settings, cluster.sources, cluster.namespaces);
+        unmatched.extend(unmatched::on_publisher(object));
+        if shares_records || cluster.sources.is_partial || unmatched.iter().any(|it| it.is_typo) {
             // A record that no object asks for here may still be needed.
             settings.deletes = false;
         }
@@ -119,11 +121,12 @@ impl Inputs {
                 metadata,
                 is_observed,
                 frozen,
+                settings.deletes,
                 cluster.external_changes,
                 member.awaited.len(),
             )),
             host_digests: host_digests(&sources, &route_owners),
-            unmatched: unmatched::in_cluster(&settings, cluster.sources, cluster.namespaces),
+            unmatched: unmatched.into_iter().map(|it| it.message).collect(),
             adopted: adopted.map(str::to_ascii_lowercase).collect(),
             take_from: object.annotation(names::TAKE_FROM).map(str::to_owned),
             route_hosts: cluster.routing.map(Index::tunnel_hosts).unwrap_or_default(),

@@ -38,6 +38,7 @@ impl Publication {
         kind.lifecycle == Lifecycle::Publishing
             && progress.end.is_none()
             && !progress.deferred
+            && progress.hold.is_none()
             && !object.is_deleting()
             && !policy::is_paused(object)
     }

@@ -29,7 +29,7 @@ pub(super) struct Spec {
     policy: String,
     pub(super) proxied: bool,
     pub(super) domains: Vec<String>,
-    exclude_domains: Vec<String>,
+    pub(super) exclude_domains: Vec<String>,
     #[serde(rename = "zoneIDs")]
     pub(super) zone_ids: BTreeSet<String>,
     pub(super) namespaces: BTreeSet<String>,

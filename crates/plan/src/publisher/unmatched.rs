@@ -2,7 +2,9 @@
 
 use std::collections::BTreeSet;
 
+use kinds::Resource;
 use kinds::hooks::domain_name::{canonical, is_below};
+use kinds::hooks::external_dns::PREFIXES;
 use kinds::spelling::nearest;
 
 use super::endpoints::class_of;
@@ -12,27 +14,54 @@ use crate::dns::zone::Zone;
 use crate::routing::source::gateway::objects::GATEWAY;
 use crate::routing::source::ingress::INGRESS;
 
+/// A setting without an effect.
+pub(super) struct Unmatched {
+    pub(super) message: String,
+    /// Whether it looks like a typo that hides objects, whose records must then stay.
+    pub(super) is_typo: bool,
+}
+
+impl From<String> for Unmatched {
+    fn from(message: String) -> Self {
+        Self { message, is_typo: false }
+    }
+}
+
 /// Describes each of these names that is not among the `existing` ones. `what` ends with the place of the name.
 fn missing<'n>(
     field: &str,
     what: &str,
     names: impl IntoIterator<Item = &'n String>,
     existing: &BTreeSet<String>,
-) -> Vec<String> {
-    let describe = |name: &String| {
-        let fix = match nearest(name, existing.iter().map(String::as_str)) {
-            Some(meant) => format!("did you mean {meant:?}?"),
+) -> Vec<Unmatched> {
+    let names = Vec::from_iter(names);
+    let describe = |name: &&String| {
+        let meant = nearest(name, existing.iter().filter(|it| !names.contains(it)).map(String::as_str));
+        let fix = match meant {
+            Some(meant) => {
+                format!("no record is deleted until you correct or remove it: did you mean {meant:?}?")
+            }
             None => "correct or remove it".to_owned(),
         };
-        format!("spec.{field}: {what} {name:?}; {fix}")
+        Unmatched { message: format!("spec.{field}: {what} {name:?}; {fix}"), is_typo: meant.is_some() }
     };
-    names.into_iter().filter(|name| !existing.contains(*name)).map(describe).collect()
+    names.iter().filter(|name| !existing.contains(**name)).map(describe).collect()
+}
+
+/// Describes the annotations of external-dns on the publisher itself.
+pub(super) fn on_publisher(publisher: &Resource) -> impl Iterator<Item = Unmatched> {
+    let keys =
+        publisher.metadata.annotations.keys().filter(|key| PREFIXES.iter().any(|it| key.starts_with(it)));
+    keys.map(|key| {
+        format!("annotation {key} has no effect here; set it on each object, or use the spec").into()
+    })
 }
 
 /// Describes the filters that match nothing in the cluster.
-pub(super) fn in_cluster(settings: &Settings, sources: &Sources, namespaces: &Namespaces) -> Vec<String> {
+pub(super) fn in_cluster(settings: &Settings, sources: &Sources, namespaces: &Namespaces) -> Vec<Unmatched> {
     let mut all = Vec::from_iter(settings.null_sources.iter().map(|field| {
         format!("spec.sources.{field}: has no value, so nothing of it is published; write `{field}: {{}}`")
+            .into()
     }));
     if sources.is_partial {
         return all;
@@ -71,17 +100,18 @@ pub(super) fn in_cluster(settings: &Settings, sources: &Sources, namespaces: &Na
 
 /// Describes the filters that match none of the publisher's zones.
 pub(super) fn in_account(settings: &Settings, zones: &[Zone]) -> Vec<String> {
-    let ids = zones.iter().map(|zone| zone.id.clone()).collect();
-    let mut all = missing(
-        "zoneIDs",
-        "no zone of the token and of spec.domains has the ID",
-        &settings.spec.zone_ids,
-        &ids,
-    );
-    for domain in &settings.spec.domains {
-        let name = canonical(domain.trim_matches('.'));
-        if !zones.iter().any(|zone| is_below(&name, &zone.name) || is_below(&zone.name, &name)) {
-            all.push(format!("spec.domains: {domain:?} is in no zone of the token and of spec.zoneIDs; correct or remove it"));
+    let (spec, mut all) = (&settings.spec, Vec::new());
+    for id in spec.zone_ids.iter().filter(|id| zones.iter().all(|zone| zone.id != **id)) {
+        all.push(format!("spec.zoneIDs: {id:?} is none of the publisher's zones; correct or remove it"));
+    }
+    for (field, domains) in [("domains", &spec.domains), ("excludeDomains", &spec.exclude_domains)] {
+        for domain in domains {
+            let name = canonical(domain.trim_matches('.'));
+            if !zones.iter().any(|zone| is_below(&name, &zone.name) || is_below(&zone.name, &name)) {
+                all.push(format!(
+                    "spec.{field}: {domain:?} is in none of the publisher's zones; correct or remove it"
+                ));
+            }
         }
     }
     all
