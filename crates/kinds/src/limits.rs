@@ -7,6 +7,10 @@ pub fn dns_batch(plan: &str) -> usize {
     if has_free_limits(plan) { 200 } else { 3_500 }
 }
 
+/// The numbers of DNS records that Cloudflare's plans allow in a zone: Free since September 2024, Free before that, and Pro
+/// or Business. An Enterprise contract has its own.
+pub const DNS_RECORD_QUOTAS: [usize; 3] = [200, 1_000, 3_500];
+
 /// Maximum number of characters in a DNS record comment: 100 for Free zones and 500 for others, according to
 /// Cloudflare's documentation. An unknown (empty) plan gets the lower limit.
 #[must_use]

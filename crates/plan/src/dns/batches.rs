@@ -1,12 +1,14 @@
 //! Sends the planned DNS changes of a zone in batches, and isolates the hosts that Cloudflare rejects.
 //!
 //! A host's CNAME and its ownership TXT record are always in the same batch. A rejected host is skipped in later
-//! reconciles until its writes change or a retry is due.
+//! reconciles until its writes change or a retry is due. That a zone is full is remembered for the zone, so a host that cannot
+//! fit is rejected without asking.
 
 use std::collections::BTreeMap;
 use std::hash::{DefaultHasher, Hash, Hasher};
 
 use cf_api::error::Class as ErrorClass;
+use kinds::limits::DNS_RECORD_QUOTAS;
 
 use super::plan::{HostOutcome, HostPlan};
 use super::write::RecordWrite;
@@ -18,8 +20,28 @@ pub(crate) struct HostRejection {
     /// The hash of the rejected writes.
     pub(crate) writes: u64,
     pub(crate) why: String,
-    /// Whether the zone's record quota was exceeded.
-    pub(crate) is_full: bool,
+    /// The zone's limit on records, if that is the cause.
+    pub(crate) limit: Option<usize>,
+}
+
+/// Cloudflare's rejection of more records in a zone.
+#[derive(Clone, Debug)]
+pub(crate) struct FullZone {
+    /// The number of records that the zone would have had.
+    too_many: usize,
+    pub(crate) limit: usize,
+    /// The zone's plan at the time.
+    plan: String,
+    why: String,
+}
+
+/// What a reconcile has read about its zone.
+#[derive(Clone, Copy)]
+pub(crate) struct ListedZone<'z> {
+    pub(crate) records: usize,
+    pub(crate) plan: &'z str,
+    /// Whether to ask again for what Cloudflare has rejected.
+    pub(crate) is_retry_due: bool,
 }
 
 /// The writes of one zone: those still to send, and the results so far. `E` describes a failed request.
@@ -39,6 +61,9 @@ pub(crate) struct Batches<E> {
     pub(crate) star_refused: bool,
     /// For each host whose last batch hung, the number of writes in that batch.
     pub(crate) hung: BTreeMap<String, usize>,
+    pub(crate) full: Option<FullZone>,
+    /// The zone's plan, and the number of its records after the writes so far.
+    zone: (String, usize),
     pub(crate) failure: Option<E>,
 }
 
@@ -52,25 +77,35 @@ impl<E> Default for Batches<E> {
             is_asked: false,
             star_refused: false,
             hung: BTreeMap::new(),
+            full: None,
+            zone: Default::default(),
             failure: None,
         }
     }
 }
 
 impl<E> Batches<E> {
-    /// Selects the plans to send: those not rejected before, then those rejected for quota if a delete may free space.
-    pub(crate) fn select(&mut self, plans: impl Iterator<Item = HostPlan>) {
-        let before = std::mem::take(&mut self.refused);
-        let rejection =
-            |plan: &HostPlan| before.get(&plan.host).filter(|rejection| rejection.writes == hash_of(plan));
-        let (refused, mut open): (Vec<_>, Vec<_>) =
-            plans.filter(|plan| !plan.writes.is_empty()).partition(|plan| rejection(plan).is_some());
-        let makes_room = open.iter().any(deletes);
-        for plan in refused {
-            match rejection(&plan).filter(|rejection| !(rejection.is_full && makes_room)) {
-                Some(rejection) => drop(self.refused.insert(plan.host, rejection.clone())),
+    /// Selects the plans to send: those that were not rejected before, and that may fit into the zone.
+    pub(crate) fn select(&mut self, plans: impl Iterator<Item = HostPlan>, zone: ListedZone<'_>) {
+        self.sending.clear();
+        self.zone = (zone.plan.to_owned(), zone.records);
+        self.full.take_if(|full| full.plan != zone.plan || zone.records >= full.too_many);
+        let mut before = std::mem::take(&mut self.refused);
+        before.retain(|_, rejection| rejection.limit.is_none() && !zone.is_retry_due);
+        let mut open = Vec::new();
+        for plan in plans.filter(|plan| !plan.writes.is_empty()) {
+            match before.remove(&plan.host).filter(|rejection| rejection.writes == hash_of(&plan)) {
+                Some(rejection) => drop(self.refused.insert(plan.host, rejection)),
                 None => open.push(plan),
             }
+        }
+        let mut excess = self.take_excess(&mut open);
+        if zone.is_retry_due && !excess.is_empty() {
+            // One host tests whether the limit has been raised. If not, the others are not sent.
+            let others = excess.split_off(1);
+            self.open.extend([(others, None), (excess, None)]);
+        } else {
+            self.reject_as_full(excess);
         }
         // Hosts whose batch hung go last and in smaller batches, so that one of them cannot block the others forever.
         let hung = std::mem::take(&mut self.hung);
@@ -83,8 +118,33 @@ impl<E> Batches<E> {
         self.open.extend(groups.into_iter().map(|(most, plans)| (plans, most.checked_mul(2))));
     }
 
+    /// Removes and returns the plans that are known not to fit. Those that make room are moved to the front.
+    fn take_excess(&self, plans: &mut Vec<HostPlan>) -> Vec<HostPlan> {
+        let Some(full) = &self.full else { return Vec::new() };
+        plans.sort_by_key(|plan| growth(plan) > 0);
+        let mut records = self.zone.1;
+        let is_excess = |plan: &mut HostPlan| {
+            let after = records.saturating_add_signed(growth(plan));
+            let fits = after <= records || after < full.too_many;
+            records = if fits { after } else { records };
+            !fits
+        };
+        plans.extract_if(.., is_excess).collect()
+    }
+
+    fn reject_as_full(&mut self, plans: Vec<HostPlan>) {
+        let Some(FullZone { limit, why, .. }) = &self.full else { return };
+        for plan in plans {
+            let rejection = HostRejection { writes: hash_of(&plan), why: why.clone(), limit: Some(*limit) };
+            self.refused.insert(plan.host, rejection);
+        }
+    }
+
     /// Returns the plans for the next request, which has at most `most` writes. Empty if there are none.
     pub(crate) fn next(&mut self, most: usize) -> &[HostPlan] {
+        // Only a request that has succeeded leaves its plans here.
+        self.zone.1 = self.zone.1.saturating_add_signed(self.sending.iter().map(growth).sum());
+        self.full.take_if(|full| self.zone.1 >= full.too_many);
         self.open.retain(|(plans, _)| !plans.is_empty());
         let take = |(plans, rejected): &mut (Vec<HostPlan>, _)| {
             batch::take(plans, batch::limit(most, *rejected), |plan| plan.writes.len())
@@ -116,7 +176,7 @@ impl<E> Batches<E> {
                 return self.open.clear();
             }
         };
-        let (writes, is_full) = (hash_of(plan), refusal.exceeds_quota());
+        let writes = hash_of(plan);
         self.is_asked = true;
         if refusal.class() != ErrorClass::Invalid
             && self.doubted.insert(plan.host.clone(), writes) != Some(writes)
@@ -125,20 +185,35 @@ impl<E> Batches<E> {
             self.failure = Some(error);
             return;
         }
-        let is_removal = matches!(plan.outcome, HostOutcome::LetGo { .. });
-        self.star_refused |= !is_removal && !is_full && plan.host.starts_with("*.");
-        let rejection = HostRejection { writes, why: refusal.text(), is_full };
-        if is_full && !self.open.iter().flat_map(|(plans, _)| plans).any(deletes) {
-            // A host that needs as many new records cannot fit either, and asking would take two requests for each.
-            let needs = creates(plan).max(1);
-            let open = self.open.iter_mut();
-            for other in open.flat_map(|(plans, _)| plans.extract_if(.., |other| creates(other) >= needs)) {
-                let rejection = HostRejection { writes: hash_of(&other), ..rejection.clone() };
-                self.refused.insert(other.host, rejection);
-            }
+        if refusal.exceeds_quota() {
+            return self.zone_is_full(plan.clone(), refusal.text());
         }
-        self.refused.insert(plan.host.clone(), rejection);
+        let is_removal = matches!(plan.outcome, HostOutcome::LetGo { .. });
+        self.star_refused |= !is_removal && plan.host.starts_with("*.");
+        self.refused.insert(plan.host.clone(), HostRejection { writes, why: refusal.text(), limit: None });
     }
+
+    fn zone_is_full(&mut self, rejected: HostPlan, why: String) {
+        let (plan, records) = self.zone.clone();
+        let too_many = records.saturating_add_signed(growth(&rejected).max(1));
+        // The error does not name the limit.
+        let quota = DNS_RECORD_QUOTAS.into_iter().find(|quota| (records..too_many).contains(quota));
+        self.full = Some(FullZone { too_many, limit: quota.unwrap_or(records), plan, why });
+        let mut excess = vec![rejected];
+        // Room that a later batch makes is used by the next reconcile.
+        for (mut plans, size) in std::mem::take(&mut self.open) {
+            excess.append(&mut self.take_excess(&mut plans));
+            self.open.push((plans, size));
+        }
+        self.reject_as_full(excess);
+    }
+}
+
+/// Says that a zone is full, and what to do.
+pub(crate) fn full_zone_text(zone: &str, limit: usize) -> String {
+    format!(
+        "zone {zone:?} has reached its limit of {limit} DNS records, and a host takes two; delete records, or upgrade the zone's plan"
+    )
 }
 
 /// Whether a plan deletes a record.
@@ -146,8 +221,14 @@ pub(crate) fn deletes(plan: &HostPlan) -> bool {
     plan.writes.iter().any(|write| matches!(write, RecordWrite::Delete { .. }))
 }
 
-fn creates(plan: &HostPlan) -> usize {
-    plan.writes.iter().filter(|write| matches!(write, RecordWrite::Create(_))).count()
+/// The number of records that a plan adds to its zone.
+fn growth(plan: &HostPlan) -> isize {
+    let added = |write: &RecordWrite| match write {
+        RecordWrite::Create(_) => 1,
+        RecordWrite::Update { .. } => 0,
+        RecordWrite::Delete { .. } => -1,
+    };
+    plan.writes.iter().map(added).sum()
 }
 
 pub(crate) fn hash_of(plan: &HostPlan) -> u64 {

@@ -52,8 +52,15 @@ pub enum HostOutcome {
     Standby(Standby),
     /// A record that kflare does not manage blocks the host, and is left unchanged.
     Conflict(Conflict),
-    /// Cloudflare rejected the writes, with this error message.
-    Rejected(String),
+    /// Cloudflare rejected the writes.
+    Rejected {
+        /// Its error message.
+        why: String,
+        /// The zone's limit on records, if that is the cause.
+        limit: Option<usize>,
+        /// Whether the host has records from an earlier write.
+        has_records: bool,
+    },
     /// A DNSRecord resource manages the host, so kflare deletes its ownership TXT record.
     Claimed {
         /// Whether the DNSRecord points somewhere other than the tunnel that a route needs.

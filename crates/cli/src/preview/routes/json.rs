@@ -67,7 +67,7 @@ fn hosts(served: &RoutingPlan) -> Vec<Value> {
 fn host(zone: &str, plan: &HostPlan) -> Value {
     let (outcome, why) = match &plan.outcome {
         HostOutcome::Served | HostOutcome::Shared(_) => ("served", None),
-        HostOutcome::Conflict(plan::dns::Conflict { why, .. }) | HostOutcome::Rejected(why) => {
+        HostOutcome::Conflict(plan::dns::Conflict { why, .. }) | HostOutcome::Rejected { why, .. } => {
             ("conflict", Some(why))
         }
         HostOutcome::Standby(standby) => ("standby", Some(&standby.text)),

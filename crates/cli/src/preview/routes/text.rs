@@ -177,7 +177,7 @@ fn zone_rows(rows: &mut Vec<[Cell; 5]>, zone: &str, hosts: &[HostPlan], style: S
             HostOutcome::Served | HostOutcome::Shared(_) | HostOutcome::Claimed { is_elsewhere: false }
         );
         if let Some((tone, what)) = outcome(host).filter(|_| style.verbose || !is_unchanged) {
-            let mark = if matches!(host.outcome, HostOutcome::Conflict(_) | HostOutcome::Rejected(_)) {
+            let mark = if matches!(host.outcome, HostOutcome::Conflict(_) | HostOutcome::Rejected { .. }) {
                 "!"
             } else {
                 ""
@@ -207,7 +207,9 @@ fn zone_rows(rows: &mut Vec<[Cell; 5]>, zone: &str, hosts: &[HostPlan], style: S
 fn outcome(host: &HostPlan) -> Option<(Tone, String)> {
     let said = match &host.outcome {
         HostOutcome::Conflict(conflict) => (Tone::Unsure, conflict.to_string()),
-        HostOutcome::Rejected(why) => (Tone::Unsure, format!("Cloudflare rejected the request: {why}")),
+        HostOutcome::Rejected { why, .. } => {
+            (Tone::Unsure, format!("Cloudflare rejected the request: {why}"))
+        }
         HostOutcome::Served | HostOutcome::Shared(_) if host.writes.is_empty() => {
             (Tone::Faint, "in sync".to_owned())
         }

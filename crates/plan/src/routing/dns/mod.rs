@@ -91,7 +91,7 @@ impl fmt::Display for HostPlan {
             HostOutcome::Served | HostOutcome::Shared(_) => write!(f, "{} served", self.host),
             HostOutcome::Standby(standby) => write!(f, "{} {}", self.host, standby.text),
             HostOutcome::Conflict(why) => write!(f, "{} conflict: {why}", self.host),
-            HostOutcome::Rejected(why) => write!(f, "{} rejected: {why}", self.host),
+            HostOutcome::Rejected { why, .. } => write!(f, "{} rejected: {why}", self.host),
             HostOutcome::Claimed { is_elsewhere: false } => write!(f, "{} claimed by a DNSRecord", self.host),
             HostOutcome::Claimed { is_elsewhere: true } => {
                 write!(f, "{} claimed by a DNSRecord that points elsewhere", self.host)

@@ -1,11 +1,14 @@
 //! Turns the outcome of each host into Warnings for its routes.
 
+use std::collections::BTreeMap;
+
 use kinds::Reason;
 
 use super::desired::{DesiredHost, DesiredHosts};
 use crate::OwnerKey;
 use crate::dns::zone::{Zone, is_deeper_than_certificate, zone_of};
 use crate::dns::{Conflict, HostOutcome};
+use crate::limits::NOTE_HOSTS_BYTES_MAX;
 use crate::routing::model::{Notice, Severity};
 
 /// Returns the DNS warnings for each route, given the planned outcome of each host.
@@ -19,7 +22,7 @@ pub fn host_notices<'p>(
         .hosts
         .iter()
         .filter(|(_, desired_host)| matches!(desired_host, DesiredHost::Serve { .. }));
-    let mut notices = Vec::new();
+    let (mut notices, mut without_room) = (Vec::new(), BTreeMap::<_, Vec<String>>::new());
     for (host, _) in served {
         let zone = zone_of(host, zones);
         let outcome = zone.and_then(|zone| outcome(zone, host));
@@ -33,7 +36,16 @@ pub fn host_notices<'p>(
                 (_, Some(HostOutcome::Conflict(Conflict { why, .. }))) => {
                     Notice::DnsRefused { host, why: why.clone() }
                 }
-                (_, Some(HostOutcome::Rejected(why))) => Notice::DnsRejected { host, why: why.clone() },
+                (_, Some(HostOutcome::Rejected { why, has_records: true, .. })) => {
+                    Notice::DnsNotChanged { host, why: why.clone() }
+                }
+                (Some(zone), Some(HostOutcome::Rejected { limit: Some(limit), .. })) => {
+                    without_room.entry((key, &zone.name, *limit)).or_default().push(host);
+                    continue;
+                }
+                (_, Some(HostOutcome::Rejected { why, .. })) => {
+                    Notice::DnsRejected { host, why: why.clone() }
+                }
                 (_, Some(HostOutcome::Claimed { is_elsewhere: true })) => Notice::HostClaimed { kind, host },
                 (_, Some(HostOutcome::Standby(standby))) => Notice::of_standby(&host, standby),
                 (_, Some(HostOutcome::Shared(why))) => Notice::OfSource(
@@ -47,6 +59,13 @@ pub fn host_notices<'p>(
                 (Some(_), _) => continue,
             };
             notices.push((key.clone(), notice));
+        }
+    }
+    for ((key, zone, limit), hosts) in without_room {
+        let longest = hosts.iter().map(String::len).max().unwrap_or_default();
+        for hosts in hosts.chunks((NOTE_HOSTS_BYTES_MAX / (longest + 1)).max(1)) {
+            notices
+                .push((key.clone(), Notice::ZoneFull { hosts: hosts.to_vec(), zone: zone.clone(), limit }));
         }
     }
     notices.extend(desired_hosts.beaten.iter().cloned());

@@ -119,7 +119,7 @@ impl Index {
         let zones = self.records.iter().filter(|(_, seen)| {
             seen.conflicts
                 .values()
-                .any(|it| matches!(it, HostOutcome::Conflict(_) | HostOutcome::Rejected(_)))
+                .any(|it| matches!(it, HostOutcome::Conflict(_) | HostOutcome::Rejected { .. }))
         });
         wakes.extend(zones.map(|(zone, _)| Projection::HostRecords.member(Key::new("", zone))));
     }

@@ -22,17 +22,22 @@ fn quoted<'n>(note: &'n str, start: &str) -> Option<&'n str> {
     note.split_once(start)?.1.split('"').next()
 }
 
-/// Returns the host that a note is about, if it names one.
+/// Returns the host that a note is about, if it names one. Several are separated by spaces.
 #[must_use]
 pub fn host_of(note: &str) -> Option<&str> {
-    quoted(note, "host \"")
+    quoted(note, "host \"").or_else(|| quoted(note, "hosts \""))
+}
+
+/// Returns the hosts that a note names.
+pub fn hosts_of(note: &str) -> impl Iterator<Item = &str> {
+    host_of(note).unwrap_or_default().split_whitespace()
 }
 
 /// Whether a note is about this host, about its zone, or about no particular host.
 #[must_use]
 pub fn concerns(note: &str, host: &str) -> bool {
     match (host_of(note), quoted(note, "zone \"")) {
-        (Some(named), _) => named.is_empty() || named == host,
+        (Some(named), _) => named.is_empty() || hosts_of(note).any(|it| it == host),
         (None, Some(zone)) => is_below(host, zone),
         (None, None) => true,
     }
@@ -60,9 +65,9 @@ pub fn resolved(note: &str) -> Event {
     Event { normal: true, reason: Reason::WarningResolved, note }
 }
 
-/// Whether a newer Warning replaces an older one, so that the older needs no Event to end it.
-pub(crate) fn replaces(newer: &Event, older: &Event) -> bool {
-    newer.reason == older.reason && host_of(&newer.note) == host_of(&older.note)
+/// A Warning replaces an older one with the same subject, which then needs no Event to end it.
+pub(crate) fn subject(warning: &Event) -> (Reason, Option<&str>) {
+    (warning.reason, host_of(&warning.note))
 }
 
 #[cfg(test)]
@@ -78,6 +83,12 @@ mod tests {
             Notice::DnsConflict { kind, host: host(), why: why() },
             Notice::DnsRefused { host: host(), why: why() },
             Notice::DnsRejected { host: host(), why: why() },
+            Notice::DnsNotChanged { host: host(), why: why() },
+            Notice::ZoneFull {
+                hosts: vec!["c.example.net".into(), host()],
+                zone: "example.net".into(),
+                limit: 200,
+            },
             Notice::HostClaimed { kind, host: host() },
             Notice::CertificateDepth { host: host(), zone: "example.net".to_owned() },
             Notice::NotRemoved { host: host(), why: why() },

@@ -8,6 +8,8 @@ use kinds::{Reason, names};
 
 use super::sources::{OWNER, OWNERS};
 use crate::dns::Standby;
+use crate::dns::batches::full_zone_text;
+use crate::model::verdict::{NO_REQUEST_ARRIVES, STILL_SERVED};
 use crate::model::{MemberId, OwnerKey};
 
 /// The effect of a source's own notice.
@@ -134,6 +136,26 @@ pub enum Notice {
         /// Cloudflare's error message.
         why: String,
     },
+    /// Cloudflare rejected a change to the records of a host.
+    #[error(
+        "host {host:?} {STILL_SERVED}, but Cloudflare rejected a change to its DNS records; correct the cause and kflare will retry: {why}"
+    )]
+    DnsNotChanged {
+        /// The host of the rule.
+        host: String,
+        /// Cloudflare's error message.
+        why: String,
+    },
+    /// The records of these hosts do not fit into their zone.
+    #[error("cannot create DNS records for {}: {}", name_hosts(.hosts), full_zone_text(.zone, *.limit))]
+    ZoneFull {
+        /// As many hosts as fit into one Event.
+        hosts: Vec<String>,
+        /// The name of their zone.
+        zone: String,
+        /// The number of records that it may have.
+        limit: usize,
+    },
     /// A DNSRecord resource manages the host and takes precedence.
     #[error(
         "a DNSRecord points host {host:?} elsewhere; traffic will not reach this {kind} until that DNSRecord points at the tunnel"
@@ -145,7 +167,7 @@ pub enum Notice {
         host: String,
     },
     /// An older owner serves the host through another tunnel.
-    #[error("the DNS record for host {host:?} points at tunnel {tunnel:?} because the older {} {winner} uses that host; traffic will not reach this {kind}", .winner.kind
+    #[error("the DNS record for host {host:?} points at tunnel {tunnel:?} because the older {} {winner} uses that host; it {STILL_SERVED}, but traffic will not reach this {kind}", .winner.kind
     )]
     HostElsewhere {
         /// The kind of the owner that gets the notice.
@@ -196,7 +218,7 @@ pub enum Notice {
     )]
     RulesOverwritten,
     /// The tunnel with this name was deleted in Cloudflare.
-    #[error("tunnel {0:?} was deleted in Cloudflare, so no request arrives until it is created again")]
+    #[error("tunnel {0:?} was deleted in Cloudflare, so {NO_REQUEST_ARRIVES} until it is created again")]
     TunnelDeleted(String),
     /// Another controller keeps replacing the address in the status.
     #[error(
@@ -275,7 +297,7 @@ pub enum Notice {
     ZoneInactive(String),
     /// This host moves to a tunnel that cannot serve it yet.
     #[error(
-        "host {0:?} stays on its previous tunnel until a cloudflared connects to the new one; start cloudflared, or change the class back"
+        "host {0:?} stays on its previous tunnel, where it {STILL_SERVED}, until a cloudflared connects to the new one; start cloudflared, or change the class back"
     )]
     MoveWaits(String),
     /// The route was served, but its class is no longer one that kflare serves. Has its kind and the fields to check.
@@ -298,6 +320,11 @@ pub enum Notice {
     /// The tunnel rules and DNS records of the route are up to date.
     #[error("Tunnel rules and DNS records are up to date")]
     Synced,
+}
+
+/// Writes the hosts in the form that [`super::events::hosts_of`] reads.
+fn name_hosts(hosts: &[String]) -> String {
+    format!("{} {:?}", if hosts.len() == 1 { "host" } else { "hosts" }, hosts.join(" "))
 }
 
 /// On a Gateway, the adoption policy would also replace the records of all other HTTPRoutes.
@@ -336,6 +363,8 @@ impl Notice {
             Self::DnsConflict { .. }
             | Self::DnsRefused { .. }
             | Self::DnsRejected { .. }
+            | Self::DnsNotChanged { .. }
+            | Self::ZoneFull { .. }
             | Self::HostClaimed { .. }
             | Self::HostElsewhere { .. } => Reason::DNSRecordConflict,
             Self::CertificateDepth { .. } => Reason::CertificateNotCovering,

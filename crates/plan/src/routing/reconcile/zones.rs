@@ -54,6 +54,10 @@ impl Unit for Zones {
             gone.iter().for_each(|old| drop(index.records.remove(&old.zone.id)));
             index.compare_desired(&view, wakes);
             index.wake_handed_over(wakes);
+            // Another plan may have room for more records.
+            if index.records.values().any(|last| last.full.is_some()) {
+                index.wake_records(account, wakes);
+            }
             // Records in the new zones may prove ownership of a tunnel.
             let open = index.within(account).filter(|(_, served)| served.ours().is_none());
             for source in &open.map(|(source, _)| source.clone()).collect::<Vec<_>>() {

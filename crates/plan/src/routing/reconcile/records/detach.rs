@@ -9,7 +9,8 @@ use kinds::Key;
 use kinds::hooks::domain_name::in_zone;
 use kinds::names::ADOPT_ID;
 
-use super::{Records, UnitContext, deletes};
+use super::{Records, UnitContext};
+use crate::dns::batches::full_zone_text;
 use crate::dns::{HostPlan, RecordWrite};
 use crate::model::{MemberId, Projection};
 use crate::routing::index::Index;
@@ -37,14 +38,14 @@ impl Records {
             Some(plans) => plans.iter().any(|plan| plan.host == *host),
             None => !self.elsewhere.contains(host),
         };
-        if self.batches.failure.is_none() && kept.is_some_and(|plans| plans.iter().any(deletes)) {
-            // The hosts that did not fit in the meantime may fit now.
-            last.refused.retain(|_, rejection| !rejection.is_full);
-        }
         replace(&mut last.refused, &self.batches.refused, is_own);
         replace(&mut last.doubted, &self.batches.doubted, is_own);
         replace(&mut last.hung, &self.batches.hung, is_own);
+        let was_full = std::mem::replace(&mut last.full, self.batches.full.clone()).is_some();
         last.refused_at = if self.batches.is_asked { Some(cx.now) } else { last.refused_at };
+        if let Some(full) = self.batches.full.as_ref().filter(|_| !was_full) {
+            cx.effects.warnings.push(full_zone_text(&self.facts.zone.name, full.limit));
+        }
     }
 }
 

@@ -1,11 +1,12 @@
 //! Stores the result of a zone's reconcile, and chooses when to run the next one.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use cf_api::budget::Class;
 use kinds::hooks::domain_name::is_below;
 
 use super::{Answers, Batches, Flow, Planned, Records, UnitContext};
+use crate::dns::batches::HostRejection;
 use crate::dns::{HostOutcome, HostPlan, Standby};
 use crate::limits::{MOVE_RECHECK, NEW_CONFLICT_RECHECK, POLL_INTERVAL_MAX};
 use crate::routing::index::last_sync::LastRecordsSync;
@@ -29,7 +30,7 @@ impl Records {
             return failure.map_or(Ok(NextCheck::Now(seen.class)), |failure| Err(failure.into()));
         }
         let (may_land, is_whole) = (cx.index.may_land(&zone.id), self.elsewhere.is_empty());
-        let rejection = |plan: &HostPlan| refused.get(&plan.host).map(|rejection| rejection.why.clone());
+        let rejection = |plan: &HostPlan| refused.get(&plan.host);
         self.store_placements(&plans, &placements, failure.is_none() && self.removal_waits.is_none(), cx);
         let last = self.last(cx.index);
         if failure.is_none() {
@@ -70,6 +71,10 @@ impl Records {
         last.due_for = last.due_for.filter(|digest| *digest != self.digest);
         let has_news = !news.is_empty();
         let is_waiting = !self.unconnected.is_empty() || placements.needs_recheck(seen.class);
+        if last.full.is_some() && seen.class == Class::Drift {
+            // Only the list of zones shows that the plan was upgraded.
+            cx.index.wake_zones(&self.account, cx.wakes);
+        }
         cx.index.wake_handed_over(cx.wakes);
         cx.index.wake_owners(news, cx.wakes);
         // A failure frees no tunnel, and the tunnel's reconcile would queue this zone again without backoff.
@@ -96,11 +101,20 @@ impl Records {
     fn store_conflicts<'p>(
         &self,
         last: &mut LastRecordsSync,
-        plans: impl Iterator<Item = (&'p HostPlan, Option<String>)>,
+        plans: impl Iterator<Item = (&'p HostPlan, Option<&'p HostRejection>)>,
         standbys: &BTreeMap<String, Standby>,
     ) -> Vec<OwnerKey> {
+        let addresses = self.live.iter().flatten().filter(|record| record.is_address());
+        let resolving = BTreeSet::from_iter(addresses.map(|record| &record.name));
         let conflicts = plans.filter_map(|(plan, rejection)| match (&plan.outcome, rejection) {
-            (_, Some(why)) => Some((plan.host.clone(), HostOutcome::Rejected(why))),
+            (_, Some(HostRejection { why, limit, .. })) => {
+                let outcome = HostOutcome::Rejected {
+                    why: why.clone(),
+                    limit: *limit,
+                    has_records: plan.is_owned && resolving.contains(&plan.host),
+                };
+                Some((plan.host.clone(), outcome))
+            }
             (
                 HostOutcome::Conflict(_)
                 | HostOutcome::Shared(_)
@@ -137,12 +151,15 @@ impl Records {
 }
 
 /// Returns a warning for each released host whose records Cloudflare has refused to delete.
-fn not_removed(
+fn not_removed<'r>(
     plans: &[HostPlan],
-    rejection: impl Fn(&HostPlan) -> Option<String>,
+    rejection: impl Fn(&HostPlan) -> Option<&'r HostRejection>,
 ) -> impl Iterator<Item = (String, Notice)> {
     let let_go = plans.iter().filter(|plan| matches!(plan.outcome, HostOutcome::LetGo { .. }));
     let_go.filter_map(move |plan| {
-        Some((plan.host.clone(), Notice::NotRemoved { host: plan.host.clone(), why: rejection(plan)? }))
+        Some((
+            plan.host.clone(),
+            Notice::NotRemoved { host: plan.host.clone(), why: rejection(plan)?.why.clone() },
+        ))
     })
 }

@@ -24,7 +24,7 @@ use super::step::{Flow, NextStep, end, send};
 use super::takeover::is_connected;
 use super::unit::{Unit, UnitContext};
 use super::{Answers, Endpoint, ReconcileError};
-use crate::dns::batches::{Batches, deletes};
+use crate::dns::batches::{Batches, ListedZone, deletes};
 use crate::dns::zone::{Zone, zone_of};
 use crate::dns::{Cause, HostOutcome, HostPlan, LiveRecord, ZoneInfo, parse_records};
 use crate::limits::{CATCH_UP_DELAY, HOST_BATCH_MAX, REJECTED_HOST_RETRY, UNKNOWN_TUNNELS_MAX};
@@ -67,6 +67,8 @@ pub(super) struct Records {
     /// The hosts that stay on their tunnel until a cloudflared connects to the new one.
     unconnected: BTreeSet<String>,
     batches: Batches<ReconcileError>,
+    /// Whether to ask again for what Cloudflare has rejected.
+    is_retry_due: bool,
     /// The hosts that detached reconciles were writing when this one began.
     elsewhere: BTreeSet<String>,
     /// The name of this reconcile, if it is detached.
@@ -215,6 +217,7 @@ impl Records {
             removal_waits: None,
             unconnected: BTreeSet::new(),
             batches: Batches::default(),
+            is_retry_due: false,
             elsewhere: BTreeSet::new(),
             detached: None,
         };
@@ -231,9 +234,9 @@ impl Records {
         last.begin(&records.desired, records.digest, leads_to);
         records.elsewhere.extend(last.detached.values().flatten().map(|plan| plan.host.clone()));
         (records.batches.doubted, records.batches.hung) = (last.doubted.clone(), last.hung.clone());
-        if class != Class::Drift || last.refused_at.is_some_and(|at| cx.now < at + REJECTED_HOST_RETRY) {
-            records.batches.refused = last.refused.clone();
-        }
+        (records.batches.refused, records.batches.full) = (last.refused.clone(), last.full.clone());
+        records.is_retry_due =
+            class == Class::Drift && last.refused_at.is_none_or(|at| at + REJECTED_HOST_RETRY <= cx.now);
         if may_be_deleting { end(NextCheck::After(CATCH_UP_DELAY, class)) } else { Ok(records) }
     }
 
@@ -397,8 +400,10 @@ impl Records {
         }
         let open = plans.iter_mut().filter(|plan| self.removal_waits.is_none() || !plan.is_derived());
         // The writes are moved, because only the outcomes are needed from here on.
+        let open = open.map(|plan| HostPlan { writes: std::mem::take(&mut plan.writes), ..plan.clone() });
+        let records = self.live.as_ref().map_or(0, Vec::len);
         self.batches
-            .select(open.map(|plan| HostPlan { writes: std::mem::take(&mut plan.writes), ..plan.clone() }));
+            .select(open, ListedZone { records, plan: &self.facts.plan, is_retry_due: self.is_retry_due });
         self.is_sending = true;
         Ok(())
     }
