@@ -25,9 +25,12 @@ use crate::leader::Lease;
 use crate::timings::deadline::{Parked, ReconcileTimer};
 
 /// The waits before each repetition of a read. They outlast a brief outage without making a wrong URL slow to report.
-/// After a 429, the request budget also waits for as long as Cloudflare asks.
+/// After a 429, a read also waits for as long as Cloudflare asks.
 const RETRY_DELAYS: [Duration; 3] =
     [Duration::from_millis(500), Duration::from_secs(1), Duration::from_secs(4)];
+
+/// A wait that a user does not wonder about.
+const BRIEF_WAIT: Duration = Duration::from_secs(1);
 
 /// How often a list is read before giving up, if it keeps changing between its pages.
 const LIST_ATTEMPTS: usize = 3;
@@ -38,6 +41,9 @@ pub struct Reader {
     secret: Secret,
     cred: CredId,
     timeout: Duration,
+    /// The longest wait before a read is repeated.
+    patience: Duration,
+    on_long_wait: Box<dyn Fn(&ApiError) + Send + Sync>,
 }
 
 impl Reader {
@@ -47,7 +53,20 @@ impl Reader {
         let (clock, timeout) = (Arc::clone(&config.clock), config.timings.cloudflare_request);
         let cloudflare = Cloudflare::new(transport, clock, Arc::default(), timeout, Lease::unneeded());
         let cred = CredId::new(&Key::default(), "");
-        Self { cloudflare: cloudflare.read_only(true), secret, cred, timeout: config.reconcile_timeout }
+        let (cloudflare, timeout) = (cloudflare.read_only(true).impatient(), config.reconcile_timeout);
+        Self { cloudflare, secret, cred, timeout, patience: Duration::MAX, on_long_wait: Box::new(|_| {}) }
+    }
+
+    /// Gives up on a read after a brief wait, for a command that must report an outage rather than outlast it.
+    #[must_use]
+    pub fn impatient(self) -> Self {
+        Self { patience: BRIEF_WAIT, ..self }
+    }
+
+    /// Sets the function that tells the user why a read waits.
+    #[must_use]
+    pub fn on_long_wait(self, tell: impl Fn(&ApiError) + Send + Sync + 'static) -> Self {
+        Self { on_long_wait: Box::new(tell), ..self }
     }
 
     /// Returns the `result` of a response.
@@ -109,14 +128,16 @@ impl Reader {
                 Err(CallError::Api(error)) => ReadFault::Api(error),
                 Err(CallError::NoAnswer(cause)) => ReadFault::Cause(cause),
             };
-            match delays.next().filter(|_| is_temporary(&fault)) {
-                Some(delay) => {
-                    // The budget does not wait for a product's own limit.
-                    let asked = if let ReadFault::Api(error) = &fault { error.retry_after } else { None };
-                    tokio::time::sleep(delay.max(asked.unwrap_or_default())).await;
-                }
-                None => return Err(fault),
+            let error = if let ReadFault::Api(error) = &fault { Some(error) } else { None };
+            let asked = error.and_then(|error| error.retry_after).unwrap_or_default();
+            let delay = delays.next().map(|delay| delay.max(asked));
+            let Some(delay) = delay.filter(|delay| is_temporary(&fault) && *delay <= self.patience) else {
+                return Err(fault);
+            };
+            if let Some(error) = error.filter(|_| asked > BRIEF_WAIT) {
+                (self.on_long_wait)(error);
             }
+            tokio::time::sleep(delay).await;
         }
     }
 }

@@ -18,8 +18,8 @@ use crate::decide::account;
 use crate::decide::lifecycle::step;
 use crate::decide::stage::steps;
 use crate::model::{
-    CreateIntent, End, Event, Hold, Member, MemberId, MemberStep, Observed, Snapshot, Step, at_seconds,
-    followed, gitops, lag, next_poll_delay, policy, shortened,
+    CreateIntent, Deletion, End, Event, Hold, Member, MemberId, MemberStep, Observed, Snapshot, Step,
+    at_seconds, followed, gitops, lag, next_poll_delay, policy, shortened,
 };
 use crate::ownership::synced::{SYNCED_HASH, synced_hash, was_in_sync};
 use crate::ownership::{claim, issued_secret, protection, registration, stored_form, successor};
@@ -154,8 +154,10 @@ fn final_report(snapshot: &Snapshot, member: &Member, hold: Option<Hold>, now: T
     let stored = if hold.is_none() { shape::stored_forms(member) } else { Vec::new() };
     let remark = hold.is_none().then(|| remarks::of(snapshot, member, &stored)).flatten();
     let (reason, event) = match hold.filter(|hold| stays_ready(member, hold)) {
-        Some(hold) => (hold.reason, None),
-        None => record_conditions(member, hold, remark.as_deref(), &mut status, now),
+        Some(hold) => (hold.reason, record_wait(member, hold, &mut status)),
+        None => {
+            record_conditions(member, hold, (remark.as_deref(), snapshot.deletion_default), &mut status, now)
+        }
     };
     // The hash alone does not justify a write to a status that has none, such as one stored by an earlier version.
     let is_applied =
@@ -210,6 +212,17 @@ fn stays_ready(member: &Member, hold: &Hold) -> bool {
         && !member.object.is_deleting()
 }
 
+/// Says in the message of a condition that stays `True` that a change waits for the rate limit. Returns an Event if that is new.
+fn record_wait(member: &Member, hold: &Hold, status: &mut Value) -> Option<Event> {
+    if member.class == Class::Drift || hold.retry_after.is_none_or(|it| it <= limits::SILENT_WAIT_MAX) {
+        return None;
+    }
+    let message = one_line(&format!("changes wait{BEFORE_WARNING}{}", hold.message), limits::NOTE_BYTES_MAX);
+    let ready = status["conditions"].as_array_mut()?.iter_mut().find(|it| it["type"] == names::READY)?;
+    let is_new = std::mem::replace(&mut ready["message"], json!(message)) != message;
+    is_new.then(|| Event::warning(hold.reason, &message))
+}
+
 /// Writes what the status says about the Cloudflare object and the member's Secrets.
 fn record_object(member: &Member, hold: Option<&Hold>, status: &mut Value) {
     shape::record_object(member, hold, status);
@@ -234,14 +247,14 @@ fn record_object(member: &Member, hold: Option<&Hold>, status: &mut Value) {
 fn record_conditions(
     member: &Member,
     hold: Option<&Hold>,
-    remark: Option<&str>,
+    (remark, deletion): (Option<&str>, Deletion),
     status: &mut Value,
     now: Timestamp,
 ) -> (Reason, Option<Event>) {
     let old = &member.object;
     let (ready, reason, mut message) = match hold {
-        None if policy::is_observed(member) => ("True", Reason::InSync, synced(member, remark)),
-        None => ("True", member.kind.ready, synced(member, remark)),
+        None if policy::is_observed(member) => ("True", Reason::InSync, synced(member, remark, deletion)),
+        None => ("True", member.kind.ready, synced(member, remark, deletion)),
         Some(hold) if hold.reason == Reason::Paused => {
             (old.ready().unwrap_or("Unknown"), hold.reason, hold.message.clone())
         }
@@ -328,12 +341,17 @@ fn other_conditions(
     ]
 }
 
-fn synced(member: &Member, remark: Option<&str>) -> String {
+fn synced(member: &Member, remark: Option<&str>, deletion: Deletion) -> String {
     let synced = match member.kind.lifecycle {
         Lifecycle::Observed => "the API token is valid and can read the account".to_owned(),
         _ if policy::is_observed(member) => {
             format!("{} matches Cloudflare, and is only observed", member.kind.name)
         }
+        // It is the default, and so not a warning.
+        _ if let Some(loss) = policy::unprotected_data(member, deletion) => format!(
+            "{} is in sync with Cloudflare (deleting this resource destroys {loss}: see protectData and ownerID in docs/deletion.md)",
+            member.kind.name
+        ),
         _ => format!("{} is in sync with Cloudflare", member.kind.name),
     };
     remark.map_or_else(|| synced.clone(), |remark| format!("{synced}{BEFORE_WARNING}{remark}"))

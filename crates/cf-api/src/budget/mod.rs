@@ -159,6 +159,11 @@ impl Budget {
         }
     }
 
+    /// Returns how much longer a 429 blocks all calls.
+    pub fn blocked_for(&self, now: Duration) -> Duration {
+        self.closed_until.saturating_sub(now)
+    }
+
     /// Returns true if Cloudflare's responses block calls of this class, whatever the local budget allows.
     pub fn is_held(&self, class: Class, now: Duration) -> bool {
         let is_used_up = |said: ReportedQuota| now < said.until && said.remaining <= class.leaves_remote();

@@ -123,6 +123,7 @@ fn read<T>(
         status,
         errors,
         retry_after: retry_after(headers, now),
+        blocked_until: None,
         ray: ray(headers),
         defect,
     };

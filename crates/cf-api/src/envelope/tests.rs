@@ -137,7 +137,7 @@ fn broken_answers_are_transient_and_say_what_came() {
     ];
     for (situation, status, body, wanted) in table {
         let error = read(status, body).unwrap_err();
-        assert_eq!(error.text(), wanted, "{situation}");
+        assert_eq!(error.text(), format!("Cloudflare answered {wanted}"), "{situation}");
         assert_eq!(error.class(), Class::Transient, "{situation}");
     }
     let long = format!("<p>{}</p>", "word ".repeat(10_000));
@@ -167,7 +167,10 @@ fn null_is_no_empty_list() {
         let error = list(body).unwrap_err();
         assert_eq!(error.class(), Class::Transient, "{body}");
         assert!(error.may_have_happened(), "{body}");
-        assert_eq!(error.text(), format!("HTTP 200 whose result is {got} instead of an array"));
+        assert_eq!(
+            error.text(),
+            format!("Cloudflare answered HTTP 200 whose result is {got} instead of an array")
+        );
     }
     assert_eq!(list(r#"{"success":true,"result":[]}"#).unwrap(), ListResponse::default());
 }

@@ -6,8 +6,12 @@
 
 use crate::limits::{MESSAGE_MAX, TEXT_MAX};
 use crate::sanitize;
+use jiff::Timestamp;
 use std::fmt::Write as _;
 use std::time::Duration;
+
+/// Precedes the time in the text of an error that blocks the token.
+pub const RATE_LIMITED_UNTIL: &str = "its rate limit blocks the token until";
 
 /// An unsuccessful response: an error from Cloudflare, or a body that is not in Cloudflare's response format (the JSON
 /// "envelope").
@@ -20,6 +24,8 @@ pub struct ApiError {
     pub errors: Vec<ApiMessage>,
     /// `Retry-After`, at most [`crate::limits::RETRY_AFTER_MAX`].
     pub retry_after: Option<Duration>,
+    /// When the rate limit lets the token be used again, if this error blocks it.
+    pub blocked_until: Option<Box<Timestamp>>,
     /// The `cf-ray` header, which identifies the request for Cloudflare support.
     pub ray: Option<String>,
     /// Set if the body was not a valid envelope.
@@ -89,7 +95,7 @@ pub enum Class {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, thiserror::Error)]
 pub enum TransportFailure {
     /// No complete response arrived within the request timeout.
-    #[error("request timed out")]
+    #[error("Cloudflare did not answer: request timed out")]
     Timeout,
     /// Name resolution, the TCP connection or the TLS handshake failed. Nothing was sent.
     #[error("cannot connect to Cloudflare")]
@@ -275,9 +281,10 @@ impl ApiError {
     }
 
     /// Returns true if the token may lack a permission: the error is [`Class::Forbidden`], or has code 10000 with any
-    /// status.
+    /// status. An expired or revoked token can get a 403 too, but its message tells.
     pub fn may_lack_permission(&self) -> bool {
-        self.class() == Class::Forbidden || self.has_code(AUTHENTICATION)
+        let is_invalid = self.errors.iter().any(|error| error.message.starts_with("Invalid access token"));
+        !is_invalid && (self.class() == Class::Forbidden || self.has_code(AUTHENTICATION))
     }
 
     /// Returns true if a write may have taken effect despite this error. For example, a gateway's 502 or a truncated
@@ -306,11 +313,22 @@ impl ApiError {
 
     /// Formats the error for a condition message, with each code in parentheses:
     /// `DNS Validation Error (1004): TTL must be … (9021)`. The result is one line of at most [`TEXT_MAX`] characters,
-    /// without control characters.
+    /// without control characters. A failure of Cloudflare itself says so, since its own text could be anyone's.
     pub fn text(&self) -> String {
-        if self.errors.is_empty() {
-            return self.text_without_errors();
-        }
+        let status = self.status;
+        let text = match &self.blocked_until {
+            Some(end) => format!("Cloudflare answered HTTP {status}, and {RATE_LIMITED_UNTIL} {end}"),
+            None if self.errors.is_empty() => format!("Cloudflare answered {}", self.text_without_errors()),
+            None if status >= 500 || status == 429 => {
+                format!("Cloudflare answered {status}: {}", self.text_of_errors())
+            }
+            None => self.text_of_errors(),
+        };
+        // Error chains can be wide as well as deep. Enforce the length limit even if that cuts off the last code.
+        sanitize::one_line(&text, TEXT_MAX)
+    }
+
+    fn text_of_errors(&self) -> String {
         let mut text = String::new();
         let mut seen: Vec<String> = Vec::new();
         for (at, message) in self.errors.iter().enumerate() {
@@ -329,8 +347,7 @@ impl ApiError {
             text.push_str(&part);
             seen.push(part);
         }
-        // Error chains can be wide as well as deep. Enforce the length limit even if that cuts off the last code.
-        sanitize::one_line(&text, TEXT_MAX)
+        text
     }
 
     fn text_without_errors(&self) -> String {

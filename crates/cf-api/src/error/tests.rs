@@ -135,7 +135,16 @@ fn texts_show_cloudflares_words_and_codes() {
         ("no code", with(ApiMessage::new(0, "not entitled")), "not entitled"),
         ("no text", with(ApiMessage::new(1000, "")), "no message (1000)"),
         ("terminal escape", with(ApiMessage::new(1, "\u{1b}[31mred\u{1b}[0m\r\nline\u{7}")), "red line (1)"),
-        ("nothing at all", ApiError::new(500, vec![]), "HTTP 500 without an error message"),
+        (
+            "nothing at all",
+            ApiError::new(500, vec![]),
+            "Cloudflare answered HTTP 500 without an error message",
+        ),
+        (
+            "a failure of Cloudflare itself",
+            ApiError::new(500, vec![ApiMessage::new(10001, "Internal error")]),
+            "Cloudflare answered 500: Internal error (10001)",
+        ),
     ];
     for (situation, error, wanted) in table {
         assert_eq!(error.text(), wanted, "{situation}");

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use cf_api::budget::{Budget, Class, Decision};
+use cf_api::error::ApiError;
 use cf_api::ip_limit::IpRateLimiter;
 use cf_api::limits::OWN_LIMIT;
 use cf_api::token::{Fingerprint, Secret};
@@ -29,6 +30,8 @@ pub struct Budgets {
 pub(super) struct Token {
     pub(super) budget: Arc<Mutex<Budget>>,
     pub(super) in_flight: Semaphore,
+    /// The last 429 that has blocked the token.
+    pub(super) blocked_by: Mutex<Option<ApiError>>,
     used: Mutex<Instant>,
     /// The Secret keys that the token has been read from.
     creds: Mutex<BTreeSet<CredId>>,
@@ -82,6 +85,7 @@ impl Budgets {
             Arc::new(Token {
                 budget: Arc::new(Mutex::new(Budget::new(self.began.elapsed()))),
                 in_flight: Semaphore::new(MAX_CONCURRENT_CALLS),
+                blocked_by: Mutex::default(),
                 used: Mutex::new(now),
                 creds: Mutex::default(),
             })

@@ -1,7 +1,8 @@
 //! The Cloudflare API client: adds the token, applies rate limits and timeouts, and parses the response envelope.
 //!
-//! Each token has a request budget, a client-side rate limit that is shared by all reconciles. The client never
-//! retries; `plan` decides whether a request is safe to repeat.
+//! Each token has a request budget, a client-side rate limit that is shared by all reconciles. While Cloudflare blocks a
+//! token for long, its requests fail with that 429 unsent. The client never retries; `plan` decides whether a request is
+//! safe to repeat.
 
 pub mod budgets;
 pub mod transport;
@@ -19,9 +20,10 @@ use cf_api::request::Request;
 use cf_api::token::Secret;
 use http::HeaderMap;
 use http::header::{ACCEPT, AUTHORIZATION, CONTENT_TYPE, HeaderValue, USER_AGENT};
-use jiff::Timestamp;
+use jiff::{RoundMode, Timestamp, TimestampRound, Unit};
 use kinds::table::Paging;
 use plan::CredId;
+use plan::limits::SILENT_WAIT_MAX;
 use tokio::time::Instant;
 use tower::ServiceExt;
 
@@ -46,7 +48,7 @@ pub enum CallError {
     Api(#[source] ApiError),
     /// There was no response. The cause indicates whether the request may have taken effect.
     #[error("no response from Cloudflare")]
-    NoAnswer(#[source] TransportFailure),
+    NoAnswer(#[from] TransportFailure),
 }
 
 /// The priority, deadlines and metric labels of a request.
@@ -77,6 +79,7 @@ pub struct Cloudflare {
     entropy: Entropy,
     budgets: Arc<Budgets>,
     is_read_only: bool,
+    silent_wait_max: Duration,
 }
 
 impl Cloudflare {
@@ -90,7 +93,17 @@ impl Cloudflare {
         lease: Lease,
     ) -> Self {
         let (entropy, budgets) = (Entropy::default(), Arc::default());
-        Self { transport, clock, metrics, request_timeout, lease, entropy, budgets, is_read_only: false }
+        Self {
+            transport,
+            clock,
+            metrics,
+            request_timeout,
+            lease,
+            entropy,
+            budgets,
+            is_read_only: false,
+            silent_wait_max: SILENT_WAIT_MAX,
+        }
     }
 
     /// Replaces the request budgets with ones that other clients share.
@@ -103,6 +116,12 @@ impl Cloudflare {
     #[must_use]
     pub fn read_only(self, is_read_only: bool) -> Self {
         Self { is_read_only, ..self }
+    }
+
+    /// Makes every request fail at once while Cloudflare blocks its token.
+    #[must_use]
+    pub fn impatient(self) -> Self {
+        Self { silent_wait_max: Duration::ZERO, ..self }
     }
 
     /// Replaces the source of the random secrets that are generated when a request is sent.
@@ -146,7 +165,7 @@ impl Cloudflare {
         let message = message.ok_or(CallError::NoAnswer(TransportFailure::Malformed))?;
         let token = self.budgets.token(secret, terms.cred);
         self.metrics.rate_limit.uses(terms.cred, &token.budget, self.budgets.began);
-        let _place = self.acquire_slot_and_budget(&token, terms).await.map_err(CallError::NoAnswer)?;
+        let _place = self.acquire_slot_and_budget(&token, terms).await?;
         if !self.lease.may_send() {
             return Err(CallError::NoAnswer(TransportFailure::NotLeader));
         }
@@ -167,7 +186,7 @@ impl Cloudflare {
             CallError::NoAnswer(error.cause)
         })?;
         let read = |body: &[u8]| parse(status, response.headers(), body, (self.clock)());
-        let parsed = match read(response.body()) {
+        let mut parsed = match read(response.body()) {
             // Error messages are shown to users, and a proxy may echo the Authorization header in them. Parse the error
             // again with all secrets removed, and drop the body if that fails.
             Err(error) => Err(match without_secrets(secret, request, response.body()) {
@@ -177,7 +196,7 @@ impl Cloudflare {
             read => read,
         };
         let ratelimit = RateLimit::from_headers(response.headers());
-        self.record_rate_limit(&token, terms.cred, ratelimit, parsed.as_ref().err());
+        self.record_rate_limit(&token, terms.cred, ratelimit, parsed.as_mut().err());
         log_request(request, status, sent.elapsed(), parsed.as_ref().err());
         parsed.map_err(CallError::Api)
     }
@@ -222,7 +241,7 @@ impl Cloudflare {
         &self,
         token: &'t Token,
         terms: CallOptions<'_>,
-    ) -> Result<tokio::sync::SemaphorePermit<'t>, TransportFailure> {
+    ) -> Result<tokio::sync::SemaphorePermit<'t>, CallError> {
         let began = Instant::now();
         // Also track the deadline on the monotonic clock, so that setting the wall clock back cannot extend it.
         let deadline = terms.send_by.map(|send_by| {
@@ -238,13 +257,13 @@ impl Cloudflare {
         loop {
             let place = tokio::select! {
                 biased;
-                () = sleep_until_deadline(deadline) => return Err(TransportFailure::BudgetExhausted),
-                () = terms.time.over() => return Err(TransportFailure::OutOfTime),
+                () = sleep_until_deadline(deadline) => return Err(TransportFailure::BudgetExhausted.into()),
+                () = terms.time.over() => return Err(TransportFailure::OutOfTime.into()),
                 place = token.in_flight.acquire() => place.map_err(|_| TransportFailure::OutOfTime)?,
             };
             // There is no further wait between this check and sending the request.
             if is_late() {
-                return Err(TransportFailure::BudgetExhausted);
+                return Err(TransportFailure::BudgetExhausted.into());
             }
             match self.budgets.try_charge(token, terms.class) {
                 Decision::Go => {
@@ -258,6 +277,9 @@ impl Cloudflare {
                     if !std::mem::replace(&mut throttled, true) {
                         self.count_deferral(token, terms);
                     }
+                    if let Some(error) = self.long_block(token) {
+                        return Err(CallError::Api(error));
+                    }
                     // Pause the reconcile timer only here. Waiting for a slot counts towards the timeout, which bounds
                     // it.
                     let _waiting = terms.time.waiting();
@@ -267,6 +289,13 @@ impl Cloudflare {
                 }
             }
         }
+    }
+
+    /// Returns the 429 that blocks the token, unless it ends soon.
+    fn long_block(&self, token: &Token) -> Option<ApiError> {
+        let left = lock(&token.budget).blocked_for(self.budgets.began.elapsed());
+        let error = lock(&token.blocked_by).clone().filter(|_| left > self.silent_wait_max)?;
+        Some(ApiError { retry_after: Some(left), ..error })
     }
 
     fn count_deferral(&self, token: &Token, terms: CallOptions<'_>) {
@@ -279,7 +308,7 @@ impl Cloudflare {
         token: &Token,
         cred: &CredId,
         ratelimit: Option<RateLimit>,
-        error: Option<&ApiError>,
+        error: Option<&mut ApiError>,
     ) {
         let now = self.budgets.began.elapsed();
         let mut budget = lock(&token.budget);
@@ -287,6 +316,12 @@ impl Cloudflare {
         if let Some(error) = error.filter(|error| error.class() == error::Class::RateLimited) {
             if error.blocks_token() {
                 budget.too_many(error.retry_after, now);
+                let left = budget.blocked_for(now);
+                let rounding = TimestampRound::new().smallest(Unit::Second).mode(RoundMode::Ceil);
+                error.blocked_until =
+                    (self.clock)().checked_add(left).and_then(|end| end.round(rounding)).ok().map(Box::new);
+                error.retry_after = Some(left);
+                *lock(&token.blocked_by) = Some(error.clone());
             }
             // A scrape locks the metrics first and the budget second.
             drop(budget);

@@ -10,7 +10,7 @@ use kinds::table::{Call, Endpoint, ErrorRule, Field, ParentRead, Permission, Tra
 
 use crate::limits;
 use crate::model::act::{Part, Write};
-use crate::model::hold::Hold;
+use crate::model::hold::{Hold, NEXT_TRY};
 use crate::model::message::NEEDS_PERMISSION;
 use crate::model::snapshot::{Credential, Member, ReadFault};
 
@@ -251,5 +251,8 @@ fn message(member: &Member, error: &ApiError, tried: &FailedCall<'_>) -> String 
         let _ = write!(message, "; {advice}");
     }
     let _ = write!(message, ": {}", error.text());
+    if error.class() == Class::Transient {
+        message.push_str(NEXT_TRY);
+    }
     message
 }

@@ -49,13 +49,17 @@ impl Hold {
     /// Creates the hold for a request that got no response. `doing` follows "cannot" in the message.
     #[must_use]
     pub fn from_cause(cause: &TransportFailure, doing: &str) -> Self {
-        let is_limited = *cause == TransportFailure::BudgetExhausted;
-        Self::new(
-            if is_limited { Reason::RateLimited } else { Reason::APIError },
-            format!("cannot {doing}: {cause}"),
-        )
+        match cause {
+            TransportFailure::BudgetExhausted => {
+                Self::new(Reason::RateLimited, format!("cannot {doing}: {cause}"))
+            }
+            _ => Self::new(Reason::APIError, format!("cannot {doing}: {cause}{NEXT_TRY}")),
+        }
     }
 }
+
+/// Ends the message of a temporary failure. The time of the next try would cost a status write for each.
+pub(crate) const NEXT_TRY: &str = "; kflare tries again within five minutes";
 
 /// Returns the delay before Cloudflare is polled again, which grows with the time that the member has waited.
 pub(crate) fn next_poll_delay(member: &Member, now: Timestamp) -> Duration {

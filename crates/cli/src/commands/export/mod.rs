@@ -113,7 +113,9 @@ fn read_account(arguments: &ExportArguments, progress: &ProgressHandle) -> anyho
         calls.watch(cloudflare_url::transport(&arguments.cloudflare_api_url)?, ProgressHandle::default());
     let runtime = tokio::runtime::Runtime::new().context("cannot start the runtime")?;
     let inventory = runtime.block_on(async {
-        let reader = Reader::new(transport, secret, &Config::new(Arc::new(operator::clock::now)));
+        let (config, line) = (Config::new(Arc::new(operator::clock::now)), progress.clone());
+        let reader = Reader::new(transport, secret, &config)
+            .on_long_wait(move |error| line.set_message(|| format!("waiting, because {error}")));
         read::account(&reader, account, arguments, progress).await
     });
     // A lookup in the system's DNS resolver cannot be cancelled, so do not wait for it.

@@ -148,7 +148,9 @@ impl Registrar {
 
         let mut state = context.shared.lock();
         let mut woken = BTreeSet::from_iter(sources::accounts(&state.cache, &registry.account));
-        if [before, registry].iter().any(|it| it.peers().next().is_some() || it.loss().is_some()) {
+        if [before, registry].iter().any(|it| it.peers().next().is_some() || it.loss().is_some())
+            || before.read_error().is_some() && registry.read_error().is_none()
+        {
             woken.extend(state.cache.waiting_for_peers());
         }
         let senior = |registry: &Registry| registry.senior().map(|cluster| cluster.id.clone());

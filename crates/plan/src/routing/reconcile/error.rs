@@ -11,7 +11,7 @@ use crate::limits::REJECTED_TOKEN_RECHECK;
 use crate::routing::model::notice::Notice;
 use crate::{Hold, NextCheck, Outcome};
 
-const PERMISSIONS: &str = "; it needs DNS: Edit and Zone: Read on the zones, and Cloudflare Tunnel: Edit on the account, which the dashboard may list as Argo Tunnel (Legacy)";
+const PERMISSIONS: &str = "; unless it has expired or was revoked, it needs DNS: Edit and Zone: Read on the zones, and Cloudflare Tunnel: Edit on the account, which the dashboard may list as Argo Tunnel (Legacy)";
 
 /// The reason why a reconcile failed, and when to retry it.
 #[derive(Clone, Debug)]
