@@ -39,6 +39,12 @@ macro_rules! reasons {
             /// Every reason, in the order of the reference page.
             pub const ALL: &[Self] = &[$(Self::$name,)+];
 
+            /// Returns the reason with this name.
+            #[must_use]
+            pub fn named(name: &str) -> Option<Self> {
+                Self::ALL.iter().copied().find(|reason| reason.name() == name)
+            }
+
             /// The name shown in conditions, Events and metrics.
             #[must_use]
             pub const fn name(self) -> &'static str {
@@ -401,7 +407,7 @@ reasons! {
     /// that route may be public too. Use another host, or give that Gateway its own proxy.
     SharedAddress => None,
     /// Event on an Ingress: kflare cannot create the DNS record for a host, usually because a record that it does not
-    /// manage already exists. Use another host. If the record is no longer needed, annotate the Ingress with
+    /// manage already exists, or the zone is full. Use another host. If the record is no longer needed, annotate the Ingress with
     /// `kflare.dev/adoption-policy: adopt` to replace it for good.
     DNSRecordConflict => Look,
     /// Event on an Ingress: a host is too many levels below the zone for the zone's Universal SSL certificate. Use

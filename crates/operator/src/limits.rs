@@ -100,6 +100,12 @@ pub const CONFIG_MAP_PAGE: u32 = 25;
 /// comments and tags.
 pub const BODY_MAX: usize = 32 * 1024 * 1024;
 
+/// Maximum number of series of `kflare_host_down`. Each can become an alert, and one cause can take thousands of hosts down.
+pub const HOST_SERIES_MAX: usize = 500;
+
+/// The time between two reads of `--token-reload-file`. The kubelet itself takes up to a minute to update it.
+pub const TOKEN_FILE_INTERVAL: Duration = Duration::from_secs(10);
+
 /// Maximum number of queued Events, enough for one full reconcile. Further Events are dropped and counted.
 pub const EVENTS_MAX: usize = SLICE_MAX;
 

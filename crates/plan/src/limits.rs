@@ -62,8 +62,14 @@ pub const CRD_CLOCK_SKEW: Duration = Duration::from_secs(5);
 /// The maximum size of an Event's note in bytes. The API server rejects more than 1,024.
 pub const NOTE_BYTES_MAX: usize = 1_024;
 
+/// The part of a note that a list of hosts may take. The rest has room for the longest zone name, the cause and the fix.
+pub const NOTE_HOSTS_BYTES_MAX: usize = 512;
+
 /// The maximum size of a condition message in bytes. The API allows 32,768, but one screen of text is enough.
 pub const MESSAGE_BYTES_MAX: usize = 2_048;
+
+/// A request waits in silence for a rate limit that ends this soon. With a longer one it fails, so that its object says why.
+pub const SILENT_WAIT_MAX: Duration = Duration::from_secs(10);
 
 /// The retry interval after a 401 or 403. A change of credentials also triggers a retry.
 pub const REJECTED_TOKEN_RECHECK: Duration = Duration::from_secs(600);
@@ -294,6 +300,10 @@ pub const AWAITING_PRUNE_MAX: Duration = Duration::from_secs(600);
 
 /// The warnings that a DNSPublisher's status lists. With more, a status write would grow with the cluster.
 pub const PROBLEMS_SHOWN: usize = 50;
+
+/// The most hosts that a DNSPublisher's status marks as down. Their hashes take 200 kB. With more, the commands call the
+/// others unknown.
+pub const DOWN_HASHES_MAX: usize = 25_000;
 
 /// The longest value that a selector can match. Longer annotations are not cached.
 pub(crate) const SELECTED_VALUE_MAX: usize = 63;

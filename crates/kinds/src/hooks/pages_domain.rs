@@ -14,6 +14,7 @@ pub(crate) const HOOKS: Hooks = hooks! {
     exposure {
         after: AFTER_APPLICATION,
         waits: |wanted, live, other| awaited_login(text(wanted, "name"), text(live, "name"), other),
+        serves: |domain, _| vec![domain_name::canonical(text(&domain.spec, "name"))],
         takes_host: true,
         stays_public: |spec| Some(format!("the site is still public at https://{}", text(spec, "name"))),
     }

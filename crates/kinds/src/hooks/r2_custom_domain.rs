@@ -25,6 +25,7 @@ pub(crate) static HOOKS: Hooks = hooks! {
     exposure {
         after: AFTER_APPLICATION,
         waits: |wanted, live, other| awaited_login(public_host(wanted), public_host(live), other),
+        serves: |domain, _| vec![super::domain_name::canonical(text(&domain.spec, "domain"))],
         takes_host: true,
         brings_record: true,
         stays_public: |spec| {

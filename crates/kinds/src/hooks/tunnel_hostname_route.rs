@@ -15,7 +15,10 @@ use crate::table::{Hooks, Parents};
 pub(crate) const HOOKS: Hooks = hooks! {
     derived_hooks!(KIND);
     conversion { canonical }
-    exposure { stays_public: |spec| Some(format!("enrolled devices can still reach {}", spec["hostname"])) }
+    exposure {
+        serves: |route, _| vec![hostname(&route.spec)],
+        stays_public: |spec| Some(format!("enrolled devices can still reach {}", spec["hostname"])),
+    }
     tenancy { reach: Some(|spec, _| Reach { virtual_network: None, address: Some(hostname(spec)) }) }
     messages {
         publishes: |spec, written| reachable(spec, written, "hostname"),

@@ -19,7 +19,10 @@ pub(crate) const HOOKS: Hooks = hooks! {
     checks { refused }
     // The route of another virtual network serves other devices.
     adoption { may_overwrite: |_, _| false, described: |wire| Some(format!("network {}", wire["network"])) }
-    exposure { stays_public: |spec| Some(format!("enrolled devices can still reach {}", spec["network"])) }
+    exposure {
+        serves: |route, _| vec![network(&route.spec)],
+        stays_public: |spec| Some(format!("enrolled devices can still reach {}", spec["network"])),
+    }
     tenancy { reach: Some(reach) }
     messages { title: |route| Some(network(route)), publishes: |spec, written| reachable(spec, written, "network") }
 };

@@ -21,6 +21,7 @@ pub static HOOKS: Hooks = hooks! {
     exposure {
         after: AFTER_APPLICATION,
         waits: |wanted, live, other| awaited_login(text(wanted, "hostname"), text(live, "hostname"), other),
+        serves: |domain, _| vec![domain_name::canonical(text(&domain.spec, "hostname"))],
         takes_host: true,
         brings_record: true,
         stays_public: |spec| Some(format!("the Worker is still public at https://{}", text(spec, "hostname"))),

@@ -14,7 +14,10 @@ pub static HOOKS: Hooks = hooks! {
     derived_hooks!(KIND);
     conversion { canonical, preserve }
     adoption { described }
-    exposure { stays_public: |spec| Some(format!("the route {} is still in effect", spec["pattern"])) }
+    exposure {
+        serves: |route, zone| Vec::from_iter(host(&route.spec, zone)),
+        stays_public: |spec| Some(format!("the route {} is still in effect", spec["pattern"])),
+    }
     tenancy { host }
 };
 

@@ -219,6 +219,8 @@ groups! {
         waits: fn(wanted: &Value, live: &Value, other: &Resource) -> Option<String> = |_, _, _| None,
         /// Whether Cloudflare admits more people with the value that it `stored` than with the `wanted` one.
         widens: fn(field: &str, stored: &Value, wanted: &Value, spec: &Value) -> bool = |_, stored, _, _| *stored == true,
+        /// Returns the hosts, or private networks, whose requests need the resource's object. `zone` may be empty.
+        serves: fn(resource: &Resource, zone: &Resource) -> Vec<String> = |_, _| Vec::new(),
         /// Whether only one object, of any kind with this flag, can have a hostname.
         takes_host: bool = false,
         /// Whether Cloudflare creates a DNS record for the hostname in the key, and refuses to replace another.

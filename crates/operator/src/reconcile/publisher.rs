@@ -44,6 +44,7 @@ impl Reconcile<'_> {
         let published = run.all(&mut memory).await.unwrap_or_else(Published::from);
         let Run { is_answered, has_written, .. } = run;
         self.moved |= has_written;
+        let down = published.down_hosts();
         if let Some(member) = self.snapshot.members.get_mut(&id) {
             (member.published, member.progress.answered) = (Some(Box::new(published)), is_answered);
         }
@@ -51,6 +52,7 @@ impl Reconcile<'_> {
         if state.cache.settings.has_tenants {
             state.holders.insert(id.clone(), memory.holders());
         }
+        state.unpublished.extend(down.map(|hosts| (id.clone(), hosts)));
         state.publishers.insert(id, memory);
     }
 }
@@ -90,10 +92,12 @@ impl Run<'_> {
         {
             registrar.sync(context, &account, &request, time).await;
         }
-        let (published, events) = publication.finish(memory, failure);
-        for (object, event) in events {
-            if let Some((of, object)) = self.find(object.kind, &object.key) {
-                context.publish(&of, &object, &event, false);
+        let (published, mut events) = publication.finish(memory, failure);
+        // An object can have thousands of hosts, so it is parsed only once.
+        events.sort_by(|a, b| a.0.cmp(&b.0));
+        for events in events.chunk_by(|a, b| a.0 == b.0) {
+            if let Some((of, object)) = self.find(events[0].0.kind, &events[0].0.key) {
+                events.iter().for_each(|(_, event)| context.publish(&of, &object, event, false));
             }
         }
         Ok(published)

@@ -80,6 +80,7 @@ impl State {
             PUBLISHER_KIND if change.foreign => {
                 self.publishers.retain(|id, _| self.cache.contains(id));
                 self.holders.retain(|id, _| self.cache.contains(id));
+                self.unpublished.retain(|id, _| self.cache.contains(id));
                 self.wake_publishers();
                 self.update_routing_index(|index, wakes| index.host_freed(wakes));
             }

@@ -16,6 +16,7 @@ pub(crate) mod batches;
 pub(crate) mod external_dns;
 mod holders;
 pub mod host;
+pub mod hosts_down;
 pub mod owner_record;
 pub mod permit;
 mod plan;

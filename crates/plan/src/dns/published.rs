@@ -18,7 +18,7 @@ use crate::limits::PUBLISHED_HASHES_MAX;
 pub(crate) const STATUS_FIELD: &str = "publishedRecords";
 
 /// With 48 bits, a foreign record matches one of 100,000 hashes about once in three billion times.
-const HASH_BYTES: usize = 6;
+pub(super) const HASH_BYTES: usize = 6;
 
 /// One thing that a publisher knows about a zone.
 #[derive(Clone, Copy, Debug)]
@@ -34,7 +34,6 @@ pub(crate) enum Fact<'a> {
 }
 
 impl Fact<'_> {
-    /// The hash is stored, so it must be the same in every release.
     fn hash(self) -> [u8; HASH_BYTES] {
         let parts: &[&str] = match self {
             Self::Record(id) => &["record", id],
@@ -42,9 +41,13 @@ impl Fact<'_> {
             Self::LeftoverTxt(id) => &["leftover", id],
             Self::Sent { host, kind, target } => &["sent", host, kind, target],
         };
-        let digest = Sha256::digest(parts.join("\0"));
-        digest.first_chunk().copied().unwrap_or_default()
+        hash(parts)
     }
+}
+
+/// The hash is stored, so it must be the same in every release.
+pub(super) fn hash(parts: &[&str]) -> [u8; HASH_BYTES] {
+    Sha256::digest(parts.join("\0")).first_chunk().copied().unwrap_or_default()
 }
 
 /// What a publisher knows about the records of one zone.

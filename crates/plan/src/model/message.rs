@@ -9,7 +9,7 @@ use kinds::table::GrantedOn;
 use crate::limits;
 
 /// A Kubernetes Event.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Event {
     /// True for a `Normal` Event, false for a `Warning`.
     pub normal: bool,

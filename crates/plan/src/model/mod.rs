@@ -40,6 +40,7 @@ pub mod settings;
 pub mod snapshot;
 pub mod step;
 pub mod unit;
+pub mod verdict;
 pub mod version;
 
 pub use self::act::{
@@ -80,4 +81,5 @@ pub use self::snapshot::{
 };
 pub(crate) use self::step::{ApplyTask, DeleteTask, MemberCall, MemberStep, Planned, Step};
 pub use self::unit::{MemberId, Projection, UnitKey};
+pub use self::verdict::{DownHost, Verdict};
 pub(crate) use self::version::Source;

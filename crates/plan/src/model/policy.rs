@@ -207,6 +207,17 @@ pub fn would_be_protected(kind: &Kind, resource: &Resource) -> bool {
         && !resource.metadata.labels.contains_key(names::gateway::TUNNEL_LABEL)
 }
 
+/// Returns the users' data that would be destroyed if the member were deleted.
+pub(crate) fn unprotected_data(member: &Member, default: Deletion) -> Option<&'static str> {
+    let Member { kind, object, settings, .. } = member;
+    let is_at_risk =
+        default == Deletion::Delete && !settings.protects_data && would_be_protected(kind, object);
+    // The deletion of a parent, such as a Zone, waits for its children anyway.
+    let is_parent =
+        || kinds::KINDS.iter().any(|it| it.parent().is_some_and(|parent| parent.kind == kind.name));
+    kind.loses.filter(|_| kind.holds_data && is_at_risk && !is_parent())
+}
+
 /// Returns what `--protect-data` keeps the member's deletion from destroying.
 pub(crate) fn protected(member: &Member) -> Option<&'static str> {
     let Member { kind, object, settings, .. } = member;

@@ -15,11 +15,21 @@ pub struct Published {
     pub(crate) hold: Option<Hold>,
     /// The number of hosts that are published. `None` unless every zone was read.
     pub(crate) hosts: Option<usize>,
+    /// Those that take a host down come first.
     pub(crate) problems: Vec<Problem>,
+    /// Whether the status is only predicted, and so has room for every problem.
+    pub(crate) is_preview: bool,
     /// The value for `status.publishedRecords`. `None` leaves it as it is.
     pub(crate) records: Option<Value>,
     /// The delay until a zone must be read again.
     pub(crate) recheck: Option<Duration>,
+}
+
+impl Published {
+    /// Whether `problems` is worth reporting. A zone that fails keeps its earlier problems, and does not hide those of others.
+    pub(crate) fn has_problems_listed(&self) -> bool {
+        self.hosts.is_some() || !self.problems.is_empty()
+    }
 }
 
 /// A warning about a host or an object. It does not keep the DNSPublisher from being Ready.
@@ -33,12 +43,14 @@ pub struct Problem {
     pub reason: Reason,
     /// The cause and its fix.
     pub message: String,
+    /// Whether visitors of the host are affected.
+    pub is_down: bool,
 }
 
 impl Problem {
     /// The message names the host, unless that is empty.
     pub(crate) fn new(object: Option<MemberId>, host: &str, reason: Reason, text: &str) -> Self {
         let message = if host.is_empty() { text.to_owned() } else { format!("host {host:?}: {text}") };
-        Self { object, host: host.to_owned(), reason, message }
+        Self { object, host: host.to_owned(), reason, message, is_down: false }
     }
 }

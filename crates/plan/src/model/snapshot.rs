@@ -244,6 +244,8 @@ pub struct Member {
     pub settings: Arc<Settings>,
     /// The ownership registry of the member's account. `None` without `--owner-id`, and without a usable token.
     pub registry: Option<Arc<Registry>>,
+    /// For an account: the warning that its zones have a registry, although the operator has no owner ID.
+    pub ignored_registry: Option<Box<str>>,
     /// The resource's API token.
     pub credential: Credential,
     /// Whether the token is the placeholder from the sample manifests, which the sandbox accepts and Cloudflare
@@ -321,6 +323,7 @@ impl Member {
             inputs: BTreeMap::new(),
             followed: Lookup::Unread,
             followed_remark: None,
+            ignored_registry: None,
             published: None,
             account: Lookup::Unread,
             namespace: Lookup::Unread,

@@ -63,6 +63,8 @@ pub(super) struct ZoneMemory {
     pub(super) due: Option<Moment>,
     /// The hosts that the publisher has.
     pub(super) held: BTreeMap<String, HeldHost>,
+    /// The hosts that resolve as they should without the publisher, or that a writer with precedence serves.
+    pub(super) resolved_by_others: BTreeSet<String>,
     /// The number of hosts that are published.
     pub(super) published: usize,
     /// Whether any host has a TXT record of the publisher.

@@ -14,7 +14,7 @@ use crate::dns::published::PublishedRecords;
 use crate::dns::zone::zone_of;
 use crate::limits::{POLL_INTERVAL_MAX, UNSTORED_WRITES_MAX};
 use crate::model::published::{Problem, Published};
-use crate::model::{Event, Hold, MemberId, listed};
+use crate::model::{DownHost, Event, Hold, MemberId, Verdict, listed};
 
 impl Publication {
     /// Returns the result, and the Warnings that are new. `failure` is the first error of a zone.
@@ -32,6 +32,7 @@ impl Publication {
             }
             problems.push(problem);
         }
+        self.judge(memory, &mut problems);
         let recheck = self.recheck(memory, &problems);
         let published = Published {
             hosts: failure.is_none().then(|| memory.zones.values().map(|zone| zone.published).sum()),
@@ -39,10 +40,30 @@ impl Publication {
             records: self.records_for_status(memory),
             recheck,
             problems,
+            is_preview: self.inputs.is_preview,
         };
         memory.reported = reported;
         memory.recheck = recheck.map(|delay| self.inputs.now + delay);
         (published, events)
+    }
+
+    /// Marks the problems that take a host down, and moves them to the front.
+    fn judge(&self, memory: &Memory, problems: &mut [Problem]) {
+        if problems.is_empty() || self.inputs.is_observed {
+            return;
+        }
+        let mut asked = BTreeSet::new();
+        for source in self.inputs.sources.iter().filter(|source| !source.is_observed) {
+            asked.extend(source.addresses().map(|set| (Some(source.key.member()), &set.host)));
+        }
+        for problem in problems.iter_mut() {
+            let has_records = memory.zones.values().any(|zone| {
+                zone.held.contains_key(&problem.host) || zone.resolved_by_others.contains(&problem.host)
+            });
+            problem.is_down = asked.contains(&(problem.object.clone(), &problem.host))
+                && Verdict::of_published(problem.reason, has_records) == Verdict::Down;
+        }
+        problems.sort_by_key(|problem| !problem.is_down);
     }
 
     /// Returns the value of `status.publishedRecords`, unless the API server keeps dropping it, as it does with an older CRD.
@@ -127,6 +148,18 @@ impl Publication {
             delays.push(POLL_INTERVAL_MAX);
         }
         delays.into_iter().min()
+    }
+}
+
+impl Published {
+    /// Returns the hosts that are down, unless the reconcile has failed before it knew that.
+    #[must_use]
+    pub fn down_hosts(&self) -> Option<Vec<DownHost>> {
+        let down = self.problems.iter().filter(|problem| problem.is_down).cloned();
+        let down = down.filter_map(|Problem { object, host, reason, message, .. }| {
+            Some(DownHost { object: object?, host, reason, message })
+        });
+        self.has_problems_listed().then(|| down.collect())
     }
 }
 

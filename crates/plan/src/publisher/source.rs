@@ -51,6 +51,12 @@ impl Source {
         self.sets.iter().map(|set| &set.host).chain(self.kept.keys())
     }
 
+    /// The record sets that requests depend on. Names such as those of DKIM keys get none.
+    pub fn addresses(&self) -> impl Iterator<Item = &RecordSet> {
+        let gets_requests = |set: &&RecordSet| !set.host.split('.').any(|label| label.starts_with('_'));
+        self.sets.iter().filter(|set| crate::dns::is_address(set.kind)).filter(gets_requests)
+    }
+
     pub(super) fn sets_of<'s>(&'s self, host: &str) -> impl Iterator<Item = &'s RecordSet> {
         self.sets.iter().filter(move |set| set.host == host)
     }

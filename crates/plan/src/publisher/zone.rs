@@ -17,7 +17,7 @@ use super::tenants::Others;
 use super::{own_records, removals};
 use crate::audit::records::describe;
 use crate::audit::{Cause, ChangeRecord};
-use crate::dns::batches::{deletes, hash_of};
+use crate::dns::batches::{ListedZone, deletes, full_zone_text, hash_of};
 use crate::dns::published::PublishedRecords;
 use crate::dns::zone::zone_of;
 use crate::dns::{
@@ -198,10 +198,10 @@ impl<'p> ZoneSync<'p> {
                        cluster or tool writes them, or Cloudflare stores another form";
             (*applied.get(&host.plan.host)? == hash_of(&host.plan)).then(|| why.to_owned())
         });
-        if self.member.class == Class::Drift && self.memory.failed_at + REJECTED_HOST_RETRY <= inputs.now {
-            self.memory.batches.refused.clear();
-        }
-        self.memory.batches.select(self.planned.hosts.iter().map(|host| host.plan.clone()));
+        let is_retry_due =
+            self.member.class == Class::Drift && self.memory.failed_at + REJECTED_HOST_RETRY <= inputs.now;
+        let zone = ListedZone { records: self.live.len(), plan: &self.zone.plan, is_retry_due };
+        self.memory.batches.select(self.planned.hosts.iter().map(|host| host.plan.clone()), zone);
     }
 
     /// Returns the next batch.
@@ -249,10 +249,13 @@ impl<'p> ZoneSync<'p> {
 
     /// Stores the result. Returns whether records were deleted, or why the zone is not in sync.
     pub fn finish(mut self) -> Result<bool, Hold> {
-        let refused = self.memory.batches.refused.clone();
+        let (refused, name) = (self.memory.batches.refused.clone(), &self.zone.zone.name);
         self.withhold(Reason::CloudflareSyncFailed, |host| {
-            Some(format!("Cloudflare rejected its records: {}", refused.get(&host.plan.host)?.why))
+            let rejection = refused.get(&host.plan.host)?;
+            let why = rejection.limit.map_or(rejection.why.clone(), |limit| full_zone_text(name, limit));
+            Some(format!("Cloudflare rejected its records: {why}"))
         });
+        self.memory.resolved_by_others = self.resolved_by_others();
         let Self {
             publication,
             zone,
@@ -293,6 +296,19 @@ impl<'p> ZoneSync<'p> {
         memory.problems = problems;
         memory.digest = Some(publication.zone_digest(&zone.zone));
         Ok(hosts.iter().any(|host| deletes(&host.plan)))
+    }
+
+    /// Returns the hosts that the publisher may not write, but whose visitors do not notice that.
+    fn resolved_by_others(&self) -> BTreeSet<String> {
+        let unserved = self.planned.hosts.iter().filter(|host| host.plan.outcome != HostOutcome::Served);
+        let unserved = BTreeMap::from_iter(unserved.map(|host| (&host.plan.host, host)));
+        let is_correct = |record: &&LiveRecord| {
+            unserved.get(&record.name).is_some_and(|host| {
+                host.plan.is_refused_for(dns::Cause::Precedence)
+                    || host.source.is_some_and(|source| source.asks_for_value(record))
+            })
+        };
+        self.live.iter().filter(|it| it.is_address()).filter(is_correct).map(|it| it.name.clone()).collect()
     }
 
     /// Drops the writes of each host for which `objection` returns a text, and gives it a warning with that text.

@@ -4,6 +4,7 @@ use serde_json::{Value, json};
 
 use super::driver::Driver;
 use super::object;
+use crate::dns::hosts_down::HostsDown;
 use crate::dns::published::STATUS_FIELD;
 use crate::limits::PROBLEMS_SHOWN;
 use crate::model::published::Problem;
@@ -19,7 +20,8 @@ pub(super) const DRIVER: Driver = Driver {
 fn remark(_: &Snapshot, member: &Member) -> Option<String> {
     let (first, others) = member.published.as_ref()?.problems.split_first()?;
     let object = first.object.as_ref().map(|it| format!("{it}: ")).unwrap_or_default();
-    let more = (!others.is_empty()).then(|| format!(" (and {} more in status.problems)", others.len()));
+    let more = (!others.is_empty())
+        .then(|| format!(" (and {} more, which `kflare plan --all` lists)", others.len()));
     Some(format!("{object}{}{}", first.message, more.unwrap_or_default()))
 }
 
@@ -31,11 +33,18 @@ pub(crate) fn record(member: &Member, status: &mut Value) {
         Some(records) => status[STATUS_FIELD] = records.clone(),
         None => {}
     }
-    let Some(hosts) = published.hosts else { return };
-    let shown = |Problem { object, host, reason, message }: &Problem| {
+    if let Some(hosts) = published.hosts {
+        status["hosts"] = json!(hosts);
+    }
+    if !published.has_problems_listed() {
+        return;
+    }
+    let shown = |Problem { object, host, reason, message, .. }: &Problem| {
         let object = object.as_ref().map(ToString::to_string).unwrap_or_default();
         json!({ "object": object, "host": host, "reason": reason.name(), "message": message })
     };
-    status["hosts"] = json!(hosts);
-    status["problems"] = published.problems.iter().take(PROBLEMS_SHOWN).map(shown).collect();
+    let most = if published.is_preview { usize::MAX } else { PROBLEMS_SHOWN };
+    status["problems"] = published.problems.iter().take(most).map(shown).collect();
+    // A CRD that cannot store the records would drop this too, so that the status would never be in sync.
+    HostsDown::record(if published.records.is_some() { &published.problems } else { &[] }, status);
 }

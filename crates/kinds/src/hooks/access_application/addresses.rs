@@ -84,10 +84,13 @@ pub(super) fn uris(object: &Value) -> Vec<String> {
 
 /// An address that cannot be parsed could be any host. A private network or a Worker is in no zone.
 pub(super) fn hosts(object: &Value) -> Vec<String> {
-    let host = |uri: String| domain_name::url_host(split(&uri).0).unwrap_or_else(|| "*".to_owned());
     let others = items(object, "destinations").iter().filter(|it| !is_public(it));
     let others = others.map(|_| "a destination that is not public".to_owned());
-    uris(object).into_iter().map(host).chain(others).collect()
+    public_hosts(object).chain(others).collect()
+}
+
+pub(super) fn public_hosts(object: &Value) -> impl Iterator<Item = String> {
+    uris(object).into_iter().map(|uri| domain_name::url_host(split(&uri).0).unwrap_or_else(|| "*".to_owned()))
 }
 
 #[cfg(test)]

@@ -44,7 +44,12 @@ pub static HOOKS: Hooks = hooks! {
     deletion {
         unmanaged: |it, wire| policies::unlisted(&it.spec, wire).map(|it| ("policy", it["name"].to_string())).collect(),
     }
-    exposure { widens, opens: Some(login::opens), keeps_closed: Some(login::with_former_addresses) }
+    exposure {
+        widens,
+        serves: |application, _| addresses::public_hosts(&application.spec).collect(),
+        opens: Some(login::opens),
+        keeps_closed: Some(login::with_former_addresses),
+    }
     tenancy { hosts: addresses::hosts }
     messages { remark: |spec, wire, parents| policies::remark(spec, wire, parents).or_else(|| kept(spec, wire)) }
 };

@@ -48,6 +48,7 @@ pub static HOOKS: Hooks = hooks! {
         after: AFTER_APPLICATION,
         waits: |wanted, live, other| awaited_login(proxied_name(wanted), proxied_name(live), other),
         may_wait: |spec| spec["proxied"] == true || spec["tunnelRef"].is_object(),
+        serves,
         takes_host: true,
     }
     deletion {
@@ -167,6 +168,15 @@ fn purpose(content: &str) -> Option<String> {
 fn host(record: &Value, zone: &Resource) -> Option<String> {
     let zone = super::domain_name::canonical(zone.spec_str("/name")?);
     super::domain_name::in_zone(json::text(record, "name"), &zone).ok()
+}
+
+/// Only addresses get requests, and names such as those of DKIM keys do not.
+fn serves(record: &Resource, zone: &Resource) -> Vec<String> {
+    let is_address = ["A", "AAAA", "CNAME"].contains(&json::text(&record.spec, "type"));
+    let written =
+        || record.status_str("/name").or(record.spec_str("/name")).map(super::domain_name::canonical);
+    let name = host(&record.spec, zone).or_else(written).filter(|_| is_address);
+    Vec::from_iter(name.filter(|name| !name.split('.').any(|label| label.starts_with('_'))))
 }
 
 /// A tunnel's hostname resolves only inside Cloudflare's proxy.

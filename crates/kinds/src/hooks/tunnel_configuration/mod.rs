@@ -31,6 +31,10 @@ pub static HOOKS: Hooks = hooks! {
         // Any other difference can send a request to another rule than the one that checks its token.
         widens: |_, _, wanted, _| wanted.to_string().contains("\"access\""),
         after: AFTER_APPLICATION,
+        serves: |configuration, _| {
+            let hosts = items(&configuration.spec, "ingress").iter().filter_map(|rule| rule["hostname"].as_str());
+            hosts.map(str::to_ascii_lowercase).collect()
+        },
         waits: |wanted, live, other| {
             let hosts = |it| items(it, "ingress").iter().map(|rule| text(rule, "hostname"));
             let mut added = hosts(&wanted["config"]).filter(|new| hosts(&live["config"]).all(|old| old != *new));

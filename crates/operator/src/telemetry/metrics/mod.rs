@@ -5,6 +5,7 @@
 //! only as long as the CloudflareAccount does.
 
 mod calls;
+mod hosts;
 mod rate_limit;
 mod reconciles;
 mod routing;

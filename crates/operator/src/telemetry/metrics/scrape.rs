@@ -1,5 +1,5 @@
-//! Metrics that are computed for each scrape: resources by readiness, rate limits by account, and the process's use of
-//! CPU and memory.
+//! Metrics that are computed for each scrape: resources by readiness, hosts that are down, rate limits by account, and
+//! the process's use of CPU and memory.
 //!
 //! Each scrape builds its own registry, so a series that no longer applies is simply not exported again.
 
@@ -8,6 +8,7 @@ use std::collections::BTreeMap;
 use jiff::Timestamp;
 use plan::CredId;
 use plan::decide::account::TOKEN_EXPIRES_AT;
+use plan::model::DownHost;
 use prometheus_client::encoding::EncodeLabelSet;
 use prometheus_client::metrics::counter::ConstCounter;
 use prometheus_client::metrics::family::Family;
@@ -29,6 +30,8 @@ pub struct Scrape {
     pub accounts: Vec<(String, CredId)>,
     /// The name of each CloudflareAccount whose token expires, and the Unix time at which it does.
     pub expiries: Vec<(String, i64)>,
+    /// The hosts that are down, sorted by their object.
+    pub down: Vec<DownHost>,
 }
 
 impl Scrape {
@@ -41,7 +44,7 @@ impl Scrape {
             expiries.extend(expiry.map(|time| (account.metadata.name.clone(), time.as_second())));
             accounts.push((account.metadata.name, cred));
         }
-        Self { resources: cache.census(), accounts, expiries }
+        Self { resources: cache.census(), accounts, expiries, down: Vec::new() }
     }
 }
 
@@ -67,6 +70,7 @@ impl Metrics {
             "Resources by status and reason of the Ready condition",
             resources,
         );
+        super::hosts::register(&mut registry, &scrape.down);
         self.rate_limit.register(&mut registry, &scrape.accounts);
         let expiries = Family::<Account, Gauge>::default();
         for (account, time) in &scrape.expiries {

@@ -9,7 +9,7 @@ use kinds::Key;
 use serde_json::Value;
 
 use super::Routed;
-use crate::dns::batches::HostRejection;
+use crate::dns::batches::{FullZone, HostRejection};
 use crate::dns::{HostOutcome, HostPlan, RecentWrites, ZoneInfo};
 use crate::model::Lookup;
 use crate::routing::dns::audit::SyncedHosts;
@@ -208,6 +208,7 @@ pub(crate) struct LastRecordsSync {
     pub(crate) hung: BTreeMap<String, usize>,
     /// Hosts whose writes Cloudflare rejected. They are skipped until their writes change or a retry is due.
     pub(crate) refused: BTreeMap<String, HostRejection>,
+    pub(crate) full: Option<FullZone>,
     /// When Cloudflare last rejected a host's writes.
     pub(crate) refused_at: Option<Moment>,
 }
@@ -286,6 +287,8 @@ pub(crate) struct Reported {
     pub(crate) grace: super::grace::Grace,
     /// The published Events that still apply.
     pub(crate) notices: Vec<crate::Event>,
+    /// The hosts that are down, each with the position in `notices` of its first cause.
+    pub(crate) down: Box<[(String, usize)]>,
     /// Whether a published Warning has ceased to apply.
     pub(crate) has_recovered: bool,
     /// The Warnings that have ceased to apply, until an Event says so.

@@ -250,7 +250,7 @@ impl Index {
 
     /// Whether an owner is deleted or being deleted.
     pub(crate) fn is_deleted(&self, key: &OwnerKey) -> bool {
-        self.object(key.kind, &key.key()).is_none_or(|owner| owner.is_deleting())
+        self.row(key.kind, &key.key()).is_none_or(|row| row.is_deleting)
     }
 
     /// The `resourceVersion` of every cached object of a kind.

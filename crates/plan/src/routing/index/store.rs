@@ -35,6 +35,7 @@ pub(crate) struct Row {
     pub(crate) is_prepared: bool,
     /// Whether the object's management policy forbids writes.
     pub(crate) is_observed: bool,
+    pub(crate) is_deleting: bool,
     pub(super) resolved: RefCell<Option<Resolved>>,
     content: u64,
     learned: u64,
@@ -115,6 +116,7 @@ impl Store {
             application: from.and_then(|_| declared(&object)).map(|one| one.unwrap_or_default().name.into()),
             is_prepared,
             is_observed: is_observed(&object),
+            is_deleting: object.is_deleting(),
             resolved: RefCell::default(),
             content,
             learned: count,

@@ -5,7 +5,9 @@
 
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
+use cf_api::token::Secret;
 use kinds::names::routing::PARAMETERS_KIND;
 use kinds::{Key, Resource, names};
 
@@ -368,14 +370,31 @@ impl Index {
                 }
             };
         let sources: Vec<TunnelSource> = self.served.keys().filter(|source| uses(source)).cloned().collect();
-        for source in &sources {
-            if let Some(served) = self.served.get_mut(source) {
-                served.token = None;
+        sources.iter().for_each(|source| self.retry_with_new_token(source, wakes));
+    }
+
+    /// Replaces the token that was given as a flag. Returns false if there is none, or if it is the same.
+    pub fn replace_default_token(&mut self, new: Secret, wakes: &mut Wakes) -> bool {
+        match Arc::make_mut(&mut self.config).flags.as_mut().map(|flags| &mut flags.access) {
+            Some(DefaultTunnelAccess::Given { token, .. }) if token.fingerprint() != new.fingerprint() => {
+                *token = new
             }
-            self.wake_tunnel(source, wakes);
-            if let Some(account) = self.of(source).and_then(|served| served.account.clone()) {
-                self.wake_records(&account, wakes);
+            _ => return false,
+        }
+        self.retry_with_new_token(&TunnelSource::Default, wakes);
+        true
+    }
+
+    fn retry_with_new_token(&mut self, source: &TunnelSource, wakes: &mut Wakes) {
+        if let Some(served) = self.served.get_mut(source) {
+            served.token = None;
+        }
+        self.wake_tunnel(source, wakes);
+        if let Some(account) = self.of(source).and_then(|served| served.account.clone()) {
+            if self.unlisted.contains_key(&account) {
+                self.wake_zones(&account, wakes);
             }
+            self.wake_records(&account, wakes);
         }
     }
 }

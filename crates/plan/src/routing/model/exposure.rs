@@ -284,6 +284,14 @@ impl Exposed {
         }
     }
 
+    /// Returns the texts of a Warning that concerns these of its hosts. A text without a host would concern all of them.
+    pub(crate) fn about_hosts(&self, text: String, affected: &BTreeSet<String>) -> Vec<String> {
+        if affected.is_empty() || self.hosts.as_ref().is_none_or(|all| all.is_subset(affected)) {
+            return vec![text];
+        }
+        affected.iter().map(|host| format!("host {host:?}: {text}")).collect()
+    }
+
     /// Notes one of its origins, and returns the URL and settings for it. A scheme in `options` overrides `is_https`.
     pub(crate) fn connect(
         &mut self,

@@ -67,7 +67,7 @@ impl Unit for Conditions {
             // Secrets are not watched without the resources controller.
             next = NextCheck::After(POLL_INTERVAL_MIN, Class::Drift);
         }
-        self.status.publish(&key, &object, cx);
+        self.status.publish(&key, &object, &view, cx);
         let since = cx.index.since(&key);
         cx.index.reported.entry(key).or_default().assessed = Some((cx.now, since));
         self.not_created.take().map_or(Ok(next), |error| Err(error.into()))

@@ -21,6 +21,7 @@
 pub mod acts;
 mod conditions;
 mod error;
+mod events;
 mod marker;
 mod observed;
 mod peer_tunnels;

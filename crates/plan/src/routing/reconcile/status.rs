@@ -3,24 +3,21 @@
 //! The finalizer is removed only after reconciles that saw the Ingress's deletion or change of class have confirmed
 //! that its rules and records are cleaned up.
 
-use std::collections::BTreeSet;
-
 use cf_api::budget::Class;
 use cf_api::error::Class as ErrorClass;
-use cf_api::sanitize::one_line;
 use kinds::Resource;
 
 use super::acts::{address, finalizer};
+use super::events::{event, regarding};
 use super::step::{Flow, NextStep, end, send};
 use super::unit::{Unit, UnitContext};
 use super::{Answers, ClusterQuery, remains};
 use crate::NextCheck;
-use crate::limits::{CATCH_UP_DELAY, CONTESTED_RETRY_FIRST, NOTE_BYTES_MAX, POLL_INTERVAL_MAX};
-use crate::model::{Event, Outcome, OwnerKey, Reply, Source, gitops};
+use crate::limits::{CATCH_UP_DELAY, CONTESTED_RETRY_FIRST, POLL_INTERVAL_MAX};
+use crate::model::{Outcome, OwnerKey, Reply, Source, gitops};
 use crate::routing::index::Index;
 use crate::routing::index::last_sync::{AddressWrites, Reported};
 use crate::routing::index::view::{Routed, RoutingView};
-use crate::routing::model::events::{host_of, is_about_standby, replaces, resolved};
 use crate::routing::model::{Exposed, Moment, Notice, OwnerState, is_observed};
 use crate::routing::source::RouteSource;
 
@@ -72,7 +69,7 @@ impl Unit for Status {
         if let Some(notice) = reported.address.as_ref().and_then(|writes| writes.notice.clone()) {
             self.notices.push(*notice);
         }
-        self.publish(key, &object, cx);
+        self.publish(key, &object, &view, cx);
         Ok(next)
     }
 
@@ -97,14 +94,14 @@ impl Unit for Status {
             // Without its finalizer, the route may be gone before the next reconcile.
             cx.effects
                 .events
-                .extend(reported.queued.drain(..).map(|notice| (object.clone(), event(&notice))));
+                .extend(reported.queued.drain(..).map(|notice| (regarding(&object), event(&notice))));
         }
-        cx.effects.events.extend(self.kept.take().map(|notice| (object.clone(), event(&notice))));
+        cx.effects.events.extend(self.kept.take().map(|notice| (regarding(&object), event(&notice))));
         if self.is_released {
             (reported.is_ours, reported.address) = (Some(false), None);
             // Later reconciles ignore a released Ingress.
             let notice = Notice::Released(from.owner.kind, from.class_fields);
-            cx.effects.events.push((object.clone(), event(&notice)));
+            cx.effects.events.push((regarding(&object), event(&notice)));
         }
         cx.index.take(from.owner, object, Source::Own(None), cx.wakes);
         end(NextCheck::Now(Class::User))
@@ -204,77 +201,6 @@ impl Status {
         self.notices.push(Notice::StillPublic(why));
         Ok(next)
     }
-
-    /// Publishes the notices that are new. An Ingress unchanged since startup gets no Event for being in sync.
-    pub(super) fn publish(&mut self, key: &OwnerKey, object: &Resource, cx: &mut UnitContext<'_>) {
-        let mut notices = std::mem::take(&mut self.notices);
-        for notice in cx.index.access_notices(key) {
-            if !notices.contains(notice) {
-                notices.push(notice.clone());
-            }
-        }
-        if let Some(predicted) = &mut cx.index.predicted {
-            predicted.notices.insert(key.clone(), notices);
-            return;
-        }
-        let is_unchanged = cx.index.is_unchanged_since_start(key);
-        let reported = cx.index.reported.entry(key.clone()).or_default();
-        let advised = |event: Event| Event {
-            note: one_line(&gitops::advise(&object.metadata, event.reason, event.note), NOTE_BYTES_MAX),
-            ..event
-        };
-        let mut events: Vec<Event> = notices.iter().map(event).map(advised).collect();
-        reported.ended.extend(
-            reported
-                .notices
-                .iter()
-                .filter(|it| !it.normal && !is_about_standby(it.reason) && !events.contains(it))
-                .cloned(),
-        );
-        reported.has_recovered |= !reported.ended.is_empty();
-        // Being in sync does not end the state of a standby, so only another state or an Event of its own does.
-        let old_states = Vec::from_iter(
-            reported.notices.iter().filter(|it| is_about_standby(it.reason) && !events.contains(it)),
-        );
-        let states = BTreeSet::from_iter(
-            events.iter().filter(|it| is_about_standby(it.reason)).map(|it| host_of(&it.note)),
-        );
-        let ended_states = Vec::from_iter(
-            old_states
-                .iter()
-                .filter(|old| !states.contains(&host_of(&old.note)))
-                .map(|old| resolved(&old.note)),
-        );
-        cx.effects.may_repeat_events = reported.has_recovered || !old_states.is_empty() || !states.is_empty();
-        let is_done = self.settled.is_some()
-            && reported.settled != self.settled
-            && (reported.has_recovered || !(is_unchanged && reported.settled.is_none()));
-        let current = events.clone();
-        events.retain(|event| !reported.notices.contains(event));
-        reported.ended.retain(|old| !is_done && !events.iter().any(|new| replaces(new, old)));
-        // Otherwise the Event for being in sync follows, and ends all Warnings at once.
-        if notices.iter().any(Notice::blocks_sync) {
-            events.extend(reported.ended.drain(..).map(|warning| resolved(&warning.note)));
-        }
-        events.extend(ended_states);
-        events.extend(reported.queued.drain(..).map(|notice| event(&notice)));
-        events.extend(is_done.then(|| event(&Notice::Synced)));
-        (reported.notices, reported.settled) = (current, self.settled);
-        cx.effects.events.extend(events.into_iter().map(|event| (object.clone(), event)));
-    }
-}
-
-impl Index {
-    /// Returns the published Warnings and states of standbys that still apply, each with the kind and the object that it is about.
-    pub fn standing_warnings(&self) -> impl Iterator<Item = (&'static str, Resource, &Event)> {
-        self.reported.iter().flat_map(move |(owner, reported)| {
-            let warnings =
-                reported.notices.iter().filter(|event| !event.normal || is_about_standby(event.reason));
-            warnings.filter_map(move |event| {
-                Some((owner.kind, self.object(owner.kind, &owner.member().key)?, event))
-            })
-        })
-    }
 }
 
 /// Whether an Ingress never got an address. It then need not wait for a cleanup that cannot run, because whatever was
@@ -329,12 +255,4 @@ pub(super) fn owner_of(seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<(&'stat
 
 pub(super) fn source_of(seen: &Answers) -> Flow<&'static RouteSource> {
     RouteSource::of_member(&seen.member).map_or(end(NextCheck::Forget), Ok)
-}
-
-fn event(notice: &Notice) -> Event {
-    Event {
-        normal: notice.is_normal(),
-        reason: notice.reason(),
-        note: one_line(&notice.to_string(), NOTE_BYTES_MAX),
-    }
 }

@@ -1,6 +1,8 @@
 //! Reads from annotations whether a route must be behind Access. Anything that looks like an attempt counts, so that a
 //! typo closes the route instead of publishing it.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use kinds::names::routing::APPLICATION_KIND;
 use kinds::names::{ACCESS, REQUIRE_ACCESS};
 use kinds::resource::Meta;
@@ -88,7 +90,7 @@ pub(crate) fn resolve(
     let host = host.ok_or("Access cannot protect a rule without a host; give it one")?;
     let why = match application(key, inputs) {
         None if inputs.topology.applications.is_none() => {
-            "cannot be read; install the current CRDs and roles, include resources in --controllers, and restart kflare".to_owned()
+            "cannot be read yet; wait for kflare to find its CRD, and if that takes more than a minute, run `kflare check`".to_owned()
         }
         None => format!("does not exist; create it, or correct annotation {ACCESS}"),
         Some(Application { check: Err(why), .. }) => (*why).to_owned(),
@@ -114,20 +116,25 @@ impl Exposed {
     pub(crate) fn protected(mut self, requirement: Option<Requirement>, inputs: &Inputs<'_>) -> Self {
         let Some(requirement) = requirement else { return self };
         let current = requirement.iter().find_map(|key| application(key, inputs)?.check.clone().ok());
-        let mut reasons = Vec::new();
+        // Each with the hosts that it closes.
+        let mut reasons = BTreeMap::<String, BTreeSet<String>>::new();
         for exposure in &mut self.exposures {
             let check = resolve(&requirement, exposure.host.as_deref(), &exposure.path, inputs);
-            exposure.protect(check.map_err(|why| reasons.push(why)).ok());
+            let host = exposure.host.clone();
+            exposure.protect(check.map_err(|why| reasons.entry(why).or_default().extend(host)).ok());
         }
         if let Some(last) = self.catch_all.as_deref_mut() {
             *last = DefaultBackend { service: UNAVAILABLE.to_owned(), origin: OriginSettings::none() };
-            reasons.extend(resolve(&requirement, None, &Path::of_expression(None), inputs).err());
+            if let Err(why) = resolve(&requirement, None, &Path::of_expression(None), inputs) {
+                reasons.entry(why).or_default();
+            }
         }
-        reasons.dedup();
         let is_awaited = !reasons.is_empty() && is_pending(&requirement, inputs);
         if !is_awaited && !self.is_paused() && self.standing != OwnerState::Going {
-            self.notices
-                .extend(reasons.iter().map(|why| warning(format!("requests return 503, because {why}"))));
+            for (why, hosts) in &reasons {
+                let texts = self.about_hosts(format!("requests return 503, because {why}"), hosts);
+                self.notices.extend(texts.into_iter().map(warning));
+            }
         }
         let (checks, namespace) =
             ([(None, current)].into(), requirement.ok().map(|key| key.namespace.to_string()));

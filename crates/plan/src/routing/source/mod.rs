@@ -11,11 +11,13 @@ mod topology;
 
 use std::collections::BTreeSet;
 
-use kinds::Key;
+use kinds::json::items;
+use kinds::names::routing::GATEWAY_KIND;
+use kinds::{Key, Resource};
 
 pub use self::interface::RouteSource;
 pub use self::topology::Topology;
-use super::model::{Objects, RoutingConfig, SERVICE, Selection, Watched};
+use super::model::{Exposed, Objects, RoutingConfig, SERVICE, Selection, Watched};
 use crate::model::{MemberId, OwnerKey, Projection, UnitKey};
 
 /// All sources.
@@ -24,6 +26,23 @@ pub const SOURCES: &[&RouteSource] =
 
 /// The source that a rule or a change is attributed to if its owner is unknown.
 pub(crate) const DEFAULT_SOURCE: &RouteSource = &ingress::SOURCE;
+
+/// Whether a route has been served before. `resolved` is what it has been resolved into, if anything.
+pub fn was_served<'e>(kind: &str, route: &Resource, mut resolved: impl Iterator<Item = &'e Exposed>) -> bool {
+    // The address of a published Gateway is another controller's, and so says nothing.
+    kind == GATEWAY_KIND
+        || resolved.any(|it| it.address.is_some())
+        || RouteSource::of(kind).is_some_and(|source| (source.address)(route).is_some())
+}
+
+/// The hosts that a route's spec names, even if it cannot be resolved.
+pub fn declared_hosts(route: &Resource) -> impl Iterator<Item = &str> {
+    let of_rules = items(&route.spec, "rules").iter().map(|rule| &rule["host"]);
+    of_rules
+        .chain(items(&route.spec, "hostnames"))
+        .filter_map(|host| host.as_str())
+        .filter(|it| !it.is_empty())
+}
 
 impl RouteSource {
     /// The source whose owners have this kind.

@@ -195,22 +195,22 @@ impl<'a> ExposureBuilder<'a> {
         let outcome = self.backend(backend);
         let service = service_of(&outcome);
         let origin = self.origin_of(&service);
+        let mut hosts = BTreeSet::new();
         let is_used = if self.spec.rules.iter().all(|rule| rule.host.is_empty()) {
             self.exposed.catch_all.get_or_insert(Box::new(DefaultBackend { service, origin }));
             true
         } else {
             let defaults = self.host_defaults(&service, &origin);
             let is_used = !defaults.is_empty();
+            hosts.extend(defaults.iter().filter_map(|one| one.host.clone()));
             self.exposed.exposures.extend(defaults);
             self.exposed.host_default = Some(service);
             is_used
         };
         if let (PathOutcome::Unavailable(why), true) = (outcome, is_used) {
-            self.exposed.notice(
-                Blocking,
-                Reason::BackendUnavailable,
-                format!("the default backend returns 503: {why}"),
-            );
+            for text in self.exposed.about_hosts(format!("the default backend returns 503: {why}"), &hosts) {
+                self.exposed.notice(Blocking, Reason::BackendUnavailable, text);
+            }
         }
     }
 

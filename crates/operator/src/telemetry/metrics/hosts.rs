@@ -1,0 +1,105 @@
+//! The metrics of the hosts that are down.
+
+use std::collections::BTreeMap;
+
+use plan::model::DownHost;
+use prometheus_client::encoding::EncodeLabelSet;
+use prometheus_client::metrics::family::Family;
+use prometheus_client::metrics::gauge::{ConstGauge, Gauge};
+use prometheus_client::registry::Registry;
+
+use super::gauge_value;
+use crate::limits::HOST_SERIES_MAX;
+
+/// The length of the longest hostname.
+const HOST_CHARACTERS_MAX: usize = 253;
+
+/// Prometheus gives the label `namespace` to the operator's own Pod, so the object's labels have a prefix.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, EncodeLabelSet)]
+struct Labels {
+    host: String,
+    kind: &'static str,
+    object_namespace: String,
+    object_name: String,
+    reason: &'static str,
+}
+
+pub(super) fn register(registry: &mut Registry, down: &[DownHost]) {
+    let series = Family::<Labels, Gauge>::default();
+    for DownHost { object, host, reason, .. } in shown(down) {
+        // A host that is down because it is invalid can contain anything, and the encoder escapes nothing.
+        let is_plain = |c: char| c.is_alphanumeric() || "-_.*:/".contains(c);
+        let host = host.chars().take(HOST_CHARACTERS_MAX).map(|c| if is_plain(c) { c } else { '?' });
+        let labels = Labels {
+            host: host.collect(),
+            kind: object.kind,
+            object_namespace: object.key.namespace.to_string(),
+            object_name: object.key.name.to_string(),
+            reason: reason.name(),
+        };
+        series.get_or_create(&labels).set(1);
+    }
+    registry.register(
+        "kflare_host_down",
+        "1 for a host whose visitors are affected, with the object and the cause",
+        series,
+    );
+    let count = ConstGauge::new(gauge_value(down.len()));
+    registry.register(
+        "kflare_hosts_down",
+        "Hosts that are down, including those past the limit on series",
+        count,
+    );
+}
+
+/// Chooses the hosts that get a series. Namespaces take turns, and so do the objects in each, so that none hides another.
+fn shown(down: &[DownHost]) -> Vec<&DownHost> {
+    let by_object = in_turns(down.iter(), |it| &it.object);
+    let mut all = in_turns(by_object.into_iter(), |it| &it.object.key.namespace);
+    all.truncate(HOST_SERIES_MAX);
+    all
+}
+
+/// Returns the first host of each group, then the second of each, and so on.
+fn in_turns<'h, G: Ord>(
+    hosts: impl Iterator<Item = &'h DownHost>,
+    group: impl Fn(&'h DownHost) -> G,
+) -> Vec<&'h DownHost> {
+    let (mut counts, mut ranked) = (BTreeMap::<G, usize>::new(), Vec::new());
+    for host in hosts {
+        let count = counts.entry(group(host)).or_default();
+        *count += 1;
+        ranked.push((*count, host));
+    }
+    ranked.sort_by_key(|(rank, _)| *rank);
+    ranked.into_iter().map(|(_, host)| host).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use kinds::{Key, Reason};
+    use plan::MemberId;
+
+    use super::*;
+
+    fn down(namespace: &str, name: &str, host: &str) -> DownHost {
+        let object = MemberId { kind: "Ingress", key: Key::new(namespace, name) };
+        DownHost { object, host: host.to_owned(), reason: Reason::BackendUnavailable, message: String::new() }
+    }
+
+    #[test]
+    fn a_namespace_with_many_hosts_hides_no_other_and_the_total_is_true() {
+        let many = (0..2 * HOST_SERIES_MAX).map(|n| down("a", &format!("i{n}"), "a.example.com"));
+        let all = Vec::from_iter(many.chain([down("z", "shop", "x\"} 1\nevil{a=\"")]));
+        let (mut registry, mut text) = (Registry::default(), String::new());
+        register(&mut registry, &all);
+        super::super::encode(&mut text, &registry);
+        assert_eq!(text.lines().filter(|it| it.contains("{host=")).count(), HOST_SERIES_MAX);
+        assert!(
+            text.contains(
+                r#"{host="x???1?evil?a??",kind="Ingress",object_namespace="z",object_name="shop","#
+            )
+        );
+        assert!(text.contains(&format!("\nkflare_hosts_down {}\n", all.len())));
+    }
+}
