@@ -1,6 +1,7 @@
 //! Defines the operator's configuration.
 
 use std::collections::BTreeMap;
+use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -34,6 +35,10 @@ pub struct Config {
     pub reconcile_timeout: Duration,
     /// Leader election settings. `None` disables leader election.
     pub leader: Option<LeaderConfig>,
+    /// Where the elections run. `None` runs them beside the reconciles, as virtual time requires.
+    pub election_thread: Option<ElectionThread>,
+    /// The file in which a replacement of the default tunnel's token appears.
+    pub token_reload_file: Option<PathBuf>,
     /// The kinds to reconcile. Empty when only routes are served.
     pub kinds: &'static [&'static Kind],
     /// Installed kinds that may not be listed. A resource that they could reference is not deleted.
@@ -72,6 +77,8 @@ impl Config {
             default_deletion: plan::model::policy::Deletion::default(),
             reconcile_timeout: Duration::from_secs(300),
             leader: None,
+            election_thread: None,
+            token_reload_file: None,
             kinds: kinds::KINDS,
             unlisted: Vec::new(),
             concurrency: CONCURRENCY,
@@ -86,6 +93,15 @@ impl Config {
             entropy: Entropy::default(),
         }
     }
+}
+
+/// A runtime on which no reconcile runs, with a client whose connections live there too.
+#[derive(Clone)]
+pub struct ElectionThread {
+    /// The runtime.
+    pub runtime: tokio::runtime::Handle,
+    /// The client.
+    pub kube: kube::Client,
 }
 
 /// Limits on how many members of a large unit are loaded at a time.

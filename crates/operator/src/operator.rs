@@ -10,6 +10,7 @@ use kinds::names::ingress::OLD_LEASE;
 use kube::Client;
 use plan::routing::index::Index;
 use plan::routing::model::watched::{Role, Watched};
+use tokio::runtime::Handle;
 use tokio::sync::watch;
 use tokio::task::JoinSet;
 use tokio::time::Instant;
@@ -17,7 +18,7 @@ use tokio::time::Instant;
 use crate::cache::Cache;
 use crate::cloudflare::Cloudflare;
 use crate::cloudflare::transport::Transport;
-use crate::config::Config;
+use crate::config::{Config, ElectionThread};
 use crate::credentials::Credentials;
 use crate::credentials::first_seen::SeenTokens;
 use crate::dispatcher::Dispatcher;
@@ -37,7 +38,7 @@ use crate::state::connector::ConnectorWatch;
 use crate::telemetry::metrics::Metrics;
 use crate::timings::deadline::Parked;
 use crate::watch::timeout::bounded;
-use crate::watch::{gateways, informer, sources};
+use crate::watch::{gateways, informer, sources, token_file};
 
 /// The reporting instance of Events when leader election is disabled.
 const INSTANCE: &str = "kflare";
@@ -100,10 +101,11 @@ impl Operator {
         let kube = bounded(kube, timings.kubernetes_request, Arc::clone(&metrics));
         let shared = shared_state(&config, metrics);
         let mut others = JoinSet::new();
+        let thread = election_thread(&kube, &config, &shared);
         let leadership =
-            config.leader.clone().map(|leader| campaign(&kube, leader, &config, &shared, &mut others));
+            config.leader.clone().map(|leader| campaign(&thread, leader, &config, &shared, &mut others));
         let lease = leadership.clone().map_or(Lease::unneeded(), Lease::of);
-        let old_lease = hold_predecessor_lease(&kube, &config, &shared, &lease, &mut others);
+        let old_lease = hold_predecessor_lease(&thread, &config, &shared, &lease, &mut others);
         watch_all(&kube, &config, &shared, &mut others);
         let (stop, stopping) = watch::channel(false);
         let (mut dispatcher, mut events) = (JoinSet::new(), JoinSet::new());
@@ -257,6 +259,9 @@ fn watch_all(kube: &Client, config: &Config, shared: &Arc<Shared>, tasks: &mut J
 fn watch_routing(kube: &Client, config: &Config, shared: &Arc<Shared>, tasks: &mut JoinSet<()>) {
     let Some(routing) = &config.routing else { return };
     let (timings, seed) = (&config.timings, config.seed);
+    if let Some(file) = config.token_reload_file.clone() {
+        tasks.spawn(token_file::watch(file, Arc::clone(shared), timings.clone()));
+    }
     if routing.sources.gateway_controller.is_some() {
         tasks.spawn(gateways::watch(kube.clone(), config.clone(), Arc::clone(shared)));
     }
@@ -279,8 +284,20 @@ fn watch_routing(kube: &Client, config: &Config, shared: &Arc<Shared>, tasks: &m
     }
 }
 
+fn election_thread(kube: &Client, config: &Config, shared: &Shared) -> ElectionThread {
+    let Some(ElectionThread { runtime, kube }) = config.election_thread.clone() else {
+        return ElectionThread { runtime: Handle::current(), kube: kube.clone() };
+    };
+    let kube = {
+        // A client starts a task on the current runtime.
+        let _entered = runtime.enter();
+        bounded(kube, config.timings.kubernetes_request, Arc::clone(&shared.metrics))
+    };
+    ElectionThread { runtime, kube }
+}
+
 fn campaign(
-    kube: &Client,
+    ElectionThread { runtime, kube }: &ElectionThread,
     leader: LeaderConfig,
     config: &Config,
     shared: &Shared,
@@ -290,7 +307,7 @@ fn campaign(
     let (timings, clock) = (config.timings.clone(), Arc::clone(&config.clock));
     let metrics = Arc::clone(&shared.metrics);
     let candidate = Candidate::new(kube.clone(), leader, timings, clock, config.seed, metrics, told);
-    tasks.spawn(candidate.run());
+    tasks.spawn_on(candidate.run(), runtime);
     leadership
 }
 
@@ -303,7 +320,7 @@ fn needs_predecessor_lease(config: &Config) -> bool {
 /// Starts a task that holds the Lease of STRRL's ingress controller while kflare serves its Ingresses, so that the two
 /// never write at the same time.
 fn hold_predecessor_lease(
-    kube: &Client,
+    ElectionThread { runtime, kube }: &ElectionThread,
     config: &Config,
     shared: &Arc<Shared>,
     own: &Lease,
@@ -320,7 +337,8 @@ fn hold_predecessor_lease(
         let (timings, clock, metrics) = (timings.clone(), Arc::clone(&clock), Arc::clone(&metrics));
         Candidate::new(kube.clone(), election.clone(), timings, clock, seed, metrics, told)
     };
-    tasks.spawn(predecessor::compete_for_lease(own, told, Arc::clone(shared), candidate));
+    tasks.spawn_on(predecessor::compete_for_lease(own, told, candidate), runtime);
+    tasks.spawn(predecessor::resume_with_lease(leadership.clone(), Arc::clone(shared)));
     Lease::of(leadership)
 }
 
@@ -374,5 +392,6 @@ fn context(
         default_deletion: config.default_deletion,
         parked: Parked::default(),
         portions: config.portions,
+        reloads_token: config.token_reload_file.is_some(),
     }
 }

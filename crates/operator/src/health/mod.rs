@@ -86,7 +86,7 @@ async fn alive(State(shared): State<Arc<Shared>>) -> (StatusCode, &'static str) 
 
 async fn ready(State(shared): State<Arc<Shared>>) -> (StatusCode, &'static str) {
     // A replica that is waiting for the Lease also counts as ready. Otherwise a rolling update would never finish.
-    if shared.lock().cache.is_synced() {
+    if shared.is_ready() {
         (StatusCode::OK, "ok")
     } else {
         (StatusCode::SERVICE_UNAVAILABLE, "some kinds have not been listed yet")

@@ -14,7 +14,6 @@ use crate::state::Shared;
 pub async fn compete_for_lease(
     own: Lease,
     told: watch::Sender<Leadership>,
-    shared: Arc<Shared>,
     candidate: impl Fn(LeadershipSender) -> Candidate,
 ) {
     own.won().await;
@@ -23,21 +22,23 @@ pub async fn compete_for_lease(
         let (one, mut verdict) = watch::channel(Leadership::Waiting);
         let forward = async {
             while verdict.changed().await.is_ok() {
-                let now = *verdict.borrow_and_update();
-                let led = matches!(told.send_replace(now), Leadership::Leading(_));
-                if !led && matches!(now, Leadership::Leading(_)) {
-                    begin(&shared);
-                }
+                told.send_replace(*verdict.borrow_and_update());
             }
         };
         tokio::join!(candidate(one).run(), forward);
     }
 }
 
-/// Queues the reconciles that were waiting for the Lease.
-fn begin(shared: &Shared) {
-    shared.lock().update_routing_index(|index, wakes| index.wake_tunnels(wakes));
-    shared.notify();
+/// Queues the waiting reconciles whenever the Lease is acquired. It is a task of its own, because it can wait for the state's lock.
+pub async fn resume_with_lease(mut leadership: watch::Receiver<Leadership>, shared: Arc<Shared>) {
+    let leads = |state: &Leadership| matches!(state, Leadership::Leading(_));
+    while leadership.wait_for(leads).await.is_ok() {
+        shared.lock().update_routing_index(|index, wakes| index.wake_tunnels(wakes));
+        shared.notify();
+        if leadership.wait_for(|state| !leads(state)).await.is_err() {
+            return;
+        }
+    }
 }
 
 /// Publishes the state of a leader election.

@@ -4,13 +4,15 @@
 //! is never held across an `await`.
 
 pub mod connector;
+mod hosts;
+mod ignored_registry;
 pub mod memory;
 mod publishers;
 mod routing;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError, TryLockError};
 use std::time::Duration;
 
 use cf_api::budget::Class;
@@ -18,7 +20,7 @@ use jiff::Timestamp;
 use kinds::{Key, Kind, Resource};
 use memory::Memories;
 use plan::model::resources::account_kind;
-use plan::model::{CredId, MemberId, Memory, Projection, UnitKey};
+use plan::model::{CredId, DownHost, MemberId, Memory, Projection, UnitKey};
 use tokio::sync::Notify;
 use tokio::time::Instant;
 
@@ -44,6 +46,10 @@ pub struct State {
     pub(crate) publishers: BTreeMap<MemberId, plan::publisher::Memory>,
     /// With `--host-ownership=namespace`: the object that each host of each publisher was last published for.
     pub(crate) holders: BTreeMap<MemberId, BTreeMap<String, plan::OwnerKey>>,
+    /// The hosts of each publisher that were down when it last read its zones.
+    pub(crate) unpublished: BTreeMap<MemberId, Vec<DownHost>>,
+    /// Without an owner ID: the warning about each list of records that shows a registry, by account ID and URI.
+    pub(crate) ignored_registries: BTreeMap<(String, String), String>,
     /// Counts the events other than their sources that may affect the hosts of publishers.
     external_changes: u64,
     /// The request budgets, whose limits follow the accounts.
@@ -80,6 +86,8 @@ pub struct Shared {
     /// The same for the kinds and addresses that DNSPublishers and DNSRecords use.
     pub(crate) source_used: Notify,
     alive: AtomicBool,
+    /// What the last probe that got the lock has found.
+    was_ready: AtomicBool,
     /// The operator's metrics.
     pub metrics: Arc<Metrics>,
 }
@@ -100,6 +108,8 @@ impl Shared {
             connectors: Fingerprints::default(),
             publishers: BTreeMap::new(),
             holders: BTreeMap::new(),
+            unpublished: BTreeMap::new(),
+            ignored_registries: BTreeMap::new(),
             external_changes: 0,
             budgets: Arc::default(),
             running: BTreeMap::new(),
@@ -120,6 +130,7 @@ impl Shared {
             config_map_used: Notify::new(),
             source_used: Notify::new(),
             alive: AtomicBool::new(true),
+            was_ready: AtomicBool::new(false),
             metrics,
         }
     }
@@ -136,7 +147,7 @@ impl Shared {
         self.metrics.due(&state.queue.depth(), state.is_synced());
         // Every replica has the same cache. Only the leader reports it, so that sums over all Pods are correct.
         let leads = state.since.is_some() && self.is_alive();
-        let scrape = leads.then(|| Scrape::of(&state.cache));
+        let scrape = leads.then(|| Scrape { down: state.down_hosts(), ..Scrape::of(&state.cache) });
         drop(state);
         self.metrics.scrape(&scrape.unwrap_or_default())
     }
@@ -146,6 +157,18 @@ impl Shared {
     #[must_use]
     pub fn is_alive(&self) -> bool {
         self.alive.load(Ordering::Relaxed)
+    }
+
+    /// Whether every kind has been listed. It does not wait for a reconcile that holds the lock.
+    #[must_use]
+    pub fn is_ready(&self) -> bool {
+        let state = match self.state.try_lock() {
+            Ok(state) => state,
+            Err(TryLockError::Poisoned(poisoned)) => poisoned.into_inner(),
+            Err(TryLockError::WouldBlock) => return self.was_ready.load(Ordering::Relaxed),
+        };
+        self.was_ready.store(state.cache.is_synced(), Ordering::Relaxed);
+        state.cache.is_synced()
     }
 
     /// Records that the dispatcher has stopped.

@@ -130,3 +130,16 @@ async fn no_answer_at_all_changes_nothing_for_those_who_wait() {
     );
     assert!(run(&shared, Requeue::Resync).is_empty());
 }
+
+#[test]
+fn the_readiness_probe_does_not_wait_for_the_lock() {
+    let shared = shared(&[]);
+    let mut state = shared.lock();
+    state.finish_secrets_list(&BTreeSet::new());
+    state.finish_namespaces_list(&BTreeSet::new());
+    assert!(!shared.is_ready(), "no probe has seen the lists yet");
+    drop(state);
+    assert!(shared.is_ready());
+    let _reconciling = shared.lock();
+    assert!(shared.is_ready());
+}

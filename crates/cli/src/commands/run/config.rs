@@ -7,7 +7,7 @@ use anyhow::Context;
 use operator::cloudflare::budgets::Budgets;
 use operator::cloudflare::transport;
 use operator::{Config, LeaderConfig};
-use plan::model::settings::Settings;
+use plan::model::{Deletion, Settings};
 
 use crate::flags::{EnabledControllers, RunArguments};
 use crate::process::environment;
@@ -70,6 +70,10 @@ pub(super) fn config(arguments: &RunArguments, namespace: &str) -> anyhow::Resul
             "--failover and --cluster-priority have no effect without --owner-id: give each cluster the same ID"
         );
     }
+    config.token_reload_file.clone_from(&arguments.token_reload_file);
+    for warning in unprotected(&config) {
+        tracing::warn!("{warning}");
+    }
     let host = ["POD_NAME", "HOSTNAME"]
         .iter()
         .find_map(|name| std::env::var(name).ok().filter(|host| !host.is_empty()));
@@ -79,6 +83,28 @@ pub(super) fn config(arguments: &RunArguments, namespace: &str) -> anyhow::Resul
         identity: format!("{}_{:016x}", host.as_deref().unwrap_or("kflare"), config.seed),
     });
     Ok(config)
+}
+
+/// Returns a warning for each default that can lose data.
+fn unprotected(config: &Config) -> Vec<&'static str> {
+    let (Settings { observes_only, protects_data, .. }, mut warnings) = (&*config.settings, Vec::new());
+    if !observes_only
+        && !protects_data
+        && !config.kinds.is_empty()
+        && config.default_deletion == Deletion::Delete
+    {
+        warnings.push(
+            "deleting a resource, such as a D1Database, destroys its data in Cloudflare; to make such a deletion wait, set \
+             --protect-data (chart: protectData)",
+        );
+    }
+    if !observes_only && config.registry.is_none() {
+        warnings.push(
+            "this operator has no owner ID, so a rebuilt cluster does not get its objects back, and a second cluster can \
+             delete them; set --owner-id and --registry-zone (chart: ownerID and registryZone)",
+        );
+    }
+    warnings
 }
 
 #[cfg(test)]

@@ -9,8 +9,10 @@ mod preflight;
 use std::process::ExitCode;
 
 use anyhow::{Context, anyhow};
+use operator::config::ElectionThread;
 use operator::telemetry::log;
 use operator::{Operator, health};
+use tokio::runtime::Handle;
 use tokio::sync::watch;
 use tokio::task::JoinSet;
 
@@ -23,7 +25,7 @@ use crate::process::signals::ShutdownSignals;
 use crate::{cluster, failure};
 
 /// The number of tokio worker threads, whatever the size of the machine. One can be busy with a reconcile of thousands
-/// of objects while the other renews the Lease and does the rest. More would not help: the two APIs are the bottleneck,
+/// of objects while the other does the rest. More would not help: the two APIs are the bottleneck,
 /// and the allocator holds free memory for each thread.
 const WORKERS: usize = 2;
 
@@ -38,9 +40,13 @@ pub fn execute(arguments: &RunArguments) -> anyhow::Result<ExitCode> {
     log::begin_with(arguments.log_level, arguments.log_format.into(), time);
     let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(WORKERS).enable_all().build();
     let runtime = runtime.context("cannot start the runtime")?;
-    let outcome = runtime.block_on(run(arguments));
+    // Both workers can be busy or wait for the state's lock, so the Lease and the probes have a thread of their own.
+    let control = tokio::runtime::Builder::new_multi_thread().worker_threads(1).enable_all().build();
+    let control = control.context("cannot start the runtime")?;
+    let outcome = runtime.block_on(run(arguments, control.handle()));
     // A pending lookup in the system's DNS resolver cannot be cancelled, so do not wait for it.
     runtime.shutdown_background();
+    control.shutdown_background();
     match outcome {
         // With JSON logs, the fatal error must be JSON too, so that log collectors can parse it.
         Err(error) if arguments.log_format == LogFormat::Json && tracing::enabled!(tracing::Level::ERROR) => {
@@ -51,28 +57,35 @@ pub fn execute(arguments: &RunArguments) -> anyhow::Result<ExitCode> {
     }
 }
 
-async fn run(arguments: &RunArguments) -> anyhow::Result<ExitCode> {
+async fn run(arguments: &RunArguments, control: &Handle) -> anyhow::Result<ExitCode> {
     let mut ends = ShutdownSignals::listen().context("cannot listen for signals")?;
     for notice in arguments.switches.notices() {
         tracing::warn!("{notice}");
     }
     cloudflare_url::check(&arguments.cloudflare_api_url)?;
     loop {
-        if let Some(code) = operate(arguments, &mut ends).await? {
+        if let Some(code) = operate(arguments, control, &mut ends).await? {
             return Ok(code);
         }
     }
 }
 
 /// Runs the operator. Returns `None` if it stopped in order to start again with more kinds.
-async fn operate(arguments: &RunArguments, ends: &mut ShutdownSignals) -> anyhow::Result<Option<ExitCode>> {
+async fn operate(
+    arguments: &RunArguments,
+    control: &Handle,
+    ends: &mut ShutdownSignals,
+) -> anyhow::Result<Option<ExitCode>> {
     let cloudflare = cloudflare_url::transport(&arguments.cloudflare_api_url)?;
     let metrics = MetricsEndpoint::open(&arguments.metrics).await?;
-    let probes = listen(&arguments.health_probe_bind_address, "--health-probe-bind-address").await?;
+    let address = arguments.health_probe_bind_address.clone();
+    let probes =
+        control.spawn(async move { listen(&address, "--health-probe-bind-address").await }).await??;
     let (kubeconfig, context) = (arguments.kubeconfig.as_deref(), arguments.context.as_deref());
     let (client, server) = cluster::connect(kubeconfig, context).await?;
     let namespace = lease_namespace(arguments, client.default_namespace(), environment::is_in_pod());
     let mut config = config(arguments, &namespace)?;
+    config.election_thread = Some(election_thread(arguments, control).await?);
     tracing::info!(server = %terminal::harmless(&server), "running preflight checks");
     tokio::select! {
         looked = preflight::check(&client, &server, &namespace, &mut config) => looked?,
@@ -99,11 +112,8 @@ async fn operate(arguments: &RunArguments, ends: &mut ShutdownSignals) -> anyhow
         endpoints.spawn(log_failure(metrics.serve(operator.shared(), client.clone(), until(&ended))));
     }
     if let Some(listener) = probes {
-        endpoints.spawn(log_failure(health::serve(
-            listener,
-            health::probes(operator.shared()),
-            until(&ended),
-        )));
+        let serving = health::serve(listener, health::probes(operator.shared()), until(&ended));
+        endpoints.spawn_on(log_failure(serving), control);
     }
     tokio::select! {
         () = operator.lost() => Err(anyhow!(
@@ -128,6 +138,13 @@ async fn operate(arguments: &RunArguments, ends: &mut ShutdownSignals) -> anyhow
             Ok(code)
         }
     }
+}
+
+async fn election_thread(arguments: &RunArguments, control: &Handle) -> anyhow::Result<ElectionThread> {
+    let (kubeconfig, context) = (arguments.kubeconfig.clone(), arguments.context.clone());
+    let connecting =
+        control.spawn(async move { cluster::connect(kubeconfig.as_deref(), context.as_deref()).await });
+    Ok(ElectionThread { runtime: control.clone(), kube: connecting.await??.0 })
 }
 
 /// Returns the namespace of the Lease: `--namespace`, or else that of the Pod or the kubeconfig context.
