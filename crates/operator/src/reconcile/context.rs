@@ -37,4 +37,6 @@ pub struct Context {
     pub parked: Parked,
     /// Limits on how many members of a large unit are loaded at a time.
     pub portions: Portions,
+    /// Whether a new token for the default tunnel takes effect without a restart.
+    pub reloads_token: bool,
 }

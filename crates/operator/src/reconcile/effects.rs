@@ -48,7 +48,7 @@ impl Context {
         time: &ReconcileTimer,
     ) -> ReadResponse {
         let Some(overlay) = self.effects.overlay() else {
-            return self.sender.read(read, account, tokens, time).await;
+            return self.read_live(read, account, tokens, time).await;
         };
         match overlay.cached_response(place, read) {
             Some(answer) => answer,
@@ -85,7 +85,7 @@ impl Context {
         time: &ReconcileTimer,
     ) -> ReadResponse {
         match &self.effects {
-            Effects::Sent(_) => self.sender.read(read, account, tokens, time).await,
+            Effects::Sent(_) => self.read_live(read, account, tokens, time).await,
             Effects::DryRun(overlay) => match overlay.answer(snapshot, read) {
                 Some(answer) => answer,
                 None => {
@@ -94,6 +94,25 @@ impl Context {
                 }
             },
         }
+    }
+
+    async fn read_live(
+        &self,
+        read: &Read,
+        account: &str,
+        tokens: &Tokens,
+        time: &ReconcileTimer,
+    ) -> ReadResponse {
+        let response = self.sender.read(read, account, tokens, time).await;
+        if self.registrar.is_none()
+            && read.request.route.ends_with("/dns_records")
+            && let ReadResponse::Many { items, .. } = &response
+        {
+            let warning = plan::registry::ignored_warning(items);
+            self.shared.lock().note_ignored_registry(account, read.request.uri(), warning);
+            self.shared.notify();
+        }
+        response
     }
 
     /// Sends an act and records its changes, or simulates it in a dry run.

@@ -196,12 +196,18 @@ impl<'c> Reconcile<'c> {
 
     /// Gives each member that can make requests the ownership registry of its account.
     async fn load_registries(&mut self) {
-        let Some(registrar) = &self.context.registrar else { return };
         for member in
             self.snapshot.members.values_mut().filter(|it| matches!(it.credential, Credential::Usable(_)))
         {
-            if let Some(account) = account_id(member) {
-                member.registry = Some(registrar.cached(self.context, account, &self.time).await);
+            match (account_id(member), &self.context.registrar) {
+                (Some(account), Some(registrar)) => {
+                    member.registry = Some(registrar.cached(self.context, account, &self.time).await);
+                }
+                (Some(account), None) if member.kind.secret.is_some() => {
+                    member.ignored_registry =
+                        self.context.shared.lock().ignored_registry(account).map(Box::from);
+                }
+                _ => {}
             }
         }
     }

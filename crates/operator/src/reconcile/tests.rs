@@ -54,6 +54,7 @@ fn context(cache: Cache) -> Context {
         default_deletion: plan::model::policy::Deletion::default(),
         parked: Parked::default(),
         portions: Portions::default(),
+        reloads_token: false,
     }
 }
 

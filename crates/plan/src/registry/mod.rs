@@ -35,7 +35,7 @@ pub use self::cluster::{Cluster, Identity};
 pub use self::entry::{Entry, Role};
 pub use self::holdings::{Holdings, Request};
 pub use self::peers::Relation;
-pub use self::record::{Header, is_valid_name};
+pub use self::record::{Header, ignored_warning, is_valid_name};
 pub(crate) use self::situation::{Expiry, Query, Reclaimable, Situation};
 
 /// Begins the message for a failed write. The name of the zone follows.

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
+use cf_api::items::Items;
 use jiff::Timestamp;
 use serde_json::Value;
 
@@ -25,6 +26,22 @@ pub fn is_valid_name(text: &str) -> bool {
     text.len() <= REGISTRY_NAME_MAX
         && text.starts_with(|first: char| first.is_ascii_alphanumeric())
         && text.bytes().all(is_allowed)
+}
+
+/// Returns the warning for an operator without an owner ID, if these DNS records of a zone show a registry.
+#[must_use]
+pub fn ignored_warning(records: &Items) -> Option<String> {
+    const LABEL: &str = "._kflare.";
+    let candidates = (0..records.len()).filter(|at| records.text(*at).is_some_and(|it| it.contains(LABEL)));
+    let found = candidates.filter_map(|at| {
+        let Record { name, content, .. } = Record::parse(&records.get(at)?);
+        Some((name.split_once(LABEL)?.1.to_owned(), content.ok()?.owner))
+    });
+    let (zone, owner) = found.min()?;
+    Some(format!(
+        "zone {zone} has the ownership registry of owner {owner}, but this operator has no owner ID, and so may delete what \
+         other clusters hold; set --owner-id and --registry-zone (chart: ownerID and registryZone)"
+    ))
 }
 
 /// One TXT record of the registry, named `NUMBER.CLUSTER_ID._kflare.ZONE`.

@@ -20,7 +20,9 @@ use crate::model::snapshot::Credential;
 
 /// Returns an account's warning about its registry.
 pub(crate) fn remark(account: &Member) -> Option<String> {
-    let registry = account.registry.as_deref()?;
+    let Some(registry) = account.registry.as_deref() else {
+        return account.ignored_registry.as_deref().map(str::to_owned);
+    };
     // Other kinds share the registry, but only the kind with the token reports on it.
     account.kind.secret?;
     match registry.failure().or_else(|| registry.loss()) {
