@@ -123,6 +123,12 @@ pub struct RunArguments {
     #[arg(long, hide_short_help = true, env = "CLOUDFLARE_RATE_LIMIT", value_name = "CALLS", default_value_t = cf_api::limits::OWN_LIMIT)]
     pub cloudflare_rate_limit: u64,
 
+    /// File whose content replaces --cloudflare-api-token whenever it changes
+    ///
+    /// Mount the token's Secret there, and a new token needs no restart. The chart does that.
+    #[arg(long, hide_short_help = true, env = "TOKEN_RELOAD_FILE", value_name = "FILE")]
+    pub token_reload_file: Option<PathBuf>,
+
     /// URL that answers with the cluster's public IPv4 address, for DNSRecords with contentFrom.publicIP
     ///
     /// For example https://api.cloudflare.com/cdn-cgi/trace. kflare requests it once a minute, and only while such a record exists.

@@ -347,6 +347,7 @@ fn context(
         default_deletion: config.default_deletion,
         parked: Parked::default(),
         portions: config.portions,
+        reloads_token: true,
     }
 }
 

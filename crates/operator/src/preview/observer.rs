@@ -90,7 +90,12 @@ impl Observer {
         let (world, observed) = world(&self.shared.lock());
         let (kubernetes, cloudflare) = (Some(self.kubernetes.clone()), self.cloudflare.clone());
         let scope = Scope::Around(BTreeSet::new());
-        let result = Box::pin(preview(kubernetes, cloudflare, world, &scope, &self.config)).await;
+        let mut config = self.config.clone();
+        // The token may have been reloaded.
+        if let Some((routing, index)) = config.routing.as_mut().zip(self.shared.lock().routing.as_ref()) {
+            routing.flags.clone_from(&index.config.flags);
+        }
+        let result = Box::pin(preview(kubernetes, cloudflare, world, &scope, &config)).await;
         let writes =
             result.acts.iter().filter(|act| matches!(act.request, Request::Cloudflare { .. })).count();
         tracing::info!(

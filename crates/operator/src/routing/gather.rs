@@ -99,7 +99,10 @@ impl ReconcileContext<'_> {
                     account: account.clone(),
                     cred: flag_token(),
                     token: token.clone(),
-                    whose: "the token from --cloudflare-api-token".to_owned(),
+                    whose: match context.reloads_token {
+                        true => "the default tunnel's token".to_owned(),
+                        false => "the token from CLOUDFLARE_API_TOKEN, which kflare reads again only when it is restarted".to_owned(),
+                    },
                 },
                 _ => {
                     return Err(ReconcileError::fault(

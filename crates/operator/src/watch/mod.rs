@@ -5,3 +5,4 @@ pub mod informer;
 pub mod missing_crd;
 pub(crate) mod sources;
 pub mod timeout;
+pub mod token_file;

@@ -46,7 +46,10 @@ async fn poll(record_type: &'static str, config: &Config, shared: &Shared) {
 }
 
 pub(crate) async fn look_up(record_type: &str, config: &Config) -> Result<String, String> {
-    let flag = if record_type == "A" { "--public-ipv4-url" } else { "--public-ipv6-url" };
+    let flag = match record_type {
+        "A" => "--public-ipv4-url (chart: publicIPv4URL)",
+        _ => "--public-ipv6-url (chart: publicIPv6URL)",
+    };
     let unset = || format!("the operator has no URL to ask for the public address; set {flag}");
     let service = config.public_address.get(record_type).cloned().ok_or_else(unset)?;
     let address = match tokio::time::timeout(

@@ -67,6 +67,7 @@ that a flag in extraArgs overrides a value instead of repeating a flag.
 {{- range $name, $value := $plain -}}
   {{- if $value }}{{ $_ := set $variables $name (dict "value" (toString $value)) }}{{ end -}}
 {{- end -}}
+{{- if include "kflare.mountedToken" . }}{{ $_ := set $variables "TOKEN_RELOAD_FILE" (dict "value" "/etc/kflare/token/token") }}{{ end -}}
 {{- if $v.resolved.tunnel }}{{ $variables = merge $variables (include "kflare.tunnelVariables" . | fromYaml) }}{{ end -}}
 {{- range $v.extraEnv }}{{ $_ := unset $variables .name }}{{ end -}}
 {{- $list := list -}}
@@ -92,18 +93,41 @@ that a flag in extraArgs overrides a value instead of repeating a flag.
 {{- toJson $arguments -}}
 {{- end -}}
 
+{{/* The name and the key of the token's Secret, as JSON. Empty if the values give no token. */}}
+{{- define "kflare.tokenSecret" -}}
+{{- $c := .Values.cloudflare -}}
+{{- if $c.secretRef.name }}{{ dict "name" $c.secretRef.name "key" $c.secretRef.apiTokenKey | toJson }}
+{{- else if $c.apiToken }}{{ dict "name" (include "kflare.secretName" .) "key" "api-token" | toJson }}
+{{- end -}}
+{{- end -}}
+
+{{/* Not empty if extraEnv or extraArgs give the default tunnel its own token or account ID. */}}
+{{- define "kflare.overridesCredentials" -}}
+{{- range .Values.extraEnv }}{{ if has .name (list "CLOUDFLARE_API_TOKEN" "CLOUDFLARE_ACCOUNT_ID") }}true{{ end }}{{ end -}}
+{{- if regexMatch "--cloudflare-(api-token|account-id)" (join " " .Values.extraArgs) }}true{{ end -}}
+{{- end -}}
+
+{{/* The token's Secret, if the Pod mounts it so that a new token needs no restart. An account reads its Secret itself. */}}
+{{- define "kflare.mountedToken" -}}
+{{- if and .Values.resolved.tunnel (not .Values.cloudflareAccount.create) (not (include "kflare.overridesCredentials" .)) -}}
+{{- include "kflare.tokenSecret" . -}}
+{{- end -}}
+{{- end -}}
+
 {{- define "kflare.tunnelVariables" -}}
 {{- $c := .Values.cloudflare -}}
 {{- $ref := $c.secretRef -}}
-{{- if $ref.name }}
-CLOUDFLARE_API_TOKEN: {valueFrom: {secretKeyRef: {{ dict "name" $ref.name "key" $ref.apiTokenKey | toJson }}}}
-{{- else if $c.apiToken }}
-CLOUDFLARE_API_TOKEN: {valueFrom: {secretKeyRef: {{ dict "name" (include "kflare.secretName" .) "key" "api-token" | toJson }}}}
+{{- if and .Values.cloudflareAccount.create (not (include "kflare.overridesCredentials" .)) }}
+CLOUDFLARE_ACCOUNT: {value: {{ quote .Values.cloudflareAccount.name }}}
+{{- else }}
+{{- with include "kflare.tokenSecret" . }}
+CLOUDFLARE_API_TOKEN: {valueFrom: {secretKeyRef: {{ . }}}}
 {{- end }}
 {{- if and $ref.name $ref.accountIDKey }}
 CLOUDFLARE_ACCOUNT_ID: {valueFrom: {secretKeyRef: {{ dict "name" $ref.name "key" $ref.accountIDKey | toJson }}}}
 {{- else if $c.accountId }}
 CLOUDFLARE_ACCOUNT_ID: {value: {{ $c.accountId | quote }}}
+{{- end }}
 {{- end }}
 {{- if and $ref.name $ref.tunnelNameKey }}
 CLOUDFLARE_TUNNEL_NAME: {valueFrom: {secretKeyRef: {{ dict "name" $ref.name "key" $ref.tunnelNameKey | toJson }}}}

@@ -10,8 +10,7 @@
   {{- fail "cloudflareAccount.create needs kflare's CRDs. Apply deploy/crds first, or set crds.enabled=true." -}}
 {{- end -}}
 {{- $name := $v.cloudflareAccount.name -}}
-{{- $secret := dict "name" (include "kflare.secretName" .) "key" "api-token" -}}
-{{- if $c.secretRef.name }}{{ $secret = dict "name" $c.secretRef.name "key" $c.secretRef.apiTokenKey }}{{ end -}}
+{{- $secret := include "kflare.tokenSecret" . | fromJson -}}
 {{- $spec := dict "accountID" (toString $c.accountId | trim | lower) "tokenSecretRef" (set $secret "namespace" .Release.Namespace) -}}
 {{- /* Helm 3 takes over the hook below without comparing it, so a change in that upgrade would be lost silently. */ -}}
 {{- if and $crd (hasPrefix "v3" .Capabilities.HelmVersion.Version) -}}

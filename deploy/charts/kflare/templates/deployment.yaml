@@ -9,6 +9,8 @@
 {{- $mounts := list (dict "name" "cloudflared-config" "mountPath" "/etc/kflare/cloudflared" "readOnly" true) -}}
 {{- if or $ca.configMap $ca.secret }}{{ $mounts = append $mounts (dict "name" "trusted-ca" "mountPath" "/etc/kflare/ca" "readOnly" true) }}{{ end -}}
 {{- if $certificate }}{{ $mounts = append $mounts (dict "name" "metrics-certificate" "mountPath" "/etc/kflare/metrics" "readOnly" true) }}{{ end -}}
+{{- $token := include "kflare.mountedToken" . -}}
+{{- if $token }}{{ $mounts = append $mounts (dict "name" "cloudflare-api-token" "mountPath" "/etc/kflare/token" "readOnly" true) }}{{ end -}}
 {{- $container := dict
     "image" (print $v.image.repository $version)
     "imagePullPolicy" $v.image.pullPolicy
@@ -18,7 +20,7 @@
     "terminationMessagePolicy" "FallbackToLogsOnError"
     "volumeMounts" (concat $mounts $v.extraVolumeMounts) -}}
 
-{{- /* kflare reads the file and the token only at startup, so a change must replace the Pods. */ -}}
+{{- /* kflare reads the file only at startup. With new Pods, the upgrade also waits until a new token is in use. */ -}}
 {{- $checksum := list (include "kflare.cloudflaredConfig" .) $v.cloudflare.apiToken | toJson | sha256sum -}}
 {{- $annotations := merge (dict "checksum/config" $checksum) $v.podAnnotations -}}
 
@@ -103,6 +105,10 @@ spec:
         {{- with $certificate }}
         - name: metrics-certificate
           secret: {secretName: {{ quote . }}}
+        {{- end }}
+        {{- with $token }}{{ $secret := fromJson . }}
+        - name: cloudflare-api-token
+          secret: {secretName: {{ quote $secret.name }}, items: [{key: {{ quote $secret.key }}, path: token}]}
         {{- end }}
         {{- with $v.extraVolumes }}
         {{- toYaml . | nindent 8 }}
