@@ -14,3 +14,4 @@ mod manifest;
 pub mod output;
 mod preview;
 pub mod process;
+mod trace;

@@ -1,6 +1,6 @@
 //! Reads kflare's Events, which are all that an Ingress or a published Gateway tells about its problems.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use k8s_openapi::api::coordination::v1::Lease;
 use k8s_openapi::api::events::v1::Event;
@@ -57,12 +57,13 @@ impl Events {
         });
         found.sort_by_key(|it| (it.event_time.clone(), it.resource_version().map(|it| (it.len(), it))));
         let mut by_uid = BTreeMap::<_, Vec<Event>>::new();
+        let mut newer = BTreeSet::new();
         for event in found.into_iter().rev() {
-            let uid = event.regarding.as_ref().and_then(|it| it.uid.clone());
-            let newer = by_uid.entry(uid.unwrap_or_default()).or_default();
-            let end = Some(resolved(event.note.as_deref().unwrap_or_default()).note);
-            if !newer.iter().any(|it| it.note == end) {
-                newer.push(event);
+            let uid = event.regarding.as_ref().and_then(|it| it.uid.clone()).unwrap_or_default();
+            let note = event.note.clone().unwrap_or_default();
+            if !newer.contains(&(uid.clone(), resolved(&note).note)) {
+                by_uid.entry(uid.clone()).or_default().push(event);
+                newer.insert((uid, note));
             }
         }
         Ok(Self { by_uid, is_leader_new, kept_hosts })

@@ -216,6 +216,7 @@ impl OperatorSettings {
         config.routing = Some(routing);
         config.default_deletion = self.flags.default_deletion_policy.into();
         config.settings = Arc::new(plan::model::Settings { has_tenants, ..self.flags.ownership.settings() });
+        config.token_reload_file.clone_from(&self.flags.token_reload_file);
         self.flags.scope.apply(&mut config, &self.namespace);
         config
     }
@@ -266,6 +267,15 @@ pub(crate) struct Installation {
 }
 
 impl Installation {
+    /// Whether the Deployment only stands for the operator that the sandbox runs itself.
+    pub(crate) fn is_simulated(&self) -> bool {
+        let manager = self
+            .deployment
+            .as_ref()
+            .and_then(|it| it.metadata.labels.as_ref()?.get("app.kubernetes.io/managed-by"));
+        manager.is_some_and(|it| it == "kflare-sandbox")
+    }
+
     /// Describes an operator without a Deployment.
     pub(crate) fn new(lease: Key, config: Config) -> Box<Self> {
         let (controllers, problems, summary) = Default::default();

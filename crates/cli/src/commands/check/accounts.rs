@@ -22,6 +22,9 @@ const DEFAULT_TUNNEL: &str = "Default tunnel";
 /// What a read cannot prove.
 const WRITES: &str = "a read does not prove an Edit permission; `kflare selftest` tests writes";
 
+const RESTART: &str = "the operator uses the token that it read at its start, so restart it if the token was replaced since; \
+                       with --token-reload-file, that is not needed";
+
 /// What one token serves.
 struct Served<'r> {
     /// The name of its account resource.
@@ -54,6 +57,12 @@ impl Check {
                     Served { account: None, default_tunnel, resources, routes, is_sandbox }
                         .check(report, &check)
                         .await;
+                    if config.registry.is_none() {
+                        check.ignored_registry(report, routes).await;
+                    }
+                }
+                if self.operator().deployment.is_some() && config.token_reload_file.is_none() {
+                    report.add(Verdict::Skipped, DEFAULT_TUNNEL, RESTART);
                 }
             }
             Some(DefaultTunnelAccess::Account(name)) => default_account = Some(name),

@@ -1,18 +1,21 @@
-//! Reduces the resources and Ingresses that do not work to their root causes.
+//! Reduces the resources, Ingresses and hosts that do not work to their root causes.
 
 use std::collections::BTreeMap;
 
+use kinds::names::routing::PARAMETERS_KIND;
 use kinds::table::GrantedOn;
 use kinds::{Key, Kind, Reason, Resource, names};
-use plan::model::message::missing_permission;
+use plan::model::message::{listed, missing_permission};
 use plan::model::policy::is_paused;
+use plan::model::verdict::rate_limit_of;
 use plan::routing::model::events::host_of;
 use plan::routing::model::watched::Watched;
 
 use super::groups::Groups;
 use super::report::{Report, Verdict};
-use super::{Resources, ancestors, zone_of};
+use super::{Resources, ancestors, traffic, zone_of};
 use crate::cluster::{Events, Snapshot, is_in_sync, is_sync};
+use crate::trace;
 
 /// The Warnings that mean that a host is down, or that its changes are not applied.
 const FAILURES: [Reason; 10] = [
@@ -78,6 +81,7 @@ fn problem(resource: &Resource) -> Option<String> {
     let text = |member| resource.condition().and_then(|it| it.get(member)?.as_str()).unwrap_or_default();
     match resource.ready() {
         _ if is_in_sync(resource) => None,
+        Some("True") if let Some(why) = rate_limit_of(resource) => Some(why.to_owned()),
         Some("True") | None => {
             Some("the last change is not reconciled yet; check that an operator watches it".to_owned())
         }
@@ -112,4 +116,27 @@ pub(super) fn of_owners(report: &mut Report, of: Watched, owners: &[Resource], e
     }
     doubtful.report(report, Verdict::Warning);
     failing.report(report, Verdict::Failed);
+}
+
+/// Reports the hosts that are down. It runs last, and names a cause only if no other check has failed.
+pub(super) fn of_hosts(report: &mut Report, snapshot: &Snapshot) {
+    // The status of a Tunnel can be minutes old, and this command has just asked Cloudflare.
+    let is_connected = |tunnel: &str| {
+        let subject = format!("{PARAMETERS_KIND} {tunnel}");
+        report.0.iter().any(|it| it.subject == subject && it.message == traffic::CONNECTED)
+    };
+    let (count, down) = trace::down_hosts(snapshot, is_connected);
+    let Some((first, cause)) = down.first() else {
+        if count > 0 && snapshot.unread.is_empty() {
+            report.add(Verdict::Passed, "Hosts", format!("none of {count} is down"));
+        }
+        return;
+    };
+    let names = listed(&Vec::from_iter(down.iter().map(|(name, _)| name.clone())));
+    let why = match (report.failures(), down.len()) {
+        (0, 1) => cause.clone(),
+        (0, _) => format!("for {first}, the cause is {cause}"),
+        _ => "`kflare status` has the cause for each".to_owned(),
+    };
+    report.add(Verdict::Failed, "Hosts", format!("{} of {count} down: {names}; {why}", down.len()));
 }

@@ -190,6 +190,7 @@ impl Check {
         for (of, owners) in [(INGRESS, ingresses), (GATEWAY, served.published)] {
             causes::of_owners(report, of, &owners, &snapshot.events);
         }
+        causes::of_hosts(report, snapshot);
     }
 
     /// Recommends `--protect-data` if a prune would destroy something for good.
@@ -205,7 +206,11 @@ impl Check {
                 listed(&Vec::from_iter(kinds))
             );
             report.add(
-                if deployment.is_some() { Verdict::Warning } else { Verdict::Skipped },
+                if deployment.is_some() && !self.operator().is_simulated() {
+                    Verdict::Warning
+                } else {
+                    Verdict::Skipped
+                },
                 "Data protection",
                 advice,
             );

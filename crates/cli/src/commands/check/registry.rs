@@ -1,16 +1,35 @@
 //! Checks the ownership registry of each account, or recommends one.
 
+use kinds::Resource;
 use kinds::json::{as_items, as_text};
 use operator::registry::Opened;
-use plan::registry::UNWRITTEN;
+use plan::registry::{UNWRITTEN, ignored_warning};
+use plan::routing::model::Selection;
 
-use super::Check;
 use super::report::{Report, Verdict};
+use super::token::TokenCheck;
+use super::{Check, ZONE, traffic};
+use crate::cloudflare::is_in_zone;
 
 const SUBJECT: &str = "Ownership registry";
 
 const ADVICE: &str = "set --owner-id and --registry-zone (chart: ownerID and registryZone), so that a rebuilt cluster gets \
                       its objects back and no second cluster deletes them";
+
+impl TokenCheck {
+    /// Warns if a zone of these routes has a registry. For the token of a CloudflareAccount, its condition says that.
+    pub(super) async fn ignored_registry(&self, report: &mut Report, routes: &[(Selection, Resource)]) {
+        for zone in self.objects(ZONE).await.unwrap_or_default() {
+            let (id, name) = (as_text(&zone["id"]), as_text(&zone["name"]));
+            if routes.iter().flat_map(|(_, route)| traffic::hosts(route)).any(|host| is_in_zone(host, name))
+                && let Some(warning) =
+                    self.registry_records(id, name).await.as_ref().and_then(ignored_warning)
+            {
+                return report.add(Verdict::Warning, SUBJECT, warning);
+            }
+        }
+    }
+}
 
 impl Check {
     /// `has_objects` says whether the operator serves anything, and so must have records.

@@ -80,7 +80,9 @@ impl Check {
         let (verdict, advice) = match report.read("Leader", found) {
             None => return,
             Some(Some(leader)) => return report.add(Verdict::Passed, "Leader", leader),
-            Some(None) if is_deployed => (Verdict::Failed, "nothing is reconciled until its Pod runs"),
+            Some(None) if is_deployed && !self.operator().is_simulated() => {
+                (Verdict::Failed, "nothing is reconciled until its Pod runs")
+            }
             Some(None) if self.snapshot.is_sandbox => {
                 (Verdict::Skipped, "the sandbox's built-in operator needs none")
             }

@@ -7,6 +7,7 @@ use expect_test::expect;
 use harness::world::{ACCOUNT_ID, Options, SECRET_NAME, SECRET_NAMESPACE, TOKEN, World};
 use kinds::names;
 use sandbox::cloudflare::{Permission, Token};
+use sandbox::fault::{Fault, Target};
 use serde_json::json;
 
 use super::*;
@@ -16,6 +17,7 @@ use crate::commands::plan::tests::settings::deployment;
 use crate::commands::plan::tests::{apply, in_world, run};
 
 const UNWRAPPED: Page = Page::plain(usize::MAX);
+const DOWN: &str = "Hosts: ";
 
 /// Lets the operator settle, and asserts that these are all failures.
 async fn fails_with(world: &mut World, expected: &[&str]) -> String {
@@ -67,20 +69,20 @@ fn each_mistake_in_an_account_is_named_once() {
         apply(world, &www.replace("www", "api"));
         grant(world, &[Permission::DnsRead]);
         let lacks = "2 DNSRecords (default/api, default/www): the token lacks DNS: Edit on example.com";
-        fails_with(world, &[lacks]).await;
+        fails_with(world, &[lacks, DOWN]).await;
         grant(world, &[]);
-        fails_with(world, &["cannot read DNSRecord in Zone default/", "2 DNSRecords"]).await;
+        fails_with(world, &["cannot read DNSRecord in Zone default/", "2 DNSRecords", DOWN]).await;
         let zone = world.cloudflare.zones()[0]["id"].clone();
         for (id, said) in [(zone, "is the zone ID of example.com"), (json!("f".repeat(32)), ACCOUNT_ID)] {
             world
                 .kubernetes
                 .patch("CloudflareAccount", None, "main", json!({"spec": {"accountID": id}}))
                 .unwrap();
-            fails_with(world, &[said, "main (blocks 3 more)"]).await;
+            fails_with(world, &[said, "main (blocks 3 more)", DOWN]).await;
         }
         let key = json!({"stringData": {"CF_API_TOKEN": "a".repeat(37)}});
         world.kubernetes.patch("Secret", Some(SECRET_NAMESPACE), SECRET_NAME, key).unwrap();
-        fails_with(world, &["Global API Key", "main (blocks 3 more): InvalidToken"]).await;
+        fails_with(world, &["Global API Key", "main (blocks 3 more): InvalidToken", DOWN]).await;
     });
 }
 
@@ -153,14 +155,14 @@ fn gateways_are_checked_once_kflare_has_a_class() {
         );
         fails_with(
             world,
-            &["HTTPRoute default/typo: NoMatchingParent", "HTTPRoute default/far: ZoneNotFound"],
+            &["HTTPRoute default/typo: NoMatchingParent", "HTTPRoute default/far: ZoneNotFound", DOWN],
         )
         .await;
         world
             .kubernetes
             .delete("CustomResourceDefinition", None, "referencegrants.gateway.networking.k8s.io")
             .unwrap();
-        fails_with(world, &["install its CRDs"]).await;
+        fails_with(world, &["install its CRDs", DOWN]).await;
     });
 }
 
@@ -269,7 +271,7 @@ fn a_legacy_annotation_of_another_class_does_not_hide_a_served_ingress() {
         run(world).await;
         connect(world);
         world.kubernetes.delete("Service", Some("default"), "web").unwrap();
-        fails_with(world, &["Ingress default/web: BackendUnavailable"]).await;
+        fails_with(world, &["Ingress default/web: BackendUnavailable", DOWN]).await;
     });
 }
 
@@ -295,8 +297,26 @@ fn the_printed_permissions_suffice_for_every_sample() {
         // Cloudflare fills lists in the background.
         world.start();
         world.advance(Duration::from_mins(5)).await;
-        now_fails_with(world, &[]).await;
+        now_fails_with(world, &["Hosts: 3 of"]).await;
+        connect(world);
+        now_fails_with(world, &["app.example.com; Service (default/app:80): it does not exist"]).await;
     });
+}
+
+#[test]
+fn an_outage_of_cloudflare_is_named_at_once() {
+    for (fault, said) in [
+        (Fault::TooManyRequestsBare, "its rate limit blocks the token until"),
+        (Fault::InternalError, "Cloudflare answered 500"),
+    ] {
+        in_world(Options::default(), async |world| {
+            run(world).await;
+            world.cloudflare.faults().arm(fault, Target::default(), 0, u32::MAX);
+            let began = tokio::time::Instant::now();
+            assert!(now_fails_with(world, &[said]).await.contains("ok    Resources"));
+            assert!(began.elapsed() < Duration::from_secs(2));
+        });
+    }
 }
 
 #[test]
@@ -379,7 +399,7 @@ fn a_warning_that_still_applies_outlives_its_event() {
         for _ in 0..2 {
             world.kubernetes.delete("Service", Some("default"), "web").unwrap();
             tokio::time::sleep(Duration::from_mins(1)).await;
-            now_fails_with(world, &["Ingress default/web: BackendUnavailable"]).await;
+            now_fails_with(world, &["Ingress default/web: BackendUnavailable", DOWN]).await;
             apply(world, include_str!("../../../../../scenarios/ingress/web.yaml"));
             tokio::time::sleep(Duration::from_mins(1)).await;
             now_fails_with(world, &[]).await;

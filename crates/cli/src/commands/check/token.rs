@@ -3,11 +3,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use cf_api::dns::{TokenKind, verify};
+use cf_api::items::Items;
 use cf_api::request::{Method, Request};
 use cf_api::token::Secret;
 use jiff::{SignedDuration, Timestamp};
 use kinds::Kind;
 use kinds::json::as_text;
+use kinds::table::Paging;
 use operator::reader::{Reader, is_temporary};
 use operator::{Config, Transport};
 use plan::model::{ReadFault, ReadResponse, listed, unexpected_response};
@@ -40,7 +42,7 @@ impl TokenCheck {
             account: account.to_owned(),
             owner: if account.is_empty() { TokenKind::User } else { token.kind() },
             now: (config.clock)(),
-            reader: Reader::new(api.clone(), token, config),
+            reader: Reader::new(api.clone(), token, config).impatient(),
         }
     }
 
@@ -209,6 +211,15 @@ impl TokenCheck {
             let kinds = listed(&Vec::from_iter(readable.into_iter().map(str::to_owned)));
             report.add(Verdict::Passed, &self.subject, format!("the token may read {kinds}"));
         }
+    }
+
+    /// Lists the records of a zone that belong to an ownership registry.
+    pub(super) async fn registry_records(&self, id: &str, name: &str) -> Option<Items> {
+        let request = Request::new(Method::Get, "/zones/{id}/dns_records", &[id]).ok()?;
+        self.reader
+            .list(&request.query("name.endswith", format!("._kflare.{name}")), Paging::Single)
+            .await
+            .ok()
     }
 
     fn list(&self, kind: &'static Kind, parent: &str) -> Option<ObjectList> {

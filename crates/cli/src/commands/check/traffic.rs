@@ -6,6 +6,8 @@ use serde_json::Value;
 
 use super::report::{Report, Verdict};
 
+pub(super) const CONNECTED: &str = "cloudflared is connected";
+
 /// Returns the hosts that an Ingress, an HTTPRoute or a Gateway names.
 pub(super) fn hosts(owner: &Resource) -> impl Iterator<Item = &str> {
     [("rules", "/host"), ("hostnames", ""), ("listeners", "/hostname")].into_iter().flat_map(|(list, at)| {
@@ -54,7 +56,7 @@ pub(super) fn tunnel(report: &mut Report, subject: &str, tunnel: Option<&Value>,
             "it does not exist in Cloudflare; the operator needs Cloudflare Tunnel: Edit, or Argo Tunnel (Legacy): Edit, to create it"
                 .to_owned(),
         ),
-        Some("healthy") => (Verdict::Passed, "cloudflared is connected".to_owned()),
+        Some("healthy") => (Verdict::Passed, CONNECTED.to_owned()),
         Some("degraded") => (Verdict::Warning, format!("some of its connections are down; {FIX}")),
         Some("inactive") => (unless_unused, format!("no cloudflared has connected yet; {FIX}")),
         Some(status) => (Verdict::Failed, format!("it is {status}, so no request gets through; {FIX}")),

@@ -20,7 +20,9 @@ impl Check {
     pub(super) async fn operator_pods(&self, report: &mut Report) {
         let Installation { deployment, summary, is_elsewhere, .. } = self.operator();
         match deployment {
-            Some(deployment) => self.pods(report, "Operator", &json!(deployment), false).await,
+            Some(deployment) => {
+                self.pods(report, "Operator", &json!(deployment), self.operator().is_simulated()).await
+            }
             None => report.add(
                 if *is_elsewhere { Verdict::Warning } else { Verdict::Skipped },
                 "Operator",

@@ -1,7 +1,10 @@
 //! Command-line flags and help text of `kflare status`.
 
+use std::net::IpAddr;
+
 use anyhow::Context;
 use clap::{Args, ValueEnum};
+use ipnet::IpNet;
 use kinds::hooks::domain_name;
 
 use crate::cluster::installation::OperatorArguments;
@@ -11,7 +14,7 @@ use crate::flags::cluster::ClusterArguments;
 #[derive(Args, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct StatusArguments {
-    /// Hostname or URL to trace
+    /// Hostname, URL or private address to trace
     #[arg(env = "KFLARE_HOST")]
     pub host: Option<String>,
 
@@ -41,7 +44,7 @@ Reads only the cluster, and no Secret. Exits with 2 if something is broken, and 
 or something could not be read.
 
 Examples:
-  # show accounts, zones and tunnels, and what fails
+  # list the hosts, and the resources that fail
   kflare status
 
   # find the first broken link on the way of a request
@@ -60,6 +63,12 @@ pub(super) struct Request {
 impl Request {
     /// The error does not repeat the text, because a pasted URL can contain a password or token.
     pub(super) fn parse(text: &str) -> anyhow::Result<Self> {
+        if let Ok(network) = text.trim().parse::<IpNet>() {
+            return Ok(Self { host: network.trunc().to_string(), path: None });
+        }
+        if let Ok(address) = text.trim().parse::<IpAddr>() {
+            return Ok(Self { host: address.to_string(), path: None });
+        }
         let scheme = text.split_once("://").filter(|(scheme, _)| !scheme.contains(['/', '?']));
         let url = url::Url::parse(&format!("https://{}", scheme.map_or(text, |(_, rest)| rest).trim()))
             .context("HOST must be a hostname such as shop.example.com, or a URL")?;

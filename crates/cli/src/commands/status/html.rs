@@ -4,7 +4,7 @@ use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use sha2::{Digest, Sha256};
 
-use super::report::Report;
+use crate::trace::report::Report;
 
 pub(super) fn render(report: &Report) -> serde_json::Result<String> {
     // A browser normalizes line endings before it computes a hash.

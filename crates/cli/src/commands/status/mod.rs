@@ -1,24 +1,12 @@
 //! The `kflare status` command: shows the resources and the way of each request, from the cluster alone.
 //!
-//! `cluster::snapshot` reads the cluster and `hosts` indexes it by hostname. `trace` follows a request through `edge`, `access` and
-//! `origin`, and `tree` arranges the resources. `text` and `html` print the `report`.
+//! `cluster::snapshot` reads the cluster, and `trace` judges it. `text` and `html` print the report.
 
-mod access;
 mod arguments;
-mod clusters;
-mod edge;
-mod health;
-mod hosts;
 mod html;
-mod origin;
-mod published;
-mod report;
 #[cfg(test)]
 mod tests;
 mod text;
-mod trace;
-mod tree;
-mod unserved;
 
 use std::io::{self, Write};
 use std::process::ExitCode;
@@ -28,10 +16,10 @@ use operator::telemetry::log;
 
 pub use self::arguments::StatusArguments;
 use self::arguments::{Format, Request};
-use self::hosts::Hosts;
-use self::report::{Report, State};
 use crate::cluster::{Installation, JUST_STARTED, Secrets, Snapshot};
 use crate::output::{Page, Progress, format};
+use crate::trace::report::{Report, State};
+use crate::trace::{self, Hosts, tree};
 
 /// Reads the cluster and prints its status.
 /// Fails if the cluster cannot be reached, or if nothing in it names the requested host.
@@ -65,12 +53,12 @@ pub fn execute(arguments: &StatusArguments) -> anyhow::Result<ExitCode> {
 fn report(snapshot: &Snapshot, request: Option<&Request>) -> anyhow::Result<Report> {
     let index = Hosts::of(snapshot);
     let (tree, hosts) = match request {
-        Some(Request { host, .. }) if index.covering(host).next().is_none() && snapshot.unread.is_empty() => {
+        Some(Request { host, .. }) if !index.knows(host) && snapshot.unread.is_empty() => {
             let advice = kinds::spelling::nearest(host, index.names())
-                .map_or("`kflare status -o html` lists all hosts".to_owned(), |it| {
-                    format!("did you mean {it}?")
-                });
-            anyhow::bail!("no Ingress, route, address record or custom domain names {host}; {advice}");
+                .map_or("`kflare status` lists all hosts".to_owned(), |it| format!("did you mean {it}?"));
+            anyhow::bail!(
+                "no Ingress, route, address record, custom domain or private route names {host}; {advice}"
+            );
         }
         Some(Request { host, path }) => (Vec::new(), vec![trace::host(&index, host, path.as_deref())]),
         None => (tree::of(&index), index.names().map(|host| trace::host(&index, host, None)).collect()),

@@ -4,7 +4,7 @@
 const PAGE = 100;
 // Most severe first.
 const STATES = { broken: "✕", unknown: "?", warning: "!", ok: "✓", unchecked: "–" };
-const ACCESS = { public: "Public", partial: "Partly public", protected: "Behind Access", unknown: "Protection unknown" };
+const ACCESS = { public: "Public", partial: "Partly public", protected: "Behind Access", private: "Private", unknown: "Protection unknown" };
 
 const byId = (id) => document.getElementById(id);
 const report = JSON.parse(byId("report").textContent);

@@ -1,27 +1,40 @@
-//! Prints the tree, or the links of one host, for a terminal.
+//! Prints the hosts and the resources that fail, or the links of one host, for a terminal.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
 
 use plan::model::message::listed;
 
-use super::report::{Access, Health, Host, Link, Node, Report, State, Step, Trace};
 use crate::output::{OTHERS_IN_JSON, Page, Tone, counted, reason};
+use crate::trace::report::{Access, Health, Host, Link, Node, Report, State, Trace};
+
+/// The width up to which hostnames are padded. One long name would otherwise push every cause off the screen.
+const NAME_COLUMNS_MAX: usize = 36;
 
 pub(super) fn render(report: &Report, is_trace: bool, page: Page) -> String {
     let mut out = Text(page);
-    if !report.cluster.is_empty() {
-        out.line("", &format!("Cluster {}", report.cluster), &report.operator);
-    }
     if is_trace {
+        out.cluster(report);
         report.hosts.iter().for_each(|it| out.host(it));
     } else {
-        out.nodes(&report.tree, None, true);
-        out.summary(&report.hosts);
+        out.hosts(&report.hosts);
+        out.0.heading("Resources");
+        out.nodes(&report.tree, None);
+        let healthy: usize = report.tree.iter().map(Node::healthy_resources).sum();
+        out.line("", &format!("{healthy} healthy"), &Health::OK);
+        out.cluster(report);
     }
     if let Some(error) = report.unread.values().next() {
         let kinds = listed(&Vec::from_iter(report.unread.keys().map(ToString::to_string)));
         out.0.heading("The status is incomplete");
         out.line("", &format!("cannot read {kinds}"), &State::Unknown.because(error));
+    }
+    if !is_trace && !report.hosts.is_empty() {
+        let broken = report.hosts.iter().filter(|it| it.state == State::Broken).count();
+        out.0.text += &format!(
+            "\n{broken} of {} hosts broken. Trace one with `kflare status HOST`.\n",
+            report.hosts.len()
+        );
     }
     out.0.text.trim_start_matches('\n').to_owned()
 }
@@ -33,6 +46,7 @@ const fn words(access: Access) -> &'static str {
         Access::Public => "public",
         Access::Partial => "partly public",
         Access::Protected => "behind Access",
+        Access::Private => "private",
         Access::Unknown => "protection unknown",
     }
 }
@@ -50,17 +64,23 @@ impl Text {
         self.0.line((tone, word), branch, &format!("{subject}{colon}{message}"));
     }
 
-    /// Prints siblings. `indent` is `None` for the roots, and `is_end` says that no sibling follows these.
-    fn nodes(&mut self, nodes: &[Node], indent: Option<&str>, is_end: bool) {
-        let is_leaf =
-            |it: &Node| it.children.is_empty() && it.healthy.is_empty() && it.health.state > State::Ok;
-        let are_alike = |a: &Node, b: &Node| {
+    fn cluster(&mut self, report: &Report) {
+        if !report.cluster.is_empty() {
+            self.line("", &format!("Cluster {}", report.cluster), &report.operator);
+        }
+    }
+
+    /// Prints the siblings that have a problem, or that lead to one. `indent` is `None` for the roots.
+    fn nodes(&mut self, nodes: &[Node], indent: Option<&str>) {
+        let is_leaf = |it: &Node| !it.children.iter().any(Node::has_problem);
+        let are_alike = |a: &&Node, b: &&Node| {
             is_leaf(a) && is_leaf(b) && reason(&a.health.message) == reason(&b.health.message)
         };
+        let nodes = Vec::from_iter(nodes.iter().filter(|it| it.has_problem()));
         let groups = nodes.chunk_by(are_alike).flat_map(counted);
         let mut groups = groups.peekable();
         while let Some(group @ [node, others @ ..]) = groups.next() {
-            let (branch, below) = match (indent, is_end && groups.peek().is_none()) {
+            let (branch, below) = match (indent, groups.peek().is_none()) {
                 (None, _) => (String::new(), String::new()),
                 (Some(indent), true) => (format!("{indent}└─ "), format!("{indent}   ")),
                 (Some(indent), false) => (format!("{indent}├─ "), format!("{indent}│  ")),
@@ -74,56 +94,24 @@ impl Text {
             let are_equal = others.iter().all(|it| it.health == node.health);
             let message = node.health.message.clone() + if are_equal { "" } else { OTHERS_IN_JSON };
             self.line(&branch, &format!("{} {names}", node.kind), &node.health.state.because(message));
-            self.nodes(&node.children, Some(&below), node.healthy.is_empty());
-            // A no-break space keeps each count with its kind.
-            let counts =
-                Vec::from_iter(node.healthy.iter().map(|(kind, count)| format!("{count}\u{a0}{kind}")));
-            if !counts.is_empty() {
-                self.line(&format!("{below}└─ "), &counts.join(", "), &Health::OK);
-            }
+            self.nodes(&node.children, Some(&below));
         }
     }
 
-    /// Counts the hosts, and lists those with problems by cause.
-    fn summary(&mut self, hosts: &[Host]) {
-        let (mut counts, mut causes) = (BTreeMap::<_, usize>::new(), BTreeMap::<_, Vec<_>>::new());
-        for host in hosts {
-            *counts.entry(host.access).or_default() += 1;
-            for trace in &host.paths {
-                let broken = first_broken(trace);
-                // Where a host is served is worth a line even if all is well.
-                let is_shown = |link: &&Link| link.health.state > State::Ok || link.step == Step::Cluster;
-                let warnings = trace.links.iter().filter(|_| broken.is_none()).filter(is_shown);
-                for link in warnings.chain(broken) {
-                    let names =
-                        causes.entry((&link.health, format!("{:?}", link.step), &link.name)).or_default();
-                    names.extend((names.last() != Some(&host.name)).then(|| host.name.clone()));
-                }
-            }
-        }
-        let counts =
-            Vec::from_iter(counts.into_iter().map(|(access, count)| format!("{count} {}", words(access))));
-        self.0.heading(&format!(
-            "Hosts: {}",
-            if hosts.is_empty() { "none found".to_owned() } else { counts.join(", ") }
-        ));
-        let causes = Vec::from_iter(causes);
-        let groups = causes.chunk_by(|((a, step, _), _), ((b, other, _), _)| {
-            (a.state, step, reason(&a.message)) == (b.state, other, reason(&b.message))
-        });
-        for group in groups.flat_map(counted) {
-            let (health, step, name) = &group[0].0;
-            let hosts = BTreeSet::from_iter(group.iter().flat_map(|(_, hosts)| hosts.clone()));
-            let more = if group.len() > 1 { OTHERS_IN_JSON } else { "" };
-            self.line("", &listed(&Vec::from_iter(hosts)), &health.state.because(""));
-            self.0.line((Tone::Plain, "    "), "└─ ", &format!("{step} ({name}): {}{more}", health.message));
-        }
-        let broken = hosts.iter().filter(|it| it.state == State::Broken).count();
-        if !hosts.is_empty() {
-            self.0.text += &format!(
-                "\n{broken} of {} hosts broken. Trace one with `kflare status HOST`.\n",
-                hosts.len()
-            );
+    /// Prints one line for each host, the worst first.
+    fn hosts(&mut self, hosts: &[Host]) {
+        self.0.heading(if hosts.is_empty() { "Hosts: none found" } else { "Hosts" });
+        let mut sorted = Vec::from_iter(hosts);
+        sorted.sort_by_key(|it| Reverse(it.state.max(State::Ok)));
+        let width = hosts.iter().map(|it| it.name.len()).max().unwrap_or_default().min(NAME_COLUMNS_MAX);
+        let mut first_with = BTreeMap::new();
+        for host in sorted {
+            let cause = host.cause().map(|cause| {
+                let first = *first_with.entry(cause.replace(&host.name, "")).or_insert(&host.name);
+                if *first != host.name && host.state > State::Ok { format!("as for {first}") } else { cause }
+            });
+            let health = host.state.because(cause.unwrap_or_default());
+            self.line(&format!("{:<width$}  ", host.name), words(host.access), &health);
         }
     }
 

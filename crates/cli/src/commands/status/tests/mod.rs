@@ -1,17 +1,19 @@
 //! Tests `kflare status` on clusters that the operator has reconciled.
 
+mod verdicts;
+
 use expect_test::expect;
 use harness::world::{Options, SECRET_NAMESPACE, World};
 use kinds::{Key, names};
 use serde_json::json;
 
-use super::report::{Access, State};
 use super::*;
 use crate::cluster::optional::tests::denying;
 use crate::commands::plan::tests::access_routes::traced_by_plan;
 use crate::commands::plan::tests::clusters::{STANDBY, beside_serving_cluster};
 use crate::commands::plan::tests::gateways::{options, route, serve_both};
 use crate::commands::plan::tests::{apply, in_world, run};
+use crate::trace::report::{Access, State};
 
 async fn read(world: &World, client: kube::Client) -> Snapshot {
     let installation = Installation::new(Key::new(SECRET_NAMESPACE, names::LEASE), world.ways().2);
@@ -71,42 +73,39 @@ fn each_broken_route_is_named_with_its_fix() {
         let all = report(&snapshot, None).unwrap();
         assert_eq!(all.exit_code(), 2);
         expect![[r#"
-            ok    CloudflareAccount main
-            -     Tunnel edge (default tunnel): 9 hosts
-            ok    └─ Connector kflare-system/controlled-cloudflared-connector: 1 of 1 Pods available
+            Hosts
+            FAIL  far.example.net       public: Zone (no Zone resource): ZoneNotFound: host "far.example.net"
+                                          is not in any zone that the API token can access, so no DNS record is
+                                          created; correct the host, or add the zone to the account and the
+                                          token
+            FAIL  gone.example.com      public: Service (HTTP 503): Service default/gone does not exist;
+                                          correct the Ingress or the Service
+            FAIL  listener.example.com  public: Route (HTTPRoute default/listener): NoMatchingParent: no
+                                          listener of Gateway default/edge has the sectionName and port in
+                                          spec.parentRefs; remove them, or use one of http (port 80)
+            FAIL  login.example.com     protection unknown: Access (no application): requests return 503,
+                                          because AccessApplication default/gone does not exist; create it, or
+                                          correct annotation kflare.dev/access
+            FAIL  parent.example.com    public: Route (HTTPRoute default/parent): Gateway default/egde does
+                                          not exist; create it, or correct spec.parentRefs
+            FAIL  paused.example.com    public: Route (Ingress default/paused): paused or observed, so changes
+                                          are not applied; remove annotation kflare.dev/paused or
+                                          kflare.dev/management-policy
+            FAIL  port.example.com      public: Service (HTTP 503): Service default/origin has no port 81;
+                                          correct the Ingress or the Service
+            FAIL  taken.example.com     public: DNS (CNAME to the tunnel): DNSRecordConflict: cannot create
+                                          the DNS record for host "taken.example.com": it has a record of type A
+                                          that kflare did not create; use another host, or, if the record is no
+                                          longer needed, set annotation kflare.dev/adoption-policy to "adopt",
+                                          which replaces it for good
+            FAIL  typo.example.com      public: Route (Ingress default/typo): IngressClass cloudflare-tunel
+                                          does not exist; set spec.ingressClassName to cloudflare-tunnel
+            ok    *.example.com         public
+            ok    shop.example.com      public
+            ok    web.example.com       public
 
-            Hosts: 11 public, 1 protection unknown
-            FAIL  taken.example.com
-                  └─ DNS (CNAME to the tunnel): DNSRecordConflict: cannot create the DNS record for host
-                       "taken.example.com": it has a record of type A that kflare did not create; use another
-                       host, or, if the record is no longer needed, set annotation kflare.dev/adoption-policy to
-                       "adopt", which replaces it for good
-            FAIL  parent.example.com
-                  └─ Route (HTTPRoute default/parent): Gateway default/egde does not exist; create it, or
-                       correct spec.parentRefs
-            FAIL  typo.example.com
-                  └─ Route (Ingress default/typo): IngressClass cloudflare-tunel does not exist; set
-                       spec.ingressClassName to cloudflare-tunnel
-            FAIL  listener.example.com
-                  └─ Route (HTTPRoute default/listener): NoMatchingParent: no listener of Gateway default/edge
-                       has the sectionName and port in spec.parentRefs; remove them, or use one of http (port
-                       80)
-            FAIL  gone.example.com
-                  └─ Service (HTTP 503): Service default/gone does not exist; correct the Ingress or the
-                       Service
-            FAIL  port.example.com
-                  └─ Service (HTTP 503): Service default/origin has no port 81; correct the Ingress or the
-                       Service
-            FAIL  far.example.net
-                  └─ Zone (no Zone resource): ZoneNotFound: host "far.example.net" is not in any zone that the
-                       API token can access, so no DNS record is created; correct the host, or add the zone to
-                       the account and the token
-            FAIL  paused.example.com
-                  └─ Route (Ingress default/paused): paused or observed, so changes are not applied; remove
-                       annotation kflare.dev/paused or kflare.dev/management-policy
-            FAIL  login.example.com
-                  └─ Access (no application): requests return 503, because AccessApplication default/gone does
-                       not exist; create it, or correct annotation kflare.dev/access
+            Resources
+            ok    1 healthy
 
             9 of 12 hosts broken. Trace one with `kflare status HOST`.
         "#]].assert_eq(&text::render(&all, false, Page::plain(100)));
@@ -202,7 +201,11 @@ fn each_host_of_a_gateway_is_judged_by_its_own_state() {
         let is_broken = |host: &str| traced(&snapshot, host).unwrap().contains("DNSRecordConflict");
         assert!(!is_broken(&hosts[0]) && hosts[1..].iter().all(|it| is_broken(it)));
         let text = text::render(&report(&snapshot, None).unwrap(), false, Page::plain(usize::MAX));
-        assert!(text.matches("DNSRecordConflict").count() == 1 && text.contains("and 2 more"), "{text}");
+        assert!(
+            text.matches("DNSRecordConflict").count() == 1
+                && text.matches("as for h1.example.com").count() == 6,
+            "{text}"
+        );
     });
 }
 
@@ -275,34 +278,35 @@ fn a_host_is_behind_access_only_if_every_request_needs_a_login() {
             );
         }
         expect![[r#"
+            Hosts
+            FAIL  typo.example.com      protection unknown: DNS (DNSRecord default/r7):
+                                          AccessApplicationNotReady: typo.example.com would be public without
+                                          its login, so it waits for AccessApplication default/stuff7: see its
+                                          Ready condition
+            FAIL  whole.example.com     behind Access: Worker (WorkerRoute default/api): WorkerScriptNotFound:
+                                          WorkerScript default/gone does not exist: create it, or correct
+                                          spec.workerScriptRef
+            warn  *.dev.example.com     partly public: Zone (example.com): initializing, which the sandbox
+                                          ignores; for a real zone, set its name servers at the registrar to
+                                          dan.ns.cloudflare.com, iris.ns.cloudflare.com
+            warn  a.b.dev.example.com   public: as for *.dev.example.com
+            warn  admin.example.com     partly public: as for *.dev.example.com
+            warn  direct.example.com    public: as for *.dev.example.com
+            warn  hook.example.com      partly public: as for *.dev.example.com
+            warn  open.dev.example.com  public: as for *.dev.example.com
+
+            Resources
             ok    CloudflareAccount main
             FAIL  ├─ AccessApplication default/stuff7: AccessPolicyNotFound: AccessPolicy default/stuff does
                   │    not exist: create it, or correct spec.policies[0].policyRef
-            warn  ├─ Zone default/site: initializing, which the sandbox ignores; for a real zone, set its name
-                  │    servers at the registrar to dan.ns.cloudflare.com, iris.ns.cloudflare.com
-            FAIL  │  ├─ DNSRecord default/r7: AccessApplicationNotReady: typo.example.com would be public
-                  │  │    without its login, so it waits for AccessApplication default/stuff7: see its Ready
-                  │  │    condition
-            FAIL  │  ├─ WorkerRoute default/api: WorkerScriptNotFound: WorkerScript default/gone does not
-                  │  │    exist: create it, or correct spec.workerScriptRef
-            ok    │  └─ 7 DNSRecord
-            ok    └─ 7 AccessApplication, 2 AccessPolicy
-
-            Hosts: 3 public, 3 partly public, 1 behind Access, 1 protection unknown
-            warn  *.dev.example.com, a.b.dev.example.com, admin.example.com, direct.example.com,
-                    hook.example.com and 2 more
-                  └─ Zone (example.com): initializing, which the sandbox ignores; for a real zone, set its
-                       name servers at the registrar to dan.ns.cloudflare.com, iris.ns.cloudflare.com
-            warn  direct.example.com
-                  └─ Access (AccessApplication default/staff6): it has no effect, because the record is not
-                       proxied; set spec.proxied or the annotation cloudflare-proxied to true
-            FAIL  typo.example.com
-                  └─ DNS (DNSRecord default/r7): AccessApplicationNotReady: typo.example.com would be public
-                       without its login, so it waits for AccessApplication default/stuff7: see its Ready
-                       condition
-            FAIL  whole.example.com
-                  └─ Worker (WorkerRoute default/api): WorkerScriptNotFound: WorkerScript default/gone does
-                       not exist: create it, or correct spec.workerScriptRef
+            warn  └─ Zone default/site: initializing, which the sandbox ignores; for a real zone, set its name
+                       servers at the registrar to dan.ns.cloudflare.com, iris.ns.cloudflare.com
+            FAIL     ├─ DNSRecord default/r7: AccessApplicationNotReady: typo.example.com would be public
+                     │    without its login, so it waits for AccessApplication default/stuff7: see its Ready
+                     │    condition
+            FAIL     └─ WorkerRoute default/api: WorkerScriptNotFound: WorkerScript default/gone does not
+                          exist: create it, or correct spec.workerScriptRef
+            ok    17 healthy
 
             2 of 8 hosts broken. Trace one with `kflare status HOST`.
         "#]]

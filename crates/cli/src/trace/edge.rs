@@ -9,12 +9,13 @@ use kinds::names::routing::{PARAMETERS_KIND, RECORD_KIND, TUNNEL_DOMAIN};
 use kinds::{Kind, Reason, Resource, names};
 use plan::model::resources::zone_kind;
 use plan::routing::index::TunnelSource;
-use plan::routing::model::events::{concerns, is_about_records};
+use plan::routing::model::events::is_about_records;
 
 use super::hosts::{Entry, Hosts, WORKER_ROUTE, is_custom_domain, tunnel_address};
+use super::paths::Probe;
 use super::report::{Health, Link, State, Step};
-use super::trace::Probe;
-use crate::cluster::{EVENT, Snapshot, is_sync, targets};
+use super::warnings;
+use crate::cluster::{EVENT, Snapshot, targets};
 
 /// Where DNS sends the requests for a host.
 #[derive(Default)]
@@ -31,33 +32,27 @@ pub(super) struct Resolution {
 
 /// What the operator has said about a host in Events and conditions, as reasons and messages.
 #[derive(Default)]
-struct Reported<'s> {
-    current: Vec<(&'s str, &'s str)>,
+struct Reported<'h> {
+    current: Vec<(Reason, &'h str)>,
     /// Includes those from before the last sync, which a warning about the zone does not prevent.
-    all: Vec<(&'s str, &'s str)>,
+    all: Vec<(Reason, &'h str)>,
     is_synced: bool,
+    was_served: bool,
 }
 
-impl<'s> Reported<'s> {
-    fn of(snapshot: &'s Snapshot, host: &str, entry: &Entry<'_>) -> Self {
-        let Some(owner) = entry.owners.first().and_then(|it| snapshot.get(it.id.kind, &it.id.key)) else {
-            return Self::default();
-        };
-        let conditions =
-            snapshot.conditions(owner).into_iter().filter(|it| it["type"] == names::gateway::SYNCED);
-        let all: Vec<_> = conditions
-            .map(|it| (as_text(&it["reason"]), as_text(&it["message"])))
-            .chain(snapshot.events.of(owner))
-            .filter(|(_, message)| concerns(message, host))
-            .collect();
-        let current = Vec::from_iter(all.iter().copied().take_while(|it| !is_sync(it.0)));
-        Self { is_synced: current.len() < all.len(), current, all }
+impl<'h> Reported<'h> {
+    fn of(hosts: &'h Hosts<'_>, host: &str, entry: &Entry<'_>) -> Self {
+        let Some(owner) = entry.owners.first() else { return Self::default() };
+        let all = hosts.reports(&owner.id, host);
+        let current = Vec::from_iter(all.iter().copied().take_while(|it| it.0 != Reason::CloudflareSynced));
+        Self { is_synced: current.len() < all.len(), current, all, was_served: owner.was_served }
     }
-}
 
-fn find(reports: &[(&str, &str)], reasons: &[Reason], state: State) -> Option<Health> {
-    let (reason, message) = reports.iter().find(|(name, _)| reasons.iter().any(|it| it.name() == *name))?;
-    Some(state.because(format!("{reason}: {message}")))
+    /// Judges the newest of these reports that has one of the reasons.
+    fn find(&self, reports: &[(Reason, &str)], reasons: &[Reason]) -> Option<Health> {
+        let found = reports.iter().find(|(reason, _)| reasons.contains(reason))?;
+        Some(warnings::health(*found, self.was_served))
+    }
 }
 
 pub(super) fn resolve(hosts: &Hosts<'_>, host: &str) -> Resolution {
@@ -70,7 +65,7 @@ pub(super) fn resolve(hosts: &Hosts<'_>, host: &str) -> Resolution {
     });
     let found = with_record.or_else(|| hosts.covering(host).next());
     let (name, entry) = found.map_or((host, &none), |(name, it)| (name.as_str(), it));
-    let reported = Reported::of(snapshot, name, entry);
+    let reported = Reported::of(hosts, name, entry);
     let mut to = dns(hosts, host, entry, &reported);
     if let Some(link) = to.links.first_mut().filter(|_| name != host) {
         link.name = format!("{name}, {}", link.name);
@@ -81,11 +76,11 @@ pub(super) fn resolve(hosts: &Hosts<'_>, host: &str) -> Resolution {
     let (zone, is_active) = zone(hosts, host, &reported);
     to.is_proxied =
         to.is_proxied.filter(|_| is_active && to.links.iter().all(|it| it.health.state <= State::Ok));
-    let certificate = find(&reported.all, &[Reason::CertificateNotCovering], State::Warning);
+    let certificate = reported.find(&reported.all, &[Reason::CertificateNotCovering]);
     to.links.insert(0, Link { health: zone.health.or_worse(certificate), ..zone });
     let failures =
         [Reason::CloudflareSyncFailed, Reason::TunnelConfigurationConflict, Reason::TunnelAlreadyConfigured];
-    to.sync = find(&reported.current, &failures, State::Broken);
+    to.sync = reported.find(&reported.current, &failures);
     if let Some(record) = to.links.get_mut(1)
         && let Some(failure) = to.sync.take_if(|it| is_about_records(&it.message))
     {
@@ -98,7 +93,7 @@ pub(super) fn resolve(hosts: &Hosts<'_>, host: &str) -> Resolution {
 /// Also returns false if visitors may get another provider's records.
 fn zone(hosts: &Hosts<'_>, host: &str, reported: &Reported<'_>) -> (Link, bool) {
     let snapshot = hosts.snapshot;
-    let missing = find(&reported.current, &[Reason::ZoneNotFound], State::Broken).map(|it| {
+    let missing = reported.find(&reported.current, &[Reason::ZoneNotFound]).map(|it| {
         it.state.because(format!(
             "{}; correct the host, or add the zone to the account and the token",
             it.message
@@ -106,15 +101,23 @@ fn zone(hosts: &Hosts<'_>, host: &str, reported: &Reported<'_>) -> (Link, bool) 
     });
     let mut domains = std::iter::successors(Some(host), |it| Some(it.split_once('.')?.1));
     let Some((name, zone)) = domains.find_map(|it| hosts.zones.get_key_value(it)) else {
-        // No Event tells when the zone becomes active, so this one may be outdated.
-        let inactive = find(&reported.all, &[Reason::ZoneNotActive], State::Warning);
+        let inactive = reported.find(&reported.all, &[Reason::ZoneNotActive]);
+        // The sandbox serves its zones although they stay pending.
+        let inactive =
+            inactive.map(|it| if snapshot.is_sandbox { State::Warning.because(it.message) } else { it });
         let problem = missing.or(inactive).or(snapshot.unknown(&[zone_kind()]));
         let name = if snapshot.unread.contains_key(zone_kind()) { "zones" } else { "no Zone resource" };
         let is_active = problem.is_none();
         return (Step::Zone.link(name, problem.unwrap_or(State::Unchecked.because(""))), is_active);
     };
-    let health = snapshot.health(zone_kind(), zone).or_worse(pending(snapshot, zone)).or_worse(missing);
-    let is_active = health.state < State::Broken && zone.spec["type"] != "partial";
+    let mut own = snapshot.health(zone_kind(), zone);
+    let is_known = own.state < State::Broken;
+    // Routes and publishers need no Zone, so their hosts can work without one.
+    if hosts.covering(host).any(|(_, it)| it.records.is_empty() && it.domains.is_empty()) {
+        own.state = own.state.min(State::Warning);
+    }
+    let health = own.or_worse(pending(snapshot, zone)).or_worse(missing);
+    let is_active = is_known && health.state < State::Broken && zone.spec["type"] != "partial";
     (Step::Zone.link(name, health), is_active)
 }
 
@@ -140,7 +143,7 @@ pub(super) fn pending(snapshot: &Snapshot, zone: &Resource) -> Option<Health> {
 
 fn dns(hosts: &Hosts<'_>, host: &str, entry: &Entry<'_>, reported: &Reported<'_>) -> Resolution {
     let snapshot = hosts.snapshot;
-    let conflict = find(&reported.current, &[Reason::DNSRecordConflict], State::Broken);
+    let conflict = reported.find(&reported.current, &[Reason::DNSRecordConflict]);
     let mut to = Resolution::default();
     if !entry.records.is_empty() {
         to = records(hosts, entry);

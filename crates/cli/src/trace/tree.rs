@@ -17,7 +17,7 @@ use crate::cluster::snapshot::Snapshot;
 /// The resources by parent. Those whose parent is missing are roots.
 type Children<'s> = BTreeMap<Option<(&'static str, Key)>, Vec<(&'static str, &'s Resource)>>;
 
-pub(super) fn of(hosts: &Hosts<'_>) -> Vec<Node> {
+pub(crate) fn of(hosts: &Hosts<'_>) -> Vec<Node> {
     let (snapshot, mut children) = (hosts.snapshot, Children::new());
     for kind in kinds::KINDS {
         for resource in snapshot.all(kind.name) {

@@ -10,18 +10,21 @@ use kinds::names::routing::{
     APPLICATION_KIND, CONFIGURATION_KIND, PARAMETERS_KIND, RECORD_KIND, TUNNEL_DOMAIN,
 };
 use kinds::{Kind, Reason, Resource, names};
+use plan::model::Verdict;
 use plan::routing::index::TunnelSource;
 use plan::routing::index::view::{Routed, RoutingView};
-use plan::routing::model::events::concerns;
 use plan::routing::model::{HoldReason, Notice, OwnerState, PathReport, SERVICE, covering, zone_kind};
 use plan::routing::source::ingress::INGRESS;
+use plan::routing::source::was_served;
 use plan::routing::tunnel::rules::assemble;
 use plan::{MemberId, OwnerKey};
 use serde_json::{Value, json};
 
-use super::health::NOT_RECONCILED;
+use super::health::{NOT_RECONCILED, judged};
+use super::private::{self, PrivateRoute};
 use super::published::{self, Publication};
 use super::report::{Health, Link, State, Step};
+use super::warnings::{self, Warnings};
 use super::{access, clusters, unserved};
 use crate::cluster::snapshot::{Snapshot, targets};
 
@@ -59,6 +62,7 @@ pub(super) struct Owner {
     pub(super) id: MemberId,
     pub(super) tunnel: TunnelSource,
     pub(super) manages_dns: bool,
+    pub(super) was_served: bool,
 }
 
 /// A rule of a tunnel.
@@ -72,14 +76,18 @@ pub(super) struct Rule {
     pub(super) is_protected: bool,
 }
 
-pub(super) struct Hosts<'s> {
+pub(crate) struct Hosts<'s> {
     pub(super) snapshot: &'s Snapshot,
     pub(super) entries: BTreeMap<String, Entry<'s>>,
     /// By domain name.
     pub(super) zones: BTreeMap<String, &'s Resource>,
     /// By the target of their CNAME records.
     pub(super) tunnels: BTreeMap<String, TunnelSource>,
-    pub(super) notices: BTreeMap<MemberId, Vec<Notice>>,
+    pub(super) private: Vec<PrivateRoute<'s>>,
+    /// The problems of each owner's manifest.
+    notices: BTreeMap<MemberId, Warnings>,
+    /// What the operator has said about each owner in conditions and Events, newest first.
+    reports: BTreeMap<MemberId, Warnings>,
     /// The owners whose rules in Cloudflare may differ from their manifests.
     pub(super) held: BTreeMap<MemberId, Health>,
 }
@@ -90,7 +98,7 @@ pub(super) fn is_custom_domain(kind: &Kind) -> bool {
 }
 
 impl<'s> Hosts<'s> {
-    pub(super) fn of(snapshot: &'s Snapshot) -> Self {
+    pub(crate) fn of(snapshot: &'s Snapshot) -> Self {
         let mut zones = Vec::from_iter(snapshot.all(zone_kind()));
         // Of two Zones for one domain, only one has its ID.
         zones.sort_by_key(|it| it.status_str("/zoneID").is_some());
@@ -100,7 +108,9 @@ impl<'s> Hosts<'s> {
             entries: BTreeMap::new(),
             zones: zones.into_iter().map(|it| (canonical(as_text(&it.spec["name"])), it)).collect(),
             tunnels: snapshot.all(PARAMETERS_KIND).filter_map(tunnel).collect(),
+            private: Vec::new(),
             notices: BTreeMap::new(),
+            reports: BTreeMap::new(),
             held: BTreeMap::new(),
         };
         for kind in kinds::KINDS {
@@ -114,8 +124,15 @@ impl<'s> Hosts<'s> {
         hosts
     }
 
-    pub(super) fn names(&self) -> impl Iterator<Item = &str> {
-        self.entries.iter().filter(|(name, it)| it.is_listed && *name != ANY).map(|(name, _)| name.as_str())
+    pub(crate) fn names(&self) -> impl Iterator<Item = &str> {
+        let public = self.entries.iter().filter(|(name, it)| it.is_listed && *name != ANY);
+        let all = public.map(|(name, _)| name).chain(self.private.iter().map(|it| &it.address));
+        BTreeSet::from_iter(all.map(String::as_str)).into_iter()
+    }
+
+    /// Whether anything names or covers a host.
+    pub(crate) fn knows(&self, host: &str) -> bool {
+        self.covering(host).next().is_some() || !private::traces(self, host).is_empty()
     }
 
     /// The entries of a host and of the wildcards above it, most specific first.
@@ -153,25 +170,16 @@ impl<'s> Hosts<'s> {
         let zone = targets(kind.name, resource, zone_kind())
             .pop()
             .and_then(|it| self.snapshot.get(zone_kind(), &it));
-        let host = (kind.hooks.tenancy.host)(&resource.spec, zone.unwrap_or(&Resource::default()))
-            .or_else(|| (kind.hooks.tenancy.hosts)(&resource.spec).pop())
-            // Without its Zone, a record is known only by its full name.
-            .or_else(|| {
-                resource
-                    .status_str("/name")
-                    .or(resource.spec_str("/name"))
-                    .filter(|it| it.contains('.'))
-                    .map(canonical)
-            });
-        // Names such as those of DKIM keys get no requests.
-        let Some(host) = host.filter(|it| !it.split('.').any(|label| label.starts_with('_'))) else { return };
-        match kind.name {
-            RECORD_KIND if ["A", "AAAA", "CNAME"].contains(&as_text(&resource.spec["type"])) => {
-                self.entry(&host).records.push(resource);
+        for host in (kind.hooks.exposure.serves)(resource, zone.unwrap_or(&Resource::default())) {
+            match kind.name {
+                RECORD_KIND => self.entry(&host).records.push(resource),
+                WORKER_ROUTE => self.pattern_entry(&host).workers.push((host, resource)),
+                _ if is_custom_domain(kind) => self.entry(&host).domains.push((kind, resource)),
+                _ if kind.hooks.tenancy.reach.is_some() => {
+                    self.private.push(PrivateRoute { address: host, kind, resource });
+                }
+                _ => {}
             }
-            WORKER_ROUTE => self.pattern_entry(&host).workers.push((host, resource)),
-            _ if is_custom_domain(kind) => self.entry(&host).domains.push((kind, resource)),
-            _ => {}
         }
     }
 
@@ -203,8 +211,23 @@ impl<'s> Hosts<'s> {
 
     fn add_notices(&mut self, notices: impl IntoIterator<Item = (OwnerKey, Notice)>) {
         for (owner, notice) in notices.into_iter().filter(|(_, it)| it.blocks_sync()) {
-            self.notices.entry(owner.member()).or_default().push(notice);
+            self.notices.entry(owner.member()).or_default().add(notice.reason(), notice.to_string());
         }
+    }
+
+    fn add_reports(&mut self, id: &MemberId, owner: &Resource) {
+        let conditions = self.snapshot.conditions(owner).into_iter();
+        let synced = conditions.filter(|it| it["type"] == names::gateway::SYNCED);
+        let mut reports = Warnings::default();
+        for (reason, message) in synced
+            .map(|it| (as_text(&it["reason"]), as_text(&it["message"])))
+            .chain(self.snapshot.events.of(owner))
+        {
+            if let Some(reason) = Reason::named(reason) {
+                reports.add(reason, message.to_owned());
+            }
+        }
+        self.reports.insert(id.clone(), reports);
     }
 
     fn add_owners(&mut self, mut view: RoutingView) {
@@ -228,11 +251,19 @@ impl<'s> Hosts<'s> {
             }
             // Only Cloudflare has the rules of a held owner, so those of its manifest are shown.
             let standing = std::mem::replace(&mut exposed.standing, OwnerState::Served);
-            let held = self.hold(&id, &standing, id.kind == INGRESS.kind && exposed.address.is_none());
+            let object = self.snapshot.get(id.kind, &id.key);
+            let was_served = object.is_some_and(|it| was_served(id.kind, it, std::iter::once(&*exposed)));
+            object.iter().for_each(|it| self.add_reports(&id, it));
+            let held = self.hold(&id, &standing, was_served);
             self.held.extend(held.map(|it| (id.clone(), it)));
             let manages_dns = exposed.options.as_ref().is_none_or(|it| it.manages_dns);
             for host in exposed.hosts.iter().flatten() {
-                self.entry(host).owners.push(Owner { id: id.clone(), tunnel: tunnel.clone(), manages_dns });
+                self.entry(host).owners.push(Owner {
+                    id: id.clone(),
+                    tunnel: tunnel.clone(),
+                    manages_dns,
+                    was_served,
+                });
             }
             exposed.paths.iter().for_each(|it| self.entry(&it.host).paths.push((id.clone(), it.clone())));
         }
@@ -253,12 +284,17 @@ impl<'s> Hosts<'s> {
         }
     }
 
-    fn hold(&self, owner: &MemberId, standing: &OwnerState, lacks_address: bool) -> Option<Health> {
+    fn hold(&self, owner: &MemberId, standing: &OwnerState, was_served: bool) -> Option<Health> {
+        let lacks_address = owner.kind == INGRESS.kind && !was_served;
+        let reported = self.reports.get(owner).and_then(Warnings::first);
+        let failure = reported.filter(|(reason, _)| *reason == Reason::CloudflareSyncFailed);
+        let unreconciled =
+            failure.map_or(State::Broken.because(NOT_RECONCILED), |it| warnings::health(it, was_served));
         let state = if lacks_address { State::Broken } else { State::Warning };
         Some(match standing {
             _ if self.snapshot.installation.config.settings.observes_only => State::Warning
                 .because("changes are not applied, because the operator runs with --observe-only"),
-            OwnerState::Served if lacks_address => state.because(NOT_RECONCILED),
+            OwnerState::Served if lacks_address => unreconciled,
             OwnerState::Served => return None,
             OwnerState::Going => State::Warning.because("being deleted"),
             OwnerState::Held(HoldReason::Paused) => state.because(format!(
@@ -266,20 +302,26 @@ impl<'s> Hosts<'s> {
                 names::PAUSED,
                 names::MANAGEMENT_POLICY
             )),
-            OwnerState::Held(HoldReason::MissingFinalizer) => State::Broken.because(NOT_RECONCILED),
+            OwnerState::Held(HoldReason::MissingFinalizer) => unreconciled,
             OwnerState::Held(_) => {
                 self.snapshot.unknown(&[PARAMETERS_KIND, SERVICE.kind]).unwrap_or_else(|| {
-                    let notice = self.notices.get(owner).and_then(|it| it.first());
-                    State::Broken.because(notice.map_or(NOT_RECONCILED.to_owned(), Notice::to_string))
+                    let notice = self.notices.get(owner).and_then(Warnings::first);
+                    notice.map_or(unreconciled, |(reason, why)| {
+                        judged(Verdict::of_warning(reason, why, was_served), was_served, why)
+                    })
                 })
             }
         })
     }
 
     /// The problems of an owner's manifest that concern this host, or no particular one.
-    pub(super) fn notices(&self, owner: &MemberId, host: &str) -> Vec<(Reason, String)> {
-        let all = self.notices.get(owner).into_iter().flatten().map(|it| (it.reason(), it.to_string()));
-        all.filter(|(_, text)| concerns(text, host)).collect()
+    pub(super) fn notices(&self, owner: &MemberId, host: &str) -> Vec<(Reason, &str)> {
+        self.notices.get(owner).map(|it| it.of(host)).unwrap_or_default()
+    }
+
+    /// The same for what the operator has reported, newest first. It includes the Events for being in sync.
+    pub(super) fn reports(&self, owner: &MemberId, host: &str) -> Vec<(Reason, &str)> {
+        self.reports.get(owner).map(|it| it.of(host)).unwrap_or_default()
     }
 }
 

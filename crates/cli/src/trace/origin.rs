@@ -105,7 +105,7 @@ pub(super) fn route(hosts: &Hosts<'_>, rule: &Rule, owner: &MemberId) -> Vec<Lin
         });
         health = health.or_worse(
             notices
-                .map(|it| it.1)
+                .map(|it| it.1.to_owned())
                 .chain(elsewhere)
                 .map(|why| State::Warning.because(format!("{}: {why}", other.id))),
         );
@@ -152,7 +152,7 @@ fn fixed_response(hosts: &Hosts<'_>, rule: &Rule, owner: &MemberId, status: &str
             .rfind(|it| {
                 [Reason::BackendUnavailable, Reason::PathRefused, Reason::RuleSkipped].contains(&it.0)
             })
-            .map(|it| it.1),
+            .map(|it| it.1.to_owned()),
     };
     let Some(mut why) = why else {
         return Step::Origin.link(format!("HTTP {status}"), State::Unchecked.because(""));

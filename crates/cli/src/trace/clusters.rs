@@ -3,11 +3,9 @@
 use kinds::Reason;
 use kinds::names::KEPT_HOSTS;
 use kinds::names::routing::PARAMETERS_KIND;
-use plan::routing::model::events::concerns;
 
 use super::hosts::{Entry, Hosts};
 use super::report::{Link, State, Step};
-use crate::cluster::is_sync;
 
 /// Lists the hosts whose rules stay although this cluster's routes no longer ask for them.
 pub(super) fn add_kept(hosts: &mut Hosts<'_>) {
@@ -32,7 +30,9 @@ pub(super) fn kept() -> Link {
 /// Returns what the operator has said about a host's standby, and about changes that it leaves to another cluster.
 pub(super) fn links(hosts: &Hosts<'_>, host: &str, entry: &Entry<'_>) -> Vec<Link> {
     let snapshot = hosts.snapshot;
-    let Some(route) = entry.owners.first().and_then(|it| snapshot.get(it.id.kind, &it.id.key)) else {
+    let Some((id, route)) =
+        entry.owners.first().and_then(|it| Some((&it.id, snapshot.get(it.id.kind, &it.id.key)?)))
+    else {
         return Vec::new();
     };
     let mut links = Vec::new();
@@ -43,10 +43,8 @@ pub(super) fn links(hosts: &Hosts<'_>, host: &str, entry: &Entry<'_>) -> Vec<Lin
         let (place, readiness) = text.split_once("; ").unwrap_or((text, ""));
         links.push(Step::Cluster.link(place, state.because(readiness)));
     }
-    let mut current = snapshot.events.of(route).take_while(|(reason, _)| !is_sync(reason));
-    if let Some((_, note)) =
-        current.find(|(reason, note)| *reason == Reason::Standby.name() && concerns(note, host))
-    {
+    let mut current = hosts.reports(id, host).into_iter().take_while(|it| it.0 != Reason::CloudflareSynced);
+    if let Some((_, note)) = current.find(|it| it.0 == Reason::Standby) {
         links.push(Step::Cluster.link("standby", State::Warning.because(note)));
     }
     links

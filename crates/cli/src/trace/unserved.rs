@@ -6,10 +6,11 @@ use kinds::names::routing::{PARAMETERS_KIND, TUNNEL_DOMAIN};
 use kinds::spelling::nearest;
 use kinds::{Key, Resource};
 use plan::MemberId;
+use plan::model::Verdict;
 use plan::routing::model::watched::Watched;
-use plan::routing::source::RouteSource;
 use plan::routing::source::gateway::objects::{GATEWAY, GATEWAY_CLASS, HTTP_ROUTE};
 use plan::routing::source::ingress::{INGRESS, INGRESS_CLASS};
+use plan::routing::source::{RouteSource, declared_hosts};
 
 use super::health::failure;
 use super::hosts::Hosts;
@@ -23,11 +24,7 @@ pub(super) fn add(hosts: &mut Hosts<'_>) {
         .flat_map(|kind| snapshot.all(kind).map(move |it| (kind, it)))
     {
         let (id, parents) = (MemberId { kind, key: object.key() }, references(kind, object, GATEWAY));
-        let names = as_items(&object.spec["rules"])
-            .iter()
-            .map(|it| &it["host"])
-            .chain(as_items(&object.spec["hostnames"]).iter());
-        for host in names.map(as_text).filter(|it| !it.is_empty()) {
+        for host in declared_hosts(object) {
             let entry = hosts.entries.entry(host.to_owned()).or_default();
             let is_published =
                 entry.owners.iter().any(|it| it.id.kind == GATEWAY.kind && parents.contains(&it.id.key));
@@ -35,8 +32,12 @@ pub(super) fn add(hosts: &mut Hosts<'_>) {
             if is_published || entry.owners.iter().any(|it| it.id == id) {
                 continue;
             }
-            let (why, is_meant) = match hosts.notices(&id, host).pop() {
-                Some((_, why)) => (why, true),
+            let notice = hosts.notices(&id, host).pop();
+            let is_harmless = notice
+                .is_some_and(|(reason, why)| Verdict::of_warning(reason, why, false) == Verdict::ChangesWait);
+            let state = if is_harmless { State::Warning } else { State::Broken };
+            let (why, is_meant) = match notice {
+                Some((_, why)) => (why.to_owned(), true),
                 None if kind == INGRESS.kind => of_ingress(snapshot, object),
                 None => of_route(snapshot, object, &parents),
             };
@@ -46,9 +47,7 @@ pub(super) fn add(hosts: &mut Hosts<'_>) {
             ]);
             let entry = hosts.entries.entry(host.to_owned()).or_default();
             entry.is_listed |= is_meant;
-            entry
-                .unserved
-                .push((Step::Route.link(&id, unknown.unwrap_or(State::Broken.because(why))), is_meant));
+            entry.unserved.push((Step::Route.link(&id, unknown.unwrap_or(state.because(why))), is_meant));
             entry.unserved.dedup();
         }
     }

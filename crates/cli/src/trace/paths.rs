@@ -1,5 +1,6 @@
 //! Follows the requests for a host, once for each path that a rule, application or Worker route treats differently.
 
+use kinds::Reason;
 use kinds::cloudflared::PathExpression;
 use kinds::names::routing::CONFIGURATION_KIND;
 use plan::routing::model::{NOT_FOUND, Path, PathKind, matches_all};
@@ -8,7 +9,7 @@ use plan::routing::source::ingress::{INGRESS, INGRESS_CLASS};
 
 use super::hosts::{Hosts, Rule, WORKER_ROUTE};
 use super::report::{Access, Host, Link, State, Step, Trace};
-use super::{access, clusters, edge, origin};
+use super::{access, clusters, edge, origin, private, warnings};
 
 /// Requests that take the same way.
 pub(super) struct Probe<'h> {
@@ -57,7 +58,42 @@ fn serves(rule: &Rule) -> bool {
 }
 
 /// Traces one path of a host, or all.
-pub(super) fn host(hosts: &Hosts<'_>, name: &str, path: Option<&str>) -> Host {
+pub(crate) fn host(hosts: &Hosts<'_>, name: &str, path: Option<&str>) -> Host {
+    let private = private::traces(hosts, name);
+    let (access, mut paths) = match private.is_empty() || hosts.covering(name).any(|(_, it)| it.is_listed) {
+        true => public(hosts, name, path),
+        false => (Access::Private, Vec::new()),
+    };
+    paths.extend(private);
+    let worst = |paths: &[Trace]| paths.iter().flat_map(|it| &it.links).map(|it| it.health.state).max();
+    if path.is_none() && worst(&paths) != Some(State::Broken) {
+        paths.extend(other_outage(hosts, name).map(not_served));
+    }
+    Host { name: name.to_owned(), state: worst(&paths).unwrap_or(State::Unchecked), access, paths }
+}
+
+/// Returns a Warning that takes down a part of the host that no rule stands for, such as a path that was skipped.
+fn other_outage(hosts: &Hosts<'_>, name: &str) -> Option<Link> {
+    hosts.entries.get(name)?.owners.iter().find_map(|owner| {
+        let current =
+            hosts.reports(&owner.id, name).into_iter().take_while(|it| it.0 != Reason::CloudflareSynced);
+        // The links of the zone and the connector know more than these Events.
+        let current =
+            current.filter(|it| ![Reason::ZoneNotActive, Reason::ConnectorUnavailable].contains(&it.0));
+        let mut all = hosts.notices(&owner.id, name).into_iter().chain(current);
+        let outage = all.find_map(|it| {
+            Some(warnings::health(it, owner.was_served)).filter(|it| it.state == State::Broken)
+        });
+        Some(Step::Route.link(&owner.id, outage.filter(|_| hosts.snapshot.unread.is_empty())?))
+    })
+}
+
+fn not_served(link: Link) -> Trace {
+    Trace { path: "not served".to_owned(), access: Access::Unknown, links: vec![link] }
+}
+
+/// Traces the requests from the internet.
+fn public(hosts: &Hosts<'_>, name: &str, path: Option<&str>) -> (Access, Vec<Trace>) {
     let (snapshot, to) = (hosts.snapshot, edge::resolve(hosts, name));
     let (applications, workers) = (access::of_host(hosts, name), edge::worker_routes(hosts, name));
     let rules = rules(hosts, name, &to);
@@ -100,25 +136,20 @@ pub(super) fn host(hosts: &Hosts<'_>, name: &str, path: Option<&str>) -> Host {
         let access = if may_serve_more && access == Access::Protected { Access::Unknown } else { access };
         paths.push(Trace { path: probe.label.clone(), access, links });
     }
-    let access = if path.is_some() { host(hosts, name, None).access } else { overall(&paths) };
+    let access = if path.is_some() { public(hosts, name, None).0 } else { overall(&paths) };
     let is_served = to.origin.is_some() || probes.iter().any(|it| it.rule.is_some());
     let entry = hosts.covering(name).next().filter(|_| path.is_none() || !is_served);
     for (link, is_meant) in entry.iter().flat_map(|(_, it)| &it.unserved) {
         match paths.first_mut().filter(|_| !is_served) {
             Some(trace) => trace.links.push(link.clone()),
-            None => paths.extend(is_meant.then(|| Trace {
-                path: "not served".to_owned(),
-                access: Access::Unknown,
-                links: vec![link.clone()],
-            })),
+            None => paths.extend(is_meant.then(|| not_served(link.clone()))),
         }
     }
     if entry.is_some_and(|(_, it)| it.is_kept) {
         paths.retain(|_| is_served);
         paths.push(Trace { path: "kept".to_owned(), access: Access::Unknown, links: vec![clusters::kept()] });
     }
-    let state = paths.iter().flat_map(|it| &it.links).map(|it| it.health.state).max();
-    Host { name: name.to_owned(), state: state.unwrap_or(State::Unchecked), access, paths }
+    (access, paths)
 }
 
 fn overall(paths: &[Trace]) -> Access {
@@ -158,8 +189,7 @@ fn probes<'h, 'p>(
 fn no_route(hosts: &Hosts<'_>, name: &str, rules: &[&Rule]) -> Link {
     let mut owners = hosts.entries.get(name).into_iter().flat_map(|it| &it.owners);
     let skipped = owners.find_map(|it| {
-        let found =
-            hosts.notices(&it.id, name).into_iter().find(|it| it.0 != kinds::Reason::BackendUnavailable)?;
+        let found = hosts.notices(&it.id, name).into_iter().find(|it| it.0 != Reason::BackendUnavailable)?;
         Some(format!("{}: {}", it.id, found.1))
     });
     let health = match skipped {

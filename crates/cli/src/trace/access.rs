@@ -11,8 +11,8 @@ use serde_json::Value;
 
 use super::edge::Resolution;
 use super::hosts::Hosts;
+use super::paths::Probe;
 use super::report::{Access, Health, Link, State, Step};
-use super::trace::Probe;
 use crate::cluster::snapshot::{Snapshot, targets};
 
 const POLICY_KIND: &str = "AccessPolicy";
