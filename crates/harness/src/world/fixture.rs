@@ -70,6 +70,8 @@ pub struct Options {
     pub owned: bool,
     /// kflare expects cloudflared's Pods to start, which they never do in the sandbox.
     pub pending: bool,
+    /// A lookup of the cluster's public address answers with one that is reserved for documentation.
+    pub has_public_address: bool,
     /// With `--host-ownership=namespace`.
     pub own_hosts: bool,
     /// The value of `--domain-filter`.
@@ -123,6 +125,7 @@ impl Default for Options {
             connector: false,
             owned: false,
             pending: false,
+            has_public_address: false,
             own_hosts: false,
             domains: String::new(),
             operator: super::Flags::default(),

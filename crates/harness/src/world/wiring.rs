@@ -71,6 +71,12 @@ pub(crate) fn config(options: &Options, clock: &Clock, number: u32) -> Config {
         config.default_deletion = Deletion::Retain;
     }
     config.routing = options.ingress.as_deref().map(|template| ingress(template, options));
+    if options.has_public_address {
+        for (record_type, address) in [("A", "203.0.113.10"), ("AAAA", "2001:db8::10")] {
+            let answer = move |_| std::future::ready(Ok(Response::new(address.into())));
+            config.public_address.insert(record_type, Transport::new(tower::service_fn(answer)));
+        }
+    }
     if !options.resources {
         config.kinds = &[];
     }

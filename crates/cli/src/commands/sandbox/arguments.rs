@@ -39,7 +39,7 @@ pub struct ServeArguments {
     #[command(flatten)]
     pub manifests: ManifestArguments,
 
-    /// Exit once everything has settled: 0 if every resource is Ready, otherwise 1
+    /// Exit once everything has settled: 0 if every resource is Ready and no host is down, otherwise 1
     ///
     /// No ports are opened.
     #[arg(long, env = "KFLARE_ONCE", value_parser = BoolishValueParser::new(), conflicts_with = "no_operator")]

@@ -1,14 +1,16 @@
 //! The sandbox's table of objects: one row per object with its Ready condition.
 //!
 //! An Ingress has no Ready condition. It counts as Ready once it has an address, and shows its latest Warning until then.
-//! An object of Gateway API counts as Ready unless one of its conditions reports a problem.
+//! An object of Gateway API counts as Ready unless one of its conditions reports a problem. No object is Ready while
+//! one of its hosts is down.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use harness::world::{World, gateway};
-use kinds::Resource;
 use kinds::names::gateway::CONTROLLER;
 use kinds::names::ingress::FINALIZER;
+use kinds::{Key, Reason, Resource};
+use plan::model::{DownHost, MemberId};
 use serde_json::Value;
 
 use crate::output::table::{Cell, TableStyle, least, lines};
@@ -85,6 +87,16 @@ impl Row {
             (row.ready, row.reason, row.message) = ("False".to_owned(), text("reason"), text("note"));
         }
         row
+    }
+
+    /// Builds the row of an Ingress whose class is missing and resembles one that exists. Other missing classes are usually
+    /// installed with their controllers.
+    fn with_mistyped_class(object: &Value, classes: &[Value]) -> Option<Self> {
+        let name = object["spec"]["ingressClassName"].as_str().filter(|_| !is_served(object))?;
+        let names = || classes.iter().filter_map(|class| class["metadata"]["name"].as_str());
+        let meant = kinds::spelling::nearest(name, names()).filter(|_| names().all(|it| it != name))?;
+        let message = format!("IngressClass {name} does not exist; did you mean {meant}?");
+        Some(Self { ready: "False".to_owned(), message, ..Self::new(INGRESS, object) })
     }
 
     /// Builds the row of an object of Gateway API from its first problem, or else from its last condition.
@@ -175,6 +187,8 @@ pub(crate) fn all(world: &World) -> Vec<Row> {
         let events = world.kubernetes.list("Event");
         rows.extend(ingresses.iter().filter(|one| is_served(one)).map(|one| Row::ingress(one, &events)));
     }
+    let classes = world.kubernetes.list("IngressClass");
+    rows.extend(ingresses.iter().filter_map(|one| Row::with_mistyped_class(one, &classes)));
     let classes = world.kubernetes.list("GatewayClass");
     let is_our_class = |name: &Value| {
         classes
@@ -189,7 +203,35 @@ pub(crate) fn all(world: &World) -> Vec<Row> {
         });
         rows.extend(ours.map(|one| Row::gateway(kind, &one)));
     }
+    mark_down(&mut rows, world);
     rows
+}
+
+/// Makes each object with a host that is down not Ready, and adds it if only a DNSPublisher serves it.
+fn mark_down(rows: &mut Vec<Row>, world: &World) {
+    let mut down = world.operator().map(|it| it.shared().lock().down_hosts()).unwrap_or_default();
+    // The sandbox runs no Pods, and its zones stay pending.
+    down.retain(|it| ![Reason::ConnectorUnavailable, Reason::ZoneNotActive].contains(&it.reason));
+    let id = |row: &Row| MemberId { kind: row.kind, key: Key::new(&row.namespace, &row.name) };
+    let positions = BTreeMap::from_iter(rows.iter().map(id).zip(0..));
+    for hosts in down.chunk_by(|a, b| a.object == b.object) {
+        let DownHost { object, reason, message, .. } = &hosts[0];
+        let more = (hosts.len() > 1).then(|| format!(" ({} of its hosts are down)", hosts.len()));
+        let row = Row {
+            kind: object.kind,
+            namespace: object.key.namespace.to_string(),
+            name: object.key.name.to_string(),
+            ready: "False".to_owned(),
+            reason: reason.name().to_owned(),
+            message: format!("{message}{}", more.unwrap_or_default()),
+            is_deleting: false,
+        };
+        match positions.get(object).map(|at: &usize| &mut rows[*at]) {
+            Some(old) if old.is_ready() => *old = row,
+            Some(_) => {}
+            None => rows.push(row),
+        }
+    }
 }
 
 fn is_served(ingress: &Value) -> bool {

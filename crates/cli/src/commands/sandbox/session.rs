@@ -9,6 +9,7 @@ use harness::world::{
     ClusterSpec, DefaultTunnelFlags, GatewayApi, Options, SECRET_NAMESPACE, World, gateway,
 };
 use kinds::names::ingress::COMMENT_TEMPLATE;
+use operator::config::RegistryConfig;
 use sandbox::serve::{self, Served};
 use serde_json::Value;
 use tokio::time::{Instant, MissedTickBehavior};
@@ -57,8 +58,13 @@ pub(crate) async fn run(arguments: &ServeArguments) -> anyhow::Result<ExitCode> 
     }
     let mut options = options(arguments.seed);
     options.switches.zone_status_active = is_demo;
-    let registry = arguments.registry.config(kinds::Key::new(SECRET_NAMESPACE, kinds::names::LEASE));
+    let lease = kinds::Key::new(SECRET_NAMESPACE, kinds::names::LEASE);
+    let registry = arguments.registry.config(lease.clone());
     options.operator.registry = registry.filter(|it| !it.owner.is_empty());
+    if is_demo {
+        let registry = options.operator.registry.get_or_insert_with(|| demo_registry(lease));
+        manifests.extend(setup::demo_operator(registry)?);
+    }
     let mut world = {
         let progress = Progress::begin("starting the simulated APIs");
         let world = World::starting_at(operator::clock::now(), options)
@@ -97,8 +103,14 @@ fn options(seed: u64) -> Options {
         flags: DefaultTunnelFlags::None,
         gateway: GatewayApi::Later,
         connector: true,
+        has_public_address: true,
         ..Options::default()
     }
+}
+
+fn demo_registry(lease: kinds::Key) -> RegistryConfig {
+    let (owner, zone) = ("demo".to_owned(), "example.com".to_owned());
+    RegistryConfig { owner, zone, name: None, priority: 0, fails_over: false, lease }
 }
 
 async fn serve(
@@ -404,6 +416,41 @@ spec: {zoneRef: {name: org}, name: www, type: A, content: 192.0.2.1}
             }
         })
         .unwrap();
+    }
+
+    #[test]
+    fn only_manifests_whose_hosts_would_work_pass() {
+        let ingress =
+            include_str!("../../../../../deploy/samples/ingress.yaml").replace("example.com", "example.org");
+        let ingress = format!("---\n{}", ingress.replace("name: main", "name: prod"));
+        let service = "---\napiVersion: v1\nkind: Service\nmetadata: {name: lb, namespace: app}\nspec: {type: LoadBalancer, ports: [{port: 80}]}\n";
+        for (text, error) in [
+            (OWN.replace("content: 192.0.2.1", "contentFrom: {publicIP: {}}") + &ingress, None),
+            (OWN.replace("content: 192.0.2.1", "contentFrom: {serviceRef: {name: lb}}") + service, None),
+            (
+                OWN.replace("name: www, type", "name: shop, type") + &ingress,
+                Some("default/shop: Ready=False"),
+            ),
+            (OWN.to_owned() + &ingress.replace("number: 80", "number: 81"), Some("BackendUnavailable")),
+            (
+                OWN.to_owned() + &ingress.replace("Name: cloudflare-tunnel", "Name: cloudflare-tunel"),
+                Some("did you mean"),
+            ),
+        ] {
+            let rows = simulate(async {
+                let mut world = World::new(options(1)).unwrap();
+                let mut manifests = manifest::parse("own.yaml", &text).unwrap();
+                setup::load(&world, &mut manifests, Plan::Free, &Progress::default()).unwrap();
+                world.start();
+                world.settle().await;
+                row::all(&world)
+            });
+            let found = verdict(&rows.unwrap()).err().map(|it| it.to_string());
+            assert!(
+                found.is_some() == error.is_some() && found.iter().zip(error).all(|(a, b)| a.contains(b)),
+                "{found:?}"
+            );
+        }
     }
 
     #[test]

@@ -2,7 +2,9 @@
 
 use anyhow::anyhow;
 use harness::world::{World, gateway};
+use kinds::json::as_text;
 use kinds::listing::abridged;
+use operator::config::RegistryConfig;
 use sandbox::cloudflare::Plan;
 use sandbox::kubernetes::ApiServer;
 use serde_json::json;
@@ -45,7 +47,32 @@ pub(super) fn load(
     registration::register(&world.cloudflare, manifests, plan);
     registration::replace_placeholder(manifests);
     notes.extend(skipped::note(&apply(world, manifests, progress)?));
+    assign_addresses(world);
     Ok(notes)
+}
+
+/// Does what a load balancer's controller would, so that the records of a Service have content.
+fn assign_addresses(world: &World) {
+    let services = world.kubernetes.list("Service").into_iter();
+    let waiting = services.filter(|it| {
+        it["spec"]["type"] == "LoadBalancer" && it.pointer("/status/loadBalancer/ingress/0").is_none()
+    });
+    for (service, number) in waiting.zip((1..=u8::MAX).cycle()) {
+        let ingress =
+            json!([{ "ip": format!("198.51.100.{number}") }, { "ip": format!("2001:db8:1::{number}") }]);
+        let (namespace, name) =
+            (service["metadata"]["namespace"].as_str(), as_text(&service["metadata"]["name"]));
+        let patch = json!({ "status": { "loadBalancer": { "ingress": ingress } } });
+        // The Service has just been listed, so it exists.
+        let _ = world.kubernetes.patch_status("Service", namespace, name, patch);
+    }
+}
+
+/// Returns a Deployment from which the commands read the settings of the demo's operator. It runs no Pod.
+pub(super) fn demo_operator(registry: &RegistryConfig) -> anyhow::Result<Vec<Manifest>> {
+    let text = include_str!("demo-operator.yaml");
+    let text = text.replace("$OWNER", &registry.owner).replace("$ZONE", &registry.zone);
+    Ok(manifest::parse("demo-operator.yaml", &text)?)
 }
 
 /// Applies namespaces first, then the other manifests in order. Returns the titles of those that are skipped because
