@@ -29,6 +29,25 @@ tests:
         eval_time: 40m
         exp_samples: []
 
+  - name: HostDown names the object, and ignores a rollout, a change of leader and a missing connector
+    interval: 1m
+    input_series:
+      - series: 'kflare_host_down{job="kflare-metrics",namespace="ops",instance="a",host="shop.example.com",kind="Ingress",object_namespace="shop",object_name="web",reason="BackendUnavailable"}'
+        values: 1x2 stale _x5 1x3 stale
+      - series: 'kflare_host_down{job="kflare-metrics",namespace="ops",instance="b",host="shop.example.com",kind="Ingress",object_namespace="shop",object_name="web",reason="BackendUnavailable"}'
+        values: _x12 1x9
+      - series: 'kflare_host_down{job="kflare-metrics",namespace="ops",instance="b",host="b.example.com",kind="Ingress",object_namespace="shop",object_name="b",reason="ConnectorUnavailable"}'
+        values: 1x20
+    promql_expr_test:
+      - expr: ALERTS{alertname="KflareHostDown",alertstate="firing"}
+        eval_time: 8m
+        exp_samples: []
+      - expr: ALERTS{alertname="KflareHostDown",alertstate="firing"}
+        eval_time: 15m
+        exp_samples:
+          - labels: 'ALERTS{alertname="KflareHostDown",alertstate="firing",severity="critical",job="kflare-metrics",namespace="ops",host="shop.example.com",kind="Ingress",object_namespace="shop",object_name="web",reason="BackendUnavailable"}'
+            value: 1
+
   - name: NoLeader ignores a failover
     interval: 1m
     input_series:
@@ -291,9 +310,9 @@ tests:
   - name: SeveralClusters allows an hour for a switch
     interval: 1m
     input_series:
-      - series: 'kflare_registry_other_clusters{job="kflare-metrics",namespace="ops",instance="a"}'
+      - series: 'kflare_registry_unexpected_clusters{job="kflare-metrics",namespace="ops",instance="a"}'
         values: 0x9 1x90
-      - series: 'kflare_registry_other_clusters{job="kflare-metrics",namespace="ops",instance="b"}'
+      - series: 'kflare_registry_unexpected_clusters{job="kflare-metrics",namespace="ops",instance="b"}'
         values: 0x100
     promql_expr_test:
       - expr: ALERTS{alertname="KflareSeveralClusters",alertstate="firing"}

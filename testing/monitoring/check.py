@@ -25,6 +25,7 @@ LEGEND_LABEL = re.compile(r"\{\{(\w+)\}\}")
 ACTIVE = {
     "KflareCloudflareErrors",
     "KflareDriftCorrected",
+    "KflareHostDown",
     "KflareRateLimited",
     "KflareReconcileErrors",
     "KflareResourcesNotReady",

@@ -13,7 +13,7 @@ cloudflare:
   # -- API token, which the chart stores in a Secret. `secretRef` keeps it out of the Helm release.
   apiToken: ""
   secretRef:
-    # -- Existing Secret in the release's namespace that holds the token. Restart kflare after you change the token.
+    # -- Existing Secret in the release's namespace that holds the token. A new token needs no restart.
     name: ""
     # -- Key of the token.
     apiTokenKey: api-token
@@ -21,13 +21,13 @@ cloudflare:
     accountIDKey: ""
     # -- Key of the tunnel name, to use instead of `tunnelName`.
     tunnelNameKey: ""
-  # -- Your own CloudflareAccount that supplies the token and the account ID instead. Its token can change without a restart.
+  # -- Your own CloudflareAccount that supplies the token and the account ID instead.
   accountRef: ""
   # -- Base URL of the Cloudflare API, for a gateway or the sandbox. Applies to all accounts.
   apiUrl: ""
 
 cloudflareAccount:
-  # -- Create a CloudflareAccount from `cloudflare.accountId` and the token, for Access and all other custom resources.
+  # -- Create a CloudflareAccount from `cloudflare.accountId` and the token, for the default tunnel and all custom resources.
   # A first install needs `--wait`, or Helm may not know the kind yet. `helm uninstall` keeps the account and its Secret.
   create: false
   # -- Its name, which resources give in `accountRef`.
@@ -368,6 +368,7 @@ metrics:
     alerts:
       KflareDown: {enabled: true, for: 5m, severity: critical}
       KflareNoLeader: {enabled: true, for: 5m, severity: critical}
+      KflareHostDown: {enabled: true, for: 5m, severity: critical}
       KflareReconcileErrors: {enabled: true, for: 30m, severity: warning}
       KflareWorkqueueBacklog: {enabled: true, for: 1h, severity: warning}
       KflareCloudflareErrors: {enabled: true, for: 30m, severity: warning}

@@ -14,6 +14,16 @@
   summary: kflare has no leader
   description: kflare is running, but no replica holds the Lease, so nothing is reconciled.
 
+# KflareConnectorUnavailable reports a tunnel without cloudflared once, and not for each of its hosts.
+- alert: KflareHostDown
+  expr: >-
+    max by (host, kind, object_namespace, object_name, reason)
+    (kflare_host_down{RELEASE,reason!="ConnectorUnavailable"}) > 0
+  summary: A host is down
+  description: >-
+    {{ $labels.host }} of {{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.object_name }} is down:
+    {{ $labels.reason }}. Run kflare status {{ $labels.host }}.
+
 - alert: KflareReconcileErrors
   expr: sum by (controller) (rate(controller_runtime_reconcile_errors_total{RELEASE}[15m])) > 0
   summary: Reconciles keep failing
