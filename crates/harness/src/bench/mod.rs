@@ -10,6 +10,7 @@ mod environment;
 mod export;
 mod failover;
 mod ingresses;
+mod large_ingress;
 mod latency;
 mod objects;
 mod process;
@@ -23,6 +24,7 @@ mod table;
 mod workload;
 mod zone_file;
 
+use sandbox::cloudflare::Plan;
 use sandbox::kubernetes::Status;
 use sandbox::serve::ServeError;
 
@@ -146,6 +148,10 @@ pub fn run(order: BenchOptions<'_>, tell: &dyn Fn(String)) -> Result<Table, Benc
         tell("counting the calls of an export".to_owned());
         table.rows.push(runtime.block_on(export::measure())?);
     }
+    if is_sandbox && order.wants(&[large_ingress::FULL_ZONE]) {
+        tell("adding hosts to a full zone".to_owned());
+        table.rows.push(crate::scenario::simulate(large_ingress::full_zone()).map_err(BenchError::Runtime)??);
+    }
     runtime.block_on(measured(table, order, tell))
 }
 
@@ -191,6 +197,11 @@ async fn measured(
     if is_sandbox && order.wants(&["routes"]) {
         tell("comparing HTTPRoutes with Ingresses".to_owned());
         table.rows.push(routes::against_ingresses().await?);
+    }
+    if is_sandbox && order.wants(&[large_ingress::ONE_INGRESS]) {
+        tell("serving one Ingress with many hosts".to_owned());
+        table.rows.push(large_ingress::one_ingress(Plan::Enterprise, "an Enterprise zone").await?);
+        table.rows.push(large_ingress::one_ingress(Plan::Free, "a zone that fills up").await?);
     }
     if is_sandbox && order.wants(&["zone-file"]) {
         tell("converting a large zone file".to_owned());

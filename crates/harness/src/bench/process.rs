@@ -88,6 +88,11 @@ impl Running {
         Ok(usage)
     }
 
+    /// Its CPU time so far.
+    pub(super) fn cpu(&mut self) -> Result<Duration, BenchError> {
+        Ok(self.usage()?.map(|usage| usage.cpu).unwrap_or_default())
+    }
+
     /// From now on, its peak is that of what follows.
     pub(super) fn reset_peak(&self) {
         usage::reset_peak(self.process.id());

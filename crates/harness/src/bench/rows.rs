@@ -26,6 +26,8 @@ pub const ROWS: &[&str] = &[
     "ingress-idle",
     "ingress-restart",
     "ingress-edit",
+    "large-ingress",
+    "full-zone",
     "routes",
     "route-new",
     "route-status",

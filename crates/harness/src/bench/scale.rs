@@ -45,10 +45,10 @@ pub(super) async fn measure(server: Server<'_>, tell: &dyn Fn(String)) -> Result
     );
     let mut times = Vec::new();
     for number in count..count + EDITS {
-        let before = cpu(&mut serving)?;
+        let before = serving.cpu()?;
         place.apply(vec![ingresses::ingress(number, "/")]).await?;
         serving.rest(&place, tokio::time::Instant::now(), Done::Ingresses(number + 1)).await?;
-        times.push(cpu(&mut serving)? - before);
+        times.push(serving.cpu()? - before);
     }
     times.sort();
     let median = times[EDITS / 2];
@@ -71,7 +71,7 @@ pub(super) async fn measure(server: Server<'_>, tell: &dyn Fn(String)) -> Result
         row.target += &format!("; <= {READS_MAX} reads");
         row.met &= counts.reads <= READS_MAX;
         rows.push(row);
-        times.push(cpu(&mut running)?);
+        times.push(running.cpu()?);
         running.stop().await?;
     }
     if let [few, many] = times[..] {
@@ -95,10 +95,6 @@ fn timed(what: &str, cost: String, target: String, in_time: bool) -> Row {
     }
 }
 
-fn cpu(running: &mut Running) -> Result<Duration, BenchError> {
-    Ok(running.usage()?.map(|usage| usage.cpu).unwrap_or_default())
-}
-
 /// Waits until the operator is done, and compares its peak memory with a target in MiB.
 async fn peak(
     place: &Environment,
@@ -116,7 +112,7 @@ async fn peak(
         cost: format!(
             "{}, {took}, {} CPU",
             peak.map_or_else(|| "unknown".to_owned(), mib),
-            seconds(cpu(running)?)
+            seconds(running.cpu()?)
         ),
         target: format!("<= {target} MiB"),
         before: "",
