@@ -1,10 +1,10 @@
-# Generated from kinds/dns_publisher.toml (sha256 0810b67a8e29a0d2362b64ee53838e45032b0641fc15f03cc2051a583e06e03e) by kindgen, do not edit.
+# Generated from kinds/dns_publisher.toml (sha256 9eb59053bb0085ea3d98d0fd643d2b1368662854b1a5e378fc2d558943476189) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/dns_publisher.toml (sha256 0810b67a8e29a0d2362b64ee53838e45032b0641fc15f03cc2051a583e06e03e) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/dns_publisher.toml (sha256 9eb59053bb0085ea3d98d0fd643d2b1368662854b1a5e378fc2d558943476189) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: dnspublishers.kflare.dev
 spec:
@@ -378,12 +378,15 @@ spec:
                 description: The number of hosts that are published.
                 format: int64
                 type: integer
+              hostsDown:
+                description: A hash of each host that is down, from which `kflare status` judges the hosts that `problems` has no room for.
+                type: string
               observedGeneration:
                 description: The generation that this status describes, or -1 until kflare first writes the status.
                 format: int64
                 type: integer
               problems:
-                description: The first 50 warnings about hosts and objects. Each object also gets them as Events.
+                description: Up to 50 warnings about hosts and objects, first those that take a host down. Each object also gets them as Events.
                 items:
                   properties:
                     host:

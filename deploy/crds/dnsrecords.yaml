@@ -1,10 +1,10 @@
-# Generated from kinds/dns_record.toml (sha256 a4e7f5579b67102868032f9f2bf3d9c2061edb9b2e1fcaacd57d6d58500c1298) by kindgen, do not edit.
+# Generated from kinds/dns_record.toml (sha256 b6b25df6785bb54304579de03cc597409042b5294034a76f154eaf3d7705023e) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/dns_record.toml (sha256 a4e7f5579b67102868032f9f2bf3d9c2061edb9b2e1fcaacd57d6d58500c1298) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/dns_record.toml (sha256 b6b25df6785bb54304579de03cc597409042b5294034a76f154eaf3d7705023e) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: dnsrecords.kflare.dev
 spec:
@@ -32,7 +32,7 @@ spec:
     - jsonPath: .spec.type
       name: Type
       type: string
-    - jsonPath: .spec['content','tunnelRef.name','data.value','data.target','data']
+    - jsonPath: .*['content','tunnelRef.name','data.value','data.target','data']
       name: Content
       type: string
     - jsonPath: .status.content

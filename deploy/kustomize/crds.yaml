@@ -11179,7 +11179,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/dns_publisher.toml (sha256 0810b67a8e29a0d2362b64ee53838e45032b0641fc15f03cc2051a583e06e03e)
+    kflare.dev/generated-from: Generated from kinds/dns_publisher.toml (sha256 9eb59053bb0085ea3d98d0fd643d2b1368662854b1a5e378fc2d558943476189)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -11593,14 +11593,18 @@ spec:
                 description: The number of hosts that are published.
                 format: int64
                 type: integer
+              hostsDown:
+                description: A hash of each host that is down, from which `kflare
+                  status` judges the hosts that `problems` has no room for.
+                type: string
               observedGeneration:
                 description: The generation that this status describes, or -1 until
                   kflare first writes the status.
                 format: int64
                 type: integer
               problems:
-                description: The first 50 warnings about hosts and objects. Each object
-                  also gets them as Events.
+                description: Up to 50 warnings about hosts and objects, first those
+                  that take a host down. Each object also gets them as Events.
                 items:
                   properties:
                     host:
@@ -11648,7 +11652,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/dns_record.toml (sha256 a4e7f5579b67102868032f9f2bf3d9c2061edb9b2e1fcaacd57d6d58500c1298)
+    kflare.dev/generated-from: Generated from kinds/dns_record.toml (sha256 b6b25df6785bb54304579de03cc597409042b5294034a76f154eaf3d7705023e)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -11682,7 +11686,7 @@ spec:
     - jsonPath: .spec.type
       name: Type
       type: string
-    - jsonPath: .spec['content','tunnelRef.name','data.value','data.target','data']
+    - jsonPath: .*['content','tunnelRef.name','data.value','data.target','data']
       name: Content
       type: string
     - jsonPath: .status.content

@@ -167,6 +167,8 @@ fn places(kind: &Kind) -> Result<(), TableError> {
     let columns = table.columns.iter().map(|column| ("columns", &column.path));
     let selectable = table.selectable.fields.iter().map(|path| ("selectable", path));
     for (place, path) in columns.chain(selectable) {
+        // A wildcard at the root stands for the spec and the status.
+        let path = path.strip_prefix(".*").map_or(path.clone(), |rest| format!(".spec{rest}"));
         // Only the first member of a union is checked, because the others may lead into free-form fields.
         let pointer = path.replace("['", ".").split('\'').next().unwrap_or_default().replace('.', "/");
         match pointer.strip_prefix("/status") {

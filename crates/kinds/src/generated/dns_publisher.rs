@@ -1,4 +1,4 @@
-// Generated from kinds/dns_publisher.toml (sha256 0810b67a8e29a0d2362b64ee53838e45032b0641fc15f03cc2051a583e06e03e) by kindgen, do not edit.
+// Generated from kinds/dns_publisher.toml (sha256 9eb59053bb0085ea3d98d0fd643d2b1368662854b1a5e378fc2d558943476189) by kindgen, do not edit.
 //! The metadata of DNSPublisher.
 
 use crate::Reason;

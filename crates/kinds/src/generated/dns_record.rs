@@ -1,4 +1,4 @@
-// Generated from kinds/dns_record.toml (sha256 a4e7f5579b67102868032f9f2bf3d9c2061edb9b2e1fcaacd57d6d58500c1298) by kindgen, do not edit.
+// Generated from kinds/dns_record.toml (sha256 b6b25df6785bb54304579de03cc597409042b5294034a76f154eaf3d7705023e) by kindgen, do not edit.
 //! The metadata of DNSRecord.
 
 use crate::Reason;
@@ -104,6 +104,15 @@ pub(crate) static KIND: Kind = Kind {
             if_set: None,
             reason: Reason::TerminalError,
             advice: Some("the proxy cannot reach a private or reserved address: set spec.proxied to false, or use a public address"),
+            recheck: None,
+        },
+        ErrorRule {
+            on: &[Call::Create],
+            status: None,
+            code: Some(81045),
+            if_set: None,
+            reason: Reason::TerminalError,
+            advice: Some("the zone has reached its limit of DNS records: delete records, or upgrade the zone's plan"),
             recheck: None,
         },
         ErrorRule {

@@ -198,7 +198,7 @@ reads_fail: 500
             stage
               PATCH DNSRecord apps/kept {"metadata":{"finalizers":null,"resourceVersion":"","uid":"uid-kept"}}
                 DNSRecord apps/kept release (no ownership proof needed)
-            status: DNSRecord apps/due Ready=False APIError: cannot list the existing objects: no (10000)
+            status: DNSRecord apps/due Ready=False APIError: cannot list the existing objects: Cloudflare answered 500: no (10000); kflare tries again within five minutes
             next: DNSRecord apps/due Fault(None)
             next: DNSRecord apps/kept Forget
             status: DNSRecord apps/paused Ready=True Paused: paused by annotation kflare.dev/paused: remove it to resume reconciliation

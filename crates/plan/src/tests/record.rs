@@ -201,7 +201,7 @@ lost: [_sip._tcp]
             stage
               POST /zones/0000000000000000000000000000abcd/dns_records {"data":{"port":5060,"priority":1,"target":"sip.example.com","weight":2},"name":"_sip._tcp.example.com","ttl":1,"type":"SRV"} as kflare/token/CF_API_TOKEN
                 DNSRecord apps/sip create (no ownership proof needed)
-            status: DNSRecord apps/sip Ready=False APIError: cannot create the object: request timed out
+            status: DNSRecord apps/sip Ready=False APIError: cannot create the object: Cloudflare did not answer: request timed out; kflare tries again within five minutes
             next: DNSRecord apps/sip Fault(None)
         "#]],
     );

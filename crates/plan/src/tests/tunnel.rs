@@ -431,7 +431,7 @@ live:
 kept: {edge: {owner: uid-edge, value: tokenOfEdge1}}
 ",
         &expect![[r#"
-            status: Tunnel apps/edge Ready=False APIError: cannot read the object's token from Cloudflare: HTTP 200 without an error message
+            status: Tunnel apps/edge Ready=False APIError: cannot read the object's token from Cloudflare: Cloudflare answered HTTP 200 without an error message; kflare tries again within five minutes
             next: Tunnel apps/edge Fault(None)
         "#]],
     );

@@ -388,9 +388,9 @@ reads_fail: 503
 tunnel: {metadata: {name: edge, namespace: apps}, spec: {name: edge}, status: {tunnelID: 11111111-1111-4111-8111-111111111111, conditions: [{type: Ready, status: 'True'}]}}
 ",
         &expect![[r#"
-            status: TunnelConfiguration apps/a Ready=False APIError: cannot read the object 11111111-1111-4111-8111-111111111111: no (10000)
+            status: TunnelConfiguration apps/a Ready=False APIError: cannot read the object 11111111-1111-4111-8111-111111111111: Cloudflare answered 503: no (10000); kflare tries again within five minutes
             next: TunnelConfiguration apps/a Fault(None)
-            status: TunnelConfiguration apps/b Ready=False APIError: cannot read 11111111-1111-4111-8111-111111111111 before deleting it: no (10000)
+            status: TunnelConfiguration apps/b Ready=False APIError: cannot read 11111111-1111-4111-8111-111111111111 before deleting it: Cloudflare answered 503: no (10000); kflare tries again within five minutes
             next: TunnelConfiguration apps/b Fault(None)
         "#]],
     );
@@ -415,7 +415,7 @@ lost: [a.example.com]
             stage
               PUT /accounts/000000000000000000000000000000ac/cfd_tunnel/11111111-1111-4111-8111-111111111111/configurations {"config":{"ingress":[{"hostname":"a.example.com","service":"http://a:80"},{"service":"http_status:404"}]}} as kflare/token/CF_API_TOKEN
                 TunnelConfiguration apps/a create (no ownership proof needed)
-            status: TunnelConfiguration apps/a Ready=False APIError: cannot create the object: request timed out
+            status: TunnelConfiguration apps/a Ready=False APIError: cannot create the object: Cloudflare did not answer: request timed out; kflare tries again within five minutes
             next: TunnelConfiguration apps/a Fault(None)
         "#]],
     );

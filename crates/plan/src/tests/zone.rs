@@ -117,7 +117,7 @@ live:
 reads_fail: 500
 ",
         &expect![[r#"
-            status: Zone apps/example-com Ready=False APIError: cannot read the object z1: no (10000)
+            status: Zone apps/example-com Ready=False APIError: cannot read the object z1: Cloudflare answered 500: no (10000); kflare tries again within five minutes
             next: Zone apps/example-com Fault(None)
         "#]],
     );

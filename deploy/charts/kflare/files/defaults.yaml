@@ -151,6 +151,7 @@ metrics:
     alerts:
       KflareDown: {enabled: true, for: 5m, severity: critical}
       KflareNoLeader: {enabled: true, for: 5m, severity: critical}
+      KflareHostDown: {enabled: true, for: 5m, severity: critical}
       KflareReconcileErrors: {enabled: true, for: 30m, severity: warning}
       KflareWorkqueueBacklog: {enabled: true, for: 1h, severity: warning}
       KflareCloudflareErrors: {enabled: true, for: 30m, severity: warning}

@@ -1,6 +1,6 @@
 //! Evaluates the JSONPath subset that a CRD's `additionalPrinterColumns` use.
 //!
-//! Supports fields in dot or bracket notation, unions of fields, list indexes, `[*]`, and filters that compare one field
+//! Supports fields in dot or bracket notation, unions of fields, list indexes, wildcards, and filters that compare one field
 //! with a literal. Returns only the first match, because that is the value the table printer shows.
 
 use std::cmp::Ordering;
@@ -106,8 +106,10 @@ fn parse(path: &str) -> Option<Vec<Step>> {
             continue;
         }
         let (name, tail) = field(rest.strip_prefix('.')?);
-        if !name.is_empty() {
-            steps.push(Step::Field(name));
+        match name.as_str() {
+            "" => {}
+            "*" => steps.push(Step::Every),
+            _ => steps.push(Step::Field(name)),
         }
         rest = tail;
     }

@@ -97,7 +97,7 @@ fn a_host_that_another_tunnel_has_is_told_with_its_tunnel() {
                   https://web.example.com/  edge    1     Service default/web port 80
 
                 Ingress default/later  a.yaml:2
-                  ! DNSRecordConflict: the DNS record for host "web.example.com" points at tunnel "edge" because the older Ingress default/web uses that host; traffic will not reach this Ingress
+                  ! DNSRecordConflict: the DNS record for host "web.example.com" points at tunnel "edge" because the older Ingress default/web uses that host; it is still served, but traffic will not reach this Ingress
 
                 Plan: 0 to create, 1 to change, 0 to delete, 1 to update in Kubernetes only, 1 blocked.
                 kflare would send 1 write to Cloudflare and 1 patch to Kubernetes. Planning took 6 reads.
