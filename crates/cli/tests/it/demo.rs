@@ -28,7 +28,7 @@ fn status_and_check_find_the_demo_healthy() {
     // Without this variable, `kflare check` does not check the token.
     assert!(cloudflare.starts_with("  export CLOUDFLARE_API_URL=http://127.0.0.1:"), "{cloudflare}");
     assert!(status.ends_with(" status") && check.ends_with(" check"), "{commands:?}");
-    lines.find(|it| it.contains("objects are Ready")).unwrap();
+    lines.find(|it| it.starts_with("Settled:")).unwrap();
 
     let run = |command: &str| {
         let script = format!("{cluster}\n{cloudflare}\n{command}");

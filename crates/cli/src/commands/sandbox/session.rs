@@ -64,6 +64,8 @@ pub(crate) async fn run(arguments: &ServeArguments) -> anyhow::Result<ExitCode> 
     if is_demo {
         let registry = options.operator.registry.get_or_insert_with(|| demo_registry(lease));
         manifests.extend(setup::demo_operator(registry)?);
+        // With the registry, the samples need more calls than kflare's own limit allows in one burst.
+        options.operator.rate_limit = Some(0);
     }
     let mut world = {
         let progress = Progress::begin("starting the simulated APIs");
