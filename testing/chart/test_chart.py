@@ -188,18 +188,26 @@ class Defaults(unittest.TestCase):
 class Account(unittest.TestCase):
     CREATE = ("--set", "cloudflareAccount.create=true")
 
-    def test_it_is_kept_with_the_charts_secret_and_leaves_the_operator_alone(self) -> None:
+    def test_it_is_kept_with_the_charts_secret_and_serves_the_default_tunnel(self) -> None:
         before, release = quick(*values("tunnel")), quick(*values("tunnel"), *self.CREATE)
         self.assertEqual(release.objects.keys() - before.objects.keys(), {"CloudflareAccount/main"})
-        self.assertEqual(release.deployment, before.deployment)
+        self.assertEqual(release.env.keys() - before.env.keys(), {"CLOUDFLARE_ACCOUNT"})
+        self.assertEqual(before.env.keys() - release.env.keys(), {"CLOUDFLARE_API_TOKEN", "CLOUDFLARE_ACCOUNT_ID", "TOKEN_RELOAD_FILE"})
         account = release.objects["CloudflareAccount/main"]
-        reference = {"namespace": "ops", **release.env["CLOUDFLARE_API_TOKEN"]["secretKeyRef"]}
-        self.assertEqual(account["spec"], {"accountID": release.env["CLOUDFLARE_ACCOUNT_ID"], "tokenSecretRef": reference})
+        reference = {"namespace": "ops", **before.env["CLOUDFLARE_API_TOKEN"]["secretKeyRef"]}
+        self.assertEqual(account["spec"], {"accountID": before.env["CLOUDFLARE_ACCOUNT_ID"], "tokenSecretRef": reference})
         for kept in (account, *release.of_kind("Secret")):
             self.assertEqual(kept["metadata"]["annotations"]["helm.sh/resource-policy"], "keep")
         self.assertNotIn("annotations", before.of_kind("Secret")[0]["metadata"])
         # Argo CD would delete and recreate a hook in every sync.
         self.assertNotIn("helm.sh/hook", release.text)
+
+    def test_without_it_the_token_is_mounted_where_kflare_reloads_it(self) -> None:
+        release = quick(*values("tunnel"))
+        file, secret = Path(release.env["TOKEN_RELOAD_FILE"]), release.env["CLOUDFLARE_API_TOKEN"]["secretKeyRef"]
+        mount = next(it for it in release.container["volumeMounts"] if it["mountPath"] == str(file.parent))
+        volume = next(it for it in release.pod["volumes"] if it["name"] == mount["name"])
+        self.assertEqual(volume["secret"], {"secretName": secret["name"], "items": [{"key": secret["key"], "path": file.name}]})
 
     def test_it_needs_no_default_tunnel(self) -> None:
         settings = f"cloudflare.accountId={'AB' * 16},cloudflare.secretRef.name=token,cloudflare.secretRef.apiTokenKey=key"
