@@ -32,9 +32,12 @@ fn rights(facts: &History, token: &Value) -> BTreeSet<Right> {
     };
     let mut rights = BTreeSet::new();
     for policy in items(token, "/policies") {
-        for resource in policy["resources"].as_object().into_iter().flat_map(|it| it.keys()) {
+        for (resource, within) in policy["resources"].as_object().into_iter().flatten() {
+            let is_all_zones =
+                place(resource) == "account" && within["com.cloudflare.api.account.zone.*"] == "*";
+            let place = if is_all_zones { "zones".to_owned() } else { place(resource) };
             let groups = items(policy, "/permission_groups").iter();
-            rights.extend(groups.map(|group| (place(resource), text(group, "/name").to_owned())));
+            rights.extend(groups.map(|group| (place.clone(), text(group, "/name").to_owned())));
         }
     }
     rights
@@ -48,7 +51,10 @@ fn allows(grant: &Value, (place, permission): &Right) -> bool {
     let has = |list| items(grant, list).iter().any(|it| in_api_words(it) == *permission);
     let names = |list| items(grant, list).iter().filter_map(Value::as_str);
     match place.split_once(' ') {
-        Some(("zone", zone)) => has("/permissions") && names("/zones").any(|it| it == zone),
+        Some(("zone", zone)) => {
+            has("/allZonesPermissions") || has("/permissions") && names("/zones").any(|it| it == zone)
+        }
+        None if place == "zones" => has("/allZonesPermissions"),
         Some(("bucket", bucket)) => {
             names("/buckets")
                 .any(|it| it.strip_suffix('*').map_or(it == bucket, |start| bucket.starts_with(start)))
@@ -202,6 +208,8 @@ pub(super) fn token_mismatch(world: &World, resource: &Value) -> Option<String> 
     let mut wanted = BTreeSet::new();
     wanted
         .extend(items(spec, "/accountPermissions").iter().map(|it| ("account".to_owned(), in_api_words(it))));
+    wanted
+        .extend(items(spec, "/allZonesPermissions").iter().map(|it| ("zones".to_owned(), in_api_words(it))));
     for zone in items(spec, "/zones") {
         let domain = zone["name"].as_str().map_or_else(|| named("Zone", &zone["zoneRef"]), str::to_owned);
         wanted.extend(

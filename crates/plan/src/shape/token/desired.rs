@@ -131,24 +131,24 @@ fn jurisdiction(member: &Member) -> Result<Option<&str>, Hold> {
     Ok(jurisdictions.pop_first())
 }
 
-/// Returns one policy for each account, zone or bucket in the spec.
+/// Returns one policy for each account, zone or bucket in the spec, and one for all zones.
 fn policies(member: &Member, account: &str, jurisdiction: &str) -> Result<Value, Hold> {
-    let mut groups_by_resource: BTreeMap<String, BTreeSet<&str>> = BTreeMap::new();
+    let mut groups_by_resource: BTreeMap<(String, Scope), BTreeSet<&str>> = BTreeMap::new();
     for AskedRight { field, right } in rights::asked(member) {
         let target = right.target.as_deref().unwrap_or_default();
-        let id = match right.scope {
-            Scope::Zone => zone_id(member, &field, target)?.to_owned(),
-            Scope::Bucket => format!("{account}_{jurisdiction}_{target}"),
-            Scope::Account | Scope::Other => account.to_owned(),
+        let (kind, id) = match right.scope {
+            Scope::Zone => (Scope::Zone, zone_id(member, &field, target)?.to_owned()),
+            Scope::Bucket => (Scope::Bucket, format!("{account}_{jurisdiction}_{target}")),
+            Scope::Account | Scope::AllZones | Scope::Other => (Scope::Account, account.to_owned()),
         };
         let group = group_id(member, &field, &right)?;
-        groups_by_resource.entry(format!("{}.{id}", right.scope.name())).or_default().insert(group);
+        groups_by_resource.entry((format!("{}.{id}", kind.name()), right.scope)).or_default().insert(group);
     }
     let mut policies = Vec::new();
-    for (resource, groups) in groups_by_resource {
+    for ((resource, scope), groups) in groups_by_resource {
         let groups = Vec::from_iter(groups.iter().map(|id| json!({ "id": id })));
-        policies
-            .push(json!({ "effect": "allow", "resources": { resource: "*" }, "permission_groups": groups }));
+        let resources = json!({ resource: scope.extent() });
+        policies.push(json!({ "effect": "allow", "resources": resources, "permission_groups": groups }));
     }
     Ok(policies.into())
 }

@@ -19,7 +19,7 @@ const NEVER_GRANTED: [&str; 7] =
 pub(super) fn ensure_granted(member: &Member, expiry: Option<Timestamp>, now: Timestamp) -> Result<(), Hold> {
     let asked = rights::asked(member);
     if asked.is_empty() {
-        let message = "spec: a token needs at least one right; set zones, buckets or accountPermissions";
+        let message = "spec: a token needs at least one right; set zones, allZonesPermissions, buckets or accountPermissions";
         return Err(Hold::new(Reason::InvalidSpec, message));
     }
     for AskedRight { field, right } in &asked {
@@ -80,7 +80,9 @@ pub(super) fn permissions(member: &Member) -> impl Iterator<Item = &str> {
     let grants =
         member.account.found().into_iter().flat_map(|it| items(&it.spec, rights::route(member).grants));
     grants
-        .flat_map(|grant| ["permissions", "accountPermissions"].map(|it| items(grant, it)))
+        .flat_map(|grant| {
+            ["permissions", "allZonesPermissions", "accountPermissions"].map(|it| items(grant, it))
+        })
         .flatten()
         .map(as_text)
 }
@@ -98,6 +100,10 @@ fn not_granted(member: &Member, account: &Key, right: &Right) -> String {
         |name: &&str| permission_names::misspelling_of(name).is_some_and(|meant| is_same(&meant, asked));
     let advice = match permissions(member).find(is_meant) {
         Some(wrong) => format!("ask the account's owner to correct {wrong:?} in"),
+        None if right.scope == Scope::AllZones => {
+            "name the zones in spec.zones, or ask the account's owner to add it to allZonesPermissions in"
+                .to_owned()
+        }
         None => "remove it, or ask the account's owner to add it to".to_owned(),
     };
     format!(
@@ -117,7 +123,9 @@ fn covers(grant: &Value, right: &Right) -> bool {
         Scope::Account => lists(grant, "accountPermissions", permission, is_same),
         Scope::Zone => {
             lists(grant, "permissions", permission, is_same) && lists(grant, "zones", target, str::eq)
+                || lists(grant, "allZonesPermissions", permission, is_same)
         }
+        Scope::AllZones => lists(grant, "allZonesPermissions", permission, is_same),
         Scope::Bucket => {
             let has_access = match permission {
                 None | Some(BUCKET_READ) => true,

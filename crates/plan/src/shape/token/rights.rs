@@ -7,7 +7,7 @@ use kinds::Resource;
 use kinds::hooks::domain_name;
 use kinds::json::{as_text, items, text};
 use kinds::table::{Shape, TokenRoute};
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use crate::model::Member;
 
@@ -19,8 +19,10 @@ pub(super) const BUCKET_WRITE: &str = "Workers R2 Storage Bucket Item Write";
 pub(super) enum Scope {
     Account,
     Zone,
+    /// Every zone of the account, including those added later.
+    AllZones,
     Bucket,
-    /// A wildcard or anything else that no grant can name.
+    /// Any other wildcard, or anything else that no grant can name.
     Other,
 }
 
@@ -29,10 +31,15 @@ impl Scope {
     pub(super) const fn name(self) -> &'static str {
         match self {
             Self::Account => "com.cloudflare.api.account",
-            Self::Zone => "com.cloudflare.api.account.zone",
+            Self::Zone | Self::AllZones => "com.cloudflare.api.account.zone",
             Self::Bucket => "com.cloudflare.edge.r2.bucket",
             Self::Other => "",
         }
+    }
+
+    /// What a policy with this scope selects within its resource. The resource of `AllZones` is the account.
+    pub(super) fn extent(self) -> Value {
+        if self == Self::AllZones { json!({ format!("{}.*", self.name()): "*" }) } else { json!("*") }
     }
 
     /// Splits the name of a resource into its scope and its ID.
@@ -69,6 +76,7 @@ impl fmt::Display for Right {
         match self.scope {
             Scope::Account => write!(f, "{permission} on the account"),
             Scope::Zone => write!(f, "{permission} on zone {target}"),
+            Scope::AllZones => write!(f, "{permission} on all zones"),
             Scope::Bucket => write!(f, "{permission} on bucket {target}"),
             Scope::Other => write!(f, "{permission} on {target}"),
         }
@@ -109,6 +117,9 @@ pub(super) fn asked(member: &Member) -> Vec<AskedRight> {
             add(format!("zones[{index}]"), Scope::Zone, &domain, as_text(permission));
         }
     }
+    for permission in items(spec, "allZonesPermissions") {
+        add("allZonesPermissions".to_owned(), Scope::AllZones, "", as_text(permission));
+    }
     for (index, bucket) in items(spec, "buckets").iter().enumerate() {
         let permission = if bucket["access"] == "ReadWrite" { BUCKET_WRITE } else { BUCKET_READ };
         add(format!("buckets[{index}]"), Scope::Bucket, referenced_name("buckets", index), permission);
@@ -144,9 +155,13 @@ pub(super) fn permissions(token: &Value) -> Vec<Permission<'_>> {
 pub(super) fn held(token: &Value, zones: &[Value]) -> BTreeSet<Right> {
     let mut rights = BTreeSet::new();
     for Permission { resource, extent, group } in permissions(token) {
-        let (scope, id) = if extent == "*" { Scope::of(resource) } else { (Scope::Other, resource) };
+        let (scope, id) = match Scope::of(resource) {
+            (scope, id) if *extent == scope.extent() => (scope, id),
+            (Scope::Account, id) if *extent == Scope::AllZones.extent() => (Scope::AllZones, id),
+            _ => (Scope::Other, resource),
+        };
         let target = match scope {
-            Scope::Account => Some(""),
+            Scope::Account | Scope::AllZones => Some(""),
             Scope::Zone => zones.iter().find(|zone| zone["id"] == id).map(|zone| text(zone, "name")),
             // The ID of a bucket is ACCOUNT_JURISDICTION_NAME.
             Scope::Bucket => id.splitn(3, '_').nth(2),
