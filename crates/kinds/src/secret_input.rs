@@ -39,7 +39,7 @@ pub fn values(inputs: &[Input], resource: &Resource, data: &Inputs) -> Result<Ve
                 field: input.field,
                 wire: wire.replace("{name}", text(format!("{item}/name"))),
                 value: value.to_owned(),
-                hash: short_hash([&data.uid, key, value].map(str::as_bytes)),
+                hash: short_hash([&data.metadata.uid, key, value].map(str::as_bytes)),
             });
         }
     }
@@ -51,6 +51,7 @@ mod tests {
     use serde_json::json;
 
     use super::*;
+    use crate::resource::Meta;
     use crate::upload::Data;
 
     #[test]
@@ -61,7 +62,7 @@ mod tests {
         let resource = Resource { spec, ..Resource::default() };
         let [one, other] = ["1", "2"].map(|uid| {
             let entries = [("b".to_owned(), b"hunter2"[..].into())].into();
-            let data = Data { uid: uid.to_owned(), entries, ..Data::default() };
+            let data = Data { metadata: Meta { uid: uid.to_owned(), ..Meta::default() }, entries };
             values(&[input], &resource, &[((input.source, "app".to_owned()), data.into())].into())
                 .unwrap()
                 .remove(0)

@@ -8,6 +8,7 @@ use serde_json::{Map, Value};
 
 use crate::Resource;
 use crate::hash::short_hash;
+use crate::resource::Meta;
 use crate::table::Source;
 
 /// Placeholder in a request body for a secret value that is filled in when the request is sent.
@@ -21,12 +22,10 @@ pub const APPLIED_REFERENCES: &str = "appliedReferences";
 pub const APPLIED_ENTRIES: &str = "appliedEntries";
 
 /// The data of a ConfigMap or Secret.
-#[derive(Clone, Default, PartialEq, Eq)]
+#[derive(Clone, Default, PartialEq)]
 pub struct Data {
-    /// `metadata.uid`.
-    pub uid: String,
-    /// `metadata.resourceVersion`.
-    pub version: String,
+    /// The metadata, without kubectl's copy of the last manifest.
+    pub metadata: Meta,
     /// The values by key.
     pub entries: BTreeMap<String, Arc<[u8]>>,
 }

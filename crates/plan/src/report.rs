@@ -19,7 +19,7 @@ use crate::decide::lifecycle::step;
 use crate::decide::stage::steps;
 use crate::model::{
     CreateIntent, Deletion, End, Event, Hold, Member, MemberId, MemberStep, Observed, Snapshot, Step,
-    at_seconds, followed, gitops, lag, next_poll_delay, policy, shortened,
+    at_seconds, followed, gitops, lag, next_poll_delay, policy, secret_content, shortened,
 };
 use crate::ownership::synced::{SYNCED_HASH, synced_hash, was_in_sync};
 use crate::ownership::{claim, issued_secret, protection, registration, stored_form, successor};
@@ -147,12 +147,16 @@ fn member_report(snapshot: &Snapshot, id: &MemberId, member: &Member, step: Step
 }
 
 fn final_report(snapshot: &Snapshot, member: &Member, hold: Option<Hold>, now: Timestamp) -> Report {
+    let hide = |text| secret_content::hide_in_text(member, text);
+    let hold = hold.map(|hold| Hold { message: hide(hold.message), ..hold });
     let (old, hold) = (&member.object, hold.as_ref());
     let mut status = if old.status.is_object() { old.status.clone() } else { json!({}) };
     record_object(member, hold, &mut status);
     shape::record_last_seen(snapshot, member, &mut status);
-    let stored = if hold.is_none() { shape::stored_forms(member) } else { Vec::new() };
-    let remark = hold.is_none().then(|| remarks::of(snapshot, member, &stored)).flatten();
+    let mut stored = if hold.is_none() { shape::stored_forms(member) } else { Vec::new() };
+    let suffix = stored_form::suffix(&stored);
+    secret_content::hide_in_diffs(member, &mut stored);
+    let remark = hold.is_none().then(|| remarks::of(snapshot, member, &stored)).flatten().map(hide);
     let (reason, event) = match hold.filter(|hold| stays_ready(member, hold)) {
         Some(hold) => (hold.reason, record_wait(member, hold, &mut status)),
         None => {
@@ -162,7 +166,6 @@ fn final_report(snapshot: &Snapshot, member: &Member, hold: Option<Hold>, now: T
     // The hash alone does not justify a write to a status that has none, such as one stored by an earlier version.
     let is_applied =
         hold.is_none() && member.kind.lifecycle == Lifecycle::Managed && !policy::is_observed(member);
-    let suffix = stored_form::suffix(&stored);
     let is_outdated = || !was_in_sync(member) || stored_form::recorded(member) != suffix;
     if is_applied && (status != old.status || status.get(SYNCED_HASH).is_some() && is_outdated()) {
         status[SYNCED_HASH] = json!(synced_hash(member) + &suffix);

@@ -86,6 +86,8 @@ pub const ANNOTATIONS: &[&str] = &[
     KEPT_HOSTS,
 ];
 
+/// Label with which a Secret allows DNSRecords to publish its values. The value is `true`.
+pub const PUBLISH_IN_DNS: &str = "kflare.dev/publish-in-dns";
 /// Label on the Kubernetes objects that run cloudflared for a Tunnel. The value is the tunnel's ID.
 pub const TUNNEL_LABEL: &str = "kflare.dev/tunnel";
 /// Annotation with the hash of the tunnel token that a cloudflared Deployment's Pods use.

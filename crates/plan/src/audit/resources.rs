@@ -7,7 +7,7 @@ use serde_json::Value;
 use super::fields::bounded;
 use super::{Action, Cause, ChangeRecord, Fields, confirmation};
 use crate::model::followed;
-use crate::model::{Act, Member, Outcome, Part, Request, Snapshot, Write, policy};
+use crate::model::{Act, Member, Outcome, Part, Request, Snapshot, Write, policy, secret_content};
 use crate::ownership::synced::{is_applied, was_in_sync};
 use crate::shape;
 
@@ -21,7 +21,11 @@ pub fn changes(snapshot: &Snapshot, act: &Act, outcome: &Outcome) -> Vec<ChangeR
     let record = |(position, part): (usize, &Part)| {
         let member = snapshot.members.get(&part.member)?;
         let parents = parents(member);
-        let canonical = |wire: &Value| (member.kind.hooks.conversion.canonical)(wire, &parents);
+        let canonical = |wire: &Value| {
+            let mut canonical = (member.kind.hooks.conversion.canonical)(wire, &parents);
+            secret_content::hide_in_record(member, &mut canonical);
+            canonical
+        };
         let known = |id: &str| last_known(member, id, &parents).map(|wire| canonical(&wire));
         let (id, before, after) = match &part.write {
             Write::Create(body) => {

@@ -15,7 +15,7 @@ use crate::limits::UNBATCHED_CREATES_MAX;
 use crate::model::request::request;
 use crate::model::{
     Act, CreateIntent, CredId, Decision, Member, MemberCall, MemberId, MemberStep, Part, Patch, Proof,
-    Request, Snapshot, Step, Write, batch, reading_context,
+    Request, Snapshot, Step, Write, batch, reading_context, secret_content,
 };
 use crate::ownership::{read_only, registration};
 use crate::{registry, shape};
@@ -97,6 +97,9 @@ pub(crate) fn steps<'s>(
     for (_, member, step) in &mut steps {
         read_only::guard(member, step);
         registration::guard_move(member, step);
+        if let Step::Cloudflare(_, planned) = step {
+            planned.iter_mut().for_each(|planned| secret_content::hide_in_diffs(member, &mut planned.why));
+        }
     }
     steps
 }
@@ -186,8 +189,10 @@ fn cloudflare_acts(snapshot: &Snapshot, calls: Vec<MemberCall<'_>>) -> Vec<Act> 
 
 fn act((id, member, cred, planned): MemberCall<'_>) -> Act {
     let send_by = send_by(member, &planned.write);
+    let secret = secret_content::sent_by(member, &planned.write).map(|content| (String::new(), content));
+    let call = secret_content::hide_in_errors(planned.call, secret);
     let part = Part { member: id.clone(), write: planned.write, why: planned.why, proof: planned.proof };
-    Act { request: Request::Cloudflare { cred, call: planned.call }, parts: vec![part], send_by }
+    Act { request: Request::Cloudflare { cred, call }, parts: vec![part], send_by }
 }
 
 /// Returns the deadline for sending a create, so that it cannot take effect after its creating annotation expires.
@@ -212,9 +217,9 @@ fn batch(mut chunk: Vec<MemberCall<'_>>) -> Vec<Act> {
     });
     let Some(call) = call else { return chunk.into_iter().map(act).collect() };
     let mut body = Map::new();
-    let mut parts = Vec::new();
+    let (mut parts, mut secrets) = (Vec::new(), Vec::new());
     let send_by = chunk.iter().filter_map(|(_, member, _, planned)| send_by(member, &planned.write)).min();
-    for (id, _, _, planned) in chunk {
+    for (id, member, _, planned) in chunk {
         let (list, item) = match &planned.write {
             Write::Delete(external) => ("deletes", json!({"id": external})),
             Write::Update(external, change) => ("patches", with_id(change, external)),
@@ -222,11 +227,14 @@ fn batch(mut chunk: Vec<MemberCall<'_>>) -> Vec<Act> {
             _ => continue,
         };
         if let Some(items) = body.entry(list).or_insert_with(|| json!([])).as_array_mut() {
+            let secret = secret_content::sent_by(member, &planned.write);
+            secrets.extend(secret.map(|content| (format!("/{list}/{}", items.len()), content)));
             items.push(item);
         }
         parts.push(Part { member: id.clone(), write: planned.write, why: planned.why, proof: planned.proof });
     }
-    vec![Act { request: Request::Cloudflare { cred, call: call.body(Value::Object(body)) }, parts, send_by }]
+    let call = secret_content::hide_in_errors(call.body(Value::Object(body)), secrets);
+    vec![Act { request: Request::Cloudflare { cred, call }, parts, send_by }]
 }
 
 fn with_id(change: &Value, external: &str) -> Value {

@@ -8,6 +8,7 @@ use std::borrow::Cow;
 use std::sync::Arc;
 
 use jiff::Timestamp;
+use kinds::json::as_text;
 use kinds::table::{Parents, Reference, Routes, SpecError};
 use kinds::{Key, Kind, Reason, Resource, names};
 
@@ -15,11 +16,11 @@ use super::desired::Desired;
 use crate::limits;
 use crate::model::access::{self, allowed};
 use crate::model::act::CredId;
-use crate::model::create_intent::CreateIntent;
+use crate::model::create_intent::{CreateIntent, render_key};
 use crate::model::hold::Hold;
 use crate::model::snapshot::{Credential, Lookup, Member, Snapshot, has_managed, holder};
 use crate::model::{
-    applied_list, followed, grants, hosts, inputs, namesakes, policy, rollback, secret_input,
+    applied_list, followed, grants, hosts, inputs, namesakes, policy, rollback, secret_content, secret_input,
 };
 
 /// The values that every Cloudflare request for a member needs.
@@ -229,8 +230,18 @@ pub fn desired<'m>(member: &'m Member, context: &Context<'_>) -> Result<&'m Desi
             .get(followed::CONTENT_FROM)
             .map(|from| format!("; the content comes from {from}"))
             .unwrap_or_default();
-        let invalid = |invalid: SpecError| Hold::new(Reason::InvalidSpec, format!("{invalid}{origin}"));
+        let invalid = |mut invalid: SpecError| {
+            // The message may quote any part of the value.
+            if secret_content::applies(member) && invalid.field.starts_with(followed::CONTENT) {
+                invalid.problem =
+                    format!("is not valid for type {}; correct the value", as_text(&spec["type"]));
+            }
+            Hold::new(Reason::InvalidSpec, format!("{invalid}{origin}"))
+        };
         let mut desired = Desired::of(kind, spec, &context.parents).map_err(invalid)?;
+        if secret_content::applies(member) {
+            desired.key = render_key(&secret_content::hide_in_key(member, desired.key_parts.clone()));
+        }
         if kind.traits().has_opaque_content && !member.object.is_deleting() {
             let built = (kind.upload_hooks().upload)(spec, &context.parents, &inputs::resolve(member)?);
             desired.upload = Some(Box::new(built.map_err(invalid)?));

@@ -2,14 +2,15 @@
 
 use std::borrow::Cow;
 
-use kinds::Reason;
 use kinds::json::as_text;
 use kinds::table::Source;
+use kinds::{Reason, names};
 use serde_json::Value;
 
 use super::difference::remove;
 use super::hold::Hold;
 use super::inputs;
+use super::secret_content::{self, SECRET_KEY_REF};
 use super::snapshot::{Lookup, Member, Snapshot};
 
 /// The spec field that names the source.
@@ -53,6 +54,7 @@ pub fn placeholder(record_type: &str) -> &'static str {
 /// Shows the content of the member's source once its object has it.
 pub(crate) fn record(member: &Member, hold: Option<&Hold>, status: &mut Value) {
     match content(member) {
+        _ if secret_content::applies(member) => drop(remove(status, &format!("/{CONTENT}"))),
         Ok(Some(content)) if hold.is_none() => status[CONTENT] = content.into(),
         Ok(None) if member.kind.field(CONTENT).is_some() => drop(remove(status, &format!("/{CONTENT}"))),
         _ => {}
@@ -65,19 +67,31 @@ pub(crate) fn content(member: &Member) -> Result<Option<String>, Hold> {
     let unavailable = |why: &str| {
         Hold::new(Reason::SourceUnavailable, format!("the record is left as it is, because {why}"))
     };
-    match (&member.followed, from.get("configMapKeyRef")) {
+    let mut inputs = [(Source::ConfigMap, "configMapKeyRef"), (Source::Secret, SECRET_KEY_REF)].into_iter();
+    match (&member.followed, inputs.find_map(|(source, field)| Some((source, from.get(field)?)))) {
         (Lookup::Found(content), _) => Ok(Some(content.clone())),
         (Lookup::Unknown(why), _) => Err(unavailable(why)),
         (_, None) => Err(unavailable("its source has not been read yet")),
-        (_, Some(reference)) => {
-            let (all, key) = (inputs::resolve(member)?, as_text(&reference["key"]));
-            let data = all.get(&(Source::ConfigMap, as_text(&reference["name"]).to_owned()));
+        (_, Some((source, reference))) => {
+            let (name, key) = (as_text(&reference["name"]), as_text(&reference["key"]));
+            // This comes first, so that no message tells which keys such a Secret has.
+            let labels = secret_content::secret(member).map(|secret| &secret.metadata.labels);
+            if labels.is_some_and(|labels| labels.get(names::PUBLISH_IN_DNS).is_none_or(|it| it != "true")) {
+                return Err(unavailable(&format!(
+                    "Secret {}/{name} lacks the label {}=true; add it if anyone may see the Secret's values in DNS",
+                    member.object.metadata.namespace,
+                    names::PUBLISH_IN_DNS
+                )));
+            }
+            let all = inputs::resolve(member)?;
+            let data = all.get(&(source, name.to_owned()));
             let text =
                 data.and_then(|it| str::from_utf8(it.entries.get(key)?).ok()).unwrap_or_default().trim();
-            match text {
-                "" => Err(unavailable(&format!("key {key:?} of the ConfigMap has no text; give it a value"))),
-                text => Ok(Some(text.to_owned())),
+            if text.is_empty() {
+                let why = format!("key {key:?} of the {} has no text; give it a value", source.name());
+                return Err(unavailable(&why));
             }
+            Ok(Some(text.to_owned()))
         }
     }
 }

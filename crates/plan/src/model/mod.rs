@@ -34,6 +34,7 @@ pub mod read;
 pub mod request;
 pub mod resources;
 pub mod rollback;
+pub mod secret_content;
 pub(crate) mod secret_input;
 pub mod selector;
 pub mod settings;

@@ -9,6 +9,7 @@ use serde_json::Value;
 use super::context::{self, Context, Teardown};
 use super::create_intent::render_key;
 use super::hold::Hold;
+use super::secret_content;
 use super::snapshot::Member;
 
 /// The prefix of every placeholder ID in a dry run. Placeholder IDs contain only RFC 3986 unreserved characters, so URL
@@ -92,7 +93,8 @@ pub(crate) fn loose_key(member: &Member, item: &Value, parents: &Parents<'_>) ->
 /// Renders the full key of a Cloudflare object.
 pub(crate) fn full_key(member: &Member, item: &Value, parents: &Parents<'_>) -> String {
     let hooks = &member.kind.hooks;
-    render_key(&(hooks.conversion.key)(&(hooks.conversion.canonical)(item, parents)))
+    let key = (hooks.conversion.key)(&(hooks.conversion.canonical)(item, parents));
+    render_key(&secret_content::hide_in_key(member, key))
 }
 
 /// Returns the context for a member's reads. A member that is being deleted has fewer prerequisites, and so has a

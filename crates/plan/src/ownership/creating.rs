@@ -8,7 +8,7 @@ use serde_json::Value;
 use crate::model::{
     Context, CreateIntent, Hold, Intent, Member, MemberId, Snapshot, Step, access, context, full_key,
 };
-use crate::ownership::fingerprint::{fingerprint, fingerprint_of_create};
+use crate::ownership::fingerprint::{fingerprint_for, fingerprint_of_create};
 use crate::ownership::patches::{clear_create_intent, renew_create_intent};
 use crate::ownership::registration;
 
@@ -41,7 +41,7 @@ pub(crate) fn duplicates<'f>(
             && (member.kind.hooks.checks.incompatible)(object).is_none()
             && access::ensure_host_granted(member, object).is_ok()
             && full_key(member, object, &context.parents) == key
-            && intent.makes(&fingerprint(member.kind, object, &context.parents), made_now.as_deref());
+            && intent.makes(&fingerprint_for(member, object, &context.parents), made_now.as_deref());
         ours.then(|| external.to_owned())
     })
 }

@@ -8,7 +8,7 @@ use kinds::table::Parents;
 use serde_json::Value;
 
 use crate::model::difference::{is_set_later, without};
-use crate::model::{Context, Desired, FINGERPRINT_DIGITS, Member, create_body};
+use crate::model::{Context, Desired, FINGERPRINT_DIGITS, Member, create_body, secret_content};
 
 /// Parameters of 64-bit FNV-1a. The hash must stay the same across versions, because it is stored in the creating
 /// annotation. It only has to prevent accidental matches: an attacker with write access to the zone needs no collision
@@ -18,7 +18,7 @@ const PRIME: u64 = 0x0100_0000_01b3;
 
 /// Returns the fingerprint of an object or a request body. Fields that a create cannot set, or that a list
 /// does not show, are excluded.
-pub(crate) fn fingerprint(kind: &Kind, wire: &Value, parents: &Parents<'_>) -> String {
+fn fingerprint(kind: &Kind, wire: &Value, parents: &Parents<'_>) -> String {
     let canonical = (kind.hooks.conversion.canonical)(wire, parents);
     digest(&without(kind, &canonical, |field| is_set_later(field) || !field.listed))
 }
@@ -33,7 +33,12 @@ pub(crate) fn digest(value: &Value) -> String {
 /// Returns the fingerprint of the object that the member's current spec would create.
 pub(crate) fn fingerprint_of_create(member: &Member, context: &Context<'_>, desired: &Desired) -> String {
     let body = create_body(member.kind, &desired.body, context.parent);
-    fingerprint(member.kind, &body, &context.parents)
+    fingerprint_for(member, &body, &context.parents)
+}
+
+/// Returns the fingerprint of an object as the member's creating annotation has it.
+pub(crate) fn fingerprint_for(member: &Member, wire: &Value, parents: &Parents<'_>) -> String {
+    secret_content::salted(member, fingerprint(member.kind, wire, parents))
 }
 
 /// Hashes a JSON value. Object keys are sorted, and each value is prefixed with its type and length, so that different

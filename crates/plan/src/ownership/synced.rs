@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use serde_json::{Value, json};
 
 pub(crate) use crate::model::snapshot::SYNCED_HASH;
-use crate::model::{Hold, Member, followed, is_set, rollback, secret_input};
+use crate::model::{Hold, Member, followed, is_set, rollback, secret_content, secret_input};
 use crate::ownership::fingerprint::digest;
 
 /// Hashes everything that the desired state depends on: the spec, through its generation, the Cloudflare IDs of the
@@ -46,6 +46,7 @@ fn hash_at(member: &Member, generation: i64) -> String {
     let secrets = secret_input::values(member).unwrap_or_default();
     ids.extend(secrets.iter().map(|secret| secret.hash.as_str()));
     let followed = followed::content(member).unwrap_or_default();
+    let followed = followed.map(|content| secret_content::salted(member, content));
     ids.extend(followed.as_deref());
     digest(&json!([generation, ids]))
 }

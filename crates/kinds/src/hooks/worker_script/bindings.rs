@@ -114,7 +114,7 @@ fn secret(selector: &Value, inputs: &Inputs, place: &str) -> Result<(String, Str
             format!("{key} of Secret {name} is not UTF-8 text; encode the value, for example as base64");
         return Err(invalid(&format!("{place}.secretKeyRef"), problem));
     };
-    Ok((value.to_owned(), short_hash([data.uid.as_bytes(), key.as_bytes(), value.as_bytes()])))
+    Ok((value.to_owned(), short_hash([data.metadata.uid.as_bytes(), key.as_bytes(), value.as_bytes()])))
 }
 
 /// Converts any binding other than a secret.

@@ -34,7 +34,15 @@ pub(super) fn of(spec: &Value, files: &[File], metadata: &Value, inputs: &Inputs
             "secret_text" => {
                 let selector = &binding["secretKeyRef"];
                 let secret = inputs.get(&(Source::Secret, text(selector, "name").to_owned()))?;
-                ("secretText", format!("{}/{}/{}", secret.uid, secret.version, text(selector, "key")))
+                (
+                    "secretText",
+                    format!(
+                        "{}/{}/{}",
+                        secret.metadata.uid,
+                        secret.metadata.resource_version,
+                        text(selector, "key")
+                    ),
+                )
             }
             _ => return None,
         };

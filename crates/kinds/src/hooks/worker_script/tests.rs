@@ -12,7 +12,7 @@ use crate::upload::{Change, Data, Existing, Inputs, Upload};
 
 fn data(uid: &str, entries: &[(&str, &[u8])]) -> Arc<Data> {
     let entries = entries.iter().map(|(key, value)| ((*key).to_owned(), Arc::from(*value))).collect();
-    Arc::new(Data { uid: uid.to_owned(), version: "1".to_owned(), entries })
+    Arc::new(Data { metadata: crate::resource::Meta { uid: uid.to_owned(), ..Default::default() }, entries })
 }
 
 fn secret(name: &str) -> Value {

@@ -205,7 +205,7 @@ impl Overlay {
         let mut inner = self.lock();
         inner.note_losses(snapshot, act);
         inner.note_settings(snapshot, act);
-        inner.acts.push((snapshot.unit.clone(), act.clone()));
+        inner.acts.push((snapshot.unit.clone(), plan::model::secret_content::shown_act(snapshot, act)));
         match (&act.request, &outcome) {
             (Request::Kubernetes(patch), Outcome::Done(Reply::Kubernetes(object))) => match patch.target {
                 Target::Secret => inner.write_secret(snapshot, act, patch, object),

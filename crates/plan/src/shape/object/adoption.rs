@@ -11,6 +11,7 @@ use serde_json::Value;
 use super::sub_resource;
 use crate::limits::LOST_NAME_BYTES_MAX;
 use crate::model::followed::IGNORES_CONTENT;
+use crate::model::secret_content;
 use crate::model::{
     Adoption, ApplyTask, Hold, Intent, Member, MemberId, Observed, ReadFault, Snapshot, Step, full_key,
     hold_from_fault, hosts, is_below, is_id_of, lag, listed, loose_key, policy, shortened,
@@ -292,7 +293,8 @@ fn adopt_safely(member: &Member, object: &Value, external: &str) -> Result<Optio
 fn described(member: &Member, object: &Value) -> Option<String> {
     let kind = member.kind;
     let has_title = kind.identity.format != IdFormat::Name && !kind.traits().is_part_of_parent;
-    let title = || has_title.then(|| shortened(&kind.title(object), LOST_NAME_BYTES_MAX));
+    let title = || secret_content::hide_in_text(member, kind.title(object));
+    let title = || has_title.then(|| shortened(&title(), LOST_NAME_BYTES_MAX));
     (kind.hooks.adoption.described)(object).or_else(title)
 }
 

@@ -94,6 +94,8 @@ impl Layer<'_> {
             self.admission.apply(manifest, live).map_err(|error| self.refused.push(error)).ok()?;
         stored["metadata"] = json!({
             "name": key.name, "namespace": key.namespace, "uid": uid, "resourceVersion": version,
+            "labels": stored["metadata"]["labels"], "annotations": stored["metadata"]["annotations"],
+            "creationTimestamp": live.map(|live| &live["metadata"]["creationTimestamp"]),
             "finalizers": live.and_then(|live| live["metadata"].get("finalizers")).unwrap_or(&json!([])),
         });
         Some(stored)

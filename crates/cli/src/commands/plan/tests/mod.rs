@@ -18,6 +18,7 @@ mod requests;
 mod routing;
 mod rules;
 mod same;
+mod secret_content;
 mod service_tokens;
 pub(crate) mod settings;
 mod tunnels;
