@@ -2,12 +2,15 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use kinds::table::{Lifecycle, Source};
 use kinds::{Key, Kind, Resource};
 use kube::Client;
 use operator::cache::object::Object;
-use plan::MemberId;
+use operator::reconcile::gather::read_input;
 use plan::model::followed::{CONTENT, placeholder};
+use plan::publisher::ConfigMaps;
 use plan::publisher::sources::{self, PUBLIC, Sources, unlisted, uses};
+use plan::{Lookup, MemberId};
 
 use super::{ClusterError, list};
 
@@ -34,6 +37,10 @@ impl Used {
             for (name, _) in &all {
                 let address: &mut Option<&str> = kinds.entry(*name).or_default();
                 *address = address.or(resource.status[CONTENT].as_str());
+            }
+            if kind.lifecycle == Lifecycle::Publishing {
+                let config_maps = config_maps(cluster.map(|(client, _)| client), kind, resource).await;
+                used.sources.config_maps.insert(resource.key(), config_maps);
             }
             used.sources.set_uses(&MemberId { kind: kind.name, key: resource.key() }, all);
         }
@@ -63,4 +70,16 @@ impl Used {
         }
         Ok(used)
     }
+}
+
+/// Reads the ConfigMaps that a DNSPublisher names.
+async fn config_maps(client: Option<&Client>, kind: &Kind, publisher: &Resource) -> ConfigMaps {
+    let mut found = BTreeMap::new();
+    if let Some(client) = client {
+        for (_, key) in kind.inputs.iter().flat_map(|input| input.targets(publisher)) {
+            let data = read_input(client, Source::ConfigMap, &key).await;
+            found.insert(key, data);
+        }
+    }
+    ConfigMaps::parse(publisher, |key| found.get(key).cloned().unwrap_or(Lookup::Missing))
 }

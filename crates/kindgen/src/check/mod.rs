@@ -285,7 +285,7 @@ fn status_path(kind: &Kind, place: &str, pointer: &str) -> Result<(), TableError
 
 fn path(kind: &Kind, place: &str, root: &str, fields: &[Field], pointer: &str) -> Result<(), TableError> {
     let mut fields = fields;
-    for name in pointer.replace("[].", "/").trim_start_matches('/').split(['/', '.']) {
+    for name in pointer.replace("[]", "").trim_start_matches('/').split(['/', '.']) {
         let Some(field) = fields.iter().find(|field| field.name == name) else {
             let (file, place) = (kind.path.clone(), place.to_owned());
             let field = format!("{root}{}", pointer.replace('/', "."));

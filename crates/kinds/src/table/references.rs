@@ -147,7 +147,8 @@ impl Source {
     }
 }
 
-/// A spec field that selects a value of a ConfigMap or Secret in the resource's namespace.
+/// A spec field that selects a value of a ConfigMap or Secret in the resource's namespace. In a cluster-scoped kind, the
+/// field also names the namespace.
 #[derive(Clone, Copy, Debug)]
 pub struct Input {
     /// Path of the spec field, in the form of [`Reference::field`]. Its value is an object with `name` and `key`.
@@ -169,7 +170,8 @@ pub struct Input {
 impl Input {
     /// Returns each place where the spec sets this field, with the object that it names.
     pub fn targets(&self, resource: &Resource) -> impl Iterator<Item = (Cow<'static, str>, Key)> {
-        named(&resource.spec, self.field, &resource.metadata.namespace, false)
+        let namespace = &resource.metadata.namespace;
+        named(&resource.spec, self.field, namespace, namespace.is_empty())
     }
 
     /// Returns the keys that the object named at `place` must have, each with the spec field that requires it.

@@ -7,7 +7,7 @@ use kube::api::ListParams;
 use kube::core::ApiResource;
 use plan::decide::stage::class_of;
 use plan::model::published::Published;
-use plan::publisher::{Memory, Publication, ZoneSync, sources};
+use plan::publisher::{CONFIG_MAP, Memory, Publication, ZoneSync, sources};
 use plan::routing::model::zone_kind;
 use plan::{Hold, Member, MemberId, Outcome, ReadResponse};
 
@@ -183,6 +183,11 @@ impl Run<'_> {
     /// Returns the source that an Event is about, or else the publisher.
     fn find(&self, kind: &str, key: &Key) -> Option<(ApiResource, Resource)> {
         match sources::kind(kind) {
+            None if kind == CONFIG_MAP.kind => {
+                let state = self.of.context.shared.lock();
+                let config_maps = state.cache.sources.config_maps.get(&self.member.object.key())?;
+                Some((watched_resource(CONFIG_MAP), config_maps.object(key)?.clone()))
+            }
             Some(of) => {
                 Some((watched_resource(of), self.of.context.shared.lock().cache.sources.get(kind, key)?))
             }

@@ -34,11 +34,8 @@ impl State {
         let Self { cache, holders, .. } = self;
         for id in cache.all(PUBLISHER_KIND).filter(|_| cache.settings.has_tenants) {
             let publisher = cache.get(id.kind, &id.key);
-            let sources = sources_of(
-                publisher.found().filter(|_| cache.sources.is_synced())?,
-                &cache.sources,
-                cache.namespaces(),
-            );
+            let publisher = publisher.found().filter(|it| cache.sources.is_synced_for(it))?;
+            let sources = sources_of(publisher, &cache.sources, cache.namespaces());
             add_owners(&mut all, &sources, holders.get(&id));
         }
         Some(all)
@@ -81,8 +78,13 @@ impl State {
                 self.publishers.retain(|id, _| self.cache.contains(id));
                 self.holders.retain(|id, _| self.cache.contains(id));
                 self.unpublished.retain(|id, _| self.cache.contains(id));
+                if change.after.is_none() {
+                    self.cache.sources.config_maps.remove(&change.member.key);
+                }
                 self.wake_publishers();
                 self.update_routing_index(|index, wakes| index.host_freed(wakes));
+                // Its filters decide which hosts of a published Gateway get a record.
+                self.survey();
             }
             _ => {}
         }

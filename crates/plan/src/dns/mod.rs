@@ -21,6 +21,7 @@ pub mod owner_record;
 pub mod permit;
 mod plan;
 pub(crate) mod published;
+pub(crate) mod publisher_filters;
 mod publishers;
 mod recent_writes;
 mod record;

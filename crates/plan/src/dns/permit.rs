@@ -153,9 +153,10 @@ fn check(request: &Request<'_>, holder: &Holder<'_>) -> Result<(), Refusal> {
     match (request.writer, holder) {
         // A DNSRecord comes first. Between DNSRecords, their claims on IDs decide.
         (Record, Holder::Record | Holder::Route | Holder::Publisher { .. } | Holder::Product) => Ok(()),
-        (Route | CustomDomain | Publisher, Holder::Record) => {
-            refuse(Cause::Precedence, "a DNSRecord has this name, which takes precedence; remove one of them")
-        }
+        (Route | CustomDomain | Publisher, Holder::Record) => refuse(
+            Cause::Precedence,
+            "a DNSRecord has this name, which takes precedence; remove the host from one of them",
+        ),
 
         // Between routes, the tunnel in the ownership TXT record decides.
         (Route, Holder::Route) => Ok(()),

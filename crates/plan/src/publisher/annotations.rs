@@ -3,13 +3,17 @@
 use std::collections::BTreeSet;
 
 use kinds::hooks::external_dns::PREFIXES;
+use kinds::json::{items, text};
+use kinds::names::gateway::ROUTE_ANNOTATION_FILTER;
 use kinds::{Resource, duration, names};
 
 use super::settings::Settings;
 use super::source::RecordSet;
 use super::sources::DNS_ENDPOINT;
+use crate::model::selector;
 use crate::routing::model::SERVICE;
-use crate::routing::source::gateway::objects::GATEWAY;
+use crate::routing::source::gateway::objects::{GATEWAY, HTTP_ROUTE};
+use crate::routing::source::gateway::opt_out;
 use crate::routing::source::ingress::INGRESS;
 
 /// The annotations, without their prefix, that set something on each record. A DNSEndpoint has them in `providerSpecific`.
@@ -122,10 +126,35 @@ pub(super) fn misspelling(object: &Resource) -> Option<String> {
     })
 }
 
-/// Returns the keys of the annotations that have no effect on the records of this kind.
-pub(super) fn without_effect<'r>(kind: &str, object: &'r Resource) -> Vec<&'r String> {
+/// The annotations of external-dns, without their prefix, by which a DNSPublisher or a Gateway selects objects.
+#[derive(Default)]
+pub(super) struct FilteredAnnotations(BTreeSet<String>);
+
+impl FilteredAnnotations {
+    /// Reads the filters as they are written, because they apply again once an invalid spec is corrected.
+    pub(super) fn of(publishers: &[Resource], gateways: impl Iterator<Item = Resource>) -> Self {
+        let of_sources = publishers.iter().filter_map(|it| it.spec["sources"].as_object()).flatten();
+        let mut filters = Vec::from_iter(of_sources.map(|(_, it)| text(it, "annotationFilter").to_owned()));
+        filters.extend(gateways.filter_map(|it| Some(it.annotation(ROUTE_ANNOTATION_FILTER)?.to_owned())));
+        let mut names = BTreeSet::new();
+        for selector in filters.iter().filter_map(|filter| selector::parse(filter).ok()) {
+            let keys =
+                items(&selector, "matchExpressions").iter().map(|requirement| text(requirement, "key"));
+            names.extend(keys.filter_map(without_prefix).map(str::to_owned));
+        }
+        Self(names)
+    }
+}
+
+/// Returns the keys of the annotations that nothing in kflare reads on this kind, so that removing them does no harm.
+pub(super) fn without_effect<'r>(
+    kind: &str,
+    object: &'r Resource,
+    filtered: &FilteredAnnotations,
+) -> Vec<&'r String> {
     let has_no_effect = |key: &&String| match without_prefix(key) {
-        Some(name) => !is_read(kind, name),
+        Some(_) if kind == HTTP_ROUTE.kind && opt_out::is_relevant(key) => false,
+        Some(name) => !is_read(kind, name) && !filtered.0.contains(name),
         None => *key == names::DELETION_POLICY && kind != GATEWAY.kind,
     };
     object.metadata.annotations.keys().filter(has_no_effect).collect()

@@ -2,45 +2,53 @@
 //!
 //! Where external-dns would fall back to a default or to nothing, and so change or delete a record, the record is kept.
 
-use std::collections::{BTreeMap, BTreeSet};
-
-use jiff::Timestamp;
 use kinds::hooks::domain_name::canonical;
 use kinds::hooks::external_dns::{PREFIXES, TYPES};
 use kinds::json::{as_text, items, text};
 use kinds::names::ingress::LEGACY_CLASS;
-use kinds::{Key, Reason, Resource, names};
+use kinds::{Reason, Resource, names};
 use serde_json::Value;
 
-use super::annotations::{self, ATTRIBUTES, HostnameSource, attributes};
+use super::annotations::{self, ATTRIBUTES, FilteredAnnotations, HostnameSource, attributes};
+use super::config_maps::ConfigMaps;
 use super::gateways::{Gateways, HostTargets};
-use super::settings::{Filters, Settings};
-use super::source::{RecordSet, Source};
+use super::listed;
+use super::settings::Settings;
+use super::source::Source;
 use super::sources::{DNS_ENDPOINT, Namespaces, Sources, addresses};
-use super::targets::{Target, normalized};
-use crate::dns::{AllowedNamespaces, host, is_address, is_reserved_name};
-use crate::model::{OwnerKey, policy};
-use crate::routing::model::{SERVICE, is_observed};
+use super::targets::Target;
+use crate::dns::publisher_filters::Filters;
+use crate::routing::model::SERVICE;
 use crate::routing::source::ingress::INGRESS;
 
 /// Returns what the objects of a DNSPublisher ask for. Nothing if its spec is invalid.
 #[must_use]
 pub fn sources_of(publisher: &Resource, sources: &Sources, namespaces: &Namespaces) -> Vec<Source> {
-    match Settings::of(publisher) {
-        Ok(settings) => translate(&settings, sources, namespaces),
-        Err(_) => Vec::new(),
-    }
+    let Ok(mut settings) = Settings::of(publisher) else { return Vec::new() };
+    let config_maps = sources.config_maps.get(&publisher.key());
+    translate(&mut settings, sources, config_maps, namespaces, &FilteredAnnotations::default())
 }
 
-/// Returns what each selected object asks for, oldest first.
-pub(super) fn translate(settings: &Settings, sources: &Sources, namespaces: &Namespaces) -> Vec<Source> {
-    let gateways = Gateways::new(sources, namespaces);
+/// Completes the settings with the default targets of a ConfigMap, and returns what each selected object asks for, oldest first.
+pub(super) fn translate(
+    settings: &mut Settings,
+    sources: &Sources,
+    config_maps: Option<&ConfigMaps>,
+    namespaces: &Namespaces,
+    filtered: &FilteredAnnotations,
+) -> Vec<Source> {
+    if let Some(Ok(targets)) = config_maps.and_then(|it| it.default_targets.as_ref()) {
+        settings.spec.default_targets.clone_from(targets);
+    }
+    let (settings, gateways) = (&*settings, Gateways::new(sources, namespaces, filtered));
     let mut all = Vec::new();
     for (watched, filters) in &settings.sources {
-        let translator = Translator { kind: watched.kind, settings, filters, gateways: &gateways };
+        let translator = Translator { kind: watched.kind, settings, filters, filtered, gateways: &gateways };
         let selected = sources.all(watched.kind).filter(|object| translator.selects(object));
         all.extend(selected.map(|object| translator.translate(&object)));
     }
+    let lists = config_maps.into_iter().flat_map(|it| it.lists.values());
+    all.extend(lists.map(|list| listed::translate(list, settings)));
     all.sort_by(|one, other| (one.created, &one.key).cmp(&(other.created, &other.key)));
     all
 }
@@ -50,6 +58,7 @@ struct Translator<'a> {
     kind: &'static str,
     settings: &'a Settings,
     filters: &'a Filters,
+    filtered: &'a FilteredAnnotations,
     gateways: &'a Gateways<'a>,
 }
 
@@ -57,25 +66,14 @@ impl Translator<'_> {
     fn selects(&self, object: &Resource) -> bool {
         let (filters, namespaces) = (self.filters, &self.settings.spec.namespaces);
         (namespaces.is_empty() || namespaces.contains(&object.metadata.namespace))
-            && filters.label_filter.matches(&object.metadata.labels)
-            && filters.annotation_filter.matches(&annotations_with_new_prefix(object))
+            && filters.selects(object)
             && (filters.class_names.is_empty()
                 || class_of(object).is_some_and(|class| filters.class_names.contains(class)))
             && (self.kind == DNS_ENDPOINT.kind || annotations::is_for_external_dns(object))
     }
 
     fn translate(&self, object: &Resource) -> Source {
-        let Key { namespace, name } = object.key();
-        let mut source = Source {
-            key: OwnerKey { namespace, name, kind: self.kind },
-            sets: Vec::new(),
-            kept: BTreeMap::new(),
-            frozen: None,
-            created: object.metadata.creation_timestamp.unwrap_or(Timestamp::MAX),
-            is_observed: is_observed(object),
-            grants: AllowedNamespaces::of(object).unwrap_or_default(),
-            problems: Vec::new(),
-        };
+        let mut source = Source::new(self.kind, object);
         if self.kind == DNS_ENDPOINT.kind {
             for entry in items(&object.spec, "endpoints") {
                 self.add_entry(&mut source, entry);
@@ -84,13 +82,7 @@ impl Translator<'_> {
             self.add_hosts(&mut source, object);
         }
         self.check_annotations(&mut source, object);
-        let has_invalid_policy =
-            source.is_observed && object.annotation(names::MANAGEMENT_POLICY) != Some(policy::OBSERVE);
-        if policy::is_paused(object) || has_invalid_policy {
-            source.freeze();
-        }
-        source.sets.shrink_to_fit();
-        source
+        source.finish(object)
     }
 
     /// Adds the hosts of a Service, an Ingress or a route.
@@ -110,8 +102,8 @@ impl Translator<'_> {
             attributes(|name| annotations::get(object, name), annotations::get(object, "ttl"), self.settings);
         let attributes = attributes.and_then(|attributes| hostname_source.map(|_| attributes));
         for (host, targets) in &found.hosts {
-            self.add(
-                source,
+            source.add(
+                self.settings,
                 host,
                 targets.iter().map(|target| Target::address(target)).collect(),
                 &attributes,
@@ -216,66 +208,7 @@ impl Translator<'_> {
         };
         let ttl = entry["recordTTL"].as_u64().map(|seconds| seconds.to_string());
         let attributes = attributes(|name| property(properties, name), ttl.as_deref(), self.settings);
-        self.add(source, &host, targets, &attributes);
-    }
-
-    /// Adds the record sets of one host.
-    fn add(
-        &self,
-        source: &mut Source,
-        host: &str,
-        targets: Vec<Target<'_>>,
-        attributes: &Result<RecordSet, String>,
-    ) {
-        let is_valid = host::read(host).is_some();
-        if !is_valid {
-            // A malformed name may be a typo for one that has records.
-            source.frozen = Some(format!("the host {host:?} is invalid; correct it"));
-        }
-        if !self.settings.includes(host) {
-            return;
-        }
-        if !is_valid || is_reserved_name(host) {
-            let message = "it is invalid or reserved; use a name such as app.example.com";
-            return source.warn(host, Reason::TransformFailed, message);
-        }
-        if self.settings.spec.registry.is_ambiguous(host) {
-            return source.refuse(host, "its TXT record would be that of a wildcard; use another name");
-        }
-        let attributes = match attributes {
-            Ok(attributes) => attributes,
-            Err(why) => return source.refuse(host, why),
-        };
-        if targets.is_empty() {
-            source.kept.insert(host.to_owned(), "it has no address or target".to_owned());
-            return;
-        }
-        let targets =
-            if self.settings.spec.force_default_targets { self.settings.default_targets() } else { targets };
-        let mut by_type: BTreeMap<&'static str, BTreeSet<String>> = BTreeMap::new();
-        for Target { kind, value } in targets {
-            if !self.settings.types.contains(&kind) || !self.settings.allows_target(value) {
-                continue;
-            }
-            let Some(target) = normalized(kind, value) else {
-                return source
-                    .refuse(host, &format!("{value:?} is no valid target for type {kind}; correct it"));
-            };
-            by_type.entry(kind).or_default().insert(target);
-        }
-        for (kind, targets) in by_type {
-            let proxied = attributes.proxied && is_address(kind);
-            // The TTL of a proxied record is always automatic.
-            let ttl = if proxied { None } else { attributes.ttl };
-            source.sets.push(RecordSet {
-                host: host.to_owned(),
-                kind,
-                targets,
-                proxied,
-                ttl,
-                ..attributes.clone()
-            });
-        }
+        source.add(self.settings, &host, targets, &attributes);
     }
 
     /// Warns of annotations that have no effect, and freezes the object if ignoring one could do harm.
@@ -291,7 +224,7 @@ impl Translator<'_> {
         if source.hosts().next().is_none() {
             return;
         }
-        for key in annotations::without_effect(self.kind, object) {
+        for key in annotations::without_effect(self.kind, object, self.filtered) {
             let message = format!(
                 "annotation {key} has no effect on the records of a DNSPublisher for this {}; remove it, unless another controller reads it",
                 self.kind
@@ -315,18 +248,6 @@ pub(super) fn class_of(ingress: &Resource) -> Option<&str> {
         "" => ingress.annotation(LEGACY_CLASS),
         class => Some(class),
     }
-}
-
-/// Returns the annotations, with a copy of each that has the old prefix under the new one, so that a filter finds both.
-fn annotations_with_new_prefix(object: &Resource) -> BTreeMap<String, String> {
-    let [new, old] = PREFIXES;
-    let mut annotations = object.metadata.annotations.clone();
-    for (key, value) in &object.metadata.annotations {
-        if let Some(name) = key.strip_prefix(old) {
-            annotations.entry(format!("{new}{name}")).or_insert_with(|| value.clone());
-        }
-    }
-    annotations
 }
 
 /// Returns the one of [`ATTRIBUTES`] that the name of a `providerSpecific` property may stand for.

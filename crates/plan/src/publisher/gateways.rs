@@ -7,10 +7,10 @@ use kinds::names::gateway::GROUP;
 use kinds::{Key, Reason, Resource};
 use serde_json::Value;
 
-use super::annotations::{is_for_external_dns, targets, without_effect};
-use super::settings::Filters;
+use super::annotations::{FilteredAnnotations, is_for_external_dns, targets, without_effect};
 use super::sources::{Namespaces, Sources, addresses};
 use crate::dns::host::covers;
+use crate::dns::publisher_filters::Filters;
 use crate::model::MemberId;
 use crate::model::access::selects;
 use crate::model::published::Problem;
@@ -49,11 +49,17 @@ impl<'v> Parent<'v> {
 pub(super) struct Gateways<'a> {
     all: BTreeMap<Key, Resource>,
     namespaces: &'a Namespaces,
+    filtered: &'a FilteredAnnotations,
 }
 
 impl<'a> Gateways<'a> {
-    pub(super) fn new(sources: &Sources, namespaces: &'a Namespaces) -> Self {
-        Self { all: sources.all(GATEWAY.kind).map(|gateway| (gateway.key(), gateway)).collect(), namespaces }
+    pub(super) fn new(
+        sources: &Sources,
+        namespaces: &'a Namespaces,
+        filtered: &'a FilteredAnnotations,
+    ) -> Self {
+        let all = sources.all(GATEWAY.kind).map(|gateway| (gateway.key(), gateway)).collect();
+        Self { all, namespaces, filtered }
     }
 
     /// Intersects `names` with the listeners that have accepted the route. An empty name stands for the listener's own.
@@ -89,7 +95,7 @@ impl<'a> Gateways<'a> {
                 found.rejected =
                     Some(format!("Gateway {} has rejected it; see the conditions in its status", parent.key));
             }
-            found.problems.extend(annotations_without_effect(gateway));
+            found.problems.extend(annotations_without_effect(gateway, self.filtered));
             let targets = targets(gateway, addresses(gateway));
             for listener in listeners {
                 let is_accepted = statuses
@@ -115,16 +121,13 @@ impl<'a> Gateways<'a> {
         if kind.ends_with("ListenerSet") {
             return Err(format!("kflare does not read {kind} {key}; also attach the route to its Gateway"));
         }
-        let is_named = filters.gateway_name.as_ref().is_none_or(|name| *name == *key.name)
-            && filters.gateway_namespace.as_ref().is_none_or(|namespace| *namespace == *key.namespace);
-        if *kind != GATEWAY.kind || !is_named {
+        if *kind != GATEWAY.kind || !filters.names_gateway(key) {
             return Ok(None);
         }
         let Some(gateway) = self.all.get(key) else {
             return Err(format!("Gateway {key} does not exist; create it, or correct spec.parentRefs"));
         };
-        let is_selected =
-            filters.gateway_label_filter.matches(&gateway.metadata.labels) && is_for_external_dns(gateway);
+        let is_selected = filters.selects_gateway(gateway) && is_for_external_dns(gateway);
         Ok(is_selected.then_some(gateway))
     }
 
@@ -148,8 +151,11 @@ impl<'a> Gateways<'a> {
     }
 }
 
-fn annotations_without_effect(gateway: &Resource) -> impl Iterator<Item = Problem> {
-    without_effect(GATEWAY.kind, gateway).into_iter().map(|key| {
+fn annotations_without_effect(
+    gateway: &Resource,
+    filtered: &FilteredAnnotations,
+) -> impl Iterator<Item = Problem> {
+    without_effect(GATEWAY.kind, gateway, filtered).into_iter().map(|key| {
         let text = format!(
             "annotation {key} has no effect on a Gateway, where a DNSPublisher reads only target; set it on each route, or \
              set its default in the DNSPublisher"

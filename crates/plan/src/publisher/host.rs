@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 
 use kinds::Reason;
 
+use super::config_maps::CONFIG_MAP;
 use super::inputs::Inputs;
 use super::live::LiveZone;
 use super::record_set::{SetPlanner, proof};
@@ -154,8 +155,10 @@ impl<'s> HostPlanner<'_, 's> {
     /// Returns true if the publisher would see the object that a TXT record names.
     fn is_watched(&self, txt: OwnershipTxt<'_>) -> bool {
         let kind = txt.resource.split('/').next().unwrap_or_default();
-        self.inputs.settings.sources.iter().any(|(watched, _)| source_name(watched.kind) == kind)
-            && !self.inputs.scope.excludes(txt.namespace())
+        let settings = &self.inputs.settings;
+        let lists = (!settings.config_maps.is_empty()).then_some(&CONFIG_MAP);
+        let mut kinds = settings.sources.iter().map(|(watched, _)| watched).chain(lists);
+        kinds.any(|watched| source_name(watched.kind) == kind) && !self.inputs.scope.excludes(txt.namespace())
     }
 
     fn changes_namespace(&self) -> bool {

@@ -7,6 +7,8 @@ use kinds::names::gateway::ADOPT_HOSTS;
 use kinds::names::routing::RECORD_KIND;
 use kinds::{Reason, Resource, names};
 
+use super::annotations::FilteredAnnotations;
+use super::config_maps::ConfigMaps;
 use super::endpoints::translate;
 use super::memory::digest;
 use super::settings::Settings;
@@ -20,6 +22,7 @@ use crate::model::private_network::ensure_origin_granted;
 use crate::model::{Hold, Lookup, Member, OwnerKey, access, policy};
 use crate::routing::index::{ForeignHosts, Index};
 use crate::routing::model::{Moment, Resources, WatchScope};
+use crate::routing::source::gateway::objects::GATEWAY;
 
 /// A DNSRecord whose record cannot be created, because another is in its way.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -62,6 +65,8 @@ pub(super) struct Inputs {
     pub(super) sources: Vec<Source>,
     /// The warnings about filters that name something that the cluster does not have.
     pub(super) unmatched: Vec<String>,
+    /// Why one of the publisher's ConfigMaps cannot be used.
+    pub(super) unreadable: Option<String>,
     /// The hosts whose records may be replaced without a TXT record.
     pub(super) adopted: BTreeSet<String>,
     /// The value of `kflare.dev/take-from`.
@@ -100,11 +105,17 @@ impl Inputs {
         }
         let mut unmatched = unmatched::in_cluster(&settings, cluster.sources, cluster.namespaces);
         unmatched.extend(unmatched::on_publisher(object));
-        if shares_records || cluster.sources.is_partial || unmatched.iter().any(|it| it.is_typo) {
+        let config_maps = cluster.sources.config_maps.get(&object.key());
+        let unreadable = config_maps.and_then(ConfigMaps::failure).cloned();
+        let may_miss_objects = shares_records || cluster.sources.is_partial || unreadable.is_some();
+        if may_miss_objects || unmatched.iter().any(|it| it.is_typo) {
             // A record that no object asks for here may still be needed.
             settings.deletes = false;
         }
-        let mut sources = translate(&settings, cluster.sources, cluster.namespaces);
+        let publishers = list_publishers(cluster.resources);
+        let filtered = FilteredAnnotations::of(&publishers, cluster.sources.all(GATEWAY.kind));
+        let mut sources =
+            translate(&mut settings, cluster.sources, config_maps, cluster.namespaces, &filtered);
         for source in &mut sources {
             check_account(source, member, cluster.namespaces);
         }
@@ -133,12 +144,12 @@ impl Inputs {
             has_stored_records: !object.status[STATUS_FIELD].is_null(),
             has_tenants: member.settings.has_tenants,
             external_changes: cluster.external_changes,
-            publishers: Publishers::new(list_publishers(cluster.resources))
-                .without_owner(&settings.spec.registry.owner),
+            publishers: Publishers::new(publishers).without_owner(&settings.spec.registry.owner),
             blocked: cluster.blocked,
             scope: cluster.scope,
             is_preview: cluster.is_preview,
             now: cluster.now,
+            unreadable,
             is_observed,
             route_owners,
             settings,

@@ -4,6 +4,7 @@
 //! ```text
 //! sources      watch events                 -> the Kubernetes objects that resources use
 //! settings     spec                         -> filters and defaults
+//! config_maps  ConfigMaps                   -> lists of records, and default targets
 //! endpoints    settings + objects           -> the record sets that each object asks for
 //! tenants      the objects of a zone        -> those that may use each host
 //! own_records  live records + the status    -> the records that are the publisher's
@@ -16,10 +17,12 @@
 //! ```
 
 mod annotations;
+mod config_maps;
 mod endpoints;
 mod gateways;
 mod host;
 mod inputs;
+mod listed;
 mod live;
 mod memory;
 mod own_records;
@@ -38,6 +41,7 @@ mod unmatched;
 mod winners;
 mod zone;
 
+pub use self::config_maps::{CONFIG_MAP, ConfigMaps};
 pub use self::endpoints::sources_of;
 pub use self::inputs::{BlockedRecord, ClusterState};
 pub use self::memory::Memory;

@@ -116,6 +116,12 @@ impl Publication {
     /// Returns why the publisher is not Ready although no zone has failed.
     fn hold(&self, memory: &Memory, problems: &[Problem]) -> Option<Hold> {
         let first = |reasons: &[Reason]| problems.iter().find(|problem| reasons.contains(&problem.reason));
+        if let Some(why) = &self.inputs.unreadable {
+            return Some(Hold::new(
+                Reason::SourceUnavailable,
+                format!("no record is deleted, because {why}"),
+            ));
+        }
         // During a take-over, this usually means that a setting of external-dns was copied wrongly.
         if self.inputs.is_observed
             && !memory.zones.values().any(|zone| zone.has_own)

@@ -1,19 +1,17 @@
 //! Parses and validates the spec of a DNSPublisher.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::net::IpAddr;
 
 use ipnet::IpNet;
-use kinds::Resource;
+use kinds::{Key, Resource};
 use serde::Deserialize;
 use serde_json::Value;
 
-use super::sources::KINDS;
+use super::sources::{CONFIG_MAPS, KINDS};
 use super::targets::{Target, type_of};
 use crate::dns::external_dns::TxtRegistry;
+use crate::dns::publisher_filters::{Filters, allows_target};
 use crate::dns::{host, is_address, is_reserved_name};
-use crate::model::access::selects;
-use crate::model::selector;
 use crate::routing::model::Watched;
 use crate::routing::model::domain_filter::{Domain, DomainFilter};
 
@@ -36,59 +34,31 @@ pub(super) struct Spec {
     record_types: Vec<String>,
     pub(super) comment: Option<String>,
     pub(super) default_targets: Vec<String>,
+    default_targets_from: Option<TargetsFrom>,
     pub(super) force_default_targets: bool,
     target_nets: Vec<String>,
     exclude_target_nets: Vec<String>,
 }
 
-/// A selector in kubectl's syntax.
-#[derive(Debug, Default, Deserialize)]
-#[serde(try_from = "String")]
-pub(super) struct Selector(Value);
+/// One value of a ConfigMap.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct KeyRef {
+    namespace: String,
+    name: String,
+    pub(super) key: String,
+}
 
-impl TryFrom<String> for Selector {
-    type Error = String;
-
-    fn try_from(text: String) -> Result<Self, String> {
-        selector::parse(&text).map(Self)
+impl KeyRef {
+    pub(super) fn object(&self) -> Key {
+        Key::new(&self.namespace, &self.name)
     }
 }
 
-impl Selector {
-    pub(super) fn matches(&self, all: &BTreeMap<String, String>) -> bool {
-        selects(&self.0, all)
-    }
-}
-
-/// The filters of one source.
-#[derive(Debug, Default, Deserialize)]
-#[serde(rename_all = "camelCase", default, deny_unknown_fields)]
-pub(super) struct Filters {
-    pub(super) label_filter: Selector,
-    pub(super) annotation_filter: Selector,
-    pub(super) gateway_name: Option<String>,
-    pub(super) gateway_namespace: Option<String>,
-    pub(super) gateway_label_filter: Selector,
-    pub(super) class_names: BTreeSet<String>,
-    #[serde(rename = "ignoreTLS")]
-    pub(super) ignore_tls: bool,
-}
-
-impl Filters {
-    /// Names a filter that the source with this field does not have.
-    fn misplaced(&self, field: &str) -> Option<&'static str> {
-        let has_gateway = self.gateway_name.is_some()
-            || self.gateway_namespace.is_some()
-            || !self.gateway_label_filter.0.is_null();
-        let has_class = !self.class_names.is_empty() || self.ignore_tls;
-        if has_gateway && !field.ends_with("Routes") {
-            Some("only routes have filters for Gateways")
-        } else if has_class && field != "ingresses" {
-            Some("only ingresses have classNames and ignoreTLS")
-        } else {
-            None
-        }
-    }
+#[derive(Debug, Deserialize)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
+struct TargetsFrom {
+    config_map_key_ref: KeyRef,
 }
 
 /// A valid spec.
@@ -96,6 +66,8 @@ impl Filters {
 pub(super) struct Settings {
     pub(super) spec: Spec,
     pub(super) sources: Vec<(Watched, Filters)>,
+    /// The lists of records.
+    pub(super) config_maps: Vec<KeyRef>,
     /// The sources that are written without a value.
     pub(super) null_sources: Vec<String>,
     /// The types of record that are managed.
@@ -128,24 +100,50 @@ fn parse_nets(field: &str, list: &[String]) -> Result<Vec<IpNet>, String> {
     list.iter().map(|item| item.parse().map_err(|_| invalid_item(field, item, "10.0.0.0/8"))).collect()
 }
 
+/// Names a filter that the source with this field does not have.
+fn misplaced(filters: &Filters, field: &str) -> Option<&'static str> {
+    let has_class = !filters.class_names.is_empty() || filters.ignore_tls;
+    if filters.has_gateway_filter() && !field.ends_with("Routes") {
+        Some("only routes have filters for Gateways")
+    } else if has_class && field != "ingresses" {
+        Some("only ingresses have classNames and ignoreTLS")
+    } else {
+        None
+    }
+}
+
 fn parse_sources(spec: &Spec) -> Result<Vec<(Watched, Filters)>, String> {
-    let known = Vec::from_iter(KINDS.iter().filter_map(|kind| kind.sources_field)).join(", ");
+    let known =
+        Vec::from_iter(KINDS.iter().filter_map(|kind| kind.sources_field).chain([CONFIG_MAPS])).join(", ");
     if spec.sources.is_empty() {
         return Err(format!("spec.sources: is empty; add at least one of {known}, such as `services: {{}}`"));
     }
     let mut sources = Vec::new();
-    for (field, filters) in &spec.sources {
+    for (field, filters) in spec.sources.iter().filter(|(field, _)| *field != CONFIG_MAPS) {
         let Some(kind) = KINDS.iter().find(|kind| kind.sources_field == Some(field)) else {
             return Err(format!("spec.sources.{field}: is not a source; use {known}"));
         };
         let filters =
             Filters::deserialize(filters).map_err(|error| format!("spec.sources.{field}: {error}"))?;
-        if let Some(why) = filters.misplaced(field) {
+        if let Some(why) = misplaced(&filters, field) {
             return Err(format!("spec.sources.{field}: {why}; remove them"));
         }
         sources.push((kind.watched, filters));
     }
     Ok(sources)
+}
+
+fn parse_config_maps(spec: &Spec) -> Result<Vec<KeyRef>, String> {
+    let Some(list) = spec.sources.get(CONFIG_MAPS) else { return Ok(Vec::new()) };
+    let references =
+        Vec::<KeyRef>::deserialize(list).map_err(|error| format!("spec.sources.{CONFIG_MAPS}: {error}"))?;
+    let is_excluded = |it: &&KeyRef| !spec.namespaces.is_empty() && !spec.namespaces.contains(&it.namespace);
+    match references.iter().find(is_excluded) {
+        Some(KeyRef { namespace, .. }) => Err(format!(
+            "spec.sources.{CONFIG_MAPS}: spec.namespaces does not list namespace {namespace:?}; add it there"
+        )),
+        None => Ok(references),
+    }
 }
 
 impl Settings {
@@ -154,6 +152,9 @@ impl Settings {
         let null_sources =
             spec.sources.extract_if(.., |_, filters| filters.is_null()).map(|(field, _)| field).collect();
         let sources = parse_sources(&spec)?;
+        if !spec.default_targets.is_empty() && spec.default_targets_from.is_some() {
+            return Err("spec.defaultTargetsFrom: excludes defaultTargets; remove one".to_owned());
+        }
         for target in &spec.default_targets {
             if type_of(target) == "CNAME" && host::read(target.trim_end_matches('.')).is_none() {
                 return Err(invalid_item("defaultTargets", target, "192.0.2.1 or lb.example.com"));
@@ -179,6 +180,7 @@ impl Settings {
         }
         Ok(Self {
             sources,
+            config_maps: parse_config_maps(&spec)?,
             null_sources,
             types,
             deletes: spec.policy == "Sync",
@@ -194,15 +196,18 @@ impl Settings {
         self.domains.includes(host) && (self.excluded.0.is_empty() || !self.excluded.includes(host))
     }
 
+    /// Returns the value of a ConfigMap that has the default targets.
+    pub(super) fn default_targets_ref(&self) -> Option<&KeyRef> {
+        Some(&self.spec.default_targets_from.as_ref()?.config_map_key_ref)
+    }
+
     pub(super) fn default_targets(&self) -> Vec<Target<'_>> {
         self.spec.default_targets.iter().map(|target| Target::address(target)).collect()
     }
 
     /// Returns true unless the target is an IP address that the lists of networks leave out.
     pub(super) fn allows_target(&self, target: &str) -> bool {
-        let Ok(address) = target.parse::<IpAddr>() else { return true };
-        let is_in = |nets: &[IpNet]| nets.iter().any(|net| net.contains(&address));
-        (self.nets.is_empty() || is_in(&self.nets)) && !is_in(&self.excluded_nets)
+        allows_target(target, &self.nets, &self.excluded_nets)
     }
 
     /// Returns true if both would take the same records for their own, and so delete each other's.

@@ -3,13 +3,15 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::Timestamp;
-use kinds::Reason;
+use kinds::{Key, Reason, Resource, names};
 
-use super::targets::has_target;
-use crate::dns::AllowedNamespaces;
-use crate::dns::LiveRecord;
-use crate::model::OwnerKey;
+use super::config_maps::CONFIG_MAP;
+use super::settings::Settings;
+use super::targets::{Target, has_target, normalized};
+use crate::dns::{AllowedNamespaces, LiveRecord, host, is_address, is_reserved_name};
 use crate::model::published::Problem;
+use crate::model::{OwnerKey, policy};
+use crate::routing::model::is_observed;
 
 /// The records of one name and type.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -46,6 +48,97 @@ pub struct Source {
 }
 
 impl Source {
+    /// Starts with no records.
+    pub(super) fn new(kind: &'static str, object: &Resource) -> Self {
+        let Key { namespace, name } = object.key();
+        Self {
+            key: OwnerKey { namespace, name, kind },
+            sets: Vec::new(),
+            kept: BTreeMap::new(),
+            frozen: None,
+            created: object.metadata.creation_timestamp.unwrap_or(Timestamp::MAX),
+            is_observed: is_observed(object),
+            grants: AllowedNamespaces::of(object).unwrap_or_default(),
+            problems: Vec::new(),
+        }
+    }
+
+    /// Adds the record sets of one host.
+    pub(super) fn add(
+        &mut self,
+        settings: &Settings,
+        host: &str,
+        targets: Vec<Target<'_>>,
+        attributes: &Result<RecordSet, String>,
+    ) {
+        let is_valid = host::read(host).is_some();
+        if !is_valid {
+            // A malformed name may be a typo for one that has records.
+            self.frozen = Some(format!("the host {host:?} is invalid; correct it"));
+        }
+        if !settings.includes(host) {
+            return;
+        }
+        if !is_valid || is_reserved_name(host) {
+            let message = "it is invalid or reserved; use a name such as app.example.com";
+            return self.warn(host, Reason::TransformFailed, message);
+        }
+        if settings.spec.registry.is_ambiguous(host) {
+            return self.refuse(host, "its TXT record would be that of a wildcard; use another name");
+        }
+        let attributes = match attributes {
+            Ok(attributes) => attributes,
+            Err(why) => return self.refuse(host, why),
+        };
+        if targets.is_empty() {
+            self.kept.insert(host.to_owned(), "it has no address or target".to_owned());
+            return;
+        }
+        // A list gives each record its own type, which the default targets must not replace.
+        let is_forced = settings.spec.force_default_targets && self.key.kind != CONFIG_MAP.kind;
+        let targets = if is_forced { settings.default_targets() } else { targets };
+        if targets.is_empty() {
+            // The ConfigMap with the default targets is missing, which the publisher reports.
+            self.kept.insert(host.to_owned(), String::new());
+            return;
+        }
+        let mut by_type: BTreeMap<&'static str, BTreeSet<String>> = BTreeMap::new();
+        for Target { kind, value } in targets {
+            if !settings.types.contains(&kind) || !settings.allows_target(value) {
+                continue;
+            }
+            let Some(target) = normalized(kind, value) else {
+                return self
+                    .refuse(host, &format!("{value:?} is no valid target for type {kind}; correct it"));
+            };
+            by_type.entry(kind).or_default().insert(target);
+        }
+        for (kind, targets) in by_type {
+            let proxied = attributes.proxied && is_address(kind);
+            // The TTL of a proxied record is always automatic.
+            let ttl = if proxied { None } else { attributes.ttl };
+            self.sets.push(RecordSet {
+                host: host.to_owned(),
+                kind,
+                targets,
+                proxied,
+                ttl,
+                ..attributes.clone()
+            });
+        }
+    }
+
+    /// Applies the object's pause, once all its records are added.
+    pub(super) fn finish(mut self, object: &Resource) -> Self {
+        let has_invalid_policy =
+            self.is_observed && object.annotation(names::MANAGEMENT_POLICY) != Some(policy::OBSERVE);
+        if policy::is_paused(object) || has_invalid_policy {
+            self.freeze();
+        }
+        self.sets.shrink_to_fit();
+        self
+    }
+
     /// The hosts that the object names. A host is repeated for each of its types.
     pub(super) fn hosts(&self) -> impl Iterator<Item = &String> {
         self.sets.iter().map(|set| &set.host).chain(self.kept.keys())
@@ -54,7 +147,7 @@ impl Source {
     /// The record sets that requests depend on. Names such as those of DKIM keys get none.
     pub fn addresses(&self) -> impl Iterator<Item = &RecordSet> {
         let gets_requests = |set: &&RecordSet| !set.host.split('.').any(|label| label.starts_with('_'));
-        self.sets.iter().filter(|set| crate::dns::is_address(set.kind)).filter(gets_requests)
+        self.sets.iter().filter(|set| is_address(set.kind)).filter(gets_requests)
     }
 
     pub(super) fn sets_of<'s>(&'s self, host: &str) -> impl Iterator<Item = &'s RecordSet> {

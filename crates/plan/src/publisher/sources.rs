@@ -12,6 +12,7 @@ use kinds::table::Lifecycle;
 use kinds::{Key, Kind, Resource, names};
 use serde_json::{Value, json};
 
+use super::config_maps::ConfigMaps;
 use super::targets::type_of;
 use crate::model::followed::{CONTENT, CONTENT_FROM};
 use crate::model::{End, Lookup, Member, MemberId, selector};
@@ -45,6 +46,9 @@ pub const KINDS: [SourceKind; 6] = [
     SourceKind { watched: DNS_ENDPOINT, sources_field: Some("dnsEndpoints"), reference_field: None },
     SourceKind { watched: GATEWAY, sources_field: None, reference_field: Some("gatewayRef") },
 ];
+
+/// The field of a DNSPublisher's `sources` that names ConfigMaps.
+pub(super) const CONFIG_MAPS: &str = "configMaps";
 
 /// The fields of a spec that are read, in any of these kinds.
 const SPEC_FIELDS: [&str; 10] = [
@@ -90,6 +94,8 @@ pub struct Sources {
     stores: BTreeMap<&'static str, Store>,
     users: BTreeMap<MemberId, Vec<Use>>,
     public: BTreeMap<&'static str, Result<String, String>>,
+    /// The ConfigMaps of each DNSPublisher, from its last reconcile.
+    pub config_maps: BTreeMap<Key, ConfigMaps>,
     /// Counts the changes to objects that may have hosts.
     pub changes: u64,
     /// Whether other objects may exist besides these, as in a plan without a cluster. Nothing is removed then.
@@ -225,6 +231,13 @@ impl Sources {
     #[must_use]
     pub fn is_synced(&self) -> bool {
         self.stores.values().all(|store| store.state != Lookup::Unread)
+    }
+
+    /// Whether all that a publisher uses has been read, or has failed.
+    #[must_use]
+    pub fn is_synced_for(&self, publisher: &Resource) -> bool {
+        let has_lists = publisher.spec["sources"][CONFIG_MAPS].is_array();
+        self.is_synced() && (!has_lists || self.config_maps.contains_key(&publisher.key()))
     }
 
     fn users(&self, kind: &str, is_affected: impl Fn(Option<&Key>) -> bool) -> BTreeSet<MemberId> {

@@ -4,6 +4,7 @@ use std::net::IpAddr;
 
 use kinds::hooks::domain_name::canonical;
 
+pub(super) use crate::dns::publisher_filters::type_of;
 use crate::dns::{DesiredRecord, LiveRecord, host, is_reserved_text};
 
 /// A target with the type of its record.
@@ -17,15 +18,6 @@ impl<'t> Target<'t> {
     /// An IP address or a hostname, whose form determines the type.
     pub(super) fn address(value: &'t str) -> Self {
         Self { kind: type_of(value), value }
-    }
-}
-
-/// The type of the record that points at an IP address or a hostname.
-pub(super) fn type_of(target: &str) -> &'static str {
-    match target.parse() {
-        Ok(IpAddr::V4(_)) => "A",
-        Ok(IpAddr::V6(_)) => "AAAA",
-        Err(_) => "CNAME",
     }
 }
 

@@ -1,18 +1,19 @@
-//! Reads the ConfigMaps and Secrets whose data a reconcile needs, such as a Worker's code. The data is never cached:
-//! the watches hold metadata only.
+//! Reads the ConfigMaps and Secrets whose data a reconcile needs, such as a Worker's code. The watches hold
+//! metadata only, and nothing but a DNSPublisher's list of records is kept after the reconcile.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use futures::StreamExt;
 use k8s_openapi::api::core::v1::{ConfigMap, Secret};
-use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
-use kinds::Key;
-use kinds::table::Source;
+use kinds::table::{Lifecycle, Source};
 use kinds::upload::Data;
+use kinds::{Key, names};
 use kube::{Api, Client};
 use plan::model::snapshot::{Credential, Lookup, Member, Snapshot};
+use plan::publisher::ConfigMaps;
 
+use crate::cache::object::meta;
 use crate::limits::MAX_CONCURRENT_SECRET_READS;
 use crate::state::Shared;
 
@@ -20,29 +21,54 @@ use crate::state::Shared;
 pub async fn inputs(snapshot: &mut Snapshot, client: &Client, shared: &Shared) {
     let wanted: BTreeSet<(Source, Key)> = snapshot.members.values().flat_map(needed).collect();
     let read = |(source, key): (Source, Key)| async move {
-        let data = read(client, shared, source, &key).await;
+        let data = read_current(client, shared, source, &key).await;
         ((source, key), data)
     };
     let found: BTreeMap<(Source, Key), Lookup<Arc<Data>>> =
         futures::stream::iter(wanted).map(read).buffered(MAX_CONCURRENT_SECRET_READS).collect().await;
+    let data = |source, key: &Key| found.get(&(source, key.clone())).cloned().unwrap_or_default();
     for member in snapshot.members.values_mut() {
-        for id in needed(member) {
-            let data = found.get(&id).cloned().unwrap_or_default();
-            member.inputs.insert((id.0, id.1.name.to_string()), data);
+        if member.kind.lifecycle == Lifecycle::Publishing {
+            let config_maps = ConfigMaps::parse(&member.object, |key| data(Source::ConfigMap, key));
+            shared.lock().cache.sources.config_maps.insert(member.object.key(), config_maps);
+            continue;
+        }
+        for (source, key) in needed(member) {
+            member.inputs.insert((source, key.name.to_string()), data(source, &key));
         }
     }
 }
 
 /// Returns the objects to read for a member. One that is paused or waiting for a reference has no token, and needs none.
+/// A publisher always needs them, because they decide which namespace owns a host.
 fn needed(member: &Member) -> Vec<(Source, Key)> {
-    if member.object.is_deleting() || !matches!(member.credential, Credential::Usable(_)) {
+    // A Secret's UID salts the creating annotation, by which a deletion finds the object of an unanswered create.
+    let is_wanted = !member.object.is_deleting() || member.object.annotation(names::CREATING).is_some();
+    let is_active = is_wanted && matches!(member.credential, Credential::Usable(_));
+    if !is_active && member.kind.lifecycle != Lifecycle::Publishing {
         return Vec::new();
     }
     let inputs = member.kind.inputs.iter();
     inputs.flat_map(|input| input.targets(&member.object).map(|(_, key)| (input.source, key))).collect()
 }
 
-async fn read(client: &Client, shared: &Shared, source: Source, key: &Key) -> Lookup<Arc<Data>> {
+async fn read_current(client: &Client, shared: &Shared, source: Source, key: &Key) -> Lookup<Arc<Data>> {
+    if shared.lock().cache.scope.for_routing().excludes(&key.namespace) {
+        return Lookup::Unknown("--watch-namespaces does not list its namespace".to_owned());
+    }
+    match read_input(client, source, key).await {
+        // Uploading what a lagging proxy or cache returned would roll the object back until its next change.
+        Lookup::Found(data)
+            if shared.lock().cache.is_superseded(source, key, &data.metadata.resource_version) =>
+        {
+            Lookup::Unknown("it has changed since the version that was read".to_owned())
+        }
+        other => other,
+    }
+}
+
+/// Reads one ConfigMap or Secret.
+pub async fn read_input(client: &Client, source: Source, key: &Key) -> Lookup<Arc<Data>> {
     let (client, namespace, name) = (client.clone(), &key.namespace, &key.name);
     let found = match source {
         Source::ConfigMap => {
@@ -51,10 +77,6 @@ async fn read(client: &Client, shared: &Shared, source: Source, key: &Key) -> Lo
         Source::Secret => Api::namespaced(client, namespace).get_opt(name).await.map(|it| it.map(of_secret)),
     };
     match found {
-        // Uploading what a lagging proxy or cache returned would roll the object back until its next change.
-        Ok(Some(data)) if shared.lock().cache.is_superseded(source, key, &data.version) => {
-            Lookup::Unknown("it has changed since the version that was read".to_owned())
-        }
         Ok(Some(data)) => Lookup::Found(Arc::new(data)),
         Ok(None) => Lookup::Missing,
         // Pass on only the API server's message, because a decoding error could quote Secret data.
@@ -66,14 +88,10 @@ async fn read(client: &Client, shared: &Shared, source: Source, key: &Key) -> Lo
 fn of_config_map(object: ConfigMap) -> Data {
     let texts = object.data.into_iter().flatten().map(|(key, text)| (key, text.into_bytes().into()));
     let binaries = object.binary_data.into_iter().flatten().map(|(key, bytes)| (key, bytes.0.into()));
-    data(object.metadata, texts.chain(binaries))
+    Data { metadata: meta(object.metadata), entries: texts.chain(binaries).collect() }
 }
 
 fn of_secret(object: Secret) -> Data {
-    data(object.metadata, object.data.into_iter().flatten().map(|(key, bytes)| (key, bytes.0.into())))
-}
-
-fn data(metadata: ObjectMeta, entries: impl Iterator<Item = (String, Arc<[u8]>)>) -> Data {
-    let (uid, version) = (metadata.uid.unwrap_or_default(), metadata.resource_version.unwrap_or_default());
-    Data { uid, version, entries: entries.collect() }
+    let entries = object.data.into_iter().flatten().map(|(key, bytes)| (key, bytes.0.into()));
+    Data { metadata: meta(object.metadata), entries: entries.collect() }
 }

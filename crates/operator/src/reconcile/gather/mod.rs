@@ -30,7 +30,7 @@ use tokio::time::Instant;
 
 pub use self::access::{Access, AccessSource, access, place};
 pub use self::crd::crd;
-pub use self::inputs::inputs;
+pub use self::inputs::{inputs, read_input};
 pub use self::route_hosts::route_hosts;
 use self::view::{CacheView, has_foreign_parent};
 use crate::cache::{Cache, object};

@@ -92,7 +92,9 @@ pub struct WatchScope {
 }
 
 impl WatchScope {
-    pub(crate) fn excludes(&self, namespace: &str) -> bool {
+    /// Whether the objects of a namespace are not watched.
+    #[must_use]
+    pub fn excludes(&self, namespace: &str) -> bool {
         !self.namespaces.is_empty() && !self.namespaces.contains(namespace)
     }
 }

@@ -1,0 +1,94 @@
+//! Parses the filters of one source of a DNSPublisher. A published Gateway follows them too.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::net::IpAddr;
+
+use ipnet::IpNet;
+use kinds::hooks::external_dns::PREFIXES;
+use kinds::{Key, Resource};
+use serde::Deserialize;
+use serde_json::Value;
+
+use crate::model::access::selects;
+use crate::model::selector;
+
+/// A selector in kubectl's syntax.
+#[derive(Debug, Default, PartialEq, Deserialize)]
+#[serde(try_from = "String")]
+struct Selector(Value);
+
+impl TryFrom<String> for Selector {
+    type Error = String;
+
+    fn try_from(text: String) -> Result<Self, String> {
+        selector::parse(&text).map(Self)
+    }
+}
+
+/// The filters of one source.
+#[derive(Debug, Default, PartialEq, Deserialize)]
+#[serde(rename_all = "camelCase", default, deny_unknown_fields)]
+pub(crate) struct Filters {
+    label_filter: Selector,
+    annotation_filter: Selector,
+    pub(crate) gateway_name: Option<String>,
+    pub(crate) gateway_namespace: Option<String>,
+    gateway_label_filter: Selector,
+    pub(crate) class_names: BTreeSet<String>,
+    #[serde(rename = "ignoreTLS")]
+    pub(crate) ignore_tls: bool,
+}
+
+impl Filters {
+    /// Whether an object has the labels and annotations that the filters ask for.
+    pub(crate) fn selects(&self, object: &Resource) -> bool {
+        selects(&self.label_filter.0, &object.metadata.labels)
+            && selects(&self.annotation_filter.0, &annotations_with_new_prefix(object))
+    }
+
+    /// Whether a Gateway has the name and namespace that the filters ask for.
+    pub(crate) fn names_gateway(&self, gateway: &Key) -> bool {
+        self.gateway_name.as_ref().is_none_or(|name| *name == *gateway.name)
+            && self.gateway_namespace.as_ref().is_none_or(|namespace| *namespace == *gateway.namespace)
+    }
+
+    /// Whether the filters include the routes of a Gateway.
+    pub(crate) fn selects_gateway(&self, gateway: &Resource) -> bool {
+        self.names_gateway(&gateway.key()) && selects(&self.gateway_label_filter.0, &gateway.metadata.labels)
+    }
+
+    /// Whether any filter is about Gateways.
+    pub(crate) fn has_gateway_filter(&self) -> bool {
+        self.gateway_name.is_some()
+            || self.gateway_namespace.is_some()
+            || !self.gateway_label_filter.0.is_null()
+    }
+}
+
+/// Returns true unless a target is an IP address outside `nets`, or inside `excluded`.
+pub(crate) fn allows_target(target: &str, nets: &[IpNet], excluded: &[IpNet]) -> bool {
+    let Ok(address) = target.parse::<IpAddr>() else { return true };
+    let is_in = |nets: &[IpNet]| nets.iter().any(|net| net.contains(&address));
+    (nets.is_empty() || is_in(nets)) && !is_in(excluded)
+}
+
+/// Returns the annotations, with a copy of each that has the old prefix under the new one, so that a filter finds both.
+fn annotations_with_new_prefix(object: &Resource) -> BTreeMap<String, String> {
+    let [new, old] = PREFIXES;
+    let mut annotations = object.metadata.annotations.clone();
+    for (key, value) in &object.metadata.annotations {
+        if let Some(name) = key.strip_prefix(old) {
+            annotations.entry(format!("{new}{name}")).or_insert_with(|| value.clone());
+        }
+    }
+    annotations
+}
+
+/// The type of the record that points at an IP address or a hostname.
+pub(crate) fn type_of(target: &str) -> &'static str {
+    match target.parse() {
+        Ok(IpAddr::V4(_)) => "A",
+        Ok(IpAddr::V6(_)) => "AAAA",
+        Err(_) => "CNAME",
+    }
+}
