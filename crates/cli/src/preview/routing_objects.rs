@@ -240,6 +240,16 @@ impl Overlaid {
         }
     }
 
+    /// Adds the published Gateways, whose records follow the filters of the DNSPublisher in this manifest.
+    pub(crate) fn name_published_gateways(&mut self, location: &Location) {
+        let gateways = self.objects.iter().filter(|((kind, _), _)| *kind == GATEWAY.kind);
+        for ((kind, key), _) in gateways.filter(|(_, gateway)| gateway.annotation(PUBLISH_THROUGH).is_some())
+        {
+            let owner = OwnerKey { kind, namespace: key.namespace.clone(), name: key.name.clone() };
+            self.named.entry(owner).or_insert_with(|| location.clone());
+        }
+    }
+
     /// For `--no-cluster`: adds the IngressClass named by `--ingress-class` if an Ingress uses it and no manifest
     /// defines it. Returns a note if it did.
     pub(crate) fn assume_class(&mut self, ingress: &RoutingConfig) -> Option<String> {

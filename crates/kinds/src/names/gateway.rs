@@ -20,9 +20,17 @@ pub const ADOPT_HOSTS: &str = "kflare.dev/adopt-hosts";
 pub const ROUTE_LABEL_FILTER: &str = "kflare.dev/route-label-filter";
 /// The same for the routes' annotations.
 pub const ROUTE_ANNOTATION_FILTER: &str = "kflare.dev/route-annotation-filter";
+/// On a published Gateway: the DNSPublishers, separated by commas, whose filters decide which hosts get a DNS record.
+pub const DNS_PUBLISHER: &str = "kflare.dev/dns-publisher";
 /// The annotations that only Gateways have.
-pub const ANNOTATIONS: &[&str] =
-    &[PUBLISH_THROUGH, ORIGIN_SERVICE, ADOPT_HOSTS, ROUTE_LABEL_FILTER, ROUTE_ANNOTATION_FILTER];
+pub const ANNOTATIONS: &[&str] = &[
+    PUBLISH_THROUGH,
+    ORIGIN_SERVICE,
+    ADOPT_HOSTS,
+    ROUTE_LABEL_FILTER,
+    ROUTE_ANNOTATION_FILTER,
+    DNS_PUBLISHER,
+];
 
 /// The label of a Tunnel that kflare created for a Gateway, with that Gateway's UID.
 pub const TUNNEL_LABEL: &str = "kflare.dev/gateway-uid";

@@ -247,6 +247,9 @@ async fn find(
     let mut overlay = layer.over(question.manifests, question.intent, question.token).await?;
     let config = &settings::covering(config, &mut overlay);
     let mut laid = overlay.traffic.take();
+    if let (Some(laid), Some(location)) = (&mut laid, overlay.publisher_of_routes()) {
+        laid.name_published_gateways(location);
+    }
     // Also plan the Ingresses that are deleted with their namespace or whose Service changes, as if the manifests
     // contained them.
     let names_routes = laid.as_ref().is_some_and(|laid| !laid.named.is_empty());

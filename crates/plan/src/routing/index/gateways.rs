@@ -105,7 +105,7 @@ impl Index {
         }
     }
 
-    fn changed_everywhere(&mut self, wakes: &mut Wakes) {
+    pub(super) fn changed_everywhere(&mut self, wakes: &mut Wakes) {
         self.changed(Role::Class, GATEWAY.kind, &Key::default(), wakes);
         if self.watches(GATEWAY) && !self.is_preview() {
             wakes.push(Projection::GatewayMarker.member(Key::new("", self.config.lease)));

@@ -16,6 +16,7 @@ pub(crate) mod last_sync;
 pub(crate) mod mass_removal;
 pub mod observation;
 pub mod preview;
+mod publishers;
 mod requested;
 mod resolve;
 pub(crate) mod store;
@@ -331,7 +332,9 @@ impl Index {
             labels.into_iter().flat_map(|labels| on_namespace(name, labels)).collect();
         self.topology.namespaces.remove(name);
         self.topology.namespaces.extend(labels.map(|labels| (name.to_owned(), labels.clone())));
-        if self.namespaces.remove(name).unwrap_or_default() != attempts || self.is_selected_by_label(name) {
+        let is_selected =
+            self.is_selected_by_label(name) || self.topology.publishers.reads_namespace_labels();
+        if self.namespaces.remove(name).unwrap_or_default() != attempts || is_selected {
             self.changed(Role::Class, "Namespace", &Key::new("", name), wakes);
         }
         self.namespaces.extend((!attempts.is_empty()).then(|| (name.to_owned(), attempts)));

@@ -69,6 +69,8 @@ impl Index {
             namespaces,
             parameters,
             applications,
+            // Only Gateways read them, whose results are never reused.
+            publishers: _,
         } = &self.topology;
         // Routes read only the addresses in a Gateway's status. The rest changes with every route that attaches.
         let objects = objects.iter().map(|((kind, _), Resource { metadata, spec, status })| {

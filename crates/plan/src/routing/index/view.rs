@@ -86,9 +86,7 @@ impl RoutingView {
         for one in self.exposed.iter().map(|one| &one.exposed).filter(|it| {
             matches!(it.standing, OwnerState::Served | OwnerState::Held(HoldReason::MissingFinalizer))
         }) {
-            let has_dns = |host: &&String| {
-                one.options.as_ref().is_some_and(|it| it.manages_dns) && !one.without_dns.contains_key(*host)
-            };
+            let has_dns = |host: &&String| one.options.is_some() && one.wants_record(host);
             all.extend(one.hosts.iter().flatten().filter(has_dns).map(|host| (one.claimant(host), &**host)));
         }
         all.sort();

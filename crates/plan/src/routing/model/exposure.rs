@@ -244,6 +244,13 @@ pub struct Exposed {
 }
 
 impl Exposed {
+    /// Whether it asks for a DNS record for one of its hosts. That is assumed while its annotations are invalid.
+    #[must_use]
+    pub fn wants_record(&self, host: &str) -> bool {
+        self.options.as_ref().is_none_or(|options| options.manages_dns)
+            && !self.without_dns.contains_key(host)
+    }
+
     /// An owner of which only the metadata is known.
     pub(crate) fn unknown(owner: Owner, standing: OwnerState) -> Self {
         Self {

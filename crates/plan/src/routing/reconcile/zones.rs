@@ -38,7 +38,7 @@ impl Unit for Zones {
     fn decide(
         &mut self,
         seen: &Answers,
-        UnitContext { index, wakes, .. }: &mut UnitContext<'_>,
+        UnitContext { index, wakes, resources, .. }: &mut UnitContext<'_>,
     ) -> Flow<NextCheck> {
         let account = &self.account;
         let listed = seen.list(&self.source, Endpoint::Zones, "list the zones of the account")?;
@@ -46,6 +46,7 @@ impl Unit for Zones {
         zones.retain(|one| index.config.domains.overlaps(&one.zone.name));
         let before = index.zones.insert(account.clone(), AccountZones { zones: zones.clone(), at: self.at });
         index.unlisted.remove(account);
+        index.refresh_publishers(*resources, wakes);
         let Some(view) = index.view() else { return Ok(NextCheck::Drift) };
         let is_newer = before.as_ref().is_some_and(|before| before.at < self.at);
         if before.as_ref().is_none_or(|before| before.zones != zones) {

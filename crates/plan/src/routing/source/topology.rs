@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use kinds::resource::Meta;
 use kinds::{Key, Resource};
 
+use super::gateway::publishers::RouteFilters;
 use crate::routing::model::{Application, Objects, SourceSettings, WatchScope, Watched};
 
 /// The classes, Gateways, grants and Namespaces of the cluster.
@@ -25,6 +26,8 @@ pub struct Topology {
     pub(crate) parameters: Option<BTreeMap<(&'static str, Key), Meta>>,
     /// The applications that can protect routes. `None` if their kind is not watched, or not listed yet.
     pub(crate) applications: Option<BTreeMap<Key, Application>>,
+    /// The filters of the DNSPublishers, which published Gateways follow.
+    pub(crate) publishers: RouteFilters,
 }
 
 impl Topology {

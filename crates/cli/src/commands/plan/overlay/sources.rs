@@ -7,6 +7,7 @@ use kinds::table::Lifecycle;
 use kinds::{Key, Resource};
 use operator::cache::object::{self, Object};
 use operator::cache::scope::EVERYWHERE;
+use plan::MemberId;
 use plan::model::access::selects;
 use plan::model::followed::{CONTENT, placeholder};
 use plan::publisher::sources::{self, PUBLIC, uses};
@@ -14,9 +15,9 @@ use plan::publisher::sources_of;
 use plan::routing::model::Watched;
 use serde_json::{Value, json};
 
-use super::{Intent, Layer, OverlayError};
+use super::{Intent, Layer, Overlay, OverlayError};
 use crate::cluster::sources::Used;
-use crate::manifest::Manifest;
+use crate::manifest::{Location, Manifest};
 use crate::preview::routing_objects::key_of;
 
 /// The annotation in which `kubectl apply` remembers the last manifest.
@@ -27,6 +28,18 @@ pub(super) fn kind_of(manifest: &Manifest) -> Option<Watched> {
     let group = |version: &str| version.rsplit_once('/').map(|it| it.0.to_owned());
     let of = sources::kind(manifest.object["kind"].as_str()?)?;
     (group(manifest.object["apiVersion"].as_str()?) == group(of.api_version)).then_some(of)
+}
+
+impl Overlay {
+    /// Returns the manifest of a DNSPublisher that reads HTTPRoutes, before or after the change.
+    pub(crate) fn publisher_of_routes(&self) -> Option<&Location> {
+        let after =
+            self.world.objects.iter().map(|(kind, resource)| (MemberId::new(kind, resource.key()), resource));
+        let mut all = self.before.iter().map(|(member, resource)| (member.clone(), resource)).chain(after);
+        all.find_map(|(member, resource)| {
+            self.named.get(&member).filter(|_| resource.spec["sources"]["httpRoutes"].is_object())
+        })
+    }
 }
 
 impl Layer<'_> {

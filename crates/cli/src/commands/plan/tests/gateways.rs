@@ -238,3 +238,19 @@ fn a_plan_notes_that_a_tunnel_gets_or_loses_its_cloudflared() {
         assert!(notes(world, false).await.contains("deletes its cloudflared"));
     });
 }
+
+#[test]
+fn the_plan_of_a_publisher_shows_the_records_of_a_gateway_that_follows_it() {
+    in_world(options(), async |world| {
+        serve_both(world, "").await;
+        let publisher = publishers::PUBLISHER.replace("services", "httpRoutes");
+        let annotations = "annotations: {kflare.dev/publish-through: cloudflare-tunnel, kflare.dev/origin-service: origin, \
+                           kflare.dev/dns-publisher: edge}";
+        apply(world, &(gateway(&format!("proxy, {annotations}"), "envoy") + &publisher));
+        run(world).await;
+        let narrowed = publisher.replace("httpRoutes: {}", "httpRoutes: {labelFilter: public=true}");
+        let findings = ask(world, Ask::apply(&narrowed)).await.unwrap();
+        let text = text::render(&findings, Style::default());
+        assert!(findings.counts().delete > Some(0) && text.contains("shop.example.com"), "{text}");
+    });
+}

@@ -23,9 +23,10 @@ mod filter;
 mod grant;
 mod native;
 pub mod objects;
-mod opt_out;
+pub(crate) mod opt_out;
 pub mod preview;
 mod publish;
+pub(crate) mod publishers;
 mod rules;
 mod status;
 

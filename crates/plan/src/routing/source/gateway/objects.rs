@@ -1,6 +1,7 @@
 //! Defines the watched kinds of Gateway API, and reads their fields.
 
 use kinds::Resource;
+use kinds::hooks::external_dns::PREFIXES;
 use kinds::names::routing::GATEWAY_KIND;
 use kinds::table::Scope;
 use serde_json::Value;
@@ -25,8 +26,13 @@ pub const HTTP_ROUTE: Watched = Watched {
 pub const GRPC_ROUTE: Watched = Watched { kind: "GRPCRoute", plural: "GRPCRoutes", ..HTTP_ROUTE };
 
 /// The kind Gateway.
-pub const GATEWAY: Watched =
-    Watched { kind: GATEWAY_KIND, plural: "Gateways", role: Role::Parent, prune, ..HTTP_ROUTE };
+pub const GATEWAY: Watched = Watched {
+    kind: GATEWAY_KIND,
+    plural: "Gateways",
+    role: Role::Parent,
+    prune: prune_gateway,
+    ..HTTP_ROUTE
+};
 
 /// The end of the kinds ListenerSet and XListenerSet, which are not watched.
 pub(crate) const LISTENER_SET: &str = "ListenerSet";
@@ -47,8 +53,17 @@ pub const REFERENCE_GRANT: Watched = Watched {
     plural: "ReferenceGrants",
     api_version: "gateway.networking.k8s.io/v1beta1",
     role: Role::Class,
+    prune,
     ..GATEWAY
 };
+
+/// Also keeps what a DNSPublisher reads of a Gateway: its labels and its target.
+fn prune_gateway(gateway: &mut Resource) {
+    let labels = std::mem::take(&mut gateway.metadata.labels);
+    let is_target = |key: &str| PREFIXES.iter().any(|prefix| key.strip_prefix(prefix) == Some("target"));
+    gitops::prune(&mut gateway.metadata, |key| is_relevant(key) || is_target(key));
+    gateway.metadata.labels = labels;
+}
 
 fn prune(object: &mut Resource) {
     gitops::prune(&mut object.metadata, is_relevant);

@@ -7,7 +7,7 @@ use crate::routing::model::OptOut;
 use crate::routing::model::key::{DISABLE_DNS_MANAGEMENT, forms};
 
 /// Whether a key may belong to an [`OptOut::Foreign`].
-pub(super) fn is_relevant(key: &str) -> bool {
+pub(crate) fn is_relevant(key: &str) -> bool {
     matches!(name(key), Some("controller" | "exclude" | "gateway-hostname-source"))
 }
 
@@ -28,4 +28,9 @@ pub(super) fn of(route: &Resource) -> Option<(OptOut, &str)> {
     let says_no = forms(&route.metadata, DISABLE_DNS_MANAGEMENT).next().is_some();
     let foreign = route.metadata.annotations.iter().find(is_foreign).filter(|_| !says_no);
     own.or(foreign.map(|(key, _)| (OptOut::Foreign, key.as_str())))
+}
+
+/// Whether a route asks for a record with kflare's own annotation.
+pub(super) fn opts_in(route: &Resource) -> bool {
+    of(route).is_none() && forms(&route.metadata, DISABLE_DNS_MANAGEMENT).next().is_some()
 }

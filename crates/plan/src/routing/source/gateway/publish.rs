@@ -14,6 +14,7 @@ use super::attach::{
 };
 use super::class::{self, Mode};
 use super::objects::{GATEWAY, GATEWAY_CLASS, LISTENER_SET, text};
+use super::publishers::PublishedHosts;
 use super::{GATEWAYS, ROUTES, access, filter, native, opt_out, rules};
 use crate::dns::host;
 use crate::dns::host::{covering, covers};
@@ -108,9 +109,11 @@ fn unfiltered_hosts<'g>(
 fn listeners<'g>(
     exposed: &mut Exposed,
     gateway: &'g Resource,
-    Inputs { topology, children, .. }: &Inputs<'_>,
+    inputs: &Inputs<'_>,
 ) -> BTreeMap<String, Listener<'g>> {
+    let Inputs { topology, children, .. } = inputs;
     let (mut listeners, mut opt_outs) = (BTreeMap::new(), Vec::new());
+    let mut published = PublishedHosts::new(gateway, inputs);
     if let Err(why) = filter::of(gateway) {
         exposed.notices.push(Notice::Invalid(why));
         if exposed.standing == OwnerState::Served {
@@ -136,6 +139,7 @@ fn listeners<'g>(
             opt_outs.extend(
                 opt_out::of(&route).map(|(how, key)| (host.clone(), route.key(), how, key.to_owned())),
             );
+            published.add(&route, &host);
             let best = listeners.entry(host).or_insert(listener);
             *best = std::cmp::min_by_key(*best, listener, |one| !one.is_https());
         }
@@ -163,6 +167,7 @@ fn listeners<'g>(
             );
         }
     }
+    published.restrict(exposed);
     listeners
 }
 

@@ -1,0 +1,263 @@
+//! Keeps a published Gateway from giving a DNS record to a host that the cluster's DNSPublishers leave out.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use ipnet::IpNet;
+use kinds::hooks::external_dns::PREFIXES;
+use kinds::json::{as_text, items};
+use kinds::names::MANAGEMENT_POLICY;
+use kinds::names::gateway::DNS_PUBLISHER;
+use kinds::{Reason, Resource};
+use serde::Deserialize;
+use serde_json::Value;
+
+use super::objects::GATEWAY;
+use super::opt_out;
+use crate::dns::publisher_filters::{Filters, allows_target, type_of};
+use crate::dns::zone::{Zone, zone_of};
+use crate::model::{Lookup, access, listed, policy};
+use crate::routing::model::domain_filter::{Domain, DomainFilter};
+use crate::routing::model::key::DISABLE_DNS_MANAGEMENT;
+use crate::routing::model::notice::Severity::Advisory;
+use crate::routing::model::{Exposed, OptOut};
+use crate::routing::source::interface::Inputs;
+
+/// The labels of each Namespace.
+type Namespaces = BTreeMap<String, BTreeMap<String, String>>;
+
+/// The settings by which a DNSPublisher chooses among the hosts of HTTPRoutes.
+#[derive(Debug, PartialEq)]
+pub(crate) struct RouteFilter {
+    filters: Filters,
+    namespaces: BTreeSet<String>,
+    /// The publisher's CloudflareAccount, with only its spec.
+    account: Resource,
+    domains: DomainFilter,
+    excluded: DomainFilter,
+    /// With `zoneIDs`: those IDs, and all zones that are known.
+    zones: Option<(BTreeSet<String>, Vec<Zone>)>,
+    nets: Vec<IpNet>,
+    excluded_nets: Vec<IpNet>,
+    types: BTreeSet<String>,
+    /// Whether it deletes the records that no object asks for.
+    deletes: bool,
+}
+
+/// The DNSPublishers that have HTTPRoutes as a source, by name. One with an invalid filter has `None`.
+#[derive(Debug, Default, PartialEq)]
+pub(crate) struct RouteFilters(pub(crate) BTreeMap<String, Option<RouteFilter>>);
+
+impl RouteFilter {
+    fn parse(publisher: &Resource, account: Option<&Resource>, zones: &[Zone]) -> Option<Self> {
+        let spec = &publisher.spec;
+        let names = |field| BTreeSet::from_iter(items(spec, field).iter().map(|it| as_text(it).to_owned()));
+        let domains = |field| {
+            let parsed = items(spec, field).iter().map(|it| Domain::parse(as_text(it)).ok().flatten());
+            parsed.collect::<Option<_>>().map(DomainFilter)
+        };
+        let nets =
+            |field| items(spec, field).iter().map(|it| as_text(it).parse().ok()).collect::<Option<_>>();
+        Some(Self {
+            filters: Filters::deserialize(&spec["sources"]["httpRoutes"]).ok()?,
+            namespaces: names("namespaces"),
+            account: Resource {
+                spec: account.map_or(Value::Null, |it| it.spec.clone()),
+                ..Resource::default()
+            },
+            domains: domains("domains")?,
+            excluded: domains("excludeDomains")?,
+            zones: Some(names("zoneIDs")).filter(|ids| !ids.is_empty()).map(|ids| (ids, zones.to_vec())),
+            nets: nets("targetNets")?,
+            excluded_nets: nets("excludeTargetNets")?,
+            types: names("recordTypes"),
+            deletes: spec["policy"] == "Sync"
+                && !policy::is_paused(publisher)
+                && !policy::forbids_writes(publisher.annotation(MANAGEMENT_POLICY)),
+        })
+    }
+
+    /// Whether a host of a route is within the publisher's namespaces, domains and zones.
+    fn covers(&self, route: &Resource, host: &str, namespaces: &Namespaces) -> bool {
+        let namespace = &route.metadata.namespace;
+        let labels = namespaces.get(namespace).cloned().map_or(Lookup::Missing, Lookup::Found);
+        let is_in_zones = |(ids, zones): &(BTreeSet<String>, Vec<Zone>)| {
+            zone_of(host, zones).is_some_and(|zone| ids.contains(&zone.id))
+        };
+        (self.namespaces.is_empty() || self.namespaces.contains(namespace))
+            && access::lists(&self.account, namespace, &labels)
+            && self.domains.includes(host)
+            && (self.excluded.0.is_empty() || !self.excluded.includes(host))
+            && self.zones.as_ref().is_none_or(is_in_zones)
+    }
+
+    /// Whether the publisher has something to point the hosts of a Gateway at.
+    fn has_target(&self, gateway: &Resource) -> bool {
+        let annotation =
+            |name| PREFIXES.iter().find_map(|prefix| gateway.annotation(&format!("{prefix}{name}")));
+        let targets = match annotation("target") {
+            Some(list) => Vec::from_iter(list.split(',').map(str::trim)),
+            None => items(&gateway.status, "addresses").iter().map(|it| as_text(&it["value"])).collect(),
+        };
+        let is_usable = |target: &&str| {
+            allows_target(target, &self.nets, &self.excluded_nets)
+                && (self.types.is_empty() || self.types.contains(type_of(target)))
+        };
+        annotation("controller").is_none_or(|it| it == "dns-controller")
+            && (targets.is_empty() || targets.iter().any(is_usable))
+    }
+}
+
+impl RouteFilters {
+    /// Adds a publisher, if it reads HTTPRoutes.
+    pub(crate) fn add(&mut self, publisher: &Resource, account: Option<&Resource>, zones: &[Zone]) {
+        if publisher.spec["sources"]["httpRoutes"].is_object() {
+            self.0.insert(publisher.metadata.name.clone(), RouteFilter::parse(publisher, account, zones));
+        }
+    }
+
+    /// Whether the labels of a Namespace can change the result.
+    pub(crate) fn reads_namespace_labels(&self) -> bool {
+        self.0.values().flatten().any(|it| !it.account.spec["allowedNamespaces"]["selector"].is_null())
+    }
+
+    /// Returns the publishers that a Gateway names, or else all that select it. Fails if their hosts are unknown.
+    fn of(&self, gateway: &Resource) -> Result<Vec<(&String, &RouteFilter)>, String> {
+        let named =
+            gateway.annotation(DNS_PUBLISHER).map(|list| BTreeSet::from_iter(list.split(',').map(str::trim)));
+        let mut found = Vec::new();
+        for (name, filter) in &self.0 {
+            match filter {
+                _ if named.as_ref().is_some_and(|named| !named.contains(name.as_str())) => {}
+                Some(filter) if filter.filters.selects_gateway(gateway) => found.push((name, filter)),
+                Some(_) => {}
+                None => return Err(format!("DNSPublisher {name} has an invalid filter; correct it")),
+            }
+        }
+        match named.into_iter().flatten().find(|name| found.iter().all(|(other, _)| other != name)) {
+            Some(name) => Err(format!(
+                "annotation {DNS_PUBLISHER} names {name:?}, which is no DNSPublisher whose sources.httpRoutes selects this \
+                 Gateway; correct either one"
+            )),
+            None => Ok(found),
+        }
+    }
+}
+
+/// What the publishers of a Gateway say about one of its hosts.
+#[derive(Default)]
+struct Verdict {
+    /// Whether one of them would publish it.
+    is_published: bool,
+    /// Whether one of them would delete its record, because its routes have lost the label or annotation that selects them.
+    is_withdrawn: bool,
+    /// The namespaces of the routes that ask for a record whatever the publishers say.
+    requested_by: BTreeSet<String>,
+}
+
+/// Sorts the hosts of one Gateway into those that its publishers would publish, and the others.
+pub(super) struct PublishedHosts<'a> {
+    gateway: &'a Resource,
+    inputs: &'a Inputs<'a>,
+    publishers: Result<Vec<(&'a String, &'a RouteFilter)>, String>,
+    /// The publishers that would publish at least one host.
+    active: BTreeSet<&'a String>,
+    hosts: BTreeMap<String, Verdict>,
+}
+
+impl<'a> PublishedHosts<'a> {
+    pub(super) fn new(gateway: &'a Resource, inputs: &'a Inputs<'a>) -> Self {
+        let publishers = inputs.topology.publishers.of(gateway);
+        Self { gateway, inputs, publishers, active: BTreeSet::new(), hosts: BTreeMap::new() }
+    }
+
+    /// Adds one host of a route.
+    pub(super) fn add(&mut self, route: &Resource, host: &str) {
+        if self.publishers.as_ref().is_ok_and(Vec::is_empty) {
+            return;
+        }
+        let verdict = self.hosts.entry(host.to_owned()).or_default();
+        if opt_out::opts_in(route) {
+            verdict.requested_by.insert(route.metadata.namespace.clone());
+        }
+        for (name, filter) in self.publishers.iter().flatten() {
+            if !filter.covers(route, host, &self.inputs.topology.namespaces) {
+                continue;
+            }
+            if filter.filters.selects(route) {
+                self.active.insert(name);
+                verdict.is_published = true;
+            } else {
+                verdict.is_withdrawn |= filter.deletes;
+            }
+        }
+    }
+
+    /// Whether a publisher that would publish no host of this Gateway has others to publish. If it has none at all, it may
+    /// have a typo, which must not publish the hosts that it left out before.
+    fn is_meant_for_others(&self, filter: &RouteFilter) -> bool {
+        let Inputs { topology, children, .. } = self.inputs;
+        let publishes = |route: Resource| {
+            let mut hosts = items(&route.spec, "hostnames").iter().map(as_text);
+            filter.filters.selects(&route)
+                && hosts.any(|host| filter.covers(&route, host, &topology.namespaces))
+        };
+        let mut others = topology.all(GATEWAY).filter(|other| other.key() != self.gateway.key());
+        !filter.filters.has_gateway_filter() && others.any(|other| children.of(other.key()).any(publishes))
+    }
+
+    /// Keeps the other hosts out of DNS.
+    pub(super) fn restrict(self, exposed: &mut Exposed) {
+        self.warn_of_hosts_without_target(exposed);
+        let is_left_out = |(host, verdict): &(&String, &Verdict)| {
+            !verdict.is_published
+                && !verdict.requested_by.contains(exposed.claimant(host).key.namespace.as_str())
+                && !exposed.without_dns.contains_key(*host)
+        };
+        let left_out = BTreeMap::from_iter(self.hosts.iter().filter(is_left_out));
+        let is_named = self.gateway.annotation(DNS_PUBLISHER).is_some();
+        let warning = match &self.publishers {
+            _ if left_out.is_empty() => return,
+            Err(why) => Some(format!("the DNS records are left as they are, because {why}")),
+            Ok(_) if is_named => None,
+            Ok(all) => {
+                let meant = all
+                    .iter()
+                    .filter(|(name, it)| self.active.contains(name) || !self.is_meant_for_others(it));
+                let names = Vec::from_iter(meant.map(|(name, _)| name.as_str())).join(",");
+                if names.is_empty() {
+                    return;
+                }
+                Some(format!(
+                    "no DNS record is added for {}, which DNSPublisher {names} leaves out; to keep it that way, set annotation \
+                     {DNS_PUBLISHER} to \"{names}\"; to publish a host, set {DISABLE_DNS_MANAGEMENT} to \"false\" on its route",
+                    listed(&Vec::from_iter(left_out.keys().map(|host| (*host).clone())))
+                ))
+            }
+        };
+        for (host, verdict) in left_out {
+            let how = if is_named && verdict.is_withdrawn { OptOut::Own } else { OptOut::Foreign };
+            exposed.without_dns.insert(host.clone(), how);
+        }
+        if let Some(warning) = warning {
+            exposed.notice(Advisory, Reason::RouteNotPublished, warning);
+        }
+    }
+
+    /// Before DNS management is turned on, names the hosts that have no record only because no publisher has a target for the
+    /// Gateway. Its tunnel is a target of its own, so that will not hold them back.
+    fn warn_of_hosts_without_target(&self, exposed: &mut Exposed) {
+        let Ok(publishers) = &self.publishers else { return };
+        let selected = self.hosts.iter().filter(|(_, verdict)| verdict.is_published);
+        let hosts = Vec::from_iter(selected.map(|(host, _)| host.clone()));
+        let manages_dns = exposed.options.as_ref().is_none_or(|options| options.manages_dns);
+        if manages_dns || hosts.is_empty() || publishers.iter().any(|(_, it)| it.has_target(self.gateway)) {
+            return;
+        }
+        let warning = format!(
+            "no DNSPublisher gives {} a record, because of the Gateway's annotation controller, or the publisher's networks or \
+             record types; removing {DISABLE_DNS_MANAGEMENT} publishes them, so first set it on each route that must stay internal",
+            listed(&hosts)
+        );
+        exposed.notice(Advisory, Reason::RouteNotPublished, warning);
+    }
+}
