@@ -7021,7 +7021,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/api_token.toml (sha256 0c03ac01037521ad3f8fe08e52e70f00de5463d1b39e3a46275695aa47256312)
+    kflare.dev/generated-from: Generated from kinds/api_token.toml (sha256 b02b4572ab0fe24c94245e67f70f1dd8702e47f2d39abd58323854fd969f2566)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -7116,6 +7116,17 @@ spec:
                 required:
                 - name
                 type: object
+              allZonesPermissions:
+                description: Permissions on every zone of the account, including those
+                  added later. Only a grant's `allZonesPermissions` allows them.
+                items:
+                  maxLength: 128
+                  minLength: 1
+                  type: string
+                maxItems: 64
+                minItems: 1
+                type: array
+                x-kubernetes-list-type: set
               allowedIPs:
                 description: The addresses and networks from which the token works.
                   If unset, it works from anywhere.
@@ -7263,9 +7274,10 @@ spec:
             - accountRef
             type: object
             x-kubernetes-validations:
-            - message: 'spec: a token needs at least one right; set zones, buckets
-                or accountPermissions'
-              rule: has(self.zones) || has(self.buckets) || has(self.accountPermissions)
+            - message: 'spec: a token needs at least one right; set zones, allZonesPermissions,
+                buckets or accountPermissions'
+              rule: has(self.zones) || has(self.allZonesPermissions) || has(self.buckets)
+                || has(self.accountPermissions)
           status:
             default:
               observedGeneration: -1
@@ -9413,7 +9425,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/cloudflare_account.toml (sha256
-      fe506bf62b9dc93d6234408c12ab09bcc118601bd6e7c6a97c625608c00feeae) by kindgen,
+      92d17358a8f836b9a8085acd2538eaeed80f2a921fa975b2692c32c211da72f8) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -9767,6 +9779,17 @@ spec:
                     accountPermissions:
                       description: The permissions on the whole account. Each reaches
                         the objects of every tenant.
+                      items:
+                        maxLength: 128
+                        minLength: 1
+                        type: string
+                      maxItems: 64
+                      type: array
+                      x-kubernetes-list-type: set
+                    allZonesPermissions:
+                      description: The permissions on every zone of the account, including
+                        those added later. A token can ask for them on all zones,
+                        or on some.
                       items:
                         maxLength: 128
                         minLength: 1
@@ -11179,7 +11202,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/dns_publisher.toml (sha256 9eb59053bb0085ea3d98d0fd643d2b1368662854b1a5e378fc2d558943476189)
+    kflare.dev/generated-from: Generated from kinds/dns_publisher.toml (sha256 5e21adffd50dd72c30853850fdeea3cd614b7d4904cea24e4f38a4b67c7eb068)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -11265,7 +11288,7 @@ spec:
                 type: string
               defaultTargets:
                 description: The addresses or the hostname for the entries of a DNSEndpoint
-                  that have no targets.
+                  or a ConfigMap that have no targets.
                 items:
                   maxLength: 254
                   minLength: 1
@@ -11274,6 +11297,37 @@ spec:
                 minItems: 1
                 type: array
                 x-kubernetes-list-type: set
+              defaultTargetsFrom:
+                description: Takes `defaultTargets` from elsewhere, and follows its
+                  changes. While the source is missing, the records stay as they are.
+                properties:
+                  configMapKeyRef:
+                    description: 'A value of a ConfigMap: a hostname, or IP addresses
+                      separated by commas or whitespace.'
+                    properties:
+                      key:
+                        description: Key of the value.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                      name:
+                        description: Name of the ConfigMap.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                      namespace:
+                        description: Namespace of the ConfigMap.
+                        maxLength: 63
+                        minLength: 1
+                        type: string
+                    required:
+                    - key
+                    - name
+                    - namespace
+                    type: object
+                required:
+                - configMapKeyRef
+                type: object
               domains:
                 description: Only hosts in these domains are published. With a leading
                   dot, the domain itself is left out. Defaults to every zone of the
@@ -11305,8 +11359,8 @@ spec:
                 type: array
                 x-kubernetes-list-type: set
               forceDefaultTargets:
-                description: Points every host at `defaultTargets`, whatever its object
-                  says.
+                description: Points every host at the default targets, whatever its
+                  object says. The records in a ConfigMap keep their content.
                 type: boolean
               namespaces:
                 description: Only objects in these namespaces are published.
@@ -11331,7 +11385,7 @@ spec:
                 type: boolean
               recordTypes:
                 description: The types of record to manage. Defaults to A, AAAA and
-                  CNAME. Only DNSEndpoints can ask for the others.
+                  CNAME. Only DNSEndpoints and ConfigMaps can ask for the others.
                 items:
                   enum:
                   - A
@@ -11391,6 +11445,35 @@ spec:
                 description: The kinds of object to publish. None is on by default,
                   and `{}` selects every object of a kind.
                 properties:
+                  configMaps:
+                    description: The [lists of records](../computed-records.md) that
+                      another tool writes into ConfigMaps.
+                    items:
+                      properties:
+                        key:
+                          description: Key of the list.
+                          maxLength: 253
+                          minLength: 1
+                          type: string
+                        name:
+                          description: Name of the ConfigMap.
+                          maxLength: 253
+                          minLength: 1
+                          type: string
+                        namespace:
+                          description: Namespace of the ConfigMap.
+                          maxLength: 63
+                          minLength: 1
+                          type: string
+                      required:
+                      - key
+                      - name
+                      - namespace
+                      type: object
+                    maxItems: 64
+                    minItems: 1
+                    type: array
+                    x-kubernetes-list-type: atomic
                   dnsEndpoints:
                     description: The records that DNSEndpoints list. Their CRD comes
                       from external-dns.
@@ -11532,10 +11615,12 @@ spec:
             type: object
             x-kubernetes-preserve-unknown-fields: true
             x-kubernetes-validations:
-            - message: 'forceDefaultTargets: needs defaultTargets; set them, or remove
-                this field'
+            - message: 'forceDefaultTargets: needs defaultTargets or defaultTargetsFrom;
+                set one, or remove this field'
               rule: '!has(self.forceDefaultTargets) || !self.forceDefaultTargets ||
-                has(self.defaultTargets)'
+                has(self.defaultTargets) || has(self.defaultTargetsFrom)'
+            - message: 'defaultTargetsFrom: excludes defaultTargets; remove one'
+              rule: '!has(self.defaultTargets) || !has(self.defaultTargetsFrom)'
           status:
             default:
               observedGeneration: -1
@@ -11652,7 +11737,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/dns_record.toml (sha256 b6b25df6785bb54304579de03cc597409042b5294034a76f154eaf3d7705023e)
+    kflare.dev/generated-from: Generated from kinds/dns_record.toml (sha256 65c2a12d16855ca97e50fdcaf119760f068fe01a660790a3b7c93211243733bc)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -11802,6 +11887,25 @@ spec:
                     maxProperties: 0
                     type: object
                     x-kubernetes-preserve-unknown-fields: true
+                  secretKeyRef:
+                    description: 'A value of a Secret in the same namespace. DNS is
+                      public, so the Secret must have the label `kflare.dev/publish-in-dns:
+                      "true"`. kflare shows the value nowhere.'
+                    properties:
+                      key:
+                        description: Key of the value.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                      name:
+                        description: Name of the Secret.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                    required:
+                    - key
+                    - name
+                    type: object
                   serviceRef:
                     description: The first address of the record's type in the status
                       of a Service of type LoadBalancer in the same namespace.
@@ -11997,8 +12101,8 @@ spec:
             - message: 'contentFrom: an IP address needs type A or AAAA, and a load
                 balancer''s hostname type CNAME; change type'
               rule: |-
-                !has(self.contentFrom) || has(self.contentFrom.configMapKeyRef) || self.type in ['A', 'AAAA']
-                || self.type == 'CNAME' && !has(self.contentFrom.publicIP)
+                !has(self.contentFrom) || has(self.contentFrom.configMapKeyRef) || has(self.contentFrom.secretKeyRef)
+                || self.type in ['A', 'AAAA'] || self.type == 'CNAME' && !has(self.contentFrom.publicIP)
             - message: 'ignoreContentChanges: needs type A, AAAA, CNAME or TXT, and
                 content as the first value; set them, or remove this field'
               rule: '!has(self.ignoreContentChanges) || !self.ignoreContentChanges
@@ -12110,7 +12214,8 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               content:
-                description: The content that the record last got from `spec.contentFrom`.
+                description: The content that the record last got from `spec.contentFrom`,
+                  unless it came from a Secret.
                 type: string
               name:
                 description: Fully qualified name of the record in Cloudflare.

@@ -1,10 +1,10 @@
-# Generated from kinds/api_token.toml (sha256 0c03ac01037521ad3f8fe08e52e70f00de5463d1b39e3a46275695aa47256312) by kindgen, do not edit.
+# Generated from kinds/api_token.toml (sha256 b02b4572ab0fe24c94245e67f70f1dd8702e47f2d39abd58323854fd969f2566) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/api_token.toml (sha256 0c03ac01037521ad3f8fe08e52e70f00de5463d1b39e3a46275695aa47256312) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/api_token.toml (sha256 b02b4572ab0fe24c94245e67f70f1dd8702e47f2d39abd58323854fd969f2566) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: apitokens.kflare.dev
 spec:
@@ -85,6 +85,16 @@ spec:
                 required:
                 - name
                 type: object
+              allZonesPermissions:
+                description: Permissions on every zone of the account, including those added later. Only a grant's `allZonesPermissions` allows them.
+                items:
+                  maxLength: 128
+                  minLength: 1
+                  type: string
+                maxItems: 64
+                minItems: 1
+                type: array
+                x-kubernetes-list-type: set
               allowedIPs:
                 description: The addresses and networks from which the token works. If unset, it works from anywhere.
                 items:
@@ -216,8 +226,8 @@ spec:
             - accountRef
             type: object
             x-kubernetes-validations:
-            - message: "spec: a token needs at least one right; set zones, buckets or accountPermissions"
-              rule: has(self.zones) || has(self.buckets) || has(self.accountPermissions)
+            - message: "spec: a token needs at least one right; set zones, allZonesPermissions, buckets or accountPermissions"
+              rule: has(self.zones) || has(self.allZonesPermissions) || has(self.buckets) || has(self.accountPermissions)
           status:
             default:
               observedGeneration: -1

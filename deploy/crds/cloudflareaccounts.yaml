@@ -1,10 +1,10 @@
-# Generated from kinds/cloudflare_account.toml (sha256 fe506bf62b9dc93d6234408c12ab09bcc118601bd6e7c6a97c625608c00feeae) by kindgen, do not edit.
+# Generated from kinds/cloudflare_account.toml (sha256 92d17358a8f836b9a8085acd2538eaeed80f2a921fa975b2692c32c211da72f8) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/cloudflare_account.toml (sha256 fe506bf62b9dc93d6234408c12ab09bcc118601bd6e7c6a97c625608c00feeae) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/cloudflare_account.toml (sha256 92d17358a8f836b9a8085acd2538eaeed80f2a921fa975b2692c32c211da72f8) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: cloudflareaccounts.kflare.dev
 spec:
@@ -291,6 +291,15 @@ spec:
                   properties:
                     accountPermissions:
                       description: The permissions on the whole account. Each reaches the objects of every tenant.
+                      items:
+                        maxLength: 128
+                        minLength: 1
+                        type: string
+                      maxItems: 64
+                      type: array
+                      x-kubernetes-list-type: set
+                    allZonesPermissions:
+                      description: The permissions on every zone of the account, including those added later. A token can ask for them on all zones, or on some.
                       items:
                         maxLength: 128
                         minLength: 1

@@ -1,10 +1,10 @@
-# Generated from kinds/dns_publisher.toml (sha256 9eb59053bb0085ea3d98d0fd643d2b1368662854b1a5e378fc2d558943476189) by kindgen, do not edit.
+# Generated from kinds/dns_publisher.toml (sha256 5e21adffd50dd72c30853850fdeea3cd614b7d4904cea24e4f38a4b67c7eb068) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/dns_publisher.toml (sha256 9eb59053bb0085ea3d98d0fd643d2b1368662854b1a5e378fc2d558943476189) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/dns_publisher.toml (sha256 5e21adffd50dd72c30853850fdeea3cd614b7d4904cea24e4f38a4b67c7eb068) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: dnspublishers.kflare.dev
 spec:
@@ -77,7 +77,7 @@ spec:
                 maxLength: 500
                 type: string
               defaultTargets:
-                description: The addresses or the hostname for the entries of a DNSEndpoint that have no targets.
+                description: The addresses or the hostname for the entries of a DNSEndpoint or a ConfigMap that have no targets.
                 items:
                   maxLength: 254
                   minLength: 1
@@ -86,6 +86,35 @@ spec:
                 minItems: 1
                 type: array
                 x-kubernetes-list-type: set
+              defaultTargetsFrom:
+                description: Takes `defaultTargets` from elsewhere, and follows its changes. While the source is missing, the records stay as they are.
+                properties:
+                  configMapKeyRef:
+                    description: "A value of a ConfigMap: a hostname, or IP addresses separated by commas or whitespace."
+                    properties:
+                      key:
+                        description: Key of the value.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                      name:
+                        description: Name of the ConfigMap.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                      namespace:
+                        description: Namespace of the ConfigMap.
+                        maxLength: 63
+                        minLength: 1
+                        type: string
+                    required:
+                    - key
+                    - name
+                    - namespace
+                    type: object
+                required:
+                - configMapKeyRef
+                type: object
               domains:
                 description: Only hosts in these domains are published. With a leading dot, the domain itself is left out. Defaults to every zone of the account.
                 items:
@@ -114,7 +143,7 @@ spec:
                 type: array
                 x-kubernetes-list-type: set
               forceDefaultTargets:
-                description: Points every host at `defaultTargets`, whatever its object says.
+                description: Points every host at the default targets, whatever its object says. The records in a ConfigMap keep their content.
                 type: boolean
               namespaces:
                 description: Only objects in these namespaces are published.
@@ -136,7 +165,7 @@ spec:
                 description: Whether records are proxied, unless an object sets the annotation `cloudflare-proxied`. Defaults to false.
                 type: boolean
               recordTypes:
-                description: The types of record to manage. Defaults to A, AAAA and CNAME. Only DNSEndpoints can ask for the others.
+                description: The types of record to manage. Defaults to A, AAAA and CNAME. Only DNSEndpoints and ConfigMaps can ask for the others.
                 items:
                   enum:
                   - A
@@ -188,6 +217,34 @@ spec:
               sources:
                 description: The kinds of object to publish. None is on by default, and `{}` selects every object of a kind.
                 properties:
+                  configMaps:
+                    description: The [lists of records](../computed-records.md) that another tool writes into ConfigMaps.
+                    items:
+                      properties:
+                        key:
+                          description: Key of the list.
+                          maxLength: 253
+                          minLength: 1
+                          type: string
+                        name:
+                          description: Name of the ConfigMap.
+                          maxLength: 253
+                          minLength: 1
+                          type: string
+                        namespace:
+                          description: Namespace of the ConfigMap.
+                          maxLength: 63
+                          minLength: 1
+                          type: string
+                      required:
+                      - key
+                      - name
+                      - namespace
+                      type: object
+                    maxItems: 64
+                    minItems: 1
+                    type: array
+                    x-kubernetes-list-type: atomic
                   dnsEndpoints:
                     description: The records that DNSEndpoints list. Their CRD comes from external-dns.
                     nullable: true
@@ -321,8 +378,10 @@ spec:
             type: object
             x-kubernetes-preserve-unknown-fields: true
             x-kubernetes-validations:
-            - message: "forceDefaultTargets: needs defaultTargets; set them, or remove this field"
-              rule: "!has(self.forceDefaultTargets) || !self.forceDefaultTargets || has(self.defaultTargets)"
+            - message: "forceDefaultTargets: needs defaultTargets or defaultTargetsFrom; set one, or remove this field"
+              rule: "!has(self.forceDefaultTargets) || !self.forceDefaultTargets || has(self.defaultTargets) || has(self.defaultTargetsFrom)"
+            - message: "defaultTargetsFrom: excludes defaultTargets; remove one"
+              rule: "!has(self.defaultTargets) || !has(self.defaultTargetsFrom)"
           status:
             default:
               observedGeneration: -1

@@ -1,10 +1,10 @@
-# Generated from kinds/dns_record.toml (sha256 b6b25df6785bb54304579de03cc597409042b5294034a76f154eaf3d7705023e) by kindgen, do not edit.
+# Generated from kinds/dns_record.toml (sha256 65c2a12d16855ca97e50fdcaf119760f068fe01a660790a3b7c93211243733bc) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/dns_record.toml (sha256 b6b25df6785bb54304579de03cc597409042b5294034a76f154eaf3d7705023e) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/dns_record.toml (sha256 65c2a12d16855ca97e50fdcaf119760f068fe01a660790a3b7c93211243733bc) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: dnsrecords.kflare.dev
 spec:
@@ -132,6 +132,23 @@ spec:
                     maxProperties: 0
                     type: object
                     x-kubernetes-preserve-unknown-fields: true
+                  secretKeyRef:
+                    description: "A value of a Secret in the same namespace. DNS is public, so the Secret must have the label `kflare.dev/publish-in-dns: \"true\"`. kflare shows the value nowhere."
+                    properties:
+                      key:
+                        description: Key of the value.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                      name:
+                        description: Name of the Secret.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                    required:
+                    - key
+                    - name
+                    type: object
                   serviceRef:
                     description: The first address of the record's type in the status of a Service of type LoadBalancer in the same namespace.
                     properties:
@@ -280,8 +297,8 @@ spec:
               rule: "(has(self.content) ? 1 : 0) + (has(self.data) ? 1 : 0) + (has(self.tunnelRef) ? 1 : 0) + (has(self.contentFrom) ? 1 : 0) == 1"
             - message: "contentFrom: an IP address needs type A or AAAA, and a load balancer's hostname type CNAME; change type"
               rule: |-
-                !has(self.contentFrom) || has(self.contentFrom.configMapKeyRef) || self.type in ['A', 'AAAA']
-                || self.type == 'CNAME' && !has(self.contentFrom.publicIP)
+                !has(self.contentFrom) || has(self.contentFrom.configMapKeyRef) || has(self.contentFrom.secretKeyRef)
+                || self.type in ['A', 'AAAA'] || self.type == 'CNAME' && !has(self.contentFrom.publicIP)
             - message: "ignoreContentChanges: needs type A, AAAA, CNAME or TXT, and content as the first value; set them, or remove this field"
               rule: "!has(self.ignoreContentChanges) || !self.ignoreContentChanges || has(self.content) && self.type in ['A', 'AAAA', 'CNAME', 'TXT']"
             - message: "tunnelRef: only a CNAME record can point to a tunnel; set type to CNAME"
@@ -376,7 +393,7 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               content:
-                description: The content that the record last got from `spec.contentFrom`.
+                description: The content that the record last got from `spec.contentFrom`, unless it came from a Secret.
                 type: string
               name:
                 description: Fully qualified name of the record in Cloudflare.

@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 8b28650ae2b7a99ab8feebe85b1ed4351d315c994c7a3915ddc4921dc06cd436) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 a738e2d2dfa9fe5cbf00b58fb8329b648782b751c0dd10393fcdfd3e45c0e2a3) by kindgen, do not edit.
 apiVersion: v1
 kind: Namespace
 metadata:

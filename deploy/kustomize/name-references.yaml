@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 8b28650ae2b7a99ab8feebe85b1ed4351d315c994c7a3915ddc4921dc06cd436) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 a738e2d2dfa9fe5cbf00b58fb8329b648782b751c0dd10393fcdfd3e45c0e2a3) by kindgen, do not edit.
 # Copy this file beside your kustomization.yaml, and list it there under `configurations`.
 nameReference:
   # kustomize does not know these references of routes either.
@@ -144,6 +144,8 @@ nameReference:
   - kind: ConfigMap
     version: v1
     fieldSpecs:
+      - {group: kflare.dev, kind: DNSPublisher, path: spec/sources/configMaps/name}
+      - {group: kflare.dev, kind: DNSPublisher, path: spec/defaultTargetsFrom/configMapKeyRef/name}
       - {group: kflare.dev, kind: WorkerScript, path: spec/scriptConfigMapRef/name}
       - {group: kflare.dev, kind: DNSRecord, path: spec/contentFrom/configMapKeyRef/name}
   - kind: D1Database
@@ -199,6 +201,7 @@ nameReference:
       - {group: kflare.dev, kind: PagesProject, path: spec/production/bindings/secretKeyRef/name}
       - {group: kflare.dev, kind: PagesProject, path: spec/preview/bindings/secretKeyRef/name}
       - {group: kflare.dev, kind: WorkerScript, path: spec/bindings/secretKeyRef/name}
+      - {group: kflare.dev, kind: DNSRecord, path: spec/contentFrom/secretKeyRef/name}
   - kind: Service
     version: v1
     fieldSpecs:

@@ -1,4 +1,4 @@
-# Generated from kinds/dns_publisher.toml (sha256 9eb59053bb0085ea3d98d0fd643d2b1368662854b1a5e378fc2d558943476189) by kindgen, do not edit.
+# Generated from kinds/dns_publisher.toml (sha256 5e21adffd50dd72c30853850fdeea3cd614b7d4904cea24e4f38a4b67c7eb068) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: DNSPublisher
 metadata:

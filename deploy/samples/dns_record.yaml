@@ -1,4 +1,4 @@
-# Generated from kinds/dns_record.toml (sha256 b6b25df6785bb54304579de03cc597409042b5294034a76f154eaf3d7705023e) by kindgen, do not edit.
+# Generated from kinds/dns_record.toml (sha256 65c2a12d16855ca97e50fdcaf119760f068fe01a660790a3b7c93211243733bc) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: DNSRecord
 metadata:

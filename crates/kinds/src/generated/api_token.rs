@@ -1,4 +1,4 @@
-// Generated from kinds/api_token.toml (sha256 0c03ac01037521ad3f8fe08e52e70f00de5463d1b39e3a46275695aa47256312) by kindgen, do not edit.
+// Generated from kinds/api_token.toml (sha256 b02b4572ab0fe24c94245e67f70f1dd8702e47f2d39abd58323854fd969f2566) by kindgen, do not edit.
 //! The metadata of APIToken.
 
 use crate::Reason;

@@ -1,4 +1,4 @@
-// Generated from kinds/cloudflare_account.toml (sha256 fe506bf62b9dc93d6234408c12ab09bcc118601bd6e7c6a97c625608c00feeae) by kindgen, do not edit.
+// Generated from kinds/cloudflare_account.toml (sha256 92d17358a8f836b9a8085acd2538eaeed80f2a921fa975b2692c32c211da72f8) by kindgen, do not edit.
 //! The metadata of CloudflareAccount.
 
 use crate::Reason;

@@ -1,4 +1,4 @@
-// Generated from kinds/dns_record.toml (sha256 b6b25df6785bb54304579de03cc597409042b5294034a76f154eaf3d7705023e) by kindgen, do not edit.
+// Generated from kinds/dns_record.toml (sha256 65c2a12d16855ca97e50fdcaf119760f068fe01a660790a3b7c93211243733bc) by kindgen, do not edit.
 //! The metadata of DNSRecord.
 
 use crate::Reason;
@@ -41,15 +41,26 @@ pub(crate) static KIND: Kind = Kind {
             not_ready: Reason::TunnelNotReady,
         },
     ],
-    inputs: &[Input {
-        field: "contentFrom.configMapKeyRef",
-        source: Source::ConfigMap,
-        keys: None,
-        wire: None,
-        required_with: None,
-        not_found: Reason::SourceUnavailable,
-        key_missing: Reason::SourceUnavailable,
-    }],
+    inputs: &[
+        Input {
+            field: "contentFrom.configMapKeyRef",
+            source: Source::ConfigMap,
+            keys: None,
+            wire: None,
+            required_with: None,
+            not_found: Reason::SourceUnavailable,
+            key_missing: Reason::SourceUnavailable,
+        },
+        Input {
+            field: "contentFrom.secretKeyRef",
+            source: Source::Secret,
+            keys: None,
+            wire: None,
+            required_with: None,
+            not_found: Reason::SourceUnavailable,
+            key_missing: Reason::SourceUnavailable,
+        },
+    ],
     secret: None,
     issued: None,
     shape: Shape::Object,
