@@ -182,11 +182,7 @@ fn dns(hosts: &Hosts<'_>, host: &str, entry: &Entry<'_>, reported: &Reported<'_>
         (to.tunnel, to.origin) = (None, Some(link));
     }
     if to.links.is_empty() {
-        let health = match entry.unserved.is_empty() {
-            true => State::Warning.because("create a DNSRecord, unless the record is managed elsewhere"),
-            false => State::Unchecked.because(""),
-        };
-        to.links.push(Step::DNS.link("no record in this cluster", health));
+        to.links.push(Step::DNS.link("no record in this cluster", without_record(hosts, host, entry)));
         to.tunnel = hosts.covering(host).find_map(|(_, it)| it.rules.first()).map(|it| it.tunnel.clone());
     }
     to
@@ -205,9 +201,32 @@ fn published(hosts: &Hosts<'_>, entry: &Entry<'_>, to: &mut Resolution) {
     let sets = all.filter(|it| it.link.health.state < State::Broken).flat_map(|it| &it.sets);
     let targets = BTreeSet::from_iter(sets.clone().flat_map(|it| &it.targets).map(String::as_str));
     to.is_proxied = sets.map(|it| it.proxied).reduce(|all, it| all && it);
-    to.tunnel = targets.iter().find_map(|it| hosts.tunnels.get(*it)).cloned();
+    to.tunnel = targets.iter().find_map(|it| tunnel_at(hosts, it, to.is_proxied == Some(true)));
     let name = if targets.is_empty() { "unknown".to_owned() } else { Vec::from_iter(targets).join(", ") };
     to.origin = (!to.links.is_empty()).then(|| Step::Origin.link(name, State::Unchecked.because("")));
+}
+
+/// Returns the tunnel that a record's target stands for. The proxy follows aliases itself.
+fn tunnel_at(hosts: &Hosts<'_>, target: &str, is_proxied: bool) -> Option<TunnelSource> {
+    hosts.tunnels.get(if is_proxied { hosts.aliases.last(target) } else { target }).cloned()
+}
+
+/// Judges a host that has no record. It may be internal on purpose.
+fn without_record(hosts: &Hosts<'_>, host: &str, entry: &Entry<'_>) -> Health {
+    let has_record = |entry: &Entry<'_>| !entry.records.is_empty() || !entry.publications.is_empty();
+    let has_hosts_with_records =
+        |domain: &str| hosts.entries.iter().any(|(name, entry)| name.ends_with(domain) && has_record(entry));
+    match host.strip_prefix('*') {
+        _ if !entry.unserved.is_empty() => State::Unchecked.because(""),
+        Some(domain) if has_hosts_with_records(domain) => {
+            State::Unchecked.because("only the hosts with a record of their own are public")
+        }
+        Some(_) => State::Warning
+            .because("give each public host a record; a wildcard record would publish all of them"),
+        None => State::Warning.because(
+            "if the host should be public, create a DNSRecord, unless the record is managed elsewhere",
+        ),
+    }
 }
 
 fn records(hosts: &Hosts<'_>, entry: &Entry<'_>) -> Resolution {
@@ -218,10 +237,7 @@ fn records(hosts: &Hosts<'_>, entry: &Entry<'_>) -> Resolution {
         let content = record.spec_str("/content").or(record.status_str("/content")).unwrap_or_default();
         let is_proxied = record.spec["proxied"].as_bool().unwrap_or(key.is_some());
         let address = key.as_ref().and_then(|it| tunnel_address(snapshot.get(PARAMETERS_KIND, it)?));
-        let tunnel = hosts
-            .tunnels
-            .get(&address.unwrap_or(canonical(content)))
-            .cloned()
+        let tunnel = tunnel_at(hosts, &address.unwrap_or(canonical(content)), is_proxied)
             .or(key.map(TunnelSource::Tunnel));
         // A published Gateway does not show the default tunnel's address.
         let may_be_default =

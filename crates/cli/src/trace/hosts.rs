@@ -20,6 +20,7 @@ use plan::routing::tunnel::rules::assemble;
 use plan::{MemberId, OwnerKey};
 use serde_json::{Value, json};
 
+use super::aliases::Aliases;
 use super::health::{NOT_RECONCILED, judged};
 use super::private::{self, PrivateRoute};
 use super::published::{self, Publication};
@@ -83,6 +84,7 @@ pub(crate) struct Hosts<'s> {
     pub(super) zones: BTreeMap<String, &'s Resource>,
     /// By the target of their CNAME records.
     pub(super) tunnels: BTreeMap<String, TunnelSource>,
+    pub(super) aliases: Aliases,
     pub(super) private: Vec<PrivateRoute<'s>>,
     /// The problems of each owner's manifest.
     notices: BTreeMap<MemberId, Warnings>,
@@ -108,6 +110,7 @@ impl<'s> Hosts<'s> {
             entries: BTreeMap::new(),
             zones: zones.into_iter().map(|it| (canonical(as_text(&it.spec["name"])), it)).collect(),
             tunnels: snapshot.all(PARAMETERS_KIND).filter_map(tunnel).collect(),
+            aliases: Aliases::default(),
             private: Vec::new(),
             notices: BTreeMap::new(),
             reports: BTreeMap::new(),
@@ -119,6 +122,8 @@ impl<'s> Hosts<'s> {
         hosts.add_configurations();
         hosts.add_owners(snapshot.view());
         published::add(&mut hosts);
+        let with_target = |(host, entry): (&String, _)| Some((host.clone(), cname_target(snapshot, entry)?));
+        hosts.aliases = Aliases::new(hosts.entries.iter().filter_map(with_target).collect());
         unserved::add(&mut hosts);
         clusters::add_kept(&mut hosts);
         hosts
@@ -256,12 +261,11 @@ impl<'s> Hosts<'s> {
             object.iter().for_each(|it| self.add_reports(&id, it));
             let held = self.hold(&id, &standing, was_served);
             self.held.extend(held.map(|it| (id.clone(), it)));
-            let manages_dns = exposed.options.as_ref().is_none_or(|it| it.manages_dns);
             for host in exposed.hosts.iter().flatten() {
                 self.entry(host).owners.push(Owner {
                     id: id.clone(),
                     tunnel: tunnel.clone(),
-                    manages_dns,
+                    manages_dns: exposed.wants_record(host),
                     was_served,
                 });
             }
@@ -327,4 +331,17 @@ impl<'s> Hosts<'s> {
 
 pub(super) fn tunnel_address(tunnel: &Resource) -> Option<String> {
     Some(format!("{}.{TUNNEL_DOMAIN}", tunnel.status_str("/tunnelID")?))
+}
+
+/// Returns the target of a host's CNAME. A DNSRecord takes precedence over a publisher's record.
+fn cname_target(snapshot: &Snapshot, entry: &Entry<'_>) -> Option<String> {
+    let Some(record) = entry.records.first() else {
+        let mut sets = entry.publications.iter().flat_map(|publication| &publication.sets);
+        return sets.find(|set| set.kind == "CNAME")?.targets.first().cloned();
+    };
+    if let Some(tunnel) = targets(RECORD_KIND, record, PARAMETERS_KIND).pop() {
+        return tunnel_address(snapshot.get(PARAMETERS_KIND, &tunnel)?);
+    }
+    let content = record.spec_str("/content").or(record.status_str("/content"));
+    content.filter(|_| record.spec["type"] == "CNAME").map(canonical)
 }

@@ -4,6 +4,7 @@
 //! arranges the resources. Whether a problem takes a host down is decided in `plan::model::verdict`.
 
 mod access;
+mod aliases;
 mod clusters;
 mod edge;
 mod health;

@@ -194,6 +194,9 @@ fn no_route(hosts: &Hosts<'_>, name: &str, rules: &[&Rule]) -> Link {
     });
     let health = match skipped {
         Some(why) => State::Broken.because(why),
+        None if hosts.aliases.is_alias(name) => {
+            State::Unchecked.because("an alias for other hosts needs none")
+        }
         None if rules.is_empty() => State::Warning
             .because("create a TunnelConfiguration, unless the tunnel's rules are managed elsewhere"),
         None => State::Broken.because("no route of the tunnel matches this host and path; add one"),

@@ -3,6 +3,7 @@
 //! The `response` module formats the result.
 
 use kinds::cloudflared::{AddressError, Configuration, ValidationError};
+use kinds::hooks::domain_name::canonical;
 use kinds::json::text;
 use kinds::listing::abridged;
 use kinds::names::ingress::TUNNEL_DOMAIN;
@@ -164,8 +165,31 @@ impl Route {
         if is_proxied { Ok(()) } else { Err(End::DnsOnly) }
     }
 
+    /// Returns the ID of the tunnel that the record points at, directly or through other CNAMEs of the zone's account.
+    fn follow_aliases(&mut self, cloudflare: &Cloudflare) -> Option<String> {
+        let (mut record, account) = (self.record.clone()?, self.zone.as_ref()?["account"]["id"].clone());
+        let zones =
+            Vec::from_iter(cloudflare.zones().into_iter().filter(|zone| zone["account"]["id"] == account));
+        let mut aliases = Vec::new();
+        while tunnel_of(&record).is_none() {
+            let alias = canonical(text(&record, "content"));
+            if record["type"] != "CNAME" || aliases.contains(&alias) {
+                return None;
+            }
+            let zone = dns::zone_of(zones.clone(), &alias)?;
+            let answering =
+                dns::answering(cloudflare.records(text(&zone, "id")), text(&zone, "name"), &alias);
+            record = answering.into_iter().find(|record| record["type"] == "CNAME")?;
+            aliases.push(alias);
+        }
+        if !aliases.is_empty() {
+            self.notes.push(format!("the record leads to the tunnel through {}", aliases.join(", ")));
+        }
+        tunnel_of(&record)
+    }
+
     fn find_tunnel(&mut self, cloudflare: &Cloudflare) -> Result<(), End> {
-        let id = self.record.as_ref().and_then(tunnel_of).ok_or(End::Elsewhere)?;
+        let id = self.follow_aliases(cloudflare).ok_or(End::Elsewhere)?;
         let tunnel = cloudflare.tunnels().into_iter().find(|tunnel| text(tunnel, "id") == id);
         let tunnel = tunnel.ok_or(End::NoTunnel(id))?;
         let account = self.zone.as_ref().map(|zone| text(&zone["account"], "id").to_owned());

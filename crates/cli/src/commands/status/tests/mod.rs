@@ -1,5 +1,6 @@
 //! Tests `kflare status` on clusters that the operator has reconciled.
 
+mod aliases;
 mod verdicts;
 
 use expect_test::expect;

@@ -110,6 +110,9 @@ fn records(cloudflare: &Cloudflare, [web, down, bare, odd, gone, foreign]: [&Str
     put(&zone, "elsewhere.example.com", "A", "192.0.2.1", true);
     put(&zone, "mail.example.com", "TXT", "\"only text\"", false);
     put(&zone, "below.exists.example.com", "A", "192.0.2.1", true);
+    put(&zone, "aliased.wild.example.com", "CNAME", "grey.example.com", true);
+    put(&zone, "there.example.com", "CNAME", "back.example.com", true);
+    put(&zone, "back.example.com", "CNAME", "there.example.com", true);
     let nested = cloudflare.add_zone(ACCOUNT, "dev.example.com", Plan::Pro);
     leads(&nested, "dev.example.com", web);
 }
@@ -138,6 +141,14 @@ fn lines(requests: &[(&str, &str)]) -> String {
         format!("{host:.30}{uri}: {} {end}{rule}: {message}\n", response.status().as_u16())
     };
     requests.iter().map(line).collect()
+}
+
+#[test]
+fn a_record_leads_to_a_tunnel_through_an_alias_but_not_through_a_loop() {
+    let edge = edge();
+    let aliased = facts(&edge, "/", "aliased.wild.example.com");
+    assert_eq!((&aliased["status"], &aliased["tunnel"]["name"]), (&json!(200), &json!("web")), "{aliased}");
+    assert_eq!(facts(&edge, "/", "there.example.com")["status"], 404);
 }
 
 #[test]
