@@ -1,8 +1,8 @@
-//! Fuzzes two conversions of `kflare export`. The input is JSON, which serves as a Page Rule and as the workload of
-//! external-dns. The text of a Page Rule must stay inside the string literals of an expression.
+//! Fuzzes three conversions of `kflare export`. The input serves as the configuration of cloudflared, and if it is JSON, as
+//! a Page Rule and as the workload of external-dns. The text of a Page Rule must stay inside the string literals of an expression.
 
 use cli::commands::sandbox::objects_of;
-use cli::export::{external_dns, page_rules};
+use cli::export::{Converted, cloudflared, external_dns, page_rules};
 use kinds::Resource;
 use serde_json::Value;
 
@@ -22,12 +22,17 @@ const WORDS: [&str; 11] = [
 ];
 
 pub(crate) fn run(input: &[u8]) {
+    if let Ok(converted) = cloudflared::convert(&String::from_utf8_lossy(input), "main", None) {
+        assert_eq!(objects_of("tunnel.yaml", &converted.manifests).map(|all| all.len()).ok(), Some(2));
+    }
     let Ok(input) = serde_json::from_slice::<Value>(input) else { return };
     for spec in page_rules::specs_of(&input, &mut Vec::new()).unwrap_or_default().values() {
         let expressions = [&spec["expression"], &spec["targetURL"]["expression"]];
         expressions.into_iter().filter_map(Value::as_str).for_each(check_expression);
     }
-    let Ok(text) = external_dns::publishers(&[input], "main") else { return };
+    let Ok(Converted { manifests: text, .. }) = external_dns::publishers(&[input], "main", None) else {
+        return;
+    };
     // Only a workload without a name gives a manifest that cannot be read.
     for publisher in objects_of("publisher.yaml", &text).unwrap_or_default() {
         let publisher = Resource { spec: publisher["spec"].clone(), ..Resource::default() };

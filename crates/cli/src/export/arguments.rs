@@ -74,6 +74,13 @@ pub struct ExportArguments {
     #[arg(long, env = "KFLARE_FROM_EXTERNAL_DNS", value_name = "FILE", conflicts_with_all = ["kinds", "zone", "output", "from_zone_file"])]
     pub from_external_dns: Option<PathBuf>,
 
+    /// Convert cloudflared's configuration in this file, or - for standard input, to a Tunnel and its rules
+    ///
+    /// The file may also be a ConfigMap or a Secret that holds the configuration. This needs no account and no token. The
+    /// Tunnel is a new one, and refers to the CloudflareAccount `main` unless --account-ref names another.
+    #[arg(long, env = "KFLARE_FROM_CLOUDFLARED", value_name = "FILE", conflicts_with_all = ["kinds", "zone", "output", "observe", "from_zone_file", "from_external_dns"])]
+    pub from_cloudflared: Option<PathBuf>,
+
     /// Base URL of the Cloudflare API
     #[arg(long, env = "CLOUDFLARE_API_URL", value_name = "URL", default_value = operator::cloudflare::transport::BASE_URL, value_parser = trimmed)]
     pub cloudflare_api_url: String,
@@ -83,7 +90,7 @@ impl ExportArguments {
     pub(crate) fn account_id(&self) -> anyhow::Result<&str> {
         let id = self.account_id.as_deref();
         let id = id.context(
-            "nothing to export: pass --account-id ID, --from-zone-file FILE or --from-external-dns FILE",
+            "nothing to export: pass --account-id ID, --from-zone-file FILE, --from-external-dns FILE or --from-cloudflared FILE",
         )?;
         account_id(id)
     }
@@ -161,7 +168,7 @@ fn directory(text: &str) -> Result<PathBuf, &'static str> {
     }
 }
 
-const USAGE: &str = "kflare export --account-id <ID> [OPTIONS]\n       kflare export --from-zone-file <FILE> [OPTIONS]\n       kflare export --from-external-dns <FILE> [OPTIONS]";
+const USAGE: &str = "kflare export --account-id <ID> [OPTIONS]\n       kflare export --from-zone-file <FILE> [OPTIONS]\n       kflare export --from-external-dns <FILE> [OPTIONS]\n       kflare export --from-cloudflared <FILE> [OPTIONS]";
 
 const EXAMPLES: &str = "\
 kflare export only reads from Cloudflare, and needs no cluster. Applying the manifests of an account changes nothing
@@ -181,4 +188,7 @@ Examples:
   kflare export --from-zone-file example.com.zone > records.yaml
 
   # Convert a running external-dns
-  kubectl get deploy/external-dns -o yaml | kflare export --from-external-dns -";
+  kubectl get deploy/external-dns -o yaml | kflare export --from-external-dns -
+
+  # Convert the configuration of your own cloudflared
+  kubectl get configmap/cloudflared -o yaml | kflare export --from-cloudflared -";

@@ -1,6 +1,8 @@
-//! Reads the objects of a Cloudflare account, a zone file or the flags of external-dns, and converts them to manifests.
+//! Reads the objects of a Cloudflare account, a zone file, the flags of external-dns or the configuration of cloudflared,
+//! and converts them to manifests.
 
 pub mod arguments;
+pub mod cloudflared;
 pub(crate) mod convert;
 pub(crate) mod coverage;
 pub mod external_dns;
@@ -15,3 +17,12 @@ mod url_pattern;
 pub(crate) mod verify;
 pub(crate) mod yaml;
 pub(crate) mod zone_file;
+
+/// The result of converting another tool's configuration.
+#[derive(Debug)]
+pub struct Converted {
+    /// The manifests, as YAML.
+    pub manifests: String,
+    /// What was left out, and what to do next.
+    pub summary: String,
+}

@@ -14,7 +14,7 @@ pub(crate) mod tests;
 use std::io::{self, Write};
 use std::sync::Arc;
 
-use anyhow::{Context, bail};
+use anyhow::{Context, anyhow, bail};
 use cf_api::token::Secret;
 use operator::Config;
 use operator::reader::Reader;
@@ -24,7 +24,7 @@ use crate::cloudflare::TOKEN;
 use crate::cloudflare::calls::Calls;
 use crate::export::arguments::ExportArguments;
 use crate::export::object::Inventory;
-use crate::export::{convert, external_dns, read, zone_file};
+use crate::export::{Converted, cloudflared, convert, external_dns, read, zone_file};
 use crate::flags::cloudflare_url;
 use crate::flags::manifests::ManifestArguments;
 use crate::manifest::{self, source};
@@ -34,8 +34,23 @@ use crate::output::{Progress, ProgressHandle, escaped};
 /// Fails, without writing anything, if the input cannot be read, nothing can be exported or a file already exists.
 pub fn execute(arguments: &ExportArguments) -> anyhow::Result<()> {
     log::begin(log::Level::Error, log::Format::Text);
+    let (account, namespace) =
+        (arguments.account_ref.as_deref().unwrap_or("main"), arguments.namespace.as_deref());
     if let Some(path) = &arguments.from_external_dns {
-        return publishers(path, arguments.account_ref.as_deref().unwrap_or("main"));
+        let manifests = manifest::read(&[path.to_owned()], &ManifestArguments::default())?;
+        let objects = Vec::from_iter(manifests.into_iter().map(|it| it.object));
+        return print(&external_dns::publishers(&objects, account, namespace)?);
+    }
+    if let Some(path) = &arguments.from_cloudflared {
+        let name = escaped(&source::name(path));
+        if path.as_os_str() != "-" && (path.is_dir() || !path.exists()) {
+            bail!("{name} is not a file: pass cloudflared's configuration file, or - for standard input");
+        }
+        let converted = cloudflared::convert(&manifest::read_text(path)?, account, namespace);
+        return print(
+            &converted
+                .map_err(|error| anyhow!("cannot convert {name}: {}", escaped(&format!("{error:#}"))))?,
+        );
     }
     if let Some(directory) = arguments.output.as_ref().filter(|_| !arguments.force) {
         files::ensure_new(directory, [files::KUSTOMIZATION])?;
@@ -70,20 +85,12 @@ pub fn execute(arguments: &ExportArguments) -> anyhow::Result<()> {
     Ok(())
 }
 
-fn publishers(path: &std::path::Path, account: &str) -> anyhow::Result<()> {
-    let manifests = manifest::read(&[path.to_owned()], &ManifestArguments::default())?;
-    let objects = Vec::from_iter(manifests.into_iter().map(|it| it.object));
-    let text = external_dns::publishers(&objects, account)?;
-    io::stdout().lock().write_all(text.as_bytes()).context("cannot write to standard output")?;
-    if objects.iter().any(|it| it.to_string().contains("\"envFrom\"")) {
-        eprintln!(
-            "The variables in envFrom were not read. If one starts with EXTERNAL_DNS_, add its setting to the spec."
-        );
-    }
-    eprintln!(
-        "The DNSPublisher only observes. Apply it and wait until it is Ready, then stop external-dns, and remove the annotation {}.",
-        kinds::names::MANAGEMENT_POLICY
-    );
+fn print(converted: &Converted) -> anyhow::Result<()> {
+    io::stdout()
+        .lock()
+        .write_all(converted.manifests.as_bytes())
+        .context("cannot write to standard output")?;
+    eprint!("{}", converted.summary);
     Ok(())
 }
 

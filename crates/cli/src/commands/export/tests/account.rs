@@ -62,6 +62,7 @@ fn a_zone_is_exported_with_what_it_uses() {
             Not covered by kflare, and not read:
               In zones: certificates, Snippets, custom hostnames, Waiting Rooms, Spectrum
               In the account: Zero Trust other than Access, load balancers, Pages deployments, Hyperdrive, Vectorize, Logpush, internal zones, members
+              API tokens, which kflare cannot adopt: write an APIToken for each, move its consumers, and then delete the old token
               In Workers, though uploads keep them: keys, unknown bindings, settings without a field, consumers if one queue is not exported
               The r2.dev address, locks and notifications of buckets, all stored data, and any other product that has no kind
 

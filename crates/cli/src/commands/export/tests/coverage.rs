@@ -171,3 +171,13 @@ fn a_large_object_is_exported_if_kubernetes_can_store_it() {
         );
     });
 }
+
+#[test]
+fn the_summary_names_each_kind_that_is_never_exported() {
+    let products = crate::export::coverage::PRODUCTS.join("\n");
+    let never = Vec::from_iter(kinds::KINDS.iter().filter(|kind| kind.traits().is_credential));
+    assert!(!never.is_empty());
+    for kind in never {
+        assert!(products.contains(kind.name), "{}", kind.name);
+    }
+}

@@ -1,0 +1,243 @@
+//! Tests that a converted configuration routes as the file does, and that the summary names what it lacks.
+
+use base64::Engine as _;
+use expect_test::expect;
+
+use super::*;
+use crate::manifest;
+
+/// Configurations with the verdicts of cloudflared's own packages.
+const CASES: &str = include_str!("../../../../kinds/testdata/cloudflared/ingress.json");
+
+const USUAL: &str = "\
+tunnel: Home Lab
+credentials-file: /etc/cloudflared/credentials.json
+metrics: 0.0.0.0:2000
+no-tls-verify: true
+warp-routing: {enabled: true}
+originRequest: &common
+  connectTimeout: 1m30s
+  originServerName: external.example.com
+  access: {required: true, teamName: team, audTag: [abc]}
+ingress:
+  - hostname: example.com.
+    service: http://never.apps.svc
+  - hostname: nas.example.com
+    service: https://nas:5001
+    originRequest: {caPool: /certs/nas.pem, tlsTimeout: 500ms, noTlsVerify: yes, originServerName: ''}
+  - hostname: ssh.example.com
+    service: ssh://localhost:22
+  - hostname: '*.example.com'
+    service: https://ingress.network.svc:443
+  - service: http_status:404
+";
+
+fn rules(converted: &Converted) -> Value {
+    let spec = &mut manifest::parse("", &converted.manifests).unwrap().remove(1).object["spec"];
+    let kind = kinds::kind(CONFIGURATION_KIND).unwrap();
+    (kind.hooks.conversion.body)(spec, &Parents::new()).unwrap()["config"].take()
+}
+
+fn error(file: &str) -> String {
+    format!("{:#}", convert(file, "main", None).unwrap_err())
+}
+
+#[test]
+fn the_usual_file_keeps_its_rules_and_names_the_rest() {
+    let Converted { manifests, summary } = convert(USUAL, "main", None).unwrap();
+    expect![[r#"
+        ---
+        apiVersion: kflare.dev/v1alpha1
+        kind: Tunnel
+        metadata:
+          name: home-lab-kflare
+        spec:
+          accountRef:
+            name: main
+          cloudflared:
+            managed: true
+          name: home-lab-kflare
+        ---
+        apiVersion: kflare.dev/v1alpha1
+        kind: TunnelConfiguration
+        metadata:
+          name: home-lab-kflare
+        spec:
+          defaultService: http_status:404
+          ingress:
+          - hostname: nas.example.com
+            originRequest:
+              caPool: /certs/nas.pem
+              connectTimeout: 90
+              originServerName: ""
+              tlsTimeout: 1
+            service: https://nas:5001
+          - hostname: ssh.example.com
+            originRequest:
+              connectTimeout: 90
+              originServerName: external.example.com
+            service: ssh://localhost:22
+          - hostname: "*.example.com"
+            originRequest:
+              connectTimeout: 90
+              originServerName: external.example.com
+            service: https://ingress.network.svc:443
+          tunnelRef:
+            name: home-lab-kflare
+        Converted 4 rules for the new tunnel home-lab-kflare.
+
+        Left out, because the new tunnel has its own name and credentials:
+          credentials-file
+          tunnel
+
+        Left out, because kflare runs cloudflared; set what you need in the chart's `cloudflared` values:
+          metrics
+
+        Left out; private networks stay with the old tunnel until you move each to a TunnelRoute:
+          warp-routing
+
+        Left out, because cloudflared ignores them too:
+          originRequest.access
+          ingress[1].originRequest.noTlsVerify
+          no-tls-verify
+
+        Left out, because no request can match their hostname:
+          ingress[0]: example.com.
+
+        Rounded up to whole seconds:
+          ingress[1].originRequest.tlsTimeout
+
+        Mount these files with the chart's `cloudflared.volumes` and `cloudflared.volumeMounts`, or cloudflared rejects all rules:
+          /certs/nas.pem
+
+        The new cloudflared runs in its own Pod, and cannot reach these origins; replace each with a Service:
+          ssh://localhost:22
+
+        These origins have no namespace, so apply the manifests in the namespace of the old cloudflared:
+          https://nas:5001
+
+        Applying the manifests changes no DNS record, so the old tunnel keeps serving every host. Then switch the hosts as docs/move-cloudflared.md describes.
+    "#]].assert_eq(&(manifests + &summary));
+}
+
+#[test]
+fn a_config_map_or_a_secret_gives_the_same_rules_in_its_namespace() {
+    let metadata = json!({ "name": "cloudflared", "namespace": "network" });
+    let encoded = base64::engine::general_purpose::STANDARD.encode(USUAL);
+    let config_map =
+        json!({ "kind": "ConfigMap", "metadata": metadata, "data": { "config.yaml": USUAL, "other": "{" } });
+    for object in [
+        json!({ "kind": "Secret", "metadata": metadata, "data": { "config.yaml": encoded } }),
+        json!({ "kind": "Secret", "metadata": metadata, "stringData": { "config.yaml": USUAL } }),
+        json!({ "kind": "List", "items": [{ "kind": "Deployment" }, config_map] }),
+    ] {
+        let converted = convert(&object.to_string(), "main", None).unwrap();
+        assert_eq!(rules(&converted), rules(&convert(USUAL, "main", None).unwrap()));
+        assert!(
+            converted.manifests.contains("namespace: network") && !converted.summary.contains("no namespace")
+        );
+    }
+    assert!(error(&format!("{config_map}\n---\n{config_map}")).contains("several configurations"));
+}
+
+#[test]
+fn a_single_origin_becomes_a_rule_for_every_host() {
+    for (file, rule) in [
+        ("url: web:8080", json!({ "service": "http://web:8080" })),
+        ("hello-world: true\nurl: web", json!({ "service": "hello_world" })),
+        (
+            "url: https://web/x\nno-tls-verify: true\nproxy-connect-timeout: 5s\noriginRequest: {http2Origin: true}",
+            json!({ "service": "https://web", "originRequest": { "noTLSVerify": true, "connectTimeout": 5 } }),
+        ),
+    ] {
+        let mut expected = rule;
+        expected["hostname"] = json!("*");
+        assert_eq!(rules(&convert(file, "main", None).unwrap())["ingress"], json!([expected]), "{file}");
+    }
+}
+
+#[test]
+fn the_new_tunnel_never_has_the_name_of_the_old_one() {
+    let uuid = "6ff42ae2-765d-4adf-8112-31c55c1551ef";
+    let longest = format!("{}{NAME_SUFFIX}", "a".repeat(NAME_CHARACTERS_MAX));
+    assert_eq!(new_name(Some(uuid), Some("cloudflared")), "cloudflared-kflare");
+    assert_eq!(new_name(Some("${TUNNEL}"), None), "tunnel-kflare");
+    assert_eq!(new_name(Some("home-kflare"), None), "home-kflare-kflare");
+    assert_ne!(new_name(Some(&longest), None), longest);
+}
+
+#[test]
+fn an_error_names_the_fix_and_quotes_no_credential() {
+    let with_rule = |rule: &str| format!("token: SECRET\ningress:\n- {rule}\n- service: http_status:404");
+    for (file, advice) in [
+        ("SECRET".to_owned(), "neither `ingress` nor `url`"),
+        ("token: SECRET\ningress: []".to_owned(), "no rule"),
+        ("token: SECRET\n  ingress: [".to_owned(), "line 2"),
+        (
+            "token: SECRET\ningress: [{hostname: a.example.com, service: http://a}]".to_owned(),
+            "does not accept",
+        ),
+        ("kind: Secret\nsops: {}\ndata: {a: SECRET}".to_owned(), "decrypt"),
+        ("kind: HelmRelease".to_owned(), "no ConfigMap or Secret"),
+        (with_rule("{hostname: 'a.${DOMAIN}', service: 'http://a'}"), "ingress[0].hostname has a variable"),
+        (with_rule("hostname: {{ .Values.host }}"), "template"),
+        (with_rule("{path: /a, service: 'http://a', originRequest: {connectTimeout: 30}}"), "like 30s"),
+        (
+            with_rule("{path: /a, service: 'http://a', originRequest: {access: {environment: fed}}}"),
+            "access.environment",
+        ),
+    ] {
+        let error = error(&file);
+        assert!(error.contains(advice) && !error.contains("SECRET"), "{file}: {error}");
+    }
+}
+
+/// Gives each duration of the API's form the unit that the file needs.
+fn with_units(value: &mut Value) {
+    match value {
+        Value::Array(items) => items.iter_mut().for_each(with_units),
+        Value::Object(members) => {
+            for (name, value) in members {
+                if name.ends_with("Timeout") || name == "tcpKeepAlive" {
+                    *value = format!("{value}s").into();
+                }
+                with_units(value);
+            }
+        }
+        _ => {}
+    }
+}
+
+#[test]
+fn each_request_reaches_the_service_that_cloudflared_chose_for_it() {
+    let (mut compared, mut differences) = (0, String::new());
+    for mut case in serde_json::from_str::<Vec<Value>>(CASES).unwrap() {
+        let Some(hits) = case["hits"].as_array().cloned() else { continue };
+        with_units(&mut case["config"]);
+        let (name, old) = (text(&case, "name"), &case["config"]);
+        let new = match convert(&old.to_string(), "main", None) {
+            Ok(converted) => rules(&converted),
+            Err(error) => {
+                differences += &format!("{name}: {error:#}\n");
+                continue;
+            }
+        };
+        let configuration = Configuration::read(&new).unwrap();
+        for hit in &hits {
+            let (url, index) = (hit[0].as_str().unwrap(), usize::try_from(hit[1].as_u64().unwrap()).unwrap());
+            let rule = &new["ingress"][configuration.rule_for_url(url).unwrap()];
+            if ["service", "path"]
+                .iter()
+                .any(|field| text(rule, field) != text(&old["ingress"][index], field))
+            {
+                differences += &format!("{name}: {url} goes to {rule}\n");
+            }
+            compared += 1;
+        }
+    }
+    assert!(compared > 200, "{compared}");
+    expect![[r#"
+        valid: originRequest {"connectTimeout": -1}: its manifest would be invalid: spec.ingress[0].originRequest.connectTimeout: Invalid value: -1: spec.ingress[0].originRequest.connectTimeout in body should be greater than or equal to 0
+        valid: originRequest {"keepAliveConnections": -1}: its manifest would be invalid: spec.ingress[0].originRequest.keepAliveConnections: Invalid value: -1: spec.ingress[0].originRequest.keepAliveConnections in body should be greater than or equal to 0
+    "#]].assert_eq(&differences);
+}
