@@ -844,3 +844,51 @@
   flaw: unknown
   why: A token whose secret was found in public has these fields.
   source: Cloudflare's changelog of 2026-11-11
+- operation: "POST */load_balancers/pools"
+  side: request
+  at: [/body/check_regions]
+  flaw: unknown
+  why: A create takes the regions, and some subscriptions refuse one without them.
+  source: Issue 18 of cloudflare/cloudflare-ingress-controller
+- operation: "*/load_balancers/pools*"
+  side: answer
+  at: [/result/healthy, /result/*/healthy, /result/origins/*/healthy, /result/*/origins/*/healthy]
+  flaw: unknown
+  why: A monitored pool reports its health, and its origins are assumed to.
+  source: Cloudflare's documentation of load balancing
+- operation: "GET */load_balancers/pools/{}/health"
+  side: answer
+  at: [/result/pop_health/*]
+  flaw: unknown
+  why: The health is a map of data centers, and the SDK's type is that of one entry.
+  source: Cloudflare's documentation of load balancing
+- operation: "GET */healthchecks"
+  side: answer
+  at: [/result_info/count, /result_info/total_count]
+  flaw: unknown
+  why: The SDK's type has only the fields that it pages with.
+  source: Recorded responses in cloudflare/cf-terraforming
+- operation: "GET */hyperdrive/configs"
+  side: answer
+  at: [/result_info/count, /result_info/total_count]
+  flaw: unknown
+  why: The SDK's type has only the fields that it pages with.
+  source: Recorded responses of other lists in cloudflare/cf-terraforming
+- operation: "GET */alerting/v3/policies*"
+  side: answer
+  at: [/result/conditions, /result/*/conditions]
+  flaw: unknown
+  why: A policy has conditions, which are usually empty.
+  source: Recorded responses in cloudflare/cf-terraforming
+- operation: "GET */destinations/webhooks*"
+  side: answer
+  at: [/result/last_success, /result/*/last_success, /result/last_failure, /result/*/last_failure]
+  flaw: "null"
+  why: A webhook that was never called has neither time.
+  source: Recorded responses in cloudflare/cf-terraforming
+- operation: "*/logpush/jobs*"
+  side: answer
+  at: [/result/time_created, /result/*/time_created, /result/filter, /result/*/filter]
+  flaw: unknown
+  why: A job has more fields than its type.
+  source: Recorded responses in cloudflare/cf-terraforming

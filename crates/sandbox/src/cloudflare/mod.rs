@@ -48,8 +48,9 @@ pub use self::plan::Plan;
 pub use self::service::{CloudflareService, STALE_FOR};
 pub use self::state::{CLIENT_HEADER, Change, ChangeKind, OUT_OF_BAND, ObjectKind};
 pub use self::switches::{
-    BatchErrorDetail, CoexistenceCode, ContentBesideData, IdenticalCode, InnerWildcard, Lag, PrivateProxied,
-    RateLimitCode, Switches, TokenSwitches, TooLarge, Unconfigured, UnknownZone, VerifyInactive,
+    BatchErrorDetail, CoexistenceCode, ContentBesideData, IdenticalCode, InnerWildcard, Lag, NotEntitled,
+    PrivateProxied, RateLimitCode, Switches, TokenSwitches, TooLarge, Unconfigured, UnknownZone,
+    VerifyInactive,
 };
 pub use self::token::{Permission, PermissionGroup, Scope, Token, TokenKind, TokenStatus, UnknownPermission};
 pub use self::token_calls::group_id;

@@ -35,6 +35,7 @@ pub fn key_field(product: &str) -> &'static str {
 }
 
 /// Whether [`Cloudflare::put_object`] takes the ID of a zone for this product, instead of an account's.
+/// A `logpush-job` takes either.
 #[must_use]
 pub fn is_zone_scoped(product: &str) -> bool {
     products::find(product).is_some_and(|product| product.is_zone_scoped)
@@ -92,7 +93,9 @@ impl Cloudflare {
     pub fn put_object(&self, product: &str, scope: &str, json: &Value) -> Result<String, String> {
         let product = editable(product)?;
         let mut world = self.world();
-        let (noun, exists) = match product.is_zone_scoped && json["phase"] != ACCOUNT_PHASE {
+        let is_of_account = json["phase"] == ACCOUNT_PHASE
+            || product.name == products::logpush::PRODUCT.name && world.accounts.contains_key(scope);
+        let (noun, exists) = match product.is_zone_scoped && !is_of_account {
             true => ("zone", world.zones.contains_key(scope)),
             false => ("account", world.accounts.contains_key(scope)),
         };

@@ -268,6 +268,9 @@ pub struct Switches {
     /// Values that a collection stores whatever a request says: the product, a JSON pointer, and JSON or a text.
     #[serde(default)]
     pub stored_forms: Vec<(String, String, String)>,
+    /// The paid products that accounts and zones lack. By default they have all, whatever their plan.
+    #[serde(default)]
+    pub not_entitled: NotEntitled,
     /// Eventual consistency.
     pub lag: Lag,
 }
@@ -277,6 +280,20 @@ impl Switches {
     pub(super) fn record_quota(&self, plan: Plan) -> usize {
         self.record_quota.unwrap_or_else(|| plan.record_quota())
     }
+}
+
+/// Paid products that can be withdrawn. Their existing objects can still be read and deleted.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct NotEntitled {
+    /// Writes of load balancers, pools and monitors are refused with 1002.
+    pub load_balancing: bool,
+    /// Writes of health checks are refused with 1002.
+    pub health_checks: bool,
+    /// Writes of notification webhooks are refused.
+    pub webhooks: bool,
+    /// Even a read of Argo Smart Routing gets 401 with 1015.
+    pub argo: bool,
 }
 
 /// What reports disagree on about API tokens.
@@ -344,6 +361,7 @@ impl Default for Switches {
             email_address_cooldown: false,
             policy_after_create: Duration::ZERO,
             stored_forms: Vec::new(),
+            not_entitled: NotEntitled::default(),
             lag: Lag::default(),
         }
     }

@@ -9,6 +9,7 @@ use std::str::FromStr;
 use jiff::Timestamp;
 
 use super::products;
+use super::products::logpush::{OF_ACCOUNTS, OF_ZONES};
 
 /// A permission group of a token. An `Edit` group includes reading.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -162,6 +163,14 @@ impl Permission {
         let (group, access) = self.name().rsplit_once(' ').unwrap_or_default();
         let group = API_NAMES.iter().find(|(_, shown)| *shown == group).map_or(group, |(api, _)| api);
         format!("{group} {}", if access == "Edit" { "Write" } else { access })
+    }
+
+    /// What tells it apart from an earlier group of the same name, if there is one.
+    pub(super) fn qualifier(self) -> &'static str {
+        match self {
+            Self::Read(group) | Self::Edit(group) if *group == OF_ACCOUNTS => self.scope(),
+            _ => "",
+        }
     }
 
     /// What the permission is granted on, as permission groups say it.
@@ -368,17 +377,19 @@ impl Token {
     }
 
     pub(super) fn grants(&self, permission: Permission) -> bool {
-        let of_tunnels = match permission {
+        let including = match permission {
             Permission::Read(group) if *group == products::networks::PERMISSION => {
                 Some(Permission::TunnelRead)
             }
             Permission::Edit(group) if *group == products::networks::PERMISSION => {
                 Some(Permission::TunnelEdit)
             }
+            Permission::Read(group) if *group == OF_ACCOUNTS => Some(Permission::Read(&OF_ZONES)),
+            Permission::Edit(group) if *group == OF_ACCOUNTS => Some(Permission::Edit(&OF_ZONES)),
             _ => None,
         };
         self.permissions.contains(&permission)
-            || of_tunnels.is_some_and(|wider| self.grants(wider))
+            || including.is_some_and(|wider| self.grants(wider))
             || permission.within().is_some_and(|wider| self.permissions.contains(&wider))
     }
 

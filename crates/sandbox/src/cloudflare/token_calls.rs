@@ -304,7 +304,8 @@ fn new_secret(world: &mut World, kind: &TokenKind) -> String {
 /// The ID of a permission group in the policies of tokens.
 #[must_use]
 pub fn group_id(permission: Permission) -> String {
-    digest_of(&[b"permission group", permission.name().as_bytes()])[..32].to_owned()
+    digest_of(&[b"permission group", permission.name().as_bytes(), permission.qualifier().as_bytes()])[..32]
+        .to_owned()
 }
 
 /// Gives the groups in a response the names that Cloudflare has changed since.

@@ -76,7 +76,10 @@ function object(type: ts.Type): Schema {
   for (const property of checker.getPropertiesOfType(type)) {
     const declared = checker.getTypeOfSymbol(property);
     const optional = (property.flags & ts.SymbolFlags.Optional) !== 0;
-    properties[property.name] = schemaOf(optional ? withoutUndefined(declared) : declared);
+    const own = optional ? withoutUndefined(declared) : declared;
+    // An optional `never` forbids a field, as leaving it out of the schema does.
+    if (own.flags & ts.TypeFlags.Never) continue;
+    properties[property.name] = schemaOf(own);
     if (!optional) required.push(property.name);
   }
   const index = checker.getIndexTypeOfType(type, ts.IndexKind.String);

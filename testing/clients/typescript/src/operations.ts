@@ -4,8 +4,13 @@ import type { V4PagePaginationArrayResponse } from 'cloudflare/core/pagination';
 import type * as Accounts from 'cloudflare/resources/accounts/accounts';
 import type * as AccountGroups from 'cloudflare/resources/accounts/tokens/permission-groups';
 import type * as AccountTokens from 'cloudflare/resources/accounts/tokens/tokens';
+import type * as Webhooks from 'cloudflare/resources/alerting/destinations/webhooks';
+import type * as Alerts from 'cloudflare/resources/alerting/policies';
+import type * as SmartRouting from 'cloudflare/resources/argo/smart-routing';
+import type * as TieredCaching from 'cloudflare/resources/argo/tiered-caching';
 import type * as Bots from 'cloudflare/resources/bot-management/bot-management';
 import type * as Cache from 'cloudflare/resources/cache/cache';
+import type * as Topology from 'cloudflare/resources/cache/smart-tiered-cache';
 import type * as D1 from 'cloudflare/resources/d1/d1';
 import type * as Databases from 'cloudflare/resources/d1/database/database';
 import type * as DNSSEC from 'cloudflare/resources/dns/dnssec/dnssec';
@@ -20,6 +25,15 @@ import type * as EmailDNS from 'cloudflare/resources/email-routing/dns';
 import type * as Email from 'cloudflare/resources/email-routing/email-routing';
 import type * as CatchAlls from 'cloudflare/resources/email-routing/rules/catch-alls';
 import type * as EmailRules from 'cloudflare/resources/email-routing/rules/rules';
+import type * as Checks from 'cloudflare/resources/healthchecks/healthchecks';
+import type * as Hyperdrive from 'cloudflare/resources/hyperdrive/configs';
+import type * as Balancers from 'cloudflare/resources/load-balancers/load-balancers';
+import type * as Monitors from 'cloudflare/resources/load-balancers/monitors/monitors';
+import type * as MonitorReferences from 'cloudflare/resources/load-balancers/monitors/references';
+import type * as PoolHealth from 'cloudflare/resources/load-balancers/pools/health';
+import type * as Pools from 'cloudflare/resources/load-balancers/pools/pools';
+import type * as PoolReferences from 'cloudflare/resources/load-balancers/pools/references';
+import type * as Jobs from 'cloudflare/resources/logpush/jobs';
 import type * as Transforms from 'cloudflare/resources/managed-transforms/managed-transforms';
 import type * as Memberships from 'cloudflare/resources/memberships/memberships';
 import type * as PageRules from 'cloudflare/resources/page-rules/page-rules';
@@ -106,6 +120,17 @@ type BotFields = Bots.BotFightModeConfigurationParam &
   Bots.SubscriptionConfigurationParam;
 /** `value` is required here, because an optional `unknown` is extracted as an object. */
 type SettingBody = Unscoped<Settings.SettingEditParams.Variant0> | { value: unknown };
+/** The SDK has one type per part of an origin, and a request can combine the database with one way to reach it. */
+type HyperdriveEdit = Omit<Hyperdrive.ConfigEditParams, InAccount | 'origin'> & {
+  origin?: Partial<
+    Hyperdrive.ConfigEditParams.HyperdriveHyperdriveDatabase &
+      Hyperdrive.ConfigEditParams.HyperdriveInternetOrigin &
+      Hyperdrive.ConfigEditParams.HyperdriveOverAccessOrigin &
+      Hyperdrive.ConfigEditParams.HyperdriveVPCServiceOrigin
+  >;
+};
+/** The SDK's type shares its name with a class, whose methods it therefore has. */
+type Webhook = Omit<Webhooks.Webhooks, keyof Webhooks.BaseWebhooks>;
 type ConsumerBody = Without<Consumers.ConsumerCreateParams, InAccount>;
 type NotInRulesetBody = InZone | InAccount | 'ruleset_id' | 'dry_run';
 type DryRun = Pick<Rulesets.RulesetDeleteParams, 'dry_run'>;
@@ -618,6 +643,119 @@ export interface Operations {
     answer: Ruleset;
   };
   'DELETE /accounts/{}/rulesets/{}/rules/{}': { query: DryRun; answer: Ruleset };
+  'GET /accounts/{}/load_balancers/monitors': { answer: Many<Monitors.Monitor> };
+  'POST /accounts/{}/load_balancers/monitors': {
+    body: Unscoped<Monitors.MonitorCreateParams>;
+    answer: Single<Monitors.Monitor>;
+  };
+  'GET /accounts/{}/load_balancers/monitors/{}': { answer: Single<Monitors.Monitor> };
+  'PUT /accounts/{}/load_balancers/monitors/{}': {
+    body: Unscoped<Monitors.MonitorUpdateParams>;
+    answer: Single<Monitors.Monitor>;
+  };
+  'PATCH /accounts/{}/load_balancers/monitors/{}': {
+    body: Unscoped<Monitors.MonitorEditParams>;
+    answer: Single<Monitors.Monitor>;
+  };
+  'DELETE /accounts/{}/load_balancers/monitors/{}': { answer: Single<Monitors.MonitorDeleteResponse> };
+  'GET /accounts/{}/load_balancers/monitors/{}/references': { answer: Many<MonitorReferences.ReferenceGetResponse> };
+  'GET /accounts/{}/load_balancers/pools': { query: Unscoped<Pools.PoolListParams>; answer: Many<Pools.Pool> };
+  'POST /accounts/{}/load_balancers/pools': { body: Unscoped<Pools.PoolCreateParams>; answer: Single<Pools.Pool> };
+  'GET /accounts/{}/load_balancers/pools/{}': { answer: Single<Pools.Pool> };
+  'PUT /accounts/{}/load_balancers/pools/{}': { body: Unscoped<Pools.PoolUpdateParams>; answer: Single<Pools.Pool> };
+  'PATCH /accounts/{}/load_balancers/pools/{}': { body: Unscoped<Pools.PoolEditParams>; answer: Single<Pools.Pool> };
+  'DELETE /accounts/{}/load_balancers/pools/{}': { answer: Single<Pools.PoolDeleteResponse> };
+  'GET /accounts/{}/load_balancers/pools/{}/references': { answer: Many<PoolReferences.ReferenceGetResponse> };
+  'GET /accounts/{}/load_balancers/pools/{}/health': { answer: Single<PoolHealth.HealthGetResponse> };
+  'GET /zones/{}/load_balancers': { answer: Many<Balancers.LoadBalancer> };
+  'POST /zones/{}/load_balancers': {
+    body: Unscoped<Balancers.LoadBalancerCreateParams>;
+    answer: Single<Balancers.LoadBalancer>;
+  };
+  'GET /zones/{}/load_balancers/{}': { answer: Single<Balancers.LoadBalancer> };
+  'PUT /zones/{}/load_balancers/{}': {
+    body: Unscoped<Balancers.LoadBalancerUpdateParams>;
+    answer: Single<Balancers.LoadBalancer>;
+  };
+  'PATCH /zones/{}/load_balancers/{}': {
+    body: Unscoped<Balancers.LoadBalancerEditParams>;
+    answer: Single<Balancers.LoadBalancer>;
+  };
+  'DELETE /zones/{}/load_balancers/{}': { answer: Single<Balancers.LoadBalancerDeleteResponse> };
+  'GET /zones/{}/healthchecks': { query: Unscoped<Checks.HealthcheckListParams>; answer: Page<Checks.Healthcheck> };
+  'POST /zones/{}/healthchecks': { body: Unscoped<Checks.HealthcheckCreateParams>; answer: Single<Checks.Healthcheck> };
+  'GET /zones/{}/healthchecks/{}': { answer: Single<Checks.Healthcheck> };
+  'PUT /zones/{}/healthchecks/{}': {
+    body: Unscoped<Checks.HealthcheckUpdateParams>;
+    answer: Single<Checks.Healthcheck>;
+  };
+  'PATCH /zones/{}/healthchecks/{}': {
+    body: Unscoped<Checks.HealthcheckEditParams>;
+    answer: Single<Checks.Healthcheck>;
+  };
+  'DELETE /zones/{}/healthchecks/{}': { answer: Single<Checks.HealthcheckDeleteResponse> };
+  'GET /accounts/{}/alerting/v3/policies': { answer: Many<Alerts.Policy> };
+  'POST /accounts/{}/alerting/v3/policies': {
+    body: Unscoped<Alerts.PolicyCreateParams>;
+    answer: Single<Alerts.PolicyCreateResponse>;
+  };
+  'GET /accounts/{}/alerting/v3/policies/{}': { answer: Single<Alerts.Policy> };
+  'PUT /accounts/{}/alerting/v3/policies/{}': {
+    body: Unscoped<Alerts.PolicyUpdateParams>;
+    answer: Single<Alerts.PolicyUpdateResponse>;
+  };
+  'DELETE /accounts/{}/alerting/v3/policies/{}': { answer: Single<null> };
+  'GET /accounts/{}/alerting/v3/destinations/webhooks': { answer: Many<Webhook> };
+  'POST /accounts/{}/alerting/v3/destinations/webhooks': {
+    body: Unscoped<Webhooks.WebhookCreateParams>;
+    answer: Single<Webhooks.WebhookCreateResponse>;
+  };
+  'GET /accounts/{}/alerting/v3/destinations/webhooks/{}': { answer: Single<Webhook> };
+  'PUT /accounts/{}/alerting/v3/destinations/webhooks/{}': {
+    body: Unscoped<Webhooks.WebhookUpdateParams>;
+    answer: Single<Webhooks.WebhookUpdateResponse>;
+  };
+  'DELETE /accounts/{}/alerting/v3/destinations/webhooks/{}': { answer: Single<null> };
+  'GET /accounts/{}/logpush/jobs': { answer: Many<Jobs.LogpushJob> };
+  'POST /accounts/{}/logpush/jobs': { body: Unscoped<Jobs.JobCreateParams>; answer: Single<Jobs.LogpushJob> };
+  'GET /accounts/{}/logpush/jobs/{}': { answer: Single<Jobs.LogpushJob> };
+  'PUT /accounts/{}/logpush/jobs/{}': { body: Unscoped<Jobs.JobUpdateParams>; answer: Single<Jobs.LogpushJob> };
+  'DELETE /accounts/{}/logpush/jobs/{}': { answer: Single<Jobs.JobDeleteResponse> };
+  'GET /zones/{}/logpush/jobs': { answer: Many<Jobs.LogpushJob> };
+  'POST /zones/{}/logpush/jobs': { body: Unscoped<Jobs.JobCreateParams>; answer: Single<Jobs.LogpushJob> };
+  'GET /zones/{}/logpush/jobs/{}': { answer: Single<Jobs.LogpushJob> };
+  'PUT /zones/{}/logpush/jobs/{}': { body: Unscoped<Jobs.JobUpdateParams>; answer: Single<Jobs.LogpushJob> };
+  'DELETE /zones/{}/logpush/jobs/{}': { answer: Single<Jobs.JobDeleteResponse> };
+  'GET /accounts/{}/hyperdrive/configs': {
+    query: Unscoped<Hyperdrive.ConfigListParams>;
+    answer: Page<Hyperdrive.ConfigGetResponse>;
+  };
+  'POST /accounts/{}/hyperdrive/configs': {
+    body: Unscoped<Hyperdrive.ConfigCreateParams.HyperdriveHyperdriveConfigCreateWithOrigin>;
+    answer: Single<Hyperdrive.ConfigGetResponse>;
+  };
+  'GET /accounts/{}/hyperdrive/configs/{}': { answer: Single<Hyperdrive.ConfigGetResponse> };
+  'PUT /accounts/{}/hyperdrive/configs/{}': {
+    body: Unscoped<Hyperdrive.ConfigUpdateParams>;
+    answer: Single<Hyperdrive.ConfigGetResponse>;
+  };
+  'PATCH /accounts/{}/hyperdrive/configs/{}': { body: HyperdriveEdit; answer: Single<Hyperdrive.ConfigGetResponse> };
+  'DELETE /accounts/{}/hyperdrive/configs/{}': { answer: Single<Hyperdrive.ConfigDeleteResponse> };
+  'GET /zones/{}/argo/tiered_caching': { answer: Single<TieredCaching.TieredCachingGetResponse> };
+  'PATCH /zones/{}/argo/tiered_caching': {
+    body: Unscoped<TieredCaching.TieredCachingEditParams>;
+    answer: Single<TieredCaching.TieredCachingEditResponse>;
+  };
+  'GET /zones/{}/argo/smart_routing': { answer: Single<SmartRouting.SmartRoutingGetResponse> };
+  'PATCH /zones/{}/argo/smart_routing': {
+    body: Unscoped<SmartRouting.SmartRoutingEditParams>;
+    answer: Single<SmartRouting.SmartRoutingEditResponse>;
+  };
+  'GET /zones/{}/cache/tiered_cache_smart_topology_enable': { answer: Single<Topology.SmartTieredCacheGetResponse> };
+  'PATCH /zones/{}/cache/tiered_cache_smart_topology_enable': {
+    body: Unscoped<Topology.SmartTieredCacheEditParams>;
+    answer: Single<Topology.SmartTieredCacheEditResponse>;
+  };
   /** What every operation answers that refuses. */
   refusal: { answer: Refusal };
 }

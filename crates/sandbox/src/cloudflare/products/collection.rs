@@ -21,11 +21,15 @@ pub(in crate::cloudflare) struct Collection {
     pub(super) item: &'static str,
     /// `PUT`, `PATCH`, both or neither.
     pub(in crate::cloudflare) updates: &'static [&'static str],
+    /// A PUT keeps what it leaves out, as a PATCH does.
+    pub(super) put_merges: bool,
     /// The members with the ID, and with what a person calls the object.
     pub(in crate::cloudflare) id: &'static str,
     pub(super) key: &'static str,
     /// Turns 32 hexadecimal digits into an ID.
     pub(super) new_id: fn(&str) -> String,
+    /// IDs are JSON numbers, and `new_id` is not used.
+    pub(super) has_numeric_id: bool,
     /// A path may have the key in place of the ID.
     pub(super) is_addressed_by_key: bool,
     /// The members with the time of the create and of the last write.
@@ -54,6 +58,8 @@ pub(in crate::cloudflare) struct Collection {
     pub(super) body: BodyKind,
     /// Adjusts the envelope and headers of a list.
     pub(super) listed: fn(Reply) -> Reply,
+    /// The result of a create or update, from the scope and the stored object.
+    pub(super) written: fn(&Self, &World, &str, &Value) -> Value,
     /// Adjusts the result of a create.
     pub(super) announced: fn(&mut Value),
     /// The lag switches hide a new object from lists and reads.
@@ -80,9 +86,11 @@ impl Collection {
         path: "",
         item: "",
         updates: &["PUT"],
+        put_merges: false,
         id: "id",
         key: "name",
         new_id: str::to_owned,
+        has_numeric_id: false,
         is_addressed_by_key: false,
         created: None,
         modified: None,
@@ -98,6 +106,7 @@ impl Collection {
         handler: Self::serve,
         body: BodyKind::Json,
         listed: |reply| reply,
+        written: |_, _, _, json| json.clone(),
         announced: |_| {},
         lags: false,
         select: |_, _| Ok(()),
@@ -144,7 +153,7 @@ macro_rules! product {
             },
             objects: |world| $it.objects(world),
             put: |world, context, json| {
-                Ok($it.id_of(&$it.write(world, context, None, None, json)?).to_owned())
+                Ok($it.id_of(&$it.write(world, context, None, None, json)?).into_owned())
             },
             set: |world, context, it| $it.write(world, context, None, Some(&it.id), &it.json).map(drop),
             delete: |world, context, object| $it.delete(world, context, &object.id).map(drop),
@@ -163,6 +172,18 @@ pub(super) struct Write<'a> {
     /// `None` for a create.
     pub(super) before: Option<&'a Value>,
     pub(super) body: &'a Value,
+}
+
+impl Write<'_> {
+    /// Lets an edit in the dashboard set a member that only Cloudflare writes.
+    pub(super) fn report(&self, json: &mut Value, name: &str, shape: &Shape, error: Error) -> Outcome<()> {
+        match &self.body[name] {
+            value if self.method.is_some() || value.is_null() && !shape.accepts(value) => {}
+            value if shape.accepts(value) => json[name] = value.clone(),
+            _ => return Err(error.about(name)),
+        }
+        Ok(())
+    }
 }
 
 /// An API error: its HTTP status, code and message.
@@ -191,6 +212,8 @@ pub(super) enum Use {
     /// The dashboard fills in its default, if it has one.
     Required,
     Optional,
+    /// Optional, and null in a PATCH restores the default.
+    Nullable,
     /// Required in a create. An update without it keeps it.
     Kept,
     /// Required in a create, and ignored in an update.

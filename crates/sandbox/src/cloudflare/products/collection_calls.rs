@@ -1,5 +1,7 @@
 //! Stores the objects of every [`Collection`], and answers requests and dashboard edits from its declaration.
 
+use std::borrow::Cow;
+
 use jiff::Timestamp;
 use serde_json::{Value, json};
 
@@ -25,8 +27,11 @@ impl Collection {
         world.tables.collections.get(self.name).unwrap_or(const { &Table::EMPTY })
     }
 
-    pub(super) fn id_of<'j>(&self, json: &'j Value) -> &'j str {
-        json[self.id].as_str().unwrap_or_default()
+    pub(super) fn id_of<'j>(&self, json: &'j Value) -> Cow<'j, str> {
+        match &json[self.id] {
+            Value::Number(id) => id.to_string().into(),
+            id => id.as_str().unwrap_or_default().into(),
+        }
     }
 
     pub(super) fn key_of<'j>(&self, json: &'j Value) -> &'j str {
@@ -37,7 +42,7 @@ impl Collection {
         self.table(world).in_scope(scope).find(|stored| self.key_of(&stored.json) == key)
     }
 
-    fn find<'w>(&self, world: &'w World, scope: &str, id: &str) -> Outcome<&'w Stored> {
+    pub(super) fn find<'w>(&self, world: &'w World, scope: &str, id: &str) -> Outcome<&'w Stored> {
         let by_key = || self.by_key(world, scope, id).filter(|_| self.is_addressed_by_key);
         Ok(self.table(world).get(scope, id).or_else(by_key).ok_or(self.not_found)?)
     }
@@ -77,7 +82,7 @@ impl Collection {
         let view = |(scope, stored): (&String, &Stored)| CloudObject {
             product: self.name,
             scope: scope.clone(),
-            id: self.id_of(&stored.json).to_owned(),
+            id: self.id_of(&stored.json).into_owned(),
             key: self.key_of(&stored.json).to_owned(),
             json: self.view(world, scope, &stored.json),
         };
@@ -97,12 +102,17 @@ impl Collection {
                 self.read(world, context.scope, &stored.json)
             }
             "POST" => {
-                let mut json = self.write(world, context, Some(method), None, &call.json()?)?;
+                let stored = self.write(world, context, Some(method), None, &call.json()?)?;
+                let mut json = (self.written)(self, world, context.scope, &stored);
                 (self.announced)(&mut json);
                 json
             }
             "DELETE" => self.delete(world, context, id)?,
-            _ => self.write(world, context, Some(method), Some(id), &call.json()?)?,
+            _ => {
+                let method = if self.put_merges { "PATCH" } else { method };
+                let stored = self.write(world, context, Some(method), Some(id), &call.json()?)?;
+                (self.written)(self, world, context.scope, &stored)
+            }
         };
         Ok(Reply::value(&result))
     }
@@ -166,6 +176,7 @@ impl Collection {
         }
         match write.before {
             Some(before) => (self.updated)(world, context.scope, self.key_of(before), key),
+            None if self.has_numeric_id => json[self.id] = new_number(world),
             None => json[self.id] = (self.new_id)(&world.ids.next()).into(),
         }
         match self.secret {
@@ -179,14 +190,14 @@ impl Collection {
             json[member] = stamp(context.now).into();
         }
         let stored = Stored { json: json.clone(), created: old.map_or(context.now, |old| old.created) };
-        self.replace(world, context, self.id_of(&json), Some(stored));
+        self.replace(world, context, &self.id_of(&json), Some(stored));
         Ok(json)
     }
 
     pub(super) fn delete(&self, world: &mut World, context: &Context<'_>, id: &str) -> Outcome<Value> {
         let json = self.find(world, context.scope, id)?.json.clone();
         let result = (self.deleting)(world, context.scope, &json)?;
-        self.replace(world, context, self.id_of(&json), None);
+        self.replace(world, context, &self.id_of(&json), None);
         Ok(result)
     }
 
@@ -211,6 +222,7 @@ impl Field {
         let value = match (usage, given) {
             (Use::Fixed | Use::CreateOnly, _) | (Use::Kept, None) if write.before.is_some() => return Ok(()),
             (Use::UpdateOnly, _) if write.method == Some("POST") => return Ok(()),
+            (Use::Nullable, None) if write.body.pointer(pointer).is_some() => default,
             (_, None) if write.method == Some("PATCH") => return Ok(()),
             (_, Some(value)) if shape.accepts(value) => Some(value),
             (_, None) if write.method.is_none() && default.is_some() => default,
@@ -229,6 +241,11 @@ impl Field {
 /// Simulations search all output for the words at its end.
 pub(super) fn new_secret(world: &mut World) -> Value {
     (world.ids.next() + "ThatNoOutputMayEverShow").into()
+}
+
+/// An ID of nine digits, so that IDs sort alike as numbers and as text.
+fn new_number(world: &mut World) -> Value {
+    (100_000_000 + u32::from_str_radix(&world.ids.next()[..7], 16).unwrap_or_default()).into()
 }
 
 fn without(mut json: Value, members: &[&str]) -> Value {

@@ -9,10 +9,15 @@ mod collection;
 mod collection_calls;
 mod d1;
 mod email;
+mod health_checks;
+mod hyperdrive;
 mod kv;
 mod lists;
+mod load_balancing;
+pub(super) mod logpush;
 mod managed_transforms;
 pub(super) mod networks;
+mod notifications;
 mod page_rules;
 mod pages;
 mod pages_domains;
@@ -80,6 +85,14 @@ pub(super) const ALL: &[Product] = &[
     networks::NETWORK_PRODUCT,
     networks::ROUTE_PRODUCT,
     networks::HOSTNAME_PRODUCT,
+    load_balancing::MONITOR_PRODUCT,
+    load_balancing::POOL_PRODUCT,
+    load_balancing::PRODUCT,
+    product!(health_checks::CHECKS),
+    notifications::WEBHOOK_PRODUCT,
+    product!(notifications::POLICIES),
+    logpush::PRODUCT,
+    product!(hyperdrive::CONFIGS),
 ];
 
 /// RFC 1035: characters of a DNS label.
@@ -189,6 +202,26 @@ fn is_dns_label(name: &str) -> bool {
     (1..=LABEL_MAX).contains(&name.len())
         && name.trim_matches('-') == name
         && name.bytes().all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-'))
+}
+
+/// Letters, digits, hyphens and underscores.
+fn is_tag(name: &str) -> bool {
+    !name.is_empty() && name.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_".contains(&byte))
+}
+
+fn is_in_zone(host: &str, zone: &str) -> bool {
+    host.strip_suffix(zone).is_some_and(|rest| rest.is_empty() || rest.ends_with('.'))
+}
+
+/// Gives the members that are absent or null their defaults, at any depth.
+fn fill(json: &mut Value, defaults: Value) {
+    match defaults {
+        _ if json.is_null() => *json = defaults,
+        Value::Object(members) if json.is_object() => {
+            members.into_iter().for_each(|(name, default)| fill(&mut json[name], default));
+        }
+        _ => {}
+    }
 }
 
 /// A route that needs the group's Read permission for GET, and its Edit permission otherwise.

@@ -131,7 +131,7 @@ fn serve(world: &mut World, context: &Context<'_>, call: &Call) -> Outcome {
 }
 
 fn create(world: &mut World, context: &Context<'_>, queue: &Value, body: &Value) -> Outcome<Consumer> {
-    if with(world, context.scope, "queue_id", QUEUES.id_of(queue)).is_some() {
+    if with(world, context.scope, "queue_id", &QUEUES.id_of(queue)).is_some() {
         return Err(EXISTS.about(QUEUES.key_of(queue)));
     }
     let mut identity = queue.clone();

@@ -59,7 +59,7 @@ pub(super) const QUEUES: &Collection = &Collection {
         let producers = producers(world, account, json);
         json["producers_total_count"] = producers.len().into();
         json["producers"] = producers.into();
-        let consumer = queue_consumers::with(world, account, "queue_id", QUEUES.id_of(json));
+        let consumer = queue_consumers::with(world, account, "queue_id", &QUEUES.id_of(json));
         json["consumers_total_count"] = consumer.as_slice().len().into();
         json["consumers"] = json!(consumer.as_slice());
     },

@@ -43,6 +43,10 @@ pub(super) enum Shape {
     Refused(&'static str),
 }
 
+/// An object whose members are not validated.
+pub(super) const OBJECT: Shape =
+    Shape::Where(&Shape::Any, |it| ensure(it.is_object(), "it must be an object"));
+
 /// Returns the reason if a value is invalid.
 pub(super) type Condition = fn(&Value) -> Result<(), &'static str>;
 

@@ -52,7 +52,7 @@ pub(super) fn to_script<'a>(
 pub(super) fn remove_to_script(world: &mut World, context: &Context<'_>, script: &str, kept: &[Value]) {
     let routes = to_script(world, context.scope, script)
         .filter(|(_, route)| !kept.contains(route))
-        .map(|(zone, route)| (zone.clone(), ROUTES.id_of(route).to_owned()));
+        .map(|(zone, route)| (zone.clone(), ROUTES.id_of(route).into_owned()));
     for (zone, id) in routes.collect::<Vec<_>>() {
         ROUTES.replace(world, &Context { scope: &zone, ..*context }, &id, None);
     }

@@ -64,6 +64,11 @@ impl Tunnel {
         self.deleted_at.is_none()
     }
 
+    /// Whether a request to it would reach a connector.
+    pub(in crate::cloudflare) fn is_up(&self) -> bool {
+        self.is_live() && self.connected().next().is_some()
+    }
+
     /// The connectors that have connections.
     pub(super) fn connected(&self) -> impl Iterator<Item = &Connector> {
         self.connectors.iter().filter(|connector| connector.dropped_at.is_none())

@@ -142,7 +142,7 @@ pub(super) fn disable_for(world: &mut World, context: &Context<'_>, email: &Valu
         RULES.table(world).in_scope(context.scope).filter(|it| uses(&it.json)).cloned().collect();
     for mut rule in users {
         rule.json["enabled"] = json!(false);
-        RULES.replace(world, context, RULES.id_of(&rule.json), Some(rule.clone()));
+        RULES.replace(world, context, &RULES.id_of(&rule.json), Some(rule.clone()));
     }
     let mut routing = ROUTING.read(world, context.scope);
     if uses(&routing["catch_all"]) {

@@ -18,7 +18,7 @@ const COMPRESSION: &PermissionGroup =
     &PermissionGroup::zone("Response Compression Read", "Response Compression Edit", RULES);
 const ERRORS: &PermissionGroup =
     &PermissionGroup::zone("Custom Error Rules Read", "Custom Error Rules Edit", RULES);
-const LOGS: &PermissionGroup = &PermissionGroup::zone("Logs Read", "Logs Edit", "analytics_and_logs");
+const LOGS: &PermissionGroup = &crate::cloudflare::products::logpush::OF_ZONES;
 const DDOS: &PermissionGroup = &PermissionGroup::zone(
     "HTTP DDoS Managed Ruleset Read",
     "HTTP DDoS Managed Ruleset Edit",

@@ -1,4 +1,6 @@
-//! A zone's settings, with DNSSEC, its DNS settings and Universal SSL. Development mode does not expire here.
+//! A zone's settings, with DNSSEC, its DNS settings, Universal SSL, Argo and tiered cache.
+//!
+//! Development mode does not expire here.
 
 use serde_json::{Value, json};
 
@@ -23,6 +25,11 @@ const SETTING: &str = "/zones/{zone_id}/settings/{setting}";
 const DNSSEC: &str = "/zones/{zone_id}/dnssec";
 const DNS: &str = "/zones/{zone_id}/dns_settings";
 const UNIVERSAL: &str = "/zones/{zone_id}/ssl/universal/settings";
+const ARGO: &str = "/zones/{zone_id}/argo/smart_routing";
+const TIERS: &str = "/zones/{zone_id}/argo/tiered_caching";
+const TOPOLOGY: &str = "/zones/{zone_id}/cache/tiered_cache_smart_topology_enable";
+/// The settings that are on or off, and whose ID ends a route of their own.
+const TOGGLES: [&str; 3] = ["smart_routing", "tiered_caching", "tiered_cache_smart_topology_enable"];
 const ROUTES: &[Row] = &[
     route(GROUP, "GET", "/zones/{zone_id}/settings", all),
     route(GROUP, "PATCH", "/zones/{zone_id}/settings", all),
@@ -34,11 +41,18 @@ const ROUTES: &[Row] = &[
     Row { permission: Some(Permission::DnsEdit), ..open_route("PATCH", DNS, section) },
     route(SSL, "GET", UNIVERSAL, section),
     route(SSL, "PATCH", UNIVERSAL, section),
+    route(GROUP, "GET", ARGO, toggle),
+    route(GROUP, "PATCH", ARGO, toggle),
+    route(GROUP, "GET", TIERS, toggle),
+    route(GROUP, "PATCH", TIERS, toggle),
+    route(GROUP, "GET", TOPOLOGY, toggle),
+    route(GROUP, "PATCH", TOPOLOGY, toggle),
 ];
 
 const UNDEFINED: Error = Error(400, 1003, "Undefined zone setting: {}");
 const INVALID: Error = Error(400, 1007, "Invalid value for zone setting {}");
 const NOT_EDITABLE: Error = Error(400, 1015, "Not allowed to edit setting for {}");
+const NOT_ENTITLED: Error = Error(401, 1015, "Not entitled to access this setting: {}");
 const UNAVAILABLE: Error = Error(403, 1135, "Sorry, this zone setting is not available for your plan type.");
 
 pub(in crate::cloudflare::products) const PRODUCT: Product = document!(SETTINGS, &[GROUP, SSL], ROUTES);
@@ -64,6 +78,9 @@ fn defaults(zone: &Zone) -> Value {
     }
     (json["dnssec"], json["dns"]) = (dns::unsigned(), dns::defaults());
     json["universal_ssl"] = json!({ "enabled": true });
+    for id in TOGGLES {
+        json[id] = json!("off");
+    }
     json
 }
 
@@ -129,11 +146,26 @@ fn section(world: &mut World, context: &Context<'_>, call: &Call) -> Outcome {
     Ok(Reply::value(&SETTINGS.read(world, context.scope)[name]))
 }
 
+fn toggle(world: &mut World, context: &Context<'_>, call: &Call) -> Outcome {
+    let path = call.routed.row.template;
+    let id = path.rsplit('/').next().unwrap_or_default();
+    if path == ARGO && world.switches.not_entitled.argo {
+        return Err(NOT_ENTITLED.about(id));
+    }
+    if call.is_write() {
+        SETTINGS.update(world, context, |zone, json| set(zone, json, id, &call.json()?["value"]))?;
+    }
+    Ok(Reply::value(&json!({ "id": id, "value": SETTINGS.read(world, context.scope)[id], "editable": true })))
+}
+
 fn set(zone: &Zone, json: &mut Value, id: &str, value: &Value) -> Outcome<()> {
     json[id] = match id {
         "dnssec" => dns::dnssec(zone, &merged(&json[id], value))?,
         "dns" => dns::settings(zone, &json[id], value)?,
         "universal_ssl" => json!({ "enabled": value["enabled"].as_bool().ok_or_else(|| INVALID.about(id))? }),
+        _ if TOGGLES.contains(&id) => {
+            json!(value.as_str().filter(|it| ["on", "off"].contains(it)).ok_or_else(|| INVALID.about(id))?)
+        }
         _ => validated(zone, id, value)?,
     };
     // `zrt` is TLS 1.3 with 0-RTT, so each of these settings changes the other.

@@ -5,7 +5,7 @@ use serde_json::Value;
 use super::durable_objects;
 use super::error::{WorkerError, invalid};
 use super::script::Script;
-use crate::cloudflare::products::{d1, kv, one_of, queues, r2};
+use crate::cloudflare::products::{d1, hyperdrive, kv, one_of, queues, r2};
 use crate::cloudflare::state::World;
 
 /// Cloudflare docs: bytes of one variable or secret, and their number on a paid plan.
@@ -25,7 +25,6 @@ const OTHER_TYPES: &[(&str, &[&str])] = &[
     ("data_blob", &["part"]),
     ("dispatch_namespace", &["namespace"]),
     ("flagship", &["app_id"]),
-    ("hyperdrive", &["id"]),
     ("images", &[]),
     ("k2", &["stream"]),
     ("logfwdr", &["destination"]),
@@ -181,6 +180,14 @@ pub(super) fn checked(target: &Target<'_>, mut binding: Value) -> Result<Value, 
         }
         durable_objects::BINDING => durable_objects::bind(target, &mut binding)?,
         _ if target.trusts(&binding) => {}
+        "hyperdrive" => {
+            let id = field(&binding, "id")?;
+            require(
+                hyperdrive::CONFIGS.table(world).get(account, id).is_some(),
+                WorkerError::NoHyperdrive,
+                id,
+            )?;
+        }
         other => {
             let unknown = || invalid(format!("The binding '{name}' has the unknown type '{other}'."));
             let (_, required) = OTHER_TYPES.iter().find(|(kind, _)| *kind == other).ok_or_else(unknown)?;

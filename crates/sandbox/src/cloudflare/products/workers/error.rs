@@ -39,6 +39,8 @@ pub(super) enum WorkerError {
     NoBoundService(String),
     #[error("D1 database '{0}' not found.")]
     NoDatabase(String),
+    #[error("A Hyperdrive binding references config '{0}' which was not found.")]
+    NoHyperdrive(String),
     #[error("Queue '{0}' not found.")]
     NoQueue(String),
     #[error("This Worker has no versions, which means this Worker has no content or versioned settings.")]
@@ -93,6 +95,7 @@ impl Coded for WorkerError {
             Self::Referenced(_) => 10142,
             Self::NoBoundService(_) => 10144,
             Self::NoDatabase(_) => 10181,
+            Self::NoHyperdrive(_) => 10157,
             Self::NoQueue(_) => 11000,
             Self::NoVersions => 10222,
             Self::SubdomainRequired => 10063,

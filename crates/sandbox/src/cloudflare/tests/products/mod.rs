@@ -10,6 +10,7 @@ mod rulesets;
 mod settings;
 mod storage;
 pub(super) mod tour;
+mod traffic;
 mod worker_domains;
 mod worker_features;
 mod workers;

@@ -40,6 +40,7 @@ async fn every_product_is_in_the_view_and_can_be_edited_without_requests() {
         ("virtual-network", json!({ "name": "a" }), "comment", json!("b")),
         ("tunnel-route", json!({ "network": "10.0.0.0/8" }), "comment", json!("b")),
         ("hostname-route", json!({ "hostname": "a.internal" }), "comment", json!("b")),
+        ("load-balancer", json!({ "name": "lb.example.com" }), "proxied", json!(true)),
     ];
     let edits = edits.map(|(product, json, field, value)| (product, json, json!({ field: value })));
     let edits: Vec<_> = examples().chain(edits).collect();

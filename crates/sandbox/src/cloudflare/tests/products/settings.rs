@@ -31,6 +31,10 @@ pub(super) async fn tour(scene: &Scene) {
             "dnssec" => ("PATCH", id.clone(), json!({ "status": "active", "dnssec_multi_signer": true })),
             "dns" => ("PATCH", "dns_settings".to_owned(), value.clone()),
             "universal_ssl" => ("PATCH", "ssl/universal/settings".to_owned(), value.clone()),
+            "smart_routing" | "tiered_caching" => ("PATCH", format!("argo/{id}"), json!({ "value": "on" })),
+            "tiered_cache_smart_topology_enable" => {
+                ("PATCH", format!("cache/{id}"), json!({ "value": "on" }))
+            }
             "ssl_recommender" => ("PATCH", format!("settings/{id}"), json!({ "enabled": value })),
             _ => ("PATCH", format!("settings/{id}"), json!({ "value": value })),
         });

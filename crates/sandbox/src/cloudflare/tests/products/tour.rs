@@ -38,6 +38,7 @@ pub(in crate::cloudflare::tests) async fn as_kflare(scene: &Scene) {
     token_expiry(scene).await;
     settings::tour(scene).await;
     private_networks(scene).await;
+    traffic::tour(scene).await;
     items(scene).await;
     pages(scene).await;
     worker(scene).await;
@@ -134,9 +135,15 @@ pub(in crate::cloudflare::tests) async fn as_terraform(scene: &Scene) {
 }
 
 /// Creates, lists, reads, updates and deletes one object.
-async fn life_cycle(scene: &Scene, collection: &str, id: &str, body: Value, updates: &[(&str, Value)]) {
+pub(super) async fn life_cycle(
+    scene: &Scene,
+    collection: &str,
+    id: &str,
+    body: Value,
+    updates: &[(&str, Value)],
+) {
     let created = scene.ask("POST", collection, body).await.ok();
-    let one = format!("{collection}/{}", created[id].as_str().unwrap());
+    let one = format!("{collection}/{}", created[id].to_string().trim_matches('"'));
     scene.get(collection).await.ok();
     scene.get(&one).await.ok();
     for (method, body) in updates {
