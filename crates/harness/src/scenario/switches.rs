@@ -20,6 +20,7 @@ const KNOWN: &str = "rate-limit, txt-quoted, lower-case-targets and \
     workers-subdomain=on|off, tunnel-unconfigured=not-found|version-0|version-1, \
     hostless-rules=refused|accepted, zero-trust=on|off, team-name=NAME, access-needs-active-zone=on|off, \
     email-needs-active-zone=on|off, email-address-cooldown=on|off, token-keeps-restrictions=on|off, \
+    load-balancing=on|off, health-checks=on|off, webhooks=on|off, argo=on|off, \
     unknown-token=1003|7003, renamed-permission=OLD_NAME>NEW_NAME, \
     tunnel-rules=N, tunnel-names-repeat, tunnel-warp-routing, tunnel-create-tells-token, \
     tunnel-origin-request, tunnel-lists-deleted, \
@@ -81,6 +82,10 @@ fn set(switches: &mut Switches, name: &str, value: &str) -> Result<(), String> {
         ("upload-keeps-secrets", "on" | "off") => switches.upload_keeps_secrets = on,
         ("workers-subdomain", "on" | "off") => switches.workers_subdomain_missing = !on,
         ("zero-trust", "on" | "off") => switches.zero_trust_disabled = !on,
+        ("load-balancing", "on" | "off") => switches.not_entitled.load_balancing = !on,
+        ("health-checks", "on" | "off") => switches.not_entitled.health_checks = !on,
+        ("webhooks", "on" | "off") => switches.not_entitled.webhooks = !on,
+        ("argo", "on" | "off") => switches.not_entitled.argo = !on,
         ("team-name", team) => switches.team_name = Some(team.to_owned()),
         ("access-needs-active-zone", "on" | "off") => switches.access_needs_active_zone = on,
         ("email-needs-active-zone", "on" | "off") => switches.email_needs_active_zone = on,
