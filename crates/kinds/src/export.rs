@@ -1,8 +1,10 @@
 //! The input and the result of [`Conversion::export`](crate::table::hooks::Conversion::export), which turns a Cloudflare object into a spec.
 
+use std::sync::Arc;
+
 use serde_json::{Value, json};
 
-use crate::table::Parents;
+use crate::table::{Parents, Source};
 use crate::upload::Inputs;
 use crate::{Kind, Resource};
 
@@ -68,6 +70,18 @@ pub struct Exported {
     pub spec: Value,
     /// The ConfigMaps and Secrets that the spec uses. The values of a Secret are unknown, and therefore empty.
     pub inputs: Inputs,
+}
+
+impl Exported {
+    /// Makes a spec field select a key of a Secret that the user must create.
+    pub(crate) fn with_secret(mut self, export: &Export<'_>, field: &str, key: &str) -> Self {
+        // Resources of different kinds can have the same name.
+        let name = format!("{}-{}", export.name, export.kind.singular);
+        self.spec[field] = json!({ "name": name, "key": key });
+        let data = self.inputs.entry((Source::Secret, name)).or_default();
+        Arc::make_mut(data).entries.insert(key.to_owned(), Arc::default());
+        self
+    }
 }
 
 impl From<Value> for Exported {

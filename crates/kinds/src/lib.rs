@@ -14,6 +14,7 @@ pub mod listing;
 pub mod names;
 pub mod permission_names;
 pub mod reason;
+mod reason_macro;
 pub mod resource;
 pub mod secret_input;
 pub mod spelling;

@@ -23,6 +23,9 @@ fn has_free_limits(plan: &str) -> bool {
     matches!(plan, "" | "free" | "partners_free")
 }
 
+/// How often health is read. One list serves all pools of an account, and Cloudflare's own alerts are faster anyway.
+pub const HEALTH_RECHECK: std::time::Duration = std::time::Duration::from_secs(120);
+
 #[cfg(test)]
 mod tests {
     use super::*;

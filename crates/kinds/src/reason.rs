@@ -3,6 +3,8 @@
 
 use serde::Serialize;
 
+use crate::reason_macro::{reasons, stalls};
+
 /// The retry policy of a reason: when the resource is reconciled again.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub enum Retry {
@@ -18,60 +20,6 @@ pub enum Retry {
     Rejected,
     /// A transient failure, retried with increasing backoff.
     Fault,
-}
-
-macro_rules! stalls {
-    () => {
-        false
-    };
-    (Stalled) => {
-        true
-    };
-}
-
-macro_rules! reasons {
-    ($($(#[doc = $doc:literal])+ $name:ident => $retry:ident $(+ $stalled:ident)?,)+) => {
-        /// The reason of a `Ready` condition or an Event.
-        #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
-        pub enum Reason { $($(#[doc = $doc])+ $name,)+ }
-
-        impl Reason {
-            /// Every reason, in the order of the reference page.
-            pub const ALL: &[Self] = &[$(Self::$name,)+];
-
-            /// Returns the reason with this name.
-            #[must_use]
-            pub fn named(name: &str) -> Option<Self> {
-                Self::ALL.iter().copied().find(|reason| reason.name() == name)
-            }
-
-            /// The name shown in conditions, Events and metrics.
-            #[must_use]
-            pub const fn name(self) -> &'static str {
-                match self { $(Self::$name => stringify!($name),)+ }
-            }
-
-            /// The description shown on the reference page.
-            #[must_use]
-            pub const fn doc(self) -> &'static str {
-                match self { $(Self::$name => concat!($($doc,)+),)+ }
-            }
-
-            /// The retry policy for this reason.
-            #[must_use]
-            pub const fn retry(self) -> Retry {
-                match self { $(Self::$name => Retry::$retry,)+ }
-            }
-
-            /// Whether a resource with this reason also gets the `Stalled` condition, marked `+ Stalled` in the list.
-            /// Deployment tools give up on such a resource, so a reason that another manifest of the same release
-            /// usually resolves must not stall.
-            #[must_use]
-            pub const fn stalls(self) -> bool {
-                match self { $(Self::$name => stalls!($($stalled)?),)+ }
-            }
-        }
-    };
 }
 
 reasons! {
@@ -215,6 +163,45 @@ reasons! {
     AccessIdentityProviderNotFound => Wait,
     /// The referenced AccessIdentityProvider is not Ready or has no ID yet. Check its `Ready` condition.
     AccessIdentityProviderNotReady => Wait,
+    /// The referenced LoadBalancerMonitor does not exist. Create it, or correct the reference.
+    LoadBalancerMonitorNotFound => Wait,
+    /// The referenced LoadBalancerMonitor is not Ready or has no ID yet. Check its `Ready` condition.
+    LoadBalancerMonitorNotReady => Wait,
+    /// The referenced LoadBalancerPool does not exist. Create it, or correct the reference.
+    LoadBalancerPoolNotFound => Wait,
+    /// The referenced LoadBalancerPool is not Ready or has no ID yet. Check its `Ready` condition.
+    LoadBalancerPoolNotReady => Wait,
+    /// The referenced HealthCheck does not exist. Create it, or correct the reference.
+    HealthCheckNotFound => Wait,
+    /// The referenced HealthCheck is not Ready or has no ID yet. Check its `Ready` condition.
+    HealthCheckNotReady => Wait,
+    /// The referenced NotificationWebhook does not exist. Create it, or correct the reference.
+    NotificationWebhookNotFound => Wait,
+    /// The referenced NotificationWebhook is not Ready or has no ID yet. Check its `Ready` condition.
+    NotificationWebhookNotReady => Wait,
+    /// The referenced Hyperdrive does not exist. Create it, or correct the reference.
+    HyperdriveNotFound => Wait,
+    /// The referenced Hyperdrive is not Ready or has no ID yet. Check its `Ready` condition.
+    HyperdriveNotReady => Wait,
+    /// A Secret that the spec names does not exist. Create it, or correct the reference.
+    ValueSecretNotFound => Wait,
+    /// A Secret that the spec names lacks the key. Add it, or correct the reference.
+    ValueSecretKeyMissing => Wait,
+    /// A pool cannot serve a load balancer's host yet: its tunnel lacks the host's rules or their login, or the load balancer
+    /// is not proxied. The message names the pool and the fix.
+    HostNotServed => Look,
+    /// Cloudflare could not connect to the database of a Hyperdrive, or could not log in. The message has the cause.
+    OriginRejected => Look,
+    /// Cloudflare could not write to the destination of a LogpushJob, or post to a NotificationWebhook. The message has the cause.
+    DestinationRejected => Look,
+    /// The account lacks Load Balancing, a paid add-on. Enable it in the Cloudflare dashboard.
+    LoadBalancingNotEnabled => Look,
+    /// The zone's plan lacks Health Checks. Upgrade the zone to Pro.
+    HealthChecksNotEnabled => Look,
+    /// The account lacks notification webhooks. Upgrade one of its zones to Pro, or notify by mail.
+    WebhooksNotEnabled => Look,
+    /// The account lacks Argo Smart Routing, a paid add-on. Enable it in the Cloudflare dashboard, or remove the setting.
+    ArgoNotEnabled => Look,
     /// The account has no Zero Trust organization. Open Zero Trust in the Cloudflare dashboard and choose a team name.
     ZeroTrustNotEnabled => Look,
     /// Cloudflare rejected the Access application, for example because a hostname is in no active zone of the account.

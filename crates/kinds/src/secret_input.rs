@@ -17,6 +17,24 @@ pub struct SecretValue {
     pub value: String,
     /// A hash for the status. It is keyed with the Secret's UID, so that a reader of the status cannot test guesses.
     pub hash: String,
+    /// Whether Cloudflare's object has its [`digest`] at `wire`.
+    pub is_returned: bool,
+    /// The Secret's UID.
+    salt: String,
+}
+
+impl SecretValue {
+    /// Returns a hash for the status that also covers the digest of the form in which Cloudflare stores the value.
+    #[must_use]
+    pub fn hash_with(&self, stored: &str) -> String {
+        format!("{}.{}", self.hash, short_hash([&self.salt, stored].map(str::as_bytes)))
+    }
+}
+
+/// Stands in for a secret that Cloudflare has returned. It is not keyed, so it must stay in memory.
+#[must_use]
+pub fn digest(value: &str) -> String {
+    crate::hash::hash([value.as_bytes()])
 }
 
 /// Returns the values of those inputs that have a place in the body.
@@ -29,6 +47,8 @@ pub fn values(inputs: &[Input], resource: &Resource, data: &Inputs) -> Result<Ve
             let key = text(format!("{selector}/key"));
             let data = data.get(&(input.source, secret.name.to_string()));
             let value = data.and_then(|data| std::str::from_utf8(data.entries.get(key)?).ok());
+            // Such a value is a URL, and a Secret that was made from a file ends with a line break.
+            let value = if input.returned { value.map(str::trim) } else { value };
             let Some((data, value)) = data.zip(value.filter(|value| !value.is_empty())) else {
                 let problem =
                     format!("{key} of Secret {secret} is empty or not UTF-8 text; correct its value");
@@ -40,6 +60,8 @@ pub fn values(inputs: &[Input], resource: &Resource, data: &Inputs) -> Result<Ve
                 wire: wire.replace("{name}", text(format!("{item}/name"))),
                 value: value.to_owned(),
                 hash: short_hash([&data.metadata.uid, key, value].map(str::as_bytes)),
+                is_returned: input.returned,
+                salt: data.metadata.uid.clone(),
             });
         }
     }

@@ -25,8 +25,11 @@ pub(crate) fn scenarios(project: &Project, kind: &Kind) -> Result<(), TableError
             "stock scenarios need a managed kind with a parent, claims and a sample; remove the section",
         );
     };
-    if sample.requires.is_some() || !table.identity.key.iter().all(|name| sample.spec.contains_key(name)) {
-        return wrong("they use the last sample, which must set the key fields and have no `requires`");
+    let lacks_objects = sample.requires.is_some() && scenarios.setup.is_empty();
+    if lacks_objects || !table.identity.key.iter().all(|name| sample.spec.contains_key(name)) {
+        return wrong(
+            "they use the last sample, which must set the key fields; apply what it `requires` in `setup`",
+        );
     }
     let mut references =
         table.references.iter().filter(|reference| sample.spec.contains_key(&reference.field));

@@ -32,5 +32,5 @@ fn case(table: &Table) -> Option<Value> {
         }
     }
     spec.as_object_mut()?.extend(test.spec.clone());
-    Some(json!({ "edit": edit, "needs": test.needs, "spec": spec }))
+    Some(json!({ "billed": test.billed, "edit": edit, "needs": test.needs, "spec": spec }))
 }

@@ -216,6 +216,9 @@ pub struct Reference {
     /// It must lead to the account that the parent leads to.
     #[serde(default)]
     pub same_account: bool,
+    /// The reasons with which a target that has its object still counts as Ready.
+    #[serde(default)]
+    pub tolerates: Vec<String>,
     /// Whether the target's deletion waits until nothing references it.
     #[serde(default = "yes")]
     pub blocks_deletion: bool,
@@ -246,6 +249,9 @@ pub struct Input {
     pub wire: Option<String>,
     /// A location in the body. No write that has a value there is sent without this input.
     pub required_with: Option<String>,
+    /// Whether a read returns the value.
+    #[serde(default)]
+    pub returned: bool,
     /// The reason while the object does not exist.
     pub not_found: String,
     /// The reason while the object lacks a key.
@@ -270,6 +276,8 @@ pub enum IdFormat {
     Opaque,
     /// Cloudflare chooses a UUID.
     Uuid,
+    /// Cloudflare chooses a JSON number.
+    Number,
     /// The ID is the name in the spec.
     Name,
 }
@@ -458,6 +466,9 @@ pub struct Selftest {
     pub sample: Option<String>,
     /// The kind whose test object this one uses, other than its parent.
     pub needs: Option<String>,
+    /// Whether the object belongs to a paid product, so that it is created only on request.
+    #[serde(default)]
+    pub billed: bool,
     /// Fields that replace the sample's.
     #[serde(default)]
     pub spec: Map<String, Value>,

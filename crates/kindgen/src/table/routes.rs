@@ -76,6 +76,9 @@ pub struct Routes {
     /// A token without the permission gets an empty list.
     #[serde(default)]
     pub list_is_filtered: bool,
+    /// The response to a create or an update has only the ID.
+    #[serde(default)]
+    pub writes_return_id: bool,
     /// The paths for a resource whose scope is a zone.
     pub zone: Option<ZoneRoutes>,
     /// The members that Cloudflare sets itself. If they are given, a PUT repeats all others that the table lacks.
@@ -235,6 +238,8 @@ pub struct ErrorRule {
     pub status: Option<u16>,
     /// Cloudflare's error code.
     pub code: Option<i64>,
+    /// Text that Cloudflare's message must contain.
+    pub says: Option<String>,
     /// A spec field that must be set for the rule to apply.
     pub if_set: Option<String>,
     /// The reason to report.
@@ -318,6 +323,9 @@ pub struct ZoneRoutes {
     pub collection: String,
     /// Path template for read, update and delete.
     pub item: String,
+    /// Whether the kind's permission must be granted on the zone for these paths.
+    #[serde(default)]
+    pub needs_zone_permission: bool,
 }
 
 /// A document of the parent, which is read once for all its resources.

@@ -34,6 +34,12 @@ pub struct Endpoint {
     /// JSON pointer to the value in requests and responses.
     #[serde(default)]
     pub at: String,
+    /// Whether it spells a boolean as `on` and `off`.
+    #[serde(default)]
+    pub on_off: bool,
+    /// Whether it is read only for a spec that names the field.
+    #[serde(default)]
+    pub only_if_named: bool,
     /// If given, the write is a PUT without these members.
     #[serde(default)]
     pub read_only: Vec<String>,

@@ -49,7 +49,7 @@ fn the_sample_must_set_the_key() {
         "[samples.spec]\nsize = 1",
         "[samples.spec]",
         &expect![
-            "kinds/red_widget.toml: scenarios: they use the last sample, which must set the key fields and have no `requires`"
+            "kinds/red_widget.toml: scenarios: they use the last sample, which must set the key fields; apply what it `requires` in `setup`"
         ],
     );
 }

@@ -151,6 +151,7 @@ fn defaults_are_values_of_their_fields() {
         match node["type"].as_str() {
             Some("string") => assert!(default.is_string(), "{path}"),
             Some("integer") => assert!(default.is_i64(), "{path}"),
+            Some("number") => assert!(default.is_number(), "{path}"),
             Some("boolean") => assert!(default.is_boolean(), "{path}"),
             _ => assert_eq!(default, &json!({ "observedGeneration": -1 }), "{path}"),
         }

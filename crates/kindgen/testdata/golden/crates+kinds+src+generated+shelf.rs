@@ -40,6 +40,7 @@ pub(crate) static KIND: Kind = Kind {
         parent_in_body: None,
         absent_is_forbidden: false,
         list_is_filtered: false,
+        writes_return_id: false,
         read_only: &[],
         zone: None,
     },

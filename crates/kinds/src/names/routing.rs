@@ -8,6 +8,12 @@ pub const PUBLISHER_KIND: &str = "DNSPublisher";
 pub const CONFIGURATION_KIND: &str = "TunnelConfiguration";
 /// The kind that an IngressClass may reference in `spec.parameters`.
 pub const PARAMETERS_KIND: &str = "Tunnel";
+/// The kind that answers for a host in place of its records.
+pub const BALANCER_KIND: &str = "LoadBalancer";
+/// The kind that holds the origins of a load balancer.
+pub const POOL_KIND: &str = "LoadBalancerPool";
+/// The kind that probes the origins of a pool.
+pub const MONITOR_KIND: &str = "LoadBalancerMonitor";
 /// The kind that protects a route.
 pub const APPLICATION_KIND: &str = "AccessApplication";
 
@@ -29,3 +35,5 @@ pub fn old_comment(tunnel: &str) -> String {
 }
 /// The kind that routes attach to.
 pub const GATEWAY_KIND: &str = "Gateway";
+/// The type of a Service that gets an external address.
+pub const LOAD_BALANCER_TYPE: &str = "LoadBalancer";

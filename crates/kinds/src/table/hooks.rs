@@ -8,7 +8,7 @@ use jiff::Timestamp;
 use serde_json::{Map, Value};
 
 use crate::export::{Export, Exported};
-use crate::upload::{Change, Existing, Inputs, Upload};
+use crate::upload::{self, Existing, Inputs, Upload};
 use crate::{Reason, Resource};
 
 /// A spec validation error that the CRD's own validation cannot detect.
@@ -60,6 +60,22 @@ pub struct Reach {
 
 /// Lists the objects of a kind in Cloudflare, below the parent with this ID or else below the account.
 pub type Lister<'l> = dyn FnMut(&str, Option<&str>) -> Vec<Value> + 'l;
+
+/// What a hook may ask about, besides its own object. The caller discards the result while an answer is missing.
+pub trait Surroundings {
+    /// Like a [`Lister`].
+    fn list(&mut self, kind: &str, parent: Option<&str>) -> Vec<Value>;
+    /// Returns the result of a GET of this path template, whose `{id}` is that of the hook's object.
+    fn get(&mut self, path: &'static str, id: &str) -> Value;
+    /// Returns the rules of each tunnel through which this cluster's routes ask to serve a host.
+    fn own_rules(&mut self, host: &str) -> Vec<Vec<Value>>;
+}
+
+/// Returns the problems of the object `wanted` that `live` does not have yet. `live` may be null.
+pub type Misroutes = fn(wanted: &Value, live: &Value, surroundings: &mut dyn Surroundings) -> Vec<String>;
+
+/// An update of one field, as its name and its normalized values before and after. `None` stands for a create.
+pub type Change<'c> = Option<(&'c str, &'c Value, &'c Value)>;
 
 /// Kind-specific logic that a kind table cannot express. All hooks are pure functions.
 #[derive(Clone, Copy, Debug)]
@@ -118,8 +134,10 @@ groups! {
         creates_empty: Option<&'static str> = None,
         /// Normalizes an object and a request body, in that order, if the meaning of the body depends on the object.
         compared: fn(wire: &Value, body: &Value) -> Option<[Value; 2]> = |_, _| None,
-        /// Adds to the body of a PUT or a merge patch what the existing object has and no spec can express.
+        /// Adds to the body of an update what the existing object has and no spec can express.
         preserve: fn(body: &mut Value, wire: &Value) = |_, _| (),
+        /// A list in the spec whose items may have a `tunnelName`. `body` gets the `tunnelID` beside it, once that is known.
+        tunnel_names: Option<&'static str> = None,
         /// For [`super::Update::Merge`]: returns JSON pointers to the entries of a body that are removed when the spec drops them.
         named_entries: fn(body: &Value) -> Vec<String> = |_| Vec::new(),
         /// Names a part of a field that the spec manages, for `status.appliedFields`.
@@ -197,6 +215,8 @@ groups! {
         used_in_zones_by: fn(wire: &Value) -> Option<&'static str> = |_| None,
         /// Whether something is lost for good while the object is missing, so that a move must not delete and recreate it.
         allows_no_gap: bool = false,
+        /// Whether Cloudflare answers the deletion of a missing object with a server error, so that it is read first.
+        fails_if_absent: bool = false,
         /// Returns the ID of another object that created this one, and whose deletion removes it.
         made_by: fn(wire: &Value) -> Option<&str> = |_| None,
         /// The kind of a zone's settings that manages this listed object, such as a catch-all among email rules.
@@ -225,6 +245,10 @@ groups! {
         takes_host: bool = false,
         /// Whether Cloudflare creates a DNS record for the hostname in the key, and refuses to replace another.
         brings_record: bool = false,
+        /// Whether the object answers for its [`Tenancy::host`] in place of the DNS records, which Cloudflare does not check.
+        overrides_records: bool = false,
+        /// Finds the requests that a write would send to a tunnel without their rules, or past their login.
+        misroutes: Option<Misroutes> = None,
         /// Returns what would be left open to anyone by the deletion of a resource's object or, if the resource is not being
         /// deleted, by its update. It may list zones and their records.
         opens: Option<fn(resource: &Resource, list: &mut Lister<'_>) -> Option<String>> = None,
@@ -281,6 +305,10 @@ groups! {
         recheck: fn(wire: &Value) -> Option<Duration> = |_| None,
         /// Describes the stored data that Cloudflare will delete over time once a field changes `from` one value `to` another.
         expires: fn(field: &str, from: &Value, to: &Value) -> Vec<String> = |_, _, _| Vec::new(),
+        /// Says what Cloudflare charges for, if a write starts a bill or raises one.
+        bills: fn(spec: &Value, change: Change<'_>) -> Option<String> = |_, _| None,
+        /// Whether [`Conversion::record`] writes `status.healthy`, which is also a metric.
+        has_health: bool = false,
         /// Returns a warning if creating or updating the object with these fields makes data public.
         publishes: fn(spec: &Value, written: &Value) -> Option<String> = |_, _| None,
     }
@@ -292,7 +320,7 @@ groups! {
             = |_, _, _| Ok(Upload::default()),
         /// Adds what must be preserved of an existing object to the upload, and
         /// returns what the upload changes. The result is never empty and contains no secret. Fails if something would be lost.
-        replace: fn(upload: &mut Upload, existing: &Existing<'_>) -> Result<Vec<Change>, String> = |_, _| Ok(Vec::new()),
+        replace: fn(upload: &mut Upload, existing: &Existing<'_>) -> Result<Vec<upload::Change>, String> = |_, _| Ok(Vec::new()),
         /// Returns the most complete hash in a receipt that is the same in every cluster.
         portable_hash: fn(receipt: &Map<String, Value>) -> Option<&str> = |_| None,
         /// Whether `replace` needs the object's latest version.

@@ -16,7 +16,7 @@ pub use self::field::{
     WhenUnset,
 };
 pub(crate) use self::hooks::invalid;
-pub use self::hooks::{FieldUpdate, Hooks, Lister, Parents, SpecError};
+pub use self::hooks::{FieldUpdate, Hooks, Lister, Parents, SpecError, Surroundings};
 pub use self::permission::{GrantedOn, Permission, Scope};
 pub use self::references::{Hosts, Input, IssuedSecret, Once, Reference, SecretReference, Source};
 pub use self::routes::{
@@ -57,6 +57,8 @@ pub enum IdFormat {
     Opaque,
     /// Cloudflare chooses a UUID, and other text in its place may address an object too.
     Uuid,
+    /// Cloudflare chooses a JSON number, which the client converts to text.
+    Number,
     /// The ID is the name in the spec. It is unique only within the parent and [`Routes::headers`].
     Name,
 }
@@ -243,6 +245,20 @@ impl Kind {
     #[must_use]
     pub fn once(&self) -> Option<Once> {
         self.issued?.once
+    }
+
+    /// Returns one of the kind's permissions with the scope in which this spec needs it.
+    #[must_use]
+    pub fn scoped(&self, permission: Permission, spec: &Value) -> Permission {
+        let zone =
+            self.routes.zone.filter(|zone| zone.needs_zone_permission && spec.get(zone.reference).is_some());
+        Permission { on: zone.map_or(permission.on, |_| GrantedOn::Zone), ..permission }
+    }
+
+    /// Whether Cloudflare's objects contain the value of a Secret.
+    #[must_use]
+    pub fn returns_secret(&self) -> bool {
+        self.inputs.iter().any(|input| input.returned)
     }
 
     /// Returns the ID of a Cloudflare object.

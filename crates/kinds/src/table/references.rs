@@ -22,6 +22,8 @@ pub struct Reference {
     pub optional: bool,
     /// Whether the referenced resource must belong to the same account as the parent.
     pub same_account: bool,
+    /// The reasons with which a target that has its object still counts as Ready.
+    pub tolerates: &'static [Reason],
     /// Whether the deletion of the referenced resource waits until nothing references it.
     pub blocks_deletion: bool,
     /// The target's spec field that admits other namespaces. If set, the reference may have a `namespace`.
@@ -161,6 +163,8 @@ pub struct Input {
     pub wire: Option<&'static str>,
     /// JSON pointer into the body. No write that has a value there is sent without this input.
     pub required_with: Option<&'static str>,
+    /// Whether a read returns the value. The client replaces it with its digest, which is compared.
+    pub returned: bool,
     /// The reason reported while the object does not exist.
     pub not_found: Reason,
     /// The reason reported while the object lacks a key.

@@ -35,6 +35,8 @@ pub struct ZoneRoutes {
     pub collection: &'static str,
     /// Replaces [`Routes::item`].
     pub item: &'static str,
+    /// Whether the kind's permission must be granted on the zone for these paths.
+    pub needs_zone_permission: bool,
 }
 
 /// The way in which updates are sent to Cloudflare.
@@ -116,6 +118,8 @@ pub struct Routes {
     pub absent_is_forbidden: bool,
     /// Whether a token without the permission gets an empty list instead of an error.
     pub list_is_filtered: bool,
+    /// Whether the response to a create or an update has only the ID.
+    pub writes_return_id: bool,
     /// The paths for a resource whose scope is a zone.
     pub zone: Option<ZoneRoutes>,
     /// The members that Cloudflare sets itself. If they are given, a PUT repeats all others that the table lacks.
@@ -166,6 +170,8 @@ pub struct ErrorRule {
     pub status: Option<u16>,
     /// Cloudflare's error code, or `None` to match any.
     pub code: Option<i64>,
+    /// Lowercase text that Cloudflare's message must contain, where one code has several meanings.
+    pub says: Option<&'static str>,
     /// A spec field that must be set for the rule to apply.
     pub if_set: Option<&'static str>,
     /// The reason to report. With `AlreadyExists`, kflare first looks up the object that has the same key.

@@ -27,6 +27,8 @@ pub struct Endpoint {
     pub at: &'static str,
     /// Whether Cloudflare spells the boolean value as `on` or `off`.
     pub on_off: bool,
+    /// Whether an export leaves it out, because even its read fails without a paid add-on.
+    pub only_if_named: bool,
     /// If not empty, the write is a PUT of the whole value without these members. Otherwise it is a PATCH.
     pub read_only: &'static [&'static str],
     /// The permission that it requires.

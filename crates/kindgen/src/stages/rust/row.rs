@@ -64,7 +64,7 @@ fn input(input: &Input) -> Code {
     literal!(input => Input {
         field,
         source: variant("Source", input.kind),
-        keys, wire, required_with,
+        keys, wire, required_with, returned,
         not_found: reason(&input.not_found),
         key_missing: reason(&input.key_missing),
     })
@@ -75,7 +75,7 @@ fn error(rule: &ErrorRule) -> Code {
         on: Code::Slice(rule.on.iter().map(|call| variant("Call", call)).collect()),
         status: number(rule.status),
         code: number(rule.code),
-        if_set,
+        says, if_set,
         reason: reason(&rule.reason),
         advice,
         recheck: number(rule.recheck.map(|secs| format!("std::time::Duration::from_secs({secs})"))),
@@ -97,6 +97,7 @@ fn reference(reference: &Reference) -> Code {
         field, kind, parent, optional, same_account, blocks_deletion, grants, by_name, by_id,
         not_found: reason(&reference.not_found),
         not_ready: reason(&reference.not_ready),
+        tolerates: Code::Slice(reference.tolerates.iter().map(|it| reason(it)).collect()),
     })
 }
 
@@ -143,6 +144,7 @@ fn settings(table: &Table, settings: &Settings) -> Code {
             wire: Code::text(wire),
             at,
             on_off: on_off.code(),
+            only_if_named: false.code(),
             read_only: routes.read_only.code(),
             permission: permission(table.permissions.iter().find(|it| it.calls.contains(&Purpose::Read))?),
         }))
@@ -154,7 +156,7 @@ fn settings(table: &Table, settings: &Settings) -> Code {
             return at_item(wire, settings.on_off && field.type_ == Type::Boolean).filter(|_| !is_shared);
         };
         let needed = table.permissions.iter().find(|it| it.name == own.permission)?;
-        Some(literal!(own => Endpoint { path, wire: Code::text(wire), at, on_off: false.code(), read_only, permission: permission(needed) }))
+        Some(literal!(own => Endpoint { path, wire: Code::text(wire), at, on_off, only_if_named, read_only, permission: permission(needed) }))
     });
     let endpoints = at_item("", false).filter(|_| is_shared).into_iter().chain(own);
     literal!(settings => Settings { endpoints: Code::Slice(endpoints.collect()), after, toggles })
@@ -198,8 +200,8 @@ fn routes(routes: &Routes) -> Code {
         read_by_list: (routes.read == ReadBy::List).code(),
         headers, lookup, filter, tombstone, generated,
         before_delete: Code::option(before_delete),
-        parent_in_body, absent_is_forbidden, list_is_filtered, read_only,
-        zone: Code::option(routes.zone.as_ref().map(|it| literal!(it => ZoneRoutes { reference, collection, item }))),
+        parent_in_body, absent_is_forbidden, list_is_filtered, writes_return_id, read_only,
+        zone: Code::option(routes.zone.as_ref().map(|it| literal!(it => ZoneRoutes { reference, collection, item, needs_zone_permission }))),
     })
 }
 
