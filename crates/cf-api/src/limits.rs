@@ -129,3 +129,9 @@ const _: () = assert!(MESSAGE_MAX < TEXT_MAX && EXCERPT_MAX < MESSAGE_MAX);
 /// The levels of a result from which unneeded fields are dropped. A batch's records are on the third, and the limit keeps a
 /// deeply nested response from overflowing the stack.
 pub const TRIM_DEPTH_MAX: usize = 3;
+
+/// The length from which a part of a secret URL is removed from a message. Shorter ones are words such as `logs`.
+pub const URL_KEY_MIN: usize = 8;
+
+/// The longest word of letters that is taken for no key. S3's `SignatureDoesNotMatch` has 21.
+pub const PLAIN_WORD_MAX: usize = 21;

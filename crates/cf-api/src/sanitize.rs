@@ -2,6 +2,38 @@
 //!
 //! Use the result only for display, never for comparison.
 
+use crate::limits::{PLAIN_WORD_MAX, URL_KEY_MIN};
+
+/// Replaces a secret value in a message.
+pub const ERASED: &str = "(hidden)";
+
+/// Returns `text` without the parts of a secret URL that may be keys. Services quote them alone, or in another order.
+#[must_use]
+pub fn without_keys_of(url: &str, text: &str) -> String {
+    let Some((_, rest)) = url.split_once("://") else { return text.to_owned() };
+    let (place, query) = rest.split_once('?').unwrap_or((rest, ""));
+    let values = query.split('&').filter_map(|pair| Some(pair.split_once('=')?.1));
+    let parts = values.chain(place.split(['/', ':', '@'])).flat_map(|part| {
+        // A service may quote the part without its percent encoding.
+        let pieces = part.split('%').enumerate().filter_map(|(at, it)| it.get(if at == 0 { 0 } else { 2 }..));
+        pieces.chain([part])
+    });
+    parts
+        .filter(|part| part.len() >= URL_KEY_MIN)
+        .fold(text.replace(url, ERASED), |text, key| text.replace(key, ERASED))
+}
+
+/// Returns `text` with only its plain words and short numbers, for a text that may quote a key which is no longer known.
+#[must_use]
+pub fn plain_words(text: &str) -> String {
+    let shown = |word: &'_ str| {
+        let bare = word.trim_matches(|it: char| it.is_ascii_punctuation());
+        let is_plain = bare.bytes().all(|it| it.is_ascii_alphabetic()) && bare.len() <= PLAIN_WORD_MAX;
+        if is_plain || bare.parse::<u16>().is_ok() { word.to_owned() } else { ERASED.to_owned() }
+    };
+    Vec::from_iter(text.split_whitespace().map(shown)).join(" ")
+}
+
 /// Converts `text` to one line of at most `max` characters. Removes terminal escape sequences, control characters and
 /// bidirectional controls, collapses white space, and ends truncated text with `…`.
 pub fn one_line(text: &str, max: usize) -> String {

@@ -164,7 +164,7 @@ const RATE_LIMITED: &[i64] = &[971, 10429];
 /// "No route": the request had a malformed ID. Even with status 404, this does not prove that the object is absent.
 const NO_ROUTE: &[i64] = &[7000, 7001, 7003];
 
-/// The zone's plan lacks the feature. The status is 403, but neither another token nor a retry helps.
+/// The zone's plan lacks the feature. The status is 403, or 401 for Argo, but neither another token nor a retry helps.
 const PLAN: &[i64] = &[1015, 1135];
 
 /// The zone has as many DNS records (81045), or as many rules in a phase (50001), as its plan allows.
@@ -220,8 +220,8 @@ impl ApiError {
         match self.status {
             // Cloudflare's firewall answers with an HTML page, whatever the token.
             401 | 403 if self.defect.is_some() => return Class::Transient,
+            401 | 403 if any(PLAN) => return Class::Invalid,
             401 => return Class::Unauthorized,
-            403 if any(PLAN) => return Class::Invalid,
             403 => return Class::Forbidden,
             429 => return Class::RateLimited,
             408 | 425 => return Class::Transient,

@@ -7,12 +7,10 @@ use std::sync::Arc;
 use serde_json::Value;
 
 use crate::limits::FORM_SECRET_ERASED_MIN;
+use crate::sanitize::{ERASED, without_keys_of};
 
 /// The name of the part that holds the request's JSON body.
 const JSON_PART: &str = "metadata";
-
-/// Replaces a secret value in an error message.
-const ERASED: &str = "(hidden)";
 
 /// One file of a [`Form`].
 #[derive(Clone, PartialEq, Eq)]
@@ -108,6 +106,7 @@ impl Form {
                 for value in values.filter(|value| value.len() >= FORM_SECRET_ERASED_MIN) {
                     let escaped = Value::from(value).to_string();
                     *text = text.replace(value, ERASED).replace(escaped.trim_matches('"'), ERASED);
+                    *text = without_keys_of(value, text);
                 }
             }
             Value::Array(items) => items.iter_mut().for_each(|item| self.erase(item)),

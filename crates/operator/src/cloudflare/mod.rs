@@ -24,6 +24,7 @@ use jiff::{RoundMode, Timestamp, TimestampRound, Unit};
 use kinds::table::Paging;
 use plan::CredId;
 use plan::limits::SILENT_WAIT_MAX;
+use plan::model::received;
 use tokio::time::Instant;
 use tower::ServiceExt;
 
@@ -186,7 +187,9 @@ impl Cloudflare {
             CallError::NoAnswer(error.cause)
         })?;
         let read = |body: &[u8]| parse(status, response.headers(), body, (self.clock)());
-        let mut parsed = match read(response.body()) {
+        let rewritten =
+            (status / 100 == 2).then(|| received::rewritten(request.route, response.body())).flatten();
+        let mut parsed = match read(rewritten.as_deref().unwrap_or(response.body())) {
             // Error messages are shown to users, and a proxy may echo the Authorization header in them. Parse the error
             // again with all secrets removed, and drop the body if that fails.
             Err(error) => Err(match without_secrets(secret, request, response.body()) {

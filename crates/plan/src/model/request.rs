@@ -33,6 +33,7 @@ pub fn can_be_id(text: &str) -> bool {
 pub(crate) fn is_id_of(kind: &Kind, text: &str) -> bool {
     match kind.identity.format {
         IdFormat::Opaque => can_be_id(text),
+        IdFormat::Number => is_placeholder_id(text) || text.parse::<u64>().is_ok(),
         IdFormat::Uuid => {
             let is_hex = |group: &str| group.bytes().all(|byte| byte.is_ascii_hexdigit());
             let groups = text.split('-');

@@ -1,10 +1,10 @@
-//! Puts values of Secrets into the JSON body of a write. Cloudflare does not return them, so hashes in the status take the
+//! Puts values of Secrets into the JSON body of a write. Cloudflare returns few of them, so hashes in the status take the
 //! place of a comparison.
 
 use cf_api::request::{Form, Request};
 use kinds::Reason;
 use kinds::json::put;
-use kinds::secret_input::SecretValue;
+use kinds::secret_input::{SecretValue, digest};
 use serde_json::{Map, Value};
 
 use crate::model::act::{FieldDiff, HIDDEN};
@@ -25,15 +25,25 @@ pub(crate) fn values(member: &Member) -> Result<Vec<SecretValue>, Hold> {
         .map_err(|invalid| Hold::new(Reason::InvalidSpec, invalid.to_string()))
 }
 
-fn is_applied(member: &Member, secret: &SecretValue) -> bool {
-    member.progress.secret.inputs_sent
-        || member.recorded_id() == member.external_id()
-            && member.object.status[APPLIED][&secret.wire] == secret.hash
+/// Returns the hash to record for a secret, if Cloudflare has it.
+fn receipt(member: &Member, secret: &SecretValue) -> Option<String> {
+    let is_sent = member.progress.secret.inputs_sent;
+    let recorded = member.object.status[APPLIED][&secret.wire].as_str();
+    let recorded =
+        recorded.filter(|it| member.recorded_id() == member.external_id() && it.starts_with(&secret.hash));
+    let stored =
+        member.live.seen().filter(|_| secret.is_returned).and_then(|it| it.pointer(&secret.wire)?.as_str());
+    let Some(stored) = stored else {
+        return if is_sent { Some(secret.hash.clone()) } else { recorded.map(str::to_owned) };
+    };
+    // Cloudflare may store another form of the value, such as a webhook's URL without its key.
+    let receipt = secret.hash_with(stored);
+    (is_sent || stored == digest(&secret.value) || recorded == Some(&receipt)).then_some(receipt)
 }
 
 /// Returns a difference for each secret that Cloudflare may not have.
 pub(crate) fn differences(member: &Member) -> impl Iterator<Item = FieldDiff> {
-    let changed = values(member).into_iter().flatten().filter(|secret| !is_applied(member, secret));
+    let changed = values(member).into_iter().flatten().filter(|secret| receipt(member, secret).is_none());
     changed.map(|secret| FieldDiff {
         field: secret.field,
         from: HIDDEN.into(),
@@ -67,6 +77,6 @@ pub(crate) fn attach(member: &Member, mut call: Request) -> Request {
 /// Records the hashes. That of a changed secret is dropped until a write succeeds, as a failed one may have been applied.
 pub(crate) fn record(member: &Member, status: &mut Value) {
     let Some(secrets) = values(member).ok().filter(|secrets| !secrets.is_empty()) else { return };
-    let applied = secrets.into_iter().filter(|secret| is_applied(member, secret));
-    status[APPLIED] = Map::from_iter(applied.map(|secret| (secret.wire, secret.hash.into()))).into();
+    let applied = secrets.iter().filter_map(|it| Some((it.wire.clone(), receipt(member, it)?.into())));
+    status[APPLIED] = Map::from_iter(applied).into();
 }

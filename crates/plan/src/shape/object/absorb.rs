@@ -46,6 +46,7 @@ fn done(snapshot: &mut Snapshot, part: &Part, mut result: Value, now: Timestamp)
     let Some(member) = snapshot.members.get_mut(&part.member) else { return };
     member.progress.rejected_batch_size = None;
     switches::identify(member, &mut result);
+    complete(member, part, &mut result);
     if let Some(secret) = rotation::take(member, part, &mut result) {
         snapshot.memory.unstored.insert(part.member.clone(), secret);
     }
@@ -84,7 +85,7 @@ fn done(snapshot: &mut Snapshot, part: &Part, mut result: Value, now: Timestamp)
             // The response from a separate route, such as a zone's subscription, lacks the object, so it is read again.
             let shows = member.kind.id_of(&result) == member.kind.external_id(&member.object);
             // If each field is patched in a separate concurrent call, no single response shows all changes.
-            let alone = member.kind.routes.update != Update::PatchEach;
+            let alone = member.kind.routes.update != Update::PatchEach && !is_read_after_write(member);
             member.live = if shows && alone { Observed::Seen(result, now) } else { Observed::Unread };
         }
         Write::Delete(external) => deleted(member, external, now),
@@ -92,6 +93,21 @@ fn done(snapshot: &mut Snapshot, part: &Part, mut result: Value, now: Timestamp)
         Write::BeforeDelete(..) => member.progress.delete.cleared = true,
         _ => {}
     }
+}
+
+/// Where the response to a write has only the ID, assumes that Cloudflare has stored what was sent.
+fn complete(member: &Member, part: &Part, result: &mut Value) {
+    let (Write::Create(body) | Write::Update(_, body)) = &part.write else { return };
+    if member.kind.routes.writes_return_id && member.kind.id_of(result).is_some() {
+        let mut object = body.clone();
+        super::predict::replace(&mut object, result);
+        *result = object;
+    }
+}
+
+/// Whether only a read shows in which form Cloudflare has stored a secret.
+fn is_read_after_write(member: &Member) -> bool {
+    member.kind.routes.writes_return_id && member.kind.returns_secret()
 }
 
 /// Refreshes updated objects in all members' lookup results, since an update may have changed an object's key.
@@ -122,6 +138,10 @@ fn refresh_lookups(snapshot: &mut Snapshot, act: &Act) {
 pub(crate) fn claimed(member: &mut Member) {
     let Some(external) = member.external_id().map(str::to_owned) else { return };
     let is_it = |object: &&Value| member.kind.id_of(object) == Some(&external);
+    if member.progress.create.done && is_read_after_write(member) {
+        member.live = Observed::Unread;
+        return;
+    }
     // Keep the response to kflare's own write, which is newer than the lookup result.
     if member.live.seen().as_ref().is_some_and(is_it) {
         return;

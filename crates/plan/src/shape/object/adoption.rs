@@ -25,6 +25,7 @@ const fn id_example(format: IdFormat) -> &'static str {
     match format {
         IdFormat::Opaque => "023e105f4ecef8ad9ca31a8372d0c353",
         IdFormat::Uuid => "f70ff985-a4ef-4643-bbbc-4a0ed4fc8415",
+        IdFormat::Number => "235658",
         IdFormat::Name => "the name in the spec",
     }
 }
