@@ -9,6 +9,7 @@ use serde_json::{Value, json};
 use super::{domain_name, hooks};
 use crate::export::{Export, Exported};
 use crate::json;
+use crate::table::hooks::Change;
 use crate::table::{Hooks, Parents, SpecError, invalid};
 
 /// The hooks for Zone. Cloudflare rejects a second zone with the same name in any account (error 1061).
@@ -16,8 +17,13 @@ pub static HOOKS: Hooks = hooks! {
     Hooks::NONE;
     conversion { body, canonical, key, loose_key: key, is_pending, export }
     checks { unusable }
-    messages { waits_for, recheck }
+    messages { waits_for, recheck, bills }
 };
+
+fn bills(spec: &Value, change: Change<'_>) -> Option<String> {
+    let plan = spec["plan"].as_str().filter(|plan| !plan.ends_with("free"))?;
+    change.is_none_or(|(field, ..)| field == "plan").then(|| format!("the plan {plan} has a monthly fee"))
+}
 
 /// Cloudflare's default zone type.
 const TYPE_DEFAULT: &str = "full";

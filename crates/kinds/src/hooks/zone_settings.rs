@@ -7,10 +7,11 @@ use super::settings::{self, settings_hooks};
 use crate::export::{Export, Exported};
 use crate::generated::zone_settings::KIND;
 use crate::json::text;
+use crate::table::hooks::Change;
 use crate::table::{Hooks, Parents};
 
 pub(crate) static HOOKS: Hooks =
-    hooks! { settings_hooks!(KIND); conversion { canonical, export } messages { waits_for } };
+    hooks! { settings_hooks!(KIND); conversion { canonical, export } messages { waits_for, bills } };
 
 fn canonical(wire: &Value, _: &Parents<'_>) -> Value {
     let mut canonical = settings::canonical(&KIND, wire);
@@ -40,6 +41,12 @@ fn waits_for(wire: &Value, _: &Value, _: &Parents<'_>) -> Option<String> {
         }
         _ => None,
     }
+}
+
+fn bills(_: &Value, change: Change<'_>) -> Option<String> {
+    let (field, _, to) = change?;
+    (field == "argoSmartRouting" && *to == true)
+        .then(|| "Argo Smart Routing charges a monthly fee, and for each GB of the zone's traffic".to_owned())
 }
 
 fn export(wire: &Value, export: &Export<'_>) -> Result<Option<Exported>, String> {

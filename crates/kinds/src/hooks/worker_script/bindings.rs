@@ -135,6 +135,9 @@ pub(crate) fn public(binding: &Value, parents: &Parents<'_>, place: &str) -> Opt
     if let Some(id) = given("d1DatabaseID").or_else(|| id("d1DatabaseRef", "D1Database")) {
         return Some(json!({ "type": "d1", "database_id": id }));
     }
+    if let Some(id) = id("hyperdriveRef", "Hyperdrive") {
+        return Some(json!({ "type": "hyperdrive", "id": id }));
+    }
     if let Some(queue) = given("queueName").or_else(|| name("queueRef")) {
         return Some(json!({ "type": "queue", "queue_name": queue }));
     }
@@ -159,6 +162,7 @@ pub(crate) fn binds(settings: &Value, kind: &str, resource: &Resource, id: &str)
     items(settings, "bindings").iter().any(|binding| match (kind, text(binding, "type")) {
         ("KVNamespace", "kv_namespace") => binding["namespace_id"] == id,
         ("D1Database", "d1") => binding["database_id"] == id || binding["id"] == id,
+        ("Hyperdrive", "hyperdrive") => binding["id"] == id,
         ("WorkerScript", _) => binding["service"] == id || binding["script_name"] == id,
         ("Queue", "queue") => binding["queue_name"] == resource.spec["name"],
         ("R2Bucket", "r2_bucket") => {

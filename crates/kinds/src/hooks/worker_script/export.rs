@@ -164,6 +164,7 @@ pub(crate) fn public(wire: &Value, export: &Export<'_>) -> Option<Value> {
         "json" => json!({ "json": wire["json"] }),
         "kv_namespace" => bound("KVNamespace", text(wire, "namespace_id"), "kvNamespaceRef", "kvNamespaceID"),
         "d1" => bound("D1Database", text(wire, "database_id"), "d1DatabaseRef", "d1DatabaseID"),
+        "hyperdrive" => json!({ "hyperdriveRef": export.reference("Hyperdrive", text(wire, "id"))? }),
         "queue" if wire["delivery_delay"].as_u64().unwrap_or_default() == 0 => {
             bound("Queue", text(wire, "queue_name"), "queueRef", "queueName")
         }
