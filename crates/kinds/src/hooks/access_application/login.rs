@@ -7,8 +7,9 @@ use serde_json::{Value, json};
 use super::addresses::{covers, split, uris};
 use crate::generated::access_application::KIND;
 use crate::hooks::domain_name::{canonical, is_below, matches_pattern};
+use crate::hooks::pool_tunnels::{active, pools_of, tunnel_of};
 use crate::json::{as_text, items, text};
-use crate::names::routing::{CONFIGURATION_KIND, RECORD_KIND, TUNNEL_DOMAIN};
+use crate::names::routing::{BALANCER_KIND, CONFIGURATION_KIND, POOL_KIND, RECORD_KIND, TUNNEL_DOMAIN};
 use crate::table::Lister;
 use crate::{Reason, Resource};
 
@@ -40,6 +41,11 @@ pub fn unprotected_hosts(application: &Resource) -> BTreeSet<String> {
 #[must_use]
 pub fn overlaps(pattern: &str, host: &str) -> bool {
     matches_pattern(pattern, host, '.') || host.strip_prefix('*').is_some_and(|end| pattern.ends_with(end))
+}
+
+/// Whether an application in Cloudflare has an address on this host.
+pub(crate) fn is_protected_by(application: &Value, host: &str) -> bool {
+    application["type"] != "bookmark" && uris(application).iter().any(|uri| overlaps(split(uri).0, host))
 }
 
 /// Returns a message if a write publishes `host` in place of `before`, and the application does not protect it yet.
@@ -87,6 +93,7 @@ pub(super) fn opens(application: &Resource, list: &mut Lister<'_>) -> Option<Str
         open.extend(served_outside_zones(pattern, list));
         for zone in list("Zone", None).iter().filter(|zone| is_below(pattern, &canonical(text(zone, "name"))))
         {
+            open.extend(balanced(pattern, path, zone, list));
             let mut records = list(RECORD_KIND, zone["id"].as_str());
             records.retain(|it| overlaps(pattern, text(it, "name")));
             // A wildcard record applies only to a name without records of its own.
@@ -107,6 +114,27 @@ pub(super) fn opens(application: &Resource, list: &mut Lister<'_>) -> Option<Str
     }
     let hosts = Vec::from_iter(open).join(", ");
     (!hosts.is_empty()).then(|| format!("{hosts} would be left without a login; delete what serves it first"))
+}
+
+/// Names the load balancers of a zone that have an origin which would serve the address without a token.
+fn balanced(pattern: &str, path: &str, zone: &Value, list: &mut Lister<'_>) -> Vec<String> {
+    let mut open = Vec::new();
+    for balancer in list(BALANCER_KIND, zone["id"].as_str()) {
+        let name = text(&balancer, "name");
+        if balancer["proxied"] != true || !overlaps(pattern, name) {
+            continue;
+        }
+        let (pools, host) = (list(POOL_KIND, None), if name.starts_with('*') { pattern } else { name });
+        let is_checked = |origin: &Value| {
+            let configuration = tunnel_of(origin).and_then(|id| list(CONFIGURATION_KIND, Some(&id)).pop());
+            configuration.is_some_and(|it| is_closed(items(&it["config"], "ingress"), host, path))
+        };
+        let is_known = balancer["enabled"] == false || !pools.is_empty();
+        if !(is_known && pools_of(&balancer, &pools).flat_map(active).all(is_checked)) {
+            open.push(format!("the load balancer {name}"));
+        }
+    }
+    open
 }
 
 fn admits_everyone(application: &Value) -> bool {

@@ -1,0 +1,121 @@
+//! Hooks for LoadBalancer: its hostname must be in the zone, its pools are sent as IDs, and it must not get around a login.
+
+use serde_json::{Value, json};
+
+use super::access_application::{AFTER_APPLICATION, awaited_login, is_protected_by};
+use super::derived::{self, derived_hooks};
+use super::pool_tunnels::{self, TunnelOrigins};
+use super::{domain_name, hooks, nested};
+use crate::export::{Export, Exported};
+use crate::generated::load_balancer::KIND;
+use crate::json::{items, text};
+use crate::names::routing::{APPLICATION_KIND, POOL_KIND};
+use crate::table::hooks::Change;
+use crate::table::{Hooks, Parents, SpecError, Surroundings, invalid};
+
+pub(crate) static HOOKS: Hooks = hooks! {
+    derived_hooks!(KIND);
+    conversion { body, canonical, export }
+    exposure {
+        after: AFTER_APPLICATION,
+        waits: |wanted, live, other| awaited_login(public_host(wanted), public_host(live), other),
+        takes_host: true,
+        overrides_records: true,
+        misroutes: Some(misroutes),
+        stays_public: |spec| (spec["enabled"] != false).then(|| format!("{} is still served and billed", text(spec, "name"))),
+    }
+    tenancy {
+        host: |it, _| Some(domain_name::canonical(it["name"].as_str()?)),
+        withdraws: |it| it["enabled"] == false,
+    }
+    messages { bills }
+};
+
+fn public_host(balancer: &Value) -> &str {
+    if balancer["enabled"] == false { "" } else { text(balancer, "name") }
+}
+
+fn body(spec: &Value, parents: &Parents<'_>) -> Result<Value, SpecError> {
+    let name = domain_name::parse(text(spec, "name")).map_err(|error| invalid("name", error.to_string()))?;
+    let zone = parents.get("zoneRef").map(|zone| domain_name::canonical(text(&zone.spec, "name")));
+    if let Some(zone) = zone.filter(|zone| !domain_name::is_below(&name, zone)) {
+        let problem = format!(
+            "{name:?} is outside the zone; recreate the resource with a full name such as shop.{zone}"
+        );
+        return Err(invalid("name", problem));
+    }
+    let mut body = nested::body(&KIND, spec, parents)?;
+    body["name"] = name.into();
+    body["default_pools"] = items(&body, "default_pools").iter().map(|pool| pool["id"].clone()).collect();
+    body["fallback_pool"] = body["fallback_pool"]["id"].clone();
+    Ok(body)
+}
+
+fn canonical(wire: &Value, _: &Parents<'_>) -> Value {
+    let mut balancer = derived::canonical(&KIND, wire);
+    balancer["name"] = domain_name::canonical(text(wire, "name")).into();
+    if balancer["steering_policy"] == "" {
+        balancer["steering_policy"] = json!("off");
+    }
+    if balancer["session_affinity"] == "" {
+        balancer["session_affinity"] = json!("none");
+    }
+    // A proxied load balancer has no TTL, whatever Cloudflare returns.
+    if balancer["proxied"] == true {
+        balancer["ttl"] = Value::Null;
+        return derived::canonical(&KIND, &balancer);
+    }
+    balancer
+}
+
+fn export(wire: &Value, export: &Export<'_>) -> Result<Option<Exported>, String> {
+    let mut fields = nested::exported_fields(wire, export)?;
+    fields["defaultPools"] = items(&fields, "defaultPools").iter().map(|id| json!({ "id": id })).collect();
+    fields["fallbackPool"] = json!({ "id": fields["fallbackPool"] });
+    Ok(Some(nested::spec(fields, export).into()))
+}
+
+fn misroutes(wanted: &Value, live: &Value, surroundings: &mut dyn Surroundings) -> Vec<String> {
+    let host = domain_name::canonical(public_host(wanted));
+    if host.is_empty() {
+        return Vec::new();
+    }
+    let pools = surroundings.list(POOL_KIND, None);
+    let origins_of = |balancer| -> TunnelOrigins {
+        pool_tunnels::pools_of(balancer, &pools).flat_map(pool_tunnels::of_pool).collect()
+    };
+    let (origins, serving) = (origins_of(wanted), origins_of(live));
+    let mut named = items(wanted, "default_pools").iter().chain([&wanted["fallback_pool"]]);
+    if let Some(unknown) = named.find(|id| pools.iter().all(|pool| pool["id"] != **id)) {
+        return vec![format!("the account has no pool {unknown}; correct the ID")];
+    }
+    if wanted["proxied"] != true {
+        let was_unproxied = !public_host(live).is_empty() && live["proxied"] != true;
+        let mut joining =
+            origins.iter().filter(|(origin, _)| !(was_unproxied && serving.contains_key(*origin)));
+        if let Some((_, pool)) = joining.next() {
+            return vec![format!(
+                "pool {pool} has a tunnel, which needs Cloudflare's proxy; set spec.proxied to true"
+            )];
+        }
+        if !was_unproxied
+            && surroundings.list(APPLICATION_KIND, None).iter().any(|it| is_protected_by(it, &host))
+        {
+            return vec![format!("visitors would not pass the login of {host}; set spec.proxied to true")];
+        }
+    }
+    pool_tunnels::problems(&host, &origins, &serving, surroundings)
+}
+
+fn bills(spec: &Value, change: Change<'_>) -> Option<String> {
+    let is_extra = |policy: &Value| !matches!(policy.as_str(), None | Some("off" | "random"));
+    let charges = match change {
+        None if is_extra(&spec["steeringPolicy"]) => {
+            "a monthly fee, for DNS queries beyond 500,000, and for Traffic Steering"
+        }
+        None => "a monthly fee, and for DNS queries beyond 500,000",
+        Some(("steeringPolicy", from, to)) if is_extra(to) && !is_extra(from) => "for Traffic Steering",
+        Some(_) => return None,
+    };
+    Some(format!("Load Balancing charges {charges}"))
+}
