@@ -53,11 +53,9 @@ impl Cache {
                 recorded.push(Entry { role, is_taken: row.takes, ..entry });
                 // This one remains if another owner manages the object.
                 recorded.extend(kind.is_shared().then_some(Entry { role: Role::Refers, ..entry }));
-                recorded.extend(upload(registry, kind, &resource, id).map(|object| Entry {
-                    object,
-                    role: Role::Refers,
-                    ..entry
-                }));
+                let balanced = self.balanced_host(kind, key).map(|host| registry.balanced(&host));
+                let notes = upload(registry, kind, &resource, id).into_iter().chain(balanced);
+                recorded.extend(notes.map(|object| Entry { object, role: Role::Refers, ..entry }));
             }
         }
         Holdings {

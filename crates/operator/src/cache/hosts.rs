@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use kinds::names::routing::RECORD_KIND;
-use kinds::{Key, Kind, Reason};
+use kinds::names::routing::{CONFIGURATION_KIND, RECORD_KIND};
+use kinds::{Key, Kind, Reason, Resource};
 use plan::MemberId;
 use plan::publisher::BlockedRecord;
 use plan::routing::model::zone_kind;
@@ -54,12 +54,35 @@ impl Cache {
         {
             woken.extend(self.all(other).filter(|it| it.key.namespace == change.member.key.namespace));
         }
+        if change.member.kind == CONFIGURATION_KIND && change.before != change.after {
+            woken.extend(self.following_rules(|_| true));
+        }
         if change.frees_host() {
             woken.extend(self.waiting_for_a_host(
                 kinds::kind(change.member.kind).is_some_and(|it| it.routes.batch.is_some()),
             ));
         }
         woken
+    }
+
+    /// Returns the resources that wait for a tunnel's rules, and the load balancers of the hosts whose rules have changed.
+    pub(crate) fn following_rules(&self, has_changed: impl Fn(&str) -> bool) -> Vec<MemberId> {
+        let mut all = Vec::new();
+        for kind in self.kinds().filter(|kind| kind.hooks.exposure.misroutes.is_some()) {
+            all.extend(self.blocked(kind, Reason::HostNotServed));
+            all.extend(
+                self.all(kind.name)
+                    .filter(|id| self.balanced_host(kind, &id.key).is_some_and(|it| has_changed(&it))),
+            );
+        }
+        all
+    }
+
+    /// Returns the host that a resource answers for in place of its records.
+    pub(super) fn balanced_host(&self, kind: &Kind, key: &Key) -> Option<String> {
+        let resource = kind.hooks.exposure.overrides_records.then(|| self.get(kind.name, key))?;
+        let spec = Some(&resource.found()?.spec).filter(|spec| !(kind.hooks.tenancy.withdraws)(spec))?;
+        (kind.hooks.tenancy.host)(spec, &Resource::default())
     }
 
     /// Returns the resources whose hostname is taken, and the deletions that wait for a DNS record to go. A deleted record

@@ -174,7 +174,11 @@ pub fn wants(kind: &Kind, resource: &Resource) -> u64 {
 pub fn is_blocked_by_cloudflare(kind: &Kind, resource: &Resource) -> bool {
     let odds = [kind.identity.conflict, Reason::AlreadyExists, Reason::NotFound, Reason::AwaitingSuccessor];
     let exposure = &kind.hooks.exposure;
-    let waits = [exposure.after.map(|(_, reason)| reason), exposure.opens.map(|_| Reason::InUse)];
+    let waits = [
+        exposure.after.map(|(_, reason)| reason),
+        exposure.opens.map(|_| Reason::InUse),
+        exposure.misroutes.map(|_| Reason::HostNotServed),
+    ];
     odds.into_iter().chain(waits.into_iter().flatten()).any(|odds| resource.has_reason(odds))
 }
 

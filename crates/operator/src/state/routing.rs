@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use cf_api::budget::Class;
 use kinds::Key;
 use kinds::names::routing::{APPLICATION_KIND, CONFIGURATION_KIND, RECORD_KIND};
+use plan::dns::host::covers;
 use plan::routing::index::Index;
 use plan::routing::model::{Wakes, account_kind, zone_kind};
 use plan::routing::reconcile::{Effects, UnitContext};
@@ -39,6 +40,10 @@ impl State {
             })
         });
         wakes.extend(effects.freed_zone.iter().flat_map(|zone| cache.waiting_in_zone(zone)));
+        if !effects.changes.is_empty() {
+            let is_changed = |host: &str| effects.changes.iter().any(|it| covers(Some(&it.object), host));
+            wakes.extend(cache.following_rules(is_changed));
+        }
         let mut resources = BTreeSet::new();
         for member in wakes {
             match unit_of(&member) {

@@ -2,11 +2,12 @@
 
 use kinds::names::routing::RECORD_KIND;
 
+use super::balancers::Balancers;
 use super::permit::{Action, Holder, Permit, Refusal, Request, Writer, permit};
 use super::publishers::Publishers;
 use super::record::{LiveRecord, collide, is_address};
 use super::zone_records::ZoneRecords;
-use crate::registry::{Entry, Expiry, Query, Registry};
+use crate::registry::{Entry, Expiry, Query, Registry, Situation};
 
 /// Everything that tells who holds the hosts of one zone.
 #[derive(Clone, Copy)]
@@ -14,6 +15,7 @@ pub(crate) struct Holders<'a> {
     pub(crate) zone: &'a ZoneRecords<'a>,
     /// This cluster's DNSPublishers, except the one that asks.
     pub(crate) publishers: &'a Publishers,
+    pub(crate) balancers: &'a Balancers,
     pub(crate) registry: Option<&'a Registry>,
 }
 
@@ -40,9 +42,10 @@ impl<'a> Holders<'a> {
             holders.push(Holder::Route);
         }
         if is_for_address && request.namespace.is_some() {
-            // Only a route is kept out by a wildcard. The objects of DNSPublishers can share theirs.
-            let follows_wildcards = request.writer == Writer::Route;
+            // Only a route or a load balancer is kept out by a wildcard. The objects of DNSPublishers can share theirs.
+            let follows_wildcards = matches!(request.writer, Writer::Route | Writer::LoadBalancer);
             holders.extend(self.publishers.holders(self.zone, request.host, follows_wildcards));
+            holders.extend(self.balancers.get(request.host).map(Holder::Balancer));
         }
         if let Some(registry) = self.registry {
             holders.extend(in_registry(registry, request, records));
@@ -85,6 +88,10 @@ pub(crate) fn in_registry<'r>(
         Action::Delete => registry.before_deletion(host),
         Action::Disown => registry.last_known(host),
     }));
+    let balanced = Query::new(registry.balanced(request.host), Expiry::WithCluster);
+    if let Situation::UsedByOtherOwner(other) = registry.last_known(balanced) {
+        holders.push(Holder::ForeignBalancer(other));
+    }
     holders
 }
 

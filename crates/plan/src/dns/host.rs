@@ -36,7 +36,8 @@ pub(crate) fn is_wildcard(host: &str) -> bool {
 }
 
 /// Whether every request for `inner` also matches `outer`, where `None` stands for every host.
-pub(crate) fn covers(outer: Option<&str>, inner: &str) -> bool {
+#[must_use]
+pub fn covers(outer: Option<&str>, inner: &str) -> bool {
     outer.is_none_or(|outer| {
         outer == inner || outer.strip_prefix('*').is_some_and(|suffix| inner.ends_with(suffix))
     })

@@ -12,6 +12,7 @@
 //! ```
 
 mod allowed_namespaces;
+mod balancers;
 pub(crate) mod batches;
 pub(crate) mod external_dns;
 mod holders;
@@ -31,6 +32,7 @@ mod zone_info;
 mod zone_records;
 
 pub(crate) use self::allowed_namespaces::AllowedNamespaces;
+pub(crate) use self::balancers::Balancers;
 pub(crate) use self::holders::{Holders, host_entry, host_object, in_registry};
 pub(crate) use self::permit::{Action, Cause, Holder, Refusal, Request, Writer, permit};
 pub use self::plan::{Conflict, HostOutcome, HostPlan, Standby};

@@ -5,7 +5,8 @@
 //! # Precedence
 //!
 //! Within one owner, a host goes to a DNSRecord, then to a route, then to a custom domain that asks for it, and then to a
-//! DNSPublisher. The host of another owner needs `kflare.dev/take-from`, and then the same order applies.
+//! DNSPublisher. A LoadBalancer leaves the records as they are and answers in their place, so it may share the host of any of
+//! them but a custom domain. The host of another owner needs `kflare.dev/take-from`, and then the same order applies.
 //!
 //! A permit only says that no other holder objects. The writer still needs its own proof for each record, such as its
 //! ownership TXT record or an adoption policy.
@@ -30,6 +31,8 @@ pub(crate) enum Writer {
     CustomDomain,
     /// A DNSPublisher.
     Publisher,
+    /// A LoadBalancer, which overrides the records.
+    LoadBalancer,
 }
 
 /// What a writer wants to do.
@@ -88,6 +91,12 @@ pub(crate) enum Holder<'a> {
     RecordEntry(Situation<'a>),
     /// What the registry says about the hostname. Routes and DNSPublishers register those.
     HostEntry(Situation<'a>),
+    /// A LoadBalancer of this cluster.
+    Balancer(&'a kinds::Key),
+    /// A cluster of another owner that has a LoadBalancer for the host.
+    ForeignBalancer(&'a Cluster),
+    /// A route or a DNSRecord of another namespace, as this message says. Only a LoadBalancer asks for it here.
+    OtherNamespace(String),
 }
 
 /// The answer of [`permit`] if a holder objects.
@@ -149,8 +158,39 @@ pub(crate) fn permit(request: &Request<'_>, holders: &[Holder<'_>]) -> Result<Pe
 
 /// The table of precedence. It names every writer, so that a new one does not compile until each pair is decided.
 fn check(request: &Request<'_>, holder: &Holder<'_>) -> Result<(), Refusal> {
-    use Writer::{CustomDomain, Publisher, Record, Route};
+    use Writer::{CustomDomain, LoadBalancer, Publisher, Record, Route};
+    let is_taking = !request.has_host && !matches!(request.action, Action::Delete | Action::Disown);
     match (request.writer, holder) {
+        (_, Holder::OtherNamespace(message)) => refuse(Cause::OtherNamespace, message),
+
+        // The records stay, and serve again without the load balancer. Between load balancers, their objects' entries decide.
+        (LoadBalancer, Holder::Record | Holder::Route | Holder::Balancer(_) | Holder::ForeignBalancer(_)) => {
+            Ok(())
+        }
+        (LoadBalancer, Holder::HostEntry(Situation::Unknown(why) | Situation::OutOfTouch(why))) => {
+            refuse(Cause::RegistryUnreadable, why)
+        }
+        // A new record would get no requests.
+        (Record | Route | CustomDomain | Publisher, Holder::Balancer(key)) => {
+            if is_taking && request.namespace.is_some_and(|own| *own != *key.namespace) {
+                return refuse(
+                    Cause::OtherNamespace,
+                    format!("LoadBalancer {key} answers for it; use another host"),
+                );
+            }
+            Ok(())
+        }
+        (Record | Route | CustomDomain | Publisher, Holder::ForeignBalancer(other)) => {
+            if !is_taking || request.take_from == Some(&other.owner) {
+                return Ok(());
+            }
+            let message = format!(
+                "a LoadBalancer in {other} answers for it; delete that, or, {}",
+                other.how_to_forget()
+            );
+            refuse(Cause::OtherOwner, message)
+        }
+
         // A DNSRecord comes first. Between DNSRecords, their claims on IDs decide.
         (Record, Holder::Record | Holder::Route | Holder::Publisher { .. } | Holder::Product) => Ok(()),
         (Route | CustomDomain | Publisher, Holder::Record) => refuse(
@@ -166,14 +206,13 @@ fn check(request: &Request<'_>, holder: &Holder<'_>) -> Result<(), Refusal> {
         ),
 
         // Cloudflare does not let anyone change such a record.
-        (Route | CustomDomain | Publisher, Holder::Product) => refuse(
+        (Route | CustomDomain | Publisher | LoadBalancer, Holder::Product) => refuse(
             Cause::Precedence,
             "a custom domain or another Cloudflare product has its record; remove it from one of them",
         ),
 
         // A DNSPublisher comes last, but its host stays with its namespace.
-        (Route | CustomDomain | Publisher, Holder::Publisher { name, namespace }) => {
-            let is_taking = !request.has_host && !matches!(request.action, Action::Delete | Action::Disown);
+        (Route | CustomDomain | Publisher | LoadBalancer, Holder::Publisher { name, namespace }) => {
             if is_taking && request.namespace.is_some_and(|own| own != *namespace) {
                 let message =
                     format!("a DNSPublisher publishes {name} for namespace {namespace}; use another host");
@@ -184,11 +223,11 @@ fn check(request: &Request<'_>, holder: &Holder<'_>) -> Result<(), Refusal> {
 
         // A DNSRecord's own record is judged like the object of any other resource.
         (Record, Holder::RecordEntry(_)) => Ok(()),
-        (Route | CustomDomain | Publisher, Holder::RecordEntry(situation)) => {
+        (Route | CustomDomain | Publisher | LoadBalancer, Holder::RecordEntry(situation)) => {
             check_record_entry(request, situation)
         }
 
-        (Record | Route | CustomDomain | Publisher, Holder::HostEntry(situation)) => {
+        (Record | Route | CustomDomain | Publisher | LoadBalancer, Holder::HostEntry(situation)) => {
             check_host_entry(request, situation)
         }
     }
@@ -274,7 +313,7 @@ fn other_owner_message(request: &Request<'_>, other: &Cluster) -> String {
                 other.owner
             )
         }
-        (Writer::Route | Writer::CustomDomain | Writer::Publisher, take_from) => {
+        (Writer::Route | Writer::CustomDomain | Writer::Publisher | Writer::LoadBalancer, take_from) => {
             format!("{other} holds it; {}; {}", other.how_to_take(take_from), other.how_to_forget())
         }
     }

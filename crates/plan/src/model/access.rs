@@ -58,6 +58,7 @@ pub(crate) fn depends_on_object(member: &Member) -> bool {
     parent_namespace(member).is_some()
         || member.kind.hosts.is_some()
         || member.kind.hooks.adoption.may_be_taken_over
+        || member.kind.hooks.deletion.fails_if_absent
 }
 
 /// Fails unless the account allows the member's namespace. If the parent is in another namespace, that one counts.
@@ -102,11 +103,16 @@ fn ensure_administrator(member: &Member, account: &Resource) -> Result<(), Hold>
     if (member.kind.hooks.tenancy.asks_for_cloudflared)(&member.object.spec) {
         return private_network::ensure_cloudflared_granted(member, account);
     }
+    ensure_in_list(member, account, member.kind.restricted_to)
+}
+
+/// Fails if the account has tenants, and this field of it lacks the member's namespace.
+pub(crate) fn ensure_in_list(member: &Member, account: &Resource, field: Option<&str>) -> Result<(), Hold> {
     let namespace = &member.object.metadata.namespace;
     let is_unlisted = |field: &&str| {
         has_tenants(account) && !as_items(&account.spec[field]).iter().any(|it| it == namespace)
     };
-    let Some(field) = member.kind.restricted_to.filter(is_unlisted) else { return Ok(()) };
+    let Some(field) = field.filter(is_unlisted) else { return Ok(()) };
     let message = format!(
         "this kind affects every tenant of CloudflareAccount {}; ask its owner to add {namespace:?} to its spec.{field}",
         account.key()

@@ -77,6 +77,16 @@ pub(crate) fn hold_from_record_read(member: &Member, fault: &ReadFault, records:
     }
 }
 
+/// Builds the hold for the failed read of objects of another kind, on which a write depends.
+pub(crate) fn hold_from_other_read(member: &Member, fault: &ReadFault, other: &kinds::Kind) -> Hold {
+    let (doing, needs) =
+        (&format!("read the {} that it depends on", other.plural), Some(other.permissions.read));
+    Hold {
+        token_rejected: false,
+        ..from_fault(member, fault, &FailedCall { call: None, doing, needs, advice: None })
+    }
+}
+
 /// Builds the hold for a failed token verification, which requires no permission.
 pub(crate) fn hold_from_verifying(member: &Member, fault: &ReadFault) -> Hold {
     let tried = FailedCall { call: None, doing: "verify the token", needs: None, advice: None };
@@ -149,6 +159,7 @@ pub(crate) fn error_rule(
         rule.on.contains(&call)
             && rule.status.is_none_or(|status| status == error.status)
             && rule.code.is_none_or(|code| error.has_code(code))
+            && rule.says.is_none_or(|words| error.text().to_lowercase().contains(words))
             && rule.if_set.is_none_or(|field| member.object.spec.get(field).is_some())
     })
 }
@@ -236,7 +247,8 @@ fn message(member: &Member, error: &ApiError, tried: &FailedCall<'_>) -> String 
     if matches!(error.class(), Class::Unauthorized | Class::Forbidden) {
         let _ = write!(message, " with the token of {}", credentials(member));
         if let Some(permission) = tried.needs.filter(|_| error.may_lack_permission()) {
-            let _ = write!(message, "{NEEDS_PERMISSION}{permission}");
+            let _ =
+                write!(message, "{NEEDS_PERMISSION}{}", member.kind.scoped(permission, &member.object.spec));
             let is_write = tried.call.is_some_and(|call| call != Call::Read);
             message.extend(
                 member.kind.permissions.write.filter(|_| is_write).map(|also| format!(", and {also}")),

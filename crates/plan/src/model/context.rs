@@ -21,6 +21,7 @@ use crate::model::hold::Hold;
 use crate::model::snapshot::{Credential, Lookup, Member, Snapshot, has_managed, holder};
 use crate::model::{
     applied_list, followed, grants, hosts, inputs, namesakes, policy, rollback, secret_content, secret_input,
+    tunnel_names,
 };
 
 /// The values that every Cloudflare request for a member needs.
@@ -92,6 +93,7 @@ pub fn for_apply(member: &Member) -> Result<Context<'_>, Hold> {
         let serves = resource.ready() == Some("True")
             || waits_for_dependents(reference, resource)
             || lacks_only_its_secret(reference, resource)
+            || is_tolerated(reference, resource)
             || (member.kind.hooks.tenancy.withdraws)(&member.object.spec)
                 && has_managed(member.kind, &member.object)
             || policy::is_observed(member) && resource.has_reason(Reason::DriftDetected);
@@ -143,6 +145,11 @@ fn lacks_only_its_secret(reference: &Reference, resource: &Resource) -> bool {
         kind.once().and(kind.issued).into_iter().flat_map(|row| [row.conflict, Reason::TokenDisabled]),
     );
     has_managed(kind, resource) && reasons.any(|reason| resource.has_reason(reason))
+}
+
+fn is_tolerated(reference: &Reference, resource: &Resource) -> bool {
+    reference.tolerates.iter().any(|reason| resource.has_reason(*reason))
+        && kinds::kind(reference.kind).is_some_and(|kind| has_managed(kind, resource))
 }
 
 /// Fails if another namespace manages the object of a referenced resource. One that observed the object earlier stays
@@ -225,7 +232,7 @@ pub fn flag_recent_members(snapshot: &mut Snapshot, now: Timestamp) {
 /// Returns the member's desired state, or a hold if no valid request can be built from the spec.
 pub fn desired<'m>(member: &'m Member, context: &Context<'_>) -> Result<&'m Desired, Hold> {
     let derive = || {
-        let (kind, spec) = (member.kind, &*followed::spec(member)?);
+        let (kind, spec) = (member.kind, &*tunnel_names::resolve(member, followed::spec(member)?));
         let origin = spec
             .get(followed::CONTENT_FROM)
             .map(|from| format!("; the content comes from {from}"))

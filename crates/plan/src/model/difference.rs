@@ -93,6 +93,7 @@ pub fn update_body(
     for field in fields() {
         put(&mut body, field.wire, wanted(resource, desired, field));
     }
+    (kind.hooks.conversion.preserve)(&mut body, live);
     body
 }
 

@@ -44,12 +44,16 @@ pub(crate) fn ensure_all_granted(member: &Member) -> Result<(), Hold> {
         let manager = used.id.and_then(|id| member.managers.get(id)).map(|it| &**it);
         used.target.into_iter().chain(manager).try_for_each(|owner| ensure_admits(member, &used, owner))?;
         if let (None, Some(account)) = (used.target.or(manager), member.account.found()) {
-            access::ensure_listed(member, account).map_err(|hold| Hold {
-                message: format!(
-                    "{}, so spec.{} cannot use an ID that no {} manages",
-                    hold.message, used.place, used.reference.kind
-                ),
-                ..hold
+            let restricted_to = kinds::kind(used.reference.kind).and_then(|kind| kind.restricted_to);
+            let listed = access::ensure_listed(member, account);
+            listed.and_then(|()| access::ensure_in_list(member, account, restricted_to)).map_err(|hold| {
+                Hold {
+                    message: format!(
+                        "{}, so spec.{} cannot use an ID that no {} manages",
+                        hold.message, used.place, used.reference.kind
+                    ),
+                    ..hold
+                }
             })?;
         }
     }

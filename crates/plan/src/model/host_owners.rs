@@ -12,6 +12,8 @@ use crate::model::snapshot::Lookup;
 pub trait RouteHosts: Debug + Send + Sync {
     /// Returns a message if the host belongs to another namespace.
     fn refusal(&self, namespace: &str, host: &str) -> Option<String>;
+    /// Returns the rules of each tunnel through which routes ask to serve the host.
+    fn rules(&self, host: &str) -> Vec<Vec<serde_json::Value>>;
 }
 
 /// What decides which hostnames a member may use.

@@ -31,6 +31,7 @@ pub mod private_network;
 pub mod progress;
 pub mod published;
 pub mod read;
+pub mod received;
 pub mod request;
 pub mod resources;
 pub mod rollback;
@@ -40,6 +41,7 @@ pub mod selector;
 pub mod settings;
 pub mod snapshot;
 pub mod step;
+pub(crate) mod tunnel_names;
 pub mod unit;
 pub mod verdict;
 pub mod version;
@@ -49,8 +51,8 @@ pub use self::act::{
     Write,
 };
 pub(crate) use self::api_error::{
-    call_of, hold_from_fault, hold_from_parent_read, hold_from_record_read, hold_from_rejected_write,
-    hold_from_setting,
+    call_of, hold_from_fault, hold_from_other_read, hold_from_parent_read, hold_from_record_read,
+    hold_from_rejected_write, hold_from_setting,
 };
 pub use self::context::{Context, Teardown};
 pub use self::create_intent::CreateIntent;

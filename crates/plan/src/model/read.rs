@@ -47,7 +47,7 @@ pub enum ReadTarget {
     Verify,
     /// The quota usage of the unit's parent.
     Usage,
-    /// Objects that a deletion may destroy or break.
+    /// Objects that a deletion may destroy or break, or that a write is checked against.
     Losses,
     /// The secret that Cloudflare issues for the object, such as a tunnel token.
     Issued,

@@ -48,11 +48,12 @@ pub fn fold_registry(
     }
 }
 
-/// Returns the reads for the members whose deletion waits for nothing else.
+/// Returns the reads for the members whose deletion or write waits for nothing else.
 fn loss_reads(snapshot: &Snapshot) -> Vec<Read> {
     let mut reads: Vec<Read> = Vec::new();
     for (id, member) in &snapshot.members {
-        let pending = shape::losses(snapshot, member).pending;
+        let mut pending = shape::losses(snapshot, member).pending;
+        pending.extend(shape::pending_checks(snapshot, member));
         if pending.is_empty()
             || lifecycle::step(snapshot, id, member, snapshot.deletions.began) != Step::Reading
         {

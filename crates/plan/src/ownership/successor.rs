@@ -160,7 +160,9 @@ fn described(member: &Member) -> Option<String> {
     let canonical = (kind.hooks.conversion.canonical)(&body, &parents);
     // The key of a CNAME lacks its content, which must be equal too.
     let fields = kind.identity.key.iter().filter_map(|name| canonical.pointer(kind.field(name)?.wire));
-    let place = (account, parent_kind.shown_id(parent)?, member.partition());
+    // Objects without hostnames can have the same key in two zones.
+    let zone = kind.routes.zone.filter(|_| kind.hosts.is_none()).and_then(|zone| parents.get(zone.reference));
+    let place = (account, parent_kind.shown_id(parent)?, member.partition(), zone.map(|it| &it.spec["name"]));
     // A rule has no key, and switches that a successor does not list would stay on.
     let content = (!kind.hands_over() || kind.traits().is_partly_managed).then_some(&canonical);
     Some(

@@ -153,7 +153,8 @@ impl Translator<'_> {
     /// Points each name at the addresses of a Service or an Ingress.
     fn own_targets(&self, object: &Resource, names: &[String]) -> HostTargets {
         let spec = &object.spec;
-        let has_load_balancer = self.kind == INGRESS.kind || spec["type"] == "LoadBalancer";
+        let has_load_balancer =
+            self.kind == INGRESS.kind || spec["type"] == names::routing::LOAD_BALANCER_TYPE;
         let mut own = Vec::new();
         if has_load_balancer || spec["type"] == "ExternalName" {
             own = addresses(object);

@@ -17,7 +17,7 @@ use super::sources::{Namespaces, Sources, uses};
 use super::unmatched;
 use crate::dns::published::STATUS_FIELD;
 use crate::dns::zone::Zone;
-use crate::dns::{Publishers, list_publishers};
+use crate::dns::{Balancers, Publishers, list_publishers};
 use crate::model::private_network::ensure_origin_granted;
 use crate::model::{Hold, Lookup, Member, OwnerKey, access, policy};
 use crate::routing::index::{ForeignHosts, Index};
@@ -77,6 +77,7 @@ pub(super) struct Inputs {
     pub(super) route_owners: ForeignHosts,
     /// The cluster's other DNSPublishers.
     pub(super) publishers: Publishers,
+    pub(super) balancers: Balancers,
     pub(super) blocked: BTreeSet<BlockedRecord>,
     pub(super) scope: WatchScope,
     /// Whether `--host-ownership` gives each host to one namespace.
@@ -145,6 +146,7 @@ impl Inputs {
             has_tenants: member.settings.has_tenants,
             external_changes: cluster.external_changes,
             publishers: Publishers::new(publishers).without_owner(&settings.spec.registry.owner),
+            balancers: Balancers::of(cluster.resources),
             blocked: cluster.blocked,
             scope: cluster.scope,
             is_preview: cluster.is_preview,

@@ -38,7 +38,8 @@ pub(super) fn plan<'s>(
     let records = &ZoneRecords::new(&zone.zone, live);
     let live = &LiveZone { settings: &inputs.settings, zone: records };
     let registry = others.registry;
-    let holders = Holders { zone: records, publishers: &inputs.publishers, registry };
+    let holders =
+        Holders { zone: records, publishers: &inputs.publishers, balancers: &inputs.balancers, registry };
     let is_in_zone = |host: &&str| inputs.settings.includes(host) && zone_of(host, zones) == Some(&zone.zone);
     let mut planned = Planned::default();
 

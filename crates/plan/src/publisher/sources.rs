@@ -358,7 +358,7 @@ impl Sources {
             Ok(fitting.into_iter().map(str::to_owned).collect())
         } else if let Some(other) = others.first() {
             Err(format!("{kind} {key} has the address {other}, which needs type {}", type_of(other)))
-        } else if *kind == SERVICE.kind && object.spec["type"] != "LoadBalancer" {
+        } else if *kind == SERVICE.kind && object.spec["type"] != names::routing::LOAD_BALANCER_TYPE {
             Err(format!("{kind} {key} has no load balancer; set its type to LoadBalancer"))
         } else {
             Err(format!("{kind} {key} has no address in its status; check its controller or load balancer"))

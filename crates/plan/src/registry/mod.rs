@@ -114,6 +114,12 @@ impl Registry {
         Some(self.hash(&["upload", id, &modified.to_string(), content]))
     }
 
+    /// Returns the [`Entry::object`] that says that a load balancer answers for a host.
+    #[must_use]
+    pub fn balanced(&self, host: &str) -> u64 {
+        self.hash(&["balanced", host])
+    }
+
     /// Returns a resource's entry, without an object.
     #[must_use]
     pub fn entry(&self, kind: &Kind, key: &Key) -> Entry {

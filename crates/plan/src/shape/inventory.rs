@@ -25,6 +25,8 @@ pub struct ObjectList {
     pub parent: String,
     /// The spec fields whose values follow from the list, such as a bucket's jurisdiction.
     pub fields: Map<String, Value>,
+    /// The path template of the list.
+    collection: &'static str,
     /// The parent's headers, which its children need too.
     inherited: Vec<(&'static str, String)>,
     /// The path template and the ID of the document that holds the objects, if they are not in a collection.
@@ -36,7 +38,16 @@ impl ObjectList {
     #[must_use]
     pub fn all(kind: &'static Kind, account: &str, parent: &str) -> Vec<Self> {
         let (account, parent) = (account.to_owned(), parent.to_owned());
-        let all = Self { kind, account, parent, fields: Map::new(), inherited: Vec::new(), document: None };
+        let collection = kind.routes.collection;
+        let all = Self {
+            kind,
+            account,
+            parent,
+            collection,
+            fields: Map::new(),
+            inherited: Vec::new(),
+            document: None,
+        };
         match kind.shape {
             Shape::Object | Shape::Upload(_) | Shape::Token(_) => all.per_header(),
             Shape::Singleton(_) => vec![all.in_document(kind.routes.item, &all.parent)],
@@ -50,6 +61,21 @@ impl ObjectList {
                 ruleset.phases.iter().map(of_phase).collect()
             }
         }
+    }
+
+    /// Returns the lists of the objects that are deleted with a parent, apart from its settings.
+    #[must_use]
+    pub fn below(parent: &Kind, account: &str, id: &str) -> Vec<Self> {
+        let children = children(parent).filter(|kind| !kind.traits().has_settings);
+        let mut lists = Vec::from_iter(children.flat_map(|kind| Self::all(kind, account, id)));
+        for kind in kinds::KINDS {
+            let Some(zone) = kind.routes.zone.filter(|zone| zone.needs_zone_permission) else { continue };
+            if kind.references.iter().any(|it| it.field == zone.reference && it.kind == parent.name) {
+                let all = Self::all(kind, account, id).into_iter();
+                lists.extend(all.map(|list| Self { collection: zone.collection, ..list }));
+            }
+        }
+        lists
     }
 
     /// Returns the request for the objects whose scope is this zone, if the kind can have such.
@@ -108,7 +134,7 @@ impl ObjectList {
         if let Some((template, id)) = &self.document {
             return Some((self.get(template, id)?, None));
         }
-        Some((of_parent(self.get(routes.collection, "")?, self.kind, &self.parent), routes.list))
+        Some((of_parent(self.get(self.collection, "")?, self.kind, &self.parent), routes.list))
     }
 
     /// Returns the objects in the response. Rules are in the order in which they run.

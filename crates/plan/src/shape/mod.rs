@@ -62,3 +62,5 @@ pub fn initial_detail(kind: &Kind, path: &str) -> Option<Value> {
 pub fn detail_after(member: &Member, part: &Part) -> Option<(&'static str, Value)> {
     settings::detail_after(member, part).or_else(|| object::sub_resource::detail_after(member, part))
 }
+
+pub(crate) use self::object::balancing::pending as pending_checks;

@@ -197,7 +197,8 @@ pub fn claims_of_answer(cache: &Cache, snapshot: &mut Snapshot, answer: &ReadRes
         ReadResponse::Failed(_) => return,
     };
     claims_of(cache, snapshot, ids.iter().map(String::as_str));
-    if let (true, ReadResponse::Many { items, .. }) = (kind.hooks.exposure.brings_record, answer) {
+    let reads_records = kind.hooks.exposure.brings_record || kind.hooks.exposure.overrides_records;
+    if let (true, ReadResponse::Many { items, .. }) = (reads_records, answer) {
         let records = Vec::from_iter(items.iter().filter_map(|item| Some(item["id"].as_str()?.to_owned())));
         let claims = cache.claims(names::routing::RECORD_KIND, records.iter().map(String::as_str));
         snapshot.members.values_mut().for_each(|member| member.bound_claims.extend(claims.clone()));

@@ -1,8 +1,8 @@
-//! The metrics of the hosts that are down.
+//! The metrics of the hosts that are down, and of the health of origins.
 
 use std::collections::BTreeMap;
 
-use plan::model::DownHost;
+use plan::model::{DownHost, MemberId};
 use prometheus_client::encoding::EncodeLabelSet;
 use prometheus_client::metrics::family::Family;
 use prometheus_client::metrics::gauge::{ConstGauge, Gauge};
@@ -52,6 +52,28 @@ pub(super) fn register(registry: &mut Registry, down: &[DownHost]) {
     );
 }
 
+#[derive(Clone, Debug, PartialEq, Eq, Hash, EncodeLabelSet)]
+struct Object {
+    kind: &'static str,
+    object_namespace: String,
+    object_name: String,
+}
+
+/// Cloudflare's own quotas on pools and health checks limit these series.
+pub(super) fn register_health(registry: &mut Registry, health: &[(MemberId, bool)]) {
+    let series = Family::<Object, Gauge>::default();
+    for (MemberId { kind, key }, is_healthy) in health {
+        let labels =
+            Object { kind, object_namespace: key.namespace.to_string(), object_name: key.name.to_string() };
+        series.get_or_create(&labels).set((*is_healthy).into());
+    }
+    registry.register(
+        "kflare_origin_healthy",
+        "1 if Cloudflare's probes find a pool or a server healthy, and 0 if not",
+        series,
+    );
+}
+
 /// Chooses the hosts that get a series. Namespaces take turns, and so do the objects in each, so that none hides another.
 fn shown(down: &[DownHost]) -> Vec<&DownHost> {
     let by_object = in_turns(down.iter(), |it| &it.object);
@@ -78,7 +100,6 @@ fn in_turns<'h, G: Ord>(
 #[cfg(test)]
 mod tests {
     use kinds::{Key, Reason};
-    use plan::MemberId;
 
     use super::*;
 

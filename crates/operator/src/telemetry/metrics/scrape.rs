@@ -32,6 +32,8 @@ pub struct Scrape {
     pub expiries: Vec<(String, i64)>,
     /// The hosts that are down, sorted by their object.
     pub down: Vec<DownHost>,
+    /// The pools and health checks that have a result, with that result.
+    pub health: Vec<(plan::MemberId, bool)>,
 }
 
 impl Scrape {
@@ -44,7 +46,7 @@ impl Scrape {
             expiries.extend(expiry.map(|time| (account.metadata.name.clone(), time.as_second())));
             accounts.push((account.metadata.name, cred));
         }
-        Self { resources: cache.census(), accounts, expiries, down: Vec::new() }
+        Self { resources: cache.census(), accounts, expiries, down: Vec::new(), health: cache.health() }
     }
 }
 
@@ -71,6 +73,7 @@ impl Metrics {
             resources,
         );
         super::hosts::register(&mut registry, &scrape.down);
+        super::hosts::register_health(&mut registry, &scrape.health);
         self.rate_limit.register(&mut registry, &scrape.accounts);
         let expiries = Family::<Account, Gauge>::default();
         for (account, time) in &scrape.expiries {

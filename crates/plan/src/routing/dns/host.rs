@@ -143,8 +143,12 @@ impl<'a> HostPlanner<'a> {
             tunnels: Some(self.tunnel_ids),
             ..Request::new(Writer::Route, action, host, kind)
         };
-        let holders =
-            Holders { zone: &self.standing.zone, publishers: &others.publishers, registry: others.registry };
+        let holders = Holders {
+            zone: &self.standing.zone,
+            publishers: &others.publishers,
+            balancers: &others.balancers,
+            registry: others.registry,
+        };
         holders.permit(&request, records)
     }
 

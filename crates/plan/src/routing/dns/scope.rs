@@ -7,7 +7,7 @@ use kinds::names::routing as names;
 use super::desired::{DesiredHosts, TunnelName};
 use crate::OwnerKey;
 use crate::dns::zone::{Zone, zone_of};
-use crate::dns::{LiveRecord, Publishers, Standby, ZoneRecords};
+use crate::dns::{Balancers, LiveRecord, Publishers, Standby, ZoneRecords};
 use crate::model::host_proof::CnameTarget;
 use crate::registry::Registry;
 use crate::routing::model::comment::Template;
@@ -62,9 +62,10 @@ impl ZoneScope<'_> {
 pub(crate) struct OtherWriters<'a> {
     pub(crate) registry: Option<&'a Registry>,
     pub(crate) publishers: Publishers,
+    pub(crate) balancers: Balancers,
     /// The value of `kflare.dev/take-from` for each host that has one.
     pub(crate) take_from: BTreeMap<&'a str, String>,
-    /// The route whose namespace has each host, if `--host-ownership` applies and there are DNSPublishers.
+    /// The route whose namespace has each host, if `--host-ownership` applies and there are DNSPublishers or LoadBalancers.
     pub(crate) claimants: Option<BTreeMap<&'a str, &'a OwnerKey>>,
     /// For each host that external-dns or a DNSPublisher has: how a route takes it over, or why it cannot.
     pub(crate) takeovers: BTreeMap<&'a str, Result<Takeover<'a>, String>>,

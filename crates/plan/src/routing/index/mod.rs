@@ -12,6 +12,7 @@ mod desired;
 mod gateways;
 mod grace;
 mod handover;
+pub mod host_rules;
 pub(crate) mod last_sync;
 pub(crate) mod mass_removal;
 pub mod observation;

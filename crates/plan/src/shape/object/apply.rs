@@ -9,7 +9,7 @@ use super::create::acquire;
 use super::delete::delete;
 use super::fold::ensure_complete;
 use super::rename::check_rename;
-use super::{opening, parent_read, sub_resource};
+use super::{balancing, opening, parent_read, sub_resource};
 use crate::limits;
 use crate::model::{
     ApplyTask, CreateIntent, Hold, Observed, Proof, Step, access, hold_from_fault, hosts, policy,
@@ -26,6 +26,9 @@ pub(crate) fn step(task: &ApplyTask<'_>) -> Result<Step, Hold> {
     let ApplyTask { snapshot, id, member, context, .. } = *task;
     if let Some(step) = sub_resource::await_operation(snapshot, member)? {
         return Ok(step);
+    }
+    if !parent_read::has_tunnels(member)? {
+        return Ok(Step::Reading);
     }
     let made = member.live.seen().filter(|_| member.progress.create.has_begun());
     let made = made.and_then(|live| member.kind.id_of(live));
@@ -92,6 +95,7 @@ fn owned(task: &ApplyTask<'_>, live: &Value, external: &str) -> Result<Step, Hol
                 let retry_after = Some(limits::POLL_INTERVAL_MAX);
                 Err(Hold { retry_after, ..Hold::new(Reason::TokenDisabled, why) })
             }
+            None if !balancing::pending(task.snapshot, member).is_empty() => Ok(Step::Reading),
             None => parent_read::finish(member),
         },
         step => Ok(step),

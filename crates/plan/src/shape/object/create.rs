@@ -8,7 +8,7 @@ use serde_json::Value;
 use super::adoption::{recorded, take_over};
 use super::fold::ensure_complete;
 use super::read::{is_named, needs_no_lookup};
-use super::{displace, identical};
+use super::{balancing, displace, identical};
 use crate::limits;
 use crate::model::lag::no_create_in_flight;
 use crate::model::request::request;
@@ -63,6 +63,11 @@ pub(crate) fn acquire(task: &ApplyTask<'_>) -> Result<Step, Hold> {
     if let Some(former) = CreateIntent::former_key(member, desired) {
         standing.to_mut().retain(|object| full_key(member, object, &context.parents) != former);
     }
+    if let Some(object) = standing.first().or(member.live.seen())
+        && let Some(step) = balancing::before_adoption(task, object)?
+    {
+        return Ok(step);
+    }
     match take_over(task, &standing) {
         Ok(Some(step)) => Ok(step),
         Ok(None) => {
@@ -102,6 +107,9 @@ fn create(
     issued_secret::is_free(member)?;
     secret_input::ensure_given(member, &desired.body, &[])?;
     upload::ensure_may_create(task)?;
+    if let Some(step) = balancing::before_write(task)? {
+        return Ok(step);
+    }
     let expected = fingerprint_of_create(member, context, desired);
     // Do not overwrite the annotation of an earlier create that produced, or may still produce, a different object. It
     // is the only proof that kflare owns that object.

@@ -84,7 +84,12 @@ pub(super) fn step(task: &ApplyTask<'_>) -> Result<Option<Step>, Hold> {
         ..dns::Request::new(Writer::CustomDomain, Action::Change, host, "CNAME")
     };
     let publishers = Publishers::new(snapshot.publishers.clone());
-    let holders = Holders { zone: &zone, publishers: &publishers, registry: member.registry.as_deref() };
+    let holders = Holders {
+        zone: &zone,
+        publishers: &publishers,
+        balancers: dns::Balancers::NONE,
+        registry: member.registry.as_deref(),
+    };
     let permit = match holders.permit(&request, &in_the_way) {
         Ok(permit) => permit,
         Err(refusal) => {

@@ -9,8 +9,8 @@ use serde_json::Value;
 use super::listing::exists;
 use super::sub_resource;
 use crate::model::{
-    CreateIntent, Hold, Member, Observed, Read, ReadFault, ReadResponse, ReadTarget, Snapshot, context,
-    full_key, is_below, lag, loose_key, reading_context, unexpected_response,
+    CreateIntent, Hold, Member, Observed, Read, ReadFault, ReadResponse, ReadTarget, STAND_IN, Snapshot,
+    context, full_key, is_below, lag, loose_key, reading_context, tunnel_names, unexpected_response,
 };
 use crate::ownership::issued_secret;
 use crate::shape::object::listing::List;
@@ -46,8 +46,10 @@ pub(crate) fn fold(snapshot: &mut Snapshot, read: &Read, mut answer: ReadRespons
             member.to_adopt = item_seen(member, member.object.annotation(names::ADOPT_ID), &answer, began);
         }),
         ReadTarget::Detail(path) => {
+            let placeholder = snapshot.deletions.simulated.as_ref().map(|_| format!("{STAND_IN}~~~"));
             each(snapshot, read, |member| {
-                drop(member.details.insert(path, own_detail(member, path, &answer, began)))
+                member.details.insert(path, own_detail(member, path, &answer, began));
+                tunnel_names::listed(member, path, placeholder.as_deref());
             });
             sub_resource::end_turn(snapshot);
         }

@@ -19,7 +19,7 @@ use crate::model::{
     unexpected_response,
 };
 use crate::ownership::registration;
-use crate::shape::inventory::{self, ObjectList};
+use crate::shape::inventory::ObjectList;
 use crate::{limits, registry};
 
 /// One thing that is deleted together with an object.
@@ -183,17 +183,16 @@ impl Search<'_> {
 
     fn add_children(&mut self) {
         let (context, mut implied) = (self.context, Vec::new());
-        for kind in inventory::children(self.member.kind).filter(|kind| !kind.traits().has_settings) {
-            for list in ObjectList::all(kind, context.account, self.external) {
-                for object in self.list(&list.inheriting(context.headers.iter().copied())) {
-                    if kind.covers(&object) {
-                        self.add(kind, &object);
-                    } else if (kind.hooks.adoption.ignores)(&object)
-                        && !(kind.hooks.tenancy.dns_name)(&object)
-                            .is_some_and(|(name, _)| registry::is_reserved(name))
-                    {
-                        implied.push((kind, object));
-                    }
+        for list in ObjectList::below(self.member.kind, context.account, self.external) {
+            let kind = list.kind;
+            for object in self.list(&list.inheriting(context.headers.iter().copied())) {
+                if kind.covers(&object) {
+                    self.add(kind, &object);
+                } else if (kind.hooks.adoption.ignores)(&object)
+                    && !(kind.hooks.tenancy.dns_name)(&object)
+                        .is_some_and(|(name, _)| registry::is_reserved(name))
+                {
+                    implied.push((kind, object));
                 }
             }
         }
@@ -245,8 +244,14 @@ impl Search<'_> {
         if kind.errors.iter().any(|rule| rule.reason == Reason::InUse) {
             return;
         }
-        let can_refer =
-            |other: &&&Kind| other.references.iter().any(|it| it.kind == kind.name && it.by_id.is_some());
+        // A pool has a tunnel's ID in an address, also if its spec has only the name.
+        let can_refer = |other: &&&Kind| {
+            let has_origins = other.hooks.exposure.misroutes.is_some();
+            other
+                .references
+                .iter()
+                .any(|it| it.kind == kind.name && !it.parent && (it.by_id.is_some() || has_origins))
+        };
         for list in
             kinds::KINDS.iter().filter(can_refer).flat_map(|other| ObjectList::all(other, account, account))
         {

@@ -3,6 +3,7 @@
 mod absorb;
 mod adoption;
 mod apply;
+pub(crate) mod balancing;
 mod create;
 mod delete;
 mod displace;
@@ -13,6 +14,7 @@ pub(super) mod listing;
 pub(super) mod losses;
 pub(super) mod need;
 mod opening;
+mod overriding;
 pub(super) mod parent_read;
 mod predict;
 pub(super) mod read;
@@ -21,10 +23,12 @@ mod rename;
 pub(crate) mod renewal;
 mod rotation;
 pub(super) mod sub_resource;
+mod surroundings;
 pub(super) mod update;
 
 use super::driver::Driver;
 use crate::model::difference::differences;
+use crate::model::tunnel_names;
 
 pub(super) const DRIVER: Driver = Driver {
     reads: read::reads,
@@ -38,8 +42,12 @@ pub(super) const DRIVER: Driver = Driver {
     absorb: absorb::absorb,
     claimed: absorb::claimed,
     record: rotation::record,
-    remark: |_, member| {
-        renewal::remark(member).or_else(|| rotation::remark(member)).or_else(|| update::remark(member))
+    remark: |snapshot, member| {
+        renewal::remark(member)
+            .or_else(|| rotation::remark(member))
+            .or_else(|| update::remark(member))
+            .or_else(|| tunnel_names::remark(member))
+            .or_else(|| balancing::remark(snapshot, member))
     },
     recheck: |_| None,
     next_check: |member, now| update::standby_check(member).or_else(|| renewal::next_check(member, now)),

@@ -8,7 +8,7 @@ use kinds::table::{FieldUpdate, OwnCall, OwnMethod, Sent, Update};
 use kinds::upload::Upload;
 use serde_json::{Value, json};
 
-use super::{entries, rotation, sub_resource};
+use super::{balancing, entries, rotation, sub_resource};
 use crate::model::difference::{replacement_body, update_body};
 use crate::model::request::request;
 use crate::model::snapshot::has_managed;
@@ -78,6 +78,9 @@ pub(crate) fn step(task: &ApplyTask<'_>, live: &Value, external: &str) -> Result
         ensure_not_blocked(task, live, &diffs)?;
         private_network::ensure_may_publish(member, &desired.canonical, live)?;
         awaited::ensure_in_place(member, &desired.canonical, live, &context.parents)?;
+    }
+    if let Some(step) = balancing::before_write(task)? {
+        return Ok(step);
     }
     sub_resource::ensure_applied(member, &diffs)?;
     if sub_resource::starts_operation(member, &diffs) {

@@ -1,0 +1,88 @@
+//! Decides whether an object may answer for a hostname in place of its DNS records. Cloudflare reports no conflict for that.
+
+use kinds::hooks::domain_name::{canonical, is_below};
+use kinds::json::text;
+use kinds::names::routing::RECORD_KIND;
+use kinds::table::Surroundings;
+use kinds::{Reason, names};
+
+use super::surroundings::Reads;
+use crate::dns::zone::Zone;
+use crate::dns::{
+    self, Action, Balancers, Holder, Holders, LiveRecord, Publishers, Writer, ZoneRecords, parse_record,
+};
+use crate::model::{Adoption, Hold, Lookup, Member, holder, policy};
+use crate::ownership::registration;
+use crate::registry::Situation;
+
+/// Fails unless the member may have this host. If an object has it already, the records that it overrides need no adoption.
+pub(super) fn ensure_may_override(reads: &mut Reads<'_>, host: &str, is_served: bool) -> Result<(), Hold> {
+    let Reads { snapshot, member, context, .. } = *reads;
+    let listed = reads.list(RECORD_KIND, Some(context.parent));
+    let live = Vec::from_iter(listed.iter().filter_map(|item| parse_record(item, &member.bound_claims)));
+    let parent = member.kind.parent().and_then(|parent| context.parents.get(parent.field));
+    let name = canonical(parent.map_or("", |zone| text(&zone.spec, "name")));
+    let zone = Zone { id: context.parent.to_owned(), name };
+    let zone = ZoneRecords::new(&zone, &live);
+    let (records, publishers) = (zone.addresses(host), Publishers::new(snapshot.publishers.clone()));
+    let namespace = &member.object.metadata.namespace;
+    let request = dns::Request {
+        namespace: member.settings.has_tenants.then_some(namespace),
+        take_from: registration::take_from(member),
+        ..dns::Request::new(Writer::LoadBalancer, Action::Serve, host, "CNAME")
+    };
+    let registry = member.registry.as_deref();
+    let mut holders = Vec::from_iter(other_namespace(member, host, &records).map(Holder::OtherNamespace));
+    holders.extend(
+        Holders { zone: &zone, publishers: &publishers, balancers: Balancers::NONE, registry }
+            .find(&request, &records),
+    );
+    let has_route = reads.own_rules(host).iter().flatten().any(|rule| rule["hostname"] == host);
+    let refuse = |reason, why: &str| Hold {
+        may_clear: true,
+        ..Hold::new(reason, format!("{host} is not free: {why}"))
+    };
+    if let Err(refusal) = dns::permit(&request, &holders) {
+        return Err(refuse(refusal.reason(Reason::HostnameConflict), &refusal.message));
+    }
+    if is_served {
+        return Ok(());
+    }
+    let mut routed = zone.routed_hosts().map(|(routed, _)| routed).filter(|routed| *routed != host);
+    if let Some(routed) =
+        host.strip_prefix("*.").and_then(|domain| routed.find(|it| *it != domain && is_below(it, domain)))
+    {
+        let why = format!(
+            "the record of the route {routed} would win over the wildcard; use a load balancer for each host"
+        );
+        return Err(refuse(Reason::HostnameConflict, &why));
+    }
+    let is_managed = holders.iter().any(|holder| match holder {
+        Holder::Record => true,
+        Holder::Route => has_route,
+        Holder::RecordEntry(situation) | Holder::HostEntry(situation) => *situation != Situation::Nobody,
+        _ => false,
+    });
+    match records.first().filter(|_| !is_managed && publishers.txts(&zone, host).is_empty()) {
+        Some(record) if policy::adoption(&member.object)? == Adoption::Never => {
+            let why = format!(
+                "it has a record of type {} that kflare does not manage; to override that, annotate the resource with {}: adopt-or-create",
+                record.kind,
+                names::ADOPTION_POLICY
+            );
+            Err(refuse(Reason::HostnameConflict, &why))
+        }
+        _ => Ok(()),
+    }
+}
+
+/// Says which route or DNSRecord of another namespace has the host.
+fn other_namespace(member: &Member, host: &str, records: &[&LiveRecord]) -> Option<String> {
+    let namespace = &member.object.metadata.namespace;
+    let mut managers = records.iter().filter_map(|record| holder(member.bound_claims.get(&record.id)?));
+    if let Some(other) = managers.find(|manager| manager.key.namespace != **namespace) {
+        return Some(format!("{other} has this name; put both into one namespace"));
+    }
+    let Lookup::Found(routes) = &member.host_owners.routes else { return None };
+    routes.refusal(namespace, host)
+}

@@ -1,0 +1,95 @@
+//! Answers a hook's questions about other objects, from the responses that have arrived, and collects the reads that are
+//! missing.
+
+use cf_api::request::{Method, Request};
+use kinds::table::{Paging, Surroundings};
+use kinds::{Kind, Reason};
+use serde_json::Value;
+
+use crate::model::request::request;
+use crate::model::{
+    Context, Hold, Lookup, Member, ReadFault, ReadResponse, Snapshot, hold_from_other_read,
+    is_placeholder_id, unexpected_response,
+};
+use crate::shape::inventory::ObjectList;
+
+/// The reads of one check.
+pub(super) struct Reads<'s> {
+    pub(super) snapshot: &'s Snapshot,
+    pub(super) member: &'s Member,
+    pub(super) context: &'s Context<'s>,
+    /// The reads that must be made before the result counts.
+    pub(super) pending: Vec<(Request, Option<Paging>)>,
+    /// The first failure, which also voids the result.
+    pub(super) failed: Option<Hold>,
+}
+
+impl<'s> Reads<'s> {
+    pub(super) const fn new(snapshot: &'s Snapshot, member: &'s Member, context: &'s Context<'s>) -> Self {
+        Self { snapshot, member, context, pending: Vec::new(), failed: None }
+    }
+
+    fn response(&mut self, kind: &Kind, read: Option<(Request, Option<Paging>)>) -> Option<ReadResponse> {
+        let Some(read) = read else {
+            self.fail(kind, &unexpected_response());
+            return None;
+        };
+        // Such an object exists only in a dry run.
+        if read.0.path.split('/').any(is_placeholder_id) {
+            return None;
+        }
+        let response = self.snapshot.deletions.responses.get(&(self.context.cred.clone(), read.0.uri()));
+        if response.is_none() && !self.pending.contains(&read) {
+            self.pending.push(read);
+        }
+        response.cloned()
+    }
+
+    fn fail(&mut self, kind: &Kind, fault: &ReadFault) {
+        // Such a list is empty for a token without the permission, or refused, and so is that of an account without the product.
+        if !(kind.routes.list_is_filtered && matches!(fault, ReadFault::Api(error) if error.status == 403)) {
+            self.failed.get_or_insert_with(|| hold_from_other_read(self.member, fault, kind));
+        }
+    }
+}
+
+impl Surroundings for Reads<'_> {
+    fn list(&mut self, kind: &str, parent: Option<&str>) -> Vec<Value> {
+        let (account, mut objects) = (self.context.account, Vec::new());
+        let Some(kind) = kinds::kind(kind) else { return objects };
+        for list in ObjectList::all(kind, account, parent.unwrap_or(account)) {
+            match self.response(kind, list.request()).map(|response| list.objects(response)) {
+                Some(Ok(found)) => objects.extend(found),
+                Some(Err(fault)) => self.fail(kind, &fault),
+                None => {}
+            }
+        }
+        objects
+    }
+
+    fn get(&mut self, path: &'static str, id: &str) -> Value {
+        let kind = self.member.kind;
+        let read = request(Method::Get, path, self.context, id).map(|call| (call, Some(Paging::Single)));
+        match self.response(kind, read) {
+            Some(ReadResponse::One(result)) => return result,
+            Some(ReadResponse::Many { items, .. }) => return items.iter().collect(),
+            Some(ReadResponse::Failed(fault)) => self.fail(kind, &fault),
+            None => {}
+        }
+        Value::Null
+    }
+
+    fn own_rules(&mut self, host: &str) -> Vec<Vec<Value>> {
+        match &self.member.host_owners.routes {
+            Lookup::Found(routes) => return routes.rules(host),
+            Lookup::Unknown(why) => {
+                self.failed.get_or_insert(Hold::new(
+                    Reason::APIError,
+                    format!("cannot check the routes of {host}: {why}"),
+                ));
+            }
+            Lookup::Missing | Lookup::Unread => {}
+        }
+        Vec::new()
+    }
+}
