@@ -1,10 +1,10 @@
-# Generated from kinds/cloudflare_account.toml (sha256 92d17358a8f836b9a8085acd2538eaeed80f2a921fa975b2692c32c211da72f8) by kindgen, do not edit.
+# Generated from kinds/cloudflare_account.toml (sha256 ee2512ff6930bd8ac02db65a9928d64fcbb5f3a73f58e3f50c91b9a9c9631b29) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/cloudflare_account.toml (sha256 92d17358a8f836b9a8085acd2538eaeed80f2a921fa975b2692c32c211da72f8) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/cloudflare_account.toml (sha256 ee2512ff6930bd8ac02db65a9928d64fcbb5f3a73f58e3f50c91b9a9c9631b29) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: cloudflareaccounts.kflare.dev
 spec:
@@ -152,6 +152,24 @@ spec:
                 maxItems: 256
                 type: array
                 x-kubernetes-list-type: set
+              loadBalancerNamespaces:
+                description: The allowed namespaces that may also have LoadBalancerPools and LoadBalancerMonitors, if `allowedNamespaces` restricts the account. These are billed, and a pool can name any tunnel, so list only administrators' namespaces.
+                items:
+                  maxLength: 63
+                  minLength: 1
+                  type: string
+                maxItems: 256
+                type: array
+                x-kubernetes-list-type: set
+              logpushNamespaces:
+                description: The allowed namespaces that may also have LogpushJobs, if `allowedNamespaces` restricts the account. A job is billed, and exports every tenant's requests, so list only administrators' namespaces.
+                items:
+                  maxLength: 63
+                  minLength: 1
+                  type: string
+                maxItems: 256
+                type: array
+                x-kubernetes-list-type: set
               networkGrants:
                 description: The [private networks](../private-networks.md#share-the-account-between-teams) and hostnames that namespaces may route. If several entries contain a route, the narrowest decides. Routes need a grant once this list has an entry, or `allowedNamespaces` restricts the account.
                 items:
@@ -262,6 +280,15 @@ spec:
                 maxItems: 64
                 type: array
                 x-kubernetes-list-type: atomic
+              notificationNamespaces:
+                description: The allowed namespaces that may also have NotificationPolicies and NotificationWebhooks, if `allowedNamespaces` restricts the account. These can send any zone's events anywhere, so list only administrators' namespaces.
+                items:
+                  maxLength: 63
+                  minLength: 1
+                  type: string
+                maxItems: 256
+                type: array
+                x-kubernetes-list-type: set
               onlyTokens:
                 description: Lets only APITokens use this account, so that no namespace gets the other permissions of the token that creates tokens.
                 type: boolean

@@ -1,10 +1,10 @@
-# Generated from kinds/worker_script.toml (sha256 06c5b481b45ba6f3911ff15151a1bf80990bb97719ea2a013185428daa054976) by kindgen, do not edit.
+# Generated from kinds/worker_script.toml (sha256 b763ba80948f72b1311304828d6da3e58933e3ba8ded1b923503ff3c24564c74) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/worker_script.toml (sha256 06c5b481b45ba6f3911ff15151a1bf80990bb97719ea2a013185428daa054976) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/worker_script.toml (sha256 b763ba80948f72b1311304828d6da3e58933e3ba8ded1b923503ff3c24564c74) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: workerscripts.kflare.dev
 spec:
@@ -107,6 +107,17 @@ spec:
                           type: string
                       required:
                       - className
+                      type: object
+                    hyperdriveRef:
+                      description: Binds the Hyperdrive with this name in the same namespace.
+                      properties:
+                        name:
+                          description: Name of the Hyperdrive.
+                          maxLength: 253
+                          minLength: 1
+                          type: string
+                      required:
+                      - name
                       type: object
                     json:
                       description: Binds a JSON value of any type. For one that is or contains `null`, which `kubectl apply` removes, use `jsonText`.
@@ -222,7 +233,7 @@ spec:
                   - name
                   type: object
                   x-kubernetes-validations:
-                  - message: "bindings: set exactly one of plainText, json, secretKeyRef, kvNamespaceRef, kvNamespaceID, r2BucketRef, r2BucketName, d1DatabaseRef, d1DatabaseID, queueRef, queueName, service, durableObject, raw and jsonText, which can hold null"
+                  - message: "bindings: set exactly one of plainText, json, secretKeyRef, kvNamespaceRef, kvNamespaceID, r2BucketRef, r2BucketName, d1DatabaseRef, d1DatabaseID, hyperdriveRef, queueRef, queueName, service, durableObject, raw and jsonText, which can hold null"
                     rule: "size(dyn(self)) == 2 + (has(self.r2Jurisdiction) ? 1 : 0) + (has(self.raw) && has(self.secretKeyRef) ? 1 : 0)"
                   - message: "r2Jurisdiction: applies only to r2BucketName; remove it"
                     rule: "!has(self.r2Jurisdiction) || has(self.r2BucketName)"

@@ -1,10 +1,10 @@
-# Generated from kinds/zone_settings.toml (sha256 170f2ca7efdb37aa14f2147bb9bf4cb87b2f8f7cbce364987b6399db7e166ba3) by kindgen, do not edit.
+# Generated from kinds/zone_settings.toml (sha256 8b624625e064bffe9045a0d67f3fd56aadbbcfb07fad1461acd3298107d36321) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/zone_settings.toml (sha256 170f2ca7efdb37aa14f2147bb9bf4cb87b2f8f7cbce364987b6399db7e166ba3) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/zone_settings.toml (sha256 8b624625e064bffe9045a0d67f3fd56aadbbcfb07fad1461acd3298107d36321) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: zonesettings.kflare.dev
 spec:
@@ -73,6 +73,9 @@ spec:
                 type: boolean
               alwaysUseHTTPS:
                 description: Redirects every HTTP request to HTTPS.
+                type: boolean
+              argoSmartRouting:
+                description: Sends requests to the origin on the fastest path. Cloudflare bills it by volume.
                 type: boolean
               automaticHTTPSRewrites:
                 description: Rewrites links in pages from HTTP to HTTPS where that works.
@@ -435,6 +438,9 @@ spec:
                 - high
                 - under_attack
                 type: string
+              smartTieredCache:
+                description: "The topology of `tieredCache`: only the data center that is closest to the origin asks it."
+                type: boolean
               sortQueryStringForCache:
                 description: Ignores the order of query parameters when caching. Needs an Enterprise plan.
                 type: boolean
@@ -457,6 +463,9 @@ spec:
                 type: string
               sslRecommender:
                 description: Asks Cloudflare for mails that recommend an SSL mode.
+                type: boolean
+              tieredCache:
+                description: Lets data centers ask others for a file before they ask the origin. It is free.
                 type: boolean
               tls13:
                 description: Offers TLS 1.3. For the API's `zrt`, also set `zeroRTT`.

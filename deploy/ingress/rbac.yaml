@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 a738e2d2dfa9fe5cbf00b58fb8329b648782b751c0dd10393fcdfd3e45c0e2a3) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 93b6c79ead9c9dabccd224cbeb34bf76f6189d8fc8e27f98fcbeae10a4cc32f6) by kindgen, do not edit.
 apiVersion: v1
 kind: Namespace
 metadata:

@@ -9425,7 +9425,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/cloudflare_account.toml (sha256
-      92d17358a8f836b9a8085acd2538eaeed80f2a921fa975b2692c32c211da72f8) by kindgen,
+      ee2512ff6930bd8ac02db65a9928d64fcbb5f3a73f58e3f50c91b9a9c9631b29) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -9604,6 +9604,29 @@ spec:
                 maxItems: 256
                 type: array
                 x-kubernetes-list-type: set
+              loadBalancerNamespaces:
+                description: The allowed namespaces that may also have LoadBalancerPools
+                  and LoadBalancerMonitors, if `allowedNamespaces` restricts the account.
+                  These are billed, and a pool can name any tunnel, so list only administrators'
+                  namespaces.
+                items:
+                  maxLength: 63
+                  minLength: 1
+                  type: string
+                maxItems: 256
+                type: array
+                x-kubernetes-list-type: set
+              logpushNamespaces:
+                description: The allowed namespaces that may also have LogpushJobs,
+                  if `allowedNamespaces` restricts the account. A job is billed, and
+                  exports every tenant's requests, so list only administrators' namespaces.
+                items:
+                  maxLength: 63
+                  minLength: 1
+                  type: string
+                maxItems: 256
+                type: array
+                x-kubernetes-list-type: set
               networkGrants:
                 description: The [private networks](../private-networks.md#share-the-account-between-teams)
                   and hostnames that namespaces may route. If several entries contain
@@ -9739,6 +9762,18 @@ spec:
                 maxItems: 64
                 type: array
                 x-kubernetes-list-type: atomic
+              notificationNamespaces:
+                description: The allowed namespaces that may also have NotificationPolicies
+                  and NotificationWebhooks, if `allowedNamespaces` restricts the account.
+                  These can send any zone's events anywhere, so list only administrators'
+                  namespaces.
+                items:
+                  maxLength: 63
+                  minLength: 1
+                  type: string
+                maxItems: 256
+                type: array
+                x-kubernetes-list-type: set
               onlyTokens:
                 description: Lets only APITokens use this account, so that no namespace
                   gets the other permissions of the token that creates tokens.
@@ -13018,6 +13053,649 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
+    kflare.dev/generated-from: Generated from kinds/health_check.toml (sha256 72d126ef024f7bfe088b149a66b9528055bc5f3624603e7f828cadf848da45c4)
+      by kindgen, do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
+  labels:
+    app.kubernetes.io/instance: kflare
+    app.kubernetes.io/name: kflare
+    app.kubernetes.io/part-of: kflare
+    app.kubernetes.io/version: 0.1.0
+  name: healthchecks.kflare.dev
+spec:
+  group: kflare.dev
+  names:
+    categories:
+    - cloudflare
+    - kflare
+    kind: HealthCheck
+    listKind: HealthCheckList
+    plural: healthchecks
+    shortNames:
+    - cfhealthcheck
+    singular: healthcheck
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .spec.address
+      name: Address
+      type: string
+    - jsonPath: .status.healthy
+      name: Healthy
+      type: boolean
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
+      name: Reason
+      priority: 1
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    - jsonPath: .status.conditions[?(@.type=="Ready")].message
+      name: Message
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: A HealthCheck probes an address from Cloudflare's network, so
+          that [a notification](../notifications.md) can report an outage. It needs
+          a Pro zone. `Ready` is true when the check matches the spec, whether or
+          not the server is healthy.
+        properties:
+          apiVersion:
+            description: '`kflare.dev/v1alpha1`.'
+            type: string
+          kind:
+            description: '`HealthCheck`.'
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: The desired state of the HealthCheck.
+            properties:
+              address:
+                description: The hostname or IP address to probe.
+                maxLength: 253
+                pattern: ^[A-Za-z0-9_.:-]+$
+                type: string
+                x-kubernetes-validations:
+                - message: 'address: must be an IP address or a hostname, without
+                    a scheme'
+                  rule: self.matches("^[A-Za-z0-9_.:-]+$")
+              allowInsecure:
+                description: Accepts any certificate.
+                type: boolean
+              checkRegions:
+                description: The regions from which to probe. If it is unset, Cloudflare
+                  chooses one.
+                items:
+                  enum:
+                  - WNAM
+                  - ENAM
+                  - WEU
+                  - EEU
+                  - NSAM
+                  - SSAM
+                  - OC
+                  - ME
+                  - NAF
+                  - SAF
+                  - IN
+                  - SEAS
+                  - NEAS
+                  - ALL_REGIONS
+                  type: string
+                maxItems: 14
+                minItems: 1
+                type: array
+                x-kubernetes-list-type: set
+              consecutiveFails:
+                description: The number of failed probes after which the server is
+                  unhealthy.
+                format: int32
+                maximum: 100
+                minimum: 1
+                type: integer
+              consecutiveSuccesses:
+                description: The number of good probes after which the server is healthy.
+                format: int32
+                maximum: 100
+                minimum: 1
+                type: integer
+              description:
+                description: A note that the dashboard shows.
+                maxLength: 1024
+                type: string
+              expectedBody:
+                description: Text that the response of a healthy server contains,
+                  in any case.
+                maxLength: 10240
+                type: string
+              expectedCodes:
+                description: The status codes of a healthy server, such as `2xx` or
+                  `302`. Quote the values.
+                items:
+                  maxLength: 3
+                  minLength: 1
+                  type: string
+                maxItems: 100
+                minItems: 1
+                type: array
+                x-kubernetes-list-type: set
+              followRedirects:
+                description: Follows redirects.
+                type: boolean
+              host:
+                description: The `Host` header. Other headers stay as they are.
+                maxLength: 253
+                pattern: ^[A-Za-z0-9_.-]+$
+                type: string
+                x-kubernetes-validations:
+                - message: 'host: must be a hostname without a scheme or path, such
+                    as shop.example.com'
+                  rule: self.matches("^[A-Za-z0-9_.-]+$")
+              interval:
+                description: Seconds between probes.
+                format: int32
+                maximum: 3600
+                minimum: 5
+                type: integer
+              method:
+                description: The HTTP method.
+                enum:
+                - GET
+                - HEAD
+                type: string
+              name:
+                description: Name of the check in Cloudflare.
+                maxLength: 255
+                pattern: ^[A-Za-z0-9_-]+$
+                type: string
+                x-kubernetes-validations:
+                - message: 'name: must be letters, digits, - and _'
+                  rule: self.matches("^[A-Za-z0-9_-]+$")
+              path:
+                description: The path to request.
+                maxLength: 1024
+                pattern: ^/
+                type: string
+                x-kubernetes-validations:
+                - message: 'path: must be a path that starts with /'
+                  rule: self.matches("^/")
+              port:
+                description: The port. The default is 443 for `HTTPS`, and otherwise
+                  80.
+                format: int32
+                maximum: 65535
+                minimum: 1
+                type: integer
+              retries:
+                description: How often a probe that has timed out is repeated at once.
+                format: int32
+                maximum: 10
+                minimum: 0
+                type: integer
+              suspended:
+                default: false
+                description: Stops the probes.
+                type: boolean
+              timeout:
+                description: Seconds until a probe fails.
+                format: int32
+                maximum: 60
+                minimum: 1
+                type: integer
+              type:
+                description: The protocol.
+                enum:
+                - HTTP
+                - HTTPS
+                - TCP
+                type: string
+                x-kubernetes-validations:
+                - message: 'type: is immutable; delete and recreate the resource to
+                    change it. That deletes its object in Cloudflare, which silences
+                    the alerts about it. To keep the object, first set the annotation
+                    kflare.dev/deletion-policy: retain'
+                  rule: self == oldSelf
+              zoneRef:
+                description: Reference to the Zone that the check belongs to.
+                properties:
+                  name:
+                    description: Name of the Zone.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'name: is immutable; delete and recreate the resource
+                        to change it. That deletes its object in Cloudflare, which
+                        silences the alerts about it. To keep the object, first set
+                        the annotation kflare.dev/deletion-policy: retain'
+                      rule: self == oldSelf
+                required:
+                - name
+                type: object
+            required:
+            - address
+            - name
+            - type
+            - zoneRef
+            type: object
+            x-kubernetes-validations:
+            - message: 'type: TCP only connects to the port; remove the fields for
+                HTTP'
+              rule: self.type != 'TCP' || !(has(self.host) || has(self.path) || has(self.method)
+                || has(self.expectedCodes) || has(self.expectedBody) || has(self.followRedirects)
+                || has(self.allowInsecure))
+          status:
+            default:
+              observedGeneration: -1
+            description: The observed state of the HealthCheck.
+            properties:
+              adoptedID:
+                description: The ID of the Cloudflare object, if kflare adopted it.
+                  By default, deleting this resource keeps an adopted object.
+                type: string
+              appliedFields:
+                description: The optional spec fields that kflare has written to Cloudflare.
+                  If one is removed from the spec, kflare resets it.
+                items:
+                  type: string
+                type: array
+                x-kubernetes-list-type: set
+              cloudflareMetadata:
+                description: The check as last seen in Cloudflare.
+                properties:
+                  failureReason:
+                    description: Why the server is unhealthy.
+                    type: string
+                  healthCheckID:
+                    description: ID of the check.
+                    type: string
+                type: object
+              conditions:
+                description: The `Ready` condition, which reports whether Cloudflare
+                  is in sync with the spec, and the `Stalled` condition while a failure
+                  needs your action.
+                items:
+                  properties:
+                    lastTransitionTime:
+                      description: The time of the last status change.
+                      format: date-time
+                      type: string
+                    message:
+                      description: A human-readable explanation.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: The generation that this condition describes.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    reason:
+                      description: A CamelCase reason for the status.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
+                      type: string
+                    status:
+                      description: The condition status.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    type:
+                      description: 'The condition type: `Ready` or `Stalled`.'
+                      maxLength: 316
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              healthy:
+                description: Whether the server is healthy. It is absent until the
+                  check has a result, and while it is suspended. It has no effect
+                  on `Ready`.
+                type: boolean
+              observedGeneration:
+                description: The generation that this status describes, or -1 until
+                  kflare first writes the status.
+                format: int64
+                type: integer
+              syncedHash:
+                description: A hash of the desired state that was last in sync. kflare
+                  uses it to tell drift from a spec change.
+                type: string
+            type: object
+        required:
+        - spec
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
+    kflare.dev/generated-from: Generated from kinds/hyperdrive.toml (sha256 679c338ef1f9217ac0c13c09b6c556a83166017a2993e31390161c836d7b2377)
+      by kindgen, do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
+  labels:
+    app.kubernetes.io/instance: kflare
+    app.kubernetes.io/name: kflare
+    app.kubernetes.io/part-of: kflare
+    app.kubernetes.io/version: 0.1.0
+  name: hyperdrives.kflare.dev
+spec:
+  group: kflare.dev
+  names:
+    categories:
+    - cloudflare
+    - kflare
+    kind: Hyperdrive
+    listKind: HyperdriveList
+    plural: hyperdrives
+    shortNames:
+    - cfhyperdrive
+    singular: hyperdrive
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .spec.host
+      name: Host
+      type: string
+    - jsonPath: .spec.database
+      name: Database
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
+      name: Reason
+      priority: 1
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    - jsonPath: .status.conditions[?(@.type=="Ready")].message
+      name: Message
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: A Hyperdrive connects [Workers](../hyperdrive.md) to a PostgreSQL
+          or MySQL database, and caches its queries. Cloudflare logs in to the database
+          when the settings change. `Ready` is true when it matches the spec.
+        properties:
+          apiVersion:
+            description: '`kflare.dev/v1alpha1`.'
+            type: string
+          kind:
+            description: '`Hyperdrive`.'
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: The desired state of the Hyperdrive.
+            properties:
+              accessClientID:
+                description: The client ID of a service token, for a database behind
+                  a tunnel and Access.
+                maxLength: 256
+                minLength: 1
+                type: string
+              accessClientSecretRef:
+                description: The client secret of that token, from a Secret.
+                properties:
+                  key:
+                    description: Key in the Secret.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                  name:
+                    description: Name of the Secret.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                required:
+                - key
+                - name
+                type: object
+              accountRef:
+                description: Reference to the CloudflareAccount that the object belongs
+                  to.
+                properties:
+                  name:
+                    description: Name of the CloudflareAccount.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'name: is immutable; delete and recreate the resource
+                        to change it. That deletes its object in Cloudflare. To keep
+                        the object, first set the annotation kflare.dev/deletion-policy:
+                        retain'
+                      rule: self == oldSelf
+                required:
+                - name
+                type: object
+              cachingDisabled:
+                default: false
+                description: Sends every query to the database.
+                type: boolean
+              database:
+                description: Name of the database.
+                maxLength: 2048
+                minLength: 1
+                type: string
+              host:
+                description: The public hostname or IP address of the database, or
+                  its hostname in a tunnel.
+                maxLength: 253
+                pattern: ^[A-Za-z0-9_.:-]+$
+                type: string
+                x-kubernetes-validations:
+                - message: 'host: must be an IP address or a hostname, without a scheme'
+                  rule: self.matches("^[A-Za-z0-9_.:-]+$")
+              maxAge:
+                description: How long a result is cached, in seconds.
+                format: int32
+                maximum: 3600
+                minimum: 1
+                type: integer
+              name:
+                description: Name of the configuration in Cloudflare.
+                maxLength: 2048
+                minLength: 1
+                type: string
+              originConnectionLimit:
+                description: About how many connections Cloudflare may open. The Workers
+                  plan limits it.
+                format: int32
+                maximum: 1000
+                minimum: 5
+                type: integer
+              passwordSecretRef:
+                description: The user's password, from a Secret in the resource's
+                  namespace. Cloudflare never returns it, so a change in the dashboard
+                  goes unnoticed.
+                properties:
+                  key:
+                    description: Key in the Secret.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                  name:
+                    description: Name of the Secret.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                required:
+                - key
+                - name
+                type: object
+              port:
+                description: The port of a public database. The default is 5432, or
+                  3306 for `mysql`.
+                format: int32
+                maximum: 65535
+                minimum: 1
+                type: integer
+              scheme:
+                description: The database's protocol.
+                enum:
+                - postgres
+                - mysql
+                type: string
+              serviceID:
+                description: ID of a Workers VPC service, instead of `host`.
+                maxLength: 64
+                minLength: 1
+                type: string
+              staleWhileRevalidate:
+                description: How long it may be served after that, in seconds.
+                format: int32
+                maximum: 3600
+                minimum: 0
+                type: integer
+              user:
+                description: The user to log in as.
+                maxLength: 2048
+                minLength: 1
+                type: string
+            required:
+            - accountRef
+            - database
+            - name
+            - passwordSecretRef
+            - scheme
+            - user
+            type: object
+            x-kubernetes-validations:
+            - message: 'host: set exactly one of host and serviceID'
+              rule: has(self.host) != has(self.serviceID)
+            - message: 'accessClientID: needs accessClientSecretRef; set both or neither'
+              rule: has(self.accessClientID) == has(self.accessClientSecretRef)
+            - message: 'port: a tunnel or a service has its own; set at most one of
+                port, accessClientID and serviceID'
+              rule: '[has(self.port), has(self.accessClientID), has(self.serviceID)].filter(it,
+                it).size() <= 1'
+            - message: 'cachingDisabled: nothing is cached; remove maxAge and staleWhileRevalidate'
+              rule: '!self.cachingDisabled || !(has(self.maxAge) || has(self.staleWhileRevalidate))'
+          status:
+            default:
+              observedGeneration: -1
+            description: The observed state of the Hyperdrive.
+            properties:
+              adoptedID:
+                description: The ID of the Cloudflare object, if kflare adopted it.
+                  By default, deleting this resource keeps an adopted object.
+                type: string
+              appliedFields:
+                description: The optional spec fields that kflare has written to Cloudflare.
+                  If one is removed from the spec, kflare resets it.
+                items:
+                  type: string
+                type: array
+                x-kubernetes-list-type: set
+              appliedSecrets:
+                additionalProperties:
+                  type: string
+                description: A hash of each secret that Cloudflare has, keyed with
+                  its Secret's UID.
+                type: object
+              cloudflareMetadata:
+                description: The configuration as last seen in Cloudflare.
+                properties:
+                  hyperdriveID:
+                    description: ID of the configuration.
+                    type: string
+                type: object
+              conditions:
+                description: The `Ready` condition, which reports whether Cloudflare
+                  is in sync with the spec, and the `Stalled` condition while a failure
+                  needs your action.
+                items:
+                  properties:
+                    lastTransitionTime:
+                      description: The time of the last status change.
+                      format: date-time
+                      type: string
+                    message:
+                      description: A human-readable explanation.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: The generation that this condition describes.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    reason:
+                      description: A CamelCase reason for the status.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
+                      type: string
+                    status:
+                      description: The condition status.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    type:
+                      description: 'The condition type: `Ready` or `Stalled`.'
+                      maxLength: 316
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              observedGeneration:
+                description: The generation that this status describes, or -1 until
+                  kflare first writes the status.
+                format: int64
+                type: integer
+              syncedHash:
+                description: A hash of the desired state that was last in sync. kflare
+                  uses it to tell drift from a spec change.
+                type: string
+            type: object
+        required:
+        - spec
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/ip_list.toml (sha256 edddfaef21f5d078d040a0ef409e6ae12e4bb53b833c2556f4e0d13747942b2c)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
@@ -13442,6 +14120,1051 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
+    kflare.dev/generated-from: Generated from kinds/load_balancer_monitor.toml (sha256
+      8580f2b0dabd7587aab8d0ab0dda0004482c04d388ace5a3378cb175c82c1845) by kindgen,
+      do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
+  labels:
+    app.kubernetes.io/instance: kflare
+    app.kubernetes.io/name: kflare
+    app.kubernetes.io/part-of: kflare
+    app.kubernetes.io/version: 0.1.0
+  name: loadbalancermonitors.kflare.dev
+spec:
+  group: kflare.dev
+  names:
+    categories:
+    - cloudflare
+    - kflare
+    kind: LoadBalancerMonitor
+    listKind: LoadBalancerMonitorList
+    plural: loadbalancermonitors
+    shortNames:
+    - cflbmonitor
+    singular: loadbalancermonitor
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .spec.host
+      name: Host
+      type: string
+    - jsonPath: .spec.path
+      name: Path
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
+      name: Reason
+      priority: 1
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    - jsonPath: .status.conditions[?(@.type=="Ready")].message
+      name: Message
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: A LoadBalancerMonitor describes the request with which Cloudflare
+          probes the origins of [a load balancer's](../load-balancers.md) pools. `Ready`
+          is true when the monitor matches the spec.
+        properties:
+          apiVersion:
+            description: '`kflare.dev/v1alpha1`.'
+            type: string
+          kind:
+            description: '`LoadBalancerMonitor`.'
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: The desired state of the LoadBalancerMonitor.
+            properties:
+              accountRef:
+                description: Reference to the CloudflareAccount that the object belongs
+                  to.
+                properties:
+                  name:
+                    description: Name of the CloudflareAccount.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'name: is immutable; delete and recreate the resource
+                        to change it. That deletes its object in Cloudflare. To keep
+                        the object, first set the annotation kflare.dev/deletion-policy:
+                        retain'
+                      rule: self == oldSelf
+                required:
+                - name
+                type: object
+              allowInsecure:
+                description: Accepts any certificate of the origin.
+                type: boolean
+              consecutiveDown:
+                description: The number of failed probes after which an origin is
+                  unhealthy.
+                format: int32
+                maximum: 100
+                minimum: 1
+                type: integer
+              consecutiveUp:
+                description: The number of good probes after which an origin is healthy.
+                format: int32
+                maximum: 100
+                minimum: 1
+                type: integer
+              description:
+                default: ""
+                description: Identifies the monitor in the account, because it has
+                  no name.
+                maxLength: 1024
+                type: string
+              expectedBody:
+                description: Text that the response of a healthy origin contains,
+                  in any case.
+                maxLength: 10240
+                type: string
+              expectedCodes:
+                description: The status codes of a healthy origin, such as `2xx` or
+                  `200,302`. Quote the value. A new monitor expects `200`.
+                maxLength: 256
+                minLength: 1
+                type: string
+              followRedirects:
+                description: Follows redirects.
+                type: boolean
+              host:
+                description: The `Host` header. A tunnel needs it to choose a route.
+                  Other headers stay as they are.
+                maxLength: 253
+                pattern: ^[A-Za-z0-9_.-]+$
+                type: string
+                x-kubernetes-validations:
+                - message: 'host: must be a hostname without a scheme or path, such
+                    as shop.example.com'
+                  rule: self.matches("^[A-Za-z0-9_.-]+$")
+              interval:
+                default: 60
+                description: Seconds between probes. Less than 60 needs a Business
+                  plan or a dearer subscription.
+                format: int32
+                maximum: 3600
+                minimum: 10
+                type: integer
+              method:
+                description: The HTTP method.
+                maxLength: 32
+                minLength: 1
+                type: string
+              path:
+                description: The path to request.
+                maxLength: 1024
+                pattern: ^/
+                type: string
+                x-kubernetes-validations:
+                - message: 'path: must be a path that starts with /'
+                  rule: self.matches("^/")
+              port:
+                description: The port, if it is not the protocol's usual one. Types
+                  other than `http` and `https` need it, except `icmp_ping`.
+                format: int32
+                maximum: 65535
+                minimum: 1
+                type: integer
+              probeZone:
+                description: The zone whose settings the probe simulates, such as
+                  Authenticated Origin Pulls.
+                maxLength: 253
+                type: string
+              retries:
+                description: How often a probe that has timed out is repeated at once.
+                format: int32
+                maximum: 10
+                minimum: 0
+                type: integer
+              timeout:
+                description: Seconds until a probe fails.
+                format: int32
+                maximum: 60
+                minimum: 1
+                type: integer
+              type:
+                description: The protocol. Only `http` and `https` reach a tunnel.
+                enum:
+                - http
+                - https
+                - tcp
+                - udp_icmp
+                - icmp_ping
+                - smtp
+                type: string
+            required:
+            - accountRef
+            - type
+            type: object
+            x-kubernetes-validations:
+            - message: 'type: only http and https have host, path, method, expectedCodes
+                and expectedBody; remove them, or change the type'
+              rule: self.type in ['http', 'https'] || !(has(self.host) || has(self.path)
+                || has(self.method) || has(self.expectedCodes) || has(self.expectedBody))
+          status:
+            default:
+              observedGeneration: -1
+            description: The observed state of the LoadBalancerMonitor.
+            properties:
+              adoptedID:
+                description: The ID of the Cloudflare object, if kflare adopted it.
+                  By default, deleting this resource keeps an adopted object.
+                type: string
+              appliedFields:
+                description: The optional spec fields that kflare has written to Cloudflare.
+                  If one is removed from the spec, kflare resets it.
+                items:
+                  type: string
+                type: array
+                x-kubernetes-list-type: set
+              cloudflareMetadata:
+                description: The monitor as last seen in Cloudflare.
+                properties:
+                  monitorID:
+                    description: ID of the monitor.
+                    type: string
+                type: object
+              conditions:
+                description: The `Ready` condition, which reports whether Cloudflare
+                  is in sync with the spec, and the `Stalled` condition while a failure
+                  needs your action.
+                items:
+                  properties:
+                    lastTransitionTime:
+                      description: The time of the last status change.
+                      format: date-time
+                      type: string
+                    message:
+                      description: A human-readable explanation.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: The generation that this condition describes.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    reason:
+                      description: A CamelCase reason for the status.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
+                      type: string
+                    status:
+                      description: The condition status.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    type:
+                      description: 'The condition type: `Ready` or `Stalled`.'
+                      maxLength: 316
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              observedGeneration:
+                description: The generation that this status describes, or -1 until
+                  kflare first writes the status.
+                format: int64
+                type: integer
+              syncedHash:
+                description: A hash of the desired state that was last in sync. kflare
+                  uses it to tell drift from a spec change.
+                type: string
+            type: object
+        required:
+        - spec
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
+    kflare.dev/generated-from: Generated from kinds/load_balancer_pool.toml (sha256
+      e524fb1a7a61be7e6993d8f911f99c75a9cd5f596bb3b9a928fd2b97376f43fa) by kindgen,
+      do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
+  labels:
+    app.kubernetes.io/instance: kflare
+    app.kubernetes.io/name: kflare
+    app.kubernetes.io/part-of: kflare
+    app.kubernetes.io/version: 0.1.0
+  name: loadbalancerpools.kflare.dev
+spec:
+  group: kflare.dev
+  names:
+    categories:
+    - cloudflare
+    - kflare
+    kind: LoadBalancerPool
+    listKind: LoadBalancerPoolList
+    plural: loadbalancerpools
+    shortNames:
+    - cflbpool
+    singular: loadbalancerpool
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .status.cloudflareMetadata.enabled
+      name: Enabled
+      type: boolean
+    - jsonPath: .status.healthy
+      name: Healthy
+      type: boolean
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
+      name: Reason
+      priority: 1
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    - jsonPath: .status.conditions[?(@.type=="Ready")].message
+      name: Message
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: A LoadBalancerPool groups the origins to which [a load balancer](../load-balancers.md)
+          sends requests. `Ready` is true when the pool matches the spec, whether
+          or not it is healthy.
+        properties:
+          apiVersion:
+            description: '`kflare.dev/v1alpha1`.'
+            type: string
+          kind:
+            description: '`LoadBalancerPool`.'
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: The desired state of the LoadBalancerPool.
+            properties:
+              accountRef:
+                description: Reference to the CloudflareAccount that the object belongs
+                  to.
+                properties:
+                  name:
+                    description: Name of the CloudflareAccount.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'name: is immutable; delete and recreate the resource
+                        to change it. That deletes its object in Cloudflare. To keep
+                        the object, first set the annotation kflare.dev/deletion-policy:
+                        retain'
+                      rule: self == oldSelf
+                required:
+                - name
+                type: object
+              allowedNamespaces:
+                description: 'The other namespaces that may use this resource, by
+                  reference or by ID: those in `names` or matching `selector`.'
+                properties:
+                  from:
+                    description: '`All` allows every namespace. `Selector` requires
+                      `selector`, and can be omitted.'
+                    enum:
+                    - All
+                    - Selector
+                    type: string
+                  names:
+                    description: Names of the allowed namespaces.
+                    items:
+                      maxLength: 63
+                      minLength: 1
+                      type: string
+                    maxItems: 256
+                    type: array
+                    x-kubernetes-list-type: set
+                  selector:
+                    description: Label selector for the allowed namespaces. Both `matchLabels`
+                      and `matchExpressions` must match. An empty selector matches
+                      every namespace.
+                    properties:
+                      matchExpressions:
+                        description: Label selector requirements. A namespace must
+                          meet all of them.
+                        items:
+                          properties:
+                            key:
+                              description: Label key that the requirement applies
+                                to.
+                              maxLength: 317
+                              minLength: 1
+                              type: string
+                            operator:
+                              description: Operator that relates the label to `values`.
+                              enum:
+                              - In
+                              - NotIn
+                              - Exists
+                              - DoesNotExist
+                              type: string
+                            values:
+                              description: Label values. Required for `In` and `NotIn`,
+                                and must be empty otherwise.
+                              items:
+                                maxLength: 63
+                                type: string
+                              maxItems: 64
+                              type: array
+                              x-kubernetes-list-type: atomic
+                          required:
+                          - key
+                          - operator
+                          type: object
+                          x-kubernetes-validations:
+                          - message: 'values: must not be empty for In and NotIn,
+                              and must be empty for Exists and DoesNotExist'
+                            rule: 'self.operator in [''In'', ''NotIn''] ? (has(self.values)
+                              && size(self.values) > 0) : (!has(self.values) || size(self.values)
+                              == 0)'
+                        maxItems: 64
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      matchLabels:
+                        additionalProperties:
+                          maxLength: 63
+                          type: string
+                        description: Labels that a namespace must have, with these
+                          values.
+                        maxProperties: 64
+                        type: object
+                    type: object
+                type: object
+                x-kubernetes-validations:
+                - message: 'allowedNamespaces: must have names or selector; set one
+                    of them, or omit allowedNamespaces to allow only this namespace'
+                  rule: has(self.from) || has(self.names) || has(self.selector)
+                - message: 'from: Selector needs selector, and All allows neither
+                    names nor selector; correct or omit from'
+                  rule: '!has(self.from) || (self.from == ''All'' ? !has(self.names)
+                    && !has(self.selector) : has(self.selector))'
+              checkRegions:
+                description: The regions from which the monitor probes. One is enough,
+                  and your subscription limits their number. `ALL_DATA_CENTERS` sends
+                  about a million probes a day to each origin.
+                items:
+                  enum:
+                  - WNAM
+                  - ENAM
+                  - WEU
+                  - EEU
+                  - NSAM
+                  - SSAM
+                  - OC
+                  - ME
+                  - NAF
+                  - SAF
+                  - SAS
+                  - SEAS
+                  - NEAS
+                  - CHINA
+                  - ALL_REGIONS
+                  - ALL_DATA_CENTERS
+                  type: string
+                maxItems: 16
+                minItems: 1
+                type: array
+                x-kubernetes-list-type: set
+              description:
+                description: A note that the dashboard shows.
+                maxLength: 1024
+                type: string
+              enabled:
+                description: '`false` drains the pool. Remove the field to end that.
+                  While it is unset, kflare also leaves a drain from the dashboard
+                  alone.'
+                type: boolean
+              minimumOrigins:
+                description: The number of healthy origins that the pool needs to
+                  be healthy.
+                format: int32
+                maximum: 256
+                minimum: 1
+                type: integer
+              monitorRef:
+                description: Reference to the LoadBalancerMonitor that probes the
+                  origins. Without one, nothing fails over.
+                properties:
+                  name:
+                    description: Name of the LoadBalancerMonitor.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                required:
+                - name
+                type: object
+              name:
+                description: Name of the pool in Cloudflare.
+                maxLength: 255
+                pattern: ^[A-Za-z0-9_-]+$
+                type: string
+                x-kubernetes-validations:
+                - message: 'name: must be letters, digits, - and _'
+                  rule: self.matches("^[A-Za-z0-9_-]+$")
+              originSteering:
+                description: How a request is assigned to one of the origins.
+                enum:
+                - random
+                - hash
+                - least_outstanding_requests
+                - least_connections
+                type: string
+              origins:
+                description: The servers or tunnels. Cloudflare bills each origin
+                  of an account beyond the first two.
+                items:
+                  properties:
+                    address:
+                      description: A public IP address or hostname.
+                      maxLength: 253
+                      pattern: ^[A-Za-z0-9_.:-]+$
+                      type: string
+                      x-kubernetes-validations:
+                      - message: 'address: must be an IP address or a hostname, without
+                          a scheme'
+                        rule: self.matches("^[A-Za-z0-9_.:-]+$")
+                    enabled:
+                      default: true
+                      description: Whether it gets requests and probes.
+                      type: boolean
+                    host:
+                      description: The `Host` header for this origin. It replaces
+                        that of the visitor and the monitor, so the pool can serve
+                        only this host through a tunnel.
+                      maxLength: 253
+                      pattern: ^[A-Za-z0-9_.-]+$
+                      type: string
+                      x-kubernetes-validations:
+                      - message: 'host: must be a hostname without a scheme or path,
+                          such as shop.example.com'
+                        rule: self.matches("^[A-Za-z0-9_.-]+$")
+                    name:
+                      description: Name of the origin in the pool.
+                      maxLength: 255
+                      minLength: 1
+                      type: string
+                    port:
+                      description: The port, if it is not the protocol's usual one.
+                      format: int32
+                      maximum: 65535
+                      minimum: 1
+                      type: integer
+                    tunnelName:
+                      description: Name of a tunnel in Cloudflare, such as the default
+                        tunnel or that of another cluster.
+                      maxLength: 255
+                      minLength: 1
+                      type: string
+                    tunnelRef:
+                      description: Reference to a Tunnel in the same namespace.
+                      properties:
+                        name:
+                          description: Name of the Tunnel.
+                          maxLength: 253
+                          minLength: 1
+                          type: string
+                      required:
+                      - name
+                      type: object
+                    weight:
+                      default: 1
+                      description: Its share of the pool's requests, relative to the
+                        others.
+                      maximum: 1
+                      minimum: 0
+                      type: number
+                  required:
+                  - name
+                  type: object
+                  x-kubernetes-validations:
+                  - message: 'origins: set exactly one of address, tunnelRef and tunnelName'
+                    rule: '[has(self.address), has(self.tunnelRef), has(self.tunnelName)].filter(it,
+                      it).size() == 1'
+                maxItems: 256
+                minItems: 1
+                type: array
+                x-kubernetes-list-map-keys:
+                - name
+                x-kubernetes-list-type: map
+            required:
+            - accountRef
+            - checkRegions
+            - name
+            - origins
+            type: object
+            x-kubernetes-validations:
+            - message: 'checkRegions: ALL_DATA_CENTERS includes every region; remove
+                it or the others'
+              rule: size(self.checkRegions) == 1 || !('ALL_DATA_CENTERS' in self.checkRegions)
+          status:
+            default:
+              observedGeneration: -1
+            description: The observed state of the LoadBalancerPool.
+            properties:
+              adoptedID:
+                description: The ID of the Cloudflare object, if kflare adopted it.
+                  By default, deleting this resource keeps an adopted object.
+                type: string
+              appliedFields:
+                description: The optional spec fields that kflare has written to Cloudflare.
+                  If one is removed from the spec, kflare resets it.
+                items:
+                  type: string
+                type: array
+                x-kubernetes-list-type: set
+              cloudflareMetadata:
+                description: The pool as last seen in Cloudflare.
+                properties:
+                  enabled:
+                    description: '`false` while it is drained.'
+                    type: boolean
+                  poolID:
+                    description: ID of the pool.
+                    type: string
+                type: object
+              conditions:
+                description: The `Ready` condition, which reports whether Cloudflare
+                  is in sync with the spec, and the `Stalled` condition while a failure
+                  needs your action.
+                items:
+                  properties:
+                    lastTransitionTime:
+                      description: The time of the last status change.
+                      format: date-time
+                      type: string
+                    message:
+                      description: A human-readable explanation.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: The generation that this condition describes.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    reason:
+                      description: A CamelCase reason for the status.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
+                      type: string
+                    status:
+                      description: The condition status.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    type:
+                      description: 'The condition type: `Ready` or `Stalled`.'
+                      maxLength: 316
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              healthy:
+                description: Whether the monitor finds the pool healthy. It is absent
+                  until the monitor has a result. It has no effect on `Ready`.
+                type: boolean
+              observedGeneration:
+                description: The generation that this status describes, or -1 until
+                  kflare first writes the status.
+                format: int64
+                type: integer
+              syncedHash:
+                description: A hash of the desired state that was last in sync. kflare
+                  uses it to tell drift from a spec change.
+                type: string
+            type: object
+        required:
+        - spec
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
+    kflare.dev/generated-from: Generated from kinds/load_balancer.toml (sha256 0cbbcf9af0f7acc307dfe6dd469958010749b6b8ed7b30d3cbf3feb65ea95064)
+      by kindgen, do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
+  labels:
+    app.kubernetes.io/instance: kflare
+    app.kubernetes.io/name: kflare
+    app.kubernetes.io/part-of: kflare
+    app.kubernetes.io/version: 0.1.0
+  name: loadbalancers.kflare.dev
+spec:
+  group: kflare.dev
+  names:
+    categories:
+    - cloudflare
+    - kflare
+    kind: LoadBalancer
+    listKind: LoadBalancerList
+    plural: loadbalancers
+    shortNames:
+    - cflb
+    singular: loadbalancer
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .spec.name
+      name: Hostname
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
+      name: Reason
+      priority: 1
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    - jsonPath: .status.conditions[?(@.type=="Ready")].message
+      name: Message
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: A [LoadBalancer](../load-balancers.md) answers for a hostname
+          in place of its DNS records, and sends the requests to its pools. It needs
+          Load Balancing, a paid add-on. `Ready` is true when it matches the spec,
+          whether or not its pools are healthy.
+        properties:
+          apiVersion:
+            description: '`kflare.dev/v1alpha1`.'
+            type: string
+          kind:
+            description: '`LoadBalancer`.'
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: The desired state of the LoadBalancer.
+            properties:
+              defaultPools:
+                description: The pools, in the order of preference.
+                items:
+                  properties:
+                    id:
+                      description: ID of a pool in Cloudflare.
+                      maxLength: 64
+                      minLength: 1
+                      type: string
+                    poolRef:
+                      description: The LoadBalancerPool, instead of `id`.
+                      properties:
+                        name:
+                          description: Its name.
+                          maxLength: 253
+                          minLength: 1
+                          type: string
+                        namespace:
+                          description: Its namespace, if it is another one.
+                          maxLength: 63
+                          minLength: 1
+                          type: string
+                      required:
+                      - name
+                      type: object
+                  type: object
+                  x-kubernetes-validations:
+                  - message: 'poolRef: set exactly one of poolRef and id'
+                    rule: has(self.poolRef) != has(self.id)
+                maxItems: 100
+                minItems: 1
+                type: array
+                x-kubernetes-list-type: atomic
+              description:
+                description: A note that the dashboard shows.
+                maxLength: 1024
+                type: string
+              enabled:
+                description: '`false` leaves the hostname to its DNS records. Remove
+                  the field to end that.'
+                type: boolean
+              failoverAcrossPools:
+                description: Repeats a request in another pool if its origin cannot
+                  be reached, before the monitor has noticed that.
+                type: boolean
+              fallbackPool:
+                description: The pool that gets the requests while no other is healthy,
+                  whatever its own health.
+                properties:
+                  id:
+                    description: ID of a pool in Cloudflare.
+                    maxLength: 64
+                    minLength: 1
+                    type: string
+                  poolRef:
+                    description: The LoadBalancerPool, instead of `id`.
+                    properties:
+                      name:
+                        description: Its name.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                      namespace:
+                        description: Its namespace, if it is another one.
+                        maxLength: 63
+                        minLength: 1
+                        type: string
+                    required:
+                    - name
+                    type: object
+                type: object
+                x-kubernetes-validations:
+                - message: 'poolRef: set exactly one of poolRef and id'
+                  rule: has(self.poolRef) != has(self.id)
+              name:
+                description: 'The full hostname, such as `shop.example.com`. To override
+                  a DNS record that kflare does not manage, set `kflare.dev/adoption-policy:
+                  adopt-or-create`.'
+                maxLength: 253
+                pattern: ^(\*|[^\s/:?#@*.]+)\.[^\s/:?#@*]+$
+                type: string
+                x-kubernetes-validations:
+                - message: 'name: is immutable; delete and recreate the resource to
+                    change it. That deletes its object in Cloudflare, which leaves
+                    its hostname to the DNS records, if there are any. To keep the
+                    object, first set the annotation kflare.dev/deletion-policy: retain'
+                  rule: self == oldSelf
+                - message: 'name: must be a full hostname without a scheme or path,
+                    such as shop.example.com'
+                  rule: self.matches("^(\\*|[^\\s/:?#@*.]+)\\.[^\\s/:?#@*]+$")
+              proxied:
+                default: true
+                description: Whether requests pass through Cloudflare. A tunnel and
+                  a login need that.
+                type: boolean
+              sessionAffinity:
+                description: Keeps a visitor with one origin. For `header`, choose
+                  the headers in the dashboard.
+                enum:
+                - none
+                - cookie
+                - ip_cookie
+                - header
+                type: string
+              sessionAffinityTTL:
+                description: How long that lasts, in seconds. Cloudflare accepts at
+                  least 1800 for a cookie, and at most 3600 for `header`.
+                format: int32
+                maximum: 604800
+                minimum: 30
+                type: integer
+              steeringPolicy:
+                description: How a healthy pool is chosen. `off` takes the first.
+                  Values other than `off` and `random` need Traffic Steering, a further
+                  purchase.
+                enum:
+                - "off"
+                - random
+                - geo
+                - dynamic_latency
+                - proximity
+                - least_outstanding_requests
+                - least_connections
+                type: string
+              ttl:
+                description: The TTL of the DNS answers in seconds, if `proxied` is
+                  false.
+                format: int32
+                maximum: 600
+                minimum: 10
+                type: integer
+              zoneRef:
+                description: Reference to the Zone that the hostname belongs to.
+                properties:
+                  name:
+                    description: Name of the Zone.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'name: is immutable; delete and recreate the resource
+                        to change it. That deletes its object in Cloudflare, which
+                        leaves its hostname to the DNS records, if there are any.
+                        To keep the object, first set the annotation kflare.dev/deletion-policy:
+                        retain'
+                      rule: self == oldSelf
+                  namespace:
+                    description: Namespace of the Zone, if it is not this resource's.
+                      The Zone's `allowedReferences` must allow this namespace and
+                      hostname.
+                    maxLength: 63
+                    minLength: 1
+                    pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'namespace: is immutable; delete and recreate the resource
+                        to change it. That deletes its object in Cloudflare, which
+                        leaves its hostname to the DNS records, if there are any.
+                        To keep the object, first set the annotation kflare.dev/deletion-policy:
+                        retain'
+                      rule: self == oldSelf
+                    - message: 'namespace: must be a namespace name, such as dns'
+                      rule: self.matches("^[a-z0-9]([-a-z0-9]*[a-z0-9])?$")
+                required:
+                - name
+                type: object
+                x-kubernetes-validations:
+                - message: 'namespace: is immutable; delete and recreate the resource
+                    to add or remove it. That deletes its object in Cloudflare, which
+                    leaves its hostname to the DNS records, if there are any. To keep
+                    the object, first set the annotation kflare.dev/deletion-policy:
+                    retain'
+                  rule: has(self.__namespace__) == has(oldSelf.__namespace__)
+            required:
+            - defaultPools
+            - fallbackPool
+            - name
+            - zoneRef
+            type: object
+            x-kubernetes-validations:
+            - message: 'ttl: a proxied load balancer has none; remove it'
+              rule: '!has(self.ttl) || !self.proxied'
+          status:
+            default:
+              observedGeneration: -1
+            description: The observed state of the LoadBalancer.
+            properties:
+              adoptedID:
+                description: The ID of the Cloudflare object, if kflare adopted it.
+                  By default, deleting this resource keeps an adopted object.
+                type: string
+              appliedFields:
+                description: The optional spec fields that kflare has written to Cloudflare.
+                  If one is removed from the spec, kflare resets it.
+                items:
+                  type: string
+                type: array
+                x-kubernetes-list-type: set
+              cloudflareMetadata:
+                description: The load balancer as last seen in Cloudflare.
+                properties:
+                  enabled:
+                    description: '`false` while the DNS records answer instead.'
+                    type: boolean
+                  loadBalancerID:
+                    description: ID of the load balancer.
+                    type: string
+                type: object
+              conditions:
+                description: The `Ready` condition, which reports whether Cloudflare
+                  is in sync with the spec, and the `Stalled` condition while a failure
+                  needs your action.
+                items:
+                  properties:
+                    lastTransitionTime:
+                      description: The time of the last status change.
+                      format: date-time
+                      type: string
+                    message:
+                      description: A human-readable explanation.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: The generation that this condition describes.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    reason:
+                      description: A CamelCase reason for the status.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
+                      type: string
+                    status:
+                      description: The condition status.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    type:
+                      description: 'The condition type: `Ready` or `Stalled`.'
+                      maxLength: 316
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              observedGeneration:
+                description: The generation that this status describes, or -1 until
+                  kflare first writes the status.
+                format: int64
+                type: integer
+              syncedHash:
+                description: A hash of the desired state that was last in sync. kflare
+                  uses it to tell drift from a spec change.
+                type: string
+            type: object
+        required:
+        - spec
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/log_fields_rule.toml (sha256 b211e130d30d6fe3418612065ae0269137e4ea6f05e72a22bfe65d4f2cd6f4e7)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
@@ -13693,6 +15416,379 @@ spec:
                     type: string
                   zoneID:
                     description: ID of the zone.
+                    type: string
+                type: object
+              conditions:
+                description: The `Ready` condition, which reports whether Cloudflare
+                  is in sync with the spec, and the `Stalled` condition while a failure
+                  needs your action.
+                items:
+                  properties:
+                    lastTransitionTime:
+                      description: The time of the last status change.
+                      format: date-time
+                      type: string
+                    message:
+                      description: A human-readable explanation.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: The generation that this condition describes.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    reason:
+                      description: A CamelCase reason for the status.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
+                      type: string
+                    status:
+                      description: The condition status.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    type:
+                      description: 'The condition type: `Ready` or `Stalled`.'
+                      maxLength: 316
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              observedGeneration:
+                description: The generation that this status describes, or -1 until
+                  kflare first writes the status.
+                format: int64
+                type: integer
+              syncedHash:
+                description: A hash of the desired state that was last in sync. kflare
+                  uses it to tell drift from a spec change.
+                type: string
+            type: object
+        required:
+        - spec
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
+    kflare.dev/generated-from: Generated from kinds/logpush_job.toml (sha256 370f2ea534c9af9640b70396584911598bcb0c3d4f9ca509b76e114bc9248586)
+      by kindgen, do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
+  labels:
+    app.kubernetes.io/instance: kflare
+    app.kubernetes.io/name: kflare
+    app.kubernetes.io/part-of: kflare
+    app.kubernetes.io/version: 0.1.0
+  name: logpushjobs.kflare.dev
+spec:
+  group: kflare.dev
+  names:
+    categories:
+    - cloudflare
+    - kflare
+    kind: LogpushJob
+    listKind: LogpushJobList
+    plural: logpushjobs
+    shortNames:
+    - cflogpush
+    singular: logpushjob
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .spec.dataset
+      name: Dataset
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
+      name: Reason
+      priority: 1
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    - jsonPath: .status.conditions[?(@.type=="Ready")].message
+      name: Message
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: A LogpushJob [sends the logs](../logpush.md) of a zone or the
+          account to a destination. Cloudflare bills it by volume. `Ready` is true
+          when the job matches the spec, and its message says if Cloudflare cannot
+          deliver.
+        properties:
+          apiVersion:
+            description: '`kflare.dev/v1alpha1`.'
+            type: string
+          kind:
+            description: '`LogpushJob`.'
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: The desired state of the LogpushJob.
+            properties:
+              accountRef:
+                description: Reference to the CloudflareAccount that the object belongs
+                  to.
+                properties:
+                  name:
+                    description: Name of the CloudflareAccount.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'name: is immutable; delete and recreate the resource
+                        to change it. That deletes its object in Cloudflare, which
+                        leaves a gap in the logs. To keep the object, first set the
+                        annotation kflare.dev/deletion-policy: retain'
+                      rule: self == oldSelf
+                required:
+                - name
+                type: object
+              dataset:
+                description: The logs to send, as Cloudflare's API names them.
+                maxLength: 128
+                pattern: ^[a-z0-9_]+$
+                type: string
+                x-kubernetes-validations:
+                - message: 'dataset: is immutable; delete and recreate the resource
+                    to change it. That deletes its object in Cloudflare, which leaves
+                    a gap in the logs. To keep the object, first set the annotation
+                    kflare.dev/deletion-policy: retain'
+                  rule: self == oldSelf
+                - message: 'dataset: must be a dataset in lowercase, such as http_requests'
+                  rule: self.matches("^[a-z0-9_]+$")
+              destinationSecretRef:
+                description: The destination with its keys, such as `r2://logs/{DATE}?account-id=...`,
+                  from a Secret in the resource's namespace.
+                properties:
+                  key:
+                    description: Key in the Secret.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                  name:
+                    description: Name of the Secret.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                required:
+                - key
+                - name
+                type: object
+              enabled:
+                default: true
+                description: Whether logs are sent. Cloudflare does not keep them
+                  meanwhile.
+                type: boolean
+              filter:
+                description: Selects the events, as JSON text in Cloudflare's format.
+                maxLength: 16384
+                minLength: 1
+                type: string
+              kind:
+                description: '`edge` sends logs straight from each data center. It
+                  needs an Enterprise plan.'
+                enum:
+                - edge
+                type: string
+                x-kubernetes-validations:
+                - message: 'kind: is immutable; delete and recreate the resource to
+                    change it. That deletes its object in Cloudflare, which leaves
+                    a gap in the logs. To keep the object, first set the annotation
+                    kflare.dev/deletion-policy: retain'
+                  rule: self == oldSelf
+              maxUploadBytes:
+                description: The largest batch, in bytes before compression.
+                format: int32
+                maximum: 1000000000
+                minimum: 5000000
+                type: integer
+              maxUploadIntervalSeconds:
+                description: The longest time between batches.
+                format: int32
+                maximum: 300
+                minimum: 30
+                type: integer
+              maxUploadRecords:
+                description: The most records in a batch.
+                format: int32
+                maximum: 1000000
+                minimum: 1000
+                type: integer
+              name:
+                default: ""
+                description: Name of the job in Cloudflare. Together with `dataset`,
+                  it identifies the job.
+                maxLength: 512
+                pattern: ^[A-Za-z0-9._-]*$
+                type: string
+                x-kubernetes-validations:
+                - message: 'name: must be letters, digits, dots, - and _'
+                  rule: self.matches("^[A-Za-z0-9._-]*$")
+              outputOptions:
+                description: The fields and format of the logs. A new job needs `fieldNames`.
+                properties:
+                  batchPrefix:
+                    description: Text before each batch.
+                    maxLength: 8192
+                    type: string
+                  batchSuffix:
+                    description: Text after each batch.
+                    maxLength: 8192
+                    type: string
+                  escapeLog4Shell:
+                    description: Replaces `${` with `x{`, against CVE-2021-44228.
+                    type: boolean
+                  fieldDelimiter:
+                    description: Text between fields.
+                    maxLength: 8192
+                    type: string
+                  fieldNames:
+                    description: The fields of each record.
+                    items:
+                      maxLength: 128
+                      type: string
+                    maxItems: 512
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  mergeSubrequests:
+                    description: Merges the subrequests of Workers into their request.
+                    type: boolean
+                  outputType:
+                    description: The format. The default is `ndjson`.
+                    enum:
+                    - ndjson
+                    - csv
+                    type: string
+                  recordDelimiter:
+                    description: Text between records.
+                    maxLength: 8192
+                    type: string
+                  recordPrefix:
+                    description: Text before each record.
+                    maxLength: 8192
+                    type: string
+                  recordSuffix:
+                    description: Text after each record.
+                    maxLength: 8192
+                    type: string
+                  recordTemplate:
+                    description: A Go template for each record.
+                    maxLength: 8192
+                    type: string
+                  sampleRate:
+                    description: The share of events to send. The default is 1.
+                    maximum: 1
+                    minimum: 0
+                    type: number
+                  timestampFormat:
+                    description: The format of times. The default is `unixnano`.
+                    enum:
+                    - unixnano
+                    - unix
+                    - rfc3339
+                    - rfc3339ms
+                    - rfc3339ns
+                    type: string
+                type: object
+              ownershipChallengeSecretRef:
+                description: The token that proves that you own the destination, from
+                  a Secret. S3, Google Cloud Storage and Azure need one.
+                properties:
+                  key:
+                    description: Key in the Secret.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                  name:
+                    description: Name of the Secret.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                required:
+                - key
+                - name
+                type: object
+              zoneRef:
+                description: Reference to the Zone, for a dataset of a zone, such
+                  as `http_requests`. Omit it for one of the account, such as `audit_logs`.
+                properties:
+                  name:
+                    description: Name of the Zone.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'name: is immutable; delete and recreate the resource
+                        to change it. That deletes its object in Cloudflare, which
+                        leaves a gap in the logs. To keep the object, first set the
+                        annotation kflare.dev/deletion-policy: retain'
+                      rule: self == oldSelf
+                required:
+                - name
+                type: object
+            required:
+            - accountRef
+            - dataset
+            - destinationSecretRef
+            type: object
+            x-kubernetes-validations:
+            - message: 'kind: is immutable; delete and recreate the resource to add
+                or remove it. That deletes its object in Cloudflare, which leaves
+                a gap in the logs. To keep the object, first set the annotation kflare.dev/deletion-policy:
+                retain'
+              rule: has(self.kind) == has(oldSelf.kind)
+            - message: 'zoneRef: is immutable; delete the resource and create it again'
+              rule: has(self.zoneRef) == has(oldSelf.zoneRef)
+          status:
+            default:
+              observedGeneration: -1
+            description: The observed state of the LogpushJob.
+            properties:
+              adoptedID:
+                description: The ID of the Cloudflare object, if kflare adopted it.
+                  By default, deleting this resource keeps an adopted object.
+                type: string
+              appliedFields:
+                description: The optional spec fields that kflare has written to Cloudflare.
+                  If one is removed from the spec, kflare resets it.
+                items:
+                  type: string
+                type: array
+                x-kubernetes-list-type: set
+              appliedSecrets:
+                additionalProperties:
+                  type: string
+                description: A hash of each secret that Cloudflare has, keyed with
+                  its Secret's UID.
+                type: object
+              cloudflareMetadata:
+                description: The job as last seen in Cloudflare.
+                properties:
+                  jobID:
+                    description: ID of the job.
                     type: string
                 type: object
               conditions:
@@ -14603,6 +16699,561 @@ spec:
                 properties:
                   zoneID:
                     description: ID of the zone.
+                    type: string
+                type: object
+              conditions:
+                description: The `Ready` condition, which reports whether Cloudflare
+                  is in sync with the spec, and the `Stalled` condition while a failure
+                  needs your action.
+                items:
+                  properties:
+                    lastTransitionTime:
+                      description: The time of the last status change.
+                      format: date-time
+                      type: string
+                    message:
+                      description: A human-readable explanation.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: The generation that this condition describes.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    reason:
+                      description: A CamelCase reason for the status.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
+                      type: string
+                    status:
+                      description: The condition status.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    type:
+                      description: 'The condition type: `Ready` or `Stalled`.'
+                      maxLength: 316
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              observedGeneration:
+                description: The generation that this status describes, or -1 until
+                  kflare first writes the status.
+                format: int64
+                type: integer
+              syncedHash:
+                description: A hash of the desired state that was last in sync. kflare
+                  uses it to tell drift from a spec change.
+                type: string
+            type: object
+        required:
+        - spec
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
+    kflare.dev/generated-from: Generated from kinds/notification_policy.toml (sha256
+      b44b886b56a65c30d7631348957f09ada742e6173449b9c23f1b58d8cc5405ad) by kindgen,
+      do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
+  labels:
+    app.kubernetes.io/instance: kflare
+    app.kubernetes.io/name: kflare
+    app.kubernetes.io/part-of: kflare
+    app.kubernetes.io/version: 0.1.0
+  name: notificationpolicies.kflare.dev
+spec:
+  group: kflare.dev
+  names:
+    categories:
+    - cloudflare
+    - kflare
+    kind: NotificationPolicy
+    listKind: NotificationPolicyList
+    plural: notificationpolicies
+    shortNames:
+    - cfnotification
+    singular: notificationpolicy
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .spec.alertType
+      name: Alert
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
+      name: Reason
+      priority: 1
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    - jsonPath: .status.conditions[?(@.type=="Ready")].message
+      name: Message
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: A NotificationPolicy tells Cloudflare [whom to notify](../notifications.md)
+          of an event, such as a tunnel that goes down. `Ready` is true when the policy
+          matches the spec.
+        properties:
+          apiVersion:
+            description: '`kflare.dev/v1alpha1`.'
+            type: string
+          kind:
+            description: '`NotificationPolicy`.'
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: The desired state of the NotificationPolicy.
+            properties:
+              accountRef:
+                description: Reference to the CloudflareAccount that the object belongs
+                  to.
+                properties:
+                  name:
+                    description: Name of the CloudflareAccount.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'name: is immutable; delete and recreate the resource
+                        to change it. That deletes its object in Cloudflare, which
+                        silences its alerts. To keep the object, first set the annotation
+                        kflare.dev/deletion-policy: retain'
+                      rule: self == oldSelf
+                required:
+                - name
+                type: object
+              alertInterval:
+                description: How often an alert about the same incident is repeated,
+                  such as `30m`. Not every alert type has it.
+                maxLength: 32
+                minLength: 1
+                type: string
+              alertType:
+                description: The event, as Cloudflare's API names it, such as `tunnel_health_event`,
+                  `health_check_status_notification` or `load_balancing_health_alert`.
+                maxLength: 128
+                pattern: ^[a-z0-9_]+$
+                type: string
+                x-kubernetes-validations:
+                - message: 'alertType: must be an alert type in lowercase, such as
+                    tunnel_health_event'
+                  rule: self.matches("^[a-z0-9_]+$")
+              description:
+                description: A note that the alerts include.
+                maxLength: 1024
+                type: string
+              emails:
+                description: The addresses to notify.
+                items:
+                  maxLength: 254
+                  pattern: ^[^@\s]+@[^@\s]+$
+                  type: string
+                  x-kubernetes-validations:
+                  - message: 'emails: must be an email address'
+                    rule: self.matches("^[^@\\s]+@[^@\\s]+$")
+                maxItems: 100
+                type: array
+                x-kubernetes-list-type: set
+              enabled:
+                default: true
+                description: Whether alerts are sent.
+                type: boolean
+              filters:
+                additionalProperties:
+                  items:
+                    maxLength: 1024
+                    type: string
+                  maxItems: 1000
+                  type: array
+                  x-kubernetes-list-type: atomic
+                description: 'Limits the alerts, with the names and values of Cloudflare''s
+                  API, such as `new_status: [TUNNEL_STATUS_TYPE_DOWN]`.'
+                maxProperties: 64
+                type: object
+              healthChecks:
+                description: Adds these checks to the filter `health_check_id`.
+                items:
+                  properties:
+                    healthCheckRef:
+                      description: Reference to a HealthCheck in the same namespace.
+                      properties:
+                        name:
+                          description: Name of the HealthCheck.
+                          maxLength: 253
+                          minLength: 1
+                          type: string
+                      required:
+                      - name
+                      type: object
+                  required:
+                  - healthCheckRef
+                  type: object
+                maxItems: 100
+                minItems: 1
+                type: array
+                x-kubernetes-list-type: atomic
+              name:
+                description: Name of the policy in Cloudflare.
+                maxLength: 255
+                minLength: 1
+                type: string
+              pools:
+                description: Adds these pools to the filter `pool_id`.
+                items:
+                  properties:
+                    poolRef:
+                      description: Reference to a LoadBalancerPool in the same namespace.
+                      properties:
+                        name:
+                          description: Name of the LoadBalancerPool.
+                          maxLength: 253
+                          minLength: 1
+                          type: string
+                      required:
+                      - name
+                      type: object
+                  required:
+                  - poolRef
+                  type: object
+                maxItems: 100
+                minItems: 1
+                type: array
+                x-kubernetes-list-type: atomic
+              tunnels:
+                description: Adds these tunnels to the filter `tunnel_id`. Without
+                  that filter, an alert about tunnels covers all.
+                items:
+                  properties:
+                    tunnelName:
+                      description: Name of a tunnel in Cloudflare, such as the default
+                        tunnel or that of another cluster.
+                      maxLength: 255
+                      minLength: 1
+                      type: string
+                    tunnelRef:
+                      description: Reference to a Tunnel in the same namespace.
+                      properties:
+                        name:
+                          description: Name of the Tunnel.
+                          maxLength: 253
+                          minLength: 1
+                          type: string
+                      required:
+                      - name
+                      type: object
+                  type: object
+                  x-kubernetes-validations:
+                  - message: 'tunnels: set exactly one of tunnelRef and tunnelName'
+                    rule: has(self.tunnelRef) != has(self.tunnelName)
+                maxItems: 100
+                minItems: 1
+                type: array
+                x-kubernetes-list-type: atomic
+              webhooks:
+                description: The webhooks to notify. PagerDuty services stay as they
+                  are in the dashboard.
+                items:
+                  properties:
+                    webhookRef:
+                      description: Reference to a NotificationWebhook in the same
+                        namespace.
+                      properties:
+                        name:
+                          description: Name of the NotificationWebhook.
+                          maxLength: 253
+                          minLength: 1
+                          type: string
+                      required:
+                      - name
+                      type: object
+                  required:
+                  - webhookRef
+                  type: object
+                maxItems: 100
+                type: array
+                x-kubernetes-list-type: atomic
+            required:
+            - accountRef
+            - alertType
+            - name
+            type: object
+          status:
+            default:
+              observedGeneration: -1
+            description: The observed state of the NotificationPolicy.
+            properties:
+              adoptedID:
+                description: The ID of the Cloudflare object, if kflare adopted it.
+                  By default, deleting this resource keeps an adopted object.
+                type: string
+              appliedFields:
+                description: The optional spec fields that kflare has written to Cloudflare.
+                  If one is removed from the spec, kflare resets it.
+                items:
+                  type: string
+                type: array
+                x-kubernetes-list-type: set
+              cloudflareMetadata:
+                description: The policy as last seen in Cloudflare.
+                properties:
+                  policyID:
+                    description: ID of the policy.
+                    type: string
+                type: object
+              conditions:
+                description: The `Ready` condition, which reports whether Cloudflare
+                  is in sync with the spec, and the `Stalled` condition while a failure
+                  needs your action.
+                items:
+                  properties:
+                    lastTransitionTime:
+                      description: The time of the last status change.
+                      format: date-time
+                      type: string
+                    message:
+                      description: A human-readable explanation.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: The generation that this condition describes.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    reason:
+                      description: A CamelCase reason for the status.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
+                      type: string
+                    status:
+                      description: The condition status.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    type:
+                      description: 'The condition type: `Ready` or `Stalled`.'
+                      maxLength: 316
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              observedGeneration:
+                description: The generation that this status describes, or -1 until
+                  kflare first writes the status.
+                format: int64
+                type: integer
+              syncedHash:
+                description: A hash of the desired state that was last in sync. kflare
+                  uses it to tell drift from a spec change.
+                type: string
+            type: object
+        required:
+        - spec
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
+    kflare.dev/generated-from: Generated from kinds/notification_webhook.toml (sha256
+      ae3215db21ef7a2408e733b88fdd63efa140e630b236b726146497ee40980818) by kindgen,
+      do not edit.
+    kustomize.toolkit.fluxcd.io/prune: disabled
+  labels:
+    app.kubernetes.io/instance: kflare
+    app.kubernetes.io/name: kflare
+    app.kubernetes.io/part-of: kflare
+    app.kubernetes.io/version: 0.1.0
+  name: notificationwebhooks.kflare.dev
+spec:
+  group: kflare.dev
+  names:
+    categories:
+    - cloudflare
+    - kflare
+    kind: NotificationWebhook
+    listKind: NotificationWebhookList
+    plural: notificationwebhooks
+    shortNames:
+    - cfwebhook
+    singular: notificationwebhook
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .status.cloudflareMetadata.type
+      name: Type
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
+      name: Reason
+      priority: 1
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    - jsonPath: .status.conditions[?(@.type=="Ready")].message
+      name: Message
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: A NotificationWebhook is a destination for [notifications](../notifications.md),
+          such as a Slack channel. It needs a paid plan in the account. Cloudflare
+          posts a test message when it is created. `Ready` is true when it matches
+          the spec.
+        properties:
+          apiVersion:
+            description: '`kflare.dev/v1alpha1`.'
+            type: string
+          kind:
+            description: '`NotificationWebhook`.'
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: The desired state of the NotificationWebhook.
+            properties:
+              accountRef:
+                description: Reference to the CloudflareAccount that the object belongs
+                  to.
+                properties:
+                  name:
+                    description: Name of the CloudflareAccount.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'name: is immutable; delete and recreate the resource
+                        to change it. That deletes its object in Cloudflare, which
+                        silences the alerts that go to it. To keep the object, first
+                        set the annotation kflare.dev/deletion-policy: retain'
+                      rule: self == oldSelf
+                required:
+                - name
+                type: object
+              name:
+                description: Name of the webhook in Cloudflare.
+                maxLength: 255
+                minLength: 1
+                type: string
+              secretRef:
+                description: The value of the header `cf-webhook-auth`, from a Secret.
+                  Cloudflare never returns it, so a change in the dashboard goes unnoticed,
+                  and an update without this field may remove it.
+                properties:
+                  key:
+                    description: Key in the Secret.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                  name:
+                    description: Name of the Secret.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                required:
+                - key
+                - name
+                type: object
+              urlSecretRef:
+                description: The URL, from a Secret in the resource's namespace, because
+                  it often contains a key.
+                properties:
+                  key:
+                    description: Key in the Secret.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                  name:
+                    description: Name of the Secret.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                required:
+                - key
+                - name
+                type: object
+            required:
+            - accountRef
+            - name
+            - urlSecretRef
+            type: object
+          status:
+            default:
+              observedGeneration: -1
+            description: The observed state of the NotificationWebhook.
+            properties:
+              adoptedID:
+                description: The ID of the Cloudflare object, if kflare adopted it.
+                  By default, deleting this resource keeps an adopted object.
+                type: string
+              appliedFields:
+                description: The optional spec fields that kflare has written to Cloudflare.
+                  If one is removed from the spec, kflare resets it.
+                items:
+                  type: string
+                type: array
+                x-kubernetes-list-type: set
+              appliedSecrets:
+                additionalProperties:
+                  type: string
+                description: A hash of each secret that Cloudflare has, keyed with
+                  its Secret's UID.
+                type: object
+              cloudflareMetadata:
+                description: The webhook as last seen in Cloudflare.
+                properties:
+                  type:
+                    description: The service that Cloudflare has recognized from the
+                      URL.
+                    type: string
+                  webhookID:
+                    description: ID of the webhook.
                     type: string
                 type: object
               conditions:
@@ -20294,7 +22945,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/worker_script.toml (sha256 06c5b481b45ba6f3911ff15151a1bf80990bb97719ea2a013185428daa054976)
+    kflare.dev/generated-from: Generated from kinds/worker_script.toml (sha256 b763ba80948f72b1311304828d6da3e58933e3ba8ded1b923503ff3c24564c74)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -20418,6 +23069,18 @@ spec:
                           type: string
                       required:
                       - className
+                      type: object
+                    hyperdriveRef:
+                      description: Binds the Hyperdrive with this name in the same
+                        namespace.
+                      properties:
+                        name:
+                          description: Name of the Hyperdrive.
+                          maxLength: 253
+                          minLength: 1
+                          type: string
+                      required:
+                      - name
                       type: object
                     json:
                       description: Binds a JSON value of any type. For one that is
@@ -20545,8 +23208,8 @@ spec:
                   x-kubernetes-validations:
                   - message: 'bindings: set exactly one of plainText, json, secretKeyRef,
                       kvNamespaceRef, kvNamespaceID, r2BucketRef, r2BucketName, d1DatabaseRef,
-                      d1DatabaseID, queueRef, queueName, service, durableObject, raw
-                      and jsonText, which can hold null'
+                      d1DatabaseID, hyperdriveRef, queueRef, queueName, service, durableObject,
+                      raw and jsonText, which can hold null'
                     rule: 'size(dyn(self)) == 2 + (has(self.r2Jurisdiction) ? 1 :
                       0) + (has(self.raw) && has(self.secretKeyRef) ? 1 : 0)'
                   - message: 'r2Jurisdiction: applies only to r2BucketName; remove
@@ -21421,7 +24084,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/zone_settings.toml (sha256 170f2ca7efdb37aa14f2147bb9bf4cb87b2f8f7cbce364987b6399db7e166ba3)
+    kflare.dev/generated-from: Generated from kinds/zone_settings.toml (sha256 8b624625e064bffe9045a0d67f3fd56aadbbcfb07fad1461acd3298107d36321)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -21498,6 +24161,10 @@ spec:
                 type: boolean
               alwaysUseHTTPS:
                 description: Redirects every HTTP request to HTTPS.
+                type: boolean
+              argoSmartRouting:
+                description: Sends requests to the origin on the fastest path. Cloudflare
+                  bills it by volume.
                 type: boolean
               automaticHTTPSRewrites:
                 description: Rewrites links in pages from HTTP to HTTPS where that
@@ -21882,6 +24549,10 @@ spec:
                 - high
                 - under_attack
                 type: string
+              smartTieredCache:
+                description: 'The topology of `tieredCache`: only the data center
+                  that is closest to the origin asks it.'
+                type: boolean
               sortQueryStringForCache:
                 description: Ignores the order of query parameters when caching. Needs
                   an Enterprise plan.
@@ -21909,6 +24580,10 @@ spec:
                 type: string
               sslRecommender:
                 description: Asks Cloudflare for mails that recommend an SSL mode.
+                type: boolean
+              tieredCache:
+                description: Lets data centers ask others for a file before they ask
+                  the origin. It is free.
                 type: boolean
               tls13:
                 description: Offers TLS 1.3. For the API's `zrt`, also set `zeroRTT`.

@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 a738e2d2dfa9fe5cbf00b58fb8329b648782b751c0dd10393fcdfd3e45c0e2a3) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 93b6c79ead9c9dabccd224cbeb34bf76f6189d8fc8e27f98fcbeae10a4cc32f6) by kindgen, do not edit.
 # Copy this file beside your kustomization.yaml, and list it there under `configurations`.
 nameReference:
   # kustomize does not know these references of routes either.
@@ -126,12 +126,16 @@ nameReference:
       - {group: kflare.dev, kind: D1Database, path: spec/accountRef/name}
       - {group: kflare.dev, kind: DNSPublisher, path: spec/accountRef/name}
       - {group: kflare.dev, kind: EmailRoutingAddress, path: spec/accountRef/name}
+      - {group: kflare.dev, kind: Hyperdrive, path: spec/accountRef/name}
       - {group: kflare.dev, kind: IPList, path: spec/accountRef/name}
       - {group: kflare.dev, kind: KVNamespace, path: spec/accountRef/name}
+      - {group: kflare.dev, kind: LoadBalancerMonitor, path: spec/accountRef/name}
+      - {group: kflare.dev, kind: NotificationWebhook, path: spec/accountRef/name}
       - {group: kflare.dev, kind: Queue, path: spec/accountRef/name}
       - {group: kflare.dev, kind: R2Bucket, path: spec/accountRef/name}
       - {group: kflare.dev, kind: PagesProject, path: spec/accountRef/name}
       - {group: kflare.dev, kind: Tunnel, path: spec/accountRef/name}
+      - {group: kflare.dev, kind: LoadBalancerPool, path: spec/accountRef/name}
       - {group: kflare.dev, kind: TurnstileWidget, path: spec/accountRef/name}
       - {group: kflare.dev, kind: VirtualNetwork, path: spec/accountRef/name}
       - {group: kflare.dev, kind: WorkerScript, path: spec/accountRef/name}
@@ -140,6 +144,8 @@ nameReference:
       - {group: kflare.dev, kind: APIToken, path: spec/accountRef/name}
       - {group: kflare.dev, kind: BulkRedirectList, path: spec/accountRef/name}
       - {group: kflare.dev, kind: BulkRedirectRule, path: spec/accountRef/name}
+      - {group: kflare.dev, kind: LogpushJob, path: spec/accountRef/name}
+      - {group: kflare.dev, kind: NotificationPolicy, path: spec/accountRef/name}
       - {kind: GatewayClass, path: spec/parametersRef/name}
   - kind: ConfigMap
     version: v1
@@ -163,6 +169,14 @@ nameReference:
     group: gateway.networking.k8s.io
     fieldSpecs:
       - {group: kflare.dev, kind: DNSRecord, path: spec/contentFrom/gatewayRef/name}
+  - kind: HealthCheck
+    group: kflare.dev
+    fieldSpecs:
+      - {group: kflare.dev, kind: NotificationPolicy, path: spec/healthChecks/healthCheckRef/name}
+  - kind: Hyperdrive
+    group: kflare.dev
+    fieldSpecs:
+      - {group: kflare.dev, kind: WorkerScript, path: spec/bindings/hyperdriveRef/name}
   - kind: Ingress
     group: networking.k8s.io
     fieldSpecs:
@@ -173,6 +187,20 @@ nameReference:
       - {group: kflare.dev, kind: PagesProject, path: spec/production/bindings/kvNamespaceRef/name}
       - {group: kflare.dev, kind: PagesProject, path: spec/preview/bindings/kvNamespaceRef/name}
       - {group: kflare.dev, kind: WorkerScript, path: spec/bindings/kvNamespaceRef/name}
+  - kind: LoadBalancerMonitor
+    group: kflare.dev
+    fieldSpecs:
+      - {group: kflare.dev, kind: LoadBalancerPool, path: spec/monitorRef/name}
+  - kind: LoadBalancerPool
+    group: kflare.dev
+    fieldSpecs:
+      - {group: kflare.dev, kind: LoadBalancer, path: spec/defaultPools/poolRef/name}
+      - {group: kflare.dev, kind: LoadBalancer, path: spec/fallbackPool/poolRef/name}
+      - {group: kflare.dev, kind: NotificationPolicy, path: spec/pools/poolRef/name}
+  - kind: NotificationWebhook
+    group: kflare.dev
+    fieldSpecs:
+      - {group: kflare.dev, kind: NotificationPolicy, path: spec/webhooks/webhookRef/name}
   - kind: PagesProject
     group: kflare.dev
     fieldSpecs:
@@ -198,10 +226,16 @@ nameReference:
     fieldSpecs:
       - {group: kflare.dev, kind: CloudflareAccount, path: spec/tokenSecretRef/name}
       - {group: kflare.dev, kind: AccessIdentityProvider, path: spec/clientSecretRef/name}
+      - {group: kflare.dev, kind: Hyperdrive, path: spec/passwordSecretRef/name}
+      - {group: kflare.dev, kind: Hyperdrive, path: spec/accessClientSecretRef/name}
+      - {group: kflare.dev, kind: NotificationWebhook, path: spec/urlSecretRef/name}
+      - {group: kflare.dev, kind: NotificationWebhook, path: spec/secretRef/name}
       - {group: kflare.dev, kind: PagesProject, path: spec/production/bindings/secretKeyRef/name}
       - {group: kflare.dev, kind: PagesProject, path: spec/preview/bindings/secretKeyRef/name}
       - {group: kflare.dev, kind: WorkerScript, path: spec/bindings/secretKeyRef/name}
       - {group: kflare.dev, kind: DNSRecord, path: spec/contentFrom/secretKeyRef/name}
+      - {group: kflare.dev, kind: LogpushJob, path: spec/destinationSecretRef/name}
+      - {group: kflare.dev, kind: LogpushJob, path: spec/ownershipChallengeSecretRef/name}
   - kind: Service
     version: v1
     fieldSpecs:
@@ -209,10 +243,12 @@ nameReference:
   - kind: Tunnel
     group: kflare.dev
     fieldSpecs:
+      - {group: kflare.dev, kind: LoadBalancerPool, path: spec/origins/tunnelRef/name}
       - {group: kflare.dev, kind: TunnelConfiguration, path: spec/tunnelRef/name}
       - {group: kflare.dev, kind: TunnelHostnameRoute, path: spec/tunnelRef/name}
       - {group: kflare.dev, kind: TunnelRoute, path: spec/tunnelRef/name}
       - {group: kflare.dev, kind: DNSRecord, path: spec/tunnelRef/name}
+      - {group: kflare.dev, kind: NotificationPolicy, path: spec/tunnels/tunnelRef/name}
       - {kind: GatewayClass, path: spec/parametersRef/name}
       - {kind: IngressClass, path: spec/parameters/name}
   - kind: VirtualNetwork
@@ -240,7 +276,10 @@ nameReference:
       - {group: kflare.dev, kind: DNSRecord, path: spec/zoneRef/name}
       - {group: kflare.dev, kind: EmailRouting, path: spec/zoneRef/name}
       - {group: kflare.dev, kind: EmailRoutingRule, path: spec/zoneRef/name}
+      - {group: kflare.dev, kind: HealthCheck, path: spec/zoneRef/name}
+      - {group: kflare.dev, kind: LoadBalancer, path: spec/zoneRef/name}
       - {group: kflare.dev, kind: LogFieldsRule, path: spec/zoneRef/name}
+      - {group: kflare.dev, kind: LogpushJob, path: spec/zoneRef/name}
       - {group: kflare.dev, kind: ManagedRuleset, path: spec/zoneRef/name}
       - {group: kflare.dev, kind: ManagedRulesetException, path: spec/zoneRef/name}
       - {group: kflare.dev, kind: ManagedTransform, path: spec/zoneRef/name}

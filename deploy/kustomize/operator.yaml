@@ -55,12 +55,16 @@ rules:
     - d1databases
     - dnspublishers
     - emailroutingaddresses
+    - hyperdrives
     - iplists
     - kvnamespaces
+    - loadbalancermonitors
+    - notificationwebhooks
     - queues
     - r2buckets
     - pagesprojects
     - tunnels
+    - loadbalancerpools
     - tunnelconfigurations
     - tunnelhostnameroutes
     - turnstilewidgets
@@ -81,10 +85,14 @@ rules:
     - dnsrecords
     - emailroutings
     - emailroutingrules
+    - healthchecks
+    - loadbalancers
     - logfieldsrules
+    - logpushjobs
     - managedrulesets
     - managedrulesetexceptions
     - managedtransforms
+    - notificationpolicies
     - originrules
     - pagesdomains
     - r2customdomains
@@ -108,12 +116,16 @@ rules:
     - accesspolicies
     - d1databases
     - emailroutingaddresses
+    - hyperdrives
     - iplists
     - kvnamespaces
+    - loadbalancermonitors
+    - notificationwebhooks
     - queues
     - r2buckets
     - pagesprojects
     - tunnels
+    - loadbalancerpools
     - tunnelconfigurations
     - tunnelhostnameroutes
     - turnstilewidgets
@@ -134,10 +146,14 @@ rules:
     - dnsrecords
     - emailroutings
     - emailroutingrules
+    - healthchecks
+    - loadbalancers
     - logfieldsrules
+    - logpushjobs
     - managedrulesets
     - managedrulesetexceptions
     - managedtransforms
+    - notificationpolicies
     - originrules
     - pagesdomains
     - r2customdomains
@@ -161,12 +177,16 @@ rules:
     - d1databases/status
     - dnspublishers/status
     - emailroutingaddresses/status
+    - hyperdrives/status
     - iplists/status
     - kvnamespaces/status
+    - loadbalancermonitors/status
+    - notificationwebhooks/status
     - queues/status
     - r2buckets/status
     - pagesprojects/status
     - tunnels/status
+    - loadbalancerpools/status
     - tunnelconfigurations/status
     - tunnelhostnameroutes/status
     - turnstilewidgets/status
@@ -187,10 +207,14 @@ rules:
     - dnsrecords/status
     - emailroutings/status
     - emailroutingrules/status
+    - healthchecks/status
+    - loadbalancers/status
     - logfieldsrules/status
+    - logpushjobs/status
     - managedrulesets/status
     - managedrulesetexceptions/status
     - managedtransforms/status
+    - notificationpolicies/status
     - originrules/status
     - pagesdomains/status
     - r2customdomains/status
@@ -213,12 +237,16 @@ rules:
     - accesspolicies.kflare.dev
     - d1databases.kflare.dev
     - emailroutingaddresses.kflare.dev
+    - hyperdrives.kflare.dev
     - iplists.kflare.dev
     - kvnamespaces.kflare.dev
+    - loadbalancermonitors.kflare.dev
+    - notificationwebhooks.kflare.dev
     - queues.kflare.dev
     - r2buckets.kflare.dev
     - pagesprojects.kflare.dev
     - tunnels.kflare.dev
+    - loadbalancerpools.kflare.dev
     - tunnelconfigurations.kflare.dev
     - tunnelhostnameroutes.kflare.dev
     - turnstilewidgets.kflare.dev
@@ -239,10 +267,14 @@ rules:
     - dnsrecords.kflare.dev
     - emailroutings.kflare.dev
     - emailroutingrules.kflare.dev
+    - healthchecks.kflare.dev
+    - loadbalancers.kflare.dev
     - logfieldsrules.kflare.dev
+    - logpushjobs.kflare.dev
     - managedrulesets.kflare.dev
     - managedrulesetexceptions.kflare.dev
     - managedtransforms.kflare.dev
+    - notificationpolicies.kflare.dev
     - originrules.kflare.dev
     - pagesdomains.kflare.dev
     - r2customdomains.kflare.dev
@@ -409,12 +441,16 @@ rules:
     - d1databases
     - dnspublishers
     - emailroutingaddresses
+    - hyperdrives
     - iplists
     - kvnamespaces
+    - loadbalancermonitors
+    - notificationwebhooks
     - queues
     - r2buckets
     - pagesprojects
     - tunnels
+    - loadbalancerpools
     - tunnelconfigurations
     - tunnelhostnameroutes
     - turnstilewidgets
@@ -435,10 +471,14 @@ rules:
     - dnsrecords
     - emailroutings
     - emailroutingrules
+    - healthchecks
+    - loadbalancers
     - logfieldsrules
+    - logpushjobs
     - managedrulesets
     - managedrulesetexceptions
     - managedtransforms
+    - notificationpolicies
     - originrules
     - pagesdomains
     - r2customdomains
@@ -474,6 +514,7 @@ rules:
     - accesspolicies
     - d1databases
     - emailroutingaddresses
+    - hyperdrives
     - iplists
     - kvnamespaces
     - queues
@@ -497,6 +538,8 @@ rules:
     - dnsrecords
     - emailroutings
     - emailroutingrules
+    - healthchecks
+    - loadbalancers
     - logfieldsrules
     - managedrulesets
     - managedrulesetexceptions

@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 a738e2d2dfa9fe5cbf00b58fb8329b648782b751c0dd10393fcdfd3e45c0e2a3) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 93b6c79ead9c9dabccd224cbeb34bf76f6189d8fc8e27f98fcbeae10a4cc32f6) by kindgen, do not edit.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -8,5 +8,5 @@ metadata:
 rules:
 # Let users with the view role read kflare resources
 - apiGroups: [kflare.dev]
-  resources: [cloudflareaccounts, accessidentityproviders, accessservicetokens, accessgroups, accesspolicies, d1databases, dnspublishers, emailroutingaddresses, iplists, kvnamespaces, queues, r2buckets, pagesprojects, tunnels, tunnelconfigurations, tunnelhostnameroutes, turnstilewidgets, virtualnetworks, tunnelroutes, workerscripts, zones, accessapplications, apitokens, botmanagements, bulkredirectlists, bulkredirectrules, cacheresponserules, cacherules, compressionrules, configurationrules, customerrorrules, dnsrecords, emailroutings, emailroutingrules, logfieldsrules, managedrulesets, managedrulesetexceptions, managedtransforms, originrules, pagesdomains, r2customdomains, ratelimitrules, redirectrules, transformrules, wafcustomrules, workercustomdomains, workerroutes, zonesettings]
+  resources: [cloudflareaccounts, accessidentityproviders, accessservicetokens, accessgroups, accesspolicies, d1databases, dnspublishers, emailroutingaddresses, hyperdrives, iplists, kvnamespaces, loadbalancermonitors, notificationwebhooks, queues, r2buckets, pagesprojects, tunnels, loadbalancerpools, tunnelconfigurations, tunnelhostnameroutes, turnstilewidgets, virtualnetworks, tunnelroutes, workerscripts, zones, accessapplications, apitokens, botmanagements, bulkredirectlists, bulkredirectrules, cacheresponserules, cacherules, compressionrules, configurationrules, customerrorrules, dnsrecords, emailroutings, emailroutingrules, healthchecks, loadbalancers, logfieldsrules, logpushjobs, managedrulesets, managedrulesetexceptions, managedtransforms, notificationpolicies, originrules, pagesdomains, r2customdomains, ratelimitrules, redirectrules, transformrules, wafcustomrules, workercustomdomains, workerroutes, zonesettings]
   verbs: [get, list, watch]

@@ -1,4 +1,4 @@
-# Generated from kinds/cloudflare_account.toml (sha256 92d17358a8f836b9a8085acd2538eaeed80f2a921fa975b2692c32c211da72f8) by kindgen, do not edit.
+# Generated from kinds/cloudflare_account.toml (sha256 ee2512ff6930bd8ac02db65a9928d64fcbb5f3a73f58e3f50c91b9a9c9631b29) by kindgen, do not edit.
 apiVersion: v1
 kind: Namespace
 metadata:

@@ -1,4 +1,4 @@
-# Generated from kinds/worker_script.toml (sha256 06c5b481b45ba6f3911ff15151a1bf80990bb97719ea2a013185428daa054976) by kindgen, do not edit.
+# Generated from kinds/worker_script.toml (sha256 b763ba80948f72b1311304828d6da3e58933e3ba8ded1b923503ff3c24564c74) by kindgen, do not edit.
 apiVersion: v1
 kind: ConfigMap
 metadata:

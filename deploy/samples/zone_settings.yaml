@@ -1,4 +1,4 @@
-# Generated from kinds/zone_settings.toml (sha256 170f2ca7efdb37aa14f2147bb9bf4cb87b2f8f7cbce364987b6399db7e166ba3) by kindgen, do not edit.
+# Generated from kinds/zone_settings.toml (sha256 8b624625e064bffe9045a0d67f3fd56aadbbcfb07fad1461acd3298107d36321) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: ZoneSettings
 metadata:

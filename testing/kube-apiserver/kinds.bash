@@ -1,8 +1,8 @@
-# Generated from kinds/*.toml (sha256 a738e2d2dfa9fe5cbf00b58fb8329b648782b751c0dd10393fcdfd3e45c0e2a3) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 93b6c79ead9c9dabccd224cbeb34bf76f6189d8fc8e27f98fcbeae10a4cc32f6) by kindgen, do not edit.
 # shellcheck shell=bash disable=SC2034
 
-REFERENCED_KINDS=cloudflareaccounts,accessidentityproviders,accessservicetokens,accessgroups,accesspolicies,d1databases,emailroutingaddresses,kvnamespaces,queues,r2buckets,pagesprojects,tunnels,virtualnetworks,workerscripts,zones
-STOCK_PATHS=('/access/identity_providers[^"]*' '/access/service_tokens[^"]*' '/access/groups[^"]*' '/access/policies[^"]*' '/d1/database[^"]*' '/email/routing/addresses[^"]*' '/rules/lists[^"]*' '/storage/kv/namespaces[^"]*' '/queues[^"]*' '/r2/buckets[^"]*' '/pages/projects[^"]*' '/zerotrust/routes/hostname[^"]*' '/challenges/widgets[^"]*' '/teamnet/virtual_networks[^"]*' '/teamnet/routes[^"]*' '/workers/scripts[^"]*' '/access/apps[^"]*' '/rules/lists[^"]*' '/email/routing/rules[^"]*' '/domains[^"]*' '/domains/custom[^"]*' '/workers/domains[^"]*' '/workers/routes[^"]*')
+REFERENCED_KINDS=cloudflareaccounts,accessidentityproviders,accessservicetokens,accessgroups,accesspolicies,d1databases,emailroutingaddresses,hyperdrives,kvnamespaces,loadbalancermonitors,notificationwebhooks,queues,r2buckets,pagesprojects,tunnels,loadbalancerpools,virtualnetworks,workerscripts,zones,healthchecks
+STOCK_PATHS=('/access/identity_providers[^"]*' '/access/service_tokens[^"]*' '/access/groups[^"]*' '/access/policies[^"]*' '/d1/database[^"]*' '/email/routing/addresses[^"]*' '/hyperdrive/configs[^"]*' '/rules/lists[^"]*' '/storage/kv/namespaces[^"]*' '/load_balancers/monitors[^"]*' '/alerting/v3/destinations/webhooks[^"]*' '/queues[^"]*' '/r2/buckets[^"]*' '/pages/projects[^"]*' '/load_balancers/pools[^"]*' '/zerotrust/routes/hostname[^"]*' '/challenges/widgets[^"]*' '/teamnet/virtual_networks[^"]*' '/teamnet/routes[^"]*' '/workers/scripts[^"]*' '/access/apps[^"]*' '/rules/lists[^"]*' '/email/routing/rules[^"]*' '/healthchecks[^"]*' '/load_balancers[^"]*' '/logpush/jobs[^"]*' '/alerting/v3/policies[^"]*' '/domains[^"]*' '/domains/custom[^"]*' '/workers/domains[^"]*' '/workers/routes[^"]*')
 
 stock_edits() {
     edit_until accessidentityprovider/pin '{"spec":{"name":"Email"}}' product_has access-identity-provider '{"name":"Email"}'
@@ -10,11 +10,15 @@ stock_edits() {
     edit_until accessgroup/admins '{"spec":{"include":[{"email":{"email":"admin@example.com"}}]}}' product_has access-group '{"include":[{"email":{"email":"admin@example.com"}}]}'
     edit_until accesspolicy/staff '{"spec":{"decision":"deny"}}' product_has access-policy '{"decision":"deny"}'
     edit_until d1database/orders '{"spec":{"readReplication":"auto"}}' product_has d1 '{"read_replication":{"mode":"auto"}}'
+    edit_until hyperdrive/shop '{"spec":{"user":"reader"}}' product_has hyperdrive '{"origin":{"user":"reader"}}'
     edit_until iplist/office '{"spec":{"items":[{"ip":"198.51.100.7"}]}}' product_has list '{"items":[{"ip":"198.51.100.7"}]}'
     edit_until kvnamespace/sessions '{"spec":{"title":"logins"}}' product_has kv '{"title":"logins"}'
+    edit_until loadbalancermonitor/app '{"spec":{"path":"/ready"}}' product_has load-balancer-monitor '{"path":"/ready"}'
+    edit_until notificationwebhook/on-call '{"spec":{"name":"Operations"}}' product_has notification-webhook '{"name":"Operations"}'
     edit_until queue/jobs '{"spec":{"deliveryDelay":30}}' product_has queue '{"settings":{"delivery_delay":30}}'
     edit_until r2bucket/media '{"spec":{"storageClass":"InfrequentAccess"}}' product_has r2 '{"storage_class":"InfrequentAccess"}'
     edit_until pagesproject/handbook '{"spec":{"productionBranch":"release"}}' product_has pages-project '{"production_branch":"release"}'
+    edit_until loadbalancerpool/servers '{"spec":{"description":"Frankfurt"}}' product_has load-balancer-pool '{"description":"Frankfurt"}'
     edit_until tunnelhostnameroute/wiki '{"spec":{"comment":"Team wiki"}}' product_has hostname-route '{"comment":"Team wiki"}'
     edit_until turnstilewidget/signup '{"spec":{"mode":"invisible"}}' product_has turnstile '{"mode":"invisible"}'
     edit_until virtualnetwork/staging '{"spec":{"comment":"Test cluster"}}' product_has virtual-network '{"comment":"Test cluster"}'
@@ -23,6 +27,10 @@ stock_edits() {
     edit_until accessapplication/grafana '{"spec":{"sessionDuration":"8h"}}' product_has access-application '{"session_duration":"8h"}'
     edit_until bulkredirectlist/moved-pages '{"spec":{"items":[{"sourceURL":"Example.com","targetURL":"https://example.net"}]}}' product_has list '{"items":[{"redirect":{"preserve_query_string":true,"source_url":"example.com/","target_url":"https://example.net"}}]}'
     edit_until emailroutingrule/info '{"spec":{"enabled":false}}' product_has email-rule '{"enabled":false}'
+    edit_until healthcheck/www '{"spec":{"interval":120}}' product_has health-check '{"interval":120}'
+    edit_until loadbalancer/balanced '{"spec":{"steeringPolicy":"random"}}' product_has load-balancer '{"steering_policy":"random"}'
+    edit_until logpushjob/audit '{"spec":{"enabled":false}}' product_has logpush-job '{"enabled":false}'
+    edit_until notificationpolicy/tunnel-down '{"spec":{"description":"Call the platform team"}}' product_has notification-policy '{"description":"Call the platform team"}'
     edit_until r2customdomain/media '{"spec":{"enabled":false}}' product_has r2-domain '{"enabled":false}'
     edit_until workercustomdomain/greetings '{"spec":{"workerScriptRef":{"name":"counter"}}}' product_has worker-domain '{"service":"counter"}'
     edit_until workerroute/hello '{"spec":{"pattern":"hello.example.com/v2/*"}}' product_has worker-route '{"pattern":"hello.example.com/v2/*"}'
@@ -43,9 +51,12 @@ invalid_edits() {
     rejects d1database/orders '{"spec":{"jurisdiction":"eu"}}' 'jurisdiction'
     rejects dnspublisher/load-balancers '{"spec":{"registry":{"suffix":"-k8s"}}}' 'exclude each other'
     rejects emailroutingaddress/owner '{"spec":{"email":"owner"}}' 'spec.email'
+    rejects hyperdrive/shop '{"spec":{"host":null}}' 'set exactly one of host and serviceID'
     rejects iplist/office '{"spec":{"items":[{"ip":"192.0.2.5/24"}]}}' 'without host bits'
     rejects iplist/office '{"spec":{"items":[{"ip":"192.0.2.256"}]}}' 'must be an IP address'
     rejects kvnamespace/sessions '{"spec":{"title":""}}' 'spec.title'
+    rejects loadbalancermonitor/app '{"spec":{"type":"tcp"}}' 'only http and https have host'
+    rejects notificationwebhook/on-call '{"spec":{"urlSecretRef":null}}' 'spec.urlSecretRef'
     rejects queue/jobs '{"spec":{"name":"other"}}' 'is immutable'
     rejects r2bucket/media '{"spec":{"jurisdiction":"eu"}}' 'jurisdiction'
     rejects r2bucket/media '{"spec":{"lifecycle":[{"id":"logs","enabled":true,"conditions":{"prefx":"logs/"}}]}}' 'conditions.prefix'
@@ -53,6 +64,8 @@ invalid_edits() {
     rejects pagesproject/handbook '{"spec":{"preview":{"bindings":[{"name":"A"}]}}}' 'exactly one of plainText'
     rejects pagesproject/handbook '{"spec":{"preview":{"failOpen":false}}}' 'set it in both'
     rejects tunnel/edge '{"spec":{"accountRef":{"name":"other"}}}' 'is immutable'
+    rejects loadbalancerpool/servers '{"spec":{"checkRegions":null}}' 'spec.checkRegions'
+    rejects loadbalancerpool/servers '{"spec":{"origins":[{"name":"first"}]}}' 'set exactly one of address, tunnelRef and tunnelName'
     rejects tunnelconfiguration/edge '{"spec":{"tunnelRef":{"name":"web"}}}' 'is immutable'
     rejects tunnelhostnameroute/wiki '{"spec":{"hostname":"wiki.*"}}' 'spec.hostname'
     rejects turnstilewidget/signup '{"spec":{"domains":["https://example.com"]}}' 'spec.domains[0]'
@@ -88,12 +101,17 @@ invalid_edits() {
     rejects emailrouting/example-com '{"spec":{"catchAll":{"actions":[{"type":"forward"}]}}}' 'exactly one of value and addressRef'
     rejects emailroutingrule/info '{"spec":{"address":"*@example.com"}}' 'spec.address'
     rejects emailroutingrule/info '{"spec":{"actions":[{"type":"forward"}]}}' 'exactly one of value and addressRef'
+    rejects healthcheck/www '{"spec":{"address":"https://www.example.com"}}' 'spec.address'
+    rejects loadbalancer/balanced '{"spec":{"fallbackPool":{"id":"17b5962d775c646f3f9725cbc7a53df4"}}}' 'set exactly one of poolRef and id'
+    rejects loadbalancer/balanced '{"spec":{"name":"other.example.com"}}' 'is immutable'
     quietly create -f - <<<'{"apiVersion":"kflare.dev/v1alpha1","kind":"LogFieldsRule","metadata":{"name":"request-id"},"spec":{"expression":"true","requestFields":[{"name":"x-request-id"}],"zoneRef":{"name":"missing"}}}'
     rejects logfieldsrule/request-id '{"spec":{"requestFields":null}}' 'logs nothing'
     quietly delete logfieldsrule/request-id
+    rejects logpushjob/audit '{"spec":{"dataset":"dns_logs"}}' 'is immutable'
     rejects managedruleset/free-managed-ruleset '{"spec":{"id":"free"}}' 'spec.id'
     rejects managedrulesetexception/security-scanner '{"spec":{"rulesets":null}}' 'skips nothing'
     rejects managedtransform/example-com '{"spec":{"zoneRef":{"name":"other"}}}' 'is immutable'
+    rejects notificationpolicy/tunnel-down '{"spec":{"tunnels":[{}]}}' 'set exactly one of tunnelRef and tunnelName'
     rejects originrule/preview-port '{"spec":{"origin":null}}' 'changes nothing'
     rejects pagesdomain/handbook '{"spec":{"name":"*.example.com"}}' 'spec.name'
     rejects r2customdomain/media '{"spec":{"enabled":null}}' 'spec.enabled'

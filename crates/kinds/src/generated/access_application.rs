@@ -26,6 +26,7 @@ pub(crate) static KIND: Kind = Kind {
             by_id: None,
             not_found: Reason::AccountNotFound,
             not_ready: Reason::AccountNotReady,
+            tolerates: &[],
         },
         Reference {
             field: "zoneRef",
@@ -39,6 +40,7 @@ pub(crate) static KIND: Kind = Kind {
             by_id: None,
             not_found: Reason::ZoneNotFound,
             not_ready: Reason::ZoneNotReady,
+            tolerates: &[],
         },
         Reference {
             field: "policies[].policyRef",
@@ -52,6 +54,7 @@ pub(crate) static KIND: Kind = Kind {
             by_id: Some("id"),
             not_found: Reason::AccessPolicyNotFound,
             not_ready: Reason::AccessPolicyNotReady,
+            tolerates: &[],
         },
         Reference {
             field: "policies[].include[].group.groupRef",
@@ -65,6 +68,7 @@ pub(crate) static KIND: Kind = Kind {
             by_id: Some("id"),
             not_found: Reason::AccessGroupNotFound,
             not_ready: Reason::AccessGroupNotReady,
+            tolerates: &[],
         },
         Reference {
             field: "policies[].include[].serviceToken.tokenRef",
@@ -78,6 +82,7 @@ pub(crate) static KIND: Kind = Kind {
             by_id: Some("tokenID"),
             not_found: Reason::AccessServiceTokenNotFound,
             not_ready: Reason::AccessServiceTokenNotReady,
+            tolerates: &[],
         },
         Reference {
             field: "policies[].include[].loginMethod.identityProviderRef",
@@ -91,6 +96,7 @@ pub(crate) static KIND: Kind = Kind {
             by_id: Some("id"),
             not_found: Reason::AccessIdentityProviderNotFound,
             not_ready: Reason::AccessIdentityProviderNotReady,
+            tolerates: &[],
         },
         Reference {
             field: "policies[].include[].azureAD.identityProviderRef",
@@ -104,6 +110,7 @@ pub(crate) static KIND: Kind = Kind {
             by_id: Some("identityProviderID"),
             not_found: Reason::AccessIdentityProviderNotFound,
             not_ready: Reason::AccessIdentityProviderNotReady,
+            tolerates: &[],
         },
         Reference {
             field: "policies[].include[].authContext.identityProviderRef",
@@ -117,6 +124,7 @@ pub(crate) static KIND: Kind = Kind {
             by_id: Some("identityProviderID"),
             not_found: Reason::AccessIdentityProviderNotFound,
             not_ready: Reason::AccessIdentityProviderNotReady,
+            tolerates: &[],
         },
         Reference {
             field: "policies[].include[].githubOrganization.identityProviderRef",
@@ -130,6 +138,7 @@ pub(crate) static KIND: Kind = Kind {
             by_id: Some("identityProviderID"),
             not_found: Reason::AccessIdentityProviderNotFound,
             not_ready: Reason::AccessIdentityProviderNotReady,
+            tolerates: &[],
         },
         Reference {
             field: "policies[].include[].gsuite.identityProviderRef",
@@ -143,6 +152,7 @@ pub(crate) static KIND: Kind = Kind {
             by_id: Some("identityProviderID"),
             not_found: Reason::AccessIdentityProviderNotFound,
             not_ready: Reason::AccessIdentityProviderNotReady,
+            tolerates: &[],
         },
         Reference {
             field: "policies[].include[].okta.identityProviderRef",
@@ -156,6 +166,7 @@ pub(crate) static KIND: Kind = Kind {
             by_id: Some("identityProviderID"),
             not_found: Reason::AccessIdentityProviderNotFound,
             not_ready: Reason::AccessIdentityProviderNotReady,
+            tolerates: &[],
         },
         Reference {
             field: "policies[].include[].oidc.identityProviderRef",
@@ -169,6 +180,7 @@ pub(crate) static KIND: Kind = Kind {
             by_id: Some("identityProviderID"),
             not_found: Reason::AccessIdentityProviderNotFound,
             not_ready: Reason::AccessIdentityProviderNotReady,
+            tolerates: &[],
         },
         Reference {
             field: "policies[].include[].saml.identityProviderRef",
@@ -182,6 +194,7 @@ pub(crate) static KIND: Kind = Kind {
             by_id: Some("identityProviderID"),
             not_found: Reason::AccessIdentityProviderNotFound,
             not_ready: Reason::AccessIdentityProviderNotReady,
+            tolerates: &[],
         },
         Reference {
             field: "policies[].require[].group.groupRef",
@@ -195,6 +208,7 @@ pub(crate) static KIND: Kind = Kind {
             by_id: Some("id"),
             not_found: Reason::AccessGroupNotFound,
             not_ready: Reason::AccessGroupNotReady,
+            tolerates: &[],
         },
         Reference {
             field: "policies[].require[].serviceToken.tokenRef",
@@ -208,6 +222,7 @@ pub(crate) static KIND: Kind = Kind {
             by_id: Some("tokenID"),
             not_found: Reason::AccessServiceTokenNotFound,
             not_ready: Reason::AccessServiceTokenNotReady,
+            tolerates: &[],
         },
         Reference {
             field: "policies[].require[].loginMethod.identityProviderRef",
@@ -221,6 +236,7 @@ pub(crate) static KIND: Kind = Kind {
             by_id: Some("id"),
             not_found: Reason::AccessIdentityProviderNotFound,
             not_ready: Reason::AccessIdentityProviderNotReady,
+            tolerates: &[],
         },
         Reference {
             field: "policies[].require[].azureAD.identityProviderRef",
@@ -234,6 +250,7 @@ pub(crate) static KIND: Kind = Kind {
             by_id: Some("identityProviderID"),
             not_found: Reason::AccessIdentityProviderNotFound,
             not_ready: Reason::AccessIdentityProviderNotReady,
+            tolerates: &[],
         },
         Reference {
             field: "policies[].require[].authContext.identityProviderRef",
@@ -247,6 +264,7 @@ pub(crate) static KIND: Kind = Kind {
             by_id: Some("identityProviderID"),
             not_found: Reason::AccessIdentityProviderNotFound,
             not_ready: Reason::AccessIdentityProviderNotReady,
+            tolerates: &[],
         },
         Reference {
             field: "policies[].require[].githubOrganization.identityProviderRef",
@@ -260,6 +278,7 @@ pub(crate) static KIND: Kind = Kind {
             by_id: Some("identityProviderID"),
             not_found: Reason::AccessIdentityProviderNotFound,
             not_ready: Reason::AccessIdentityProviderNotReady,
+            tolerates: &[],
         },
         Reference {
             field: "policies[].require[].gsuite.identityProviderRef",
@@ -273,6 +292,7 @@ pub(crate) static KIND: Kind = Kind {
             by_id: Some("identityProviderID"),
             not_found: Reason::AccessIdentityProviderNotFound,
             not_ready: Reason::AccessIdentityProviderNotReady,
+            tolerates: &[],
         },
         Reference {
             field: "policies[].require[].okta.identityProviderRef",
@@ -286,6 +306,7 @@ pub(crate) static KIND: Kind = Kind {
             by_id: Some("identityProviderID"),
             not_found: Reason::AccessIdentityProviderNotFound,
             not_ready: Reason::AccessIdentityProviderNotReady,
+            tolerates: &[],
         },
         Reference {
             field: "policies[].require[].oidc.identityProviderRef",
@@ -299,6 +320,7 @@ pub(crate) static KIND: Kind = Kind {
             by_id: Some("identityProviderID"),
             not_found: Reason::AccessIdentityProviderNotFound,
             not_ready: Reason::AccessIdentityProviderNotReady,
+            tolerates: &[],
         },
         Reference {
             field: "policies[].require[].saml.identityProviderRef",
@@ -312,6 +334,7 @@ pub(crate) static KIND: Kind = Kind {
             by_id: Some("identityProviderID"),
             not_found: Reason::AccessIdentityProviderNotFound,
             not_ready: Reason::AccessIdentityProviderNotReady,
+            tolerates: &[],
         },
         Reference {
             field: "policies[].exclude[].group.groupRef",
@@ -325,6 +348,7 @@ pub(crate) static KIND: Kind = Kind {
             by_id: Some("id"),
             not_found: Reason::AccessGroupNotFound,
             not_ready: Reason::AccessGroupNotReady,
+            tolerates: &[],
         },
         Reference {
             field: "policies[].exclude[].serviceToken.tokenRef",
@@ -338,6 +362,7 @@ pub(crate) static KIND: Kind = Kind {
             by_id: Some("tokenID"),
             not_found: Reason::AccessServiceTokenNotFound,
             not_ready: Reason::AccessServiceTokenNotReady,
+            tolerates: &[],
         },
         Reference {
             field: "policies[].exclude[].loginMethod.identityProviderRef",
@@ -351,6 +376,7 @@ pub(crate) static KIND: Kind = Kind {
             by_id: Some("id"),
             not_found: Reason::AccessIdentityProviderNotFound,
             not_ready: Reason::AccessIdentityProviderNotReady,
+            tolerates: &[],
         },
         Reference {
             field: "policies[].exclude[].azureAD.identityProviderRef",
@@ -364,6 +390,7 @@ pub(crate) static KIND: Kind = Kind {
             by_id: Some("identityProviderID"),
             not_found: Reason::AccessIdentityProviderNotFound,
             not_ready: Reason::AccessIdentityProviderNotReady,
+            tolerates: &[],
         },
         Reference {
             field: "policies[].exclude[].authContext.identityProviderRef",
@@ -377,6 +404,7 @@ pub(crate) static KIND: Kind = Kind {
             by_id: Some("identityProviderID"),
             not_found: Reason::AccessIdentityProviderNotFound,
             not_ready: Reason::AccessIdentityProviderNotReady,
+            tolerates: &[],
         },
         Reference {
             field: "policies[].exclude[].githubOrganization.identityProviderRef",
@@ -390,6 +418,7 @@ pub(crate) static KIND: Kind = Kind {
             by_id: Some("identityProviderID"),
             not_found: Reason::AccessIdentityProviderNotFound,
             not_ready: Reason::AccessIdentityProviderNotReady,
+            tolerates: &[],
         },
         Reference {
             field: "policies[].exclude[].gsuite.identityProviderRef",
@@ -403,6 +432,7 @@ pub(crate) static KIND: Kind = Kind {
             by_id: Some("identityProviderID"),
             not_found: Reason::AccessIdentityProviderNotFound,
             not_ready: Reason::AccessIdentityProviderNotReady,
+            tolerates: &[],
         },
         Reference {
             field: "policies[].exclude[].okta.identityProviderRef",
@@ -416,6 +446,7 @@ pub(crate) static KIND: Kind = Kind {
             by_id: Some("identityProviderID"),
             not_found: Reason::AccessIdentityProviderNotFound,
             not_ready: Reason::AccessIdentityProviderNotReady,
+            tolerates: &[],
         },
         Reference {
             field: "policies[].exclude[].oidc.identityProviderRef",
@@ -429,6 +460,7 @@ pub(crate) static KIND: Kind = Kind {
             by_id: Some("identityProviderID"),
             not_found: Reason::AccessIdentityProviderNotFound,
             not_ready: Reason::AccessIdentityProviderNotReady,
+            tolerates: &[],
         },
         Reference {
             field: "policies[].exclude[].saml.identityProviderRef",
@@ -442,6 +474,7 @@ pub(crate) static KIND: Kind = Kind {
             by_id: Some("identityProviderID"),
             not_found: Reason::AccessIdentityProviderNotFound,
             not_ready: Reason::AccessIdentityProviderNotReady,
+            tolerates: &[],
         },
         Reference {
             field: "allowedIdps[].identityProviderRef",
@@ -455,6 +488,7 @@ pub(crate) static KIND: Kind = Kind {
             by_id: Some("id"),
             not_found: Reason::AccessIdentityProviderNotFound,
             not_ready: Reason::AccessIdentityProviderNotReady,
+            tolerates: &[],
         },
     ],
     inputs: &[],
@@ -478,11 +512,13 @@ pub(crate) static KIND: Kind = Kind {
         parent_in_body: None,
         absent_is_forbidden: false,
         list_is_filtered: true,
+        writes_return_id: false,
         read_only: &["id", "uid", "account_id", "created_at", "updated_at", "aud", "self_hosted_domains"],
         zone: Some(ZoneRoutes {
             reference: "zoneRef",
             collection: "/zones/{parent}/access/apps",
             item: "/zones/{parent}/access/apps/{id}",
+            needs_zone_permission: false,
         }),
     },
     identity: Identity {
@@ -504,6 +540,7 @@ pub(crate) static KIND: Kind = Kind {
             on: &[Call::Create, Call::Update],
             status: None,
             code: Some(11010),
+            says: None,
             if_set: None,
             reason: Reason::AlreadyExists,
             advice: Some("another application has one of its addresses"),
@@ -513,6 +550,7 @@ pub(crate) static KIND: Kind = Kind {
             on: &[Call::Create, Call::Update],
             status: Some(409),
             code: Some(12132),
+            says: None,
             if_set: None,
             reason: Reason::AlreadyExists,
             advice: Some("another application has one of its destinations"),
@@ -522,6 +560,7 @@ pub(crate) static KIND: Kind = Kind {
             on: &[Call::Create, Call::Update],
             status: None,
             code: Some(12130),
+            says: None,
             if_set: None,
             reason: Reason::ApplicationRejected,
             advice: Some("check the spec, and that each hostname is in an active zone of the account"),
@@ -531,6 +570,7 @@ pub(crate) static KIND: Kind = Kind {
             on: &[Call::Read, Call::Create, Call::Update, Call::Delete],
             status: Some(403),
             code: Some(9999),
+            says: None,
             if_set: None,
             reason: Reason::ZeroTrustNotEnabled,
             advice: Some("open Zero Trust in the Cloudflare dashboard and choose a team name"),

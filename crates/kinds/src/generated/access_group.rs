@@ -26,6 +26,7 @@ pub(crate) static KIND: Kind = Kind {
             by_id: None,
             not_found: Reason::AccountNotFound,
             not_ready: Reason::AccountNotReady,
+            tolerates: &[],
         },
         Reference {
             field: "include[].group.groupRef",
@@ -39,6 +40,7 @@ pub(crate) static KIND: Kind = Kind {
             by_id: Some("id"),
             not_found: Reason::AccessGroupNotFound,
             not_ready: Reason::AccessGroupNotReady,
+            tolerates: &[],
         },
         Reference {
             field: "include[].serviceToken.tokenRef",
@@ -52,6 +54,7 @@ pub(crate) static KIND: Kind = Kind {
             by_id: Some("tokenID"),
             not_found: Reason::AccessServiceTokenNotFound,
             not_ready: Reason::AccessServiceTokenNotReady,
+            tolerates: &[],
         },
         Reference {
             field: "include[].loginMethod.identityProviderRef",
@@ -65,6 +68,7 @@ pub(crate) static KIND: Kind = Kind {
             by_id: Some("id"),
             not_found: Reason::AccessIdentityProviderNotFound,
             not_ready: Reason::AccessIdentityProviderNotReady,
+            tolerates: &[],
         },
         Reference {
             field: "include[].azureAD.identityProviderRef",
@@ -78,6 +82,7 @@ pub(crate) static KIND: Kind = Kind {
             by_id: Some("identityProviderID"),
             not_found: Reason::AccessIdentityProviderNotFound,
             not_ready: Reason::AccessIdentityProviderNotReady,
+            tolerates: &[],
         },
         Reference {
             field: "include[].authContext.identityProviderRef",
@@ -91,6 +96,7 @@ pub(crate) static KIND: Kind = Kind {
             by_id: Some("identityProviderID"),
             not_found: Reason::AccessIdentityProviderNotFound,
             not_ready: Reason::AccessIdentityProviderNotReady,
+            tolerates: &[],
         },
         Reference {
             field: "include[].githubOrganization.identityProviderRef",
@@ -104,6 +110,7 @@ pub(crate) static KIND: Kind = Kind {
             by_id: Some("identityProviderID"),
             not_found: Reason::AccessIdentityProviderNotFound,
             not_ready: Reason::AccessIdentityProviderNotReady,
+            tolerates: &[],
         },
         Reference {
             field: "include[].gsuite.identityProviderRef",
@@ -117,6 +124,7 @@ pub(crate) static KIND: Kind = Kind {
             by_id: Some("identityProviderID"),
             not_found: Reason::AccessIdentityProviderNotFound,
             not_ready: Reason::AccessIdentityProviderNotReady,
+            tolerates: &[],
         },
         Reference {
             field: "include[].okta.identityProviderRef",
@@ -130,6 +138,7 @@ pub(crate) static KIND: Kind = Kind {
             by_id: Some("identityProviderID"),
             not_found: Reason::AccessIdentityProviderNotFound,
             not_ready: Reason::AccessIdentityProviderNotReady,
+            tolerates: &[],
         },
         Reference {
             field: "include[].oidc.identityProviderRef",
@@ -143,6 +152,7 @@ pub(crate) static KIND: Kind = Kind {
             by_id: Some("identityProviderID"),
             not_found: Reason::AccessIdentityProviderNotFound,
             not_ready: Reason::AccessIdentityProviderNotReady,
+            tolerates: &[],
         },
         Reference {
             field: "include[].saml.identityProviderRef",
@@ -156,6 +166,7 @@ pub(crate) static KIND: Kind = Kind {
             by_id: Some("identityProviderID"),
             not_found: Reason::AccessIdentityProviderNotFound,
             not_ready: Reason::AccessIdentityProviderNotReady,
+            tolerates: &[],
         },
         Reference {
             field: "require[].group.groupRef",
@@ -169,6 +180,7 @@ pub(crate) static KIND: Kind = Kind {
             by_id: Some("id"),
             not_found: Reason::AccessGroupNotFound,
             not_ready: Reason::AccessGroupNotReady,
+            tolerates: &[],
         },
         Reference {
             field: "require[].serviceToken.tokenRef",
@@ -182,6 +194,7 @@ pub(crate) static KIND: Kind = Kind {
             by_id: Some("tokenID"),
             not_found: Reason::AccessServiceTokenNotFound,
             not_ready: Reason::AccessServiceTokenNotReady,
+            tolerates: &[],
         },
         Reference {
             field: "require[].loginMethod.identityProviderRef",
@@ -195,6 +208,7 @@ pub(crate) static KIND: Kind = Kind {
             by_id: Some("id"),
             not_found: Reason::AccessIdentityProviderNotFound,
             not_ready: Reason::AccessIdentityProviderNotReady,
+            tolerates: &[],
         },
         Reference {
             field: "require[].azureAD.identityProviderRef",
@@ -208,6 +222,7 @@ pub(crate) static KIND: Kind = Kind {
             by_id: Some("identityProviderID"),
             not_found: Reason::AccessIdentityProviderNotFound,
             not_ready: Reason::AccessIdentityProviderNotReady,
+            tolerates: &[],
         },
         Reference {
             field: "require[].authContext.identityProviderRef",
@@ -221,6 +236,7 @@ pub(crate) static KIND: Kind = Kind {
             by_id: Some("identityProviderID"),
             not_found: Reason::AccessIdentityProviderNotFound,
             not_ready: Reason::AccessIdentityProviderNotReady,
+            tolerates: &[],
         },
         Reference {
             field: "require[].githubOrganization.identityProviderRef",
@@ -234,6 +250,7 @@ pub(crate) static KIND: Kind = Kind {
             by_id: Some("identityProviderID"),
             not_found: Reason::AccessIdentityProviderNotFound,
             not_ready: Reason::AccessIdentityProviderNotReady,
+            tolerates: &[],
         },
         Reference {
             field: "require[].gsuite.identityProviderRef",
@@ -247,6 +264,7 @@ pub(crate) static KIND: Kind = Kind {
             by_id: Some("identityProviderID"),
             not_found: Reason::AccessIdentityProviderNotFound,
             not_ready: Reason::AccessIdentityProviderNotReady,
+            tolerates: &[],
         },
         Reference {
             field: "require[].okta.identityProviderRef",
@@ -260,6 +278,7 @@ pub(crate) static KIND: Kind = Kind {
             by_id: Some("identityProviderID"),
             not_found: Reason::AccessIdentityProviderNotFound,
             not_ready: Reason::AccessIdentityProviderNotReady,
+            tolerates: &[],
         },
         Reference {
             field: "require[].oidc.identityProviderRef",
@@ -273,6 +292,7 @@ pub(crate) static KIND: Kind = Kind {
             by_id: Some("identityProviderID"),
             not_found: Reason::AccessIdentityProviderNotFound,
             not_ready: Reason::AccessIdentityProviderNotReady,
+            tolerates: &[],
         },
         Reference {
             field: "require[].saml.identityProviderRef",
@@ -286,6 +306,7 @@ pub(crate) static KIND: Kind = Kind {
             by_id: Some("identityProviderID"),
             not_found: Reason::AccessIdentityProviderNotFound,
             not_ready: Reason::AccessIdentityProviderNotReady,
+            tolerates: &[],
         },
         Reference {
             field: "exclude[].group.groupRef",
@@ -299,6 +320,7 @@ pub(crate) static KIND: Kind = Kind {
             by_id: Some("id"),
             not_found: Reason::AccessGroupNotFound,
             not_ready: Reason::AccessGroupNotReady,
+            tolerates: &[],
         },
         Reference {
             field: "exclude[].serviceToken.tokenRef",
@@ -312,6 +334,7 @@ pub(crate) static KIND: Kind = Kind {
             by_id: Some("tokenID"),
             not_found: Reason::AccessServiceTokenNotFound,
             not_ready: Reason::AccessServiceTokenNotReady,
+            tolerates: &[],
         },
         Reference {
             field: "exclude[].loginMethod.identityProviderRef",
@@ -325,6 +348,7 @@ pub(crate) static KIND: Kind = Kind {
             by_id: Some("id"),
             not_found: Reason::AccessIdentityProviderNotFound,
             not_ready: Reason::AccessIdentityProviderNotReady,
+            tolerates: &[],
         },
         Reference {
             field: "exclude[].azureAD.identityProviderRef",
@@ -338,6 +362,7 @@ pub(crate) static KIND: Kind = Kind {
             by_id: Some("identityProviderID"),
             not_found: Reason::AccessIdentityProviderNotFound,
             not_ready: Reason::AccessIdentityProviderNotReady,
+            tolerates: &[],
         },
         Reference {
             field: "exclude[].authContext.identityProviderRef",
@@ -351,6 +376,7 @@ pub(crate) static KIND: Kind = Kind {
             by_id: Some("identityProviderID"),
             not_found: Reason::AccessIdentityProviderNotFound,
             not_ready: Reason::AccessIdentityProviderNotReady,
+            tolerates: &[],
         },
         Reference {
             field: "exclude[].githubOrganization.identityProviderRef",
@@ -364,6 +390,7 @@ pub(crate) static KIND: Kind = Kind {
             by_id: Some("identityProviderID"),
             not_found: Reason::AccessIdentityProviderNotFound,
             not_ready: Reason::AccessIdentityProviderNotReady,
+            tolerates: &[],
         },
         Reference {
             field: "exclude[].gsuite.identityProviderRef",
@@ -377,6 +404,7 @@ pub(crate) static KIND: Kind = Kind {
             by_id: Some("identityProviderID"),
             not_found: Reason::AccessIdentityProviderNotFound,
             not_ready: Reason::AccessIdentityProviderNotReady,
+            tolerates: &[],
         },
         Reference {
             field: "exclude[].okta.identityProviderRef",
@@ -390,6 +418,7 @@ pub(crate) static KIND: Kind = Kind {
             by_id: Some("identityProviderID"),
             not_found: Reason::AccessIdentityProviderNotFound,
             not_ready: Reason::AccessIdentityProviderNotReady,
+            tolerates: &[],
         },
         Reference {
             field: "exclude[].oidc.identityProviderRef",
@@ -403,6 +432,7 @@ pub(crate) static KIND: Kind = Kind {
             by_id: Some("identityProviderID"),
             not_found: Reason::AccessIdentityProviderNotFound,
             not_ready: Reason::AccessIdentityProviderNotReady,
+            tolerates: &[],
         },
         Reference {
             field: "exclude[].saml.identityProviderRef",
@@ -416,6 +446,7 @@ pub(crate) static KIND: Kind = Kind {
             by_id: Some("identityProviderID"),
             not_found: Reason::AccessIdentityProviderNotFound,
             not_ready: Reason::AccessIdentityProviderNotReady,
+            tolerates: &[],
         },
     ],
     inputs: &[],
@@ -439,6 +470,7 @@ pub(crate) static KIND: Kind = Kind {
         parent_in_body: None,
         absent_is_forbidden: false,
         list_is_filtered: true,
+        writes_return_id: false,
         read_only: &["id", "uid", "account_id", "created_at", "updated_at"],
         zone: None,
     },
@@ -461,6 +493,7 @@ pub(crate) static KIND: Kind = Kind {
             on: &[Call::Delete],
             status: Some(409),
             code: None,
+            says: None,
             if_set: None,
             reason: Reason::InUse,
             advice: Some("remove it from the applications, policies and groups that use it, or annotate the resource with kflare.dev/deletion-policy: retain"),
@@ -470,6 +503,7 @@ pub(crate) static KIND: Kind = Kind {
             on: &[Call::Read, Call::Create, Call::Update, Call::Delete],
             status: Some(403),
             code: Some(9999),
+            says: None,
             if_set: None,
             reason: Reason::ZeroTrustNotEnabled,
             advice: Some("open Zero Trust in the Cloudflare dashboard and choose a team name"),

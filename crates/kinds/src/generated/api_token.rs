@@ -26,6 +26,7 @@ pub(crate) static KIND: Kind = Kind {
             by_id: None,
             not_found: Reason::AccountNotFound,
             not_ready: Reason::AccountNotReady,
+            tolerates: &[],
         },
         Reference {
             field: "zones[].zoneRef",
@@ -39,6 +40,7 @@ pub(crate) static KIND: Kind = Kind {
             by_id: None,
             not_found: Reason::ZoneNotFound,
             not_ready: Reason::ZoneNotReady,
+            tolerates: &[],
         },
         Reference {
             field: "buckets[].bucketRef",
@@ -52,6 +54,7 @@ pub(crate) static KIND: Kind = Kind {
             by_id: None,
             not_found: Reason::R2BucketNotFound,
             not_ready: Reason::R2BucketNotReady,
+            tolerates: &[],
         },
     ],
     inputs: &[],
@@ -87,6 +90,7 @@ pub(crate) static KIND: Kind = Kind {
         parent_in_body: None,
         absent_is_forbidden: false,
         list_is_filtered: false,
+        writes_return_id: false,
         read_only: &[],
         zone: None,
     },

@@ -25,6 +25,7 @@ pub(crate) static KIND: Kind = Kind {
         by_id: None,
         not_found: Reason::AccountNotFound,
         not_ready: Reason::AccountNotReady,
+        tolerates: &[],
     }],
     inputs: &[
         Input {
@@ -33,6 +34,7 @@ pub(crate) static KIND: Kind = Kind {
             keys: None,
             wire: None,
             required_with: None,
+            returned: false,
             not_found: Reason::SourceUnavailable,
             key_missing: Reason::SourceUnavailable,
         },
@@ -42,6 +44,7 @@ pub(crate) static KIND: Kind = Kind {
             keys: None,
             wire: None,
             required_with: None,
+            returned: false,
             not_found: Reason::SourceUnavailable,
             key_missing: Reason::SourceUnavailable,
         },
@@ -66,6 +69,7 @@ pub(crate) static KIND: Kind = Kind {
         parent_in_body: None,
         absent_is_forbidden: false,
         list_is_filtered: false,
+        writes_return_id: false,
         read_only: &[],
         zone: None,
     },

@@ -1,4 +1,4 @@
-// Generated from kinds/*.toml (sha256 a738e2d2dfa9fe5cbf00b58fb8329b648782b751c0dd10393fcdfd3e45c0e2a3) by kindgen, do not edit.
+// Generated from kinds/*.toml (sha256 93b6c79ead9c9dabccd224cbeb34bf76f6189d8fc8e27f98fcbeae10a4cc32f6) by kindgen, do not edit.
 //! The metadata and CRD of every kind.
 
 pub(crate) mod access_application;
@@ -22,12 +22,20 @@ pub(crate) mod dns_record;
 pub(crate) mod email_routing;
 pub(crate) mod email_routing_address;
 pub(crate) mod email_routing_rule;
+pub(crate) mod health_check;
+pub(crate) mod hyperdrive;
 pub(crate) mod ip_list;
 pub(crate) mod kv_namespace;
+pub(crate) mod load_balancer;
+pub(crate) mod load_balancer_monitor;
+pub(crate) mod load_balancer_pool;
 pub(crate) mod log_fields_rule;
+pub(crate) mod logpush_job;
 pub(crate) mod managed_ruleset;
 pub(crate) mod managed_ruleset_exception;
 pub(crate) mod managed_transform;
+pub(crate) mod notification_policy;
+pub(crate) mod notification_webhook;
 pub(crate) mod origin_rule;
 pub(crate) mod pages_domain;
 pub(crate) mod pages_project;
@@ -62,12 +70,16 @@ pub static KINDS: &[&Kind] = &[
     &d1_database::KIND,
     &dns_publisher::KIND,
     &email_routing_address::KIND,
+    &hyperdrive::KIND,
     &ip_list::KIND,
     &kv_namespace::KIND,
+    &load_balancer_monitor::KIND,
+    &notification_webhook::KIND,
     &queue::KIND,
     &r2_bucket::KIND,
     &pages_project::KIND,
     &tunnel::KIND,
+    &load_balancer_pool::KIND,
     &tunnel_configuration::KIND,
     &tunnel_hostname_route::KIND,
     &turnstile_widget::KIND,
@@ -88,10 +100,14 @@ pub static KINDS: &[&Kind] = &[
     &dns_record::KIND,
     &email_routing::KIND,
     &email_routing_rule::KIND,
+    &health_check::KIND,
+    &load_balancer::KIND,
     &log_fields_rule::KIND,
+    &logpush_job::KIND,
     &managed_ruleset::KIND,
     &managed_ruleset_exception::KIND,
     &managed_transform::KIND,
+    &notification_policy::KIND,
     &origin_rule::KIND,
     &pages_domain::KIND,
     &r2_custom_domain::KIND,
@@ -114,12 +130,16 @@ pub static CRDS: &[&str] = &[
     include_str!("crds/d1databases.json"),
     include_str!("crds/dnspublishers.json"),
     include_str!("crds/emailroutingaddresses.json"),
+    include_str!("crds/hyperdrives.json"),
     include_str!("crds/iplists.json"),
     include_str!("crds/kvnamespaces.json"),
+    include_str!("crds/loadbalancermonitors.json"),
+    include_str!("crds/notificationwebhooks.json"),
     include_str!("crds/queues.json"),
     include_str!("crds/r2buckets.json"),
     include_str!("crds/pagesprojects.json"),
     include_str!("crds/tunnels.json"),
+    include_str!("crds/loadbalancerpools.json"),
     include_str!("crds/tunnelconfigurations.json"),
     include_str!("crds/tunnelhostnameroutes.json"),
     include_str!("crds/turnstilewidgets.json"),
@@ -140,10 +160,14 @@ pub static CRDS: &[&str] = &[
     include_str!("crds/dnsrecords.json"),
     include_str!("crds/emailroutings.json"),
     include_str!("crds/emailroutingrules.json"),
+    include_str!("crds/healthchecks.json"),
+    include_str!("crds/loadbalancers.json"),
     include_str!("crds/logfieldsrules.json"),
+    include_str!("crds/logpushjobs.json"),
     include_str!("crds/managedrulesets.json"),
     include_str!("crds/managedrulesetexceptions.json"),
     include_str!("crds/managedtransforms.json"),
+    include_str!("crds/notificationpolicies.json"),
     include_str!("crds/originrules.json"),
     include_str!("crds/pagesdomains.json"),
     include_str!("crds/r2customdomains.json"),

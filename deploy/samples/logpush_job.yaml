@@ -1,0 +1,27 @@
+# Generated from kinds/logpush_job.toml (sha256 370f2ea534c9af9640b70396584911598bcb0c3d4f9ca509b76e114bc9248586) by kindgen, do not edit.
+apiVersion: v1
+kind: Secret
+metadata:
+  name: log-destination
+  namespace: default
+stringData:
+  destination: r2://logs/{DATE}?account-id=replace-account&access-key-id=replace-key-id&secret-access-key=replace-key
+---
+apiVersion: kflare.dev/v1alpha1
+kind: LogpushJob
+metadata:
+  name: audit
+  namespace: default
+spec:
+  accountRef:
+    name: main
+  name: audit
+  dataset: audit_logs
+  destinationSecretRef:
+    name: log-destination
+    key: destination
+  outputOptions:
+    fieldNames:
+    - When
+    - ActorEmail
+    - ActionType
