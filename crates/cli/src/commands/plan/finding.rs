@@ -319,7 +319,10 @@ fn remark(member: &MemberId, after: &kinds::Resource, titles: Titles<'_>) -> Opt
     let kind = kinds::kind(member.kind)?;
     let targets = titles.targets(kind, after);
     let parents = targets.iter().map(|(at, target)| (at.as_ref(), *target)).collect();
+    // A dry run shows a write that would wait for a tunnel or its rules, because the same manifests may bring them.
+    let may_wait = kind.hooks.exposure.misroutes.is_some() || kind.hooks.conversion.tunnel_names.is_some();
     (kind.hooks.messages.remark)(&after.spec, &serde_json::Value::Null, &parents)
+        .or_else(|| plan::report::warning(after).filter(|_| may_wait).map(str::to_owned))
         .map(|remark| format!("{member}: {remark}"))
 }
 

@@ -63,6 +63,8 @@ fn object(object: &Finding) -> Value {
         value["line"] = json!(location.line);
     }
     value["actions"] = object.actions.iter().map(|deed| action(deed, object)).collect();
+    value =
+        with(value, "bills", Some(object.risks.bills.clone()).filter(|it| !it.is_empty()).map(Value::from));
     value = with(value, "warnings", Some(object.risks.lines()).filter(|it| !it.is_empty()).map(Value::from));
     if let Some(blocker) = &object.blocker {
         value["held"] = json!({ "reason": blocker.reason, "message": shown(&blocker.message) });

@@ -1,4 +1,4 @@
-//! Finds the planned writes that publish stored data, or that make Cloudflare delete it later.
+//! Finds the planned writes that publish stored data, make Cloudflare delete it later, or start a bill.
 
 use kinds::{Kind, Resource};
 use serde_json::Value;
@@ -10,6 +10,7 @@ use super::action::Action;
 pub(super) struct Risks {
     pub(super) published: Option<String>,
     pub(super) expiring: Vec<String>,
+    pub(super) bills: Vec<String>,
 }
 
 impl Risks {
@@ -24,15 +25,25 @@ impl Risks {
                 _ => continue,
             };
             risks.published = risks.published.or((kind.hooks.messages.publishes)(&resource.spec, written));
+            let is_create = matches!(action, Action::Create(..));
+            let changes = is_create
+                .then_some(None)
+                .into_iter()
+                .chain(diffs.iter().map(|it| Some((it.field, &it.from, &it.to))));
+            risks
+                .bills
+                .extend(changes.filter_map(|change| (kind.hooks.messages.bills)(&resource.spec, change)));
             risks.expiring.extend(
                 diffs.iter().flat_map(|diff| (kind.hooks.messages.expires)(diff.field, &diff.from, &diff.to)),
             );
         }
+        risks.bills.dedup();
         risks
     }
 
     pub(super) fn lines(&self) -> Vec<String> {
         let expiring = self.expiring.iter().map(|what| format!("Cloudflare will delete {what}."));
-        self.published.iter().cloned().chain(expiring).collect()
+        let bills = self.bills.iter().map(|charges| format!("This costs money: {charges}."));
+        self.published.iter().cloned().chain(expiring).chain(bills).collect()
     }
 }

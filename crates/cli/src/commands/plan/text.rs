@@ -223,7 +223,7 @@ fn noted(marks: &MetadataChanges) -> String {
 
 /// Formats a Cloudflare object by its name, or by its ID if it has no other. The verbose style shows both.
 fn title(object: &Finding, id: &str, style: Style) -> String {
-    let title = match object.name.as_deref().filter(|name| *name != id) {
+    let title = match object.name.as_deref().filter(|name| *name != id && !name.is_empty()) {
         Some(name) if style.verbose => format!("{name} ({id})"),
         name => name.unwrap_or(id).to_owned(),
     };
@@ -320,6 +320,11 @@ pub(super) fn summary(findings: &Findings) -> String {
     text.extend(std::collections::BTreeSet::from_iter(findings.objects.iter().filter_map(exposure)));
     if findings.objects.iter().any(|object| !object.risks.expiring.is_empty()) {
         text.push_str("; stored data will expire");
+    }
+    match findings.objects.iter().filter(|object| !object.risks.bills.is_empty()).count() {
+        0 => {}
+        1 => text.push_str("; 1 change costs money"),
+        count => _ = write!(text, "; {count} changes cost money"),
     }
     if findings.lacks_routes {
         text.push_str(if findings.served.is_some() { "; Gateways" } else { "; Ingresses" });

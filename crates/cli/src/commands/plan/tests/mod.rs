@@ -2,6 +2,8 @@
 
 pub(crate) mod access_routes;
 mod attribution;
+pub(crate) mod balancers;
+mod bills;
 mod buckets;
 pub(crate) mod clusters;
 mod doubts;
