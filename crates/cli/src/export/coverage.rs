@@ -16,15 +16,15 @@ use crate::cloudflare::described;
 
 /// The products that the export does not read.
 pub(crate) const PRODUCTS: [&str; 5] = [
-    "In zones: certificates, Snippets, custom hostnames, Waiting Rooms, Spectrum",
-    "In the account: Zero Trust other than Access, load balancers, Pages deployments, Hyperdrive, Vectorize, Logpush, internal zones, members",
+    "In zones: certificates, Snippets, custom hostnames, Waiting Rooms, Spectrum, Argo Smart Routing, which you can add to a ZoneSettings, the headers of probes other than Host",
+    "In the account: Zero Trust other than Access, Pages deployments, Vectorize, internal zones, members",
     "API tokens, which kflare cannot adopt: write an APIToken for each, move its consumers, and then delete the old token",
     "In Workers, though uploads keep them: keys, unknown bindings, settings without a field, consumers if one queue is not exported",
     "The r2.dev address, locks and notifications of buckets, all stored data, and any other product that has no kind",
 ];
 
 /// The settings that no spec has: the kind, their location, and their name in the summary.
-const SETTINGS: [(&str, &str, &str); 18] = [
+const SETTINGS: [(&str, &str, &str); 31] = [
     (ZONE, "/paused", "paused"),
     (ZONE, "/vanity_name_servers", "vanity_name_servers"),
     (RECORD, "/private_routing", "private_routing"),
@@ -42,6 +42,19 @@ const SETTINGS: [(&str, &str, &str); 18] = [
     ("AccessPolicy", "/mfa_config", "mfa_config"),
     ("AccessPolicy", "/connection_rules", "connection_rules"),
     ("AccessGroup", "/is_default", "is_default"),
+    ("LoadBalancer", "/rules", "rules"),
+    ("LoadBalancer", "/region_pools", "region_pools"),
+    ("LoadBalancer", "/country_pools", "country_pools"),
+    ("LoadBalancer", "/pop_pools", "pop_pools"),
+    ("LoadBalancer", "/random_steering/pool_weights", "pool_weights"),
+    ("LoadBalancerPool", "/monitor_group", "monitor_group"),
+    ("LoadBalancerPool", "/load_shedding", "load_shedding"),
+    ("LoadBalancerPool", "/latitude", "its coordinates"),
+    ("LoadBalancerPool", "/notification_email", "notification_email"),
+    ("HealthCheck", "/notification", "notification"),
+    ("NotificationPolicy", "/mechanisms/pagerduty", "PagerDuty"),
+    ("LogpushJob", "/logpull_options", "logpull_options"),
+    ("Hyperdrive", "/mtls", "mtls"),
     ("WorkerScript", "/has_assets", "its upload of static assets"),
 ];
 

@@ -12,7 +12,9 @@ pub(super) async fn read(
     tick: impl Fn(),
 ) -> Result<Vec<String>, ReadFault> {
     let (kind, mut unread) = (object.kind(), Vec::new());
-    for endpoint in kind.settings().endpoints.iter().filter(|it| it.path != kind.routes.collection) {
+    for endpoint in
+        kind.settings().endpoints.iter().filter(|it| it.path != kind.routes.collection && !it.only_if_named)
+    {
         tick();
         match reader.one(&object.list.get(endpoint.path, "").ok_or_else(unexpected_response)?).await {
             Ok(response) if !endpoint.accepts(&response) => return Err(unexpected_response()),

@@ -157,9 +157,15 @@ fn left_out(inventory: &Inventory, arguments: &ExportArguments) -> String {
 /// Prints the commands that create the missing Secrets. Each fails while its variables are not set.
 fn secrets(documents: &[Document], arguments: &ExportArguments) -> String {
     let namespace = arguments.namespace.as_ref().map(|name| format!(" -n {name}")).unwrap_or_default();
-    let command = |(name, keys): &(String, Vec<String>)| {
+    let command = |(document, (name, keys)): (&Document, &(String, Vec<String>))| {
+        // All resources of a kind other than Workers have the same keys, so their variables need the Secret's name.
+        let prefix =
+            if document.kind.content_routes().is_some() { String::new() } else { format!("{name}_") };
         let literal = |key: &String| {
-            format!(" --from-literal={key}=\"${{SECRET_{}:?}}\"", key.replace(['-', '.'], "_"))
+            format!(
+                " --from-literal={key}=\"${{SECRET_{}:?}}\"",
+                format!("{prefix}{key}").replace(['-', '.'], "_")
+            )
         };
         format!(
             "kubectl{namespace} create secret generic {name}{}",
@@ -170,12 +176,19 @@ fn secrets(documents: &[Document], arguments: &ExportArguments) -> String {
         let key = secret.default_key;
         format!("kubectl -n {SECRET_NAMESPACE} create secret generic {SECRET_NAME} --from-literal={key}=\"${{CLOUDFLARE_API_TOKEN:?}}\"")
     });
-    let workers = "Cloudflare does not reveal the secrets of Workers. Create these Secrets with their current values, \
-                   which kflare cannot check and will send with its next upload:";
+    let others = "An export has no secret values. Create these Secrets with the current ones. kflare sends those that \
+                  it cannot check, for a Worker with its next upload:";
     section(
         "The CloudflareAccount needs a token in this Secret, unless you have created it already:",
         token.collect(),
-    ) + &section(workers, documents.iter().flat_map(|document| &document.secrets).map(command).collect())
+    ) + &section(
+        others,
+        documents
+            .iter()
+            .flat_map(|it| it.secrets.iter().map(move |secret| (it, secret)))
+            .map(command)
+            .collect(),
+    )
 }
 
 fn section(heading: &str, lines: Vec<String>) -> String {

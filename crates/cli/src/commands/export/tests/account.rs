@@ -60,8 +60,8 @@ fn a_zone_is_exported_with_what_it_uses() {
               Zone example.org
 
             Not covered by kflare, and not read:
-              In zones: certificates, Snippets, custom hostnames, Waiting Rooms, Spectrum
-              In the account: Zero Trust other than Access, load balancers, Pages deployments, Hyperdrive, Vectorize, Logpush, internal zones, members
+              In zones: certificates, Snippets, custom hostnames, Waiting Rooms, Spectrum, Argo Smart Routing, which you can add to a ZoneSettings, the headers of probes other than Host
+              In the account: Zero Trust other than Access, Pages deployments, Vectorize, internal zones, members
               API tokens, which kflare cannot adopt: write an APIToken for each, move its consumers, and then delete the old token
               In Workers, though uploads keep them: keys, unknown bindings, settings without a field, consumers if one queue is not exported
               The r2.dev address, locks and notifications of buckets, all stored data, and any other product that has no kind
@@ -69,7 +69,7 @@ fn a_zone_is_exported_with_what_it_uses() {
             The CloudflareAccount needs a token in this Secret, unless you have created it already:
               kubectl -n kflare-system create secret generic cloudflare-token --from-literal=CF_API_TOKEN="${CLOUDFLARE_API_TOKEN:?}"
 
-            Cloudflare does not reveal the secrets of Workers. Create these Secrets with their current values, which kflare cannot check and will send with its next upload:
+            An export has no secret values. Create these Secrets with the current ones. kflare sends those that it cannot check, for a Worker with its next upload:
               kubectl -n dns create secret generic api-secrets --from-literal=KEY="${SECRET_KEY:?}"
 
             Note: the CloudflareAccount admits only the namespace dns; if you already have one, pass --account-ref.

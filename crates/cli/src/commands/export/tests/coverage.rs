@@ -7,12 +7,25 @@ use crate::commands::plan::tests::planned;
 
 /// Exports the world's account, but answers the requests with these path endings or parameters itself. A null result is a refusal.
 pub(super) async fn export_with(world: &World, answers: Value) -> Output {
-    let (arguments, (_, transport, config)) = (arguments(""), world.ways());
-    let transport = tower::service_fn(move |request: http::Request<bytes::Bytes>| {
+    let (arguments, config) = (arguments(""), world.ways().2);
+    let reader = Reader::new(answering(world, answers), Secret::parse(TOKEN.as_bytes()).unwrap(), &config);
+    Output::of(
+        read::account(&reader, ACCOUNT_ID, &arguments, &ProgressHandle::default()).await.unwrap(),
+        &arguments,
+    )
+}
+
+/// Returns a transport on which the reads of these paths get these results.
+pub(super) fn answering(world: &World, answers: Value) -> operator::Transport {
+    let transport = world.ways().1;
+    operator::Transport::new(tower::service_fn(move |request: http::Request<bytes::Bytes>| {
         let found = answers.as_object().unwrap().iter().find(|(end, _)| {
             request.uri().path().ends_with(*end) || request.uri().query().is_some_and(|it| it.contains(*end))
         });
-        let (transport, result) = (transport.clone(), found.map(|(_, result)| result.clone()));
+        let (transport, result) = (
+            transport.clone(),
+            found.filter(|_| request.method() == "GET").map(|(_, result)| result.clone()),
+        );
         async move {
             let (status, body) = match result {
                 None => return tower::ServiceExt::oneshot(transport, request).await,
@@ -23,13 +36,7 @@ pub(super) async fn export_with(world: &World, answers: Value) -> Output {
             };
             Ok(http::Response::builder().status(status).body(body.to_string().into()).unwrap())
         }
-    });
-    let reader =
-        Reader::new(operator::Transport::new(transport), Secret::parse(TOKEN.as_bytes()).unwrap(), &config);
-    Output::of(
-        read::account(&reader, ACCOUNT_ID, &arguments, &ProgressHandle::default()).await.unwrap(),
-        &arguments,
-    )
+    }))
 }
 
 fn section<'o>(output: &'o Output, heading: &str) -> &'o str {

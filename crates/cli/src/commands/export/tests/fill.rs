@@ -98,6 +98,8 @@ impl Filler<'_> {
                 json!({"enabled": ["add_visitor_location_headers"]}),
             );
         }
+        let zone = self.world.cloudflare.objects_of("health-check").remove(0).scope;
+        put(self.world, "load-balancer", &zone, json!({"name": "balanced.example.com", "proxied": true}));
         self.settings();
         // A custom domain stands for its read-only record, and Email Routing also for its SPF record.
         let objects = self.world.cloudflare.objects();

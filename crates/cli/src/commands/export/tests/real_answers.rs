@@ -1,8 +1,9 @@
 //! Tests exports of what Cloudflare fills in, changes by itself, hides or splits into pages.
 
+use kinds::json::as_text;
 use sandbox::cloudflare::{Permission, Token};
 
-use super::coverage::export_with;
+use super::coverage::{answering, export_with};
 use super::*;
 use crate::commands::plan::tests::{apply, planned, run};
 
@@ -124,5 +125,43 @@ fn a_plan_shows_the_record_that_a_custom_domain_replaces() {
         let zone = export(world, "-n default --kinds Zone --account-ref main").await.unwrap().text();
         let plan = planned(world, &format!("{zone}\n---\n{domain}")).await.to_string();
         assert!(plan.contains("CNAME app.example.com old.example.net"), "{plan}");
+    });
+}
+
+/// `organisation.json` has the members, nulls and spellings of the responses that cf-terraforming has recorded.
+#[test]
+fn load_balancers_alerts_and_jobs_as_cloudflare_returns_them_are_adopted_without_a_write() {
+    in_world(Options::default(), async |world| {
+        let zone = add_zone(world, "example.com");
+        let text =
+            include_str!("organisation.json").replace("{account}", ACCOUNT_ID).replace("{zone}", &zone);
+        let lists: serde_json::Map<String, Value> = serde_json::from_str(&text).unwrap();
+        let (mut answers, mut objects) = (json!(lists), Vec::new());
+        for (path, object) in
+            lists.iter().flat_map(|(path, list)| list.as_array().unwrap().iter().map(move |it| (path, it)))
+        {
+            answers[format!("{path}/{}", object["id"].to_string().trim_matches('"'))] = object.clone();
+            objects.push(object);
+        }
+        let output = export_with(world, answers.clone()).await;
+        assert_eq!(output.documents.len(), objects.len() + 2, "{}", output.summary);
+        assert!(!(output.text() + &output.summary).contains("covert"), "{}", output.summary);
+        for (name, keys) in output.documents.iter().flat_map(|document| &document.secrets) {
+            let start = ["pager", "workers"].into_iter().find(|start| name.starts_with(start));
+            let is_named = |it: &&&Value| {
+                start.map_or(it["id"] == 7, |start| as_text(&it["name"]).to_lowercase().starts_with(start))
+            };
+            let object = objects.iter().find(is_named).unwrap();
+            let data = json!({ &keys[0]: object.get("url").unwrap_or(&object["destination_conf"]) });
+            let secret =
+                json!({"apiVersion": "v1", "kind": "Secret", "metadata": {"name": name}, "stringData": data});
+            apply(world, &secret.to_string());
+        }
+        apply(world, &output.text());
+        let (client, _, config) = world.ways();
+        let _operator = operator::Operator::start(client, answering(world, answers), config);
+        tokio::time::sleep(std::time::Duration::from_hours(1)).await;
+        access::assert_ready(world);
+        assert_eq!(world.cloudflare.log().writes(), 0);
     });
 }

@@ -9,9 +9,17 @@ use super::*;
 use crate::commands::plan::tests::{apply, is_full, planned, run};
 
 /// The Secrets that the summary asks for.
-fn secrets(output: &Output) -> String {
+fn secrets(world: &World, output: &Output) -> String {
+    let value = |key: &str| {
+        let returned =
+            [("url", "notification-webhook", "url"), ("destination", "logpush-job", "destination_conf")];
+        let found = returned.into_iter().find(|(name, ..)| *name == key);
+        found.map_or(json!(SECRET), |(_, product, member)| {
+            world.cloudflare.objects_of(product)[0].json[member].clone()
+        })
+    };
     let secret = |(name, keys): &(String, Vec<String>)| {
-        let data: Value = keys.iter().map(|key| (key, SECRET)).collect();
+        let data: Value = keys.iter().map(|key| (key, value(key))).collect();
         format!(
             "---\n{}\n",
             json!({"apiVersion": "v1", "kind": "Secret", "metadata": {"name": name}, "stringData": data})
@@ -43,20 +51,25 @@ async fn round_trip(world: &mut World, seed: u64, flags: &str) -> Output {
         "seed {seed}"
     );
 
-    apply(world, &secrets(&output));
+    apply(world, &secrets(world, &output));
+    // Cloudflare does not return the password of a Hyperdrive, so it is sent once.
+    let sent = u64::from(!flags.contains("--observe"));
     let plan = planned(world, &output.text()).await;
     let summary = &plan["summary"];
     let unexpected = plan["objects"].as_array().unwrap().iter().filter(|it| it.get("held").is_some());
     assert_eq!(
         (&summary["calls"], &summary["held"]),
-        (&json!(0), &json!(0)),
+        (&json!(sent), &json!(0)),
         "seed {seed}: {:#?}",
         Vec::from_iter(unexpected)
     );
     let expected = if flags.contains("--observe") { [0, count] } else { [count, 0] };
     assert_eq!(json!([summary["adopt"], summary["observe"]]), json!(expected), "seed {seed}");
 
-    let (before, writes) = (world.cloudflare.objects(), world.cloudflare.log().writes());
+    let others = |world: &World| {
+        Vec::from_iter(world.cloudflare.objects().into_iter().filter(|it| it.product != "hyperdrive"))
+    };
+    let (before, writes) = (others(world), world.cloudflare.log().writes() + sent);
     apply(world, &output.text());
     // The second run has only the status to go by.
     for _ in 0..2 {
@@ -66,11 +79,7 @@ async fn round_trip(world: &mut World, seed: u64, flags: &str) -> Output {
         let ready = &resource["status"]["conditions"][0];
         assert_eq!(ready["status"], "True", "seed {seed}: {kind} {}: {ready}", resource["metadata"]["name"]);
     }
-    assert_eq!(
-        (world.cloudflare.log().writes(), world.cloudflare.objects()),
-        (writes, before),
-        "seed {seed}"
-    );
+    assert_eq!((world.cloudflare.log().writes(), others(world)), (writes, before), "seed {seed}");
     let summary = &planned(world, &output.text()).await["summary"];
     assert_eq!(summary["unchanged"], count + 1, "seed {seed}: {summary}");
     output
@@ -94,7 +103,7 @@ fn an_export_is_ready_without_a_write_can_be_edited_and_is_kept_on_deletion() {
         run(world).await;
         assert_eq!(
             (world.cloudflare.log().writes(), &worker(world)["compatibility_date"]),
-            (1, &json!("2025-10-01"))
+            (2, &json!("2025-10-01"))
         );
         for field in ["modules", "main_module", "bindings", "schedules", "compatibility_flags"] {
             assert_eq!(worker(world)[field], before[field], "{field}");
@@ -111,7 +120,7 @@ fn an_export_is_ready_without_a_write_can_be_edited_and_is_kept_on_deletion() {
             world.kubernetes.delete(document.kind.name, None, &document.order.1).unwrap();
         }
         run(world).await;
-        assert_eq!((world.resources().len(), world.cloudflare.log().writes()), (1, 1));
+        assert_eq!((world.resources().len(), world.cloudflare.log().writes()), (1, 2));
     });
 }
 
