@@ -11,6 +11,7 @@ use plan::model::resources::zone_kind;
 use plan::routing::index::TunnelSource;
 use plan::routing::model::events::is_about_records;
 
+use super::balancer::{self, Balanced};
 use super::hosts::{Entry, Hosts, WORKER_ROUTE, is_custom_domain, tunnel_address};
 use super::paths::Probe;
 use super::report::{Health, Link, State, Step};
@@ -28,6 +29,8 @@ pub(super) struct Resolution {
     pub(super) origin: Option<Link>,
     /// The operator's failure to configure the tunnel.
     pub(super) sync: Option<Health>,
+    /// Whether a load balancer sends the requests past this cluster's tunnel for now.
+    pub(super) is_spare: bool,
 }
 
 /// What the operator has said about a host in Events and conditions, as reasons and messages.
@@ -59,6 +62,7 @@ pub(super) fn resolve(hosts: &Hosts<'_>, host: &str) -> Resolution {
     let (snapshot, none) = (hosts.snapshot, Entry::default());
     let with_record = hosts.covering(host).find(|(_, it)| {
         !it.records.is_empty()
+            || it.balancers.iter().copied().any(balancer::is_serving)
             || !it.publications.is_empty()
             || !it.domains.is_empty()
             || it.owners.iter().any(|it| it.manages_dns)
@@ -66,7 +70,8 @@ pub(super) fn resolve(hosts: &Hosts<'_>, host: &str) -> Resolution {
     let found = with_record.or_else(|| hosts.covering(host).next());
     let (name, entry) = found.map_or((host, &none), |(name, it)| (name.as_str(), it));
     let reported = Reported::of(hosts, name, entry);
-    let mut to = dns(hosts, host, entry, &reported);
+    let serving = entry.balancers.iter().copied().find(|it| balancer::is_serving(it));
+    let mut to = serving.map_or_else(|| dns(hosts, host, entry, &reported), |it| balanced(hosts, host, it));
     if let Some(link) = to.links.first_mut().filter(|_| name != host) {
         link.name = format!("{name}, {}", link.name);
     }
@@ -74,13 +79,21 @@ pub(super) fn resolve(hosts: &Hosts<'_>, host: &str) -> Resolution {
         kinds::KINDS.iter().filter(|it| is_custom_domain(it)).map(|it| it.name).chain([RECORD_KIND]);
     to.links.extend(snapshot.unknown(&Vec::from_iter(sources)).map(|it| Step::DNS.link("other records", it)));
     let (zone, is_active) = zone(hosts, host, &reported);
-    to.is_proxied =
-        to.is_proxied.filter(|_| is_active && to.links.iter().all(|it| it.health.state <= State::Ok));
+    to.is_proxied = to.is_proxied.filter(|_| {
+        is_active && to.links.iter().all(|it| it.step == Step::Pool || it.health.state <= State::Ok)
+    });
+    let idle = entry.balancers.iter().filter(|it| !balancer::is_serving(it));
+    to.links.extend(idle.map(|it| balancer::idle(snapshot, it, with_record.is_some())));
     let certificate = reported.find(&reported.all, &[Reason::CertificateNotCovering]);
     to.links.insert(0, Link { health: zone.health.or_worse(certificate), ..zone });
     let failures =
         [Reason::CloudflareSyncFailed, Reason::TunnelConfigurationConflict, Reason::TunnelAlreadyConfigured];
     to.sync = reported.find(&reported.current, &failures);
+    if serving.is_some() {
+        // Neither the record nor the cluster that holds it decides where requests go.
+        to.sync.take_if(|it| is_about_records(&it.message));
+        return to;
+    }
     if let Some(record) = to.links.get_mut(1)
         && let Some(failure) = to.sync.take_if(|it| is_about_records(&it.message))
     {
@@ -88,6 +101,16 @@ pub(super) fn resolve(hosts: &Hosts<'_>, host: &str) -> Resolution {
     }
     to.links.extend(super::clusters::links(hosts, name, entry));
     to
+}
+
+fn balanced(hosts: &Hosts<'_>, host: &str, resource: &Resource) -> Resolution {
+    let rules = hosts.covering(host).flat_map(|(_, entry)| &entry.rules);
+    let with_rules = Vec::from_iter(rules.map(|rule| &rule.tunnel));
+    let Balanced { links, tunnel, is_spare } =
+        balancer::trace(hosts.snapshot, resource, &hosts.tunnels, &with_rules);
+    let elsewhere = Step::Origin.link("outside this cluster", State::Unchecked.because(""));
+    let origin = tunnel.is_none().then_some(elsewhere);
+    Resolution { links, is_proxied: resource.spec["proxied"].as_bool(), tunnel, origin, sync: None, is_spare }
 }
 
 /// Also returns false if visitors may get another provider's records.

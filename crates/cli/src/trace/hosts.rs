@@ -42,6 +42,7 @@ pub(super) struct Entry<'s> {
     /// Whether the tunnel has rules for it that stay for another cluster.
     pub(super) is_kept: bool,
     pub(super) records: Vec<&'s Resource>,
+    pub(super) balancers: Vec<&'s Resource>,
     pub(super) publications: Vec<Publication>,
     pub(super) domains: Vec<(&'static Kind, &'s Resource)>,
     /// Each with one of its addresses.
@@ -171,6 +172,9 @@ impl<'s> Hosts<'s> {
                     .push((address, resource));
             }
             return;
+        }
+        if kind.hooks.exposure.overrides_records {
+            return self.entry(&canonical(as_text(&resource.spec["name"]))).balancers.push(resource);
         }
         let zone = targets(kind.name, resource, zone_kind())
             .pop()

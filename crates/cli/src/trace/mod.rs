@@ -5,6 +5,7 @@
 
 mod access;
 mod aliases;
+mod balancer;
 mod clusters;
 mod edge;
 mod health;

@@ -67,7 +67,8 @@ pub(crate) fn host(hosts: &Hosts<'_>, name: &str, path: Option<&str>) -> Host {
     paths.extend(private);
     let worst = |paths: &[Trace]| paths.iter().flat_map(|it| &it.links).map(|it| it.health.state).max();
     if path.is_none() && worst(&paths) != Some(State::Broken) {
-        paths.extend(other_outage(hosts, name).map(not_served));
+        let outage = other_outage(hosts, name).filter(|_| !edge::resolve(hosts, name).is_spare);
+        paths.extend(outage.map(not_served));
     }
     Host { name: name.to_owned(), state: worst(&paths).unwrap_or(State::Unchecked), access, paths }
 }
@@ -118,6 +119,7 @@ fn public(hosts: &Hosts<'_>, name: &str, path: Option<&str>) -> (Access, Vec<Tra
         let worker = edge::worker(snapshot, &workers, probe, &to);
         let (has_worker, mut links) = (worker.is_some(), to.links.clone());
         links.extend(link.into_iter().chain(worker));
+        let shared = links.len();
         match (&to.tunnel, probe.rule.and_then(|it| Some((it, it.owner.as_ref()?)))) {
             (None, _) => links.extend(to.origin.clone()),
             (Some(_), None) if has_worker && !snapshot.unread.contains_key(WORKER_ROUTE) => {}
@@ -132,6 +134,7 @@ fn public(hosts: &Hosts<'_>, name: &str, path: Option<&str>) -> (Access, Vec<Tra
                 links.extend((rule.is_none() && unknown.is_none()).then(|| no_route(hosts, name, &rules)));
             }
         }
+        links.iter_mut().skip(shared).filter(|_| to.is_spare).for_each(spare);
         links.extend(unknown.clone().map(|it| Step::Route.link("other routes", it)));
         let access = if may_serve_more && access == Access::Protected { Access::Unknown } else { access };
         paths.push(Trace { path: probe.label.clone(), access, links });
@@ -150,6 +153,13 @@ fn public(hosts: &Hosts<'_>, name: &str, path: Option<&str>) -> (Access, Vec<Tra
         paths.push(Trace { path: "kept".to_owned(), access: Access::Unknown, links: vec![clusters::kept()] });
     }
     (access, paths)
+}
+
+/// A fault in a pool that gets no requests takes no host down.
+fn spare(link: &mut Link) {
+    if link.health.state == State::Broken {
+        link.health = State::Warning.because(format!("another pool serves instead: {}", link.health.message));
+    }
 }
 
 fn overall(paths: &[Trace]) -> Access {

@@ -150,6 +150,9 @@ pub(crate) struct Link {
 pub(crate) enum Step {
     Zone,
     DNS,
+    /// A load balancer, which answers in place of the DNS records.
+    Balancer,
+    Pool,
     /// The cluster that serves the host, if others hold it too.
     Cluster,
     Access,

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use cf_api::token::Secret;
 use kinds::json::as_text;
-use kinds::names::routing::{PARAMETERS_KIND, RECORD_KIND};
+use kinds::names::routing::{PARAMETERS_KIND, POOL_KIND, RECORD_KIND};
 use kinds::{Key, Resource};
 use operator::cache::object::token_place;
 use operator::credentials::{Credentials, SecretRead};
@@ -14,7 +14,7 @@ use plan::shape::inventory::children;
 
 use super::report::{Report, Verdict};
 use super::token::{TokenCheck, Uses, why};
-use super::{Check, Resources, ZONE, ancestors, traffic};
+use super::{Check, Resources, ZONE, ancestors, probes, traffic};
 use crate::cloudflare::is_in_zone;
 
 const DEFAULT_TUNNEL: &str = "Default tunnel";
@@ -121,6 +121,7 @@ impl Check {
 impl Served<'_> {
     async fn check(&self, report: &mut Report, token: &TokenCheck) {
         let (mut uses, mut zone_ids, mut tunnels) = (Uses::new(), BTreeSet::new(), Vec::new());
+        let mut pools = Vec::new();
         tunnels.extend(self.default_tunnel.map(|name| (Selection::DefaultTunnel, "name", name)));
         for entry @ (kind, resource) in self.resources.values() {
             let chain = Vec::from_iter(ancestors(self.resources, entry).skip(1));
@@ -135,6 +136,7 @@ impl Served<'_> {
             match (kind.name, kind.shown_id(resource)) {
                 (ZONE, Some(id)) => drop(zone_ids.insert(id)),
                 (PARAMETERS_KIND, Some(id)) => tunnels.push((Selection::Tunnel(resource.key()), "id", id)),
+                (POOL_KIND, Some(id)) => pools.push((resource.key(), id)),
                 _ => {}
             }
         }
@@ -159,6 +161,7 @@ impl Served<'_> {
         }
         token.products(report, &uses).await;
         traffic::zones(report, &token.subject, &zones);
+        probes::check(report, token, &pools).await;
         let Some(live) = token.objects_in_use(report, PARAMETERS_KIND, &uses).await else { return };
         for (tunnel, member, value) in tunnels {
             let subject = match &tunnel {

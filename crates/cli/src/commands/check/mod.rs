@@ -1,6 +1,6 @@
 //! The `kflare check` command: finds out why an installation does not work. It changes nothing.
 //!
-//! `setup`, `roles` and `workloads` check the cluster, `accounts` and `registry` check Cloudflare, and `causes` and
+//! `setup`, `roles` and `workloads` check the cluster, `accounts`, `probes` and `registry` check Cloudflare, and `causes` and
 //! `gateways` explain the objects that fail.
 
 mod accounts;
@@ -9,6 +9,7 @@ mod causes;
 mod gateways;
 mod groups;
 mod permissions;
+mod probes;
 mod registry;
 mod report;
 mod roles;

@@ -2,7 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use kinds::names::routing::{PARAMETERS_KIND, RECORD_KIND};
+use kinds::json::as_items;
+use kinds::names::routing::{PARAMETERS_KIND, POOL_KIND, RECORD_KIND};
 use kinds::table::{GrantedOn, Permission, Permissions, Scope};
 use kinds::{Key, Kind, Resource, names};
 use plan::model::policy::{Adoption, adoption, forbids_writes};
@@ -17,7 +18,7 @@ use super::report::FORMAT_VERSION;
 use super::{Resources, ZONE, ancestors, parameters, parent, traffic, zone_of};
 use crate::cloudflare::is_in_zone;
 use crate::cluster::installation::OperatorArguments;
-use crate::cluster::snapshot::selection;
+use crate::cluster::snapshot::{selection, targets};
 use crate::manifest::{Admission, Manifest, validation};
 use crate::output::{Cell, TableStyle, harmless, table};
 
@@ -44,11 +45,16 @@ impl Needs {
         };
         for (id, entry @ (kind, resource)) in &resources {
             let token = token_of(&resources, id);
-            let unknown =
-                || parent(entry).filter(|it| it.0 == ZONE).map(|(_, key)| format!("the zone of Zone {key}"));
-            let zone = zone_of(&resources, entry).map(str::to_owned).or_else(unknown);
+            let named = targets(kind.name, resource, ZONE).pop();
+            let unknown = || named.as_ref().map(|key| format!("the zone of Zone {key}"));
+            let referenced = || zone_of(&resources, resources.get(&(ZONE, named.clone()?))?);
+            let zone = zone_of(&resources, entry).or_else(referenced).map(str::to_owned).or_else(unknown);
             for (permission, writes) in of_resource(kind, resource, is_observed(resource)) {
+                let permission = kind.scoped(permission, &resource.spec);
                 needs.add(&token, permission, writes, zone.as_deref().unwrap_or(ALL_ZONES), kind.name);
+            }
+            if kind.traits().is_credential {
+                needs.notes.insert(format!("for its {}s, the token of {token} also needs Zone: Read and each permission that it grants", kind.name));
             }
             let absent = ancestors(&resources, entry).last().and_then(parent);
             for above in std::iter::successors(absent.and_then(|it| kinds::kind(it.0)), |it| {
@@ -283,6 +289,8 @@ fn of_resource(kind: &'static Kind, resource: &Resource, is_observed: bool) -> V
         let writes = [create.filter(|_| !is_adopted), change.filter(|_| !is_only_named), write];
         needs.extend(writes.into_iter().flatten().map(|it| (it, true)));
     }
+    let consulted = consulted_kinds(kind, resource).filter_map(kinds::kind);
+    needs.extend(consulted.map(|it| (it.permissions.read, false)));
     if deletes {
         let users =
             (kind.hooks.deletion.used_in_zones_by)(&Value::Null).into_iter().flat_map(|it| [it, ZONE]);
@@ -291,4 +299,14 @@ fn of_resource(kind: &'static Kind, resource: &Resource, is_observed: bool) -> V
         needs.extend(guarded.map(|it| (it.permissions.read, false)));
     }
     needs
+}
+
+/// Returns the other kinds that are read before a resource's object is written.
+fn consulted_kinds(kind: &Kind, resource: &Resource) -> impl Iterator<Item = &'static str> {
+    let is_balancer = kind.hooks.exposure.overrides_records;
+    let items = kind.hooks.conversion.tunnel_names.map_or(&[][..], |field| as_items(&resource.spec[field]));
+    // The pools of a load balancer may be outside the manifests, so any of them can have a tunnel.
+    let reads_tunnels = is_balancer || items.iter().any(|item| item.get("tunnelName").is_some());
+    let all = [(RECORD_KIND, is_balancer), (POOL_KIND, is_balancer), (PARAMETERS_KIND, reads_tunnels)];
+    all.into_iter().filter_map(|(kind, is_read)| is_read.then_some(kind))
 }

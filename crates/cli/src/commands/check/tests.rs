@@ -12,6 +12,7 @@ use serde_json::json;
 
 use super::*;
 use crate::cluster::installation::OperatorArguments;
+use crate::commands::plan::tests::balancers::{self, in_balanced_world};
 use crate::commands::plan::tests::gateways::{options, route, serve_both};
 use crate::commands::plan::tests::settings::deployment;
 use crate::commands::plan::tests::{apply, in_world, run};
@@ -300,6 +301,27 @@ fn the_printed_permissions_suffice_for_every_sample() {
         now_fails_with(world, &["Hosts: 3 of"]).await;
         connect(world);
         now_fails_with(world, &["app.example.com; Service (default/app:80): it does not exist"]).await;
+    });
+}
+
+#[test]
+fn the_probe_is_traced_through_the_tunnel_of_each_pool() {
+    in_balanced_world(async |world| {
+        apply(world, &balancers::manifests());
+        connect(world);
+        let text = fails_with(world, &[]).await;
+        assert_eq!(
+            text.matches("the probe for web.example.com/healthz reaches a route").count(),
+            2,
+            "{text}"
+        );
+        apply(world, include_str!("../../../../../scenarios/clusters/login.yaml"));
+        let login = json!({"metadata": {"annotations": {names::ACCESS: "web"}}});
+        world.kubernetes.patch("Ingress", Some("default"), "web", login).unwrap();
+        fails_with(world, &["default/blue: origin blue: the probe for web.example.com/healthz gets 403"])
+            .await;
+        apply(world, include_str!("../../../../../scenarios/load_balancer/health.yaml"));
+        fails_with(world, &[]).await;
     });
 }
 

@@ -213,6 +213,10 @@ impl TokenCheck {
         }
     }
 
+    pub(super) async fn tunnel_configuration(&self, id: &str) -> Result<Value, ReadFault> {
+        self.get("/accounts/{id}/cfd_tunnel/{id}/configurations", &[&self.account, id]).await
+    }
+
     /// Lists the records of a zone that belong to an ownership registry.
     pub(super) async fn registry_records(&self, id: &str, name: &str) -> Option<Items> {
         let request = Request::new(Method::Get, "/zones/{id}/dns_records", &[id]).ok()?;

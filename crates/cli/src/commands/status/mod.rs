@@ -57,7 +57,7 @@ fn report(snapshot: &Snapshot, request: Option<&Request>) -> anyhow::Result<Repo
             let advice = kinds::spelling::nearest(host, index.names())
                 .map_or("`kflare status` lists all hosts".to_owned(), |it| format!("did you mean {it}?"));
             anyhow::bail!(
-                "no Ingress, route, address record, custom domain or private route names {host}; {advice}"
+                "no Ingress, route, address record, load balancer, custom domain or private route names {host}; {advice}"
             );
         }
         Some(Request { host, path }) => (Vec::new(), vec![trace::host(&index, host, path.as_deref())]),

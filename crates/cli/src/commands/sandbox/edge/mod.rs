@@ -4,6 +4,7 @@
 //! The status code is the one that Cloudflare or cloudflared would return. The request is never forwarded to a Service,
 //! and no state is changed. Rules are matched by the model of cloudflared in the `kinds` crate.
 
+mod balancer;
 mod dns;
 mod origin;
 mod request;

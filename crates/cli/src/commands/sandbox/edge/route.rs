@@ -11,9 +11,9 @@ use sandbox::cloudflare::Cloudflare;
 use sandbox::kubernetes::ApiServer;
 use serde_json::{Map, Value};
 
-use super::dns;
 use super::origin::{Missing, ServicePort, Target};
 use super::request::{BadRequest, EdgeRequest};
+use super::{balancer, dns};
 
 /// The record types that resolve a hostname to an address.
 const ADDRESSES: [&str; 3] = ["CNAME", "A", "AAAA"];
@@ -149,7 +149,14 @@ impl Route {
         }
         let is_paused = zone["paused"] == true;
         self.zone = Some(zone);
-        let answering = dns::answering(cloudflare.records(&id), &name, &host);
+        let mut answering = dns::answering(cloudflare.records(&id), &name, &host);
+        let address = answering.iter().find(|record| ADDRESSES.contains(&text(record, "type")));
+        if let Some((record, note)) =
+            balancer::answering(cloudflare, &id, &host, address.map_or("", |it| text(it, "name")))
+        {
+            answering = vec![record];
+            self.notes.push(note);
+        }
         let kinds: Vec<String> = answering.iter().map(|record| text(record, "type").to_owned()).collect();
         let Some(record) = answering.into_iter().find(|record| ADDRESSES.contains(&text(record, "type")))
         else {

@@ -1,6 +1,7 @@
 //! Tests `kflare status` on clusters that the operator has reconciled.
 
 mod aliases;
+mod balancers;
 mod verdicts;
 
 use expect_test::expect;

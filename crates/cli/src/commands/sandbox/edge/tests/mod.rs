@@ -152,6 +152,28 @@ fn a_record_leads_to_a_tunnel_through_an_alias_but_not_through_a_loop() {
 }
 
 #[test]
+fn a_load_balancer_overrides_the_record_and_takes_the_first_healthy_pool() {
+    let edge = edge();
+    let (cloudflare, zones) = (&edge.cloudflare, edge.cloudflare.objects_of("zone"));
+    let monitor =
+        cloudflare.put_object("load-balancer-monitor", ACCOUNT, &json!({"description": "it"})).unwrap();
+    let pools = ["down", "web"].map(|name| {
+        let tunnel = cloudflare.tunnels().into_iter().find(|it| it["name"] == name).unwrap();
+        let origins = json!([{"name": name, "address": format!("{}.cfargotunnel.com", tunnel["id"].as_str().unwrap())}]);
+        let pool = json!({"name": name, "origins": origins, "monitor": monitor});
+        cloudflare.put_object("load-balancer-pool", ACCOUNT, &pool).unwrap()
+    });
+    let balancer = json!({"name": "app.example.com", "default_pools": pools, "fallback_pool": pools[0], "proxied": true});
+    cloudflare.put_object("load-balancer", &zones.last().unwrap().id, &balancer).unwrap();
+    let tunnel = || facts(&edge, "/", "app.example.com")["tunnel"]["name"].clone();
+    assert_eq!(tunnel(), "web");
+    cloudflare.set_object("load-balancer-pool", "web", &json!({"enabled": false})).unwrap();
+    assert_eq!(tunnel(), "down");
+    cloudflare.set_object("load-balancer", "app.example.com", &json!({"enabled": false})).unwrap();
+    assert_eq!(tunnel(), "web");
+}
+
+#[test]
 fn a_host_leads_to_a_tunnel_or_is_told_why_not() {
     let hosts = [
         "app.example.org",
