@@ -30,6 +30,7 @@ pub(super) struct Account {
     pub(super) target: Target,
     /// The kinds to test, each after those that it needs.
     pub(super) kinds: Vec<&'static Kind>,
+    allows_bills: bool,
 }
 
 impl Account {
@@ -44,10 +45,21 @@ impl Account {
         let (account, zone) = (arguments.account_id.clone(), arguments.zone.clone());
         let target =
             Target { account, zone, zone_object: Value::Null, run: (!arguments.cleanup).then_some(run) };
-        let mut account = Self { guard, reader, target, kinds: case::selected(&arguments.kinds) };
+        let mut asked = arguments.kinds.clone();
+        // Together with the other kinds, these would exceed the limit of calls.
+        if asked.is_empty() && arguments.billed && !arguments.cleanup {
+            asked.extend(kinds::KINDS.iter().filter(|kind| case::is_billed(kind)));
+        }
+        let mut account =
+            Self { guard, reader, target, kinds: case::selected(&asked), allows_bills: arguments.billed };
         account.target.zone_object = account.zone().await?;
         account.guard.lock().ledger.target = account.target.clone();
         Ok(account)
+    }
+
+    /// Whether the kind's object may cost money, and the user has not asked for that.
+    pub(super) fn spares(&self, kind: &Kind) -> bool {
+        case::is_billed(kind) && !self.allows_bills
     }
 
     pub(super) async fn zone(&self) -> anyhow::Result<Value> {

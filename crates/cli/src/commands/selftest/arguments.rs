@@ -28,6 +28,10 @@ pub struct SelftestArguments {
     #[arg(long, env = "KFLARE_KINDS", value_name = "KINDS", value_delimiter = ',', value_parser = kind)]
     pub kinds: Vec<&'static Kind>,
 
+    /// Also create objects that Cloudflare may bill, such as load balancers. Without --kinds, test only those
+    #[arg(long, env = "KFLARE_BILLED", value_parser = BoolishValueParser::new())]
+    pub billed: bool,
+
     /// Do not ask for confirmation
     #[arg(long, env = "KFLARE_YES", value_parser = BoolishValueParser::new())]
     pub yes: bool,

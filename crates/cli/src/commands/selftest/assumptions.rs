@@ -7,7 +7,7 @@ use bytes::Bytes;
 use http::Request;
 use http::header::CONTENT_TYPE;
 use kinds::json::{as_items, as_text};
-use kinds::names::routing::PARAMETERS_KIND;
+use kinds::names::routing::{PARAMETERS_KIND, POOL_KIND};
 use serde::Serialize;
 use serde_json::{Value, json};
 
@@ -17,7 +17,7 @@ use super::outcome::Outcome;
 /// An assumption's ID and statement, and whether the responses of its probe confirm it.
 type Check = (&'static str, &'static str, fn(&[Value]) -> bool);
 
-/// Calls that make at most one test object, and what their responses show.
+/// Calls that make test objects of one kind, perhaps with a tunnel, and what their responses show.
 struct Probe {
     /// The kind whose test must have passed, and whose cleanup deletes the object.
     kind: &'static str,
@@ -28,6 +28,10 @@ struct Probe {
 
 const POLICIES: &str = "POST /accounts/{account}/access/policies";
 const APPLICATIONS: &str = "POST /accounts/{account}/access/apps";
+const NEW_TUNNEL: (&str, &str) = ("POST /accounts/{account}/cfd_tunnel", r#"{"name": "{name}"}"#);
+const POOLS: &str = "POST /accounts/{account}/load_balancers/pools";
+const POOL: &str =
+    r#"{"name": "{name}", "origins": [{"name": "a", "address": "192.0.2.10"}], "check_regions": ["WEU"]}"#;
 const PROVIDERS: (&str, &str) = ("GET /accounts/{account}/access/identity_providers", "");
 const APPLICATION: &str = r#"{"type": "self_hosted", "domain": "{name}.{zone}", "app_launcher_visible": false,
     "destinations": [{"type": "public", "uri": "{name}.{zone}"}, {"type": "private", "cidr": "192.0.2.17/32", "port_range": "9"}],
@@ -103,7 +107,7 @@ const PROBES: &[Probe] = &[
     Probe {
         kind: "TunnelConfiguration",
         calls: &[
-            ("POST /accounts/{account}/cfd_tunnel", r#"{"name": "{name}"}"#),
+            NEW_TUNNEL,
             (
                 "PUT /accounts/{account}/cfd_tunnel/{id}/configurations",
                 r#"{"config": {"ingress": [{"service": "http_status:404"}]}}"#,
@@ -136,6 +140,25 @@ const PROBES: &[Probe] = &[
         ],
         checks: &[("source-maps", "its source maps can be read back", |it| {
             as_items(&it[1]["modules"]).len() == 2
+        })],
+    },
+    Probe {
+        kind: POOL_KIND,
+        calls: &[(POOLS, POOL), (POOLS, POOL)],
+        checks: &[("pool-names", "two pools can have the same name", |it| it[1].get("refused").is_none())],
+    },
+    Probe {
+        kind: POOL_KIND,
+        calls: &[
+            NEW_TUNNEL,
+            (
+                POOLS,
+                r#"{"name": "{name}", "origins": [{"name": "a", "address": "{id}.cfargotunnel.com"}], "check_regions": ["WEU"]}"#,
+            ),
+            ("DELETE /accounts/{account}/cfd_tunnel/{id}", ""),
+        ],
+        checks: &[("pool-tunnel", "a tunnel can be deleted while a pool names it", |it| {
+            it[2].get("refused").is_none()
         })],
     },
     Probe {
@@ -181,17 +204,23 @@ pub(super) async fn test(account: &Account, outcome: &mut Outcome, open: &mut Ve
         });
         let mut responses = None;
         if let Some(kind) = kind.filter(|_| has_passed && outcome.left.is_empty()) {
-            open.push(kind);
+            let tunnel =
+                kinds::kind(PARAMETERS_KIND).filter(|it| it.name != kind.name && calls.contains(&NEW_TUNNEL));
+            open.extend(tunnel.into_iter().chain([kind]));
             responses = send(account, calls).await.ok();
-            let ledger = |test: fn(&super::ledger::Ledger, &kinds::Kind) -> bool| {
-                test(&account.guard.lock().ledger, kind)
-            };
-            if ledger(|it, kind| !it.remaining(kind).is_empty() || it.unconfirmed.contains(kind.name)) {
-                account.guard.lock().is_cleaning = true;
-                outcome.left.extend(account.sweep(kind).await);
-                account.guard.lock().is_cleaning = false;
+            while let Some(kind) = open.last().copied() {
+                let may_exist = {
+                    let ledger = &account.guard.lock().ledger;
+                    !ledger.remaining(kind).is_empty() || ledger.unconfirmed.contains(kind.name)
+                };
+                // The ledger takes a tunnel for deleted even if Cloudflare has refused that.
+                if may_exist || tunnel.is_some() && account.guard.lock().ledger.has_touched(kind) {
+                    account.guard.lock().is_cleaning = true;
+                    outcome.left.extend(account.sweep(kind).await);
+                    account.guard.lock().is_cleaning = false;
+                }
+                open.pop();
             }
-            open.pop();
         }
         outcome.assumptions.extend(checks.iter().map(|(id, statement, holds)| {
             let result = verdict(responses.as_deref().map(holds));
@@ -232,7 +261,7 @@ async fn connectors_report_applied_version(account: &Account) -> Option<bool> {
         .then(|| connectors.iter().any(|connector| connector["config_version"] == version))
 }
 
-/// Returns the result of each call. Only a repeated call may be refused, and its result is then the error's codes.
+/// Returns the result of each call. Only a repeated call or a deletion may be refused, and its result is then the error's codes.
 async fn send(account: &Account, calls: &[(&str, &str)]) -> anyhow::Result<Vec<Value>> {
     let (target, mut responses) = (&account.target, Vec::<Value>::new());
     for (at, call @ (line, body)) in calls.iter().enumerate() {
@@ -261,7 +290,9 @@ async fn send(account: &Account, calls: &[(&str, &str)]) -> anyhow::Result<Vec<V
             }
         }
         responses.push(match result {
-            Err(error) if calls[..at].contains(call) => json!({ "refused": error.codes() }),
+            Err(error) if calls[..at].contains(call) || method == "DELETE" => {
+                json!({ "refused": error.codes() })
+            }
             result => result?,
         });
     }

@@ -28,6 +28,7 @@ pub(super) struct Case {
     pub(super) spec: Map<String, Value>,
     pub(super) edit: Option<Map<String, Value>>,
     needs: Option<String>,
+    billed: bool,
 }
 
 /// Returns `None` for a kind that is only read.
@@ -37,6 +38,11 @@ pub(super) fn of(kind: &Kind) -> Option<&'static Case> {
         all.into_iter().filter_map(|(kind, case)| Some((kind, serde_json::from_value(case).ok()?))).collect()
     });
     CASES.get(kind.name)
+}
+
+/// Whether the kind's test object may cost money.
+pub(super) fn is_billed(kind: &Kind) -> bool {
+    of(kind).is_some_and(|case| case.billed)
 }
 
 /// Returns the kind whose test object must exist while this one is tested.

@@ -18,6 +18,13 @@ const SKIPPED: &str = "skipped";
 /// Most products have no error code of their own for a limit of the plan.
 const PLAN_LIMITS: [&str; 4] = ["not entitled", "maximum number of", "quota", "limit reached"];
 
+/// Whether the kind's table says that the error stands for a product that the account lacks.
+fn lacks_product(kind: &Kind, error: &ApiError) -> bool {
+    let text = error.text().to_lowercase();
+    let mut rules = kind.errors.iter().filter(|rule| rule.reason.name().ends_with("NotEnabled"));
+    rules.any(|rule| rule.says.is_some_and(|words| text.contains(words)))
+}
+
 /// Why a kind did not pass: the step that failed or the reason for skipping it, and a message.
 pub(super) enum Verdict {
     Failed(&'static str, String),
@@ -31,7 +38,10 @@ pub(super) fn skip_reason(kind: &Kind, error: &ApiError) -> Option<Verdict> {
         && (class == Class::Invalid || error.has_code(NOT_ENABLED) || error.has_code(NO_ZERO_TRUST));
     if matches!(class, Class::Transient | Class::RateLimited) {
         None
-    } else if is_off || error.exceeds_quota() || PLAN_LIMITS.iter().any(|it| text.to_lowercase().contains(it))
+    } else if is_off
+        || lacks_product(kind, error)
+        || error.exceeds_quota()
+        || PLAN_LIMITS.iter().any(|it| text.to_lowercase().contains(it))
     {
         Some(Verdict::Skipped("plan", text))
     } else {

@@ -116,6 +116,9 @@ impl Test<'_> {
         let missing = case::needs(kind).filter(|name| self.existing.iter().all(|it| it.0.kind.name != *name));
         let (mut object, calls) = (None, account.guard.calls());
         match (missing, case::of(kind)) {
+            _ if account.spares(kind) => {
+                row.end(Verdict::Skipped("billed", "it may cost money; pass --billed to test it".to_owned()));
+            }
             (Some(name), _) => row.end(Verdict::Skipped("dependency", format!("{name} did not pass"))),
             (None, Some(case)) => object = Box::pin(self.lifecycle(kind, case, &mut row)).await,
             (None, None) => drop(self.step(kind, &mut row, "read", self.find(kind)).await),

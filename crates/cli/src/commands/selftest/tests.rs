@@ -109,6 +109,37 @@ fn every_kind_passes_and_foreign_objects_stay_as_they_are() {
 }
 
 #[test]
+fn billed_objects_are_created_only_on_request() {
+    in_zone(async |world, _| {
+        let outcome = selftest(world, world.ways().1, "--kinds LoadBalancer,HealthCheck").await;
+        assert!(
+            problems(&outcome).contains("LoadBalancer skipped, billed")
+                && world.cloudflare.log().writes() == 0
+        );
+        let outcome = selftest(world, world.ways().1, "--billed").await;
+        let kinds =
+            Vec::from_iter(outcome.kinds.iter().filter(|it| it.steps.contains(&"delete")).map(|it| it.kind));
+        assert_eq!(
+            kinds,
+            ["HealthCheck", "LoadBalancer", "LoadBalancerMonitor", "LoadBalancerPool"],
+            "{}",
+            outcome.text(false)
+        );
+        let mut tested = outcome.assumptions.iter().filter(|it| it.kind == "LoadBalancerPool");
+        assert!(outcome.has_passed() && tested.all(|it| it.result == "confirmed"), "{}", outcome.text(false));
+        let mut switches = world.cloudflare.switches();
+        switches.not_entitled.load_balancing = true;
+        world.cloudflare.set_switches(switches);
+        let outcome = selftest(world, world.ways().1, "--billed").await;
+        assert!(
+            outcome.has_passed() && problems(&outcome).contains("LoadBalancerMonitor skipped, plan"),
+            "{}",
+            outcome.text(false)
+        );
+    });
+}
+
+#[test]
 fn the_version_of_a_connector_is_tested_on_a_connected_tunnel_of_the_account() {
     in_zone(async |world, _| {
         let result = async || {
