@@ -15,10 +15,11 @@ const SHOWN_MAX: usize = 12;
 /// Fields that differ from run to run, apart from the times, whose names end in `_on` or `_at`.
 /// A repeated write changes a `version` or `deployment_id`, and is harmless.
 /// A service token whose secret was lost is rotated once more; what counts is that its Secret works.
-const VOLATILE: [&str; 13] = [
+const VOLATILE: [&str; 14] = [
     "id",
     "name_servers",
     "creation_date",
+    "time_created",
     "last_updated",
     "created",
     "modified",
@@ -50,8 +51,11 @@ impl EndState {
     pub fn of(world: &World) -> Self {
         let mut lines = BTreeMap::new();
         let mut add = |line: String| *lines.entry(line).or_default() += 1;
+        // The ID of a Logpush job is a number, so its form does not tell it from other values.
+        let jobs = world.cloudflare.objects_of("logpush-job");
+        let without_jobs = |line: String| jobs.iter().fold(line, |line, job| line.replace(&job.id, "<id>"));
         for cluster in world.clusters() {
-            of_cluster(cluster, |line| add(format!("{}: {line}", cluster.name)));
+            of_cluster(cluster, |line| add(format!("{}: {}", cluster.name, without_jobs(line))));
         }
         of_objects(world.cloudflare.objects(), &mut add);
         // Cloudflare remembers deleted tunnels, which shows a duplicate that was cleaned up.
@@ -106,6 +110,9 @@ fn of_objects(mut objects: Vec<CloudObject>, mut add: impl FnMut(String)) {
     for token in objects.iter_mut().filter(|it| it.product == "api-token") {
         (token.json["name"], token.json["s3_secret"]) = (Value::Null, Value::Null);
     }
+    for object in &mut objects {
+        keep_targets(&mut object.json);
+    }
     // Other objects refer to these by ID. Nothing refers to a record, and there can be thousands of them.
     let targets = objects.iter().filter(|object| object.product != "record");
     let mut keys: BTreeMap<&str, &str> = targets.map(|object| (&*object.id, &*object.key)).collect();
@@ -114,6 +121,16 @@ fn of_objects(mut objects: Vec<CloudObject>, mut add: impl FnMut(String)) {
         let scope = keys.get(scope.as_str()).copied().unwrap_or(scope);
         // A rule that was created without a ref has its ID as its key.
         add(format!("cloudflare {product} {} in {scope} {}", without_ids(key), steady(json, &keys)));
+    }
+}
+
+/// Renames the `id` of a policy's recipients and of Hyperdrive bindings. It names their target, and so is not volatile.
+fn keep_targets(object: &mut Value) {
+    for list in ["/mechanisms/email", "/mechanisms/webhooks", "/mechanisms/pagerduty", "/bindings"] {
+        let entries = object.pointer_mut(list).and_then(Value::as_array_mut).into_iter().flatten();
+        for entry in entries.filter(|it| list != "/bindings" || it["type"] == "hyperdrive") {
+            entry["target"] = entry["id"].take();
+        }
     }
 }
 
@@ -261,6 +278,8 @@ mod tests {
             cf create email-address owner@example.net
             cf create access-application example.com
             cf create access-service-token ci
+            cf create logpush-job requests
+            cf create notification-policy outage
             cf create worker api {{"bindings": [{{"type": "kv_namespace", "name": "KV", "namespace_id": "@kv/one"}}]}}
             cf create worker-route example.com/* script=api
             cf set zone example.com plan=enterprise
@@ -290,6 +309,8 @@ mod tests {
         for line in [
             "cf create tunnel edge",
             "cf create kv three",
+            "cf set logpush-job requests enabled=true",
+            r#"cf set notification-policy outage {"mechanisms": {"email": [{"id": "ada@example.net"}]}}"#,
             "cf set email-address ada@example.net verified=true",
             "cf create access-service-token ci",
             "cf create r2 eu/assets",

@@ -57,6 +57,8 @@ pub(super) fn of_table(kind: &Kind) -> BTreeSet<Request> {
         Some(kind.content_routes().map_or((create, routes.collection), |upload| ("GET", upload.settings))),
         kind.content_routes().map(|upload| ("GET", upload.build)),
         kind.parent_read.map(|read| ("GET", read.path)),
+        // The deletion of a zone looks for these.
+        routes.zone.filter(|zone| zone.needs_zone_permission).map(|zone| ("GET", zone.collection)),
         update.map(|method| (method, updated)),
         Some(("DELETE", routes.item)),
     ];

@@ -197,6 +197,7 @@ fn depends_on(other: &Change, own: &Change) -> bool {
             .any(|rule| rule["enabled"] == true && rule["actions"][0]["value"][0] == json(own)["email"]),
         (ObjectKind::Product("kv"), _) => binds(&|it| it["namespace_id"] == own.id),
         (ObjectKind::Product("d1"), _) => binds(&|it| it["database_id"] == own.id),
+        (ObjectKind::Product("hyperdrive"), _) => binds(&|it| it["id"] == own.id),
         (ObjectKind::Product("queue"), _) => binds(&|it| it["queue_name"] == json(own)["queue_name"]),
         (ObjectKind::Product("r2"), ObjectKind::Product("r2-domain")) => publishes(other, own),
         (ObjectKind::Product("r2"), _) => binds(&|it| {

@@ -19,6 +19,17 @@ pub(in super::super) const SECRET_MARKER: &str = "ThatNoOutputMayEverShow";
 /// A supplied secret that is shorter could occur in a message by chance.
 const SECRET_LENGTH_MIN: usize = 12;
 
+/// The products whose objects hold a secret that a user supplies, and where.
+const SUPPLIED: [(&str, &str); 7] = [
+    ("access-identity-provider", "/config/client_secret"),
+    ("logpush-job", "/destination_conf"),
+    ("logpush-job", "/ownership_challenge"),
+    ("notification-webhook", "/url"),
+    ("notification-webhook", "/secret"),
+    ("hyperdrive", "/origin/password"),
+    ("hyperdrive", "/origin/access_client_secret"),
+];
+
 /// All of it.
 pub(super) fn exposed(world: &World) -> Vec<String> {
     let mut requests = world.cloudflare.log().lines();
@@ -55,15 +66,16 @@ fn leaked_secrets(world: &World, requests: &[Line]) -> Vec<String> {
     broken
 }
 
-/// Secrets in any status, annotation or Event that ever existed, including the values that Workers and identity
-/// providers hold.
+/// Secrets in any status, annotation or Event that ever existed, including the values that Workers and the objects
+/// in [`SUPPLIED`] hold.
 pub(super) fn in_history(world: &World, facts: &History) -> Vec<String> {
     let workers = world.cloudflare.objects_of("worker");
     let bindings = workers.iter().flat_map(|worker| items(&worker.json, "/bindings"));
     let values =
         bindings.filter(|binding| binding["type"] == "secret_text").map(|binding| text(binding, "/text"));
-    let providers = world.cloudflare.objects_of("access-identity-provider");
-    let values = values.chain(providers.iter().map(|provider| text(&provider.json, "/config/client_secret")));
+    let holders = SUPPLIED.map(|(product, place)| (world.cloudflare.objects_of(product), place));
+    let supplied = holders.iter().flat_map(|(objects, place)| objects.iter().map(|it| text(&it.json, place)));
+    let values = values.chain(supplied);
     let secrets: Vec<&str> =
         values.filter(|value| value.len() >= SECRET_LENGTH_MIN).chain([SECRET_MARKER]).collect();
     let shows = |object: &Value| {

@@ -14,6 +14,10 @@ use crate::simulation::checker::{INBOX, SETTINGS_MODELS, SettingsModel};
 const SALT: u64 = 0x7365_7474_6900_0076;
 /// In how many of 100 worlds there are settings.
 const WORLD_CHANCE: usize = 15;
+/// The fields that only half of those worlds have, and the stream that chooses these worlds. With this value, none of the
+/// older regression seeds gets them.
+const RARE_FIELDS: [&str; 3] = ["/tieredCache", "/smartTieredCache", "/argoSmartRouting"];
+const RARE_SALT: u64 = 0x7469_6572_7300_0dc0;
 /// Events after the first manifests.
 const EVENTS_MAX: usize = 16;
 
@@ -21,6 +25,7 @@ struct Planned<'z> {
     model: &'static SettingsModel,
     name: &'static str,
     zone: &'z Zone,
+    has_rare_fields: bool,
 }
 
 pub(super) fn add(mut drawn: GeneratedWorld, zones: &[Zone]) -> GeneratedWorld {
@@ -28,11 +33,13 @@ pub(super) fn add(mut drawn: GeneratedWorld, zones: &[Zone]) -> GeneratedWorld {
     if !random.chance(WORLD_CHANCE) {
         return drawn;
     }
+    let has_rare_fields = Random::new(drawn.seed ^ RARE_SALT).chance(50);
     let mut resources = Vec::new();
     for model in SETTINGS_MODELS {
-        resources.push(Planned { model, name: "one", zone: &zones[0] });
+        resources.push(Planned { model, name: "one", zone: &zones[0], has_rare_fields });
         if random.chance(35) {
-            resources.push(Planned { model, name: "another", zone: &zones[random.below(zones.len())] });
+            let zone = &zones[random.below(zones.len())];
+            resources.push(Planned { model, name: "another", zone, has_rare_fields });
         }
     }
     let mut manifests: Vec<Block> = resources.iter().map(|it| vec![it.apply(random)]).collect();
@@ -57,7 +64,7 @@ impl Planned<'_> {
         let mut spec = json!({ "zoneRef": { "name": self.zone.object } });
         for (place, _, values) in self.model.fields {
             let values: Vec<Value> = serde_json::from_str(values).unwrap_or_default();
-            if random.chance(45) {
+            if (self.has_rare_fields || !RARE_FIELDS.contains(place)) && random.chance(45) {
                 *place.split('/').skip(1).fold(&mut spec, |it, name| &mut it[name]) =
                     values[random.below(values.len())].clone();
             }

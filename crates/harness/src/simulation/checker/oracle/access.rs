@@ -4,7 +4,7 @@ use kinds::names;
 use sandbox::cloudflare::CloudObject;
 use serde_json::{Value, json};
 
-use super::model::{Draw, Field, Model, same};
+use super::model::{Draw, Field, Model, same, same_set};
 use super::{INPUT_NAME, Subject};
 use crate::simulation::checker::account::decoded;
 use crate::simulation::history::named_ids;
@@ -156,15 +156,6 @@ fn id_of(subject: &Subject<'_>, kind: &str, reference: &Value) -> Result<Value, 
     };
     let target = subject.referenced(kind, reference).filter(lacks_only_its_secret);
     Ok(named_ids(kind, &target.map_or_else(|| subject.dependency(kind, reference), Ok)?).pop().into())
-}
-
-fn same_set(field: &str, live: &[Value], wanted: &[Value]) -> Result<(), String> {
-    let [live, wanted] = [live, wanted].map(|list| {
-        let mut list = list.to_vec();
-        list.sort_by_key(Value::to_string);
-        Value::from(list)
-    });
-    same(field, &live, &wanted)
 }
 
 fn rules_match(subject: &Subject<'_>, live: &Value) -> Result<(), String> {

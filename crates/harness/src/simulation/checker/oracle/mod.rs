@@ -5,13 +5,16 @@
 //! A rule kind gets a [`RuleModel`] instead.
 
 mod access;
+mod destinations;
 mod email_rules;
 mod ip_list;
+mod load_balancing;
 mod managed_transform;
 mod model;
 mod pages;
 mod r2;
 mod redirect_list;
+mod references;
 mod rule;
 mod rule_models;
 mod settings;
@@ -20,6 +23,8 @@ mod turnstile;
 mod worker;
 mod worker_route;
 
+#[cfg(test)]
+mod organisation_tests;
 #[cfg(test)]
 mod rule_tests;
 #[cfg(test)]
@@ -44,6 +49,7 @@ pub(in crate::simulation) const MODELS: &[&Model] = &[
     &storage::R2_BUCKET,
     &storage::D1_DATABASE,
     &storage::QUEUE,
+    &destinations::HYPERDRIVE,
     &worker::WORKER_SCRIPT,
     &worker_route::WORKER_ROUTE,
     &ip_list::IP_LIST,
@@ -60,6 +66,13 @@ pub(in crate::simulation) const MODELS: &[&Model] = &[
     &pages::DOMAIN,
     &email_rules::ADDRESS,
     &email_rules::RULE,
+    &load_balancing::MONITOR,
+    &load_balancing::POOL,
+    &load_balancing::BALANCER,
+    &load_balancing::HEALTH_CHECK,
+    &destinations::WEBHOOK,
+    &destinations::POLICY,
+    &destinations::LOGPUSH_JOB,
 ];
 
 /// A resource that is being checked, and the state around it.

@@ -9,7 +9,8 @@ use super::{MODELS, Subject};
 use crate::random::Random;
 use crate::simulation::checker::account::decoded;
 use crate::simulation::history::{Versions, named_ids};
-use crate::simulation::object::{annotation, is_going, is_ready, key, path, serves, text};
+use crate::simulation::object::{annotation, is_going, is_ready, key, path, ready, serves, text};
+use crate::world::ACCOUNT_ID;
 
 /// What the simulation knows about a kind. [`Model::PLAIN`] has the defaults.
 pub(in crate::simulation) struct Model {
@@ -37,7 +38,7 @@ pub(in crate::simulation) struct Model {
     pub(super) true_by_default: &'static [&'static str],
     /// The keys of the Secret that is named after the resource, each with the object's member that it holds.
     pub(in crate::simulation) issued: &'static [(&'static str, &'static str)],
-    /// What follows `cf create PRODUCT KEY` for an object that a resource could adopt.
+    /// What follows `cf create PRODUCT KEY` for an object that a resource could adopt. `{account}` stands for the account's ID.
     pub(super) created_with: &'static str,
     /// Edits in the dashboard, as the arguments of `cf set PRODUCT KEY`.
     pub(in crate::simulation) drift: &'static [&'static str],
@@ -149,9 +150,15 @@ impl Model {
         MODELS.iter().copied().find(|model| model.product == product)
     }
 
+    /// Whether it is one of the kinds for load balancing, notifications, Logpush and Hyperdrive.
+    pub(in crate::simulation) fn is_for_organisations(&self) -> bool {
+        let starts = ["LoadBalancer", "HealthCheck", "Notification", "LogpushJob", "Hyperdrive"];
+        starts.iter().any(|start| self.kind.starts_with(start))
+    }
+
     /// The line that creates an object in the dashboard.
     pub(in crate::simulation) fn create(&self, key: &str) -> String {
-        format!("cf create {} {key}{}", self.product, self.created_with)
+        format!("cf create {} {key}{}", self.product, self.created_with.replace("{account}", ACCOUNT_ID))
     }
 
     /// Draws a spec without its key and parent.
@@ -321,7 +328,10 @@ impl Subject<'_> {
     /// Like [`Subject::referenced`], but fails with the reason that a missing or unready resource causes.
     pub(super) fn dependency(&self, kind: &str, reference: &Value) -> Result<Value, String> {
         let found = self.referenced(kind, reference).ok_or_else(|| format!("{kind}NotFound"))?;
-        let is_usable = serves(&found) && !named_ids(kind, &found).is_empty();
+        // A webhook or Hyperdrive that was in sync keeps working without its Secret, as an identity provider does.
+        let lacks_only_its_secret =
+            ready(&found).1.starts_with("ValueSecret") && found["status"]["syncedHash"].is_string();
+        let is_usable = (serves(&found) || lacks_only_its_secret) && !named_ids(kind, &found).is_empty();
         if is_usable { Ok(found) } else { Err(format!("{kind}NotReady")) }
     }
 
@@ -370,4 +380,13 @@ impl Subject<'_> {
 
 pub(super) fn same(field: &str, live: &Value, wanted: &Value) -> Result<(), String> {
     if live == wanted { Ok(()) } else { Err(format!("its {field} is {live} in Cloudflare, not {wanted}")) }
+}
+
+pub(super) fn same_set(field: &str, live: &[Value], wanted: &[Value]) -> Result<(), String> {
+    let [live, wanted] = [live, wanted].map(|list| {
+        let mut list = list.to_vec();
+        list.sort_by_key(Value::to_string);
+        Value::from(list)
+    });
+    same(field, &live, &wanted)
 }

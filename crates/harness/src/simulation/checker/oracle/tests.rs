@@ -10,9 +10,10 @@ use crate::random::Random;
 use crate::simulation::history::History;
 use crate::world::World;
 
-fn manifest(kind: &str, name: &str, mut spec: Value) -> String {
+pub(super) fn manifest(kind: &str, name: &str, mut spec: Value) -> String {
     match kind {
-        "WorkerRoute" | "WorkerCustomDomain" | "DNSRecord" => spec["zoneRef"] = json!({ "name": "it" }),
+        "WorkerRoute" | "WorkerCustomDomain" | "DNSRecord" | "LoadBalancer" | "HealthCheck"
+        | "ZoneSettings" => spec["zoneRef"] = json!({ "name": "it" }),
         "TunnelConfiguration" => spec["tunnelRef"] = json!({ "name": "it" }),
         _ => spec["accountRef"] = json!({ "name": "main" }),
     }
@@ -309,7 +310,7 @@ fn a_disabled_email_rule_is_still_compared() {
 }
 
 /// The step that gives a resource a false Ready condition.
-fn failing(resource: &str, reason: &str) -> String {
+pub(super) fn failing(resource: &str, reason: &str) -> String {
     let ready = json!({ "type": "Ready", "status": "False", "reason": reason, "message": "", "lastTransitionTime": "2026-01-01T00:00:00Z" });
     format!("patch {resource} status {}\n", json!({ "conditions": [ready] }))
 }

@@ -21,20 +21,22 @@ pub(in crate::simulation) const INPUT_NAME: &str = "worker";
 const BROKEN_CODE: &str = "import './missing.js'; export default {};";
 
 /// The fields with which a binding references a resource, and that resource's kind.
-const REFERENCES: [(&str, &str); 4] = [
+const REFERENCES: [(&str, &str); 5] = [
     ("kvNamespaceRef", "KVNamespace"),
     ("r2BucketRef", "R2Bucket"),
     ("d1DatabaseRef", "D1Database"),
     ("queueRef", "Queue"),
+    ("hyperdriveRef", "Hyperdrive"),
 ];
 
 /// The fields with which Cloudflare's bindings name another object, and that object's product.
-const TARGETS: [(&str, &str); 5] = [
+const TARGETS: [(&str, &str); 6] = [
     ("namespace_id", "kv"),
     ("bucket_name", "r2"),
     ("database_id", "d1"),
     ("queue_name", "queue"),
     ("service", "worker"),
+    ("id", "hyperdrive"),
 ];
 
 pub(super) const WORKER_SCRIPT: Model = Model {
@@ -69,9 +71,14 @@ pub(in crate::simulation) fn config_map(namespace: &str, version: usize) -> Valu
     json!({ "apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata, "data": data })
 }
 
-/// The Secret of a namespace's Workers. Each version has another value, which the leak checkers recognise.
+/// The Secret that the resources of a namespace share. Each version has other values, which the leak checkers recognise.
 pub(in crate::simulation) fn secret(namespace: &str, version: usize) -> Value {
-    let data = json!({ "key": format!("{namespace}{version}{SECRET_MARKER}") });
+    let value = format!("{namespace}{version}{SECRET_MARKER}");
+    let data = json!({
+        "key": value,
+        "url": format!("https://hooks.example.net/{value}"),
+        "slack": format!("https://hooks.slack.com/services/T0/B0/{value}"),
+    });
     let metadata = json!({ "name": INPUT_NAME, "namespace": namespace });
     json!({ "apiVersion": "v1", "kind": "Secret", "metadata": metadata, "stringData": data })
 }
@@ -94,7 +101,9 @@ fn draw(draw: &mut Draw<'_>) -> Value {
         json!({ "name": "LIMITS", "json": { "rate": draw.random.below(2) } }),
         json!({ "name": "KEY", "secretKeyRef": { "name": INPUT_NAME, "key": "key" } }),
     ];
-    for (field, kind) in REFERENCES {
+    // Even a draw that finds nothing uses a random number, which would change the regression seeds.
+    let has_hyperdrive = draw.others.iter().any(|other| other.model.kind == "Hyperdrive");
+    for (field, kind) in REFERENCES.into_iter().filter(|(_, kind)| *kind != "Hyperdrive" || has_hyperdrive) {
         bindings.extend(draw.reference(kind).map(|target| json!({ "name": kind, field: target })));
     }
     // Only one Worker is a service, because Workers that bind each other can be neither created nor deleted.
@@ -247,6 +256,8 @@ fn wire(subject: &Subject<'_>, binding: &Value) -> Result<Value, String> {
     } else if has("r2") {
         let jurisdiction = spec("r2Jurisdiction", "jurisdiction").filter(|name| *name != "default");
         json!({ "type": "r2_bucket", "bucket_name": spec("r2BucketName", "name"), "jurisdiction": jurisdiction })
+    } else if has("hyperdrive") {
+        json!({ "type": "hyperdrive", "id": named_ids("Hyperdrive", &target).pop() })
     } else if has("queue") {
         json!({ "type": "queue", "queue_name": spec("queueName", "name") })
     } else {

@@ -21,19 +21,35 @@ struct Family {
     includes: fn(&Model) -> bool,
 }
 
-const FAMILIES: [Family; 3] = [
+const FAMILIES: [Family; 4] = [
     Family {
         salt: 0x7072_6f64_7563_0131,
         chance: 33,
-        includes: |it| !it.kind.starts_with("Access") && !is_pages_or_email(it),
+        includes: |it| !it.kind.starts_with("Access") && !is_pages_or_email(it) && !it.is_for_organisations(),
     },
     Family { salt: 0x6163_6365_7373_000a, chance: 15, includes: |it| it.kind.starts_with("Access") },
     Family { salt: 0x7061_6765_7300_0029, chance: 12, includes: is_pages_or_email },
+    // Workers are drawn here too, because they bind Hyperdrives.
+    Family {
+        salt: 0x6f72_6761_0008_03c8,
+        chance: 12,
+        includes: |it| it.is_for_organisations() || it.kind == "WorkerScript",
+    },
 ];
 
 fn is_pages_or_email(model: &Model) -> bool {
     model.product.starts_with("pages-") || model.product.starts_with("email-")
 }
+
+/// The products whose resources read the ConfigMap or the Secret of their namespace.
+const READERS: [&str; 6] = [
+    "worker",
+    "pages-project",
+    "access-identity-provider",
+    "notification-webhook",
+    "logpush-job",
+    "hyperdrive",
+];
 
 /// In how many of 100 such worlds a kind has resources, and in how many a type of event can happen.
 const KIND_CHANCE: usize = 65;
@@ -146,10 +162,7 @@ impl Products<'_> {
     }
 
     fn input_namespaces(&self) -> Vec<&'static str> {
-        let readers = self
-            .resources
-            .iter()
-            .filter(|it| ["worker", "pages-project", "access-identity-provider"].contains(&it.model.product));
+        let readers = self.resources.iter().filter(|it| READERS.contains(&it.model.product));
         let namespaces: std::collections::BTreeSet<_> = readers.map(|reader| reader.namespace).collect();
         namespaces.into_iter().collect()
     }

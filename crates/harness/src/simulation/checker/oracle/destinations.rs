@@ -1,0 +1,217 @@
+//! The models of the kinds that connect Cloudflare to other systems: notifications, Logpush and Hyperdrive.
+
+use std::collections::BTreeMap;
+
+use serde_json::{Value, json};
+
+use super::model::{Draw, Field, Model, same, same_set};
+use super::references::{explains, granted, ids_of, same_if_set, secret_value};
+use super::worker::is_bound;
+use super::{INPUT_NAME, Subject};
+use crate::simulation::object::{items, path, text};
+
+const COMMON: Model = Model { renames: true, explains, ..Model::PLAIN };
+
+const ENABLED: Field = Field { spec: "enabled", live: "/enabled", values: "[null, true, false]" };
+
+pub(super) const WEBHOOK: Model = Model {
+    kind: "NotificationWebhook",
+    product: "notification-webhook",
+    path: "/destinations/webhooks",
+    keys: &["On-call", "on-call", "Chat"],
+    drift: &["url=https://hooks.example.net/theirs", "name=renamed"],
+    draw: |draw| {
+        draw.one_of(&json!([
+            { "urlSecretRef": input("url"), "secretRef": input("key") },
+            { "urlSecretRef": input("url") },
+            { "urlSecretRef": input("slack") },
+        ]))
+    },
+    matches: webhook_matches,
+    ..COMMON
+};
+
+pub(super) const POLICY: Model = Model {
+    kind: "NotificationPolicy",
+    product: "notification-policy",
+    path: "/alerting/v3/policies",
+    keys: &["Outage", "outage", "Recovery"],
+    fields: &[
+        // The type is a part of the key, and a model's key has only one field.
+        Field { spec: "alertType", live: "/alert_type", values: r#"["health_check_status_notification"]"# },
+        Field { spec: "description", live: "/description", values: r#"[null, "Call Ada"]"# },
+        Field { spec: "alertInterval", live: "/alert_interval", values: r#"[null, "30m"]"# },
+        ENABLED,
+    ],
+    created_with: r#" alert_type=health_check_status_notification {"filters": {"status": ["Healthy"]}}"#,
+    drift: &[
+        r#"{"mechanisms": {"email": [{"id": "theirs@example.net"}]}}"#,
+        r#"{"filters": {"status": ["Healthy"]}}"#,
+        "enabled=false",
+        "name=renamed",
+    ],
+    draw: draw_policy,
+    matches: policy_matches,
+    ..COMMON
+};
+
+/// Only the jobs of an account are modelled, because a model has one kind of parent.
+pub(super) const LOGPUSH_JOB: Model = Model {
+    kind: "LogpushJob",
+    product: "logpush-job",
+    path: "/logpush/jobs",
+    keys: &["audit", "Audit", "archive"],
+    fields: &[
+        Field { spec: "dataset", live: "/dataset", values: r#"["audit_logs"]"# },
+        Field {
+            spec: "filter",
+            live: "/filter",
+            values: r#"[null, "{\"where\":{\"key\":\"ActionResult\",\"operator\":\"eq\",\"value\":false}}"]"#,
+        },
+        Field { spec: "maxUploadBytes", live: "/max_upload_bytes", values: "[null, 5000000]" },
+        Field { spec: "maxUploadRecords", live: "/max_upload_records", values: "[null, 1000]" },
+        Field {
+            spec: "maxUploadIntervalSeconds",
+            live: "/max_upload_interval_seconds",
+            values: "[null, 60]",
+        },
+        ENABLED,
+    ],
+    created_with: " account={account}",
+    drift: &[
+        "destination_conf=https://logs.example.net/theirs",
+        r#"{"output_options": {"field_names": ["ID"]}}"#,
+        "enabled=false",
+        "error_message=refused",
+        "name=renamed",
+    ],
+    draw: |draw| {
+        let options = json!([
+            { "fieldNames": ["When", "ActorEmail"] },
+            { "fieldNames": ["ActorEmail", "When"], "outputType": "csv", "timestampFormat": "rfc3339" },
+            { "fieldNames": ["When"], "sampleRate": 0.5, "escapeLog4Shell": true, "recordDelimiter": "," },
+        ]);
+        json!({ "destinationSecretRef": input("url"), "outputOptions": draw.one_of(&options) })
+    },
+    matches: |subject, live| {
+        granted(subject)?;
+        same("destination", &live["destination_conf"], &secret_value(subject, "destinationSecretRef")?)?;
+        same_if_set(subject, live, OUTPUT_OPTIONS)
+    },
+    ..COMMON
+};
+
+const OUTPUT_OPTIONS: &[(&str, &str)] = &[
+    ("/outputOptions/fieldNames", "/output_options/field_names"),
+    ("/outputOptions/outputType", "/output_options/output_type"),
+    ("/outputOptions/timestampFormat", "/output_options/timestamp_format"),
+    ("/outputOptions/sampleRate", "/output_options/sample_rate"),
+    ("/outputOptions/escapeLog4Shell", "/output_options/CVE-2021-44228"),
+    ("/outputOptions/recordDelimiter", "/output_options/record_delimiter"),
+];
+
+pub(super) const HYPERDRIVE: Model = Model {
+    kind: "Hyperdrive",
+    product: "hyperdrive",
+    path: "/hyperdrive/configs",
+    keys: &["shop", "Shop", "orders"],
+    fields: &[
+        Field { spec: "scheme", live: "/origin/scheme", values: r#"["postgres", "mysql"]"# },
+        Field { spec: "database", live: "/origin/database", values: r#"["shop", "orders"]"# },
+        Field { spec: "user", live: "/origin/user", values: r#"["reader", "writer"]"# },
+        Field { spec: "originConnectionLimit", live: "/origin_connection_limit", values: "[null, 10]" },
+    ],
+    drift: &["origin.user=theirs", "origin.database=theirs", "caching.disabled=true", "name=renamed"],
+    draw: |draw| {
+        let mut spec = draw.one_of(&json!([
+            { "host": "db.example.net" },
+            { "host": "db.example.net", "port": 6432, "cachingDisabled": true },
+            { "host": "db.example.com", "accessClientID": "db.access", "accessClientSecretRef": input("url") },
+            { "serviceID": "0123456789abcdef0123456789abcdef", "maxAge": 30, "staleWhileRevalidate": 5 },
+        ]));
+        spec["passwordSecretRef"] = input("key");
+        spec
+    },
+    matches: hyperdrive_matches,
+    explains: |subject, reason| reason == "InUse" && is_bound(subject) || explains(subject, reason),
+    ..COMMON
+};
+
+const CACHING: &[(&str, &str)] = &[
+    ("/cachingDisabled", "/caching/disabled"),
+    ("/maxAge", "/caching/max_age"),
+    ("/staleWhileRevalidate", "/caching/stale_while_revalidate"),
+];
+
+/// The lists of a policy that add IDs to a filter, and that filter.
+const FILTERS: [(&str, &str); 3] =
+    [("tunnels", "tunnel_id"), ("healthChecks", "health_check_id"), ("pools", "pool_id")];
+
+/// A key of the Secret that the drawn resources of a namespace share.
+fn input(key: &str) -> Value {
+    json!({ "name": INPUT_NAME, "key": key })
+}
+
+fn webhook_matches(subject: &Subject<'_>, live: &Value) -> Result<(), String> {
+    granted(subject)?;
+    let (url, secret) = (secret_value(subject, "urlSecretRef")?, secret_value(subject, "secretRef")?);
+    // Cloudflare moves the end of a Slack URL into the secret.
+    if live["type"] == "slack" {
+        return same("URL", &format!("{}/{}", text(live, "/url"), text(live, "/secret")).into(), &url);
+    }
+    same("URL", &live["url"], &url)?;
+    if secret.is_null() { Ok(()) } else { same("secret", &live["secret"], &secret) }
+}
+
+fn draw_policy(draw: &mut Draw<'_>) -> Value {
+    let mut spec = json!({
+        "emails": draw.one_of(&json!([["ops@example.com"], ["ops@example.com", "ada@example.com"]])),
+        "filters": { "status": draw.one_of(&json!([["Unhealthy"], ["Unhealthy", "Healthy"]])) },
+    });
+    for (list, field, kind) in [
+        ("webhooks", "webhookRef", WEBHOOK.kind),
+        ("healthChecks", "healthCheckRef", "HealthCheck"),
+        ("pools", "poolRef", "LoadBalancerPool"),
+    ] {
+        if let Some(target) = draw.reference(kind).filter(|_| draw.random.chance(55)) {
+            spec[list] = json!([{ field: target }]);
+        }
+    }
+    spec
+}
+
+fn policy_matches(subject: &Subject<'_>, live: &Value) -> Result<(), String> {
+    granted(subject)?;
+    let spec = &subject.object["spec"];
+    let held =
+        |way: &str| Vec::from_iter(items(&live["mechanisms"][way], "").iter().map(|it| it["id"].clone()));
+    same_set("emails", &held("email"), items(spec, "/emails"))?;
+    same_set("webhooks", &held("webhooks"), &ids_of(subject, "webhooks")?)?;
+    let named = spec["filters"].as_object().into_iter().flatten();
+    let mut wanted: BTreeMap<&str, Vec<Value>> =
+        named.map(|(name, values)| (name.as_str(), items(values, "").to_vec())).collect();
+    for (list, name) in FILTERS {
+        wanted.entry(name).or_default().extend(ids_of(subject, list)?);
+    }
+    wanted.into_iter().try_for_each(|(name, values)| {
+        same_set(&format!("filter {name}"), items(&live["filters"][name], ""), &values)
+    })
+}
+
+fn hyperdrive_matches(subject: &Subject<'_>, live: &Value) -> Result<(), String> {
+    let spec = &subject.object["spec"];
+    // A database behind a tunnel or a VPC service has no port.
+    let is_public = spec["accessClientID"].is_null() && spec["serviceID"].is_null();
+    let usual = json!(is_public.then_some(if spec["scheme"] == "mysql" { 3306 } else { 5432 }));
+    for (member, wanted) in [
+        ("host", &spec["host"]),
+        ("port", path(spec, "/port").unwrap_or(&usual)),
+        ("service_id", &spec["serviceID"]),
+        ("access_client_id", &spec["accessClientID"]),
+        ("password", &secret_value(subject, "passwordSecretRef")?),
+        ("access_client_secret", &secret_value(subject, "accessClientSecretRef")?),
+    ] {
+        same(member, &live["origin"][member], wanted)?;
+    }
+    same_if_set(subject, live, CACHING)
+}
