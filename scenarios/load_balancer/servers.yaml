@@ -1,0 +1,9 @@
+apiVersion: kflare.dev/v1alpha1
+kind: LoadBalancerPool
+metadata: {name: servers}
+spec:
+  accountRef: {name: main}
+  name: servers
+  allowedNamespaces: {names: [other]}
+  checkRegions: [WEU]
+  origins: [{name: first, address: 192.0.2.10}]

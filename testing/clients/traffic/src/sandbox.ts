@@ -1,0 +1,1 @@
+../../../workers/src/sandbox.ts
