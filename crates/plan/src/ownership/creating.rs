@@ -8,7 +8,7 @@ use serde_json::Value;
 use crate::model::{
     Context, CreateIntent, Hold, Intent, Member, MemberId, Snapshot, Step, access, context, full_key,
 };
-use crate::ownership::fingerprint::{fingerprint_for, fingerprint_of_create};
+use crate::ownership::fingerprint::{fingerprint_for, fingerprint_of_create, without_chosen_values};
 use crate::ownership::patches::{clear_create_intent, renew_create_intent};
 use crate::ownership::registration;
 
@@ -16,7 +16,7 @@ use crate::ownership::registration;
 /// claims.
 ///
 /// An object qualifies only if its key, creation time and fingerprint all match. A difference in any field that the
-/// create set or left at its default means that something else created the object.
+/// create set or left at a known default means that something else created the object.
 pub(crate) fn duplicates<'f>(
     snapshot: &'f Snapshot,
     id: &'f MemberId,
@@ -35,13 +35,15 @@ pub(crate) fn duplicates<'f>(
         // A singleton document keeps the creation time of its first write, so that time says nothing about this create.
         let is_new = member.kind.traits().is_part_of_parent
             || intent.may_have_created(object, member.kind.identity.created);
+        let matches =
+            |it: &Value| intent.makes(&fingerprint_for(member, it, &context.parents), made_now.as_deref());
         // A tenant can write the annotation, so it proves nothing outside the tenant's hostnames.
         let ours = free
             && is_new
             && (member.kind.hooks.checks.incompatible)(object).is_none()
             && access::ensure_host_granted(member, object).is_ok()
             && full_key(member, object, &context.parents) == key
-            && intent.makes(&fingerprint_for(member, object, &context.parents), made_now.as_deref());
+            && (matches(object) || matches(&without_chosen_values(member, object)));
         ours.then(|| external.to_owned())
     })
 }

@@ -4,10 +4,10 @@
 //! recognize the object that the request produced.
 
 use kinds::Kind;
-use kinds::table::Parents;
+use kinds::table::{Parents, WhenUnset};
 use serde_json::Value;
 
-use crate::model::difference::{is_set_later, without};
+use crate::model::difference::{is_set, is_set_later, without};
 use crate::model::{Context, Desired, FINGERPRINT_DIGITS, Member, create_body, secret_content};
 
 /// Parameters of 64-bit FNV-1a. The hash must stay the same across versions, because it is stored in the creating
@@ -39,6 +39,21 @@ pub(crate) fn fingerprint_of_create(member: &Member, context: &Context<'_>, desi
 /// Returns the fingerprint of an object as the member's creating annotation has it.
 pub(crate) fn fingerprint_for(member: &Member, wire: &Value, parents: &Parents<'_>) -> String {
     secret_content::salted(member, fingerprint(member.kind, wire, parents))
+}
+
+/// Returns the object without the fields that the spec leaves to Cloudflare. A create cannot predict their values, such as
+/// the region that Cloudflare chooses for a health check.
+pub(crate) fn without_chosen_values(member: &Member, wire: &Value) -> Value {
+    let mut wire = wire.clone();
+    for field in member.kind.fields {
+        if field.unset == WhenUnset::Kept
+            && !is_set(&member.object, field.name)
+            && let Some(value) = wire.pointer_mut(field.wire)
+        {
+            *value = Value::Null;
+        }
+    }
+    wire
 }
 
 /// Hashes a JSON value. Object keys are sorted, and each value is prefixed with its type and length, so that different
