@@ -82,17 +82,19 @@ fn a_restart_excuses_no_field_or_secret_that_the_status_recorded() {
 fn a_deletion_may_not_wait_for_an_object_that_is_unused_or_gone() {
     let provider = in_account("AccessIdentityProvider", "it", json!({ "name": "pin", "type": "onetimepin" }));
     let token = |name| in_account("AccessServiceToken", name, json!({ "name": "ci" }));
+    let monitor = in_account("LoadBalancerMonitor", "it", json!({ "description": "shop", "type": "https" }));
     let waits =
         |it| format!("delete {it}\n{}", failing(it, "InUse", "set kflare.dev/deletion-policy: delete"));
     let script = format!(
-        "{provider}{}settle\ncrash\n{}cf delete access-service-token ci\n{}{}",
+        "{provider}{monitor}{}settle\ncrash\n{}cf delete access-service-token ci\n{}{}{}",
         token("it"),
         token("rival"),
         waits("accessidentityprovider/it"),
-        waits("accessservicetoken/it")
+        waits("accessservicetoken/it"),
+        waits("loadbalancermonitor/it")
     );
     let problems = unexplained(&script);
-    for kind in ["AccessIdentityProvider", "AccessServiceToken"] {
+    for kind in ["AccessIdentityProvider", "AccessServiceToken", "LoadBalancerMonitor"] {
         assert!(problems.contains(&format!("{kind} default/it stays False InUse")), "{problems}");
     }
 }
@@ -116,9 +118,12 @@ fn a_deletion_beside_a_rival_that_may_use_the_object_is_detected() {
     let domain = |name| resource("PagesDomain", name, &spec);
     let provider =
         |name| in_account("AccessIdentityProvider", name, json!({ "name": "pin", "type": "onetimepin" }));
+    let monitor =
+        |name| in_account("LoadBalancerMonitor", name, json!({ "description": "shop", "type": "https" }));
     for (first, rival, kind, object) in [
         (zone() + &project + &domain("it"), domain("rival"), "pagesdomain", "pages-domain www.example.com"),
         (provider("it"), provider("rival"), "accessidentityprovider", "access-identity-provider pin"),
+        (monitor("it"), monitor("rival"), "loadbalancermonitor", "load-balancer-monitor shop"),
     ] {
         let script =
             format!("{first}settle\ncrash\n{rival}delete {kind}/it\nadvance 20m\ncf delete {object}");
