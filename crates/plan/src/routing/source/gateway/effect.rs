@@ -47,7 +47,7 @@ pub(crate) fn effect(
         let has_other_hosts = |gateway: &&Resource| {
             let [before, after] = versions.map(|route| {
                 let all = route.into_iter().flat_map(|route| publish::hosts(route, gateway, topology));
-                all.map(|(host, listener)| (host, listener.name(), route.and_then(opt_out::of)))
+                all.map(|(host, listener)| (host, listener.name(), route.map(|it| dns_inputs(it, topology))))
                     .collect::<BTreeSet<_>>()
             });
             // Beside a protected route, the paths of every route count.
@@ -79,6 +79,11 @@ pub(crate) fn effect(
         effect.statuses.extend(with_mode(Mode::Native).map(Resource::key));
     }
     effect
+}
+
+/// What decides whether the hosts of a route get records: its opt-out, its opt-in, and the publishers that select it.
+fn dns_inputs<'a>(route: &'a Resource, topology: &'a Topology) -> impl Ord + 'a {
+    (opt_out::of(route), opt_out::opts_in(route), topology.publishers.selecting(route))
 }
 
 /// Whether the labels of a route's Namespace decide if kflare serves it through this Gateway.

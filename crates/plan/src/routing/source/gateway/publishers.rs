@@ -120,6 +120,13 @@ impl RouteFilters {
         self.0.values().flatten().any(|it| !it.account.spec["allowedNamespaces"]["selector"].is_null())
     }
 
+    /// Returns the names of the publishers whose label and annotation filters select a route.
+    pub(super) fn selecting(&self, route: &Resource) -> Vec<&String> {
+        let selects =
+            |filter: &Option<RouteFilter>| filter.as_ref().is_some_and(|it| it.filters.selects(route));
+        self.0.iter().filter(|(_, filter)| selects(filter)).map(|(name, _)| name).collect()
+    }
+
     /// Returns the publishers that a Gateway names, or else all that select it. Fails if their hosts are unknown.
     fn of(&self, gateway: &Resource) -> Result<Vec<(&String, &RouteFilter)>, String> {
         let named =
