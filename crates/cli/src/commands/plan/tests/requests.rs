@@ -82,7 +82,17 @@ fn as_planned(body: &[u8]) -> Value {
     for binding in bindings.filter(|binding| binding["type"] == "secret_text") {
         binding["text"] = HIDDEN.into();
     }
+    hide_simulated_secrets(&mut body);
     body
+}
+
+/// Hides the values that come from the Secrets of a simulated world, in whichever field a kind sends them.
+fn hide_simulated_secrets(value: &mut Value) {
+    match value {
+        Value::String(text) if text.contains("ThatNoOutputMayEverShow") => *value = HIDDEN.into(),
+        Value::Object(members) => members.values_mut().for_each(hide_simulated_secrets),
+        _ => {}
+    }
 }
 
 /// A write without the versions, times and secrets that only the API server, the clock and Cloudflare know.
@@ -109,7 +119,9 @@ fn mask_expiry(body: &mut Value, plural: &str) {
     if let Some(mark) = mark
         && let Some(text) = mark.as_str()
     {
-        *mark = text.split(" until ").next().unwrap_or_default().into();
+        // The fingerprint may cover IDs that a plan does not know. The request that it hashes is compared itself.
+        let text = text.split(" until ").next().unwrap_or_default();
+        *mark = text.split(" image=").next().unwrap_or_default().into();
     }
 }
 

@@ -15,7 +15,9 @@ use sandbox::cloudflare::{ChangeKind, ObjectKind};
 use serde_json::{Value, json};
 
 use super::requests::{carried_out, drop_handovers, line, single};
-use super::unknowable::{drop_defaults, drop_late_position, drop_settings_of_other_plans, known};
+use super::unknowable::{
+    creates_planned_tunnel, drop_defaults, drop_late_position, drop_settings_of_other_plans, known,
+};
 use super::*;
 
 /// Worlds that are compared by `.ci/full tests`, and those of which `cargo test` compares every fourth. Each takes about half a second.
@@ -369,7 +371,8 @@ async fn compare_writes(world: &World, planned: &Findings, sent: &[String]) -> R
         .into_iter()
         .find(|one| one["name"] == TUNNEL && one["deleted_at"].is_null());
     let id = made.filter(|_| is_tunnel_new).and_then(|one| Some(one["id"].as_str()?.to_owned()));
-    let sent = sent.iter().flat_map(|line| single(line));
+    let sent =
+        sent.iter().filter(|line| !creates_planned_tunnel(planned, line)).flat_map(|line| single(line));
     let sent = sent.map(|line| id.as_ref().map_or_else(|| line.clone(), |id| line.replace(id, &tunnel)));
     let mut found: Vec<String> = sent.map(|line| known(planned, world, line)).collect();
     for change in world.cloudflare.history() {

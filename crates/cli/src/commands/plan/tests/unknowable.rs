@@ -71,14 +71,25 @@ pub(super) fn known(planned: &Findings, world: &World, mut line: String) -> Stri
             line = line.replace(&kinds::names::id_to_label(id), id).replace(id, &placeholder_id(member));
         }
     }
-    for ingress in world.kubernetes.list("Ingress") {
-        let metadata: kinds::Resource = serde_json::from_value(ingress).unwrap_or_default();
-        let new = placeholder_id(&MemberId { kind: "Ingress", key: metadata.key() });
-        if planned.acts.iter().any(|act| act_names(act, &new)) {
-            line = line.replace(&metadata.metadata.uid, &new);
+    for kind in ["Ingress", "Gateway", "HTTPRoute"] {
+        for object in world.kubernetes.list(kind) {
+            let object: kinds::Resource = serde_json::from_value(object).unwrap_or_default();
+            let new = placeholder_id(&MemberId { kind, key: object.key() });
+            if planned.acts.iter().any(|act| act_names(act, &new)) {
+                line = line.replace(&object.metadata.uid, &new);
+            }
         }
     }
     line
+}
+
+/// Whether a request creates the Tunnel of a Gateway, which a plan shows as a new resource and not as a request.
+pub(super) fn creates_planned_tunnel(planned: &Findings, line: &str) -> bool {
+    planned.objects.iter().any(|object| {
+        object.member.kind == "Tunnel"
+            && object.has(|deed| matches!(deed, Action::Create(..)))
+            && line.starts_with(&format!("POST tunnels {} ", object.member.key.name))
+    })
 }
 
 fn act_names(act: &Act, uid: &str) -> bool {
