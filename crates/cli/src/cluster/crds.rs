@@ -28,7 +28,7 @@ const PRESERVE_UNKNOWN_FIELDS: &str = "x-kubernetes-preserve-unknown-fields";
 const CONDITIONAL_STATUS: [(&str, &str); 1] = [("status.content", "spec.contentFrom")];
 
 /// Status fields that kflare stops writing when the API server drops them. A CRD that lacks them still works.
-const OPTIONAL_STATUS: [&str; 1] = ["status.publishedRecords"];
+const OPTIONAL_STATUS: [&str; 2] = ["status.hostsDown", "status.publishedRecords"];
 
 /// An installed CRD that lacks something this version of kflare uses.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -237,6 +237,34 @@ mod tests {
             }
         });
         assert_eq!(Vec::from_iter(outdated.iter().map(OutdatedCrd::is_fatal)), [false]);
+    }
+
+    /// Removes the fields below `path` that are not listed.
+    fn keep_only(schema: &mut Value, path: &str, listed: &[&str]) {
+        if let Some(items) = schema.get_mut("items") {
+            keep_only(items, path, listed);
+        }
+        let Some(fields) = schema.get_mut("properties").and_then(Value::as_object_mut) else { return };
+        fields.retain(|name, _| listed.contains(&format!("{path}.{name}").as_str()));
+        for (name, field) in fields {
+            keep_only(field, &format!("{path}.{name}"), listed);
+        }
+    }
+
+    /// A line of the file has a kind's status fields in the oldest supported release, and the spec fields that they depend on.
+    #[test]
+    fn every_released_kind_runs_with_its_released_status() {
+        let crds = Vec::from_iter(kinds::CRDS.iter().map(|crd| serde_json::from_str::<Value>(crd).unwrap()));
+        for line in include_str!("released_status.txt").lines() {
+            let words = Vec::from_iter(line.split(' '));
+            let ours = crds.iter().find(|crd| crd["spec"]["names"]["kind"] == words[0]).unwrap();
+            let mut released = ours["spec"]["versions"][0]["schema"]["openAPIV3Schema"].clone();
+            for part in ["spec", "status"] {
+                keep_only(&mut released["properties"][part], part, &words);
+            }
+            let outdated = gap(ours, None, Some(&released)).unwrap();
+            assert!(!outdated.is_fatal(), "{} would be off: {:?}", words[0], outdated.missing);
+        }
     }
 
     #[test]
