@@ -9,8 +9,8 @@ use serde_json::{Number, Value};
 /// How `field.Path` prints a path without a single step (`(*Path)(nil).String()`).
 pub(super) const NO_FIELD: &str = "<nil>";
 
-/// From this exponent on Go prints a float in exponent form (`strconv.FormatFloat` with `'g'`, -1).
-const GO_FLOAT_LARGE: f64 = 1e21;
+/// From this value on Go prints a float in exponent form (`strconv.FormatFloat` with `'g'`, -1).
+const GO_FLOAT_LARGE: f64 = 1e6;
 /// Below this magnitude Go prints a float in exponent form.
 const GO_FLOAT_SMALL: f64 = 1e-4;
 

@@ -305,7 +305,7 @@ fn whole(number: &Number) -> Option<i128> {
 
 /// The schema holds bounds as floats; against an integer the server compares and prints them as integers.
 fn bound(number: &Number, limit: f64) -> String {
-    if number.is_f64() { show_float(limit) } else { show_float(limit.trunc()) }
+    if number.is_f64() { show_float(limit) } else { limit.trunc().to_string() }
 }
 
 fn is_multiple(number: &Number, factor: f64) -> bool {

@@ -16,6 +16,11 @@ fn check(cases: Vec<Case>) {
 }
 
 #[test]
+fn floats_from_a_million_on_have_an_exponent() {
+    assert_eq!([999_999.5, 5e6].map(super::super::cause::show_float), ["999999.5", "5e+06"]);
+}
+
+#[test]
 fn numbers_out_of_bounds_are_explained() {
     check(vec![
         ("sound", object(json!({"ttl": 300, "tags": ["a", "b"]})), &[]),
