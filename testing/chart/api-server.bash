@@ -92,17 +92,17 @@ go_release_is_upgraded() {
     local uid deployment=(-n kflare-system deployment/kflare) release=(kflare "$CHART" --namespace kflare-system)
     helm_does install kflare "$PREDECESSORS/go-kflare" --namespace kflare-system --server-side=false
     eventually "the CRDs are established" k wait --for=condition=Established --timeout=0 crd --all
-    quietly create -f - <<<'{"apiVersion": "kflare.dev/v1alpha1", "kind": "LoadBalancer", "metadata": {"name": "rule"}}'
+    quietly create -f - <<<'{"apiVersion": "kflare.dev/v1alpha1", "kind": "FieldExport", "metadata": {"name": "rule"}}'
     uid=$(k get "${deployment[@]}" -o 'jsonpath={.metadata.uid}')
     # The old container must also be recognized if it relies on its image's entrypoint.
     quietly patch "${deployment[@]}" --type json --patch '[{"op": "remove", "path": "/spec/template/spec/containers/0/command"},
         {"op": "add", "path": "/spec/template/spec/containers/0/args/-", "value": "--secret-namespaces=kflare-system"}]'
-    quietly annotate crd/loadbalancers.kflare.dev helm.sh/resource-policy-
-    helm_refuses "would delete the CRD loadbalancers.kflare.dev" upgrade "${release[@]}"
-    quietly annotate crd/loadbalancers.kflare.dev helm.sh/resource-policy=keep
+    quietly annotate crd/fieldexports.kflare.dev helm.sh/resource-policy-
+    helm_refuses "would delete the CRD fieldexports.kflare.dev" upgrade "${release[@]}"
+    quietly annotate crd/fieldexports.kflare.dev helm.sh/resource-policy=keep
     helm_does upgrade "${release[@]}"
-    helm_said "does not manage these resources: LoadBalancer (1). They"
-    quietly get loadbalancer/rule
+    helm_said "does not manage these resources: FieldExport (1). They"
+    quietly get fieldexport/rule
     field_is '{.spec.names.shortNames[0]}' cfworker crd/workerscripts.kflare.dev || fail "the Go kflare's CRD was not upgraded"
     quietly get -n kflare-system horizontalpodautoscaler/kflare
     field_is '{.metadata.uid} {..containers[0].args}' "$uid [\"run\"]" "${deployment[@]}" || fail "$(k get "${deployment[@]}" -o yaml)"

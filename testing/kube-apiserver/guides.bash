@@ -25,6 +25,7 @@ follow() {
 check() { "$KFLARE" check --cloudflare-api-url "$cloudflare_url" --namespace released >"$scratch/check.log" 2>&1; }
 # check_said PATTERN: one result of the last check matches, however its lines were wrapped.
 check_said() { sed -zE 's/\n +/ /g' "$scratch/check.log" | grep -- "$1" >/dev/null; }
+edge_tunnel() { k get -n released tunnel/edge -o 'jsonpath={.status.tunnelID}'; }
 keep_cloudflare() { "$KFLARE" uninstall --cloudflare-api-url "$cloudflare_url" --keep-cloudflare --yes >"$scratch/uninstall.log" 2>&1; }
 cloudflare_writes_are() { control GET counts | grep -E "\"writes\": $1\\b" >/dev/null || fail "expected $1 writes: $(control GET log)"; }
 
@@ -41,6 +42,10 @@ released_crds_and_roles_suffice() {
 
 later_kinds_block_nothing() {
     grep -q 'WARN.*some CRDs are missing' "$scratch/released.log" || fail "no warning names the kinds that are off"
+    # Otherwise the hosts are down, which fails the check.
+    control POST zones/example.com/activate >/dev/null
+    quietly create service externalname -n default app --external-name app.example.net --tcp 80
+    control POST "tunnels/$(edge_tunnel)/connectors" --data '{}' >/dev/null
     eventually "kflare check passes" check
     plan --all >"$scratch/plan.log" 2>&1 || fail "kflare plan needs the later kinds"
     k get cloudflareaccount/main -o json | "$(.ci/tool jq)" '.metadata = {name: "second"}' | quietly create -f -
@@ -62,6 +67,8 @@ gateway_api_without_rights_blocks_nothing() {
         "metadata": {"name": "ours"}, "spec": {"controllerName": "kflare.dev/gateway"}}'
     if check || ! check_said 'GatewayClass ours.*gatewayAPI.enabled'; then fail "kflare check does not name the missing rights"; fi
     quietly delete -f crates/harness/src/world/gateway-crds.yaml
+    control DELETE "tunnels/$(edge_tunnel)/connectors" >/dev/null
+    quietly delete -n default service/app
     holds "the released roles suffice in a cluster with Gateway API, until kflare has a GatewayClass"
 }
 

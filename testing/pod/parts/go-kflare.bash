@@ -37,7 +37,7 @@ metadata: {name: worker, $finalizers, labels: {kflare.dev/worker-name: worker}}
 spec: {name: worker, accountRef: {name: main}, script: "export default { fetch() {} }"}
 ---
 $api
-kind: LoadBalancer
+kind: FieldExport
 metadata: {name: rule}
 MANIFEST
     set_status cloudflareaccount/main '"tokenStatus": "active",'
@@ -108,5 +108,5 @@ holds "after the upgrade, kflare manages the same zone, record, tunnel and Worke
 
 [ "$(pod_instances app=cloudflared)" = "$cloudflared" ] || fail "cloudflared was restarted"
 field_is '{.metadata.uid} {.data}' "$secret" secret/edge-token || fail "the tunnel's Secret was replaced or changed"
-quietly k get loadbalancer/rule
+quietly k get fieldexport/rule
 holds "cloudflared, its Secret and the resources of other kinds are untouched"

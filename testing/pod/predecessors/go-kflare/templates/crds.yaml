@@ -1,5 +1,5 @@
-{{- /* LoadBalancer stands for the kinds that the new chart lacks. Their CRDs and resources must survive the upgrade. */}}
-{{- range $kind := list "CloudflareAccount" "Zone" "DNSRecord" "Tunnel" "TunnelConfiguration" "WorkerScript" "LoadBalancer" }}
+{{- /* FieldExport stands for the kinds that the new chart lacks. Their CRDs and resources must survive the upgrade. */}}
+{{- range $kind := list "CloudflareAccount" "Zone" "DNSRecord" "Tunnel" "TunnelConfiguration" "WorkerScript" "FieldExport" }}
 ---
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
