@@ -133,13 +133,13 @@ class Defaults(unittest.TestCase):
         self.assertNotIn("PROTECT_DATA", before.text)
 
     def test_several_replicas_get_a_budget_and_are_spread(self) -> None:
-        release = Release("--set", "replicaCount=2")
+        release = quick("--set", "replicaCount=2")
         selector = release.deployment["spec"]["selector"]
         self.assertEqual(release.objects["PodDisruptionBudget/edge-kflare"]["spec"]["selector"], selector)
         self.assertEqual(release.pod["topologySpreadConstraints"][0]["labelSelector"], selector)
 
     def test_each_service_monitor_selects_one_service(self) -> None:
-        for release in (Release(*values("everything")), Release(*values("strrl"), *FROM_STRRL)):
+        for release in (quick(*values("everything")), quick(*values("strrl"), *FROM_STRRL)):
             services = [each["metadata"]["labels"].items() for each in release.of_kind("Service")]
             selectors = [each["spec"]["selector"]["matchLabels"].items() for each in release.of_kind("ServiceMonitor")]
             self.assertEqual([sum(selector <= labels for labels in services) for selector in selectors], [1, 1])
@@ -158,7 +158,7 @@ class Defaults(unittest.TestCase):
             self.assertEqual(len(release.env), len(release.container["env"]), "a variable is set twice")
 
     def test_preparing_to_uninstall_stops_serving_ingresses(self) -> None:
-        release = Release(*values("tunnel"), "--set", "prepareUninstall=true,replicaCount=2")
+        release = quick(*values("tunnel"), "--set", "prepareUninstall=true,replicaCount=2")
         self.assertEqual(release.pod["initContainers"][0]["args"], ["uninstall", "--yes", "--allow-unused"])
         self.assertEqual(release.env["CONTROLLERS"], "resources")
         self.assertEqual(release.deployment["spec"]["replicas"], 1)
@@ -312,7 +312,7 @@ class Predecessors(unittest.TestCase):
             "runtimeClassName": "gvisor",
             "serviceAccountName": "cloudflared",
         }
-        release = Release(*values("tunnel"), "--set-json", f"cloudflared={json.dumps({**given, 'productionDefaults': False})}")
+        release = quick(*values("tunnel"), "--set-json", f"cloudflared={json.dumps({**given, 'productionDefaults': False})}")
         self.assertEqual(json.loads(release.cloudflared_config()), given)
 
     def test_half_an_image_is_completed_from_the_same_build(self) -> None:
@@ -325,11 +325,11 @@ class Predecessors(unittest.TestCase):
             ("repository=mirror.example.com/cloudflared", tuple(FROM_STRRL)): "mirror.example.com/cloudflared:2026.7.3-host-metrics.1",
         }
         for (value, origin), image in cases.items():
-            release = Release(*values("tunnel"), *origin, "--set", f"cloudflared.image.{value}")
+            release = quick(*values("tunnel"), *origin, "--set", f"cloudflared.image.{value}")
             self.assertEqual(release.env["CLOUDFLARED_IMAGE"], image)
 
     def test_the_go_kflare_keeps_its_objects_and_settings(self) -> None:
-        release = Release(*values("go-kflare"))
+        release = quick(*values("go-kflare"))
         selector = {"app.kubernetes.io/name": "kflare", "app.kubernetes.io/instance": "edge", "app.kubernetes.io/component": "controller"}
         self.assertEqual(release.objects["Deployment/edge-kflare"]["spec"]["selector"], {"matchLabels": selector})
         self.assertNotIn("replicas", release.deployment["spec"])

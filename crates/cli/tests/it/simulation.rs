@@ -25,7 +25,7 @@ const REPLAYED: u64 = 50;
 const REPLAYED_BUDGET: usize = 1;
 /// Crash points per scenario, and the budget of scenarios. `.ci/full crashes` visits every point.
 const CRASHES: usize = 2;
-const CRASHED_BUDGET: usize = 7;
+const CRASHED_BUDGET: usize = 4;
 /// Narrows the sweep to scenarios with this in their path, while one is being written.
 const ONLY: &str = "ONLY";
 
