@@ -262,8 +262,7 @@ mod tests {
             for part in ["spec", "status"] {
                 keep_only(&mut released["properties"][part], part, &words);
             }
-            let outdated = gap(ours, None, Some(&released)).unwrap();
-            assert!(!outdated.is_fatal(), "{} would be off: {:?}", words[0], outdated.missing);
+            assert_eq!(gap(ours, None, Some(&released)).filter(OutdatedCrd::is_fatal), None);
         }
     }
 
