@@ -2,9 +2,12 @@
 //!
 //! With ratcheting (enabled since Kubernetes 1.33), a validation error is ignored if the invalid value did not change.
 
+use std::collections::BTreeMap;
+
 use serde_json::Value;
 
 use super::node::{ListType, Node};
+use super::uniqueness::keys_of;
 
 /// A new value and the old one it belongs to.
 #[derive(Clone, Copy)]
@@ -30,16 +33,16 @@ impl<'v> Twins<'v> {
         Some(Self { new: self.new.get(name)?, old: self.old.get(name)? })
     }
 
-    /// The twins of a list item. Items of sets and of atomic lists have none; of a list without a type they
+    /// The twins of each list item. Items of sets and of atomic lists have none; of a list without a type they
     /// go by position (`correlateOldValueForChildAtNewIndex`).
-    pub(super) fn item(self, node: &Node, index: usize) -> Option<Self> {
-        let new = self.new.get(index)?;
+    pub(super) fn items(self, node: &Node) -> Vec<Option<Self>> {
+        let (Some(new), Some(old)) = (self.new.as_array(), self.old.as_array()) else { return Vec::new() };
         let old = match node.list_type {
-            Some(ListType::Map) => item_with_keys_of(node, new, self.old),
-            Some(ListType::Set | ListType::Atomic) => None,
-            None => self.old.get(index).filter(|old| !old.is_null()),
-        }?;
-        Some(Self { new, old })
+            Some(ListType::Map) => matching_items(node, new, old),
+            Some(ListType::Set | ListType::Atomic) => Vec::new(),
+            None => old.iter().map(|old| (!old.is_null()).then_some(old)).collect(),
+        };
+        new.iter().zip(old).map(|(new, old)| Some(Self { new, old: old? })).collect()
     }
 }
 
@@ -70,13 +73,24 @@ impl<'v> Nearest<'v> {
     }
 }
 
-/// The item of the old list that has the same keys, for lists of type map.
-pub(super) fn item_with_keys_of<'v>(node: &Node, item: &Value, old: &'v Value) -> Option<&'v Value> {
-    if node.list_type != Some(ListType::Map) || !item.is_object() {
-        return None;
+/// For each of `items`, the first of `others` with the same keys in a `map` list, or with the same value in a `set`.
+///
+/// It uses an index, because an IPList can have 10,000 items.
+pub(super) fn matching_items<'v>(
+    node: &Node,
+    items: &[Value],
+    others: &'v [Value],
+) -> Vec<Option<&'v Value>> {
+    let identity = |item: &Value| match node.list_type {
+        Some(ListType::Map) if item.is_object() => Some(keys_of(node, item).to_string()),
+        Some(ListType::Set) => Some(item.to_string()),
+        _ => None,
+    };
+    let mut index = BTreeMap::new();
+    for other in others {
+        if let Some(identity) = identity(other) {
+            index.entry(identity).or_insert(other);
+        }
     }
-    old.as_array()?.iter().find(|old| {
-        old.is_object()
-            && node.list_map_keys.iter().all(|key| old.get(key.as_str()) == item.get(key.as_str()))
-    })
+    items.iter().map(|item| index.get(&identity(item)?).copied()).collect()
 }

@@ -58,7 +58,8 @@ fn check_keys(node: &Node, items: &[Value], path: &Path<'_>, causes: &mut Vec<Ca
     }
 }
 
-fn keys_of(node: &Node, item: &Value) -> Value {
+/// The fields that identify an item of a `map` list.
+pub(super) fn keys_of(node: &Node, item: &Value) -> Value {
     let keys =
         node.list_map_keys.iter().filter_map(|key| Some((key.clone(), item.get(key.as_str())?.clone())));
     Value::Object(keys.collect::<Map<_, _>>())

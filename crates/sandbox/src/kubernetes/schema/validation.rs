@@ -322,8 +322,9 @@ fn check_list(
     outcome: &mut Outcome,
 ) {
     if let Some(schema) = node.items.as_deref() {
+        let item_twins = twins.map(|twins| twins.items(node)).unwrap_or_default();
         for (index, item) in items.iter().enumerate() {
-            let twins = twins.and_then(|twins| twins.item(node, index));
+            let twins = item_twins.get(index).copied().flatten();
             outcome.merge(check(schema, item, twins, &path.index(index)));
         }
     }

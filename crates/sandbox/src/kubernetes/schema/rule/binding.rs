@@ -12,7 +12,7 @@ use kube_cel::cel::parser::{Expression, Parser};
 use kube_cel::cel::{Context, Value};
 use serde_json::Value as Json;
 
-use super::super::correlation::item_with_keys_of;
+use super::super::correlation::matching_items;
 use super::super::node::{Additional, JsonType, ListType, Node};
 use super::super::validation::EXACT_FLOAT_MAX;
 use super::function::FUNCTIONS;
@@ -176,25 +176,20 @@ fn in_order_of<'v>(
     twin: Option<&'v Json>,
 ) -> Vec<(&'v Json, Option<&'v Json>)> {
     let twins = twin.and_then(Json::as_array).map_or(&[][..], Vec::as_slice);
-    let partner = |item: &Json, twin: &Json| match node.list_type {
-        Some(ListType::Set) => item == twin,
-        Some(ListType::Map) => {
-            node.list_map_keys.iter().all(|key| item.get(key.as_str()) == twin.get(key.as_str()))
-        }
-        Some(ListType::Atomic) | None => false,
-    };
     let by_position = || items.iter().enumerate().map(|(index, item)| (item, twins.get(index))).collect();
     match (node.list_type, twin) {
-        (Some(ListType::Set | ListType::Map), Some(twin_list)) => {
-            let known = twins
-                .iter()
-                .filter_map(|twin| Some((items.iter().find(|item| partner(item, twin))?, Some(twin))));
-            let is_new = |item: &&Json| match node.list_type {
-                Some(ListType::Map) => item_with_keys_of(node, item, twin_list).is_none(),
-                _ => !twins.contains(*item),
-            };
-            let new = items.iter().filter(is_new).map(|item| (item, None));
-            let ordered: Vec<_> = known.chain(new).collect();
+        (Some(ListType::Set | ListType::Map), Some(_)) => {
+            let mut ordered = Vec::new();
+            for (twin, item) in twins.iter().zip(matching_items(node, twins, items)) {
+                if let Some(item) = item {
+                    ordered.push((item, Some(twin)));
+                }
+            }
+            for (item, twin) in items.iter().zip(matching_items(node, items, twins)) {
+                if twin.is_none() {
+                    ordered.push((item, None));
+                }
+            }
             // Repeated items, which only an object from before the list had its type can have, stay put.
             if ordered.len() == items.len() { ordered } else { by_position() }
         }

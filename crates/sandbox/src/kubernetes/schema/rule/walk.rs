@@ -8,8 +8,8 @@ use serde_json::Value;
 use std::sync::Arc;
 
 use super::super::cause::Cause;
-use super::super::correlation::{Nearest, Twins, item_with_keys_of};
-use super::super::node::{Additional, Node};
+use super::super::correlation::{Nearest, Twins, matching_items};
+use super::super::node::{Additional, ListType, Node};
 use super::super::path::Path;
 use super::binding::{Place, bind};
 use super::function::FUNCTIONS;
@@ -70,9 +70,20 @@ impl Walk {
             }
             Value::Array(items) => {
                 let Some(schema) = node.items.as_deref() else { return };
+                let old_items = match visit.old {
+                    Some(Value::Array(old)) if node.list_type == Some(ListType::Map) => {
+                        matching_items(node, items, old)
+                    }
+                    _ => Vec::new(),
+                };
+                let item_twins = match visit.nearest {
+                    Some(Nearest::Own(twins)) => twins.items(node),
+                    _ => Vec::new(),
+                };
                 for (index, value) in items.iter().enumerate() {
-                    let old = visit.old.and_then(|old| item_with_keys_of(node, value, old));
-                    let nearest = visit.nearest.map(|nearest| nearest.below(|twins| twins.item(node, index)));
+                    let old = old_items.get(index).copied().flatten();
+                    let twins = item_twins.get(index).copied().flatten();
+                    let nearest = visit.nearest.map(|nearest| nearest.below(|_| twins));
                     let place = Place::of(schema);
                     self.visit(schema, &Visit { value, old, nearest, place }, &path.index(index));
                 }
