@@ -58,8 +58,8 @@ type Names = BTreeSet<String>;
 
 /// What one requirement selects, and what its opposite does: everything, and nothing twice.
 fn opposite(lists: &mut Lists, labels: &str, selected: &Names, everything: &Names) {
-    let single =
-        !labels.contains(',') || labels.matches('(').count() == 1 && labels.trim_end().ends_with(')');
+    // A comma starts another requirement, unless it is in a set of values.
+    let single = !labels.split(['(', ')']).step_by(2).any(|outside| outside.contains(','));
     let pairs = [("!=", "="), (" notin ", " in "), ("!", "")];
     let Some((no, yes)) = pairs.iter().find(|(no, _)| labels.contains(no)).filter(|_| single) else { return };
     let other = labels.replacen(no, yes, 1);
