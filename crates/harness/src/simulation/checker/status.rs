@@ -66,6 +66,7 @@ pub(super) fn repeated_events(facts: &History) -> Vec<String> {
         };
         // These Events do not accompany a change of the condition.
         let others = [
+            Reason::ConfigurationNotApplied.name(),
             Reason::ConnectorConflict.name(),
             Reason::ConnectorUnavailable.name(),
             Reason::DeploymentNeeded.name(),

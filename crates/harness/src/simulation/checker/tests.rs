@@ -228,6 +228,13 @@ fn an_event_without_a_change_is_seen() {
     };
     assert_eq!(broken(vec![event("a")]), 0);
     assert_eq!(broken(vec![event("a"), event("b")]), 1);
+    let of_connector = || {
+        let metadata = json!({ "namespace": "default", "name": "c" });
+        let object = json!({ "metadata": metadata, "regarding": { "uid": "u1" }, "reason": "ConfigurationNotApplied" });
+        version(3, Author::Client, "Event", object)
+    };
+    assert_eq!(broken(vec![event("a"), of_connector()]), 0);
+    assert_eq!(broken(vec![event("a"), event("b"), of_connector()]), 1);
     for message in [
         "x is misspelled or misplaced",
         "x does not belong on account main",
