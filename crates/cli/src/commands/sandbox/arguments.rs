@@ -293,7 +293,7 @@ Examples:
   kflare sandbox run scenarios --quiet";
 
 const BENCH_EXAMPLES: &str = "\
-Measures `kflare run` as a separate process. Exits with 1 if a target is MISSED or a time target is LATE.
+Memory and CPU time are those of a separate process. Exits with 1 if a target is MISSED or a time target is LATE.
 
 Examples:
   kflare sandbox bench
