@@ -315,7 +315,7 @@ fn a_domain_that_the_plan_deletes_holds_up_neither_its_worker_nor_its_zone() {
 #[test]
 fn a_list_too_large_for_a_client_side_apply_is_planned_and_stays_readable() {
     in_world(Options::default(), async |world| {
-        // The longest list takes over a minute. Long comments make a shorter one too large as well.
+        // The longest list is too slow for every run. Long comments make a shorter one too large as well.
         let (count, more) = if is_full() { (10_000, "9,950") } else { (1_000, "950") };
         let comment = |n: u32| "blocked".repeat(if (100..900).contains(&n) { 50 } else { 1 });
         let list = |first: u32| {
