@@ -231,8 +231,8 @@ fn initial_metrics(config: &Config) -> Arc<Metrics> {
         metrics.expect_drift(kind.name);
     }
     if let Some(routing) = &config.routing {
-        let owners = Watched::all().filter(|of| matches!(of.role, Role::Owner | Role::Parent));
-        owners
+        let routes = Watched::all().filter(|of| matches!(of.role, Role::Route | Role::Parent));
+        routes
             .filter(|of| !of.is_optional || routing.sources.gateway_controller.is_some())
             .for_each(|of| metrics.expect_drift(of.kind));
     }

@@ -61,7 +61,7 @@ mod tests;
 pub use decide::stage::decide;
 pub use model::{
     Act, CredId, Decision, Event, FieldDiff, Hold, Lookup, Member, MemberId, Memory, Observed, Outcome,
-    OwnerKey, Patch, Proof, Read, ReadResponse, Reply, Request, Snapshot, UnitKey, Write, can_be_id,
+    Patch, Proof, Read, ReadResponse, Reply, Request, RouteKey, Snapshot, UnitKey, Write, can_be_id,
 };
 pub use observe::absorb::absorb;
 pub use observe::read::{fold, fold_registry, reads};

@@ -33,11 +33,11 @@ fn rules_of(text: &str) -> Vec<Value> {
         json!({ "kind": "Service", "metadata": metadata, "spec": { "ports": [{ "port": 80 }] } })
     }));
     let exposed = index_of(&objects).view().expect("every kind is listed").through(&TunnelSource::Default);
-    for route in exposed.iter().filter(|it| it.owner.key.kind == HTTP_ROUTE.kind) {
-        check_literal_paths(route);
-        for other in NAMESPACES.iter().filter(|it| !has_grant && **it != &*route.owner.key.namespace) {
+    for exposed in exposed.iter().filter(|it| it.route.key.kind == HTTP_ROUTE.kind) {
+        check_literal_paths(exposed);
+        for other in NAMESPACES.iter().filter(|it| !has_grant && **it != &*exposed.route.key.namespace) {
             let foreign = format!("://web.{other}.svc.");
-            assert!(route.served().iter().all(|it| !it.service.contains(&foreign)), "{route:?}");
+            assert!(exposed.served().iter().all(|it| !it.service.contains(&foreign)), "{exposed:?}");
         }
     }
     let live = valid_rules(&exposed, &[]);

@@ -13,15 +13,15 @@ use operator::preview::{Extent, Preview, Scope, World, preview};
 use operator::{Config, Transport};
 use plan::model::policy::is_paused;
 use plan::routing::index::preview::Routes;
-use plan::routing::model::{OwnerState, RoutingConfig, Selection};
+use plan::routing::model::{RouteState, RoutingConfig, Selection};
 use plan::routing::source::gateway::objects::GATEWAY;
 use plan::routing::source::gateway::preview::is_deleted_with;
 use plan::routing::source::{RouteSource, Topology};
-use plan::{Act, MemberId, OwnerKey};
+use plan::{Act, MemberId, RouteKey};
 
 use super::inventory::Inventory;
 use super::routes::{self, RoutingPlan};
-use super::routing_objects::{Live, Overlaid, owners};
+use super::routing_objects::{Live, Overlaid, all_routes};
 use crate::cluster::{ClusterError, Gateways};
 use crate::output::{ProgressHandle, Style};
 
@@ -48,10 +48,10 @@ pub(crate) struct Leftovers {
     pub(crate) routes: Routes,
     /// The cluster's Tunnel resources.
     pub(crate) tunnels: BTreeMap<Key, Resource>,
-    /// The tunnel IDs in the status addresses of owners that have kflare's finalizer.
+    /// The tunnel IDs in the status addresses of routes that have kflare's finalizer.
     pub(crate) addressed: BTreeSet<String>,
-    /// The owners that have kflare's finalizer.
-    pub(crate) held: BTreeSet<OwnerKey>,
+    /// The routes that have kflare's finalizer.
+    pub(crate) held: BTreeSet<RouteKey>,
     /// Whether there are only Gateways, whose finalizers can be removed even if they never got a tunnel.
     pub(crate) needs_no_tunnel: bool,
     /// The Tunnels that kflare created for Gateways, unless records are kept that point to them.
@@ -70,7 +70,7 @@ pub(crate) async fn leaving(
     coverage: Coverage,
 ) -> anyhow::Result<Leftovers> {
     let (mut laid, routing) = covered(cluster, config, coverage).await?;
-    let held: BTreeSet<OwnerKey> =
+    let held: BTreeSet<RouteKey> =
         prepared(&laid, routing).map(|(source, it)| source.key(it.key())).collect();
     let topology = Topology::of(routing, &laid.objects);
     // Their rules cannot be removed, so they must keep their finalizers.
@@ -79,10 +79,10 @@ pub(crate) async fn leaving(
     if lacks_default_tunnel {
         drop_gateways(&mut laid, &unreachable);
     }
-    let active = prepared(&laid, routing).filter(|(_, owner)| !is_paused(owner));
+    let active = prepared(&laid, routing).filter(|(_, route)| !is_paused(route));
     let addressed =
         active.filter_map(|(source, it)| addressed_tunnel(source, it)).map(str::to_owned).collect();
-    delete_owners(&mut laid, routing, now, keeps_records);
+    delete_routes(&mut laid, routing, now, keeps_records);
     let mut world = match coverage {
         Coverage::AllTunnels => resources(cluster, config).await?,
         Coverage::DefaultTunnel => World { complete: true, ..World::default() },
@@ -100,7 +100,7 @@ pub(crate) async fn leaving(
     let needed = needed_gateways(&laid, &routes);
     own_tunnels.retain(|it| !needed.contains(&it.key()));
     let is_needed = |it: &MemberId| {
-        needed.contains(&it.key) && RouteSource::of_member(it).is_some_and(|of| of.owner.kind == GATEWAY.kind)
+        needed.contains(&it.key) && RouteSource::of_member(it).is_some_and(|of| of.route.kind == GATEWAY.kind)
     };
     let acts = found.acts.into_iter().filter(routes::is_for_routes);
     let acts = acts.filter(|act| !act.parts.iter().any(|part| is_needed(&part.member))).collect();
@@ -121,8 +121,8 @@ pub(crate) async fn leaving(
 fn needed_gateways(laid: &Overlaid, routes: &Routes) -> BTreeSet<Key> {
     let exposed = routes.tunnels.iter().flat_map(|tunnel| &tunnel.exposed);
     let staying: BTreeSet<_> =
-        exposed.filter(|it| it.standing != OwnerState::Going).map(|it| &it.owner.key).collect();
-    let staying = owners(&laid.objects).filter(|(source, it)| staying.contains(&source.key(it.key())));
+        exposed.filter(|it| it.standing != RouteState::Going).map(|it| &it.route.key).collect();
+    let staying = all_routes(&laid.objects).filter(|(source, it)| staying.contains(&source.key(it.key())));
     staying.flat_map(|(source, it)| (source.references)(it, GATEWAY)).collect()
 }
 
@@ -159,10 +159,10 @@ fn prepared<'l>(
     laid: &'l Overlaid,
     routing: &RoutingConfig,
 ) -> impl Iterator<Item = (&'static RouteSource, &'l Resource)> {
-    owners(&laid.objects).filter(|(source, owner)| source.is_prepared(owner, &routing.sources))
+    all_routes(&laid.objects).filter(|(source, route)| source.is_prepared(route, &routing.sources))
 }
 
-/// Reads the classes, the Services, and the owners that the uninstall covers.
+/// Reads the classes, the Services, and the routes that the uninstall covers.
 async fn covered<'c>(
     Cluster { client, server }: Cluster<'_>,
     config: &'c Config,
@@ -179,13 +179,13 @@ async fn covered<'c>(
     Ok((laid, routing))
 }
 
-/// Treats every Gateway, and every other owner with kflare's finalizer, as being deleted. Other Ingresses are dropped.
+/// Treats every Gateway, and every other route with kflare's finalizer, as being deleted. Other Ingresses are dropped.
 /// Other HTTPRoutes stay, because they name the hosts of published Gateways.
-fn delete_owners(laid: &mut Overlaid, routing: &RoutingConfig, now: Timestamp, keeps_records: bool) {
+fn delete_routes(laid: &mut Overlaid, routing: &RoutingConfig, now: Timestamp, keeps_records: bool) {
     laid.objects.retain(|(kind, _), object| {
         let Some(source) = RouteSource::of(kind) else { return true };
         if *kind != GATEWAY.kind && !source.is_prepared(object, &routing.sources) {
-            return source.owner.is_optional;
+            return source.route.is_optional;
         }
         object.metadata.deletion_timestamp.get_or_insert(now);
         if keeps_records {
@@ -195,16 +195,16 @@ fn delete_owners(laid: &mut Overlaid, routing: &RoutingConfig, now: Timestamp, k
     });
 }
 
-/// Drops the owners that another operator may serve: those whose class refers to a Tunnel, and Ingresses of another
+/// Drops the routes that another operator may serve: those whose class refers to a Tunnel, and Ingresses of another
 /// class that have a tunnel's address.
 fn keep_default_tunnel(laid: &mut Overlaid, routing: &RoutingConfig) {
     let topology = Topology::of(routing, &laid.objects);
     drop_gateways(laid, &topology.gateways_through(|it| matches!(it, Selection::Tunnel(_))));
-    laid.objects.retain(|(kind, _), owner| {
-        let Some(source) = RouteSource::of(kind).filter(|it| !it.owner.is_optional) else { return true };
-        (source.select)(owner, &topology).iter().all(|one| match one.selection {
+    laid.objects.retain(|(kind, _), route| {
+        let Some(source) = RouteSource::of(kind).filter(|it| !it.route.is_optional) else { return true };
+        (source.select)(route, &topology).iter().all(|one| match one.selection {
             Selection::Tunnel(_) | Selection::NoTunnel(_) | Selection::Pending => false,
-            Selection::Foreign => addressed_tunnel(source, owner).is_none(),
+            Selection::Foreign => addressed_tunnel(source, route).is_none(),
             // No operator serves an Ingress whose class was deleted.
             Selection::ClassMissing | Selection::DefaultTunnel | Selection::Unknown(_) => true,
         })
@@ -220,8 +220,8 @@ fn drop_gateways(laid: &mut Overlaid, gateways: &BTreeSet<Key>) {
 }
 
 /// The ID of the tunnel in the status address of an Ingress or a Gateway.
-fn addressed_tunnel<'o>(source: &RouteSource, owner: &'o Resource) -> Option<&'o str> {
-    let address = (source.address)(owner).or(owner.status_str("/addresses/0/value"))?;
+fn addressed_tunnel<'o>(source: &RouteSource, route: &'o Resource) -> Option<&'o str> {
+    let address = (source.address)(route).or(route.status_str("/addresses/0/value"))?;
     address.strip_suffix(TUNNEL_DOMAIN)?.strip_suffix('.')
 }
 

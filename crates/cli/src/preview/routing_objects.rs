@@ -15,7 +15,7 @@ use plan::routing::model::{Objects, Role, RoutingConfig, SERVICE, Selection, Wat
 use plan::routing::source::gateway::objects::{GATEWAY, HTTP_ROUTE, REFERENCE_GRANT};
 use plan::routing::source::ingress::INGRESS_CLASS;
 use plan::routing::source::{RouteSource, Topology};
-use plan::{MemberId, OwnerKey};
+use plan::{MemberId, RouteKey};
 use serde_json::{Value, json};
 
 use super::routes::label;
@@ -85,7 +85,7 @@ pub(crate) struct Overlaid {
     pub(crate) changed: BTreeSet<(&'static str, Key)>,
     /// The routes that a manifest affects, directly or through their class or Service, each with the location of
     /// that manifest.
-    pub(crate) named: BTreeMap<OwnerKey, Location>,
+    pub(crate) named: BTreeMap<RouteKey, Location>,
 }
 
 impl Overlaid {
@@ -188,37 +188,37 @@ impl Overlaid {
         }
     }
 
-    /// Records the owners that a manifest affects: the object itself, those that depend on it, and the Gateways that
+    /// Records the routes that a manifest affects: the object itself, those that depend on it, and the Gateways that
     /// publish it.
     fn name(&mut self, of: Watched, key: &Key, location: &Location) {
         if let Some(source) = RouteSource::of(of.kind) {
             self.named.insert(source.key(key.clone()), location.clone());
         }
         let mut affected =
-            if of.role == Role::Owner { self.publishers(of, key) } else { self.users(of, key) };
+            if of.role == Role::Route { self.publishers(of, key) } else { self.users(of, key) };
         for gateway in affected.clone().iter().filter(|it| of.role == Role::Class && it.kind == GATEWAY.kind)
         {
             affected.extend(self.users(GATEWAY, &gateway.key()));
         }
-        for owner in affected {
-            self.named.entry(owner).or_insert_with(|| location.clone());
+        for route in affected {
+            self.named.entry(route).or_insert_with(|| location.clone());
         }
     }
 
-    /// The owners that reference an object, or that need a ReferenceGrant in its namespace.
-    fn users(&self, of: Watched, key: &Key) -> Vec<OwnerKey> {
-        let uses = |(source, owner): &(&RouteSource, &Resource)| match of.kind == REFERENCE_GRANT.kind {
+    /// The routes that reference an object, or that need a ReferenceGrant in its namespace.
+    fn users(&self, of: Watched, key: &Key) -> Vec<RouteKey> {
+        let uses = |(source, route): &(&RouteSource, &Resource)| match of.kind == REFERENCE_GRANT.kind {
             true => {
-                owner.metadata.namespace != key.namespace
-                    && (source.references)(owner, SERVICE).iter().any(|it| it.namespace == key.namespace)
+                route.metadata.namespace != key.namespace
+                    && (source.references)(route, SERVICE).iter().any(|it| it.namespace == key.namespace)
             }
-            false => (source.references)(owner, of).contains(key),
+            false => (source.references)(route, of).contains(key),
         };
-        owners(&self.objects).filter(uses).map(|(source, owner)| source.key(owner.key())).collect()
+        all_routes(&self.objects).filter(uses).map(|(source, route)| source.key(route.key())).collect()
     }
 
     /// The published Gateways that a route references, now or in the cluster.
-    fn publishers(&self, of: Watched, key: &Key) -> Vec<OwnerKey> {
+    fn publishers(&self, of: Watched, key: &Key) -> Vec<RouteKey> {
         let (Some(source), name) = (RouteSource::of(of.kind), (of.kind, key.clone())) else {
             return Vec::new();
         };
@@ -227,7 +227,7 @@ impl Overlaid {
             before.iter().chain(self.objects.get(&name)).flat_map(|it| (source.references)(it, GATEWAY));
         let gateways = parents.filter_map(|key| self.objects.get(&(GATEWAY.kind, key)));
         let published = gateways.filter(|it| it.annotation(PUBLISH_THROUGH).is_some());
-        published.map(|it| owner_key(GATEWAY, it.key())).collect()
+        published.map(|it| route_key(GATEWAY, it.key())).collect()
     }
 
     /// Records that the labels of a Namespace change, by which listeners may select its routes.
@@ -245,8 +245,8 @@ impl Overlaid {
         let gateways = self.objects.iter().filter(|((kind, _), _)| *kind == GATEWAY.kind);
         for ((kind, key), _) in gateways.filter(|(_, gateway)| gateway.annotation(PUBLISH_THROUGH).is_some())
         {
-            let owner = OwnerKey { kind, namespace: key.namespace.clone(), name: key.name.clone() };
-            self.named.entry(owner).or_insert_with(|| location.clone());
+            let route = RouteKey { kind, namespace: key.namespace.clone(), name: key.name.clone() };
+            self.named.entry(route).or_insert_with(|| location.clone());
         }
     }
 
@@ -283,7 +283,7 @@ impl Overlaid {
 
     /// The merged objects, as input for the dry run.
     pub(crate) fn traffic(&self, extent: Extent) -> RoutingObjects {
-        let named = self.named.keys().map(|owner| (owner.kind, owner.key()));
+        let named = self.named.keys().map(|route| (route.kind, route.key()));
         let replaced = resources(named.filter_map(|name| self.live.objects.get_key_value(&name)));
         RoutingObjects {
             objects: Some(self.objects.clone()),
@@ -306,13 +306,13 @@ impl Overlaid {
     /// A note that names the routes of the default tunnel, if the plan was given none and so leaves them out.
     pub(crate) fn omitted(&self, config: &RoutingConfig) -> Option<String> {
         let topology = Topology::of(config, &self.objects);
-        let omitted = owners(&self.objects).filter(|(source, owner)| {
+        let omitted = all_routes(&self.objects).filter(|(source, route)| {
             config.flags.is_none()
-                && (source.select)(owner, &topology)
+                && (source.select)(route, &topology)
                     .iter()
                     .any(|one| one.selection == Selection::DefaultTunnel)
         });
-        let names: Vec<String> = omitted.map(|(source, owner)| label(&source.key(owner.key()))).collect();
+        let names: Vec<String> = omitted.map(|(source, route)| label(&source.key(route.key()))).collect();
         (!names.is_empty()).then(|| format!(
             "the plan leaves out the Ingresses of the default tunnel ({}); to include them, pass \
              --cloudflare-tunnel-name, with --cloudflare-account-id and CLOUDFLARE_API_TOKEN or with --cloudflare-account",
@@ -328,9 +328,9 @@ impl Overlaid {
         }
         let before = resources(&self.live.objects);
         let gateways = Topology::of(config, &before).gateways_through(|it| *it == Selection::DefaultTunnel);
-        owners(&before).filter(|(source, it)| self.named.contains_key(&source.key(it.key()))).any(
+        all_routes(&before).filter(|(source, it)| self.named.contains_key(&source.key(it.key()))).any(
             |(source, it)| {
-                source.owner.kind == GATEWAY.kind && gateways.contains(&it.key())
+                source.route.kind == GATEWAY.kind && gateways.contains(&it.key())
                     || !(source.references)(it, GATEWAY).is_disjoint(&gateways)
             },
         )
@@ -338,12 +338,12 @@ impl Overlaid {
 
     /// Whether there is any route.
     pub(crate) fn has_routes(&self) -> bool {
-        owners(&self.objects).next().is_some()
+        all_routes(&self.objects).next().is_some()
     }
 }
 
 /// The objects that declare hosts, each with its source.
-pub(crate) fn owners(objects: &Objects) -> impl Iterator<Item = (&'static RouteSource, &Resource)> {
+pub(crate) fn all_routes(objects: &Objects) -> impl Iterator<Item = (&'static RouteSource, &Resource)> {
     objects.iter().filter_map(|((kind, _), object)| Some((RouteSource::of(kind)?, object)))
 }
 
@@ -351,8 +351,8 @@ fn resources<'l>(live: impl IntoIterator<Item = (&'l (&'static str, Key), &'l Ob
     live.into_iter().map(|(name, object)| (name.clone(), object.clone().into())).collect()
 }
 
-pub(crate) fn owner_key(of: Watched, Key { namespace, name }: Key) -> OwnerKey {
-    OwnerKey { namespace, name, kind: of.kind }
+pub(crate) fn route_key(of: Watched, Key { namespace, name }: Key) -> RouteKey {
+    RouteKey { namespace, name, kind: of.kind }
 }
 
 /// The namespace and name of a manifest's object.

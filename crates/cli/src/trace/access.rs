@@ -64,7 +64,7 @@ pub(super) fn link(
     }
     let check = probe.rule.map(|it| &it.json["originRequest"]["access"]).filter(|it| it["required"] == true);
     let closed = probe.rule.filter(|it| it.is_protected && check.is_none()).and_then(|rule| {
-        let notices = hosts.notices(rule.owner.as_ref()?, as_text(&rule.json["hostname"]));
+        let notices = hosts.notices(rule.route.as_ref()?, as_text(&rule.json["hostname"]));
         notices.into_iter().find(|it| it.0 == Reason::AccessNotReady).map(|it| State::Broken.because(it.1))
     });
     let covering = Vec::from_iter(addresses.iter().filter(|it| covers(it.text, host, &probe.start)));

@@ -31,7 +31,7 @@ pub(super) fn kept() -> Link {
 pub(super) fn links(hosts: &Hosts<'_>, host: &str, entry: &Entry<'_>) -> Vec<Link> {
     let snapshot = hosts.snapshot;
     let Some((id, route)) =
-        entry.owners.first().and_then(|it| Some((&it.id, snapshot.get(it.id.kind, &it.id.key)?)))
+        entry.routes.first().and_then(|it| Some((&it.id, snapshot.get(it.id.kind, &it.id.key)?)))
     else {
         return Vec::new();
     };

@@ -45,10 +45,10 @@ struct Reported<'h> {
 
 impl<'h> Reported<'h> {
     fn of(hosts: &'h Hosts<'_>, host: &str, entry: &Entry<'_>) -> Self {
-        let Some(owner) = entry.owners.first() else { return Self::default() };
-        let all = hosts.reports(&owner.id, host);
+        let Some(route) = entry.routes.first() else { return Self::default() };
+        let all = hosts.reports(&route.id, host);
         let current = Vec::from_iter(all.iter().copied().take_while(|it| it.0 != Reason::CloudflareSynced));
-        Self { is_synced: current.len() < all.len(), current, all, was_served: owner.was_served }
+        Self { is_synced: current.len() < all.len(), current, all, was_served: route.was_served }
     }
 
     /// Judges the newest of these reports that has one of the reasons.
@@ -65,7 +65,7 @@ pub(super) fn resolve(hosts: &Hosts<'_>, host: &str) -> Resolution {
             || it.balancers.iter().copied().any(balancer::is_serving)
             || !it.publications.is_empty()
             || !it.domains.is_empty()
-            || it.owners.iter().any(|it| it.manages_dns)
+            || it.routes.iter().any(|it| it.manages_dns)
     });
     let found = with_record.or_else(|| hosts.covering(host).next());
     let (name, entry) = found.map_or((host, &none), |(name, it)| (name.as_str(), it));
@@ -170,7 +170,7 @@ fn dns(hosts: &Hosts<'_>, host: &str, entry: &Entry<'_>, reported: &Reported<'_>
     let mut to = Resolution::default();
     if !entry.records.is_empty() {
         to = records(hosts, entry);
-    } else if let Some(owner) = entry.owners.iter().find(|it| it.manages_dns) {
+    } else if let Some(route) = entry.routes.iter().find(|it| it.manages_dns) {
         let health = conflict.or(snapshot.unknown(&[EVENT])).unwrap_or(match reported.is_synced {
             true => Health::OK,
             false => {
@@ -178,8 +178,8 @@ fn dns(hosts: &Hosts<'_>, host: &str, entry: &Entry<'_>, reported: &Reported<'_>
             }
         });
         to.links.push(Step::DNS.link("CNAME to the tunnel", health));
-        to.is_proxied = (!hosts.held.contains_key(&owner.id)).then_some(true);
-        to.tunnel = Some(owner.tunnel.clone());
+        to.is_proxied = (!hosts.held.contains_key(&route.id)).then_some(true);
+        to.tunnel = Some(route.tunnel.clone());
     }
     published(hosts, entry, &mut to);
     for (kind, domain) in &entry.domains {
@@ -265,12 +265,12 @@ fn records(hosts: &Hosts<'_>, entry: &Entry<'_>) -> Resolution {
         // A published Gateway does not show the default tunnel's address.
         let may_be_default =
             content.ends_with(TUNNEL_DOMAIN) && hosts.tunnels.values().all(|it| *it != TunnelSource::Default);
-        let mut used = entry.owners.iter().map(|it| it.tunnel.clone());
+        let mut used = entry.routes.iter().map(|it| it.tunnel.clone());
         let tunnel = tunnel.or(used.find(|it| may_be_default && *it == TunnelSource::Default));
         let is_elsewhere = entry.rules.iter().all(|it| Some(&it.tunnel) != tunnel.as_ref());
-        let health = match entry.rules.iter().find_map(|it| it.owner.as_ref()).filter(|_| is_elsewhere) {
-            Some(owner) => snapshot.unknown(&[PARAMETERS_KIND]).unwrap_or(State::Broken.because(format!(
-                "it does not point at the tunnel of {owner}; point it there, or delete one of the two"
+        let health = match entry.rules.iter().find_map(|it| it.route.as_ref()).filter(|_| is_elsewhere) {
+            Some(route) => snapshot.unknown(&[PARAMETERS_KIND]).unwrap_or(State::Broken.because(format!(
+                "it does not point at the tunnel of {route}; point it there, or delete one of the two"
             ))),
             None if is_proxied => State::Ok.because("proxied"),
             None if tunnel.is_some() => {

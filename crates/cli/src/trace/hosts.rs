@@ -13,11 +13,11 @@ use kinds::{Kind, Reason, Resource, names};
 use plan::model::Verdict;
 use plan::routing::index::TunnelSource;
 use plan::routing::index::view::{Routed, RoutingView};
-use plan::routing::model::{HoldReason, Notice, OwnerState, PathReport, SERVICE, covering, zone_kind};
+use plan::routing::model::{HoldReason, Notice, PathReport, RouteState, SERVICE, covering, zone_kind};
 use plan::routing::source::ingress::INGRESS;
 use plan::routing::source::was_served;
 use plan::routing::tunnel::rules::assemble;
-use plan::{MemberId, OwnerKey};
+use plan::{MemberId, RouteKey};
 use serde_json::{Value, json};
 
 use super::aliases::Aliases;
@@ -50,7 +50,7 @@ pub(super) struct Entry<'s> {
     /// Each with the host of its pattern.
     pub(super) workers: Vec<(String, &'s Resource)>,
     /// Oldest first.
-    pub(super) owners: Vec<Owner>,
+    pub(super) routes: Vec<HostRoute>,
     pub(super) paths: Vec<(MemberId, PathReport)>,
     pub(super) rules: Vec<Rule>,
     /// The Ingresses and routes that kflare does not serve, each with whether it seems meant to.
@@ -60,7 +60,7 @@ pub(super) struct Entry<'s> {
 }
 
 /// An Ingress, HTTPRoute or published Gateway that kflare serves.
-pub(super) struct Owner {
+pub(super) struct HostRoute {
     pub(super) id: MemberId,
     pub(super) tunnel: TunnelSource,
     pub(super) manages_dns: bool,
@@ -71,10 +71,10 @@ pub(super) struct Owner {
 pub(super) struct Rule {
     pub(super) tunnel: TunnelSource,
     pub(super) position: usize,
-    pub(super) owner: Option<MemberId>,
+    pub(super) route: Option<MemberId>,
     /// The rule in cloudflared's format.
     pub(super) json: Value,
-    /// Whether its owner asks for Access.
+    /// Whether its route asks for Access.
     pub(super) is_protected: bool,
 }
 
@@ -87,11 +87,11 @@ pub(crate) struct Hosts<'s> {
     pub(super) tunnels: BTreeMap<String, TunnelSource>,
     pub(super) aliases: Aliases,
     pub(super) private: Vec<PrivateRoute<'s>>,
-    /// The problems of each owner's manifest.
+    /// The problems of each route's manifest.
     notices: BTreeMap<MemberId, Warnings>,
-    /// What the operator has said about each owner in conditions and Events, newest first.
+    /// What the operator has said about each route in conditions and Events, newest first.
     reports: BTreeMap<MemberId, Warnings>,
-    /// The owners whose rules in Cloudflare may differ from their manifests.
+    /// The routes whose rules in Cloudflare may differ from their manifests.
     pub(super) held: BTreeMap<MemberId, Health>,
 }
 
@@ -121,7 +121,7 @@ impl<'s> Hosts<'s> {
             snapshot.all(kind.name).for_each(|it| hosts.add_resource(kind, it));
         }
         hosts.add_configurations();
-        hosts.add_owners(snapshot.view());
+        hosts.add_routes(snapshot.view());
         published::add(&mut hosts);
         let with_target = |(host, entry): (&String, _)| Some((host.clone(), cname_target(snapshot, entry)?));
         hosts.aliases = Aliases::new(hosts.entries.iter().filter_map(with_target).collect());
@@ -210,27 +210,27 @@ impl<'s> Hosts<'s> {
                     let link = Step::Route.link(&id, health.clone());
                     self.entry(as_text(&json["hostname"])).unserved.push((link, true));
                 } else {
-                    let (tunnel, owner) = (TunnelSource::Tunnel(tunnel.clone()), Some(id.clone()));
-                    self.add_rule(Rule { tunnel, position, owner, json, is_protected: false });
+                    let (tunnel, route) = (TunnelSource::Tunnel(tunnel.clone()), Some(id.clone()));
+                    self.add_rule(Rule { tunnel, position, route, json, is_protected: false });
                 }
             }
             self.held.insert(id, health);
         }
     }
 
-    fn add_notices(&mut self, notices: impl IntoIterator<Item = (OwnerKey, Notice)>) {
-        for (owner, notice) in notices.into_iter().filter(|(_, it)| it.blocks_sync()) {
-            self.notices.entry(owner.member()).or_default().add(notice.reason(), notice.to_string());
+    fn add_notices(&mut self, notices: impl IntoIterator<Item = (RouteKey, Notice)>) {
+        for (route, notice) in notices.into_iter().filter(|(_, it)| it.blocks_sync()) {
+            self.notices.entry(route.member()).or_default().add(notice.reason(), notice.to_string());
         }
     }
 
-    fn add_reports(&mut self, id: &MemberId, owner: &Resource) {
-        let conditions = self.snapshot.conditions(owner).into_iter();
+    fn add_reports(&mut self, id: &MemberId, route: &Resource) {
+        let conditions = self.snapshot.conditions(route).into_iter();
         let synced = conditions.filter(|it| it["type"] == names::gateway::SYNCED);
         let mut reports = Warnings::default();
         for (reason, message) in synced
             .map(|it| (as_text(&it["reason"]), as_text(&it["message"])))
-            .chain(self.snapshot.events.of(owner))
+            .chain(self.snapshot.events.of(route))
         {
             if let Some(reason) = Reason::named(reason) {
                 reports.add(reason, message.to_owned());
@@ -239,13 +239,13 @@ impl<'s> Hosts<'s> {
         self.reports.insert(id.clone(), reports);
     }
 
-    fn add_owners(&mut self, mut view: RoutingView) {
+    fn add_routes(&mut self, mut view: RoutingView) {
         self.add_notices(view.apart.drain(..));
-        view.exposed.sort_by(|a, b| a.exposed.owner.cmp(&b.exposed.owner));
+        view.exposed.sort_by(|a, b| a.exposed.route.cmp(&b.exposed.route));
         let mut tunnels = BTreeSet::new();
         for Routed { source, exposed } in &mut view.exposed {
             let exposed = Arc::make_mut(exposed);
-            let (key, id) = (&exposed.owner.key, exposed.owner.key.member());
+            let (key, id) = (&exposed.route.key, exposed.route.key.member());
             self.add_notices(exposed.notices.iter().map(|it| (key.clone(), it.clone())));
             let of_class =
                 view.class_tunnels.get(key).cloned().map_or(TunnelSource::Default, TunnelSource::Tunnel);
@@ -258,15 +258,15 @@ impl<'s> Hosts<'s> {
             {
                 self.tunnels.insert(address, TunnelSource::Default);
             }
-            // Only Cloudflare has the rules of a held owner, so those of its manifest are shown.
-            let standing = std::mem::replace(&mut exposed.standing, OwnerState::Served);
+            // Only Cloudflare has the rules of a held route, so those of its manifest are shown.
+            let standing = std::mem::replace(&mut exposed.standing, RouteState::Served);
             let object = self.snapshot.get(id.kind, &id.key);
             let was_served = object.is_some_and(|it| was_served(id.kind, it, std::iter::once(&*exposed)));
             object.iter().for_each(|it| self.add_reports(&id, it));
             let held = self.hold(&id, &standing, was_served);
             self.held.extend(held.map(|it| (id.clone(), it)));
             for host in exposed.hosts.iter().flatten() {
-                self.entry(host).owners.push(Owner {
+                self.entry(host).routes.push(HostRoute {
                     id: id.clone(),
                     tunnel: tunnel.clone(),
                     manages_dns: exposed.wants_record(host),
@@ -280,11 +280,11 @@ impl<'s> Hosts<'s> {
             let assembled = assemble(&view.through(&tunnel), &[], &BTreeMap::new(), domain);
             self.add_notices(assembled.notices);
             for (position, rule) in assembled.rules.iter().enumerate() {
-                let (owner, json) = (rule.owner().map(OwnerKey::member), rule.to_json());
+                let (route, json) = (rule.route().map(RouteKey::member), rule.to_json());
                 self.add_rule(Rule {
                     tunnel: tunnel.clone(),
                     position,
-                    owner,
+                    route,
                     json,
                     is_protected: rule.is_protected,
                 });
@@ -292,9 +292,9 @@ impl<'s> Hosts<'s> {
         }
     }
 
-    fn hold(&self, owner: &MemberId, standing: &OwnerState, was_served: bool) -> Option<Health> {
-        let lacks_address = owner.kind == INGRESS.kind && !was_served;
-        let reported = self.reports.get(owner).and_then(Warnings::first);
+    fn hold(&self, route: &MemberId, standing: &RouteState, was_served: bool) -> Option<Health> {
+        let lacks_address = route.kind == INGRESS.kind && !was_served;
+        let reported = self.reports.get(route).and_then(Warnings::first);
         let failure = reported.filter(|(reason, _)| *reason == Reason::CloudflareSyncFailed);
         let unreconciled =
             failure.map_or(State::Broken.because(NOT_RECONCILED), |it| warnings::health(it, was_served));
@@ -302,18 +302,18 @@ impl<'s> Hosts<'s> {
         Some(match standing {
             _ if self.snapshot.installation.config.settings.observes_only => State::Warning
                 .because("changes are not applied, because the operator runs with --observe-only"),
-            OwnerState::Served if lacks_address => unreconciled,
-            OwnerState::Served => return None,
-            OwnerState::Going => State::Warning.because("being deleted"),
-            OwnerState::Held(HoldReason::Paused) => state.because(format!(
+            RouteState::Served if lacks_address => unreconciled,
+            RouteState::Served => return None,
+            RouteState::Going => State::Warning.because("being deleted"),
+            RouteState::Held(HoldReason::Paused) => state.because(format!(
                 "paused or observed, so changes are not applied; remove annotation {} or {}",
                 names::PAUSED,
                 names::MANAGEMENT_POLICY
             )),
-            OwnerState::Held(HoldReason::MissingFinalizer) => unreconciled,
-            OwnerState::Held(_) => {
+            RouteState::Held(HoldReason::MissingFinalizer) => unreconciled,
+            RouteState::Held(_) => {
                 self.snapshot.unknown(&[PARAMETERS_KIND, SERVICE.kind]).unwrap_or_else(|| {
-                    let notice = self.notices.get(owner).and_then(Warnings::first);
+                    let notice = self.notices.get(route).and_then(Warnings::first);
                     notice.map_or(unreconciled, |(reason, why)| {
                         judged(Verdict::of_warning(reason, why, was_served), was_served, why)
                     })
@@ -322,14 +322,14 @@ impl<'s> Hosts<'s> {
         })
     }
 
-    /// The problems of an owner's manifest that concern this host, or no particular one.
-    pub(super) fn notices(&self, owner: &MemberId, host: &str) -> Vec<(Reason, &str)> {
-        self.notices.get(owner).map(|it| it.of(host)).unwrap_or_default()
+    /// The problems of a route's manifest that concern this host, or no particular one.
+    pub(super) fn notices(&self, route: &MemberId, host: &str) -> Vec<(Reason, &str)> {
+        self.notices.get(route).map(|it| it.of(host)).unwrap_or_default()
     }
 
     /// The same for what the operator has reported, newest first. It includes the Events for being in sync.
-    pub(super) fn reports(&self, owner: &MemberId, host: &str) -> Vec<(Reason, &str)> {
-        self.reports.get(owner).map(|it| it.of(host)).unwrap_or_default()
+    pub(super) fn reports(&self, route: &MemberId, host: &str) -> Vec<(Reason, &str)> {
+        self.reports.get(route).map(|it| it.of(host)).unwrap_or_default()
     }
 }
 

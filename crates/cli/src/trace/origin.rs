@@ -86,21 +86,21 @@ pub(super) fn connector(snapshot: &Snapshot, source: &TunnelSource) -> Link {
     Step::Connector.link("cloudflared", snapshot.unknown(&[DEPLOYMENT]).unwrap_or(health))
 }
 
-/// The links for the owner of a rule and for its backend.
-pub(super) fn route(hosts: &Hosts<'_>, rule: &Rule, owner: &MemberId) -> Vec<Link> {
+/// The links for the route of a rule and for its backend.
+pub(super) fn route(hosts: &Hosts<'_>, rule: &Rule, route: &MemberId) -> Vec<Link> {
     let (snapshot, host, url) =
         (hosts.snapshot, as_text(&rule.json["hostname"]), as_text(&rule.json["service"]));
     let entry = hosts.entries.get(host);
-    let mut health = hosts.held.get(owner).cloned().unwrap_or(Health::OK);
+    let mut health = hosts.held.get(route).cloned().unwrap_or(Health::OK);
     let unapplied = "the operator has no available Pod, so changes are not applied; run `kflare check`";
     health =
         health.or_worse(super::tree::stopped_operator(snapshot).map(|_| State::Warning.because(unapplied)));
-    // An owner that lost the path or the host has no link of its own.
-    for other in entry.iter().flat_map(|it| &it.owners) {
+    // A route that lost the path or the host has no link of its own.
+    for other in entry.iter().flat_map(|it| &it.routes) {
         let notices = hosts.notices(&other.id, host).into_iter();
         let notices =
             notices.filter(|it| ![Reason::BackendUnavailable, Reason::AccessNotReady].contains(&it.0));
-        let elsewhere = (other.tunnel != rule.tunnel && other.id != *owner).then(|| {
+        let elsewhere = (other.tunnel != rule.tunnel && other.id != *route).then(|| {
             "it gets no requests, because DNS points at this tunnel; use one class for the host".to_owned()
         });
         health = health.or_worse(
@@ -111,32 +111,33 @@ pub(super) fn route(hosts: &Hosts<'_>, rule: &Rule, owner: &MemberId) -> Vec<Lin
         );
     }
     let last = match url.strip_prefix("http_status:") {
-        Some(status) => fixed_response(hosts, rule, owner, status),
+        Some(status) => fixed_response(hosts, rule, route, status),
         None => backend(snapshot, url, &rule.tunnel),
     };
-    let mut links = vec![Step::Route.link(owner, health), last];
-    for route in entry.iter().filter(|_| owner.kind == GATEWAY.kind).flat_map(|it| &it.published) {
-        let parents =
-            as_items(&route.status["parents"]).iter().filter(|it| it["parentRef"]["name"] == *owner.key.name);
+    let mut links = vec![Step::Route.link(route, health), last];
+    for published in entry.iter().filter(|_| route.kind == GATEWAY.kind).flat_map(|it| &it.published) {
+        let parents = as_items(&published.status["parents"])
+            .iter()
+            .filter(|it| it["parentRef"]["name"] == *route.key.name);
         let failures = parents.flat_map(|it| as_items(&it["conditions"]).iter()).filter(|it| {
             it["status"] == "False" && ["Accepted", "ResolvedRefs"].contains(&as_text(&it["type"]))
         });
         links.push(Step::Route.link(
-            format!("{} {}", HTTP_ROUTE.kind, route.key()),
+            format!("{} {}", HTTP_ROUTE.kind, published.key()),
             Health::OK.or_worse(failures.map(failure)),
         ));
-        let services = references(HTTP_ROUTE.kind, route, SERVICE);
+        let services = references(HTTP_ROUTE.kind, published, SERVICE);
         links.extend(services.iter().map(|it| Step::Service.link(it, service(snapshot, it, None))));
     }
     links
 }
 
 /// Explains a rule that cloudflared answers itself.
-fn fixed_response(hosts: &Hosts<'_>, rule: &Rule, owner: &MemberId, status: &str) -> Link {
+fn fixed_response(hosts: &Hosts<'_>, rule: &Rule, route: &MemberId, status: &str) -> Link {
     let (host, path) =
         (as_text(&rule.json["hostname"]), Path::of_expression(rule.json["path"].as_str()).text);
     let mut paths =
-        hosts.matching(host).flat_map(|it| &it.paths).filter(|(id, it)| id == owner && it.host == host);
+        hosts.matching(host).flat_map(|it| &it.paths).filter(|(id, it)| id == route && it.host == host);
     let why = match paths
         .find(|(_, it)| it.path.trim_end_matches('/') == path.trim_end_matches('/'))
         .map(|it| &it.1.outcome)
@@ -147,7 +148,7 @@ fn fixed_response(hosts: &Hosts<'_>, rule: &Rule, owner: &MemberId, status: &str
         }
         Some(PathOutcome::Leads(_)) => None,
         None => hosts
-            .notices(owner, host)
+            .notices(route, host)
             .into_iter()
             .rfind(|it| {
                 [Reason::BackendUnavailable, Reason::PathRefused, Reason::RuleSkipped].contains(&it.0)
@@ -158,7 +159,7 @@ fn fixed_response(hosts: &Hosts<'_>, rule: &Rule, owner: &MemberId, status: &str
         return Step::Origin.link(format!("HTTP {status}"), State::Unchecked.because(""));
     };
     if !why.contains("; ") {
-        why += &format!("; correct the {} or the Service", owner.kind);
+        why += &format!("; correct the {} or the Service", route.kind);
     }
     match hosts.snapshot.unknown(&[SERVICE.kind]) {
         Some(unknown) => Step::Service.link("backend", unknown),

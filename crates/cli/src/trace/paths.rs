@@ -54,7 +54,7 @@ impl<'h> Probe<'h> {
 
 /// Whether a rule does more than reject requests that no route matches.
 fn serves(rule: &Rule) -> bool {
-    rule.owner.is_some() && rule.json["service"] != NOT_FOUND
+    rule.route.is_some() && rule.json["service"] != NOT_FOUND
 }
 
 /// Traces one path of a host, or all.
@@ -75,17 +75,17 @@ pub(crate) fn host(hosts: &Hosts<'_>, name: &str, path: Option<&str>) -> Host {
 
 /// Returns a Warning that takes down a part of the host that no rule stands for, such as a path that was skipped.
 fn other_outage(hosts: &Hosts<'_>, name: &str) -> Option<Link> {
-    hosts.entries.get(name)?.owners.iter().find_map(|owner| {
+    hosts.entries.get(name)?.routes.iter().find_map(|route| {
         let current =
-            hosts.reports(&owner.id, name).into_iter().take_while(|it| it.0 != Reason::CloudflareSynced);
+            hosts.reports(&route.id, name).into_iter().take_while(|it| it.0 != Reason::CloudflareSynced);
         // The links of the zone and the connector know more than these Events.
         let current =
             current.filter(|it| ![Reason::ZoneNotActive, Reason::ConnectorUnavailable].contains(&it.0));
-        let mut all = hosts.notices(&owner.id, name).into_iter().chain(current);
+        let mut all = hosts.notices(&route.id, name).into_iter().chain(current);
         let outage = all.find_map(|it| {
-            Some(warnings::health(it, owner.was_served)).filter(|it| it.state == State::Broken)
+            Some(warnings::health(it, route.was_served)).filter(|it| it.state == State::Broken)
         });
-        Some(Step::Route.link(&owner.id, outage.filter(|_| hosts.snapshot.unread.is_empty())?))
+        Some(Step::Route.link(&route.id, outage.filter(|_| hosts.snapshot.unread.is_empty())?))
     })
 }
 
@@ -108,7 +108,7 @@ fn public(hosts: &Hosts<'_>, name: &str, path: Option<&str>) -> (Access, Vec<Tra
     };
     let is_routed = path.is_none() && probes.iter().any(|it| it.rule.is_some());
     let unknown = snapshot.unknown(&[INGRESS.kind, INGRESS_CLASS.kind, HTTP_ROUTE.kind, CONFIGURATION_KIND]);
-    let mut held = rules.iter().filter_map(|it| hosts.held.get(it.owner.as_ref()?));
+    let mut held = rules.iter().filter_map(|it| hosts.held.get(it.route.as_ref()?));
     let may_serve_more = super::tree::stopped_operator(snapshot).is_some()
         || unknown.is_some()
         || to.sync.is_some()
@@ -120,7 +120,7 @@ fn public(hosts: &Hosts<'_>, name: &str, path: Option<&str>) -> (Access, Vec<Tra
         let (has_worker, mut links) = (worker.is_some(), to.links.clone());
         links.extend(link.into_iter().chain(worker));
         let shared = links.len();
-        match (&to.tunnel, probe.rule.and_then(|it| Some((it, it.owner.as_ref()?)))) {
+        match (&to.tunnel, probe.rule.and_then(|it| Some((it, it.route.as_ref()?)))) {
             (None, _) => links.extend(to.origin.clone()),
             (Some(_), None) if has_worker && !snapshot.unread.contains_key(WORKER_ROUTE) => {}
             (Some(_), None) if is_routed && access == Access::Protected => continue,
@@ -130,7 +130,7 @@ fn public(hosts: &Hosts<'_>, name: &str, path: Option<&str>) -> (Access, Vec<Tra
                 let tunnel = origin::tunnel(snapshot, source);
                 links.push(Link { health: tunnel.health.or_worse(to.sync.clone()), ..tunnel });
                 links.push(origin::connector(snapshot, source));
-                links.extend(rule.into_iter().flat_map(|(rule, owner)| origin::route(hosts, rule, owner)));
+                links.extend(rule.into_iter().flat_map(|(rule, route)| origin::route(hosts, rule, route)));
                 links.extend((rule.is_none() && unknown.is_none()).then(|| no_route(hosts, name, &rules)));
             }
         }
@@ -197,8 +197,8 @@ fn probes<'h, 'p>(
 }
 
 fn no_route(hosts: &Hosts<'_>, name: &str, rules: &[&Rule]) -> Link {
-    let mut owners = hosts.entries.get(name).into_iter().flat_map(|it| &it.owners);
-    let skipped = owners.find_map(|it| {
+    let mut routes = hosts.entries.get(name).into_iter().flat_map(|it| &it.routes);
+    let skipped = routes.find_map(|it| {
         let found = hosts.notices(&it.id, name).into_iter().find(|it| it.0 != Reason::BackendUnavailable)?;
         Some(format!("{}: {}", it.id, found.1))
     });

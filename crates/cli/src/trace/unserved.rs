@@ -27,9 +27,9 @@ pub(super) fn add(hosts: &mut Hosts<'_>) {
         for host in declared_hosts(object) {
             let entry = hosts.entries.entry(host.to_owned()).or_default();
             let is_published =
-                entry.owners.iter().any(|it| it.id.kind == GATEWAY.kind && parents.contains(&it.id.key));
+                entry.routes.iter().any(|it| it.id.kind == GATEWAY.kind && parents.contains(&it.id.key));
             entry.published.extend(is_published.then_some(object));
-            if is_published || entry.owners.iter().any(|it| it.id == id) {
+            if is_published || entry.routes.iter().any(|it| it.id == id) {
                 continue;
             }
             let notice = hosts.notices(&id, host).pop();
@@ -53,8 +53,8 @@ pub(super) fn add(hosts: &mut Hosts<'_>) {
     }
 }
 
-pub(super) fn references(kind: &str, owner: &Resource, of: Watched) -> Vec<Key> {
-    RouteSource::of(kind).into_iter().flat_map(|it| (it.references)(owner, of)).collect()
+pub(super) fn references(kind: &str, route: &Resource, of: Watched) -> Vec<Key> {
+    RouteSource::of(kind).into_iter().flat_map(|it| (it.references)(route, of)).collect()
 }
 
 /// Returns the cause, and whether the Ingress seems meant for kflare.

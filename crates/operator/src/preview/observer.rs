@@ -8,7 +8,7 @@ use kinds::Resource;
 use kube::Client;
 use plan::routing::index::{GatewayApi, Index, observation};
 use plan::routing::model::watched::Watched;
-use plan::{Event, Lookup, OwnerKey, Request};
+use plan::{Event, Lookup, Request, RouteKey};
 use tokio::sync::watch;
 use tokio::time::Instant;
 
@@ -49,9 +49,9 @@ impl Observer {
         for pause in WARNING_REPEAT_FIRST.into_iter().chain(std::iter::repeat(WARNING_REPEAT)) {
             tokio::time::sleep(pause).await;
             let state = self.shared.lock();
-            for (kind, owner, event) in state.routing.iter().flat_map(Index::standing_warnings) {
+            for (kind, route, event) in state.routing.iter().flat_map(Index::standing_warnings) {
                 if let Some(of) = Watched::of(kind).filter(|_| self.lease.may_send()) {
-                    self.events.publish_as(&watched_resource(of), &owner, event);
+                    self.events.publish_as(&watched_resource(of), &route, event);
                 }
             }
         }
@@ -111,12 +111,12 @@ impl Observer {
             self.config.settings.observes_only,
             &sources,
         ) {
-            let Some((owner, of)) = observed.get(&key).zip(Watched::of(key.kind)) else { continue };
-            let before = published.get(&owner.metadata.uid).map_or(&[][..], Vec::as_slice);
+            let Some((route, of)) = observed.get(&key).zip(Watched::of(key.kind)) else { continue };
+            let before = published.get(&route.metadata.uid).map_or(&[][..], Vec::as_slice);
             for event in events.iter().filter(|event| !before.contains(event)) {
-                self.events.publish_as(&watched_resource(of), owner, event);
+                self.events.publish_as(&watched_resource(of), route, event);
             }
-            current.insert(owner.metadata.uid.clone(), events);
+            current.insert(route.metadata.uid.clone(), events);
         }
         current
     }
@@ -131,7 +131,7 @@ fn version(state: &State) -> Option<(u64, Vec<String>)> {
 }
 
 /// Copies the caches for a dry run. Also returns the observed routes.
-fn world(state: &State) -> (World, BTreeMap<OwnerKey, Resource>) {
+fn world(state: &State) -> (World, BTreeMap<RouteKey, Resource>) {
     let cache = &state.cache;
     let (objects, observed) = state.routing.as_ref().map(Index::as_managed).unwrap_or_default();
     let hides_gateways =

@@ -226,15 +226,15 @@ impl Sender {
             }
             Target::Secret => self.changed_metadata::<v1::Secret>(patch, &whole).await,
             Target::Lease => self.changed_metadata::<coordination::v1::Lease>(patch, &whole).await,
-            Target::Owner(_) => self.changed_owner(patch, None).await,
-            Target::OwnerStatus(_) => self.changed_owner(patch, Some(STATUS)).await,
+            Target::Route(_) => self.changed_route(patch, None).await,
+            Target::RouteStatus(_) => self.changed_route(patch, Some(STATUS)).await,
         }
     }
 
-    /// Patches an owner, and falls back to an update if the patch is forbidden. The RBAC roles of STRRL's ingress
+    /// Patches a route, and falls back to an update if the patch is forbidden. The RBAC roles of STRRL's ingress
     /// controller allow `update` but not `patch`. The patch includes a `resourceVersion`, so updating the merged object
     /// has the same effect and the same conflicts.
-    async fn changed_owner(&self, patch: &Patch, part: Option<&str>) -> Result<Resource, WriteError> {
+    async fn changed_route(&self, patch: &Patch, part: Option<&str>) -> Result<Resource, WriteError> {
         let of = Watched::of(patch.target.name()).ok_or(WriteError::NotSent(TransportFailure::Malformed))?;
         let (of, name) = (watched_resource(of), &patch.key.name);
         let api: Api<Object> = match patch.key.namespace.as_str() {

@@ -54,19 +54,19 @@ impl<'c> ReconcileContext<'c> {
     ) {
         let context = self.context;
         context.record(&changes, |kind, key| {
-            let owner = context.shared.lock().routing.as_ref()?.object(kind, key)?;
-            Some((watched_resource(Watched::of(kind)?), owner))
+            let route = context.shared.lock().routing.as_ref()?.object(kind, key)?;
+            Some((watched_resource(Watched::of(kind)?), route))
         });
         let is_of_records = self.member.kind == Projection::HostRecords.name();
         for change in changes.iter().filter(|change| is_of_records && change.is_confirmed) {
             self.metrics().wrote(record_operation(change.action), &change.object_type);
         }
         for (object, event) in events.iter().filter(|_| context.effects.overlay().is_none()) {
-            let Some(RouteSource { owner, .. }) = RouteSource::of_member(&self.member) else { break };
+            let Some(RouteSource { route, .. }) = RouteSource::of_member(&self.member) else { break };
             let (namespace, name, reason) =
                 (&object.metadata.namespace, &object.metadata.name, event.reason.name());
-            tracing::info!(namespace, name, reason, note = event.note, "published {} event", owner.kind);
-            context.publish(&watched_resource(*owner), object, event, may_repeat_events);
+            tracing::info!(namespace, name, reason, note = event.note, "published {} event", route.kind);
+            context.publish(&watched_resource(*route), object, event, may_repeat_events);
         }
         warnings.iter().for_each(|warning| self.warn(warning));
         if let Some(paths) = served_paths {

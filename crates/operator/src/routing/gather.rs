@@ -170,11 +170,11 @@ impl ReconcileContext<'_> {
             }
             ClusterQuery::ManagedFields => {
                 let Some(source) = RouteSource::of_member(&self.member) else { return Ok(Value::Null) };
-                let (Key { namespace, name }, of) = (&self.member.key, watched_resource(source.owner));
+                let (Key { namespace, name }, of) = (&self.member.key, watched_resource(source.route));
                 let api: Api<Object> = Api::namespaced_with(client, namespace, &of);
                 let doing = format!("read the {}", of.kind);
-                let owner = with_kubernetes_timeout(self, &doing, api.get_metadata_opt(name)).await?;
-                json!(owner.map(|owner| owner.metadata.managed_fields))
+                let route = with_kubernetes_timeout(self, &doing, api.get_metadata_opt(name)).await?;
+                json!(route.map(|route| route.metadata.managed_fields))
             }
         })
     }

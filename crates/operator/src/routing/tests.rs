@@ -125,9 +125,9 @@ fn sources(shared: &Shared) -> Vec<TunnelSource> {
     ["1", "2"].into_iter().filter_map(|id| state.routing.as_ref().unwrap().source_of(id).cloned()).collect()
 }
 
-fn owner(shared: &Shared, tunnel: &str) -> Lookup<String> {
+fn user_of(shared: &Shared, tunnel: &str) -> Lookup<String> {
     let state = shared.lock();
-    state.routing.as_ref().unwrap().owner(tunnel, &state.cache)
+    state.routing.as_ref().unwrap().user_of(tunnel, &state.cache)
 }
 
 fn of(name: &str) -> TunnelSource {
@@ -140,13 +140,13 @@ async fn each_tunnel_that_a_class_names_belongs_to_ingresses_and_no_other() {
     let shared = shared(false, &tunnels, &[(INGRESS_CLASS, class("one", "one"))]);
     assert_eq!(sources(&shared), [of("one")]);
     assert_eq!(
-        owner(&shared, "1"),
+        user_of(&shared, "1"),
         Lookup::Found(
             "HTTPRoutes or Ingresses use Tunnel edge/one, which an IngressClass or GatewayClass references"
                 .to_owned()
         )
     );
-    assert_eq!(owner(&shared, "2"), Lookup::Missing);
+    assert_eq!(user_of(&shared, "2"), Lookup::Missing);
 }
 
 #[tokio::test(start_paused = true)]
@@ -154,7 +154,7 @@ async fn tunnels_are_found_also_when_the_namespaces_are_listed_last() {
     let others = [(INGRESS_CLASS, class("one", "one"))];
     let shared = shared_without_namespaces(false, &[tunnel("one", "1", false, 1)], &others);
     assert!(sources(&shared).is_empty());
-    assert!(matches!(owner(&shared, "1"), Lookup::Unknown(_)));
+    assert!(matches!(user_of(&shared, "1"), Lookup::Unknown(_)));
     shared.lock().finish_namespaces_list(&BTreeSet::new());
     assert_eq!(sources(&shared), [of("one")]);
 }
@@ -163,11 +163,11 @@ async fn tunnels_are_found_also_when_the_namespaces_are_listed_last() {
 async fn a_tunnel_that_was_taken_stays_ours_until_the_record_of_it_goes() {
     let shared = shared(false, &[tunnel("one", "1", true, 1)], &[]);
     assert_eq!(sources(&shared), [of("one")], "its rules may still be ours");
-    assert!(matches!(owner(&shared, "1"), Lookup::Found(_)));
+    assert!(matches!(user_of(&shared, "1"), Lookup::Found(_)));
     let row = kinds::kind(PARAMETERS_KIND).unwrap();
     shared.lock().take(row, &tunnel("one", "1", false, 2), Source::Watch);
     assert!(sources(&shared).is_empty());
-    assert_eq!(owner(&shared, "1"), Lookup::Missing);
+    assert_eq!(user_of(&shared, "1"), Lookup::Missing);
 }
 
 #[tokio::test(start_paused = true)]
@@ -184,7 +184,7 @@ async fn a_record_of_another_tunnel_takes_nothing() {
 async fn whose_a_tunnel_is_nobody_knows_before_all_was_listed() {
     let cache = Cache::new(kinds::KINDS);
     let index = Index::new(config(false));
-    assert!(matches!(index.owner("1", &cache), Lookup::Unknown(_)));
+    assert!(matches!(index.user_of("1", &cache), Lookup::Unknown(_)));
     let member = MemberId { kind: PARAMETERS_KIND, key: Key::new("edge", "one") };
     assert_eq!(
         index.dependents(&member, &Cache::new(&[])),
@@ -197,7 +197,7 @@ async fn a_tunnel_of_the_flags_name_is_that_of_the_flags() {
     let shared = shared(true, &[tunnel("edge", "1", false, 1)], &[(INGRESS_CLASS, class("one", "edge"))]);
     assert!(sources(&shared).is_empty(), "the Tunnel is not managed a second time");
     assert_eq!(
-        owner(&shared, "1"),
+        user_of(&shared, "1"),
         Lookup::Found("HTTPRoutes or Ingresses use tunnel edge, which is the default tunnel".to_owned())
     );
 }

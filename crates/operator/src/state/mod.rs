@@ -45,7 +45,7 @@ pub struct State {
     /// What each DNSPublisher remembers. A reconcile takes it out while it runs.
     pub(crate) publishers: BTreeMap<MemberId, plan::publisher::Memory>,
     /// With `--host-ownership=namespace`: the object that each host of each publisher was last published for.
-    pub(crate) holders: BTreeMap<MemberId, BTreeMap<String, plan::OwnerKey>>,
+    pub(crate) holders: BTreeMap<MemberId, BTreeMap<String, plan::RouteKey>>,
     /// The hosts of each publisher that were down when it last read its zones.
     pub(crate) unpublished: BTreeMap<MemberId, Vec<DownHost>>,
     /// Without an owner ID: the warning about each list of records that shows a registry, by account ID and URI.

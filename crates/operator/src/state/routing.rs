@@ -130,7 +130,7 @@ impl State {
     pub fn rival(&self, unit: &UnitKey) -> Lookup<String> {
         match (unit, self.active_index()) {
             (UnitKey::Children { kind: CONFIGURATION_KIND, parent }, Some(index)) => {
-                index.owner(parent, &self.cache)
+                index.user_of(parent, &self.cache)
             }
             _ => Lookup::Missing,
         }

@@ -6,7 +6,7 @@ use kinds::hooks::external_dns::{HERITAGE, TYPES};
 use serde::Deserialize;
 
 use super::record::LiveRecord;
-use crate::OwnerKey;
+use crate::RouteKey;
 
 /// Stands for the record's type in a prefix or suffix.
 const TYPE: &str = "%{record_type}";
@@ -42,7 +42,7 @@ pub(crate) fn source_name(kind: &str) -> String {
 }
 
 /// The [`OwnershipTxt::resource`] of an object.
-pub(crate) fn resource(key: &OwnerKey) -> String {
+pub(crate) fn resource(key: &RouteKey) -> String {
     format!("{}/{key}", source_name(key.kind))
 }
 

@@ -176,9 +176,9 @@ pub enum Target {
     /// A core/v1 Secret. For a Secret that a user provides, kflare changes only the metadata.
     Secret,
     /// An object of this kind that declares hosts, such as an Ingress.
-    Owner(&'static str),
+    Route(&'static str),
     /// The status of such an object.
-    OwnerStatus(&'static str),
+    RouteStatus(&'static str),
     /// kflare's Lease, which records the ownership of the default tunnel.
     Lease,
 }
@@ -188,7 +188,7 @@ impl Target {
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
-            Self::Kind(kind) | Self::Owner(kind) | Self::OwnerStatus(kind) => kind,
+            Self::Kind(kind) | Self::Route(kind) | Self::RouteStatus(kind) => kind,
             Self::Secret => "Secret",
             Self::Lease => "Lease",
         }

@@ -1,6 +1,6 @@
 //! Defines the evidence that allows kflare to change or delete a DNS record of a route's host.
 
-use crate::OwnerKey;
+use crate::RouteKey;
 
 /// The evidence that kflare manages a CNAME record.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -35,5 +35,5 @@ pub enum Proof {
     /// The registry shows that the host moves between the tunnels of two clusters of this owner.
     BetweenClusters,
     /// This route requests adoption of the record.
-    Adoption(OwnerKey),
+    Adoption(RouteKey),
 }

@@ -24,7 +24,6 @@ pub(crate) mod merge_patch;
 pub mod message;
 pub mod namesakes;
 pub mod namespace_owner;
-pub mod owner;
 pub mod phase;
 pub mod policy;
 pub mod private_network;
@@ -35,6 +34,7 @@ pub mod received;
 pub mod request;
 pub mod resources;
 pub mod rollback;
+pub mod route_key;
 pub mod secret_content;
 pub(crate) mod secret_input;
 pub mod selector;
@@ -67,7 +67,6 @@ pub use self::host_owners::{HostZone, RouteHosts};
 pub(crate) use self::lag::recently_written;
 pub use self::message::{Event, listed, shortened};
 pub(crate) use self::message::{NEEDS_PERMISSION, at_seconds};
-pub use self::owner::OwnerKey;
 pub use self::phase::{EntryPoint, ListedRule, Phase};
 pub(crate) use self::policy::is_guarded;
 pub use self::policy::{Adoption, Deletion, OBSERVE};
@@ -77,6 +76,7 @@ pub(crate) use self::request::{
     STAND_IN, full_key, is_below, is_id_of, loose_key, reading_context, unusable_id,
 };
 pub use self::request::{can_be_id, is_placeholder_id};
+pub use self::route_key::RouteKey;
 pub use self::settings::Settings;
 pub use self::snapshot::{
     Claim, Credential, DeletionState, ExistingSecret, Labelled, Lookup, Member, Memory, Observed, ReadFault,

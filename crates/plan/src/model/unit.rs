@@ -42,8 +42,8 @@ pub enum Projection {
     TunnelRules,
     /// The DNS records of the route hosts in one zone. Keyed by zone ID.
     HostRecords,
-    /// The results of the other projections, as reported on one owner. Named by its source, and keyed like the owner.
-    Owner(&'static str),
+    /// The results of the other projections, as reported on one route. Named by its source, and keyed like the route.
+    Route(&'static str),
     /// The tunnel that serves routes, which is looked up or created. Keyed by tunnel name.
     Tunnel,
     /// The zones that route hosts can belong to. Keyed by account ID.
@@ -76,7 +76,7 @@ impl Projection {
         match self {
             Self::TunnelRules => "TunnelRules",
             Self::HostRecords => "HostRecords",
-            Self::Owner(name) => name,
+            Self::Route(name) => name,
             Self::Tunnel => "IngressTunnel",
             Self::HostZones => "HostZones",
             Self::PeerTunnels => "PeerTunnels",
@@ -92,7 +92,7 @@ impl Projection {
         match self {
             Self::TunnelRules => Some(routing::CONFIGURATION_KIND),
             Self::HostRecords => Some(routing::RECORD_KIND),
-            Self::Owner(_)
+            Self::Route(_)
             | Self::Tunnel
             | Self::HostZones
             | Self::PeerTunnels

@@ -19,7 +19,7 @@ use crate::dns::published::STATUS_FIELD;
 use crate::dns::zone::Zone;
 use crate::dns::{Balancers, Publishers, list_publishers};
 use crate::model::private_network::ensure_origin_granted;
-use crate::model::{Hold, Lookup, Member, OwnerKey, access, policy};
+use crate::model::{Hold, Lookup, Member, RouteKey, access, policy};
 use crate::routing::index::{ForeignHosts, Index};
 use crate::routing::model::{Moment, Resources, WatchScope};
 use crate::routing::source::gateway::objects::GATEWAY;
@@ -59,7 +59,7 @@ pub struct ClusterState<'a> {
 
 /// The inputs of one reconcile, apart from what it reads in Cloudflare.
 pub(super) struct Inputs {
-    pub(super) publisher: OwnerKey,
+    pub(super) publisher: RouteKey,
     pub(super) settings: Settings,
     /// Oldest first.
     pub(super) sources: Vec<Source>,
@@ -72,7 +72,7 @@ pub(super) struct Inputs {
     /// The value of `kflare.dev/take-from`.
     pub(super) take_from: Option<String>,
     /// The hosts that routes serve through a tunnel, each with its route.
-    pub(super) route_hosts: BTreeMap<String, OwnerKey>,
+    pub(super) route_hosts: BTreeMap<String, RouteKey>,
     /// The hosts that belong to the routes of a namespace.
     pub(super) route_owners: ForeignHosts,
     /// The cluster's other DNSPublishers.
@@ -128,7 +128,7 @@ impl Inputs {
         let adopted = object.annotation(ADOPT_HOSTS).unwrap_or_default().split([',', ' ', '\n']);
         let key = object.key();
         Ok(Self {
-            publisher: OwnerKey { namespace: key.namespace, name: key.name, kind: member.kind.name },
+            publisher: RouteKey { namespace: key.namespace, name: key.name, kind: member.kind.name },
             common_digest: digest(&(
                 metadata,
                 is_observed,

@@ -7,7 +7,7 @@ use crate::dns::batches::Batches;
 use crate::dns::published::PublishedRecords;
 use crate::dns::{RecentWrites, ZoneInfo};
 use crate::model::published::Problem;
-use crate::model::{Hold, OwnerKey};
+use crate::model::{Hold, RouteKey};
 use crate::routing::model::Moment;
 
 /// Hashes a value for comparisons within this process.
@@ -37,7 +37,7 @@ pub struct Memory {
 impl Memory {
     /// The object that each host is published for.
     #[must_use]
-    pub fn holders(&self) -> BTreeMap<String, OwnerKey> {
+    pub fn holders(&self) -> BTreeMap<String, RouteKey> {
         let hosts = self.zones.values().flat_map(|zone| &zone.held);
         hosts.filter_map(|(host, held)| Some((host.clone(), held.source.clone()?))).collect()
     }
@@ -97,5 +97,5 @@ pub(super) struct HeldHost {
     /// The digest of what its objects asked for, if it was in sync with that.
     pub(super) asked: Option<u64>,
     /// The object that it is published for.
-    pub(super) source: Option<OwnerKey>,
+    pub(super) source: Option<RouteKey>,
 }

@@ -10,7 +10,7 @@ use super::settings::Settings;
 use super::targets::{Target, has_target, normalized};
 use crate::dns::{AllowedNamespaces, LiveRecord, host, is_address, is_reserved_name};
 use crate::model::published::Problem;
-use crate::model::{OwnerKey, policy};
+use crate::model::{RouteKey, policy};
 use crate::routing::model::is_observed;
 
 /// The records of one name and type.
@@ -33,7 +33,7 @@ pub struct RecordSet {
 #[derive(Clone, Debug)]
 pub struct Source {
     /// The object.
-    pub key: OwnerKey,
+    pub key: RouteKey,
     /// The records that it asks for.
     pub sets: Vec<RecordSet>,
     /// The hosts whose records stay as they are, each with the cause. That is empty if it needs no further warning.
@@ -52,7 +52,7 @@ impl Source {
     pub(super) fn new(kind: &'static str, object: &Resource) -> Self {
         let Key { namespace, name } = object.key();
         Self {
-            key: OwnerKey { namespace, name, kind },
+            key: RouteKey { namespace, name, kind },
             sets: Vec::new(),
             kept: BTreeMap::new(),
             frozen: None,

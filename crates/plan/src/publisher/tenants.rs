@@ -19,13 +19,13 @@ use kinds::{Reason, names};
 use super::inputs::Inputs;
 use super::live::LiveZone;
 use super::source::Source;
-use crate::OwnerKey;
+use crate::RouteKey;
 use crate::dns::host::{covering, parents};
 use crate::dns::{self, Action, Holder, LiveRecord, RecordNamespaces, Request, Writer};
 use crate::model::published::Problem;
 use crate::registry::{Registry, Situation};
 use crate::routing::index::ForeignHosts;
-use crate::routing::model::Owner;
+use crate::routing::model::RouteIdentity;
 
 /// The objects that name each host, oldest first.
 pub(super) type Requesters<'s> = BTreeMap<&'s str, Vec<&'s Source>>;
@@ -269,12 +269,12 @@ impl<'s> Owners<'_, 's> {
 
 /// Gives each host of a publisher's objects to a namespace, so that no other can put an application in front of it.
 /// `holders` has the objects that the hosts are known to be published for.
-pub fn add_owners(all: &mut ForeignHosts, sources: &[Source], holders: Option<&BTreeMap<String, OwnerKey>>) {
+pub fn add_owners(all: &mut ForeignHosts, sources: &[Source], holders: Option<&BTreeMap<String, RouteKey>>) {
     for source in sources {
         for host in source.hosts() {
-            let owner = Owner { is_canary: false, created: source.created, key: source.key.clone() };
+            let route = RouteIdentity { is_canary: false, created: source.created, key: source.key.clone() };
             let is_holder = holders.and_then(|holders| holders.get(host)) == Some(&source.key);
-            all.add(host, owner, &source.grants, is_holder);
+            all.add(host, route, &source.grants, is_holder);
         }
     }
 }

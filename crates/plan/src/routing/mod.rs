@@ -1,6 +1,6 @@
 //! Computes the tunnel rules and DNS records that serve Kubernetes objects through a Cloudflare Tunnel.
 //!
-//! A *route*, or *owner*, is any object that declares hosts: an Ingress, an HTTPRoute or a published Gateway. Its *class*,
+//! A *route* is any object that declares hosts: an Ingress, an HTTPRoute or a published Gateway. Its *class*,
 //! an IngressClass or a GatewayClass, chooses the tunnel. Only their [`source`] knows their kinds and fields.
 //!
 //! All functions are pure. [`index`] holds the state of routing, and [`reconcile`] decides each read and write from

@@ -90,28 +90,28 @@ fn problem(resource: &Resource) -> Option<String> {
 }
 
 /// Reports the Ingresses or published Gateways that are not served, or that have Warnings since their last sync.
-pub(super) fn of_owners(report: &mut Report, of: Watched, owners: &[Resource], events: &Events) {
+pub(super) fn of_routes(report: &mut Report, of: Watched, routes: &[Resource], events: &Events) {
     let (mut failing, mut doubtful) = (Groups::default(), Groups::default());
-    for owner in owners {
+    for route in routes {
         let mut warnings = BTreeMap::new();
-        for (reason, note) in events.of(owner).take_while(|(reason, _)| !is_sync(reason)) {
+        for (reason, note) in events.of(route).take_while(|(reason, _)| !is_sync(reason)) {
             warnings.entry((reason, host_of(note))).or_insert(note);
         }
         warnings.retain(|(reason, _), _| CHECKED.iter().all(|it| it.name() != *reason));
         let (is_served, sign) = match of.is_optional {
             true => (
-                owner.metadata.finalizers.iter().any(|it| it.starts_with(names::gateway::CONTROLLER_PREFIX)),
+                route.metadata.finalizers.iter().any(|it| it.starts_with(names::gateway::CONTROLLER_PREFIX)),
                 "finalizer of kflare",
             ),
-            false => (owner.status.pointer("/loadBalancer/ingress/0").is_some(), "address"),
+            false => (route.status.pointer("/loadBalancer/ingress/0").is_some(), "address"),
         };
         if !is_served && warnings.is_empty() {
-            doubtful.add(of.kind, owner.key(), format!("it has no {sign}; run `kflare status HOST`"), 0);
+            doubtful.add(of.kind, route.key(), format!("it has no {sign}; run `kflare status HOST`"), 0);
         }
         for ((reason, _), note) in warnings {
             let groups =
                 if FAILURES.iter().any(|it| it.name() == reason) { &mut failing } else { &mut doubtful };
-            groups.add(of.kind, owner.key(), format!("{reason}: {note}"), 0);
+            groups.add(of.kind, route.key(), format!("{reason}: {note}"), 0);
         }
     }
     doubtful.report(report, Verdict::Warning);

@@ -188,8 +188,8 @@ impl Check {
         {
             report.add(Verdict::Warning, "Events", JUST_STARTED);
         }
-        for (of, owners) in [(INGRESS, ingresses), (GATEWAY, served.published)] {
-            causes::of_owners(report, of, &owners, &snapshot.events);
+        for (of, routes) in [(INGRESS, ingresses), (GATEWAY, served.published)] {
+            causes::of_routes(report, of, &routes, &snapshot.events);
         }
         causes::of_hosts(report, snapshot);
     }

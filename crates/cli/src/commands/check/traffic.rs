@@ -9,9 +9,9 @@ use super::report::{Report, Verdict};
 pub(super) const CONNECTED: &str = "cloudflared is connected";
 
 /// Returns the hosts that an Ingress, an HTTPRoute or a Gateway names.
-pub(super) fn hosts(owner: &Resource) -> impl Iterator<Item = &str> {
+pub(super) fn hosts(route: &Resource) -> impl Iterator<Item = &str> {
     [("rules", "/host"), ("hostnames", ""), ("listeners", "/hostname")].into_iter().flat_map(|(list, at)| {
-        as_items(&owner.spec[list]).iter().filter_map(move |it| it.pointer(at)?.as_str())
+        as_items(&route.spec[list]).iter().filter_map(move |it| it.pointer(at)?.as_str())
     })
 }
 

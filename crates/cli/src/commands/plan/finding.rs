@@ -270,7 +270,7 @@ impl Findings {
     }
 
     /// Names the objects that the tunnel rules come from.
-    pub(super) fn owners_title(&self) -> &'static str {
+    pub(super) fn routes_title(&self) -> &'static str {
         if self.served.as_ref().is_some_and(RoutingPlan::has_gateways) {
             "Ingresses and routes"
         } else {

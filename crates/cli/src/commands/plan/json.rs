@@ -78,7 +78,7 @@ fn object(object: &Finding) -> Value {
 /// Identifies a resource by kind, namespace and name.
 pub(super) fn name(member: &MemberId) -> Value {
     // Ingresses have an internal member kind. Report them under their Kubernetes kind.
-    let kind = RouteSource::of_member(member).map_or(member.kind, |source| source.owner.kind);
+    let kind = RouteSource::of_member(member).map_or(member.kind, |source| source.route.kind);
     let mut value = json!({ "kind": kind, "name": member.key.name });
     if !member.key.namespace.is_empty() {
         value["namespace"] = json!(member.key.namespace);

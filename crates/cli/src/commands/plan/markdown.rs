@@ -32,7 +32,7 @@ pub(super) fn render(findings: &Findings, verbose: bool) -> String {
     let mut sections: Vec<_> = SECTIONS.into_iter().zip(bodies).collect();
     let collapsed = sections.pop();
     // This section may hold deletions, so a long list of changes must not crowd it out.
-    sections.insert(sections.len() - 1, ((findings.owners_title(), false), text::ingresses(findings, style)));
+    sections.insert(sections.len() - 1, ((findings.routes_title(), false), text::ingresses(findings, style)));
     sections.extend([
         (("Rule order", false), text::rule_order(findings, style)),
         (("Notes", false), text::notes(findings)),

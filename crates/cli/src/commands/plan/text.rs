@@ -333,7 +333,7 @@ pub(super) fn summary(findings: &Findings) -> String {
     if findings.has_uncompared() {
         text.push_str(&format!(
             "; {} are not compared without --cloudflare-tunnel-name",
-            findings.owners_title()
+            findings.routes_title()
         ));
     }
     if !findings.has_cluster {

@@ -23,7 +23,7 @@ use operator::preview::uninstall::{
 use operator::registry::Opened;
 use operator::telemetry::log;
 use operator::{Config, LeaderConfig, Transport};
-use plan::OwnerKey;
+use plan::RouteKey;
 use plan::routing::index::preview::{LiveState, Routes, TunnelRoutes};
 use plan::routing::model::config::DefaultTunnelAccess;
 
@@ -193,7 +193,7 @@ fn unused_text(error: &anyhow::Error) -> String {
     )
 }
 
-fn result_text(stays: &[OwnerKey]) -> String {
+fn result_text(stays: &[RouteKey]) -> String {
     let mut text =
         "Uninstall complete. The rules, DNS records, finalizers and cloudflared objects were removed.\n"
             .to_owned();
@@ -370,7 +370,7 @@ impl Uninstall {
     }
 
     /// Acquires the Leases, removes everything, and returns the Ingresses that were left in place.
-    async fn carry_out(&self) -> anyhow::Result<Vec<OwnerKey>> {
+    async fn carry_out(&self) -> anyhow::Result<Vec<RouteKey>> {
         let identity = format!("kflare-uninstall_{:016x}", self.config.seed);
         let leader = LeaderConfig { namespace: self.namespace.clone(), name: self.lease(), identity };
         let (client, cloudflare) = (self.client.clone(), self.cloudflare.clone());
@@ -380,7 +380,7 @@ impl Uninstall {
         done
     }
 
-    async fn rounds(&self, leaving: &Uninstaller) -> anyhow::Result<Vec<OwnerKey>> {
+    async fn rounds(&self, leaving: &Uninstaller) -> anyhow::Result<Vec<RouteKey>> {
         for _ in 0..ROUNDS_MAX {
             let Removals {
                 routes, cloudflare_writes, finalizers, connectors, notes, own_tunnels, held, ..

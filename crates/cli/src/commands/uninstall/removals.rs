@@ -6,9 +6,9 @@ use std::collections::BTreeSet;
 use kinds::names::TUNNEL_TAKEN;
 use kinds::{Key, Resource};
 use operator::preview::uninstall::ConnectorObject;
-use plan::model::{Act, MemberId, OwnerKey, Projection, Request, Target, Write};
+use plan::model::{Act, MemberId, Projection, Request, RouteKey, Target, Write};
 use plan::routing::index::preview::{Routes, TunnelRoutes};
-use plan::routing::model::exposure::OwnerState;
+use plan::routing::model::exposure::RouteState;
 use plan::routing::reconcile::acts::annotate_tunnel;
 use plan::routing::source::ingress::INGRESS;
 use plan::routing::tunnel::attribution::OF_OTHER_CLUSTERS;
@@ -30,7 +30,7 @@ pub(super) struct Removals {
     /// The Tunnels that kflare created for Gateways.
     pub(super) own_tunnels: Vec<Resource>,
     /// The Gateways and routes that have kflare's finalizer.
-    pub(super) held: BTreeSet<OwnerKey>,
+    pub(super) held: BTreeSet<RouteKey>,
     /// The default tunnel's cloudflared objects, if the flags do not name that tunnel. They are kept, because they may
     /// still serve rules that were not checked.
     spared: Vec<ConnectorObject>,
@@ -49,7 +49,7 @@ impl Removals {
             match &act.request {
                 Request::Cloudflare { .. } if !makes(&act) => cloudflare_writes.push(act),
                 Request::Kubernetes(patch)
-                    if matches!(patch.target, Target::Owner(_)) && removes_finalizer(&act) =>
+                    if matches!(patch.target, Target::Route(_)) && removes_finalizer(&act) =>
                 {
                     finalizers.push(act);
                 }
@@ -127,10 +127,10 @@ fn keeps_rules(tunnel: &TunnelRoutes) -> bool {
     tunnel.rules.iter().any(is_kept)
 }
 
-/// The owners that the uninstall leaves in place, given the Gateways and routes that it could not release.
-pub(super) fn stays(routes: &Routes, unreleased: &BTreeSet<OwnerKey>) -> Vec<OwnerKey> {
+/// The routes that the uninstall leaves in place, given the Gateways and routes that it could not release.
+pub(super) fn stays(routes: &Routes, unreleased: &BTreeSet<RouteKey>) -> Vec<RouteKey> {
     let exposed = routes.tunnels.iter().flat_map(|tunnel| &tunnel.exposed);
-    let held = exposed.filter(|one| one.standing != OwnerState::Going).map(|one| &one.owner.key);
-    let all: BTreeSet<&OwnerKey> = held.chain(&routes.foreign).chain(unreleased).collect();
+    let held = exposed.filter(|one| one.standing != RouteState::Going).map(|one| &one.route.key);
+    let all: BTreeSet<&RouteKey> = held.chain(&routes.foreign).chain(unreleased).collect();
     all.into_iter().filter(|key| key.name != OF_OTHER_CLUSTERS).cloned().collect()
 }

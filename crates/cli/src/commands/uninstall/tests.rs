@@ -45,8 +45,8 @@ async fn served(more: &str) -> World {
     world
 }
 
-fn owner(name: &str) -> OwnerKey {
-    OwnerKey { namespace: "default".into(), name: name.into(), kind: "Ingress" }
+fn route(name: &str) -> RouteKey {
+    RouteKey { namespace: "default".into(), name: name.into(), kind: "Ingress" }
 }
 
 pub(super) fn uninstall(world: &World) -> Uninstall {
@@ -138,7 +138,7 @@ fn a_paused_ingress_keeps_its_rules_its_records_and_cloudflared() {
         let pause = json!({ "metadata": { "annotations": { kinds::names::PAUSED: "true" } } });
         world.kubernetes.patch("Ingress", Some("default"), "web", pause).unwrap();
         let stays = uninstall(&world).carry_out().await.unwrap();
-        assert_eq!(stays, [owner("web")]);
+        assert_eq!(stays, [route("web")]);
         assert_eq!(world.cloudflare.records_anywhere().len(), 3);
         assert_eq!(world.kubernetes.list("Deployment").len(), 1);
     })
@@ -349,7 +349,7 @@ fn a_paused_ingress_keeps_its_own_tunnel_and_no_other() {
         let world = served_through_tunnels(DefaultTunnelFlags::None).await;
         let pause = json!({ "metadata": { "annotations": { kinds::names::PAUSED: "true" } } });
         world.kubernetes.patch("Ingress", Some("default"), "a", pause).unwrap();
-        assert_eq!(uninstall(&world).carry_out().await.unwrap(), [owner("a")]);
+        assert_eq!(uninstall(&world).carry_out().await.unwrap(), [route("a")]);
         assert_eq!(connectors(&world), ["one-cloudflared"; 3]);
         assert_eq!(noted(&world).iter().filter(|noted| noted.is_string()).count(), 1);
         assert_eq!(types(&world).len(), 2);

@@ -11,8 +11,8 @@ use super::{Difference, MatchedRule, RoutingPlan, UrlMatch, difference, refusal,
 
 /// Renders the value of the plan's `ingresses` key.
 pub(crate) fn render(served: &RoutingPlan) -> Value {
-    let opened = served.routes.opened.iter().map(|Opened { url, owner }| {
-        json!({ "url": url, "kind": owner.kind, "namespace": owner.namespace, "name": owner.name })
+    let opened = served.routes.opened.iter().map(|Opened { url, route }| {
+        json!({ "url": url, "kind": route.kind, "namespace": route.namespace, "name": route.name })
     });
     json!({
         "becomesPublic": opened.collect::<Vec<_>>(),
@@ -107,7 +107,7 @@ fn reached(reached: &UrlMatch) -> Value {
 
 fn told(served: &RoutingPlan) -> Vec<Value> {
     let one = |notice: &plan::routing::model::notice::Notice| json!({ "reason": notice.reason().name(), "message": notice.to_string(), "held": notice.blocks_sync() });
-    let ingress = |(key, notices): (&plan::OwnerKey, &Vec<plan::routing::model::notice::Notice>)| {
+    let ingress = |(key, notices): (&plan::RouteKey, &Vec<plan::routing::model::notice::Notice>)| {
         let told: Vec<Value> = notices.iter().map(one).collect();
         json!({ "kind": key.kind, "namespace": key.namespace, "name": key.name, "notices": told })
     };

@@ -6,7 +6,7 @@ pub(crate) mod text;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use plan::model::{Act, OwnerKey, Write, is_placeholder_id};
+use plan::model::{Act, RouteKey, Write, is_placeholder_id};
 use plan::routing::index::preview::{LiveState, Routes, TunnelRoutes};
 use plan::routing::model::{Exposed, Notice, PathOutcome, UNAVAILABLE};
 use plan::routing::source::ingress::INGRESS;
@@ -28,7 +28,7 @@ const ANY_LABEL: &str = "any";
 pub(crate) struct RoutingPlan {
     pub(crate) routes: Routes,
     /// The routes that the manifests affect, each with the location of the manifest.
-    pub(crate) named: BTreeMap<OwnerKey, Location>,
+    pub(crate) named: BTreeMap<RouteKey, Location>,
     /// Whether to show all routes.
     pub(crate) all: bool,
     /// The URLs given with `--url`.
@@ -81,11 +81,11 @@ impl RoutingPlan {
 
     /// Whether an object of Gateway API is selected or served.
     pub(crate) fn has_gateways(&self) -> bool {
-        let exposed = self.routes.tunnels.iter().flat_map(|tunnel| &tunnel.exposed).map(|one| &one.owner.key);
+        let exposed = self.routes.tunnels.iter().flat_map(|tunnel| &tunnel.exposed).map(|one| &one.route.key);
         exposed.chain(self.named.keys()).any(|key| key.kind != INGRESS.kind)
     }
 
-    pub(crate) fn is_shown(&self, key: &OwnerKey) -> bool {
+    pub(crate) fn is_shown(&self, key: &RouteKey) -> bool {
         self.all || self.named.contains_key(key)
     }
 
@@ -99,7 +99,7 @@ impl RoutingPlan {
             .filter_map(|url| Some(self.routes.reached(url).ok()?.tunnel.tunnel.id.as_str()))
             .collect();
         self.routes.tunnels.iter().filter(move |tunnel| {
-            let is_shown = |one: &Exposed| is_open || self.is_shown(&one.owner.key);
+            let is_shown = |one: &Exposed| is_open || self.is_shown(&one.route.key);
             let is_asked_for =
                 tunnel.exposed.iter().any(|one| is_shown(one)) || reached.contains(tunnel.tunnel.id.as_str());
             let is_made = self.all
@@ -110,7 +110,7 @@ impl RoutingPlan {
     }
 
     /// The Events that each selected route would get, and those of any that a change to its application closes.
-    pub(crate) fn told(&self) -> impl Iterator<Item = (&OwnerKey, &Vec<Notice>)> {
+    pub(crate) fn told(&self) -> impl Iterator<Item = (&RouteKey, &Vec<Notice>)> {
         let closed = self.routes.tunnels.iter().flat_map(|tunnel| {
             tunnel.rules.iter().filter(|rule| {
                 rule.is_protected
@@ -118,7 +118,7 @@ impl RoutingPlan {
                     && difference(tunnel, rule) == Difference::New
             })
         });
-        let closed: BTreeSet<&OwnerKey> = closed.filter_map(Rule::owner).collect();
+        let closed: BTreeSet<&RouteKey> = closed.filter_map(Rule::route).collect();
         self.routes
             .notices
             .iter()
@@ -191,7 +191,7 @@ impl RoutingPlan {
     /// Matches the `--url` values, and an example URL for each literal path of the selected routes.
     pub(crate) fn reached(&self) -> Vec<UrlMatch> {
         let exposed = self.routes.tunnels.iter().flat_map(|tunnel| &tunnel.exposed);
-        let shown = exposed.filter(|one| self.is_shown(&one.owner.key));
+        let shown = exposed.filter(|one| self.is_shown(&one.route.key));
         let mut urls: Vec<String> = self.urls.clone();
         for url in shown.flat_map(|one| urls_of(one)) {
             if !urls.contains(&url) {
@@ -214,8 +214,8 @@ impl RoutingPlan {
     }
 }
 
-/// An owner's name, after its kind unless it is an Ingress.
-pub(crate) fn label(key: &OwnerKey) -> String {
+/// A route's name, after its kind unless it is an Ingress.
+pub(crate) fn label(key: &RouteKey) -> String {
     if key.kind == INGRESS.kind { key.to_string() } else { key.member().to_string() }
 }
 
@@ -253,8 +253,8 @@ pub(crate) fn is_reordered(tunnel: &TunnelRoutes) -> bool {
         && has_all(&wanted, live)
 }
 
-/// The changes in routing that the tunnel's owners get without an edit, each with the owner that it concerns.
-pub(crate) fn rerouted(tunnel: &TunnelRoutes) -> Vec<(OwnerKey, RoutingChange)> {
+/// The changes in routing that the tunnel's routes get without an edit, each with the route that it concerns.
+pub(crate) fn rerouted(tunnel: &TunnelRoutes) -> Vec<(RouteKey, RoutingChange)> {
     match &tunnel.live {
         LiveState::Known(live) if !tunnel.is_others => routing_changes(&tunnel.exposed, live, &tunnel.rules),
         _ => Vec::new(),

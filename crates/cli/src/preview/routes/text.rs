@@ -26,8 +26,8 @@ pub(crate) fn render(served: &RoutingPlan, style: Style) -> String {
     if served.is_empty() {
         return out;
     }
-    for Opened { url, owner } in &served.routes.opened {
-        let text = format!("{url} becomes public: {} serves it without Access", owner.member());
+    for Opened { url, route } in &served.routes.opened {
+        let text = format!("{url} becomes public: {} serves it without Access", route.member());
         let _ = writeln!(out, "{}", Tone::Bad.paint(&harmless(&text), style.colour));
     }
     for tunnel in served.tunnels().filter(|tunnel| style.verbose || !is_unchanged(served, tunnel)) {
@@ -131,8 +131,8 @@ fn rules(out: &mut String, served: &RoutingPlan, tunnel: &TunnelRoutes, style: S
         };
         rows.push([sign("-", Tone::Bad), "".into(), host.into(), path.into(), "".into(), service.into()]);
     }
-    let owner = if served.has_gateways() { "OWNER" } else { "INGRESS" };
-    table(out, ["", "#", "HOST", "PATH", owner, "SERVICE"], &rows, style);
+    let route = if served.has_gateways() { "OWNER" } else { "INGRESS" };
+    table(out, ["", "#", "HOST", "PATH", route, "SERVICE"], &rows, style);
     if hidden > 0 {
         let _ = writeln!(out, "{INDENT}({hidden} more without changes; --verbose shows all)");
     }

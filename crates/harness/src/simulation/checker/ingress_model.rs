@@ -21,7 +21,7 @@ pub(super) const NOT_FOUND: &str = "http_status:404";
 
 /// What becomes of an Ingress.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum OwnerState {
+pub(super) enum RouteState {
     /// It is served.
     Served,
     /// What stands for it stays as it stands.
@@ -33,7 +33,7 @@ pub(super) enum OwnerState {
 /// All Ingresses of a world, and the objects of Gateway API in the same form, with their hosts on one tunnel.
 pub(super) struct Traffic {
     /// Each with what becomes of it, oldest first.
-    pub(super) ingresses: Vec<(Value, OwnerState)>,
+    pub(super) ingresses: Vec<(Value, RouteState)>,
     /// Hosts at which something may stay for one that is held: all that its namespace ever named.
     kept: BTreeSet<String>,
     /// The hosts that routes have ever named, at which a rule may have been left behind.
@@ -152,16 +152,16 @@ fn scheme(ingress: &Value) -> &str {
     }
 }
 
-fn standing(ingress: &Value, controlled: bool) -> OwnerState {
+fn standing(ingress: &Value, controlled: bool) -> RouteState {
     let keeps = ["", "retain", "delete"].contains(&annotation(ingress, names::DELETION_POLICY));
     if annotation(ingress, names::PAUSED) == "true" && (controlled || is_prepared(ingress)) {
-        OwnerState::Held
+        RouteState::Held
     } else if !controlled || is_going(ingress) && keeps {
-        OwnerState::Leaving
+        RouteState::Leaving
     } else if is_unreadable(ingress) {
-        OwnerState::Held
+        RouteState::Held
     } else {
-        OwnerState::Served
+        RouteState::Served
     }
 }
 
@@ -182,7 +182,7 @@ impl Traffic {
             }
             (one, standing)
         };
-        let ingresses: Vec<(Value, OwnerState)> = all.into_iter().map(judged).collect();
+        let ingresses: Vec<(Value, RouteState)> = all.into_iter().map(judged).collect();
         let kept = kept(facts, &ingresses);
         let versions = facts.others_of("HTTPRoute").flat_map(|life| &life.versions);
         let former = versions.flat_map(|version| hosts(&version.object)).collect();
@@ -194,7 +194,7 @@ impl Traffic {
 
     /// Those that are served.
     pub(super) fn served(&self) -> impl Iterator<Item = &Value> {
-        self.ingresses.iter().filter(|(_, standing)| *standing == OwnerState::Served).map(|(one, _)| one)
+        self.ingresses.iter().filter(|(_, standing)| *standing == RouteState::Served).map(|(one, _)| one)
     }
 
     /// Whether something may stay at this host that nobody here can tell.
@@ -214,7 +214,7 @@ impl Traffic {
         let present: Vec<_> =
             routes.filter_map(|(route, [_, end])| (end == Timestamp::MAX).then_some(route)).collect();
         let served = self.ingresses.iter().enumerate();
-        let served = served.filter(|(_, (_, standing))| *standing == OwnerState::Served);
+        let served = served.filter(|(_, (_, standing))| *standing == RouteState::Served);
         for (owner, (ingress, _)) in served {
             let backend = |host: &str, backend| Backend {
                 namespace: access::home(&present, name_of(ingress), host).to_owned(),
@@ -382,8 +382,8 @@ pub(super) fn declaring(facts: &History) -> impl Iterator<Item = &Versions> {
 
 /// All hosts that the namespaces of held Ingresses ever named. Where a Service leads out of the cluster, rules of any
 /// namespace may be theirs.
-fn kept(facts: &History, ingresses: &[(Value, OwnerState)]) -> BTreeSet<String> {
-    let held = ingresses.iter().filter(|(_, standing)| *standing == OwnerState::Held);
+fn kept(facts: &History, ingresses: &[(Value, RouteState)]) -> BTreeSet<String> {
+    let held = ingresses.iter().filter(|(_, standing)| *standing == RouteState::Held);
     let namespaces: BTreeSet<String> = held.map(|(one, _)| key_of(one).0).collect();
     let leads_out = facts.others_of("Service").any(|life| {
         life.versions.iter().any(|version| text(&version.object, "/spec/type") == "ExternalName")

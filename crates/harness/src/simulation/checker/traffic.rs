@@ -16,7 +16,7 @@ use super::access;
 use super::access_model::access_keys;
 use super::gateway_model::{OWN_TUNNEL, owners, tunnel_of};
 use super::ingress_model::{
-    NOT_FOUND, OwnerState, Traffic, adopts, declaring, hosts, is_controlled, is_prepared, recorded_hosts,
+    NOT_FOUND, RouteState, Traffic, adopts, declaring, hosts, is_controlled, is_prepared, recorded_hosts,
 };
 use super::{known_limits, paused, tenants};
 use crate::simulation::excuses::Excuse;
@@ -85,7 +85,7 @@ fn unreleased(world: &World, facts: &History, traffic: &Traffic) -> Vec<String> 
     let is_locked_out = account.as_ref().is_some_and(|account| !is_going(account) && !is_ready(account));
     // Without a token, kflare cannot confirm that the rules are deleted.
     let is_locked_out = is_locked_out && world.options().flags != DefaultTunnelFlags::Token;
-    let leaving = traffic.ingresses.iter().filter(|(_, standing)| *standing == OwnerState::Leaving);
+    let leaving = traffic.ingresses.iter().filter(|(_, standing)| *standing == RouteState::Leaving);
     // The same applies to a served Ingress if the account does not allow its Tunnel's namespace.
     let is_kept_out = world.options().flags == DefaultTunnelFlags::None
         && tunnel_of_class(world).zip(account).is_some_and(|(tunnel, account)| {

@@ -214,7 +214,7 @@ impl Overlay {
                         shared.lock().take_deletion(kind, &patch.key, None);
                     }
                 }
-                Target::Kind(_) | Target::Owner(_) | Target::OwnerStatus(_) | Target::Lease => {}
+                Target::Kind(_) | Target::Route(_) | Target::RouteStatus(_) | Target::Lease => {}
             },
             (_, Outcome::Done(Reply::Cloudflare(result)))
                 if matches!(snapshot.unit, UnitKey::Phase { .. }) =>

@@ -58,7 +58,7 @@ impl Overlay {
         let state = shared.lock();
         let base = match patch.target {
             Target::Kind(kind) => state.cache.get(kind, &patch.key).found().cloned(),
-            Target::Owner(kind) | Target::OwnerStatus(kind) => {
+            Target::Route(kind) | Target::RouteStatus(kind) => {
                 state.routing.as_ref().and_then(|known| known.object(kind, &patch.key))
             }
             Target::Secret => None,
@@ -71,7 +71,7 @@ impl Overlay {
         };
         drop(state);
         let Some(base) = base else { return Outcome::Gone };
-        if !matches!(patch.target, Target::OwnerStatus(_)) {
+        if !matches!(patch.target, Target::RouteStatus(_)) {
             self.lock().note(act);
         }
         match predict::patched(&base, &patch.body) {

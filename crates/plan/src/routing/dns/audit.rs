@@ -10,12 +10,12 @@ use crate::audit::records::describe;
 use crate::audit::{Cause, ChangeRecord};
 use crate::dns::{HostOutcome, HostPlan, LiveRecord, RecordWrite};
 use crate::model::host_proof::Proof;
-use crate::model::{Outcome, OwnerKey};
+use crate::model::{Outcome, RouteKey};
 use crate::routing::source::subject;
 
 /// The hosts of one zone whose records have been in sync, each with its desired state at that time and its oldest route.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct SyncedHosts(BTreeMap<String, (DesiredHost, Option<OwnerKey>)>);
+pub(crate) struct SyncedHosts(BTreeMap<String, (DesiredHost, Option<RouteKey>)>);
 
 impl SyncedHosts {
     /// Whether any host has been in sync and is not released yet.
@@ -36,7 +36,7 @@ impl SyncedHosts {
         for HostPlan { host, outcome, .. } in plans {
             match (outcome, desired.hosts.get(host)) {
                 (HostOutcome::Served | HostOutcome::Shared(_), Some(state)) => {
-                    self.0.insert(host.clone(), (state.clone(), oldest_owner(desired, host).cloned()));
+                    self.0.insert(host.clone(), (state.clone(), oldest_route(desired, host).cloned()));
                 }
                 (HostOutcome::LetGo { .. } | HostOutcome::Claimed { .. }, _) => drop(self.0.remove(host)),
                 _ => {}
@@ -54,36 +54,36 @@ pub(crate) struct ZoneState<'a> {
     /// The hosts that have been in sync.
     pub(crate) synced: &'a SyncedHosts,
     /// Returns whether a route is deleted or being deleted.
-    pub(crate) is_deleted: &'a dyn Fn(&OwnerKey) -> bool,
+    pub(crate) is_deleted: &'a dyn Fn(&RouteKey) -> bool,
 }
 
 /// Returns the changes made by the request that wrote the records of `hosts`.
 #[must_use]
 pub(crate) fn changes(zone: &ZoneState<'_>, hosts: &[&HostPlan], outcome: &Outcome) -> Vec<ChangeRecord> {
     describe(zone.live, hosts, outcome, |plan, live| {
-        let (owner, cause) = zone.cause(plan, live);
-        (subject(owner), cause)
+        let (route, cause) = zone.cause(plan, live);
+        (subject(route), cause)
     })
 }
 
 impl<'a> ZoneState<'a> {
     /// Returns the route that is responsible for a host's writes, and their cause.
-    fn cause(&self, plan: &'a HostPlan, live: &BTreeMap<&str, &LiveRecord>) -> (Option<&'a OwnerKey>, Cause) {
+    fn cause(&self, plan: &'a HostPlan, live: &BTreeMap<&str, &LiveRecord>) -> (Option<&'a RouteKey>, Cause) {
         if let Some(adopter) = plan.writes.iter().find_map(adopter) {
             return (Some(adopter), Cause::Adoption);
         }
         let synced = self.synced.0.get(&plan.host);
-        let owner = oldest_owner(self.desired, &plan.host).or_else(|| synced?.1.as_ref());
+        let route = oldest_route(self.desired, &plan.host).or_else(|| synced?.1.as_ref());
         let is_drift = || match synced {
             Some((state, _)) => self.desired.hosts.get(&plan.host) == Some(state),
             None => plan.is_owned && plan.writes.iter().any(|write| undoes_an_external_edit(write, live)),
         };
         let cause = match plan.outcome {
             HostOutcome::Served | HostOutcome::Shared(_) if is_drift() => Cause::Drift,
-            HostOutcome::LetGo { .. } if owner.is_none_or(self.is_deleted) => Cause::Deletion,
+            HostOutcome::LetGo { .. } if route.is_none_or(self.is_deleted) => Cause::Deletion,
             _ => Cause::Spec,
         };
-        (owner, cause)
+        (route, cause)
     }
 }
 
@@ -100,10 +100,10 @@ fn undoes_an_external_edit(write: &RecordWrite, live: &BTreeMap<&str, &LiveRecor
     }
 }
 
-fn adopter(write: &RecordWrite) -> Option<&OwnerKey> {
+fn adopter(write: &RecordWrite) -> Option<&RouteKey> {
     if let Proof::Adoption(key) = write.proof()? { Some(key) } else { None }
 }
 
-fn oldest_owner<'d>(desired: &'d DesiredHosts, host: &str) -> Option<&'d OwnerKey> {
+fn oldest_route<'d>(desired: &'d DesiredHosts, host: &str) -> Option<&'d RouteKey> {
     desired.named_by.get(host)?.first()
 }

@@ -7,8 +7,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use crate::OwnerKey;
-use crate::routing::model::{Exposed, Notice, OptOut, OwnerState, RecordAttributes};
+use crate::RouteKey;
+use crate::routing::model::{Exposed, Notice, OptOut, RecordAttributes, RouteState};
 
 /// The ID and name of a tunnel, as used in DNS records.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -33,7 +33,7 @@ pub enum DesiredHost {
         /// The tunnel to point at.
         tunnel: Arc<TunnelName>,
         /// The route that allows adopting records that kflare did not create, if any.
-        adopter: Option<OwnerKey>,
+        adopter: Option<RouteKey>,
         /// The comment and tags, each from the oldest route that sets it.
         attributes: Arc<RecordAttributes>,
     },
@@ -45,11 +45,11 @@ pub struct DesiredHosts {
     /// The desired state by lowercase hostname. A host that is absent is not in use.
     pub hosts: BTreeMap<String, DesiredHost>,
     /// The routes that list each host, oldest first. They receive the Events about that host.
-    pub named_by: BTreeMap<String, Vec<OwnerKey>>,
+    pub named_by: BTreeMap<String, Vec<RouteKey>>,
     /// The tunnel of each served host. The oldest route determines it, even while that route is held.
     pub through: BTreeMap<String, Arc<TunnelName>>,
     /// Warnings for routes that lost a hostname to an older route on another tunnel.
-    pub beaten: Vec<(OwnerKey, Notice)>,
+    pub beaten: Vec<(RouteKey, Notice)>,
     /// The hosts whose records are left unchanged until a new tunnel rule to their Service is reachable.
     pub handed_over: BTreeSet<String>,
     /// Whether every route could be read. If not, unused hosts are not cleaned up.
@@ -66,14 +66,14 @@ pub fn desired_hosts(all: &[(&Exposed, &TunnelName)], kept_hosts: &BTreeSet<Stri
     for (exposed, tunnel) in all.iter().filter_map(|(one, its)| Some((*one, tunnels.get(*its)?))) {
         listed.extend(exposed.hosts.iter().flatten().map(|host| (host, exposed, tunnel)));
     }
-    listed.sort_by_key(|(host, exposed, _)| (*host, &exposed.owner));
+    listed.sort_by_key(|(host, exposed, _)| (*host, &exposed.route));
     // Maps that are built from sorted lists are quicker to build, and half the size.
     let (mut hosts, mut named_by, mut through, mut beaten) = (Vec::new(), Vec::new(), Vec::new(), Vec::new());
     for oldest_first in listed.chunk_by(|one, other| one.0 == other.0) {
         let Some((host, ..)) = oldest_first.first().copied() else { continue };
         let (mut state, mut winner, mut served) = (None, None, None);
         for (_, exposed, tunnel) in oldest_first.iter().copied() {
-            let (key, desired_host) = (&exposed.owner.key, desired_host(exposed, host, tunnel));
+            let (key, desired_host) = (&exposed.route.key, desired_host(exposed, host, tunnel));
             if keeps_its_hosts(exposed, tunnel) {
                 winner.get_or_insert((key, tunnel));
             } else if matches!(desired_host, DesiredHost::Serve { .. }) {
@@ -95,7 +95,7 @@ pub fn desired_hosts(all: &[(&Exposed, &TunnelName)], kept_hosts: &BTreeSet<Stri
         }
         hosts.extend(state.map(|state| (host.clone(), state)));
         through.extend(served.map(|tunnel| (host.clone(), Arc::clone(tunnel))));
-        named_by.push((host.clone(), oldest_first.iter().map(|(_, one, _)| one.owner.key.clone()).collect()));
+        named_by.push((host.clone(), oldest_first.iter().map(|(_, one, _)| one.route.key.clone()).collect()));
     }
     let mut hosts = BTreeMap::from_iter(hosts);
     for host in kept_hosts {
@@ -124,10 +124,10 @@ fn keeps_its_hosts(exposed: &Exposed, tunnel: &TunnelName) -> bool {
 
 fn desired_host(exposed: &Exposed, host: &str, tunnel: &Arc<TunnelName>) -> DesiredHost {
     match &exposed.standing {
-        OwnerState::Held(_) => DesiredHost::Freeze,
-        OwnerState::Going if exposed.retains => DesiredHost::Retain,
-        OwnerState::Going => DesiredHost::LetGo,
-        OwnerState::Served => match &exposed.options {
+        RouteState::Held(_) => DesiredHost::Freeze,
+        RouteState::Going if exposed.retains => DesiredHost::Retain,
+        RouteState::Going => DesiredHost::LetGo,
+        RouteState::Served => match &exposed.options {
             Some(options)
                 if options.manages_dns && exposed.without_dns.get(host) == Some(&OptOut::Foreign) =>
             {
@@ -137,7 +137,7 @@ fn desired_host(exposed: &Exposed, host: &str, tunnel: &Arc<TunnelName>) -> Desi
                 DesiredHost::Serve {
                     tunnel: tunnel.clone(),
                     adopter: (desired_hosts.adopts || exposed.adopted_hosts.contains(host))
-                        .then(|| exposed.owner.key.clone()),
+                        .then(|| exposed.route.key.clone()),
                     attributes: desired_hosts.attributes.clone(),
                 }
             }

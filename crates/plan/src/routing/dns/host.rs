@@ -7,7 +7,7 @@ use serde_json::{Map, Value};
 
 use super::desired::{DesiredHost, TunnelName};
 use super::scope::{LiveRecords, OtherWriters, Placement, Takeover, ZoneScope};
-use crate::OwnerKey;
+use crate::RouteKey;
 use crate::dns::owner_record::{self, OwnerRecord};
 use crate::dns::permit::Permit;
 use crate::dns::{
@@ -196,14 +196,14 @@ impl<'a> HostPlanner<'a> {
     /// Whether external-dns may have pointed a route's host at the tunnel. Its TXT names contain the host's first label,
     /// whatever their prefix. A route takes such a CNAME, as it does with STRRL's ingress controller.
     fn may_be_of_external_dns(&self) -> bool {
-        let mut owners = self.scope.desired_hosts.named_by.get(self.host).into_iter().flatten();
+        let mut routes = self.scope.desired_hosts.named_by.get(self.host).into_iter().flatten();
         let label = self.host.split(['*', '.']).next().unwrap_or_default();
-        owners.all(|owner| Watched::of(owner.kind).is_some_and(|of| of.is_optional))
+        routes.all(|route| Watched::of(route.kind).is_some_and(|of| of.is_optional))
             && self.standing.zone.publisher_txts().any(|txt| txt.record.name.contains(label))
     }
 
     /// Returns the proof that kflare may manage the existing CNAME of a served host, or a description of the conflict.
-    fn claim(&self, cname: &LiveRecord, adopter: Option<&OwnerKey>) -> Result<Proof, String> {
+    fn claim(&self, cname: &LiveRecord, adopter: Option<&RouteKey>) -> Result<Proof, String> {
         let aim = self.scope.target_of(cname);
         let is_foreign_tunnel = cname.tunnel().is_some() && aim.is_none();
         let proof = match (self.ownership(cname), &aim) {
@@ -222,7 +222,7 @@ impl<'a> HostPlanner<'a> {
         })
     }
 
-    fn serve(&self, tunnel: &TunnelName, adopter: Option<&OwnerKey>) -> Result<Vec<RecordWrite>, Obstacle> {
+    fn serve(&self, tunnel: &TunnelName, adopter: Option<&RouteKey>) -> Result<Vec<RecordWrite>, Obstacle> {
         self.permit(Action::Serve, "CNAME", &self.addresses)?;
         let takeover = match self.others.takeovers.get(self.host.as_str()) {
             Some(Ok(takeover)) => Some(takeover),
@@ -265,7 +265,7 @@ impl<'a> HostPlanner<'a> {
     }
 
     /// Returns the proof that a CNAME may be created for a host that has none, in place of its other addresses.
-    fn free(&self, adopter: Option<&OwnerKey>) -> Result<Proof, String> {
+    fn free(&self, adopter: Option<&RouteKey>) -> Result<Proof, String> {
         if let Some(proof) = self.moving().or_else(|| adopter.cloned().map(Proof::Adoption)) {
             return Ok(proof);
         }

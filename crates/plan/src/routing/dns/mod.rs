@@ -1,4 +1,4 @@
-//! Plans the DNS records of route hosts in one zone: a CNAME to the tunnel and an ownership TXT record for each host.
+//! Plans the DNS records of route hosts in one zone: a CNAME to the tunnel and a ownership TXT record for each host.
 //!
 //! Records that kflare does not manage are left unchanged unless a route adopts them. Every update and deletion
 //! carries a proof of ownership and a permit from [`crate::dns`]. Unused hosts are not cleaned up while any route is
@@ -20,7 +20,7 @@ use self::desired::TunnelName;
 use self::host::HostPlanner;
 pub use self::notices::host_notices;
 pub(crate) use self::scope::{LiveRecords, OtherWriters, Placement, Takeover, ZoneScope};
-use super::model::sources::OWNER;
+use super::model::sources::ANY_ROUTE;
 use crate::dns::{HostOutcome, HostPlan, LiveRecord, owner_record};
 
 /// Whether the records prove that this tunnel has served routes before: a host has both a CNAME to the tunnel and an
@@ -99,10 +99,10 @@ impl fmt::Display for HostPlan {
             HostOutcome::Frozen => write!(f, "{} unchanged", self.host),
             HostOutcome::LetGo { is_derived: false } => write!(f, "{} released", self.host),
             HostOutcome::LetGo { is_derived: true } => {
-                write!(f, "{} released, no {OWNER} lists it", self.host)
+                write!(f, "{} released, no {ANY_ROUTE} lists it", self.host)
             }
             HostOutcome::Waiting => {
-                write!(f, "{} release postponed, not every {OWNER} could be read", self.host)
+                write!(f, "{} release postponed, not every {ANY_ROUTE} could be read", self.host)
             }
         }?;
         self.writes.iter().try_for_each(|one| write!(f, "\n  {one}"))

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use kinds::Reason;
 
 use super::desired::{DesiredHost, DesiredHosts};
-use crate::OwnerKey;
+use crate::RouteKey;
 use crate::dns::zone::{Zone, is_deeper_than_certificate, zone_of};
 use crate::dns::{Conflict, HostOutcome};
 use crate::limits::NOTE_HOSTS_BYTES_MAX;
@@ -17,7 +17,7 @@ pub fn host_notices<'p>(
     desired_hosts: &DesiredHosts,
     zones: &[Zone],
     outcome: impl Fn(&Zone, &str) -> Option<&'p HostOutcome>,
-) -> Vec<(OwnerKey, Notice)> {
+) -> Vec<(RouteKey, Notice)> {
     let served = desired_hosts
         .hosts
         .iter()

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use kinds::names::routing as names;
 
 use super::desired::{DesiredHosts, TunnelName};
-use crate::OwnerKey;
+use crate::RouteKey;
 use crate::dns::zone::{Zone, zone_of};
 use crate::dns::{Balancers, LiveRecord, Publishers, Standby, ZoneRecords};
 use crate::model::host_proof::CnameTarget;
@@ -66,7 +66,7 @@ pub(crate) struct OtherWriters<'a> {
     /// The value of `kflare.dev/take-from` for each host that has one.
     pub(crate) take_from: BTreeMap<&'a str, String>,
     /// The route whose namespace has each host, if `--host-ownership` applies and there are DNSPublishers or LoadBalancers.
-    pub(crate) claimants: Option<BTreeMap<&'a str, &'a OwnerKey>>,
+    pub(crate) claimants: Option<BTreeMap<&'a str, &'a RouteKey>>,
     /// For each host that external-dns or a DNSPublisher has: how a route takes it over, or why it cannot.
     pub(crate) takeovers: BTreeMap<&'a str, Result<Takeover<'a>, String>>,
     /// The hosts that a peer serves through its own tunnel, and those that move between clusters.
@@ -85,7 +85,7 @@ pub(crate) enum Placement {
 
 /// A route's take-over of a host from external-dns or a DNSPublisher.
 pub(crate) struct Takeover<'a> {
-    pub(crate) route: &'a OwnerKey,
+    pub(crate) route: &'a RouteKey,
     /// Their TXT records, which are deleted in the batch that repoints the host.
     pub(crate) txts: Vec<&'a LiveRecord>,
 }

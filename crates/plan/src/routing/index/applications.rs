@@ -13,30 +13,30 @@ use super::{Index, TunnelSource};
 use crate::dns::AllowedNamespaces;
 use crate::dns::host::matches_pattern;
 use crate::routing::model::{
-    Application, HostOwnership, Notice, Owner, OwnerState, Resources, Role, Severity, Wakes, account_kind,
-    covering,
+    Application, HostOwnership, Notice, Resources, Role, RouteIdentity, RouteState, Severity, Wakes,
+    account_kind, covering,
 };
 use crate::routing::source::gateway::GATEWAYS;
 use crate::routing::source::member_of;
 use crate::routing::tunnel::opened::{Opened, checked, opened, protected};
 use crate::routing::tunnel::rules::Rule;
-use crate::{MemberId, OwnerKey};
+use crate::{MemberId, RouteKey};
 
 /// With `--host-ownership=namespace`: each host of a route, with its oldest route and the namespaces that may use it.
 #[derive(Debug, Default)]
-pub struct ForeignHosts(BTreeMap<String, (Owner, AllowedNamespaces)>);
+pub struct ForeignHosts(BTreeMap<String, (RouteIdentity, AllowedNamespaces)>);
 
 impl ForeignHosts {
     /// Adds a host of a DNSPublisher. Unless its object `holds` it, a route or an earlier object comes first.
-    pub(crate) fn add(&mut self, host: &str, owner: Owner, grants: &AllowedNamespaces, holds: bool) {
+    pub(crate) fn add(&mut self, host: &str, route: RouteIdentity, grants: &AllowedNamespaces, holds: bool) {
         if holds || !self.0.contains_key(host) {
             let mut allowed = grants.clone();
-            allowed.add(&owner.key.namespace);
-            self.0.insert(host.to_owned(), (owner, allowed));
+            allowed.add(&route.key.namespace);
+            self.0.insert(host.to_owned(), (route, allowed));
         }
     }
 
-    /// The hosts that have an owner.
+    /// The hosts that have a route.
     pub(crate) fn hosts(&self) -> impl Iterator<Item = &str> {
         self.0.keys().map(String::as_str)
     }
@@ -46,12 +46,12 @@ impl ForeignHosts {
     pub fn refusal(&self, namespace: &str, host: &str) -> Option<String> {
         let matched = self.0.keys().filter(|one| host.contains('*') && matches_pattern(host, one, '.'));
         matched.map(String::as_str).chain([host]).find_map(|host| {
-            let (owner, allowed) = covering(host).filter_map(|name| self.0.get(&name)).min()?;
+            let (route, allowed) = covering(host).filter_map(|name| self.0.get(&name)).min()?;
             let is_allowed_exactly = self.0.get(host).is_some_and(|(_, own)| own.includes(namespace));
             (!allowed.includes(namespace) && !is_allowed_exactly).then(|| {
                 format!(
                     "host {host:?} belongs to {}; use another host, or ask that namespace to list {namespace} in annotation {ALLOWED_NAMESPACES}",
-                    owner.key.member()
+                    route.key.member()
                 )
             })
         })
@@ -101,15 +101,15 @@ impl Index {
             |row: &Row| str::from_utf8(&row.bytes).is_ok_and(|json| texts.iter().any(|it| json.contains(it)));
         all.extend(now.map(|now| (key.clone(), now)));
         let mut affected = Vec::new();
-        for (from, owner, row) in self.owners() {
-            let is_near = owner.namespace == key.namespace;
+        for (from, route, row) in self.routes() {
+            let is_near = route.namespace == key.namespace;
             if is_near && row.application.as_deref() == Some(&key.name)
                 || (is_near || row.application.is_some()) && names_host(row)
             {
-                affected.push((from, owner.clone()));
+                affected.push((from, route.clone()));
                 affected.extend(row.parents.iter().map(|parent| (&GATEWAYS, parent.clone())));
-                if from.owner.role == Role::Parent {
-                    affected.extend(self.children(owner.clone()).map(|(from, key, _)| (from, key.clone())));
+                if from.route.role == Role::Parent {
+                    affected.extend(self.children(route.clone()).map(|(from, key, _)| (from, key.clone())));
                 }
             }
         }
@@ -120,7 +120,7 @@ impl Index {
         let count = self.changes;
         for (from, key) in affected {
             wakes.push(from.member(&key));
-            self.store_mut(from.owner).rows.entry(key).and_modify(|row| row.changed = count);
+            self.store_mut(from.route).rows.entry(key).and_modify(|row| row.changed = count);
         }
         self.wake_rules(wakes);
     }
@@ -136,28 +136,28 @@ impl Index {
         let synced = self.of(source).and_then(|one| one.rules.synced.as_deref()).unwrap_or_default();
         let lifted =
             &checked(before).chain(protected(synced)).collect::<BTreeSet<_>>() - &protected(rules).collect();
-        for Opened { url, owner } in opened(before, rules, &lifted) {
+        for Opened { url, route } in opened(before, rules, &lifted) {
             let text = format!("{url:?} is now public; if it should need a login, set annotation {ACCESS}");
-            wakes.extend(member_of(&owner));
-            if let Some(reported) = self.reported.get_mut(&owner) {
+            wakes.extend(member_of(&route));
+            if let Some(reported) = self.reported.get_mut(&route) {
                 reported.queued.push(Notice::OfSource(Severity::Advisory, Reason::BecamePublic, text));
             }
         }
     }
 
-    /// Whether a tunnel has a protected rule of this owner.
+    /// Whether a tunnel has a protected rule of this route.
     pub(super) fn closes(&self, kind: &str, key: &Key) -> bool {
         let mut rules = self.served.values().filter_map(|one| one.rules.synced.as_deref()).flatten();
         rules.any(|rule| {
             rule.is_protected
-                && rule.owner().is_some_and(|one| {
+                && rule.route().is_some_and(|one| {
                     (one.kind, &one.name, &one.namespace) == (kind, &key.name, &key.namespace)
                 })
         })
     }
 
     /// The Warnings about Access from the rules of all tunnels. Held and published routes get them too.
-    pub(crate) fn access_notices(&self, key: &OwnerKey) -> impl Iterator<Item = &Notice> {
+    pub(crate) fn access_notices(&self, key: &RouteKey) -> impl Iterator<Item = &Notice> {
         let all = self.served.values().filter_map(|one| one.rules.notices.get(key)).flatten();
         all.filter(|notice| matches!(notice.reason(), Reason::AccessNotReady | Reason::AccessTokenRefused))
     }
@@ -170,7 +170,7 @@ impl Index {
             return Some(hosts);
         }
         let view = self.view()?;
-        for one in view.exposed.iter().map(|one| &one.exposed).filter(|one| one.standing != OwnerState::Going)
+        for one in view.exposed.iter().map(|one| &one.exposed).filter(|one| one.standing != RouteState::Going)
         {
             for host in one.named_hosts() {
                 let claimant = one.claimant(host);
@@ -183,7 +183,7 @@ impl Index {
                     allowed.add_all(listed);
                 }
                 allowed.add(&claimant.key.namespace);
-                allowed.add(&one.owner.key.namespace);
+                allowed.add(&one.route.key.namespace);
                 // The application of a Gateway protects the hosts of its routes.
                 if let Some(namespace) = one.access.as_ref().and_then(|access| access.namespace.as_deref()) {
                     allowed.add(namespace);

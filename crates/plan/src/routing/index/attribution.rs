@@ -1,4 +1,4 @@
-//! Attributes live rules to owners from what the index remembers, and to namespaces that are not watched.
+//! Attributes live rules to routes from what the index remembers, and to namespaces that are not watched.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -11,7 +11,7 @@ use crate::routing::index::last_sync::LastRulesSync;
 use crate::routing::index::store::Store;
 use crate::routing::index::view::RoutingView;
 use crate::routing::index::{GatewayApi, Index};
-use crate::routing::model::{Exposed, FAILED, KnownRules, OWNER, Objects, UNAVAILABLE};
+use crate::routing::model::{ANY_ROUTE, Exposed, FAILED, KnownRules, Objects, UNAVAILABLE};
 use crate::routing::source::RouteSource;
 use crate::routing::tunnel::attribution::{id, placeholder};
 use crate::routing::tunnel::live::{LiveRule, namespace_of};
@@ -19,9 +19,9 @@ use crate::routing::tunnel::rules::Rule;
 
 impl Index {
     /// Gives a preview what the operator would remember: the rules of these earlier versions of served routes.
-    pub fn take_replaced(&mut self, owners: Objects) {
+    pub fn take_replaced(&mut self, routes: Objects) {
         let mut rules = KnownRules::new();
-        for ((kind, key), owner) in owners {
+        for ((kind, key), route) in routes {
             let Some(from) = RouteSource::of(kind) else { continue };
             if self
                 .view_of_one(from, &key)
@@ -30,7 +30,7 @@ impl Index {
                 continue;
             }
             let mut store = Store::default();
-            store.apply(from.owner, owner, version::Source::List, 0, &self.config.sources);
+            store.apply(from.route, route, version::Source::List, 0, &self.config.sources);
             let before =
                 self.view_of(store.rows.iter().map(|(key, row)| (from, key, &**row))).unwrap_or_default();
             // The earlier version of a route already counts as deleted if its Gateway is.
@@ -54,11 +54,11 @@ impl Index {
     }
 }
 
-/// Returns the rules of routes that are not held. The owner of a rule that was kept for a held one is only a guess.
+/// Returns the rules of routes that are not held. The route of a rule that was kept for a held one is only a guess.
 pub(crate) fn of_served(last: &LastRulesSync, view: &RoutingView) -> KnownRules {
     let held = view.exposed.iter().map(|one| &one.exposed).filter(|one| one.is_held());
-    let held: BTreeSet<_> = held.map(|one| &one.owner.key).chain(&last.held).collect();
-    let is_served = |rule: &&Rule| rule.owner().is_some_and(|key| !held.contains(key));
+    let held: BTreeSet<_> = held.map(|one| &one.route.key).chain(&last.held).collect();
+    let is_served = |rule: &&Rule| rule.route().is_some_and(|key| !held.contains(key));
     let rules = last.synced.as_deref().unwrap_or_default().iter().filter(is_served);
     rules.map(|rule| ((rule.host.clone(), rule.path.clone(), rule.service.clone()), false)).collect()
 }
@@ -114,12 +114,12 @@ pub(crate) fn warning(placeholder: &Exposed) -> String {
     let hosts: Vec<String> = placeholder.named_hosts().map(str::to_owned).collect();
     let hosts =
         if hosts.is_empty() { "unknown hosts".to_owned() } else { crate::model::message::listed(&hosts) };
-    let namespace = match placeholder.owner.key.namespace.as_str() {
+    let namespace = match placeholder.route.key.namespace.as_str() {
         "" => "their namespace may be".to_owned(),
         name => format!("namespace {name} is"),
     };
     format!(
         "keeping the tunnel rules and DNS records for {hosts}, which stay public, because {namespace} outside \
-         --watch-namespaces; to remove them, watch it again and delete the {OWNER}, or delete the rules in Cloudflare"
+         --watch-namespaces; to remove them, watch it again and delete the {ANY_ROUTE}, or delete the rules in Cloudflare"
     )
 }

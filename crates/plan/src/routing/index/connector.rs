@@ -82,7 +82,7 @@ impl Index {
                 // cloudflared that starts without a configuration may never load a later one.
                 let served = self.of(source).filter(|served| {
                     exists
-                        || served.rules.routes.as_ref().is_some_and(|routes| !routes.is_empty())
+                        || served.rules.routed.as_ref().is_some_and(|routed| !routed.is_empty())
                         || served.rules.at.is_some()
                 });
                 let is_owned = served.is_some_and(|served| served.ours().is_some());
@@ -194,7 +194,7 @@ impl Index {
         let served = self.source_of(id).cloned().and_then(|source| self.served.get_mut(&source));
         let Some(served) = served.filter(|served| served.connector != notice) else { return };
         served.connector = notice;
-        self.wake_every_owner(wakes);
+        self.wake_every_route(wakes);
     }
 
     /// Stores whether a tunnel's connector has an available Pod, for the status of its Gateways. Queues the tunnel's

@@ -14,11 +14,11 @@ use super::view::{Routed, RoutingView};
 use crate::dns::ZoneInfo;
 use crate::dns::zone::{Zone, zone_of};
 use crate::model::{Member, MemberId};
-use crate::routing::model::{DefaultTunnelAccess, OWNERS, Resources, account_kind, zone_kind};
+use crate::routing::model::{ANY_ROUTES, DefaultTunnelAccess, Resources, account_kind, zone_kind};
 
 /// The placeholder dependent that blocks a deletion until the routes have been listed.
 fn unlisted() -> Vec<String> {
-    vec![format!("the {OWNERS}, which have not been listed yet")]
+    vec![format!("the {ANY_ROUTES}, which have not been listed yet")]
 }
 
 impl Index {
@@ -48,7 +48,7 @@ impl Index {
         let exposed = view.exposed.iter().filter(is_its).filter(|one| one.is_prepared());
         // A released route may still have rules or records there.
         let released = view.released.keys().filter(|_| !served.was_never_ours());
-        let all = exposed.map(|one| &one.exposed.owner.key).chain(released);
+        let all = exposed.map(|one| &one.exposed.route.key).chain(released);
         let all: Vec<String> = all.map(|key| key.member().to_string()).collect();
         let has_more = || self.is_handing_over(&view, served) || self.may_have_records(served, &view);
         if all.is_empty() && source != TunnelSource::Default && has_more() {
@@ -65,7 +65,7 @@ impl Index {
         let view = applies.then(|| self.view()).flatten().unwrap_or_default();
         let is_next = |key: &Key| tunnel.wanted_by.contains(&format!("{PARAMETERS_KIND} {key}"));
         let moved = view.class_tunnels.iter().filter(|(_, named)| is_next(named)).map(|(key, _)| key);
-        let all = view.exposed.iter().map(|one| &one.exposed.owner.key).chain(view.released.keys());
+        let all = view.exposed.iter().map(|one| &one.exposed.route.key).chain(view.released.keys());
         let deleted = all.filter(|key| self.is_deleted(key));
         if moved.clone().next().is_none() {
             return 0;
@@ -84,11 +84,11 @@ impl Index {
     ) -> bool {
         let is_unrelated = || {
             let (TunnelSource::Tunnel(key), served) = (source, self.of(source)?) else { return None };
-            let (routes, hosts) = (served.rules.routes.as_ref()?, exposed.hosts.as_ref()?);
+            let (routed, hosts) = (served.rules.routed.as_ref()?, exposed.hosts.as_ref()?);
             Some(
-                view.class_tunnels.get(&exposed.owner.key) != Some(key)
+                view.class_tunnels.get(&exposed.route.key) != Some(key)
                     && !exposed.was_served_through(&served.tunnel.as_ref()?.id)
-                    && !routes.keys().any(|(host, _)| hosts.contains(host)),
+                    && !routed.keys().any(|(host, _)| hosts.contains(host)),
             )
         };
         its.as_ref().map_or_else(|| is_unrelated() != Some(true), |its| its == source)
@@ -169,7 +169,7 @@ impl Index {
             |hosts: &BTreeSet<String>| hosts.iter().any(|host| name.is_none_or(|name| is_below(host, name)));
         let released = view.released.iter().filter(|(_, hosts)| is_below(hosts)).map(|(key, _)| key);
         exposed
-            .map(|one| &one.exposed.owner.key)
+            .map(|one| &one.exposed.route.key)
             .chain(released)
             .map(|key| key.member().to_string())
             .collect()

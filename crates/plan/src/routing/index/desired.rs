@@ -15,7 +15,7 @@ use super::tunnels::TunnelSource;
 use super::view::{Routed, RoutingView};
 use crate::dns::zone::{Zone, zone_of};
 use crate::dns::{HostOutcome, ZoneInfo};
-use crate::model::{OwnerKey, Projection};
+use crate::model::{Projection, RouteKey};
 use crate::routing::dns::desired::{DesiredHost, DesiredHosts, TunnelName, desired_hosts};
 use crate::routing::model::{Exposed, Notice, Wakes};
 
@@ -48,7 +48,7 @@ impl Index {
                 self.wake_connector(source, wakes);
             }
             TunnelOwnership::Proven => self.wake_rules_of(source, wakes),
-            _ => self.wake_owners([], wakes),
+            _ => self.wake_routes([], wakes),
         }
     }
 
@@ -188,14 +188,13 @@ impl Index {
         let is_seen = ours().all(|(_, served)| served.rules.at.is_some());
         let mut kept: BTreeSet<String> =
             ours().flat_map(|(_, served)| served.rules.kept_hosts.iter().cloned()).collect();
-        // An edit can pause an owner and rename its host at once, and a zone can be reconciled before the rules are.
-        let held: BTreeSet<&OwnerKey> =
-            all.iter().filter(|(one, _)| one.is_held()).map(|(one, _)| &one.owner.key).collect();
-        let routes = ours()
-            .filter_map(|(_, served)| served.rules.routes.as_ref().filter(|_| !held.is_empty()))
+        // An edit can pause a route and rename its host at once, and a zone can be reconciled before the rules are.
+        let held: BTreeSet<&RouteKey> =
+            all.iter().filter(|(one, _)| one.is_held()).map(|(one, _)| &one.route.key).collect();
+        let routed = ours()
+            .filter_map(|(_, served)| served.rules.routed.as_ref().filter(|_| !held.is_empty()))
             .flatten();
-        let theirs =
-            routes.filter(|(_, route)| route.owner.as_ref().is_some_and(|owner| held.contains(owner)));
+        let theirs = routed.filter(|(_, rule)| rule.route.as_ref().is_some_and(|route| held.contains(route)));
         kept.extend(theirs.map(|((host, _), _)| host.clone()));
         let retained = Vec::from_iter(view.retained.iter().chain(self.retained.keys()));
         // Until all rules are read, the hosts retained for held routes are unknown, so the set is incomplete.
@@ -235,7 +234,7 @@ impl Index {
     ) -> Option<TunnelSource> {
         let zones = self.zone_names(account);
         let is_here = |host: &&String| zone_of(host, &zones).is_some_and(|one| one.id == zone.id);
-        let here: BTreeSet<&OwnerKey> = desired_hosts
+        let here: BTreeSet<&RouteKey> = desired_hosts
             .hosts
             .keys()
             .filter(is_here)
@@ -245,7 +244,7 @@ impl Index {
         let wants = |source: &TunnelSource| {
             view.exposed
                 .iter()
-                .any(|one| one.source.as_ref() == Some(source) && here.contains(&one.exposed.owner.key))
+                .any(|one| one.source.as_ref() == Some(source) && here.contains(&one.exposed.route.key))
         };
         let sources =
             || self.within(account).filter(|(_, served)| served.failure.is_none()).map(|(source, _)| source);

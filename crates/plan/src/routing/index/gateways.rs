@@ -25,7 +25,7 @@ pub enum GatewayApi {
     Unknown,
     /// They cannot, and no Gateway is served.
     Off,
-    /// They cannot, but Gateways may be served. Rules that no other owner accounts for are kept.
+    /// They cannot, but Gateways may be served. Rules that no other route accounts for are kept.
     Hidden,
     /// They have been listed.
     On,
@@ -132,7 +132,7 @@ impl Index {
     ) {
         if is_content {
             self.changes += 1;
-            self.owners_changed = self.changes;
+            self.routes_changed = self.changes;
         }
         if !self.watches(of) || !self.is_synced() {
             return;
@@ -155,7 +155,7 @@ impl Index {
         }
         for gateway in hosts {
             self.changes += 1;
-            self.owners_changed = self.changes;
+            self.routes_changed = self.changes;
             let count = self.changes;
             self.store_mut(GATEWAY).rows.entry(gateway.clone()).and_modify(|row| row.changed = count);
             self.topology
@@ -171,20 +171,20 @@ impl Index {
         }
     }
 
-    /// Queues the rules of the tunnels that an owner affects. Each Gateway may have a tunnel, and each costs a read.
-    fn wake_rules_for(&self, from: &RouteSource, owner: &Resource, wakes: &mut Wakes) {
-        if !from.is_prepared(owner, &self.config.sources) {
+    /// Queues the rules of the tunnels that a route affects. Each Gateway may have a tunnel, and each costs a read.
+    fn wake_rules_for(&self, from: &RouteSource, route: &Resource, wakes: &mut Wakes) {
+        if !from.is_prepared(route, &self.config.sources) {
             return;
         }
-        let selected = (from.select)(owner, &self.topology).into_iter().map(|one| {
+        let selected = (from.select)(route, &self.topology).into_iter().map(|one| {
             match self.follow(from, one.selection) {
                 Destination::To(source) => self.of(&source)?.ours().map(|_| source),
                 _ => None,
             }
         });
         let selected: Option<BTreeSet<TunnelSource>> = selected.collect();
-        let is_local = self.config.host_ownership == HostOwnership::Shared && declared(owner).is_none();
-        let (selected, key) = (selected.filter(|_| is_local), from.key(owner.key()));
+        let is_local = self.config.host_ownership == HostOwnership::Shared && declared(route).is_none();
+        let (selected, key) = (selected.filter(|_| is_local), from.key(route.key()));
         for (source, served) in &self.served {
             if selected.as_ref().is_none_or(|all| all.contains(source))
                 || served.may_hold
@@ -202,7 +202,7 @@ impl Index {
             self.of(source).is_some_and(|served| served.ours().is_some() && served.rules.at.is_none())
         };
         let routes = view.exposed.iter().filter(|one| {
-            one.exposed.owner.key.kind == HTTP_ROUTE.kind && one.source.as_ref().is_some_and(is_new)
+            one.exposed.route.key.kind == HTTP_ROUTE.kind && one.source.as_ref().is_some_and(is_new)
         });
         let left = routes.clone().filter(|one| !one.is_prepared()).count();
         if self.is_preview() || left == 0 || routes.count() <= ROUTES_WITHOUT_DELAY_MAX {
@@ -232,7 +232,7 @@ impl Index {
 
     /// Queues the GatewayClasses, Gateways and HTTPRoutes, whose status shows the state of their tunnels.
     pub(super) fn wake_gateways(&self, wakes: &mut Wakes) {
-        let all = self.owners().filter(|(from, ..)| from.owner.is_optional);
+        let all = self.routes().filter(|(from, ..)| from.route.is_optional);
         wakes.extend(all.map(|(from, key, _)| from.member(key)));
     }
 }

@@ -6,7 +6,7 @@ use jiff::Timestamp;
 use kinds::Resource;
 
 use super::Index;
-use crate::OwnerKey;
+use crate::RouteKey;
 use crate::routing::model::{Moment, Role, Wakes};
 use crate::routing::source::RouteSource;
 
@@ -21,12 +21,12 @@ pub(crate) enum Grace {
 
 impl Index {
     fn is_in_grace(&self, from: &RouteSource, object: &Resource) -> bool {
-        let is_over = |key: OwnerKey| {
+        let is_over = |key: RouteKey| {
             self.reported.get(&key).is_some_and(|it| it.uid == object.metadata.uid && it.grace == Grace::Over)
         };
         object.is_deleting()
             && !self.rename_grace.is_zero()
-            && from.owner.role == Role::Owner
+            && from.route.role == Role::Route
             && from.is_prepared(object, &self.config.sources)
             && !is_over(from.key(object.key()))
     }
@@ -57,8 +57,8 @@ impl Index {
         *grace = Grace::Over;
         // Its finalizer must wait for reconciles that begin after this.
         let count = self.changes + 1;
-        self.store_mut(from.owner).rows.get_mut(&key)?.changed = count;
-        self.changed(Role::Owner, from.owner.kind, &key, wakes);
+        self.store_mut(from.route).rows.get_mut(&key)?.changed = count;
+        self.changed(Role::Route, from.route.kind, &key, wakes);
         None
     }
 }

@@ -17,9 +17,7 @@ use crate::limits::HANDOVER_MAX;
 use crate::model::unit::Projection;
 use crate::routing::dns::desired::DesiredHosts;
 use crate::routing::model::{Exposed, Moment, Wakes};
-use crate::routing::tunnel::handover::{
-    Handover, PendingHost, RetainedRules, Tunnels, has_route, is_at_rest,
-};
+use crate::routing::tunnel::handover::{Handover, PendingHost, RetainedRules, Tunnels, has_rule, is_at_rest};
 use crate::routing::tunnel::rules::Rule;
 
 impl Index {
@@ -29,7 +27,7 @@ impl Index {
             Some((&*one.exposed, tunnel))
         });
         let all: Vec<_> = all.collect();
-        if is_at_rest(&all, &self.routes(account)) {
+        if is_at_rest(&all, &self.routed_rules(account)) {
             return Handover::default();
         }
         Handover::new(
@@ -41,18 +39,19 @@ impl Index {
     }
 
     /// The tunnels that kflare owns in an account, with their routes if those have been read.
-    pub(crate) fn routes<'k>(&'k self, account: &'k str) -> Tunnels<'k> {
-        let of = |served: &'k ManagedTunnel| Some((served.ours()?.id.as_str(), served.rules.routes.as_ref()));
+    pub(crate) fn routed_rules<'k>(&'k self, account: &'k str) -> Tunnels<'k> {
+        let of = |served: &'k ManagedTunnel| Some((served.ours()?.id.as_str(), served.rules.routed.as_ref()));
         self.within(account).filter_map(|(_, served)| of(served)).collect()
     }
 
     /// Returns a predicate over a host and a tunnel ID: the host has a rule in that tunnel, and its records point there
     /// as far as kflare can change them.
     fn has_arrived<'k>(&'k self, account: &'k str) -> impl Fn(&str, &str) -> bool {
-        let (routes, zones, ours) = (self.routes(account), self.zone_names(account), self.tunnels(account));
+        let (routed, zones, ours) =
+            (self.routed_rules(account), self.zone_names(account), self.tunnels(account));
         move |host, tunnel| {
             let Some(zone) = zone_of(host, &zones) else { return self.zones.contains_key(account) };
-            has_route(&routes, Some(tunnel), host)
+            has_rule(&routed, Some(tunnel), host)
                 && self.records.get(&zone.id).is_some_and(|seen| seen.has_led(host, tunnel, &ours))
         }
     }
@@ -64,20 +63,20 @@ impl Index {
         account: &str,
         declared: &DesiredHosts,
     ) -> BTreeSet<String> {
-        let mut frozen = self.handover(view, account, declared).frozen(&self.routes(account), declared);
+        let mut frozen = self.handover(view, account, declared).frozen(&self.routed_rules(account), declared);
         frozen.extend(self.within(account).flat_map(|(_, served)| unguarded(served, declared)));
         frozen
     }
 
     /// The rules that a tunnel must keep until a handover completes.
     fn staying(&self, view: &RoutingView, served: &ManagedTunnel) -> RetainedRules {
-        let (Some(tunnel), Some(account), Some(routes)) =
-            (served.ours(), &served.account, &served.rules.routes)
+        let (Some(tunnel), Some(account), Some(routed)) =
+            (served.ours(), &served.account, &served.rules.routed)
         else {
             return RetainedRules::new();
         };
         let declared = self.declared(view, account).unwrap_or_default();
-        self.handover(view, account, &declared).staying(&tunnel.id, routes)
+        self.handover(view, account, &declared).staying(&tunnel.id, routed)
     }
 
     /// The retained rules that must be kept even if the tunnel has no room for all of `staying`.
@@ -93,12 +92,12 @@ impl Index {
         Some(self.handover(view, account, &declared).required_rules(
             &tunnel.id,
             staying,
-            &self.routes(account),
+            &self.routed_rules(account),
         ))
     }
 
     /// Returns the rules that a tunnel keeps for handovers, and the time until the next one expires. A rule that no
-    /// owner declares expires after `HANDOVER_MAX`.
+    /// route declares expires after `HANDOVER_MAX`.
     pub(crate) fn stay(
         &mut self,
         view: &RoutingView,
@@ -118,7 +117,7 @@ impl Index {
         (staying, end.map(|end| end - now))
     }
 
-    /// The owned tunnel, other than `source`, that the owner's status address still points to.
+    /// The owned tunnel, other than `source`, that the route's status address still points to.
     pub(crate) fn previous_tunnel(
         &self,
         exposed: &Exposed,
@@ -146,11 +145,11 @@ impl Index {
         })
     }
 
-    /// Whether a tunnel that no owner uses still has rules or records waiting to be removed or moved.
+    /// Whether a tunnel that no route uses still has rules or records waiting to be removed or moved.
     pub(crate) fn is_handing_over(&self, view: &RoutingView, served: &ManagedTunnel) -> bool {
         let rules = &served.rules;
         let is_being_cleared =
-            rules.failure.is_none() && rules.routes.as_ref().is_some_and(|routes| !routes.is_empty());
+            rules.failure.is_none() && rules.routed.as_ref().is_some_and(|routed| !routed.is_empty());
         let stays = !rules.kept_hosts.is_empty() || !self.staying(view, served).is_empty();
         served.ours().is_some() && (is_being_cleared || stays || self.may_have_stray_records(served))
     }
@@ -158,8 +157,8 @@ impl Index {
     /// Whether a zone has a postponed CNAME change that can now proceed.
     pub(crate) fn may_depart(&self, account: &str, zone: &str) -> bool {
         let mut postponed = self.records.get(zone).into_iter().flat_map(|seen| &seen.postponed);
-        let routes = self.routes(account);
-        postponed.any(|departure| !departure.may_cut_traffic(&routes))
+        let routed = self.routed_rules(account);
+        postponed.any(|departure| !departure.may_cut_traffic(&routed))
     }
 
     /// Queues the tunnels that retain rules for a host whose handover has completed.
@@ -182,8 +181,8 @@ impl Index {
 /// The hosts that have no rule in a tunnel yet, while a rule without a host would send their requests to another namespace.
 fn unguarded(served: &ManagedTunnel, declared: &DesiredHosts) -> Vec<String> {
     let rules = served.rules.synced.as_deref().unwrap_or_default();
-    let catchers = rules.iter().filter(|rule| rule.host.is_none()).filter_map(Rule::owner);
-    let catchers: BTreeSet<&str> = catchers.map(|owner| owner.namespace.as_str()).collect();
+    let catchers = rules.iter().filter(|rule| rule.host.is_none()).filter_map(Rule::route);
+    let catchers: BTreeSet<&str> = catchers.map(|route| route.namespace.as_str()).collect();
     if catchers.is_empty() {
         return Vec::new();
     }

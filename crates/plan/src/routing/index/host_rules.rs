@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use super::Index;
 use super::view::RoutingView;
 use crate::dns::host::covers;
-use crate::routing::model::OwnerState;
+use crate::routing::model::RouteState;
 use crate::routing::tunnel::rules::{Rule, assemble};
 
 /// The routes of the cluster.
@@ -34,8 +34,8 @@ impl HostRules {
         let rules = |tunnel| {
             let mut exposed = self.view.through(tunnel);
             // A route that is held would get no rules, because those in Cloudflare are not given here.
-            for held in exposed.iter_mut().filter(|route| matches!(route.standing, OwnerState::Held(_))) {
-                std::sync::Arc::make_mut(held).standing = OwnerState::Served;
+            for held in exposed.iter_mut().filter(|route| matches!(route.standing, RouteState::Held(_))) {
+                std::sync::Arc::make_mut(held).standing = RouteState::Served;
             }
             assemble(&exposed, &[], &BTreeMap::new(), &self.cluster_domain).rules.iter().map(shown).collect()
         };

@@ -16,12 +16,12 @@ use crate::routing::dns::audit::SyncedHosts;
 use crate::routing::dns::desired::{DesiredHost, DesiredHosts, TunnelName};
 use crate::routing::dns::failover::Connection;
 use crate::routing::model::{Moment, Notice};
-use crate::routing::tunnel::handover::{LeavingHost, PendingHost, Routes};
+use crate::routing::tunnel::handover::{LeavingHost, PendingHost, RoutedRules};
 use crate::routing::tunnel::host_ownership::Served;
 use crate::routing::tunnel::live::Url;
 use crate::routing::tunnel::opened::Protected;
 use crate::routing::tunnel::rules::{Rule, live_rules};
-use crate::{MemberId, OwnerKey};
+use crate::{MemberId, RouteKey};
 
 /// The zones of an account.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -50,10 +50,10 @@ pub(crate) enum TunnelOwnership {
     Asked {
         /// The zones that remain to be searched.
         zones: BTreeSet<String>,
-        /// The warning for the owners if no zone has such records.
+        /// The warning for the routes if no zone has such records.
         refusal: Notice,
     },
-    /// A host has a CNAME to the tunnel and an ownership TXT record that names it.
+    /// A host has a CNAME to the tunnel and a ownership TXT record that names it.
     Proven,
     /// kflare owns the tunnel and has recorded that in an annotation.
     Yes(OwnedTunnel),
@@ -70,22 +70,22 @@ pub(crate) enum TunnelOwnership {
 pub(crate) struct LastRulesSync {
     /// The change counter up to which the rules are in sync.
     pub(crate) at: Option<u64>,
-    /// The hosts of rules that are retained for held owners or for a handover.
+    /// The hosts of rules that are retained for held routes or for a handover.
     pub(crate) kept_hosts: BTreeSet<String>,
     /// The live routes, except those about to be removed. `None` until the rules have been read.
-    pub(crate) routes: Option<Routes>,
+    pub(crate) routed: Option<RoutedRules>,
     /// The hosts that the tunnel serves, with `--host-ownership=namespace`. `None` until the rules have been read.
     pub(crate) served_hosts: Option<Served>,
-    /// The routes about to be removed, kept so that their owners are still known if the write fails.
-    pub(crate) going: Routes,
+    /// The rules about to be removed, kept so that their routes are still known if the write fails.
+    pub(crate) going: RoutedRules,
     /// The hosts whose handovers the retained rules are waiting for.
     pub(crate) awaited: Vec<PendingHost>,
-    /// For each retained rule that no owner declares, when its retention began.
+    /// For each retained rule that no route declares, when its retention began.
     pub(crate) unwanted_since: BTreeMap<Url, Moment>,
-    /// Warnings for each owner, such as conflicts with other owners.
-    pub(crate) notices: BTreeMap<OwnerKey, Vec<Notice>>,
-    /// Owners that have no rule, because older owners hold all their paths or the tunnel is full.
-    pub(crate) outdone: BTreeSet<OwnerKey>,
+    /// Warnings for each route, such as conflicts with other routes.
+    pub(crate) notices: BTreeMap<RouteKey, Vec<Notice>>,
+    /// Routes that have no rule, because older routes hold all their paths or the tunnel is full.
+    pub(crate) outdone: BTreeSet<RouteKey>,
     /// The error of the last reconcile, if it failed.
     pub(crate) failure: Option<Notice>,
     /// Whether that error was a missing or rejected API token.
@@ -98,8 +98,8 @@ pub(crate) struct LastRulesSync {
     pub(crate) version: i64,
     /// The rules that were last in sync, used to tell drift from an edit.
     pub(crate) synced: Option<Box<[Rule]>>,
-    /// The owners that were held then.
-    pub(crate) held: BTreeSet<OwnerKey>,
+    /// The routes that were held then.
+    pub(crate) held: BTreeSet<RouteKey>,
     /// The rules that were kept then because of the ownership registry.
     pub(crate) left: Option<LeftRules>,
     /// The hosts that this cluster no longer serves in full, and that a peer holds on another tunnel.
@@ -148,9 +148,9 @@ impl KeptBecause {
 }
 
 impl LastRulesSync {
-    /// Whether the tunnel may have a rule of this owner.
-    pub(crate) fn may_have(&self, owner: &OwnerKey) -> bool {
-        self.synced.as_ref().is_none_or(|rules| rules.iter().any(|rule| rule.owner() == Some(owner)))
+    /// Whether the tunnel may have a rule of this route.
+    pub(crate) fn may_have(&self, route: &RouteKey) -> bool {
+        self.synced.as_ref().is_none_or(|rules| rules.iter().any(|rule| rule.route() == Some(route)))
     }
 }
 
@@ -181,7 +181,7 @@ pub(crate) struct LastRecordsSync {
     pub(crate) may_inherit_a_write: bool,
     /// Hosts that are not served, each with the conflict that blocks it, and those that another tool also claims.
     pub(crate) conflicts: BTreeMap<String, HostOutcome>,
-    /// The IDs of the records at the hosts of owners.
+    /// The IDs of the records at the hosts of routes.
     pub(crate) addresses: BTreeSet<String>,
     /// The names of the CNAMEs that have been reported as left behind.
     pub(crate) orphans: BTreeSet<String>,
@@ -193,8 +193,8 @@ pub(crate) struct LastRecordsSync {
     pub(crate) untouched: BTreeSet<String>,
     /// The writes that a list may not show yet.
     pub(crate) written: RecentWrites,
-    /// Notices for owners that have a host on another tunnel than their own, or that have a standby.
-    pub(crate) beaten: BTreeMap<OwnerKey, Vec<Notice>>,
+    /// Notices for routes that have a host on another tunnel than their own, or that have a standby.
+    pub(crate) beaten: BTreeMap<RouteKey, Vec<Notice>>,
     /// The hosts that have been in sync, used to tell drift from an edit.
     pub(crate) synced: SyncedHosts,
     /// The error of the last reconcile, if it failed.
@@ -277,12 +277,12 @@ impl LastRecordsSync {
     }
 }
 
-/// The Events already published for an owner, used to avoid duplicates.
+/// The Events already published for a route, used to avoid duplicates.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Reported {
     /// The Events about past writes that are still to be published.
     pub(crate) queued: Vec<Notice>,
-    /// The owner's UID. A recreated owner starts with no history.
+    /// The route's UID. A recreated route starts with no history.
     pub(crate) uid: String,
     pub(crate) grace: super::grace::Grace,
     /// The published Events that still apply.
@@ -293,11 +293,11 @@ pub(crate) struct Reported {
     pub(crate) has_recovered: bool,
     /// The Warnings that have ceased to apply, until an Event says so.
     pub(crate) ended: Vec<crate::Event>,
-    /// Whether this process last served the owner or last released it. `None` if it has done neither.
+    /// Whether this process last served the route or last released it. `None` if it has done neither.
     pub(crate) is_ours: Option<bool>,
     /// The recent writes of its address. More than one means that another writer undid them.
     pub(crate) address: Option<AddressWrites>,
-    /// The change counter of the owner's last change, if its rules and records were in sync with that change.
+    /// The change counter of the route's last change, if its rules and records were in sync with that change.
     pub(crate) settled: Option<u64>,
     /// When its conditions were last computed, and the change counter of its last change then.
     pub(crate) assessed: Option<(Moment, u64)>,
@@ -357,7 +357,7 @@ pub(crate) struct Predicted {
     /// The DNS plan for each host, by zone name and hostname.
     pub(super) hosts: BTreeMap<String, BTreeMap<String, HostPlan>>,
     /// The notices for each route.
-    pub(crate) notices: BTreeMap<OwnerKey, Vec<Notice>>,
+    pub(crate) notices: BTreeMap<RouteKey, Vec<Notice>>,
     /// The protected rules of the routes as they are without the manifests.
     pub(crate) protected: BTreeSet<Protected>,
     /// The errors that stopped a reconcile.

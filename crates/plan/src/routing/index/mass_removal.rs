@@ -11,7 +11,7 @@ use crate::MemberId;
 use crate::limits::{
     DERIVED_DELETES_MIN, DERIVED_DELETES_SHARE, MASS_REMOVAL_CONFIRM_DELAY, NEW_GATEWAY_DELAY,
 };
-use crate::routing::model::{Moment, OWNERS};
+use crate::routing::model::{ANY_ROUTES, Moment};
 
 /// Whether deleting `derived` of the `standing` existing items must first be confirmed by a second full list.
 pub(crate) const fn needs_relist(standing: usize, derived: usize) -> bool {
@@ -60,7 +60,8 @@ impl PendingRemovals {
         let since = before.filter(|(_, known)| known == hosts).map(|(since, _)| since);
         let left = (since.unwrap_or(now) + delay).checked_sub(now).filter(|left| !left.is_zero())?;
         self.0.insert(unit.clone(), (since.unwrap_or(now), hosts.clone()));
-        let warning = || format!("delaying a large removal of {} hosts to list {OWNERS} again", hosts.len());
+        let warning =
+            || format!("delaying a large removal of {} hosts to list {ANY_ROUTES} again", hosts.len());
         Some(Delay { left, warning: (since.is_none() && delay == MASS_REMOVAL_CONFIRM_DELAY).then(warning) })
     }
 }

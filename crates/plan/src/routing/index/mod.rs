@@ -47,7 +47,7 @@ pub use self::tunnels::TunnelSource;
 pub(crate) use self::view::Routed;
 use super::model::{KnownRules, Moment, Notice, Objects, Resources, Role, RoutingConfig, Wakes, Watched};
 use super::source::{RouteSource, SOURCES, Topology, member_of};
-use crate::model::{MemberId, OwnerKey, Projection, Source};
+use crate::model::{MemberId, Projection, RouteKey, Source};
 use crate::protective::{Attempt, on_namespace};
 
 /// The state shared by all routing reconciles.
@@ -58,7 +58,7 @@ pub struct Index {
     /// Other routes may exist besides the cached ones, as in a preview without a cluster. No rule or record is then
     /// removed merely because no cached route declares it.
     pub is_partial: bool,
-    /// The objects that decide which tunnel serves an owner.
+    /// The objects that decide which tunnel serves a route.
     pub topology: Topology,
     gateway_api: GatewayApi,
     /// Whether the Namespaces have been listed.
@@ -84,7 +84,7 @@ pub struct Index {
     /// The change counter at the last change to a class.
     classes_changed: u64,
     /// The change counter at the last change to a route.
-    owners_changed: u64,
+    routes_changed: u64,
     /// The change counter when the initial lists completed. Routes unchanged since then get no Event for being in
     /// sync.
     first: u64,
@@ -104,7 +104,7 @@ pub struct Index {
     pub(crate) unlisted: BTreeMap<String, Notice>,
     pub(crate) records: BTreeMap<String, LastRecordsSync>,
     /// Boxed, because a B-tree's nodes are about half empty.
-    pub(crate) reported: BTreeMap<OwnerKey, Box<Reported>>,
+    pub(crate) reported: BTreeMap<RouteKey, Box<Reported>>,
     /// The published hosts that keep their CNAMEs, each with the change counter at its route's deletion. Such a route has no
     /// finalizer, so nothing else remembers them.
     pub(crate) retained: BTreeMap<String, u64>,
@@ -141,7 +141,7 @@ impl Index {
             namespaces: BTreeMap::new(),
             changes: 0,
             classes_changed: 0,
-            owners_changed: 0,
+            routes_changed: 0,
             first: 0,
             served: BTreeMap::new(),
             leads: None,
@@ -236,12 +236,12 @@ impl Index {
         self.stores.get(kind)?.rows.get(key).map(Box::as_ref)
     }
 
-    /// The cached owners of all sources.
-    pub(crate) fn owners(&self) -> impl Iterator<Item = (&'static RouteSource, &Key, &Row)> + Clone {
+    /// The cached routes of all sources.
+    pub(crate) fn routes(&self) -> impl Iterator<Item = (&'static RouteSource, &Key, &Row)> + Clone {
         SOURCES
             .iter()
-            .filter(|from| self.watches(from.owner))
-            .flat_map(|from| self.rows(from.owner).map(|(key, row)| (*from, key, row)))
+            .filter(|from| self.watches(from.route))
+            .flat_map(|from| self.rows(from.route).map(|(key, row)| (*from, key, row)))
     }
 
     /// The cached object with this kind and key.
@@ -250,8 +250,8 @@ impl Index {
         self.row(kind, key).map(Row::object)
     }
 
-    /// Whether an owner is deleted or being deleted.
-    pub(crate) fn is_deleted(&self, key: &OwnerKey) -> bool {
+    /// Whether a route is deleted or being deleted.
+    pub(crate) fn is_deleted(&self, key: &RouteKey) -> bool {
         self.row(key.kind, &key.key()).is_none_or(|row| row.is_deleting)
     }
 
@@ -270,16 +270,16 @@ impl Index {
     /// The change counter at the last change to any route or class.
     #[must_use]
     pub fn objects_changed(&self) -> u64 {
-        self.owners_changed.max(self.classes_changed)
+        self.routes_changed.max(self.classes_changed)
     }
 
     /// The change counter at the last change to this route or to any class.
-    pub(crate) fn since(&self, key: &OwnerKey) -> u64 {
+    pub(crate) fn since(&self, key: &RouteKey) -> u64 {
         self.row(key.kind, &key.key()).map_or(0, |row| row.changed).max(self.classes_changed)
     }
 
     /// Whether a route is unchanged since the initial lists completed.
-    pub(crate) fn is_unchanged_since_start(&self, key: &OwnerKey) -> bool {
+    pub(crate) fn is_unchanged_since_start(&self, key: &RouteKey) -> bool {
         self.row(key.kind, &key.key()).is_some_and(|row| row.changed <= self.first)
     }
 
@@ -310,7 +310,7 @@ impl Index {
                     wakes,
                 );
             }
-            StoreChange::Aside if of.role == Role::Owner && !matches!(source, Source::Own(_)) => {
+            StoreChange::Aside if of.role == Role::Route && !matches!(source, Source::Own(_)) => {
                 wakes.extend(from.map(|from| from.member(&key)));
                 // Any edit retries a tunnel that could not be taken, since its rules may have been removed by hand.
                 let refused =
@@ -370,8 +370,8 @@ impl Index {
     fn changed(&mut self, role: Role, kind: &str, key: &Key, wakes: &mut Wakes) {
         self.changes += 1;
         match role {
-            Role::Owner => {
-                self.owners_changed = self.changes;
+            Role::Route => {
+                self.routes_changed = self.changes;
                 wakes.extend(RouteSource::of(kind).map(|from| from.member(key)));
                 if self.row(kind, key).is_some_and(|row| !row.is_prepared && row.application.is_none())
                     && !self.closes(kind, key)
@@ -383,12 +383,12 @@ impl Index {
             }
             Role::Parent | Role::Class => {
                 self.classes_changed = self.changes;
-                self.wake_every_owner(wakes);
+                self.wake_every_route(wakes);
             }
             Role::Backend => {
-                let mut naming = self.owners().filter(|(.., row)| row.services.contains(key));
+                let mut naming = self.routes().filter(|(.., row)| row.services.contains(key));
                 wakes.extend(naming.clone().map(|(from, key, _)| from.member(key)));
-                if naming.all(|(from, _, row)| from.owner.is_optional && !row.is_prepared) {
+                if naming.all(|(from, _, row)| from.route.is_optional && !row.is_prepared) {
                     return;
                 }
             }
@@ -432,18 +432,18 @@ impl Index {
     }
 
     /// Queues every route that is not known to be in sync, plus those in `others`.
-    pub(crate) fn wake_owners(&self, others: impl IntoIterator<Item = OwnerKey>, wakes: &mut Wakes) {
-        let open = self.owners().filter_map(|(from, key, row)| {
+    pub(crate) fn wake_routes(&self, others: impl IntoIterator<Item = RouteKey>, wakes: &mut Wakes) {
+        let open = self.routes().filter_map(|(from, key, row)| {
             let key = from.key(key.clone());
             let settled = self.reported.get(&key).and_then(|reported| reported.settled);
             (settled < Some(row.changed.max(self.classes_changed))).then_some(key)
         });
-        let open: BTreeSet<OwnerKey> = open.chain(others).collect();
+        let open: BTreeSet<RouteKey> = open.chain(others).collect();
         wakes.extend(open.iter().filter_map(member_of));
     }
 
     /// Queues every route, for changes that can affect all of them, such as the set of tunnels.
-    pub(crate) fn wake_every_owner(&self, wakes: &mut Wakes) {
-        wakes.extend(self.owners().map(|(from, key, _)| from.member(key)));
+    pub(crate) fn wake_every_route(&self, wakes: &mut Wakes) {
+        wakes.extend(self.routes().map(|(from, key, _)| from.member(key)));
     }
 }

@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 use super::Index;
 use super::preview::{LiveState, Routes, TunnelRoutes};
 use crate::limits::NOTE_BYTES_MAX;
-use crate::model::{Event, Lookup, OwnerKey, listed, policy};
+use crate::model::{Event, Lookup, RouteKey, listed, policy};
 use crate::routing::model::{Exposed, Notice, Objects, Role, SourceSettings, Watched, is_observed};
 use crate::routing::source::RouteSource;
 use crate::routing::source::gateway::objects::GATEWAY;
@@ -29,13 +29,13 @@ impl Index {
     /// Returns a number that changes with every route, class or Service, or `None` if no route is observed.
     #[must_use]
     pub fn observed_version(&self) -> Option<u64> {
-        let has_any = self.owners().any(|(.., row)| row.is_observed || self.config.observes_only);
+        let has_any = self.routes().any(|(.., row)| row.is_observed || self.config.observes_only);
         (has_any && self.is_synced()).then(|| self.changes())
     }
 
     /// Returns the watched objects as if all were managed, and the observed routes as they are.
     #[must_use]
-    pub fn as_managed(&self) -> (Objects, BTreeMap<OwnerKey, Resource>) {
+    pub fn as_managed(&self) -> (Objects, BTreeMap<RouteKey, Resource>) {
         let (mut objects, mut observed) = (Objects::new(), BTreeMap::new());
         let is_observed = |parent| self.row(GATEWAY.kind, parent).is_some_and(|row| row.is_observed);
         for of in Watched::all().filter(|of| self.watches(*of)) {
@@ -60,21 +60,21 @@ impl Index {
 #[must_use]
 pub fn events(
     routes: &Routes,
-    observed: &BTreeMap<OwnerKey, Resource>,
+    observed: &BTreeMap<RouteKey, Resource>,
     observes_only: bool,
     settings: &SourceSettings,
-) -> BTreeMap<OwnerKey, Vec<Event>> {
-    let mut events: BTreeMap<OwnerKey, Vec<Event>> = BTreeMap::new();
-    let mut add = |key: &OwnerKey, normal, reason, note: &str| {
+) -> BTreeMap<RouteKey, Vec<Event>> {
+    let mut events: BTreeMap<RouteKey, Vec<Event>> = BTreeMap::new();
+    let mut add = |key: &RouteKey, normal, reason, note: &str| {
         if observed.contains_key(key) {
             let note = one_line(note, NOTE_BYTES_MAX);
             events.entry(key.clone()).or_default().push(Event { normal, reason, note });
         }
     };
-    let is_prepared = |key: &OwnerKey| {
+    let is_prepared = |key: &RouteKey| {
         RouteSource::of(key.kind)
             .zip(observed.get(key))
-            .is_some_and(|(from, owner)| from.is_prepared(owner, settings))
+            .is_some_and(|(from, route)| from.is_prepared(route, settings))
     };
     for (key, notice) in routes.notices.iter().flat_map(|(key, all)| all.iter().map(move |one| (key, one))) {
         // The reconcile of a route that has the finalizer reports its mistakes.
@@ -88,7 +88,7 @@ pub fn events(
     for tunnel in routes.tunnels.iter().filter(|tunnel| !tunnel.is_others) {
         let Some(rules) = changed_hosts(tunnel) else { continue };
         for one in tunnel.exposed.iter().filter(|one| !one.is_held()) {
-            let (key, kind) = (&one.owner.key, one.owner.key.kind);
+            let (key, kind) = (&one.route.key, one.route.key.kind);
             let is_blocked = routes.notices.get(key).into_iter().flatten().any(Notice::blocks_sync);
             match differences(one, tunnel, &rules, &records) {
                 Some(parts) => {
@@ -106,15 +106,15 @@ pub fn events(
             }
         }
     }
-    for (key, owner) in observed.iter().filter(|(_, owner)| is_observed(owner)) {
+    for (key, route) in observed.iter().filter(|(_, route)| is_observed(route)) {
         if let Some(value) =
-            owner.annotation(names::MANAGEMENT_POLICY).filter(|value| *value != policy::OBSERVE)
+            route.annotation(names::MANAGEMENT_POLICY).filter(|value| *value != policy::OBSERVE)
         {
             add(key, false, Reason::InvalidManagementPolicy, &policy::invalid_management(value));
         }
     }
     // Without the flag, the reconcile of the route reports this.
-    for (key, _) in observed.iter().filter(|(_, owner)| observes_only && owner.is_deleting()) {
+    for (key, _) in observed.iter().filter(|(_, route)| observes_only && route.is_deleting()) {
         if is_prepared(key) && !routes.foreign.contains(key) {
             let notice = Notice::DeletionFrozen("--observe-only".to_owned());
             add(key, false, notice.reason(), &notice.to_string());
@@ -150,7 +150,7 @@ fn differences(
     };
     let is_its = |rule: &Rule| {
         rule.host.is_none()
-            && matches!(&rule.source, Source::Declared(key) | Source::Last(Some(key)) if *key == one.owner.key)
+            && matches!(&rule.source, Source::Declared(key) | Source::Last(Some(key)) if *key == one.route.key)
     };
     let mut routed = among(rules);
     routed.extend(

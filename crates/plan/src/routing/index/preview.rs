@@ -1,4 +1,4 @@
-//! Builds the routing part of `kflare plan`: each tunnel's desired and live rules, the DNS changes, and each owner's
+//! Builds the routing part of `kflare plan`: each tunnel's desired and live rules, the DNS changes, and each route's
 //! notices.
 //!
 //! It summarizes the state that the dry-run reconciles left in the index, and does not affect them.
@@ -19,11 +19,11 @@ use super::tunnels::{ManagedTunnel, TunnelSource};
 use super::view::RoutingView;
 use crate::dns::zone::zone_of;
 use crate::dns::{HostOutcome, HostPlan, Standby, host};
-use crate::model::{Act, CredId, Lookup, MemberId, OwnerKey, Projection};
+use crate::model::{Act, CredId, Lookup, MemberId, Projection, RouteKey};
 use crate::predict::placeholder_id;
 use crate::routing::dns::desired::{DesiredHost, TunnelName, desired_hosts};
 use crate::routing::model::{
-    Application, DefaultTunnelAccess, Exposed, NOT_FOUND, Notice, OWNER, OWNERS, Selection, forwards,
+    ANY_ROUTE, ANY_ROUTES, Application, DefaultTunnelAccess, Exposed, NOT_FOUND, Notice, Selection, forwards,
 };
 use crate::routing::source::gateway::GATEWAYS;
 use crate::routing::source::member_of;
@@ -53,13 +53,13 @@ pub struct TunnelRoutes {
     pub tunnel: TunnelName,
     /// The IDs of deleted tunnels that had the same name, or that kflare's DNS records still point to.
     pub deleted: BTreeSet<String>,
-    /// The owners routed through the tunnel, each with the result for its paths.
+    /// The routes routed through the tunnel, each with the result for its paths.
     pub exposed: Vec<Arc<Exposed>>,
     /// The desired rules, in order.
     pub rules: Vec<Rule>,
     /// The current rules in Cloudflare.
     pub live: LiveState<Vec<Value>>,
-    /// Whether the live rules are managed by something else. They are then kept, and the tunnel's owners get a warning.
+    /// Whether the live rules are managed by something else. They are then kept, and the tunnel's routes get a warning.
     pub is_others: bool,
     /// The TunnelConfiguration that manages the rules, if any.
     pub holder: Option<MemberId>,
@@ -69,19 +69,19 @@ pub struct TunnelRoutes {
     config: Value,
 }
 
-/// The predicted result of reconciling all owners.
+/// The predicted result of reconciling all routes.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Routes {
     /// The predicted state of each tunnel, with the default tunnel first.
     pub tunnels: Vec<TunnelRoutes>,
     /// The DNS plan for each host, by zone name.
     pub zones: BTreeMap<String, Vec<HostPlan>>,
-    /// The Events that each owner would get.
-    pub notices: BTreeMap<OwnerKey, Vec<Notice>>,
+    /// The Events that each route would get.
+    pub notices: BTreeMap<RouteKey, Vec<Notice>>,
     /// The paths that need an Access token now, but would not afterwards.
     pub opened: BTreeSet<Opened>,
     /// The Ingresses whose class kflare does not serve.
-    pub foreign: BTreeSet<OwnerKey>,
+    pub foreign: BTreeSet<RouteKey>,
     /// Errors from the dry-run reconciles, such as failed Cloudflare reads. Nothing would be written where they occur.
     pub unread: Vec<String>,
     /// Errors from reading Kubernetes objects, which the preview then assumed to be absent.
@@ -94,7 +94,7 @@ pub struct Routes {
     leads: BTreeMap<String, String>,
     /// The cluster's Access applications.
     applications: Vec<Application>,
-    /// The owners that would use the default tunnel, if none was configured.
+    /// The routes that would use the default tunnel, if none was configured.
     unsaid: BTreeSet<MemberId>,
 }
 
@@ -139,7 +139,7 @@ impl Routes {
             predicted.hosts.into_iter().map(|(zone, hosts)| (zone, hosts.into_values().collect())).collect();
         if index.is_unsaid() {
             let default_tunnel = view.exposed.iter().filter(|one| one.source == Some(TunnelSource::Default));
-            routes.unsaid = default_tunnel.filter_map(|one| member_of(&one.exposed.owner.key)).collect();
+            routes.unsaid = default_tunnel.filter_map(|one| member_of(&one.exposed.route.key)).collect();
         }
         if index.config.flags.is_none() {
             for gateway in index.topology.gateways_through(|one| *one == Selection::DefaultTunnel) {
@@ -147,13 +147,13 @@ impl Routes {
                 routes.unsaid.extend(index.children(gateway).map(|(from, key, _)| from.member(key)));
             }
         }
-        let is_there = |key: &OwnerKey| index.row(key.kind, &key.key()).is_some();
+        let is_there = |key: &RouteKey| index.row(key.kind, &key.key()).is_some();
         routes.notices = predicted.notices.into_iter().filter(|(key, _)| is_there(key)).collect();
-        let served = view.exposed.iter().map(|one| &one.exposed.owner.key);
-        let ours: BTreeSet<&OwnerKey> = served.chain(view.apart.iter().map(|(key, _)| key)).collect();
+        let served = view.exposed.iter().map(|one| &one.exposed.route.key);
+        let ours: BTreeSet<&RouteKey> = served.chain(view.apart.iter().map(|(key, _)| key)).collect();
         let all = index
-            .owners()
-            .filter(|(from, ..)| !from.owner.is_optional)
+            .routes()
+            .filter(|(from, ..)| !from.route.is_optional)
             .map(|(from, key, _)| from.key(key.clone()));
         routes.foreign = all.filter(|key| !ours.contains(key)).collect();
         routes.rival = index.rival.clone();
@@ -165,8 +165,8 @@ impl Routes {
         routes
     }
 
-    /// Whether an `Act` is for an owner that needs a default tunnel when none was configured. It is then unknown
-    /// whether `kflare run` would serve that owner.
+    /// Whether an `Act` is for a route that needs a default tunnel when none was configured. It is then unknown
+    /// whether `kflare run` would serve that route.
     #[must_use]
     pub fn is_unsaid(&self, act: &Act) -> bool {
         act.parts.iter().any(|part| self.unsaid.contains(&part.member))
@@ -178,10 +178,10 @@ impl Routes {
     /// Returns a message if the URL is invalid or no rule managed by kflare would serve it.
     pub fn reached(&self, url: &str) -> Result<UrlMatch<'_>, String> {
         let host = Configuration::host_of_url(url).map_err(|error| error.to_string())?;
-        let tunnel = self.tunnel_of(&host).ok_or_else(|| format!("no {OWNER} serves this host"))?;
+        let tunnel = self.tunnel_of(&host).ok_or_else(|| format!("no {ANY_ROUTE} serves this host"))?;
         if tunnel.is_others {
             return Err(format!(
-                "the rules of tunnel {} are not managed for {OWNERS} and will not change",
+                "the rules of tunnel {} are not managed for {ANY_ROUTES} and will not change",
                 tunnel.tunnel.name
             ));
         }
@@ -249,7 +249,7 @@ impl Index {
         self.config.flags.as_ref().is_some_and(|flags| matches!(flags.access, DefaultTunnelAccess::Unsaid))
     }
 
-    /// Whether any owner is served, is being released, or is waiting for a tunnel. Any Gateway counts, because its
+    /// Whether any route is served, is being released, or is waiting for a tunnel. Any Gateway counts, because its
     /// refused HTTPRoutes get Warnings too.
     #[must_use]
     pub fn is_used(&self) -> bool {
@@ -260,7 +260,7 @@ impl Index {
             })
     }
 
-    /// Whether a preview must read a zone's records. It must if an owner or a live rule has a host there, or if the
+    /// Whether a preview must read a zone's records. It must if a route or a live rule has a host there, or if the
     /// records are needed to prove ownership of a tunnel or to release one. A skipped zone is queued again if that
     /// changes.
     pub fn needs_zone_records(&mut self, zone: &str) -> bool {
@@ -283,7 +283,7 @@ impl Index {
     }
 }
 
-/// The paths that become public in any tunnel. Without all owners, only the rules that replace a live one count.
+/// The paths that become public in any tunnel. Without all routes, only the rules that replace a live one count.
 fn opened_in(
     tunnels: &[TunnelRoutes],
     mut lifted: BTreeSet<Protected>,
@@ -309,14 +309,14 @@ fn leads(tunnels: &[TunnelRoutes]) -> BTreeMap<String, String> {
 }
 
 impl TunnelRoutes {
-    /// Builds the prediction for a tunnel. Also returns the conflicts between its owners, if no reconcile ran to
+    /// Builds the prediction for a tunnel. Also returns the conflicts between its routes, if no reconcile ran to
     /// report them.
     fn of(
         (source, served): (&TunnelSource, &ManagedTunnel),
         view: &RoutingView,
         predicted: &mut Predicted,
         index: &Index,
-    ) -> (Self, Vec<(OwnerKey, Notice)>) {
+    ) -> (Self, Vec<(RouteKey, Notice)>) {
         let (object, place) = match (source, &index.config.flags) {
             (TunnelSource::Tunnel(key), _) => (Some(key.clone()), key.clone()),
             (TunnelSource::Default, flags) => {
@@ -380,7 +380,7 @@ impl TunnelRoutes {
         Configuration::read(&self.config).err().map(|refusal| refusal.to_string())
     }
 
-    /// The hosts for which the tunnel's owners need DNS records.
+    /// The hosts for which the tunnel's routes need DNS records.
     #[must_use]
     pub fn hosts(&self) -> Vec<String> {
         let all: Vec<(&Exposed, &TunnelName)> =

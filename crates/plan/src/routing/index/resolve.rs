@@ -15,7 +15,7 @@ use crate::dns::AllowedNamespaces;
 use crate::model::Lookup;
 use crate::protective::on_class;
 use crate::routing::model::{
-    Assignment, ExposureContext, HostOwnership, OwnerState, Role, SERVICE, Selection, Services, parse,
+    Assignment, ExposureContext, HostOwnership, Role, RouteState, SERVICE, Selection, Services, parse,
     protection,
 };
 use crate::routing::source::gateway::GATEWAYS;
@@ -39,12 +39,12 @@ impl Index {
 
     /// Like [`Self::view`], but every route keeps the hosts of other namespaces.
     pub(crate) fn view_without_host_ownership(&self) -> Option<RoutingView> {
-        self.collect(self.owners(), (!self.is_preview()).then(|| self.shared_inputs()))
+        self.collect(self.routes(), (!self.is_preview()).then(|| self.shared_inputs()))
     }
 
     /// Assigns one route to a tunnel. Conflicts with other routes are not applied.
     pub(crate) fn view_of_one(&self, from: &RouteSource, key: &Key) -> Option<RoutingView> {
-        self.view_of(self.row(from.owner.kind, key).map(|row| (from, key, row)).into_iter())
+        self.view_of(self.row(from.route.kind, key).map(|row| (from, key, row)).into_iter())
     }
 
     pub(crate) fn view_of<'s, 'r>(
@@ -122,7 +122,7 @@ impl Index {
                 *last = Some(Resolved { inputs: inputs.filter(|_| is_reusable), routed, class_tunnel });
             }
         }
-        let served = view.exposed.iter().filter(|one| one.exposed.standing == OwnerState::Served);
+        let served = view.exposed.iter().filter(|one| one.exposed.standing == RouteState::Served);
         for one in served.take(if view.withdrawn.is_empty() { 0 } else { usize::MAX }) {
             one.exposed.named_hosts().for_each(|host| _ = view.withdrawn.remove(host));
         }
@@ -156,7 +156,7 @@ impl Index {
                 [Assignment { selection: Selection::Tunnel(_) | Selection::DefaultTunnel, .. }]
             );
         let is_foreign = !row.is_prepared && assignments.iter().all(|it| it.selection == Selection::Foreign);
-        let mut is_reusable = from.owner.role == Role::Owner
+        let mut is_reusable = from.route.role == Role::Route
             && !is_deleting
             && (is_routed || is_foreign)
             && others == view.apart.len() + view.unrouted.len()
@@ -172,7 +172,7 @@ impl Index {
         is_reusable
     }
 
-    /// Runs a function with what sources need to resolve these owners.
+    /// Runs a function with what sources need to resolve these routes.
     pub(crate) fn with_inputs<'r, T>(
         &self,
         rows: impl Iterator<Item = &'r Row>,
@@ -195,7 +195,7 @@ impl Index {
         run(&Inputs { topology: &self.topology, around: &around, children: self, account: None })
     }
 
-    /// Gives an owner the annotations of its parents, and the protective ones of its classes and Namespace.
+    /// Gives a route the annotations of its parents, and the protective ones of its classes and Namespace.
     fn inherit(&self, from: &RouteSource, object: &mut Resource, assignment: &Assignment) {
         let mut classes = (from.references)(object, from.class);
         for parent in assignment.parents.iter().filter_map(|key| self.topology.get(GATEWAY, key.clone())) {

@@ -16,7 +16,7 @@ use super::{CachedToken, GatewayApi, Index};
 use crate::model::{Claim, Lookup, MemberId, Projection};
 use crate::routing::dns::desired::TunnelName;
 use crate::routing::model::{
-    CLASS, CLASSES, DefaultTunnel, DefaultTunnelAccess, Moment, Notice, OWNERS, Resources, Wakes,
+    ANY_ROUTES, CLASS, CLASSES, DefaultTunnel, DefaultTunnelAccess, Moment, Notice, Resources, Wakes,
     account_kind,
 };
 
@@ -212,7 +212,7 @@ impl Index {
         woken.iter().for_each(|source| self.wake_tunnel(source, wakes));
         if is_news {
             self.wake_retaining_tunnels(wakes);
-            self.wake_every_owner(wakes);
+            self.wake_every_route(wakes);
         }
     }
 
@@ -298,12 +298,13 @@ impl Index {
 
     /// If routes use the tunnel with this ID, returns a message that says so.
     #[must_use]
-    pub fn owner(&self, tunnel: &str, cache: &dyn Resources) -> Lookup<String> {
-        let default_tunnel =
-            |name: &str| Lookup::Found(format!("{OWNERS} use tunnel {name}, which is the default tunnel"));
+    pub fn user_of(&self, tunnel: &str, cache: &dyn Resources) -> Lookup<String> {
+        let default_tunnel = |name: &str| {
+            Lookup::Found(format!("{ANY_ROUTES} use tunnel {name}, which is the default tunnel"))
+        };
         match (self.source_of(tunnel), &self.config.flags) {
             (Some(TunnelSource::Tunnel(key)), _) => {
-                Lookup::Found(format!("{OWNERS} use Tunnel {key}, which an {CLASS} references"))
+                Lookup::Found(format!("{ANY_ROUTES} use Tunnel {key}, which an {CLASS} references"))
             }
             (Some(TunnelSource::Default), Some(flags)) => default_tunnel(&flags.name),
             (None, Some(flags)) if self.is_claimed_by_name(tunnel, &flags.name, cache) => {

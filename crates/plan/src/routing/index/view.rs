@@ -12,9 +12,9 @@ use super::Index;
 use super::tunnels::{ManagedTunnel, TunnelSource};
 use crate::dns::AllowedNamespaces;
 use crate::dns::host::covers;
-use crate::model::OwnerKey;
+use crate::model::RouteKey;
 use crate::routing::model::{
-    Assignment, Exposed, HoldReason, Notice, OwnerState, Selection, is_frozen, is_observed,
+    Assignment, Exposed, HoldReason, Notice, RouteState, Selection, is_frozen, is_observed,
 };
 use crate::routing::source::RouteSource;
 use crate::routing::source::access::declared;
@@ -37,7 +37,7 @@ impl Routed {
 
     /// Whether the route has kflare's finalizer, and so may have rules or records in Cloudflare.
     pub(crate) fn is_prepared(&self) -> bool {
-        self.exposed.standing != OwnerState::Held(HoldReason::MissingFinalizer)
+        self.exposed.standing != RouteState::Held(HoldReason::MissingFinalizer)
     }
 }
 
@@ -49,11 +49,11 @@ pub struct RoutingView {
     /// The routes that are served or held.
     pub exposed: Vec<Routed>,
     /// The Tunnel that each route's class references, if any.
-    pub class_tunnels: BTreeMap<OwnerKey, Key>,
+    pub class_tunnels: BTreeMap<RouteKey, Key>,
     /// Warnings for routes whose class does not resolve to a usable tunnel.
-    pub apart: Vec<(OwnerKey, Notice)>,
+    pub apart: Vec<(RouteKey, Notice)>,
     /// Routes that have kflare's finalizer but should no longer be served, with their hosts.
-    pub(crate) released: BTreeMap<OwnerKey, BTreeSet<String>>,
+    pub(crate) released: BTreeMap<RouteKey, BTreeSet<String>>,
     /// The released routes that are being deleted. Their rules are not retained on behalf of another, held route.
     pub(crate) deleted: Vec<Exposed>,
     /// The protected routes whose class or Tunnel is missing. Their paths must not fall to a public rule.
@@ -65,7 +65,7 @@ pub struct RoutingView {
     /// The hosts whose removal waits briefly for the new Gateway of their HTTPRoute.
     pub(crate) awaited: BTreeSet<String>,
     /// The value of `kflare.dev/allowed-namespaces` for the routes that set it.
-    pub(super) grants: BTreeMap<OwnerKey, AllowedNamespaces>,
+    pub(super) grants: BTreeMap<RouteKey, AllowedNamespaces>,
     /// Whether a released route references a class that does not exist.
     pub(crate) is_class_gone: bool,
     /// Tunnels last used by released Ingresses that have moved to another controller. They must stay managed, because
@@ -81,20 +81,20 @@ impl RoutingView {
     }
 
     /// The hosts that routes want DNS records for, each with the oldest route that names it.
-    pub(crate) fn claimants(&self) -> BTreeMap<&str, &OwnerKey> {
+    pub(crate) fn claimants(&self) -> BTreeMap<&str, &RouteKey> {
         let mut all = Vec::new();
         for one in self.exposed.iter().map(|one| &one.exposed).filter(|it| {
-            matches!(it.standing, OwnerState::Served | OwnerState::Held(HoldReason::MissingFinalizer))
+            matches!(it.standing, RouteState::Served | RouteState::Held(HoldReason::MissingFinalizer))
         }) {
             let has_dns = |host: &&String| one.options.is_some() && one.wants_record(host);
             all.extend(one.hosts.iter().flatten().filter(has_dns).map(|host| (one.claimant(host), &**host)));
         }
         all.sort();
-        all.into_iter().rev().map(|(owner, host)| (host, &owner.key)).collect()
+        all.into_iter().rev().map(|(route, host)| (host, &route.key)).collect()
     }
 }
 
-/// Most owners have one path, and a vector starts with room for four.
+/// Most routes have one path, and a vector starts with room for four.
 fn shrink(exposed: &mut Exposed) {
     exposed.exposures.shrink_to_fit();
     exposed.paths.shrink_to_fit();
@@ -122,7 +122,7 @@ impl RoutingView {
             self.unrouted
                 .extend(exposed.map(|one| Exposed { hosts: Some(BTreeSet::new()), ..one.elsewhere() }));
         }
-        // Unless the class selects kflare, only the finalizer shows that kflare manages the owner.
+        // Unless the class selects kflare, only the finalizer shows that kflare manages the route.
         if !is_prepared && !matches!(destination, Destination::To(_) | Destination::Nowhere(_)) {
             return;
         }
@@ -141,7 +141,7 @@ impl RoutingView {
             // For Gateway API, each installation has its own finalizer.
             Destination::Away => {
                 !is_class_gone
-                    && !from.owner.is_optional
+                    && !from.route.is_optional
                     && index.is_of_another_installation(object, &exposed)
             }
             _ => false,
@@ -149,11 +149,11 @@ impl RoutingView {
         if is_others {
             return;
         }
-        // Pausing takes precedence: the owner keeps its rules and records whatever happens to its class.
+        // Pausing takes precedence: the route keeps its rules and records whatever happens to its class.
         if is_prepared && is_frozen(|key| object.annotation(key)) {
             return self.hold(exposed);
         }
-        // An observed owner that no tunnel has served has nothing to keep, and must not hold up others of its hosts.
+        // An observed route that no tunnel has served has nothing to keep, and must not hold up others of its hosts.
         if is_observed(object) && !exposed.was_served_elsewhere(None) {
             return;
         }
@@ -172,7 +172,7 @@ impl RoutingView {
             }
             Destination::Nowhere(why) => {
                 self.apart.extend(
-                    why.map(|why| (exposed.owner.key.clone(), Notice::NoTunnel(from.owner.kind, why))),
+                    why.map(|why| (exposed.route.key.clone(), Notice::NoTunnel(from.route.kind, why))),
                 );
                 if is_prepared && object.is_deleting() {
                     self.release(exposed, true);
@@ -189,7 +189,7 @@ impl RoutingView {
         }
     }
 
-    /// Keeps an owner's rules in every tunnel.
+    /// Keeps a route's rules in every tunnel.
     fn hold(&mut self, exposed: Exposed) {
         self.exposed.push(Routed::new(None, exposed));
     }
@@ -199,7 +199,7 @@ impl RoutingView {
     fn lead(&mut self, from: &RouteSource, exposed: Exposed, source: TunnelSource, index: &Index) {
         let served = index.of(&source);
         if let TunnelSource::Tunnel(tunnel) = &source
-            && exposed.standing == OwnerState::Served
+            && exposed.standing == RouteState::Served
             && let Some(going) = served.filter(|served| served.is_going)
             && exposed.was_served_elsewhere(going.tunnel.as_ref().map(|tunnel| tunnel.id.as_str()))
         {
@@ -208,20 +208,20 @@ impl RoutingView {
                 "the {} references Tunnel {tunnel}, which is being deleted, so the hosts are not moved; use another class or Tunnel",
                 from.class.kind
             );
-            self.apart.push((exposed.owner.key.clone(), Notice::NoTunnel(from.owner.kind, why)));
+            self.apart.push((exposed.route.key.clone(), Notice::NoTunnel(from.route.kind, why)));
             return self.hold(exposed.without_tunnel());
         }
         let is_usable = served.and_then(ManagedTunnel::ours).is_some();
         let old = index.previous_tunnel(&exposed, None).filter(|_| !is_usable).cloned();
         let routed = match (&exposed.standing, old) {
             // Its class may have referenced another tunnel when its rules and records were written.
-            (OwnerState::Held(HoldReason::BadAnnotation), _) => Routed::new(None, exposed),
-            (OwnerState::Served, Some(old)) => {
+            (RouteState::Held(HoldReason::BadAnnotation), _) => Routed::new(None, exposed),
+            (RouteState::Served, Some(old)) => {
                 let why = served.and_then(ManagedTunnel::blocking_notice);
-                self.apart.extend(why.map(|why| (exposed.owner.key.clone(), why)));
+                self.apart.extend(why.map(|why| (exposed.route.key.clone(), why)));
                 Routed::new(Some(old), exposed.without_tunnel())
             }
-            (OwnerState::Served, None) if exposed.access.as_ref().is_some_and(|access| access.is_awaited) => {
+            (RouteState::Served, None) if exposed.access.as_ref().is_some_and(|access| access.is_awaited) => {
                 Routed::new(Some(source), exposed.without_tunnel())
             }
             (_, old) => Routed::new(old.or(Some(source)), exposed),
@@ -233,12 +233,12 @@ impl RoutingView {
     /// only for a route that is being deleted, because the annotation may be its deletion policy.
     fn release(&mut self, exposed: Exposed, is_deleting: bool) {
         if exposed.is_held()
-            && (is_deleting || exposed.standing != OwnerState::Held(HoldReason::BadAnnotation))
+            && (is_deleting || exposed.standing != RouteState::Held(HoldReason::BadAnnotation))
         {
             return self.hold(exposed);
         }
-        let (key, hosts) = (exposed.owner.key.clone(), exposed.hosts.clone().unwrap_or_default());
-        if exposed.standing == OwnerState::Going {
+        let (key, hosts) = (exposed.route.key.clone(), exposed.hosts.clone().unwrap_or_default());
+        if exposed.standing == RouteState::Going {
             if exposed.retains {
                 self.retained.extend(hosts.iter().cloned());
             }
@@ -255,16 +255,16 @@ impl RoutingView {
             self.exposed.iter().partition(|one| one.source.as_ref().is_none_or(|one| one == source));
         let is_any_held = its.iter().any(|one| one.exposed.is_held() && one.is_prepared());
         let is_protected =
-            |one: &Exposed| one.access.is_some() && one.standing != OwnerState::Going && !one.is_paused();
+            |one: &Exposed| one.access.is_some() && one.standing != RouteState::Going && !one.is_paused();
         let others = others
             .into_iter()
             .filter(|one| is_any_held && !one.exposed.is_held() || is_protected(&one.exposed));
         // An HTTPRoute that is held for one Gateway and served for another keeps only the hosts that the other lacks.
         let narrowed = |Routed { exposed, .. }: &&Routed| {
             let siblings =
-                its.iter().take_while(|_| exposed.is_held() && exposed.owner.key.kind == HTTP_ROUTE.kind);
+                its.iter().take_while(|_| exposed.is_held() && exposed.route.key.kind == HTTP_ROUTE.kind);
             let served: Vec<_> = siblings
-                .filter(|one| one.exposed.owner == exposed.owner)
+                .filter(|one| one.exposed.route == exposed.route)
                 .flat_map(|one| one.exposed.served())
                 .collect();
             let is_free = |host: &Option<String>| {
@@ -299,7 +299,7 @@ pub(crate) enum Destination {
 
 impl Index {
     /// The hosts that routes serve through a tunnel, each with its oldest route.
-    pub(crate) fn tunnel_hosts(&self) -> BTreeMap<String, OwnerKey> {
+    pub(crate) fn tunnel_hosts(&self) -> BTreeMap<String, RouteKey> {
         let view = (!self.served.is_empty()).then(|| self.view()).flatten().unwrap_or_default();
         view.claimants().into_iter().map(|(host, route)| (host.to_owned(), route.clone())).collect()
     }
@@ -307,7 +307,7 @@ impl Index {
     /// Whether the finalizer on an Ingress of another class may be that of another kflare installation, which uses the
     /// same name for it. Until the Ingress has an address, that is assumed unless this process has served it.
     fn is_of_another_installation(&self, object: &Resource, exposed: &Exposed) -> bool {
-        if let Some(is_ours) = self.reported.get(&exposed.owner.key).and_then(|reported| reported.is_ours) {
+        if let Some(is_ours) = self.reported.get(&exposed.route.key).and_then(|reported| reported.is_ours) {
             return !is_ours;
         }
         let mut tunnels = self

@@ -16,7 +16,7 @@ use super::exposure::Exposure;
 use super::notice::{Notice, Severity};
 use super::options::OriginSettings;
 use super::path::Path;
-use crate::OwnerKey;
+use crate::RouteKey;
 use crate::model::awaited;
 
 /// The `originRequest.access` setting of a tunnel rule.
@@ -54,20 +54,20 @@ pub(crate) struct Refusal {
     pub(crate) notice: Notice,
 }
 
-/// What the assembly of rules needs to know about an owner that is protected, or publishes a protected route.
+/// What the assembly of rules needs to know about a route that is protected, or publishes a protected HTTPRoute.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Access {
     /// The check that a forwarding rule must have, by host. The key `None` stands for all others, and the value `None`
     /// forbids forwarding.
     pub(crate) checks: BTreeMap<Option<String>, Option<TokenCheck>>,
-    /// The namespace of the owner's application. For an HTTPRoute, that can be its Gateway's.
+    /// The namespace of the route's application. For an HTTPRoute, that can be its Gateway's.
     pub(crate) namespace: Option<String>,
     /// Whether the application is about to become usable, so that closing a new host would only waste a write.
     pub(crate) is_awaited: bool,
     /// The protected paths of a published Gateway by host, including hosts that it does not publish.
     pub(crate) paths: BTreeMap<String, BTreeSet<Path>>,
     /// The Warnings for the HTTPRoutes of a published Gateway.
-    pub(crate) notices: Vec<(OwnerKey, Notice)>,
+    pub(crate) notices: Vec<(RouteKey, Notice)>,
     /// What cloudflared refuses, unless a rule of another route serves it.
     pub(crate) refusals: Vec<Refusal>,
 }

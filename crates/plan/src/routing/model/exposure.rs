@@ -1,7 +1,7 @@
-//! Defines what a source resolves an owner into: the hosts and paths that it exposes, and the origin URL of each.
+//! Defines what a source resolves a route into: the hosts and paths that it exposes, and the origin URL of each.
 //!
 //! An invalid path or a missing Service affects only that path. If the desired state cannot be determined, for example
-//! because an annotation is invalid or a Service lookup failed, the owner is held: its existing rules are kept.
+//! because an annotation is invalid or a Service lookup failed, the route is held: its existing rules are kept.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
@@ -15,15 +15,15 @@ use super::backend::{Origin, Services, Unavailable};
 use super::notice::{Notice, Severity};
 use super::options::{OptOut, Options, OriginSettings};
 use super::path::{Compiles, Path};
-use crate::OwnerKey;
+use crate::RouteKey;
 use crate::connector::ConnectorConfig;
 use crate::dns::host::covers;
 use crate::dns::tunnel_target;
 
-/// The inputs for resolving an owner, other than the owner itself.
+/// The inputs for resolving a route, other than the route itself.
 #[derive(Clone, Copy)]
 pub struct ExposureContext<'a> {
-    /// The Services that owners reference.
+    /// The Services that routes reference.
     pub services: &'a Services,
     /// The cluster's DNS domain, usually `cluster.local`.
     pub cluster_domain: &'a str,
@@ -33,21 +33,21 @@ pub struct ExposureContext<'a> {
     pub connector: Option<&'a ConnectorConfig>,
 }
 
-/// The owner of a rule or host. Sorts in the order in which owners win a conflict: oldest first, with
+/// Identifies a route. Sorts in the order in which routes win a conflict: oldest first, with
 /// canaries after all others.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Owner {
-    /// Whether the owner is annotated as a canary.
+pub struct RouteIdentity {
+    /// Whether the route is annotated as a canary.
     pub is_canary: bool,
-    /// The creation time of the owner.
+    /// The creation time of the route.
     pub created: Timestamp,
     /// The kind, namespace and name.
-    pub key: OwnerKey,
+    pub key: RouteKey,
 }
 
-/// Determines whether the rules and DNS records of an owner are applied, deleted or left unchanged.
+/// Determines whether the rules and DNS records of a route are applied, deleted or left unchanged.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum OwnerState {
+pub enum RouteState {
     /// Its rules and records are applied.
     Served,
     /// It is being deleted or has left this tunnel, so its rules and records are removed.
@@ -56,7 +56,7 @@ pub enum OwnerState {
     Held(HoldReason),
 }
 
-/// The reason why the rules and records of an owner are left unchanged.
+/// The reason why the rules and records of a route are left unchanged.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum HoldReason {
     /// It is annotated with `kflare.dev/paused: "true"`, or is only observed.
@@ -69,16 +69,16 @@ pub enum HoldReason {
     LookupFailed,
     /// It does not have kflare's finalizer yet, so its deletion could be missed.
     MissingFinalizer,
-    /// It stands for the owners of a namespace that is not watched.
+    /// It stands for the routes of a namespace that is not watched.
     Unwatched,
 }
 
-/// One host and path of an owner, with the origin that serves it.
+/// One host and path of a route, with the origin that serves it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Exposure {
     /// The host. `None` matches every host.
     pub host: Option<String>,
-    /// The path as declared in the owner.
+    /// The path as declared in the route.
     pub path: Path,
     /// The regular expression for the tunnel rule's `path`. `None` matches every path.
     pub expression: Option<String>,
@@ -86,7 +86,7 @@ pub struct Exposure {
     pub service: String,
     /// The rule's `originRequest` settings.
     pub origin: Arc<OriginSettings>,
-    /// Whether this is the owner's default backend, which serves the host's unmatched paths.
+    /// Whether this is the route's default backend, which serves the host's unmatched paths.
     pub(crate) is_default: bool,
     /// The different expressions that earlier controllers wrote for this path.
     pub(crate) former: Vec<String>,
@@ -133,7 +133,7 @@ pub(crate) enum Precedence {
     Yielding,
 }
 
-/// Where the live rules of a held owner can lead, besides its [`ExternalTargets`].
+/// Where the live rules of a held route can lead, besides its [`ExternalTargets`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Reach {
     /// The Services of its namespace.
@@ -153,7 +153,7 @@ pub struct DefaultBackend {
     pub origin: Arc<OriginSettings>,
 }
 
-/// The result of resolving one path of an owner.
+/// The result of resolving one path of a route.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum PathOutcome {
     /// The path is routed to this URL.
@@ -168,7 +168,7 @@ pub enum PathOutcome {
     Unknown(String),
 }
 
-/// One path of an owner and its outcome.
+/// One path of a route and its outcome.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PathReport {
     /// The host as written in the manifest.
@@ -179,7 +179,7 @@ pub struct PathReport {
     pub outcome: PathOutcome,
 }
 
-/// The origin hostnames of an owner. Used to attribute a live rule that points outside the cluster to that owner.
+/// The origin hostnames of a route. Used to attribute a live rule that points outside the cluster to that route.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ExternalTargets {
     /// The hostnames that its Services resolve to, including the targets of ExternalName Services.
@@ -188,16 +188,16 @@ pub enum ExternalTargets {
     Unknown,
 }
 
-/// The result of resolving one owner: its state, hosts, paths and notices.
+/// The result of resolving one route: its state, hosts, paths and notices.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Exposed {
-    /// The identity and age of the owner.
-    pub owner: Owner,
+    /// The identity and age of the route.
+    pub route: RouteIdentity,
     /// Whether its rules and records are applied, deleted or left unchanged.
-    pub standing: OwnerState,
-    /// The hosts that it has paths or a default backend for. `None` if the owner cannot be parsed.
+    pub standing: RouteState,
+    /// The hosts that it has paths or a default backend for. `None` if the route cannot be parsed.
     pub hosts: Option<BTreeSet<String>>,
-    /// The options from its annotations. `None` if they are invalid or the owner cannot be parsed.
+    /// The options from its annotations. `None` if they are invalid or the route cannot be parsed.
     pub options: Option<Options>,
     /// Whether its CNAME records are kept when it is deleted.
     pub retains: bool,
@@ -205,7 +205,7 @@ pub struct Exposed {
     pub outside: ExternalTargets,
     /// The outcome of each path, in manifest order.
     pub paths: Vec<PathReport>,
-    /// The notices to publish as Events on the owner.
+    /// The notices to publish as Events on the route.
     pub notices: Vec<Notice>,
     /// Whether it uses a different tunnel from the one being planned.
     pub is_elsewhere: bool,
@@ -221,7 +221,7 @@ pub struct Exposed {
     /// While it is held, it keeps only the rules that these hosts cover. `None` keeps all.
     pub(crate) allowed_hosts: Option<Vec<Option<String>>>,
     /// For a published Gateway, the oldest HTTPRoute of each host.
-    pub(crate) claimants: BTreeMap<String, Owner>,
+    pub(crate) claimants: BTreeMap<String, RouteIdentity>,
     /// The hosts of other listeners, whose requests must not reach its wildcards.
     pub(crate) isolated_hosts: BTreeSet<String>,
     /// The hosts whose existing DNS records it may replace, even without an adoption policy.
@@ -251,10 +251,10 @@ impl Exposed {
             && !self.without_dns.contains_key(host)
     }
 
-    /// An owner of which only the metadata is known.
-    pub(crate) fn unknown(owner: Owner, standing: OwnerState) -> Self {
+    /// A route of which only the metadata is known.
+    pub(crate) fn unknown(route: RouteIdentity, standing: RouteState) -> Self {
         Self {
-            owner,
+            route,
             standing,
             hosts: None,
             options: None,
@@ -283,10 +283,10 @@ impl Exposed {
         }
     }
 
-    /// Adds a notice unless it is a duplicate. Notices about rules and paths apply only while the owner is served.
+    /// Adds a notice unless it is a duplicate. Notices about rules and paths apply only while the route is served.
     pub(crate) fn notice(&mut self, severity: Severity, reason: Reason, text: impl fmt::Display) {
         let notice = Notice::OfSource(severity, reason, text.to_string());
-        if self.standing == OwnerState::Served && !self.notices.contains(&notice) {
+        if self.standing == RouteState::Served && !self.notices.contains(&notice) {
             self.notices.push(notice);
         }
     }
@@ -309,7 +309,7 @@ impl Exposed {
         if let ExternalTargets::Names(names) = &mut self.outside
             && !names.contains(&to.host)
         {
-            // Nearly every owner has one origin, and a vector starts with room for four.
+            // Nearly every route has one origin, and a vector starts with room for four.
             names.reserve_exact(1);
             names.push(to.host.clone());
         }
@@ -346,14 +346,14 @@ impl Exposed {
             && !tunnel.is_some_and(|tunnel| self.was_served_through(tunnel))
     }
 
-    /// The exposures to apply. Empty unless the state is [`OwnerState::Served`].
+    /// The exposures to apply. Empty unless the state is [`RouteState::Served`].
     pub fn served(&self) -> &[Exposure] {
-        if self.standing == OwnerState::Served { &self.exposures } else { &[] }
+        if self.standing == RouteState::Served { &self.exposures } else { &[] }
     }
 
-    /// Its candidate for the tunnel's last rule. `None` unless the state is [`OwnerState::Served`].
+    /// Its candidate for the tunnel's last rule. `None` unless the state is [`RouteState::Served`].
     pub(crate) fn served_catch_all(&self) -> Option<&DefaultBackend> {
-        self.catch_all.as_deref().filter(|_| self.standing == OwnerState::Served)
+        self.catch_all.as_deref().filter(|_| self.standing == RouteState::Served)
     }
 
     /// Every host that its rules name, including those that are skipped.
@@ -362,8 +362,8 @@ impl Exposed {
     }
 
     /// The object whose namespace and age decide whether it may use a host.
-    pub(crate) fn claimant(&self, host: &str) -> &Owner {
-        self.claimants.get(host).unwrap_or(&self.owner)
+    pub(crate) fn claimant(&self, host: &str) -> &RouteIdentity {
+        self.claimants.get(host).unwrap_or(&self.route)
     }
 
     /// Whether it may keep the rules of a host while it is held. `None` stands for the rules without a host.
@@ -374,18 +374,18 @@ impl Exposed {
 
     /// Whether it is served but nothing of it is left to serve.
     pub(crate) fn is_empty(&self) -> bool {
-        self.standing == OwnerState::Served
+        self.standing == RouteState::Served
             && self.hosts.as_ref().is_some_and(BTreeSet::is_empty)
             && self.exposures.is_empty()
             && self.catch_all.is_none()
     }
 
-    /// All exposures that the owner declares, regardless of its state.
+    /// All exposures that the route declares, regardless of its state.
     pub(crate) fn named(&self) -> &[Exposure] {
         &self.exposures
     }
 
-    /// Whether the owner declares a default backend, regardless of its state.
+    /// Whether the route declares a default backend, regardless of its state.
     pub(crate) const fn declares_default_backend(&self) -> bool {
         self.catch_all.is_some() || self.host_default.is_some()
     }
@@ -397,12 +397,12 @@ impl Exposed {
 
     /// Whether its existing rules and records are left unchanged.
     pub const fn is_held(&self) -> bool {
-        matches!(self.standing, OwnerState::Held(_))
+        matches!(self.standing, RouteState::Held(_))
     }
 
     /// Whether it must cause no write at all.
     pub(crate) fn is_paused(&self) -> bool {
-        self.standing == OwnerState::Held(HoldReason::Paused)
+        self.standing == RouteState::Held(HoldReason::Paused)
     }
 
     /// Returns a copy that asks for no rules.
@@ -419,8 +419,8 @@ impl Exposed {
         self.exposures.retain(|exposure| !exposure.host.as_deref().is_some_and(&is_denied));
     }
 
-    /// Removes the hosts for which `deny`, given their claimant, returns a warning. A served owner gets those warnings.
-    pub(crate) fn deny_hosts(&mut self, deny: impl Fn(&str, &OwnerKey) -> Option<Notice>) {
+    /// Removes the hosts for which `deny`, given their claimant, returns a warning. A served route gets those warnings.
+    pub(crate) fn deny_hosts(&mut self, deny: impl Fn(&str, &RouteKey) -> Option<Notice>) {
         let denied: BTreeMap<String, Notice> = self
             .named_hosts()
             .filter_map(|host| Some((host.to_owned(), deny(host, &self.claimant(host).key)?)))
@@ -428,27 +428,27 @@ impl Exposed {
         self.without_hosts(|host| denied.contains_key(host));
         self.paths.retain(|path| !denied.contains_key(&path.host));
         self.denied_hosts.extend(denied.keys().cloned());
-        self.notices.extend(denied.into_values().filter(|_| self.standing == OwnerState::Served));
+        self.notices.extend(denied.into_values().filter(|_| self.standing == RouteState::Served));
     }
 
-    /// Converts the owner for planning a tunnel that it does not use. It gets no rules there, and its leftover rules
-    /// are not attributed to a held owner in the same namespace.
+    /// Converts the route for planning a tunnel that it does not use. It gets no rules there, and its leftover rules
+    /// are not attributed to a held route in the same namespace.
     #[must_use]
     pub fn elsewhere(self) -> Self {
-        let access = self.access.filter(|_| self.standing != OwnerState::Going);
-        Self { standing: OwnerState::Going, is_elsewhere: true, access, ..self }
+        let access = self.access.filter(|_| self.standing != RouteState::Going);
+        Self { standing: RouteState::Going, is_elsewhere: true, access, ..self }
     }
 
-    /// Holds the owner until it has kflare's finalizer.
+    /// Holds the route until it has kflare's finalizer.
     #[must_use]
     pub fn without_finalizer(mut self) -> Self {
-        if self.standing == OwnerState::Served {
-            self.standing = OwnerState::Held(HoldReason::MissingFinalizer);
+        if self.standing == RouteState::Served {
+            self.standing = RouteState::Held(HoldReason::MissingFinalizer);
         }
         self
     }
 
-    /// Holds the owner because its class could not be read.
+    /// Holds the route because its class could not be read.
     #[must_use]
     pub fn without_class(self, why: String) -> Self {
         let is_news = !self.is_paused();
@@ -457,11 +457,11 @@ impl Exposed {
         held
     }
 
-    /// Holds the owner because its class currently resolves to no tunnel.
+    /// Holds the route because its class currently resolves to no tunnel.
     #[must_use]
     pub fn without_tunnel(mut self) -> Self {
         if !self.is_paused() {
-            self.standing = OwnerState::Held(HoldReason::LookupFailed);
+            self.standing = RouteState::Held(HoldReason::LookupFailed);
         }
         self
     }
@@ -479,7 +479,7 @@ impl fmt::Display for PathOutcome {
     }
 }
 
-/// Whether a rule belongs to an owner, by the rule's host, path and service. Other rules are judged by their service.
+/// Whether a rule belongs to a route, by the rule's host, path and service. Other rules are judged by their service.
 pub(crate) type KnownRules = BTreeMap<RuleId, bool>;
 
 pub(crate) type RuleId = (Option<String>, Option<String>, String);

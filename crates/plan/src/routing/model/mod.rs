@@ -26,8 +26,8 @@ pub use self::backend::{FAILED, NOT_FOUND, SERVICE, Services, UNAVAILABLE, Unava
 pub use self::config::{DefaultTunnel, DefaultTunnelAccess, HostOwnership, RoutingConfig};
 pub(crate) use self::events::RECORDS_OF_ZONE;
 pub use self::exposure::{
-    DefaultBackend, Exposed, Exposure, ExposureContext, ExternalTargets, HoldReason, Owner, OwnerState,
-    PathOutcome, PathReport,
+    DefaultBackend, Exposed, Exposure, ExposureContext, ExternalTargets, HoldReason, PathOutcome, PathReport,
+    RouteIdentity, RouteState,
 };
 pub(crate) use self::exposure::{KnownRules, Precedence, Reach, RuleId};
 pub use self::notice::{Notice, Severity};
@@ -36,7 +36,7 @@ pub(crate) use self::options::{Options, OriginSettings};
 pub(crate) use self::path::is_incomparable;
 pub use self::path::{Matching, Path, PathKind, matches_all};
 pub(crate) use self::protection::{is_frozen, is_observed};
-pub(crate) use self::sources::{CLASS, CLASSES, OWNER, OWNERS, SourceSettings, key};
+pub(crate) use self::sources::{ANY_ROUTE, ANY_ROUTES, CLASS, CLASSES, SourceSettings, key};
 pub use self::wakes::{Moment, Wakes};
 pub use self::watched::{Assignment, Objects, Role, Selection, WatchScope, Watched};
 pub use crate::dns::host::{covering, is_dns_name};

@@ -6,24 +6,24 @@
 use kinds::names::routing::GATEWAY_KIND;
 use kinds::{Reason, names};
 
-use super::sources::{OWNER, OWNERS};
+use super::sources::{ANY_ROUTE, ANY_ROUTES};
 use crate::dns::Standby;
 use crate::dns::batches::full_zone_text;
 use crate::model::verdict::{NO_REQUEST_ARRIVES, STILL_SERVED};
-use crate::model::{MemberId, OwnerKey};
+use crate::model::{MemberId, RouteKey};
 
 /// The effect of a source's own notice.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Severity {
     /// It is a `Normal` Event.
     Normal,
-    /// It is a Warning, but the owner can still be in sync.
+    /// It is a Warning, but the route can still be in sync.
     Advisory,
     /// It is a Warning that visitors do not get what the manifest asks for.
     Blocking,
 }
 
-/// A message about an owner, published as an Event.
+/// A message about a route, published as an Event.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Notice {
     /// A remark about the manifest, in the words of its source.
@@ -35,21 +35,21 @@ pub enum Notice {
     /// A protective annotation is misspelled or misplaced.
     #[error("{0}")]
     Misplaced(String),
-    /// The owner cannot be parsed, or has an invalid annotation. The existing rules are kept.
+    /// The route cannot be parsed, or has an invalid annotation. The existing rules are kept.
     #[error("{0}; the existing tunnel rules are kept")]
     Invalid(String),
     /// A referenced Service or class could not be read. The existing rules are kept.
     #[error("{0}; the existing tunnel rules are kept until it can be read")]
     LookupFailed(String),
-    /// An older owner has the same host and path.
+    /// An older route has the same host and path.
     #[error("path {path:?} of host {host:?} is ignored because the older {} {winner} already uses it", .winner.kind)]
     PathConflict {
         /// The host of the rule.
         host: String,
         /// The path of the rule.
         path: String,
-        /// The owner whose rule is applied.
-        winner: OwnerKey,
+        /// The route whose rule is applied.
+        winner: RouteKey,
     },
     /// A newer HTTPRoute takes precedence for the same host and path.
     #[error("path {path:?} of host {host:?} is ignored because {} {winner} has it on an HTTPS listener, or in a dropped rule that must deny its requests", .winner.kind)]
@@ -59,12 +59,12 @@ pub enum Notice {
         /// The path of the rule.
         path: String,
         /// The HTTPRoute whose rule is applied.
-        winner: OwnerKey,
+        winner: RouteKey,
     },
     /// The route declares the same host and path more than once.
     #[error("path {path:?} of host {host:?} appears more than once in this {kind}; only one entry is used")]
     DuplicatePath {
-        /// The kind of the owner that gets the notice.
+        /// The kind of the route that gets the notice.
         kind: &'static str,
         /// The host of the rule.
         host: String,
@@ -77,12 +77,12 @@ pub enum Notice {
     #[error("this canary {kind} gets no requests for host {host:?} because a tunnel cannot split traffic; {} {stable} serves that host", .stable.kind
     )]
     CanaryIgnored {
-        /// The kind of the owner that gets the notice.
+        /// The kind of the route that gets the notice.
         kind: &'static str,
         /// The host of the rule.
         host: String,
         /// The oldest route for the host that is not a canary.
-        stable: OwnerKey,
+        stable: RouteKey,
     },
     /// An older Ingress has a different default backend for the same host.
     #[error("the default backend is ignored for host {host:?} because the older {} {winner} already has one", .winner.kind
@@ -91,13 +91,13 @@ pub enum Notice {
         /// The host that both Ingresses name.
         host: String,
         /// The Ingress whose default backend is applied.
-        winner: OwnerKey,
+        winner: RouteKey,
     },
     /// An older Ingress without hosts also has a default backend.
     #[error("the default backend is ignored because the older {} {winner} already has one", .winner.kind)]
     DefaultConflict {
         /// The Ingress whose default backend is applied.
-        winner: OwnerKey,
+        winner: RouteKey,
     },
     /// A host is in none of the zones that the API token can access.
     #[error("host {host:?} is not in any zone that the API token can access, so no DNS record is created")]
@@ -111,7 +111,7 @@ pub enum Notice {
         how_to_adopt(.kind)
     )]
     DnsConflict {
-        /// The kind of the owner that gets the notice.
+        /// The kind of the route that gets the notice.
         kind: &'static str,
         /// The host of the rule.
         host: String,
@@ -161,22 +161,22 @@ pub enum Notice {
         "a DNSRecord points host {host:?} elsewhere; traffic will not reach this {kind} until that DNSRecord points at the tunnel"
     )]
     HostClaimed {
-        /// The kind of the owner that gets the notice.
+        /// The kind of the route that gets the notice.
         kind: &'static str,
         /// The host of the rule.
         host: String,
     },
-    /// An older owner serves the host through another tunnel.
+    /// An older route serves the host through another tunnel.
     #[error("the DNS record for host {host:?} points at tunnel {tunnel:?} because the older {} {winner} uses that host; it {STILL_SERVED}, but traffic will not reach this {kind}", .winner.kind
     )]
     HostElsewhere {
-        /// The kind of the owner that gets the notice.
+        /// The kind of the route that gets the notice.
         kind: &'static str,
         /// The host of the rule.
         host: String,
-        /// The owner that determines the DNS record.
-        winner: OwnerKey,
-        /// The name of that owner's tunnel.
+        /// The route that determines the DNS record.
+        winner: RouteKey,
+        /// The name of that route's tunnel.
         tunnel: String,
     },
     /// The host is too many levels below its zone for the zone's universal certificate.
@@ -191,12 +191,12 @@ pub enum Notice {
     },
     /// The tunnel already has rules, and kflare has not taken ownership of it.
     #[error(
-        "cannot configure the tunnel: it has rules that kflare did not create ({0}); use another tunnel, or set --adopt-tunnel-configuration, which deletes all rules that no {OWNER} declares, in every tunnel for {OWNERS}"
+        "cannot configure the tunnel: it has rules that kflare did not create ({0}); use another tunnel, or set --adopt-tunnel-configuration, which deletes all rules that no {ANY_ROUTE} declares, in every tunnel for {ANY_ROUTES}"
     )]
     ForeignRules(String),
     /// The tunnel has rules for hosts that no route here names, and a connector is serving them.
     #[error(
-        "cannot configure the tunnel: a connected cloudflared, possibly of another cluster, serves hosts that no {OWNER} here names ({0}); give each cluster its own tunnel name, or set --adopt-tunnel-configuration, which takes those hosts offline"
+        "cannot configure the tunnel: a connected cloudflared, possibly of another cluster, serves hosts that no {ANY_ROUTE} here names ({0}); give each cluster its own tunnel name, or set --adopt-tunnel-configuration, which takes those hosts offline"
     )]
     TunnelInUse(String),
     /// A cluster of another owner holds the tunnel.
@@ -209,7 +209,7 @@ pub enum Notice {
         /// How to forget it.
         forget: String,
     },
-    /// A deleted owner leaves its rules and records to another cluster.
+    /// A deleted route leaves its rules and records to another cluster.
     #[error("{0}")]
     Kept(String),
     /// Another writer keeps replacing the rules of a tunnel that kflare owns.
@@ -233,24 +233,24 @@ pub enum Notice {
         flags: &'static str,
     },
     /// The host belongs to another namespace.
-    #[error("host {host:?} is not served because it belongs to the namespace of {} {owner}; use another host, or ask for this namespace to be added to that {}'s annotation {}", .owner.kind, .owner.kind,
+    #[error("host {host:?} is not served because it belongs to the namespace of {} {route}; use another host, or ask for this namespace to be added to that {}'s annotation {}", .route.kind, .route.kind,
         names::ALLOWED_NAMESPACES
     )]
     HostNotAllowed {
         /// The host of the rule.
         host: String,
         /// The route that the host belongs to.
-        owner: OwnerKey,
+        route: RouteKey,
     },
     /// A host was added to a route that is older than the one that already serves it, or a host below it.
     #[error("host {host:?} is not served because this older {kind} would take over from {} {other}; remove the host, or put it into a new {kind} if it is a wildcard", .other.kind)]
     HostAddedTooLate {
-        /// The kind of the owner that gets the notice.
+        /// The kind of the route that gets the notice.
         kind: &'static str,
         /// The host of the rule.
         host: String,
         /// A route of another namespace that would lose a host.
-        other: OwnerKey,
+        other: RouteKey,
     },
     /// The host is outside the domains that kflare serves.
     #[error(
@@ -262,7 +262,7 @@ pub enum Notice {
     },
     /// Another resource, such as a TunnelConfiguration, manages all rules of the tunnel.
     #[error(
-        "cannot configure the tunnel: it is managed by {0}; use another tunnel for {OWNERS}, or delete that resource, which takes its hosts offline"
+        "cannot configure the tunnel: it is managed by {0}; use another tunnel for {ANY_ROUTES}, or delete that resource, which takes its hosts offline"
     )]
     TunnelHeld(MemberId),
     /// A read or write in Cloudflare failed.
@@ -308,7 +308,7 @@ pub enum Notice {
     /// STRRL's ingress controller is still running in this Deployment.
     #[error("kflare makes no changes while Deployment {0:?} runs STRRL's ingress controller; scale it to 0")]
     Rival(String),
-    /// The class of an owner of this kind does not resolve to a usable tunnel.
+    /// The class of a route of this kind does not resolve to a usable tunnel.
     #[error("cannot serve this {0}, so any existing tunnel rules and DNS records are kept: {1}")]
     NoTunnel(&'static str, String),
     /// The tunnel's connector has no available Pod.

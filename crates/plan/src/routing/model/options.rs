@@ -1,4 +1,4 @@
-//! The settings of an owner's origins and DNS records.
+//! The settings of a route's origins and DNS records.
 
 use std::sync::{Arc, LazyLock};
 
@@ -65,7 +65,7 @@ impl OriginSettings {
     }
 }
 
-/// The options that an owner sets through annotations.
+/// The options that a route sets through annotations.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Options {
     /// The URL scheme for all its origins, in lower case. Empty if each origin has its own.

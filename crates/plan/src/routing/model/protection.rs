@@ -1,6 +1,6 @@
-//! Makes an attempt to protect an owner take effect.
+//! Makes an attempt to protect a route take effect.
 //!
-//! kflare's copy of the owner gets the right annotation, so that no other module has to know about the mistake, and
+//! kflare's copy of the route gets the right annotation, so that no other module has to know about the mistake, and
 //! the text of its Warning. That copy's annotations are never written to the cluster.
 
 use kinds::resource::Meta;
@@ -12,7 +12,7 @@ use crate::protective::{Attempt, Protection};
 /// Starts the keys that hold the Warnings. No real annotation can contain a space.
 pub(crate) const WARNING: &str = "warning ";
 
-/// Applies an attempt on the owner's Namespace or class. Only owners that ask for it themselves are compared
+/// Applies an attempt on the route's Namespace or class. Only routes that ask for it themselves are compared
 /// with Cloudflare, so an attempt to observe pauses.
 pub(crate) fn inherit(metadata: &mut Meta, attempt: &Attempt, deletion_guards: bool) {
     if !metadata.annotations.contains_key(attempt.protection.form().0) {
@@ -44,6 +44,6 @@ pub(crate) fn is_frozen<'a>(annotation: impl Fn(&'static str) -> Option<&'a str>
 }
 
 /// Whether a route has a management policy that forbids writes.
-pub(crate) fn is_observed(owner: &Resource) -> bool {
-    policy::forbids_writes(owner.annotation(names::MANAGEMENT_POLICY))
+pub(crate) fn is_observed(route: &Resource) -> bool {
+    policy::forbids_writes(route.annotation(names::MANAGEMENT_POLICY))
 }

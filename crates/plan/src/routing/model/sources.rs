@@ -3,9 +3,9 @@
 // Every source reads the annotations that Ingresses have.
 pub(crate) use kinds::names::ingress as key;
 
-pub(crate) const OWNER: &str = "Ingress or HTTPRoute";
+pub(crate) const ANY_ROUTE: &str = "Ingress or HTTPRoute";
 
-pub(crate) const OWNERS: &str = "HTTPRoutes or Ingresses";
+pub(crate) const ANY_ROUTES: &str = "HTTPRoutes or Ingresses";
 
 /// Names a class in a message that is about no particular object.
 pub const CLASS: &str = "IngressClass or GatewayClass";

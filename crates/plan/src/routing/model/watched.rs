@@ -31,24 +31,24 @@ pub struct Watched {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Role {
     /// It declares hosts, and gets a finalizer, a status and Events.
-    Owner,
-    /// It is an owner that others attach to.
+    Route,
+    /// It is a route that others attach to.
     Parent,
-    /// It can affect every owner.
+    /// It can affect every route.
     Class,
-    /// It affects the owners that reference it.
+    /// It affects the routes that reference it.
     Backend,
 }
 
 impl Watched {
-    /// Whether its objects affect many owners, and so are part of the `source::Topology`.
+    /// Whether its objects affect many routes, and so are part of the `source::Topology`.
     #[must_use]
     pub const fn is_shared(self) -> bool {
         matches!(self.role, Role::Parent | Role::Class)
     }
 }
 
-/// Whether kflare serves an owner, and through which tunnel.
+/// Whether kflare serves a route, and through which tunnel.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Selection {
     /// It is served through the default tunnel.
@@ -63,16 +63,16 @@ pub enum Selection {
     NoTunnel(String),
     /// kflare is about to create its Tunnel.
     Pending,
-    /// Its class cannot be parsed for this reason. Without a reason, the owner itself cannot be parsed.
+    /// Its class cannot be parsed for this reason. Without a reason, the route itself cannot be parsed.
     Unknown(Option<String>),
 }
 
-/// The part of an owner that one tunnel serves.
+/// The part of a route that one tunnel serves.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Assignment {
     /// The tunnel.
     pub selection: Selection,
-    /// The parents through which the owner reaches it, oldest first.
+    /// The parents through which the route reaches it, oldest first.
     pub parents: Vec<Key>,
 }
 

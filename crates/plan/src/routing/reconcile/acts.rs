@@ -151,34 +151,34 @@ fn part_of(write: &RecordWrite) -> (Write, Proof) {
     }
 }
 
-/// Adds or removes kflare's finalizer on an owner. Returns `None` if no change is needed.
+/// Adds or removes kflare's finalizer on a route. Returns `None` if no change is needed.
 pub(crate) fn finalizer(
     source: &RouteSource,
-    owner: &Resource,
+    route: &Resource,
     wanted: bool,
     settings: &SourceSettings,
 ) -> Option<Act> {
     let own = (source.finalizer)(settings);
-    if source.is_prepared(owner, settings) == wanted {
+    if source.is_prepared(route, settings) == wanted {
         return None;
     }
-    let mut finalizers = owner.metadata.finalizers.clone();
+    let mut finalizers = route.metadata.finalizers.clone();
     finalizers.retain(|name| name != own);
     finalizers.extend(wanted.then(|| own.to_owned()));
     let write = if wanted { Write::Prepare } else { Write::Release };
     let body = json!({ "metadata": { "finalizers": finalizers } });
-    Some(patch(source, owner, Target::Owner(source.owner.kind), write, body))
+    Some(patch(source, route, Target::Route(source.route.kind), write, body))
 }
 
-/// Shows in an owner's status whether the tunnel serves it. Returns `None` if no change is needed.
-pub(crate) fn address(source: &RouteSource, owner: &Resource, tunnel: &str, leads: bool) -> Option<Act> {
+/// Shows in a route's status whether the tunnel serves it. Returns `None` if no change is needed.
+pub(crate) fn address(source: &RouteSource, route: &Resource, tunnel: &str, leads: bool) -> Option<Act> {
     let StatusForm::Address(with_address) = source.status else { return None };
-    Some(status(source, owner, &with_address(owner, &tunnel_target(tunnel), leads)?))
+    Some(status(source, route, &with_address(route, &tunnel_target(tunnel), leads)?))
 }
 
-/// Writes these fields of an owner's status.
-pub(crate) fn status(source: &RouteSource, owner: &Resource, fields: &Value) -> Act {
-    patch(source, owner, Target::OwnerStatus(source.owner.kind), Write::Claim, json!({ "status": fields }))
+/// Writes these fields of a route's status.
+pub(crate) fn status(source: &RouteSource, route: &Resource, fields: &Value) -> Act {
+    patch(source, route, Target::RouteStatus(source.route.kind), Write::Claim, json!({ "status": fields }))
 }
 
 /// Creates the Tunnel resource of a Gateway, which has the same namespace and name. A manifest without a spec is a patch.
@@ -209,11 +209,11 @@ pub fn annotate_lease(
     kubernetes(member, Write::Claim, Patch { verb, ..Patch::merge(Target::Lease, lease, body) })
 }
 
-/// The patch includes the `resourceVersion`, so it fails if `owner` is stale.
-fn patch(source: &RouteSource, owner: &Resource, target: Target, write: Write, mut body: Value) -> Act {
-    body["metadata"]["uid"] = json!(owner.metadata.uid);
-    body["metadata"]["resourceVersion"] = json!(owner.metadata.resource_version);
-    kubernetes(&source.member(&owner.key()), write, Patch::merge(target, owner.key(), body))
+/// The patch includes the `resourceVersion`, so it fails if `route` is stale.
+fn patch(source: &RouteSource, route: &Resource, target: Target, write: Write, mut body: Value) -> Act {
+    body["metadata"]["uid"] = json!(route.metadata.uid);
+    body["metadata"]["resourceVersion"] = json!(route.metadata.resource_version);
+    kubernetes(&source.member(&route.key()), write, Patch::merge(target, route.key(), body))
 }
 
 fn kubernetes(member: &MemberId, write: Write, patch: Patch) -> Act {

@@ -12,7 +12,7 @@ use jiff::Timestamp;
 use kinds::{Key, Reason, Resource};
 use serde_json::Value;
 
-use super::status::{Status, back_off, owner_of, source_of};
+use super::status::{Status, back_off, identity_of, source_of};
 use super::step::{Flow, end, send};
 use super::unit::{Unit, UnitContext};
 use super::{Answers, ClusterQuery, ReconcileError, acts};
@@ -24,7 +24,7 @@ use crate::limits::{
 use crate::routing::index::tunnels::ManagedTunnel;
 use crate::routing::index::view::{Destination, Routed, RoutingView};
 use crate::routing::index::{Index, TunnelSource};
-use crate::routing::model::{Notice, OwnerState, Role, Selection, Severity, is_frozen, is_observed};
+use crate::routing::model::{Notice, Role, RouteState, Selection, Severity, is_frozen, is_observed};
 use crate::routing::source::RouteSource;
 use crate::routing::source::gateway::{self, GATEWAYS};
 use crate::routing::source::interface::{Progress, Report, Reporter, Results};
@@ -42,8 +42,8 @@ pub(super) struct Conditions {
 
 impl Unit for Conditions {
     fn decide(&mut self, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<NextCheck> {
-        let (from, object) = owner_of(seen, cx)?;
-        let (key, is_gateway) = (from.key(object.key()), from.owner.role == Role::Parent);
+        let (from, object) = identity_of(seen, cx)?;
+        let (key, is_gateway) = (from.key(object.key()), from.route.role == Role::Parent);
         let invalid_certificates =
             if is_gateway { self.prepare_gateway(&object, seen, cx)? } else { BTreeSet::new() };
         let Some(view) = cx.index.view_of_one(from, &seen.member.key) else { return Ok(NextCheck::Wait) };
@@ -173,7 +173,7 @@ impl Conditions {
                 Results { inputs, time: self.time, invalid_certificates, synced: &synced, tunnel: &tunnel };
             (self.reporter)(object, &results)
         });
-        let is_frozen = from.owner.role != Role::Class && is_frozen(|key| object.annotation(key));
+        let is_frozen = from.route.role != Role::Class && is_frozen(|key| object.annotation(key));
         report.status.take_if(|_| is_frozen || object.is_deleting());
         notices.append(&mut report.notices);
         // Each tunnel repeats the notices about the manifest.
@@ -243,7 +243,7 @@ fn finalizer(
         }
         served => served.and_then(ManagedTunnel::ours).is_some(),
     };
-    let mut staying = view.exposed.iter().filter(|one| one.exposed.standing != OwnerState::Going).peekable();
+    let mut staying = view.exposed.iter().filter(|one| one.exposed.standing != RouteState::Going).peekable();
     if index.rival.is_some() {
         return None;
     }
@@ -254,7 +254,7 @@ fn finalizer(
     // Routes get their hosts and their deletion policy from their Gateway, so it outlasts their records.
     let routes = index.children(object.key()).filter(|(.., row)| row.is_prepared);
     let are_routes_gone =
-        || from.owner.role != Role::Parent || index.view_of(routes).is_some_and(|view| index.has_left(&view));
+        || from.route.role != Role::Parent || index.view_of(routes).is_some_and(|view| index.has_left(&view));
     (from.is_prepared(object, &index.config.sources) && index.has_left(view) && are_routes_gone())
         .then_some(false)
 }
@@ -265,7 +265,7 @@ fn first_blocking(notices: &[Notice]) -> Option<Progress> {
     blocking.min_by_key(|notice| matches!(notice, Notice::OfSource(..))).cloned().map(Progress::Blocked)
 }
 
-/// The progress of an owner in one tunnel, and its notices.
+/// The progress of a route in one tunnel, and its notices.
 fn progress(index: &Index, view: &RoutingView, one: &Routed, since: u64) -> (Progress, Vec<Notice>) {
     let served = one.source.as_ref().and_then(|source| index.of(source));
     let hosts = one.exposed.hosts.clone().unwrap_or_default();
@@ -273,7 +273,7 @@ fn progress(index: &Index, view: &RoutingView, one: &Routed, since: u64) -> (Pro
     notices.extend(index.not_removed(&hosts));
     notices.extend(index.rival.clone().map(Notice::Rival));
     notices.extend(served.filter(|served| served.ours().is_none()).and_then(obstacle));
-    let is_written = one.exposed.standing == OwnerState::Served
+    let is_written = one.exposed.standing == RouteState::Served
         && served
             .is_some_and(|served| served.rules.at >= Some(since) && index.has_records(served, &hosts, since));
     let is_stuck = one.exposed.is_held() && one.is_prepared();

@@ -11,12 +11,12 @@ use super::status::Status;
 use super::unit::UnitContext;
 use crate::limits::NOTE_BYTES_MAX;
 use crate::model::verdict::NO_REQUEST_ARRIVES;
-use crate::model::{DownHost, Event, OwnerKey, Verdict, gitops};
+use crate::model::{DownHost, Event, RouteKey, Verdict, gitops};
 use crate::routing::index::Index;
 use crate::routing::index::view::RoutingView;
 use crate::routing::model::backend::{FAILED, UNAVAILABLE};
 use crate::routing::model::events::{concerns, host_of, hosts_of, is_about_standby, resolved, subject};
-use crate::routing::model::{Exposed, Notice, OwnerState};
+use crate::routing::model::{Exposed, Notice, RouteState};
 use crate::routing::source::{declared_hosts, was_served};
 use crate::routing::tunnel::rules::Rule;
 
@@ -24,7 +24,7 @@ impl Status {
     /// Publishes the notices that are new. An Ingress unchanged since startup gets no Event for being in sync.
     pub(super) fn publish(
         &mut self,
-        key: &OwnerKey,
+        key: &RouteKey,
         object: &Resource,
         view: &RoutingView,
         cx: &mut UnitContext<'_>,
@@ -38,7 +38,7 @@ impl Status {
         }
         let is_unchanged = cx.index.is_unchanged_since_start(key);
         let own =
-            Vec::from_iter(view.exposed.iter().map(|one| &*one.exposed).filter(|it| it.owner.key == *key));
+            Vec::from_iter(view.exposed.iter().map(|one| &*one.exposed).filter(|it| it.route.key == *key));
         let advised = |event: Event| Event {
             note: one_line(&gitops::advise(&object.metadata, event.reason, event.note), NOTE_BYTES_MAX),
             ..event
@@ -88,7 +88,7 @@ impl Status {
 }
 
 /// Returns the hosts of a route that these Events take down, each with the position of the first that does.
-fn down(key: &OwnerKey, object: &Resource, own: &[&Exposed], events: &[Event]) -> Box<[(String, usize)]> {
+fn down(key: &RouteKey, object: &Resource, own: &[&Exposed], events: &[Event]) -> Box<[(String, usize)]> {
     let was_served = was_served(key.kind, object, own.iter().copied());
     let is_down = |event: &Event| {
         !event.normal
@@ -123,19 +123,19 @@ impl Index {
     }
 
     /// Returns the earlier Warnings whose cause is gone, while the rules that answer with an error are still in Cloudflare.
-    fn unwritten_fixes(&self, key: &OwnerKey, own: &[&Exposed], current: &[Event]) -> Vec<Event> {
+    fn unwritten_fixes(&self, key: &RouteKey, own: &[&Exposed], current: &[Event]) -> Vec<Event> {
         const CLOSING: [Reason; 2] = [Reason::AccessNotReady, Reason::BackendUnavailable];
         let subjects = BTreeSet::from_iter(current.iter().map(subject));
         let earlier = self.reported.get(key).into_iter().flat_map(|it| &it.notices);
         let gone = Vec::from_iter(
             earlier.filter(|it| CLOSING.contains(&it.reason) && !subjects.contains(&subject(it))),
         );
-        if gone.is_empty() || own.iter().all(|it| it.standing == OwnerState::Going) {
+        if gone.is_empty() || own.iter().all(|it| it.standing == RouteState::Going) {
             return Vec::new();
         }
         let is_closed = |service: &str| [UNAVAILABLE, FAILED].contains(&service);
         let written =
-            self.written_rules().filter(|rule| rule.owner() == Some(key) && is_closed(&rule.service));
+            self.written_rules().filter(|rule| rule.route() == Some(key) && is_closed(&rule.service));
         let wanted = own.iter().flat_map(|it| it.served()).filter(|path| is_closed(&path.service));
         let wanted = BTreeSet::from_iter(wanted.map(|path| (&path.host, &path.expression)));
         let unwanted = written.filter(|rule| !wanted.contains(&(&rule.host, &rule.path)));
@@ -146,14 +146,14 @@ impl Index {
     }
 
     /// Adds to the failures of a new HTTPRoute that it has no rule. Its Gateway's address would suggest that it is served.
-    fn mark_unserved(&self, key: &OwnerKey, own: &[&Exposed], events: &mut [Event]) {
+    fn mark_unserved(&self, key: &RouteKey, own: &[&Exposed], events: &mut [Event]) {
         let is_failure = |it: &Event| it.reason == Reason::CloudflareSyncFailed;
         let is_unserved = key.kind != GATEWAY_KIND
             && events.iter().any(is_failure)
             && own.iter().any(|it| it.address.is_some())
             && !self.is_unchanged_since_start(key)
             && self.written_rules().next().is_some()
-            && self.written_rules().all(|rule| rule.owner() != Some(key));
+            && self.written_rules().all(|rule| rule.route() != Some(key));
         for event in events
             .iter_mut()
             .filter(|it| is_unserved && is_failure(it) && !it.note.contains(NO_REQUEST_ARRIVES))
@@ -164,24 +164,24 @@ impl Index {
 
     /// Returns the published Warnings and states of standbys that still apply, each with the kind and the object that it is about.
     pub fn standing_warnings(&self) -> impl Iterator<Item = (&'static str, Resource, &Event)> {
-        self.reported.iter().flat_map(move |(owner, reported)| {
+        self.reported.iter().flat_map(move |(route, reported)| {
             let warnings = Vec::from_iter(
                 reported.notices.iter().filter(|it| !it.normal || is_about_standby(it.reason)),
             );
-            let object = warnings.first().and_then(|_| self.object(owner.kind, &owner.member().key));
+            let object = warnings.first().and_then(|_| self.object(route.kind, &route.member().key));
             warnings
                 .into_iter()
-                .filter_map(move |event| Some((owner.kind, regarding(object.as_ref()?), event)))
+                .filter_map(move |event| Some((route.kind, regarding(object.as_ref()?), event)))
         })
     }
 
     /// Returns the hosts of routes that are down.
     pub fn down_hosts(&self) -> impl Iterator<Item = DownHost> {
-        self.reported.iter().flat_map(|(owner, reported)| {
+        self.reported.iter().flat_map(|(route, reported)| {
             reported.down.iter().filter_map(|(host, position)| {
                 let Event { reason, note, .. } = reported.notices.get(*position)?;
                 Some(DownHost {
-                    object: owner.member(),
+                    object: route.member(),
                     host: host.clone(),
                     reason: *reason,
                     message: note.clone(),

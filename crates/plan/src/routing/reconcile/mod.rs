@@ -12,7 +12,7 @@
 //! | `TunnelRules` | tunnel | `rules`, `takeover` | Replaces the tunnel's list of rules |
 //! | `HostRecords` | zone | `records` | Writes the CNAME and ownership TXT record of each host |
 //! | `PeerTunnels` | account | `peer_tunnels` | Queues the zones when a tunnel that may get or lose hosts goes up or down |
-//! | `Owner` | owner | `status` or `conditions`; `progress`, `remains` | Writes the finalizer, the status and Events |
+//! | `Route` | route | `status` or `conditions`; `progress`, `remains` | Writes the finalizer, the status and Events |
 //! | `GatewayMarker` | operator | `marker` | Records whether any Gateway is served |
 //!
 //! A unit asks [`Answers`] for what it needs. If that has not been read yet, `?` returns the read as the next step, and
@@ -88,7 +88,7 @@ impl Reconcile {
             Projection::GatewayMarker => Ok(boxed(marker::Marker)),
             // Acquiring the Lease queues the tunnels, which in turn queue this unit.
             _ if !cx.holds_old_lease => end(NextCheck::Wait),
-            Projection::Owner(_) => {
+            Projection::Route(_) => {
                 Ok(match RouteSource::of_member(&of.member(place.clone())).map(|from| &from.status) {
                     Some(StatusForm::Conditions(reporter)) => {
                         boxed(conditions::Conditions::new(*reporter, time))
@@ -181,7 +181,7 @@ impl Reconcile {
         }
         if has_ended {
             index.wake_unreferenced_tunnels(cx.wakes);
-            index.wake_owners([], cx.wakes);
+            index.wake_routes([], cx.wakes);
         }
         match (next, until.map(|until| until.saturating_sub(cx.now))) {
             (NextCheck::Drift, Some(left)) => NextCheck::After(left, Class::Drift),

@@ -88,7 +88,7 @@ pub enum ClusterQuery {
     StrrlTunnel,
     /// Whether uncached lists of routes and classes match the cache as it was at this change counter.
     IsCacheCurrent(u64),
-    /// The `managedFields` of the owner being reconciled.
+    /// The `managedFields` of the route being reconciled.
     ManagedFields,
     /// Whether this Secret exists and holds a certificate and its key. Null if kflare may not read it.
     HasCertificate(kinds::Key),

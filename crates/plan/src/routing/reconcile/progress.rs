@@ -11,7 +11,7 @@ use crate::routing::index::last_sync::{AccountZones, Leaving};
 use crate::routing::index::tunnels::ManagedTunnel;
 use crate::routing::index::view::RoutingView;
 use crate::routing::index::{Index, TunnelSource};
-use crate::routing::model::{Exposed, Notice, OwnerState};
+use crate::routing::model::{Exposed, Notice, RouteState};
 
 /// The keys whose values differ between two maps.
 pub(super) fn changed<K: Ord + Clone, V: PartialEq>(
@@ -44,14 +44,14 @@ impl Index {
         }
     }
 
-    /// Whether the rules and records of all owners that are leaving in `view` are confirmed removed. Unlike
+    /// Whether the rules and records of all routes that are leaving in `view` are confirmed removed. Unlike
     /// [`Self::is_gone`], this does not wait for the rules of tunnels that are known not to serve them.
     pub(super) fn has_left(&self, view: &RoutingView) -> bool {
-        let going = view.exposed.iter().filter(|one| one.exposed.standing == OwnerState::Going);
+        let going = view.exposed.iter().filter(|one| one.exposed.standing == RouteState::Going);
         let retained =
             going.clone().filter(|one| one.exposed.retains).filter_map(|one| one.exposed.hosts.as_ref());
         let going = going.filter_map(|one| {
-            Some((&one.exposed.owner.key, one.exposed.hosts.as_ref()?, one.source.as_ref()))
+            Some((&one.exposed.route.key, one.exposed.hosts.as_ref()?, one.source.as_ref()))
         });
         let mut all = going.chain(view.released.iter().map(|(key, hosts)| (key, hosts, None)));
         all.all(|(key, hosts, own)| {
@@ -132,7 +132,7 @@ impl Index {
         let served = served.filter(|_| !one.is_held());
         let mut seen = served.map(|served| self.sync_notices(view, served, one, since)).unwrap_or_default();
         // A route that is being deleted gets only the sync errors that block its deletion.
-        seen.retain(|notice| one.standing != OwnerState::Going || matches!(notice, Notice::NotWritten(_)));
+        seen.retain(|notice| one.standing != RouteState::Going || matches!(notice, Notice::NotWritten(_)));
         one.notices.iter().cloned().chain(seen).collect()
     }
 
@@ -148,11 +148,11 @@ impl Index {
             return vec![notice];
         }
         if let Some(tunnel) =
-            served.tunnel.as_ref().filter(|_| served.rules.is_deleted && one.standing == OwnerState::Served)
+            served.tunnel.as_ref().filter(|_| served.rules.is_deleted && one.standing == RouteState::Served)
         {
             return vec![Notice::TunnelDeleted(tunnel.name.clone())];
         }
-        let (key, mut notices) = (&one.owner.key, Vec::new());
+        let (key, mut notices) = (&one.route.key, Vec::new());
         notices.extend(served.connector.clone());
         notices.extend(served.rules.notices.get(key).into_iter().flatten().cloned());
         notices.extend(served.rules.failure.clone().filter(|_| served.rules.at < Some(since)));

@@ -14,11 +14,11 @@ use super::unit::{Unit, UnitContext};
 use super::{Answers, ClusterQuery, remains};
 use crate::NextCheck;
 use crate::limits::{CATCH_UP_DELAY, CONTESTED_RETRY_FIRST, POLL_INTERVAL_MAX};
-use crate::model::{Outcome, OwnerKey, Reply, Source, gitops};
+use crate::model::{Outcome, Reply, RouteKey, Source, gitops};
 use crate::routing::index::Index;
 use crate::routing::index::last_sync::{AddressWrites, Reported};
 use crate::routing::index::view::{Routed, RoutingView};
-use crate::routing::model::{Exposed, Moment, Notice, OwnerState, is_observed};
+use crate::routing::model::{Exposed, Moment, Notice, RouteState, is_observed};
 use crate::routing::source::RouteSource;
 
 /// The desired state of an Ingress, and the notices that apply to it.
@@ -39,7 +39,7 @@ pub(super) struct Status {
 
 impl Unit for Status {
     fn decide(&mut self, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<NextCheck> {
-        let (member, (from, object)) = (&seen.member, owner_of(seen, cx)?);
+        let (member, (from, object)) = (&seen.member, identity_of(seen, cx)?);
         let key = &from.key(member.key.clone());
         let Some(view) = cx.index.view_of_one(from, &member.key) else { return Ok(NextCheck::Wait) };
         *self = Self::of(cx.index, &view, key, &object);
@@ -81,7 +81,7 @@ impl Unit for Status {
             Outcome::Gone => return end(NextCheck::Forget),
             // The watch event for the newer version queues the Ingress again. The delay is for when it is late.
             Outcome::Stale => return end(NextCheck::After(CATCH_UP_DELAY, Class::Retry)),
-            outcome => return Err(seen.failed(&outcome, &format!("write the {}", from.owner.kind)).into()),
+            outcome => return Err(seen.failed(&outcome, &format!("write the {}", from.route.kind)).into()),
         };
         let reported = cx.index.reported.entry(from.key(seen.member.key.clone())).or_default();
         if let Some((tunnel, leads)) = self.address.take() {
@@ -100,16 +100,16 @@ impl Unit for Status {
         if self.is_released {
             (reported.is_ours, reported.address) = (Some(false), None);
             // Later reconciles ignore a released Ingress.
-            let notice = Notice::Released(from.owner.kind, from.class_fields);
+            let notice = Notice::Released(from.route.kind, from.class_fields);
             cx.effects.events.push((regarding(&object), event(&notice)));
         }
-        cx.index.take(from.owner, object, Source::Own(None), cx.wakes);
+        cx.index.take(from.route, object, Source::Own(None), cx.wakes);
         end(NextCheck::Now(Class::User))
     }
 }
 
 impl Status {
-    fn of(index: &Index, view: &RoutingView, key: &OwnerKey, object: &Resource) -> Self {
+    fn of(index: &Index, view: &RoutingView, key: &RouteKey, object: &Resource) -> Self {
         let (mut status, since) = (Self::default(), index.since(key));
         if let Some(rival) = &index.rival {
             status.notices.extend(view.exposed.iter().map(|_| Notice::Rival(rival.clone())));
@@ -129,7 +129,7 @@ impl Status {
         status.notices.extend(index.not_removed(&hosts));
         let old = index.previous_tunnel(one, source.as_ref());
         match &one.standing {
-            OwnerState::Going => {
+            RouteState::Going => {
                 let is_gone = |source| index.is_gone(source, &hosts, since);
                 let is_gone = is_gone(source.as_ref())
                     && (old.is_none() || is_gone(old))
@@ -139,8 +139,8 @@ impl Status {
                 status.finalizer = (is_gone || is_locked_out && was_never_served(one)).then_some(false);
             }
             _ if object.is_deleting() || is_observed(object) => {}
-            OwnerState::Held(_) => status.finalizer = Some(true),
-            OwnerState::Served => {
+            RouteState::Held(_) => status.finalizer = Some(true),
+            RouteState::Served => {
                 let stands =
                     served.filter(|served| served.rules.at >= Some(since) && !served.rules.is_deleted);
                 let has_records = stands.is_some_and(|served| index.has_records(served, &hosts, since));
@@ -193,7 +193,7 @@ impl Status {
                         matches!(error.class, Some(ErrorClass::Forbidden | ErrorClass::NotFound))
                     });
                 accounts.for_each(|account| cx.index.wake_zones(account, cx.wakes));
-                (format!("the {} may still be served: {}", from.owner.kind, error.message), error.again)
+                (format!("the {} may still be served: {}", from.route.kind, error.message), error.again)
             }
             Err(step) => return Err(step),
         };
@@ -233,11 +233,14 @@ pub(super) fn back_off(
     Ok(if left.is_zero() { NextCheck::Now(Class::User) } else { NextCheck::After(left, Class::Retry) })
 }
 
-/// Returns the owner that is being reconciled. Ends the reconcile if it is gone, or in its grace period.
-pub(super) fn owner_of(seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<(&'static RouteSource, Resource)> {
+/// Returns the route that is being reconciled. Ends the reconcile if it is gone, or in its grace period.
+pub(super) fn identity_of(
+    seen: &Answers,
+    cx: &mut UnitContext<'_>,
+) -> Flow<(&'static RouteSource, Resource)> {
     let from = source_of(seen)?;
     let key = from.key(seen.member.key.clone());
-    let Some(object) = cx.index.object(key.kind, &seen.member.key).filter(|_| cx.index.watches(from.owner))
+    let Some(object) = cx.index.object(key.kind, &seen.member.key).filter(|_| cx.index.watches(from.route))
     else {
         cx.index.reported.remove(&key);
         return end(NextCheck::Forget);

@@ -78,7 +78,7 @@ pub(super) fn owned(
     {
         return send(record(source, Some(id), seen, cx)?);
     }
-    // An ownership TXT record does not say which cluster wrote it, so it is not enough while another one may be serving.
+    // A ownership TXT record does not say which cluster wrote it, so it is not enough while another one may be serving.
     let named = view.hosts();
     let is_unnamed = |rule: &&Value| text(rule, "hostname").is_some_and(|host| !named.contains(host));
     let unnamed: Vec<&Value> = foreign.iter().copied().filter(is_unnamed).chain(last).collect();

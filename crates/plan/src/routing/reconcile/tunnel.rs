@@ -67,7 +67,7 @@ impl Unit for Tunnel {
             && (served.tunnel.is_none() && served.account.is_some())
             && served.failure.replace(error.notice()) != served.failure
         {
-            cx.index.wake_owners([], cx.wakes);
+            cx.index.wake_routes([], cx.wakes);
         }
     }
 }
@@ -153,7 +153,7 @@ impl Tunnel {
         let account = index.of(&self.source).and_then(|served| served.account.as_ref());
         if let Some(account) = account.filter(|account| !index.zones.contains_key(*account)) {
             index.wake_zones(account, wakes);
-            index.wake_owners([], wakes);
+            index.wake_routes([], wakes);
         }
         index.wake_rules_of(&self.source, wakes);
         index.wake_connector(&self.source, wakes);

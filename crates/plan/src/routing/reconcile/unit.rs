@@ -38,7 +38,7 @@ pub struct UnitContext<'a> {
 pub struct Effects {
     /// The entries for the change log.
     pub changes: Vec<ChangeRecord>,
-    /// The Events for the owner being reconciled, each with its object.
+    /// The Events for the route being reconciled, each with its object.
     pub events: Vec<(Resource, Event)>,
     /// Whether they are news even if equal Events exist, as when a problem ends or returns.
     pub may_repeat_events: bool,
@@ -91,7 +91,7 @@ impl UnitContext<'_> {
                 format!("STRRL's ingress controller is still running; routing changes are paused until Deployment {name} is scaled to 0")
             }));
             self.index.rival.clone_from(&rival);
-            self.index.wake_owners([], self.wakes);
+            self.index.wake_routes([], self.wakes);
             self.index.wake_tunnels(self.wakes);
         }
         rival.map_or(Ok(()), |_| end(NextCheck::After(PREDECESSOR_RECHECK, Class::Retry)))

@@ -65,13 +65,13 @@ impl Unit for Zones {
                 gone.iter().for_each(|old| index.searched(source, &old.zone.id, false, wakes));
                 index.wake_rules_of(source, wakes);
             }
-            index.wake_owners(view.exposed.iter().map(|one| one.exposed.owner.key.clone()), wakes);
+            index.wake_routes(view.exposed.iter().map(|one| one.exposed.route.key.clone()), wakes);
         }
         // The warning about an inactive zone waits for a list that is newer than the route.
         let inactive = view.exposed.iter().filter(|_| is_newer).map(|one| &one.exposed);
         let inactive =
             inactive.filter(|one| one.named_hosts().any(|host| index.inactive_zone(account, host).is_some()));
-        wakes.extend(inactive.filter_map(|one| member_of(&one.owner.key)));
+        wakes.extend(inactive.filter_map(|one| member_of(&one.route.key)));
         let names = index.zone_names(account);
         let is_its = |source: &TunnelSource| index.within(account).any(|(one, _)| one == source);
         let its = view.exposed.iter().filter(|one| one.source.as_ref().is_none_or(is_its));
@@ -93,7 +93,7 @@ impl Unit for Zones {
             && !cx.index.zones.contains_key(&self.account)
         {
             cx.index.unlisted.insert(self.account.clone(), error.notice());
-            cx.index.wake_owners([], cx.wakes);
+            cx.index.wake_routes([], cx.wakes);
         }
     }
 }

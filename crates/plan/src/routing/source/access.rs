@@ -12,11 +12,11 @@ use super::Topology;
 use super::interface::Inputs;
 use crate::protective::{entries, letters, name_of, resembles};
 use crate::routing::model::{
-    Access, Application, DefaultBackend, Exposed, OriginSettings, OwnerState, Path, Requirement, TokenCheck,
+    Access, Application, DefaultBackend, Exposed, OriginSettings, Path, Requirement, RouteState, TokenCheck,
     UNAVAILABLE, Watched, is_dns_name, warning,
 };
 
-/// Holds the description of a misspelled annotation in kflare's copy of an owner. No real key can contain a space.
+/// Holds the description of a misspelled annotation in kflare's copy of a route. No real key can contain a space.
 pub(super) const MISTAKE: &str = "access mistake";
 
 /// Whether a key was meant to be one of kflare's for Access. Other tools have longer names below Cloudflare's domains.
@@ -32,14 +32,14 @@ pub(super) fn is_attempt(key: &str) -> bool {
 }
 
 /// Records a misspelled or misplaced annotation before it is pruned.
-pub(super) fn note_mistake(owner: &mut Meta) {
+pub(super) fn note_mistake(route: &mut Meta) {
     let wrong =
-        entries(owner).find(|(field, key, _)| (*field, *key) != ("annotation", ACCESS) && is_attempt(key));
+        entries(route).find(|(field, key, _)| (*field, *key) != ("annotation", ACCESS) && is_attempt(key));
     if let Some((field, key, _)) = wrong {
         let text = format!(
             "{field} {key} is misspelled or misplaced; replace it with annotation {ACCESS} and the name of an {APPLICATION_KIND}"
         );
-        owner.annotations.insert(MISTAKE.to_owned(), text);
+        route.annotations.insert(MISTAKE.to_owned(), text);
     }
 }
 
@@ -112,7 +112,7 @@ pub(crate) fn is_pending(requirement: &Requirement, inputs: &Inputs<'_>) -> bool
 }
 
 impl Exposed {
-    /// Protects all paths of an owner, whatever else is wrong with it.
+    /// Protects all paths of a route, whatever else is wrong with it.
     pub(crate) fn protected(mut self, requirement: Option<Requirement>, inputs: &Inputs<'_>) -> Self {
         let Some(requirement) = requirement else { return self };
         let current = requirement.iter().find_map(|key| application(key, inputs)?.check.clone().ok());
@@ -130,7 +130,7 @@ impl Exposed {
             }
         }
         let is_awaited = !reasons.is_empty() && is_pending(&requirement, inputs);
-        if !is_awaited && !self.is_paused() && self.standing != OwnerState::Going {
+        if !is_awaited && !self.is_paused() && self.standing != RouteState::Going {
             for (why, hosts) in &reasons {
                 let texts = self.about_hosts(format!("requests return 503, because {why}"), hosts);
                 self.notices.extend(texts.into_iter().map(warning));

@@ -1,4 +1,4 @@
-//! Parses the annotations of an owner into its state, origin scheme, origin settings and DNS options.
+//! Parses the annotations of a route into its state, origin scheme, origin settings and DNS options.
 //!
 //! All annotations are validated up front, so an invalid one is reported even if no rule uses it.
 
@@ -12,8 +12,8 @@ use kinds::{Reason, Resource, duration};
 use super::{RouteSource, access};
 use crate::protective::on_class;
 use crate::routing::model::{
-    Exposed, ExposureContext, ExternalTargets, HoldReason, Notice, Options, OriginSettings, OwnerState,
-    RecordAttributes, Severity, is_dns_name, is_frozen, key, protection,
+    Exposed, ExposureContext, ExternalTargets, HoldReason, Notice, Options, OriginSettings, RecordAttributes,
+    RouteState, Severity, is_dns_name, is_frozen, key, protection,
 };
 use crate::unknown_annotation::{self, UnknownAnnotation};
 
@@ -69,7 +69,7 @@ pub(super) enum AnnotationError {
     Disagreement(String, String),
 }
 
-/// Returns an owner without hosts, in the state that its metadata puts it in, and the options for its origins.
+/// Returns a route without hosts, in the state that its metadata puts it in, and the options for its origins.
 pub(super) fn begin(
     from: &RouteSource,
     object: &Resource,
@@ -87,19 +87,19 @@ pub(super) fn begin(
     });
     let retains = retains(metadata);
     let standing = match &options {
-        _ if is_frozen(|key| metadata.raw_annotation(key)) => OwnerState::Held(HoldReason::Paused),
-        _ if is_deleting && retains.is_ok() => OwnerState::Going,
-        Err(_) => OwnerState::Held(HoldReason::BadAnnotation),
-        Ok(_) => OwnerState::Served,
+        _ if is_frozen(|key| metadata.raw_annotation(key)) => RouteState::Held(HoldReason::Paused),
+        _ if is_deleting && retains.is_ok() => RouteState::Going,
+        Err(_) => RouteState::Held(HoldReason::BadAnnotation),
+        Ok(_) => RouteState::Served,
     };
     let mistakes = metadata.annotations.iter().filter(|(key, _)| key.starts_with(protection::WARNING));
     let mut notices: Vec<Notice> = mistakes.map(|(_, text)| Notice::Misplaced(text.clone())).collect();
-    if is_deleting && standing == OwnerState::Held(HoldReason::Paused) {
+    if is_deleting && standing == RouteState::Held(HoldReason::Paused) {
         let is_paused = metadata.raw_annotation(PAUSED) == Some("true");
         let key = if is_paused { PAUSED } else { MANAGEMENT_POLICY };
         notices.push(Notice::DeletionFrozen(format!("annotation {key}")));
     }
-    if let (Err(error), OwnerState::Held(HoldReason::BadAnnotation)) = (&options, &standing) {
+    if let (Err(error), RouteState::Held(HoldReason::BadAnnotation)) = (&options, &standing) {
         notices.push(Notice::Invalid(error.to_string()));
     }
     if let Some(problem) = value(metadata, key::HTTP_HOST_HEADER).and_then(host_header_problem) {
@@ -112,7 +112,7 @@ pub(super) fn begin(
         retains: retains == Ok(true),
         outside: ExternalTargets::Names(Vec::new()),
         notices,
-        ..Exposed::unknown(from.owner_of(object), standing)
+        ..Exposed::unknown(from.identity_of(object), standing)
     };
     // With invalid annotations the origin settings are unknown, but the declared hosts and paths are still needed.
     let options = options.unwrap_or_else(|_| Options { scheme: "http".to_owned(), ..Options::default() });
@@ -260,7 +260,7 @@ fn checked<'m>(
     }
 }
 
-/// Whether the presence or value of an annotation can change an owner's rules, records or Events.
+/// Whether the presence or value of an annotation can change a route's rules, records or Events.
 pub(super) fn is_relevant(key: &str) -> bool {
     key.starts_with(protection::WARNING)
         || key == access::MISTAKE
@@ -290,7 +290,7 @@ pub(super) fn warn_of_unknown(exposed: &mut Exposed, metadata: &Meta, own: &[&'s
     }
 }
 
-/// The annotations that every owner can have, in their `kflare.dev/` form.
+/// The annotations that every route can have, in their `kflare.dev/` form.
 pub(super) fn known() -> impl Iterator<Item = &'static str> + Clone {
     key::STRRL_ANNOTATIONS.iter().chain(key::OWN_ANNOTATIONS).chain(names::ANNOTATIONS).copied()
 }

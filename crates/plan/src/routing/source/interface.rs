@@ -8,9 +8,9 @@ use kinds::{Key, Resource};
 use serde_json::Value;
 
 use super::Topology;
-use crate::model::{MemberId, OwnerKey, Projection};
+use crate::model::{MemberId, Projection, RouteKey};
 use crate::routing::model::{
-    Assignment, Exposed, ExposureContext, Notice, Owner, Selection, SourceSettings, Watched,
+    Assignment, Exposed, ExposureContext, Notice, RouteIdentity, Selection, SourceSettings, Watched,
 };
 
 /// A Kubernetes API through which users ask for routes.
@@ -19,61 +19,61 @@ pub struct RouteSource {
     /// The kinds to watch, other than Services.
     pub watched: &'static [Watched],
     /// The kind that declares hosts.
-    pub owner: Watched,
+    pub route: Watched,
     /// The kind that chooses the tunnel.
     pub class: Watched,
-    /// The name, in logs and metrics, of the unit that reconciles one owner.
+    /// The name, in logs and metrics, of the unit that reconciles one route.
     pub(crate) unit: &'static str,
-    /// The finalizer that stays on an owner until its rules and records are removed.
+    /// The finalizer that stays on a route until its rules and records are removed.
     pub(crate) finalizer: fn(&SourceSettings) -> &str,
-    /// For messages: the fields that determine an owner's class.
+    /// For messages: the fields that determine a route's class.
     pub(crate) class_fields: &'static str,
     /// For messages: the flags that determine which classes are served.
     pub(crate) class_flags: &'static str,
-    /// The scheme of an owner's origins unless an annotation sets it. Empty if each origin has its own.
+    /// The scheme of a route's origins unless an annotation sets it. Empty if each origin has its own.
     pub(crate) scheme: &'static str,
-    /// Corrects an owner's misspelled protective annotations, given the value of `--deletion-guards`.
+    /// Corrects a route's misspelled protective annotations, given the value of `--deletion-guards`.
     pub(crate) correct: fn(&mut Meta, bool),
-    /// Returns the objects of a kind that an owner references.
+    /// Returns the objects of a kind that a route references.
     pub references: fn(&Resource, Watched) -> BTreeSet<Key>,
-    /// Assigns an owner to its tunnels.
+    /// Assigns a route to its tunnels.
     pub select: fn(&Resource, &Topology) -> Vec<Assignment>,
     /// See [`Topology::selections`].
     pub(crate) tunnels: fn(&Topology, bool) -> Vec<Selection>,
-    /// Completes an owner's metadata from that of a parent.
+    /// Completes a route's metadata from that of a parent.
     pub(crate) inherit: fn(&mut Meta, &Meta),
-    /// Resolves an owner into its hosts, paths and origins. One that cannot be parsed is returned as held.
+    /// Resolves a route into its hosts, paths and origins. One that cannot be parsed is returned as held.
     pub(crate) expose: fn(&Resource, &Assignment, &Inputs<'_>) -> Exposed,
-    /// Returns the address in an owner's status, whichever controller wrote it.
+    /// Returns the address in a route's status, whichever controller wrote it.
     pub address: fn(&Resource) -> Option<&str>,
     pub(crate) status: StatusForm,
 }
 
-/// The way in which the owners of a source show their state.
+/// The way in which the routes of a source show their state.
 #[derive(Debug)]
 pub(crate) enum StatusForm {
-    /// Returns the status that shows whether an owner is served at an address, or `None` if it already has it.
+    /// Returns the status that shows whether a route is served at an address, or `None` if it already has it.
     Address(fn(&Resource, &str, bool) -> Option<Value>),
     Conditions(Reporter),
 }
 
 pub(crate) type Reporter = fn(&Resource, &Results<'_>) -> Report;
 
-/// What a source may read besides the owner.
+/// What a source may read besides the route.
 pub(crate) struct Inputs<'a> {
     pub(crate) topology: &'a Topology,
     pub(crate) around: &'a ExposureContext<'a>,
     pub(crate) children: &'a dyn Children,
-    /// The Cloudflare account of the owner's tunnel, if it is known.
+    /// The Cloudflare account of the route's tunnel, if it is known.
     pub(crate) account: Option<&'a str>,
 }
 
-/// Finds the owners that reference a parent.
+/// Finds the routes that reference a parent.
 pub(crate) trait Children {
     fn of(&self, parent: Key) -> Box<dyn Iterator<Item = Resource> + '_>;
     /// Whether one of them asks for Access.
     fn any_protected(&self, parent: Key) -> bool;
-    /// The owners that may reference a ListenerSet.
+    /// The routes that may reference a ListenerSet.
     fn on_listener_sets(&self) -> Vec<Resource>;
     /// All GRPCRoutes, without their specs.
     fn grpc_routes(&self) -> Vec<&Resource>;
@@ -111,26 +111,26 @@ pub(crate) struct Report {
 }
 
 impl RouteSource {
-    /// Whether an owner has kflare's finalizer.
+    /// Whether a route has kflare's finalizer.
     #[must_use]
-    pub fn is_prepared(&self, owner: &Resource, settings: &SourceSettings) -> bool {
-        owner.metadata.finalizers.iter().any(|name| name == (self.finalizer)(settings))
+    pub fn is_prepared(&self, route: &Resource, settings: &SourceSettings) -> bool {
+        route.metadata.finalizers.iter().any(|name| name == (self.finalizer)(settings))
     }
 
-    /// Identifies an owner.
+    /// Identifies a route.
     #[must_use]
-    pub fn key(&self, Key { namespace, name }: Key) -> OwnerKey {
-        OwnerKey { namespace, name, kind: self.owner.kind }
+    pub fn key(&self, Key { namespace, name }: Key) -> RouteKey {
+        RouteKey { namespace, name, kind: self.route.kind }
     }
 
-    /// The identity and age of an owner. One without a creation time is treated as the newest.
-    pub(crate) fn owner_of(&self, object: &Resource) -> Owner {
+    /// The identity and age of a route. One without a creation time is treated as the newest.
+    pub(crate) fn identity_of(&self, object: &Resource) -> RouteIdentity {
         let created = object.metadata.creation_timestamp.unwrap_or(Timestamp::MAX);
-        Owner { is_canary: false, created, key: self.key(object.key()) }
+        RouteIdentity { is_canary: false, created, key: self.key(object.key()) }
     }
 
-    /// The member that stands for an owner in the work queue.
+    /// The member that stands for a route in the work queue.
     pub(crate) fn member(&self, key: &Key) -> MemberId {
-        Projection::Owner(self.unit).member(key.clone())
+        Projection::Route(self.unit).member(key.clone())
     }
 }

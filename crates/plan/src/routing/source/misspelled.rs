@@ -1,4 +1,4 @@
-//! Makes misspelled or misplaced protective annotations of an owner take effect.
+//! Makes misspelled or misplaced protective annotations of a route take effect.
 
 use kinds::names::DELETION_POLICY;
 use kinds::resource::Meta;
@@ -8,7 +8,7 @@ use crate::protective::{self, Attempt, YES, entries, letters, name_of, resembles
 use crate::routing::model::protection::{apply, warn};
 use crate::routing::model::sources::key;
 
-/// The protective annotations that only owners have, each with its protective value and the names that users give it.
+/// The protective annotations that only routes have, each with its protective value and the names that users give it.
 /// Any file protects as a CA.
 const SETTINGS: [(&str, Option<&str>, &[&str]); 4] = [
     (key::DISABLE_DNS_MANAGEMENT, Some("true"), &["disablednsmanagement", "disabledns"]),
@@ -17,7 +17,7 @@ const SETTINGS: [(&str, Option<&str>, &[&str]); 4] = [
     (key::CA_POOL, None, &["capool"]),
 ];
 
-/// Corrects the mistakes in an owner's own metadata.
+/// Corrects the mistakes in a route's own metadata.
 pub(super) fn correct(metadata: &mut Meta, deletion_guards: bool) {
     access::note_mistake(metadata);
     // An invalid value of the deletion policy already holds the route.

@@ -18,13 +18,13 @@ use kinds::{Key, Resource};
 pub use self::interface::RouteSource;
 pub use self::topology::Topology;
 use super::model::{Exposed, Objects, RoutingConfig, SERVICE, Selection, Watched};
-use crate::model::{MemberId, OwnerKey, Projection, UnitKey};
+use crate::model::{MemberId, Projection, RouteKey, UnitKey};
 
 /// All sources.
 pub const SOURCES: &[&RouteSource] =
     &[&ingress::SOURCE, &gateway::CLASSES, &gateway::GATEWAYS, &gateway::ROUTES];
 
-/// The source that a rule or a change is attributed to if its owner is unknown.
+/// The source that a rule or a change is attributed to if its route is unknown.
 pub(crate) const DEFAULT_SOURCE: &RouteSource = &ingress::SOURCE;
 
 /// Whether a route has been served before. `resolved` is what it has been resolved into, if anything.
@@ -45,33 +45,33 @@ pub fn declared_hosts(route: &Resource) -> impl Iterator<Item = &str> {
 }
 
 impl RouteSource {
-    /// The source whose owners have this kind.
+    /// The source whose routes have this kind.
     #[must_use]
     pub fn of(kind: &str) -> Option<&'static Self> {
-        SOURCES.iter().copied().find(|source| source.owner.kind == kind)
+        SOURCES.iter().copied().find(|source| source.route.kind == kind)
     }
 
-    /// The source of the owner that this member of the work queue stands for.
+    /// The source of the route that this member of the work queue stands for.
     #[must_use]
     pub fn of_member(member: &MemberId) -> Option<&'static Self> {
         SOURCES.iter().copied().find(|source| source.unit == member.kind)
     }
 }
 
-/// The member that stands for an owner of any source in the work queue.
-pub(crate) fn member_of(owner: &OwnerKey) -> Option<MemberId> {
-    Some(RouteSource::of(owner.kind)?.member(&owner.key()))
+/// The member that stands for a route of any source in the work queue.
+pub(crate) fn member_of(route: &RouteKey) -> Option<MemberId> {
+    Some(RouteSource::of(route.kind)?.member(&route.key()))
 }
 
-/// The subject of an entry in the change log. Its key is empty if no single owner is responsible.
-pub(crate) fn subject(owner: Option<&OwnerKey>) -> MemberId {
-    owner.map_or_else(|| DEFAULT_SOURCE.key(Key::default()).member(), OwnerKey::member)
+/// The subject of an entry in the change log. Its key is empty if no single route is responsible.
+pub(crate) fn subject(route: Option<&RouteKey>) -> MemberId {
+    route.map_or_else(|| DEFAULT_SOURCE.key(Key::default()).member(), RouteKey::member)
 }
 
 /// Returns the unit of a projection's member, or `None` if the member does not belong to a projection.
 #[must_use]
 pub fn unit_of(member: &MemberId) -> Option<UnitKey> {
-    let mut all = SOURCES.iter().map(|source| Projection::Owner(source.unit)).chain(Projection::SHARED);
+    let mut all = SOURCES.iter().map(|source| Projection::Route(source.unit)).chain(Projection::SHARED);
     Some(all.find(|of| of.name() == member.kind)?.unit(member.key.clone()))
 }
 

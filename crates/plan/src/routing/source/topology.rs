@@ -1,4 +1,4 @@
-//! Holds the few objects that decide which tunnel serves an owner, parsed once for all owners.
+//! Holds the few objects that decide which tunnel serves a route, parsed once for all routes.
 
 use std::collections::BTreeMap;
 

@@ -12,19 +12,19 @@ use super::live::LiveRule;
 use super::order::{Candidate, Shadowed, SortKey, settle};
 use super::retained::LastRule;
 use super::rules::{Assembled, Rule, Source};
-use crate::OwnerKey;
+use crate::RouteKey;
 use crate::dns::host::covers;
 use crate::routing::model::{
-    Exposed, ExternalTargets, FAILED, HoldReason, Notice, OwnerState, Path, Precedence, Refusal, UNAVAILABLE,
+    Exposed, ExternalTargets, FAILED, HoldReason, Notice, Path, Precedence, Refusal, RouteState, UNAVAILABLE,
     covering, forwards, matches_all, path, warning,
 };
 use crate::routing::source::gateway::objects::GATEWAY;
 
-/// The owners of a tunnel, of which at least one is protected.
+/// The routes of a tunnel, of which at least one is protected.
 pub(super) struct Protection<'a> {
     /// A route appears once for each group of Gateways.
-    owners: BTreeMap<&'a OwnerKey, Vec<&'a Exposed>>,
-    pub(super) notices: Vec<(OwnerKey, Notice)>,
+    routes: BTreeMap<&'a RouteKey, Vec<&'a Exposed>>,
+    pub(super) notices: Vec<(RouteKey, Notice)>,
 }
 
 impl Candidate {
@@ -48,16 +48,16 @@ impl Candidate {
 impl<'a> Protection<'a> {
     pub(super) fn of(all: &'a [Arc<Exposed>]) -> Option<Self> {
         all.iter().find(|one| one.access.is_some())?;
-        let mut owners: BTreeMap<_, Vec<_>> = BTreeMap::new();
-        all.iter().for_each(|one| owners.entry(&one.owner.key).or_default().push(&**one));
-        let staying = all.iter().filter(|one| one.standing != OwnerState::Going);
+        let mut routes: BTreeMap<_, Vec<_>> = BTreeMap::new();
+        all.iter().for_each(|one| routes.entry(&one.route.key).or_default().push(&**one));
+        let staying = all.iter().filter(|one| one.standing != RouteState::Going);
         let notices = staying.flat_map(|one| &one.access).flat_map(|access| access.notices.clone()).collect();
-        Some(Self { owners, notices })
+        Some(Self { routes, notices })
     }
 
-    fn owner(&self, key: &OwnerKey, host: Option<&str>) -> Option<&'a Exposed> {
+    fn route(&self, key: &RouteKey, host: Option<&str>) -> Option<&'a Exposed> {
         let names_it = |one: &Exposed| one.named_hosts().any(|own| Some(own) == host);
-        match self.owners.get(key)?.as_slice() {
+        match self.routes.get(key)?.as_slice() {
             [only] => Some(only),
             all => all.iter().copied().max_by_key(|one| (names_it(one), one.access.is_some())),
         }
@@ -69,15 +69,15 @@ impl<'a> Protection<'a> {
         let host = public.host.as_deref().unwrap_or_default();
         let [theirs, ours] = [public, protected].map(|rule| {
             &self
-                .owner(&rule.owner.key, Some(host))
-                .map_or(&rule.owner, |one| one.claimant(host))
+                .route(&rule.route.key, Some(host))
+                .map_or(&rule.route, |one| one.claimant(host))
                 .key
                 .namespace
         });
         public.is_public() && (theirs == ours || public.service.contains(&format!(".{ours}.svc.")))
     }
 
-    /// Whether a kept rule may be the former one of a protected route. A held owner keeps all that lead to its namespace.
+    /// Whether a kept rule may be the former one of a protected route. A held route keeps all that lead to its namespace.
     fn may_be_protected(&self, rule: &Candidate, holder: &Exposed) -> bool {
         let is_named = rule
             .kept
@@ -86,10 +86,10 @@ impl<'a> Protection<'a> {
             .any(|live| holder.named().iter().any(|path| live.is_of(path)));
         let leads_there = |one: &Exposed| matches!(&one.outside, ExternalTargets::Names(all) if all.iter().any(|name| rule.service.contains(&format!("//{name}:"))));
         let mut neighbours = self
-            .owners
+            .routes
             .values()
             .flatten()
-            .filter(|one| one.owner.key.namespace == holder.owner.key.namespace);
+            .filter(|one| one.route.key.namespace == holder.route.key.namespace);
         !is_named
             && neighbours.any(|one| {
                 !one.is_paused()
@@ -98,17 +98,17 @@ impl<'a> Protection<'a> {
             })
     }
 
-    /// Closes the kept rules that lack their owner's current check. Those of a paused owner stay.
+    /// Closes the kept rules that lack their route's current check. Those of a paused route stay.
     pub(super) fn close_kept(&self, rules: &mut [Candidate]) {
         for rule in rules.iter_mut().filter(|rule| rule.kept.is_some()) {
-            let Some(owner) = self.owner(&rule.owner.key, rule.host.as_deref()) else { continue };
-            if rule.is_public() && owner.is_held() && self.may_be_protected(rule, owner) {
+            let Some(exposed) = self.route(&rule.route.key, rule.host.as_deref()) else { continue };
+            if rule.is_public() && exposed.is_held() && self.may_be_protected(rule, exposed) {
                 rule.close();
             }
-            let Some(access) = &owner.access else { continue };
+            let Some(access) = &exposed.access else { continue };
             let Some(check) = access.checks.get(&rule.host).or(access.checks.get(&None)) else { continue };
             let is_current = rule.origin.as_ref().is_some_and(|origin| origin["access"] == json!(check));
-            if !(owner.is_paused() || rule.is_protected && (is_current || access.is_awaited))
+            if !(exposed.is_paused() || rule.is_protected && (is_current || access.is_awaited))
                 && rule.service != FAILED
             {
                 rule.close();
@@ -128,16 +128,16 @@ impl<'a> Protection<'a> {
                 .map_or(&[][..], Vec::as_slice)
         };
         let (mut added, mut copied, mut notices) = (Vec::new(), Vec::new(), Vec::new());
-        for owner in self.owners.values().flatten().filter(|one| one.access.is_some()) {
+        for exposed in self.routes.values().flatten().filter(|one| one.access.is_some()) {
             let is_ignored =
-                owner.is_elsewhere || owner.owner.is_canary && owner.standing == OwnerState::Served;
+                exposed.is_elsewhere || exposed.route.is_canary && exposed.standing == RouteState::Served;
             for path in
-                owner.named().iter().filter(|path| path.is_protected && (owner.is_held() || is_ignored))
+                exposed.named().iter().filter(|path| path.is_protected && (exposed.is_held() || is_ignored))
             {
                 let (rule, others) =
-                    (Candidate::of(owner, path), nearest(path.host.as_deref().unwrap_or_default()));
+                    (Candidate::of(exposed, path), nearest(path.host.as_deref().unwrap_or_default()));
                 let own = others.iter().find(|one| {
-                    (&one.owner, &one.host, &one.expression) == (&rule.owner, &rule.host, &rule.expression)
+                    (&one.route, &one.host, &one.expression) == (&rule.route, &rule.host, &rule.expression)
                 });
                 let is_open = match own {
                     Some(own) => own.is_public(),
@@ -146,25 +146,27 @@ impl<'a> Protection<'a> {
                             one.host == rule.host && (one.path == rule.path || one.path.may_hide(&rule.path))
                         });
                         covering
-                            .min_by_key(|one| (&one.place, &one.owner))
+                            .min_by_key(|one| (&one.place, &one.route))
                             .is_some_and(|first| self.yields(first, &rule))
                     }
                     None => has_last || others.iter().any(|one| forwards(&one.service)),
                 };
                 let is_closed = is_open || own.is_some_and(|own| !forwards(&own.service));
-                let (subject, kind) = (rule.subject(), owner.owner.key.kind);
-                let text = match &owner.standing {
-                    _ if owner.is_paused() => is_open.then(|| format!("{subject} is not protected, because the {kind} is paused or observed; remove that annotation")),
-                    OwnerState::Held(HoldReason::MissingFinalizer) => None,
+                let (subject, kind) = (rule.subject(), exposed.route.key.kind);
+                let text = match &exposed.standing {
+                    _ if exposed.is_paused() => is_open.then(|| format!("{subject} is not protected, because the {kind} is paused or observed; remove that annotation")),
+                    RouteState::Held(HoldReason::MissingFinalizer) => None,
                     _ => (is_closed && forwards(&path.service)).then(|| format!("{subject} returns 503 until the other Warnings of the {kind} are resolved")),
                 };
-                notices.extend(text.map(|text| (owner.owner.key.clone(), warning(text))));
-                added.extend((is_open && !owner.is_paused()).then_some(rule));
+                notices.extend(text.map(|text| (exposed.route.key.clone(), warning(text))));
+                added.extend((is_open && !exposed.is_paused()).then_some(rule));
             }
-            for (host, paths) in owner.access.iter().flat_map(|access| &access.paths) {
-                if nearest(host).iter().any(|one| one.owner == owner.owner && one.host.as_ref() != Some(host))
+            for (host, paths) in exposed.access.iter().flat_map(|access| &access.paths) {
+                if nearest(host)
+                    .iter()
+                    .any(|one| one.route == exposed.route && one.host.as_ref() != Some(host))
                 {
-                    copied.extend(below_wildcard(&owner.owner.key, host, paths, nearest(host)));
+                    copied.extend(below_wildcard(&exposed.route.key, host, paths, nearest(host)));
                 }
             }
         }
@@ -173,7 +175,7 @@ impl<'a> Protection<'a> {
         self.notices.append(&mut notices);
     }
 
-    /// Drops the parts of a published host whose requests go to another owner. They only divide what the Gateway gets.
+    /// Drops the parts of a published host whose requests go to another route. They only divide what the Gateway gets.
     pub(super) fn drop_foreign_parts(&self, rules: &mut Vec<Candidate>) {
         let is_root = |rule: &Candidate| matches_all(rule.expression.as_deref());
         let takes = |other: &Candidate, part: &Candidate| {
@@ -187,10 +189,10 @@ impl<'a> Protection<'a> {
                 _ if other.is_protected && !other.is_default && self.yields(part, other) => true,
                 Precedence::Closing => true,
                 Precedence::Yielding => false,
-                _ => wide.is_some() && other.owner < part.owner,
+                _ => wide.is_some() && other.route < part.route,
             }
         };
-        let is_part = |rule: &Candidate| rule.owner.key.kind == GATEWAY.kind && !is_root(rule);
+        let is_part = |rule: &Candidate| rule.route.key.kind == GATEWAY.kind && !is_root(rule);
         let is_foreign = |part: &&Candidate| {
             is_part(part)
                 && rules.iter().any(|one| one.host == part.host && !is_part(one) && takes(one, part))
@@ -207,7 +209,7 @@ impl<'a> Protection<'a> {
                     .iter_mut()
                     .filter(|one| (&one.host, &one.expression) == (&by.host, &by.expression))
                     .for_each(Candidate::close);
-                let [protected, public] = [candidate, by].map(|rule| &rule.owner.key);
+                let [protected, public] = [candidate, by].map(|rule| &rule.route.key);
                 let text = format!(
                     "{} returns 503, because {} protects it but {} does not; remove the path from one, or give both annotation {ACCESS}",
                     by.subject(),
@@ -221,16 +223,18 @@ impl<'a> Protection<'a> {
 
     /// Warns of the requests that Access admits, but that reach a rule which refuses their token.
     pub(super) fn warn_of_refusals(&mut self, winners: &[Candidate]) {
-        for owner in self.owners.values().flatten() {
-            for Refusal { host, path, notice } in owner.access.iter().flat_map(|access| &access.refusals) {
+        for exposed in self.routes.values().flatten() {
+            for Refusal { host, path, notice } in exposed.access.iter().flat_map(|access| &access.refusals) {
                 let serves = |rule: &&Candidate| {
                     covers(rule.host.as_deref(), host)
                         && (rule.path == *path
                             || path::covers(rule.expression.as_deref(), path.expression().as_deref()))
                 };
-                let rule =
-                    winners.iter().find(serves).filter(|rule| rule.owner == owner.owner && rule.is_protected);
-                self.notices.extend(rule.map(|rule| (rule.owner.key.clone(), notice.clone())));
+                let rule = winners
+                    .iter()
+                    .find(serves)
+                    .filter(|rule| rule.route == exposed.route && rule.is_protected);
+                self.notices.extend(rule.map(|rule| (rule.route.key.clone(), notice.clone())));
             }
         }
     }
@@ -260,17 +264,17 @@ impl<'a> Protection<'a> {
     }
 }
 
-/// Closes the last rule if it is a protected owner's, or a protected owner of the same namespace asks for it too.
+/// Closes the last rule if it is a protected route's, or a protected route of the same namespace asks for it too.
 pub(super) fn close_last(
     last: &mut LastRule,
-    winner: &OwnerKey,
+    winner: &RouteKey,
     all: &[Arc<Exposed>],
-) -> Option<(OwnerKey, Notice)> {
+) -> Option<(RouteKey, Notice)> {
     let protected = all
         .iter()
-        .filter(|one| one.access.is_some() && !one.is_paused() && one.standing != OwnerState::Going);
+        .filter(|one| one.access.is_some() && !one.is_paused() && one.standing != RouteState::Going);
     let mut asking =
-        protected.filter(|one| one.owner.key == *winner || one.catch_all.is_some()).map(|one| &one.owner.key);
+        protected.filter(|one| one.route.key == *winner || one.catch_all.is_some()).map(|one| &one.route.key);
     let key = asking.find(|key| key.namespace == winner.namespace).filter(|_| forwards(&last.service))?;
     *last = LastRule { service: UNAVAILABLE.to_owned(), origin: None };
     let text = format!(
@@ -282,7 +286,7 @@ pub(super) fn close_last(
 
 /// The rules for a host that a published Gateway gets only through its `wildcard`: the same, with these paths closed.
 fn below_wildcard(
-    gateway: &OwnerKey,
+    gateway: &RouteKey,
     host: &str,
     closed: &BTreeSet<Path>,
     wildcard: &[&Candidate],
@@ -297,7 +301,7 @@ fn below_wildcard(
         let first = wildcard.iter().find(|one| {
             one.path == *path || path::covers(one.expression.as_deref(), path.expression().as_deref())
         });
-        first.filter(|one| one.owner.key == *gateway).map(|one| copy(one, path))
+        first.filter(|one| one.route.key == *gateway).map(|one| copy(one, path))
     };
     let mut rules: Vec<_> = closed.iter().filter_map(its).collect();
     if rules.is_empty() {
@@ -305,7 +309,7 @@ fn below_wildcard(
     }
     rules.iter_mut().for_each(Candidate::close);
     let others = wildcard.iter().filter(|one| {
-        one.owner.key != *gateway || !closed.iter().any(|path| *path == one.path || path.may_cover(&one.path))
+        one.route.key != *gateway || !closed.iter().any(|path| *path == one.path || path.may_cover(&one.path))
     });
     rules.extend(others.map(|one| Candidate { expression: one.expression.clone(), ..copy(one, &one.path) }));
     rules
@@ -323,10 +327,10 @@ pub(super) fn without_additions(mut list: Assembled, live: &[Value]) -> Assemble
 
 /// Closes the public rules that would serve a protected path of their namespace, because a shortened list lacks its rule.
 pub(super) fn close_in_place(list: &mut Assembled, all: &[Arc<Exposed>]) {
-    for owner in
-        all.iter().filter(|one| !one.is_paused() && (one.standing != OwnerState::Going || one.is_elsewhere))
+    for exposed in
+        all.iter().filter(|one| !one.is_paused() && (one.standing != RouteState::Going || one.is_elsewhere))
     {
-        for path in owner.named().iter().filter(|path| path.is_protected) {
+        for path in exposed.named().iter().filter(|path| path.is_protected) {
             let host = path.host.as_deref().unwrap_or_default();
             let is_for_it = |rule: &&mut Rule| {
                 covers(rule.host.as_deref(), host)
@@ -335,17 +339,18 @@ pub(super) fn close_in_place(list: &mut Assembled, all: &[Arc<Exposed>]) {
                         || Path::of_expression(rule.path.as_deref()).may_cover(&path.path))
             };
             let Some(rule) = list.rules.iter_mut().find(is_for_it) else { continue };
-            let is_near = rule.host == path.host || rule.service == path.service && !owner.is_elsewhere;
-            let public = rule.owner().filter(|_| is_near && forwards(&rule.service) && !rule.is_protected);
-            if let Some(public) = public.filter(|key| key.namespace == owner.owner.key.namespace).cloned() {
+            let is_near = rule.host == path.host || rule.service == path.service && !exposed.is_elsewhere;
+            let public = rule.route().filter(|_| is_near && forwards(&rule.service) && !rule.is_protected);
+            if let Some(public) = public.filter(|key| key.namespace == exposed.route.key.namespace).cloned() {
                 (rule.service, rule.origin, rule.kept) = (UNAVAILABLE.to_owned(), None, None);
                 let text = format!(
                     "{} returns 503 on host {host:?}, because Cloudflare refused the rule for the protected path {:?} of {}; make room in the tunnel, or remove that path",
                     public.member(),
                     path.path.text,
-                    owner.owner.key.member()
+                    exposed.route.key.member()
                 );
-                list.notices.extend([public, owner.owner.key.clone()].map(|to| (to, warning(text.clone()))));
+                list.notices
+                    .extend([public, exposed.route.key.clone()].map(|to| (to, warning(text.clone()))));
             }
         }
     }

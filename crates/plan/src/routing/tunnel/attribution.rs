@@ -1,7 +1,7 @@
-//! Attributes live rules to owners where their manifests cannot.
+//! Attributes live rules to routes where their manifests cannot.
 //!
-//! A held owner keeps the rules that lead to its namespace, but not those that kflare wrote for another owner. An
-//! owner outside `--watch-namespaces` cannot be read at all, so a held placeholder keeps its rules.
+//! A held route keeps the rules that lead to its namespace, but not those that kflare wrote for another route. An
+//! route outside `--watch-namespaces` cannot be read at all, so a held placeholder keeps its rules.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -13,7 +13,7 @@ use serde_json::Value;
 use super::live::LiveRule;
 use super::retained::may_be_of;
 use crate::routing::model::{
-    Exposed, ExternalTargets, HoldReason, KnownRules, Owner, OwnerState, RuleId, forwards,
+    Exposed, ExternalTargets, HoldReason, KnownRules, RouteIdentity, RouteState, RuleId, forwards,
 };
 use crate::routing::source::DEFAULT_SOURCE;
 
@@ -21,7 +21,7 @@ pub(crate) fn id(rule: &LiveRule<'_>) -> RuleId {
     (rule.host.map(str::to_owned), rule.path.map(str::to_owned), rule.service.to_owned())
 }
 
-/// Whether the rule is known to belong to this owner, or known not to.
+/// Whether the rule is known to belong to this route, or known not to.
 pub(crate) fn is_of(rule: &LiveRule<'_>, exposed: &Exposed) -> Option<bool> {
     let is_its = *exposed.known_rules.as_ref()?.get(&id(rule))?;
     let declares_it = exposed.named().iter().any(|one| rule.is_by(one) && one.service == rule.service);
@@ -45,7 +45,7 @@ pub(crate) fn left_by_protected(
             one.named().iter().map(|it| (it.host.clone(), it.expression.clone(), it.service.clone()));
         let has_other_tunnel = one.is_elsewhere && one.was_served_elsewhere(Some(tunnel));
         one.access.as_ref().is_some_and(|access| access.checks.contains_key(&None))
-            && !matches!(one.standing, OwnerState::Held(HoldReason::Paused | HoldReason::MissingFinalizer))
+            && !matches!(one.standing, RouteState::Held(HoldReason::Paused | HoldReason::MissingFinalizer))
             && !has_other_tunnel
             && !paths.any(|path| checked.contains(&path))
     };
@@ -77,13 +77,13 @@ pub(crate) fn of_other_clusters(rules: &[LiveRule<'_>]) -> Arc<Exposed> {
 }
 
 pub(crate) fn placeholder(key: Key, mut rules: KnownRules, served: &KnownRules) -> Arc<Exposed> {
-    let owner = Owner { is_canary: false, created: Timestamp::MAX, key: DEFAULT_SOURCE.key(key) };
+    let route = RouteIdentity { is_canary: false, created: Timestamp::MAX, key: DEFAULT_SOURCE.key(key) };
     let hosts = Some(rules.keys().filter_map(|(host, ..)| host.clone()).collect());
     rules.extend(served.clone());
     Arc::new(Exposed {
         hosts,
         outside: ExternalTargets::Names(Vec::new()),
         known_rules: Some(Arc::new(rules)),
-        ..Exposed::unknown(owner, OwnerState::Held(HoldReason::Unwatched))
+        ..Exposed::unknown(route, RouteState::Held(HoldReason::Unwatched))
     })
 }

@@ -13,7 +13,7 @@ use super::change::{differing, fields};
 use super::rules::Rule;
 use crate::audit::fields::bounded;
 use crate::audit::{Action, Cause, ChangeRecord, Fields, confirmation, created_id};
-use crate::model::{Outcome, OwnerKey};
+use crate::model::{Outcome, RouteKey};
 use crate::routing::dns::desired::TunnelName;
 use crate::routing::model::{Exposed, NOT_FOUND};
 use crate::routing::source::subject;
@@ -37,7 +37,7 @@ pub(crate) struct TunnelState<'a> {
     /// The routes that use the tunnel, including those being deleted.
     pub(crate) exposed: &'a [Arc<Exposed>],
     /// Returns whether a route is deleted or being deleted.
-    pub(crate) is_deleted: &'a dyn Fn(&OwnerKey) -> bool,
+    pub(crate) is_deleted: &'a dyn Fn(&RouteKey) -> bool,
 }
 
 /// Returns the changes made by the request that replaced the tunnel's rules with `wanted`.
@@ -45,8 +45,8 @@ pub(crate) struct TunnelState<'a> {
 pub(crate) fn rule_changes(state: &TunnelState<'_>, wanted: &[Rule], outcome: &Outcome) -> Vec<ChangeRecord> {
     let Some(is_confirmed) = confirmation(outcome) else { return Vec::new() };
     let record =
-        |owner, action, (object_type, object): (&str, &str), from: Value, to: Value, cause| ChangeRecord {
-            resource: subject(owner),
+        |route, action, (object_type, object): (&str, &str), from: Value, to: Value, cause| ChangeRecord {
+            resource: subject(route),
             action,
             object_type: object_type.to_owned(),
             object: bounded(object),
@@ -69,7 +69,7 @@ pub(crate) fn rule_changes(state: &TunnelState<'_>, wanted: &[Rule], outcome: &O
     let mut records = Vec::new();
     for host in hosts {
         let from = &Vec::from_iter(rules_of(&before, host).map(|rule| (normalized(rule), None)));
-        let to = &with_owners(rules_of(&after, host));
+        let to = &with_routes(rules_of(&after, host));
         if is_same(from, to) {
             continue;
         }
@@ -78,9 +78,9 @@ pub(crate) fn rule_changes(state: &TunnelState<'_>, wanted: &[Rule], outcome: &O
             (_, true) => Action::Delete,
             _ => Action::Update,
         };
-        let synced = synced.as_ref().map(|synced| with_owners(rules_of(synced, host)));
-        let (owner, cause) = state.cause(host, from, to, synced.as_deref());
-        records.push(record(owner, action, (HOST_RULES, host), to_json(from), to_json(to), cause));
+        let synced = synced.as_ref().map(|synced| with_routes(rules_of(synced, host)));
+        let (route, cause) = state.cause(host, from, to, synced.as_deref());
+        records.push(record(route, action, (HOST_RULES, host), to_json(from), to_json(to), cause));
     }
     if records.is_empty() {
         // No host's rules differ, so the write changed only the order of the hosts.
@@ -88,7 +88,7 @@ pub(crate) fn rule_changes(state: &TunnelState<'_>, wanted: &[Rule], outcome: &O
             .synced
             .is_some_and(|synced| synced.iter().map(Rule::to_json).eq(wanted.iter().map(Rule::to_json)));
         let from = state.live.iter().map(normalized).collect();
-        let to = to_json(&with_owners(wanted.iter()));
+        let to = to_json(&with_routes(wanted.iter()));
         let cause = if is_drift { Cause::Drift } else { Cause::Spec };
         records.push(record(None, Action::Update, (CONFIGURATION_KIND, &state.tunnel.name), from, to, cause));
     }
@@ -113,7 +113,7 @@ pub(crate) fn creation(name: &str, existed: bool, outcome: &Outcome) -> Vec<Chan
 }
 
 /// The normalized rules of one host in match order, each with the route that it belongs to, if known.
-type Rules<'s, 'r> = &'s [(Value, Option<&'r OwnerKey>)];
+type Rules<'s, 'r> = &'s [(Value, Option<&'r RouteKey>)];
 
 impl<'a> TunnelState<'a> {
     /// Returns the route that is responsible for the change to a host's rules, and its cause.
@@ -123,32 +123,32 @@ impl<'a> TunnelState<'a> {
         from: Rules<'_, 'a>,
         to: Rules<'_, 'a>,
         synced: Option<Rules<'_, 'a>>,
-    ) -> (Option<&'a OwnerKey>, Cause) {
+    ) -> (Option<&'a RouteKey>, Cause) {
         let lists_host = |one: &&Arc<Exposed>| one.hosts.as_ref().is_some_and(|hosts| hosts.contains(host));
-        let owner = owner_of_extra(to, from)
-            .or_else(|| owner_of_extra(synced?, to))
-            .or_else(|| owner_of_extra(to, &[]))
-            .or_else(|| self.exposed.iter().find(lists_host).map(|one| &one.owner.key));
+        let route = route_of_extra(to, from)
+            .or_else(|| route_of_extra(synced?, to))
+            .or_else(|| route_of_extra(to, &[]))
+            .or_else(|| self.exposed.iter().find(lists_host).map(|one| &one.route.key));
         let cause = match synced {
             Some(synced) if is_same(synced, to) => Cause::Drift,
             None if self.is_newly_owned && !from.is_empty() && !self.live.is_empty() => Cause::Adoption,
-            _ if owner.map_or(to.is_empty(), self.is_deleted) => Cause::Deletion,
+            _ if route.map_or(to.is_empty(), self.is_deleted) => Cause::Deletion,
             _ => Cause::Spec,
         };
-        (owner, cause)
+        (route, cause)
     }
 }
 
 /// Returns the route of the first rule that `other` lacks.
-fn owner_of_extra<'r>(rules: Rules<'_, 'r>, other: Rules<'_, '_>) -> Option<&'r OwnerKey> {
+fn route_of_extra<'r>(rules: Rules<'_, 'r>, other: Rules<'_, '_>) -> Option<&'r RouteKey> {
     rules
         .iter()
         .filter(|(rule, _)| other.iter().all(|(other, _)| other != rule))
-        .find_map(|(_, owner)| *owner)
+        .find_map(|(_, route)| *route)
 }
 
-fn with_owners<'r>(rules: impl Iterator<Item = &'r Rule>) -> Vec<(Value, Option<&'r OwnerKey>)> {
-    rules.map(|rule| (normalized(&rule.to_json()), rule.owner())).collect()
+fn with_routes<'r>(rules: impl Iterator<Item = &'r Rule>) -> Vec<(Value, Option<&'r RouteKey>)> {
+    rules.map(|rule| (normalized(&rule.to_json()), rule.route())).collect()
 }
 
 fn shown(host: Option<&str>) -> &str {

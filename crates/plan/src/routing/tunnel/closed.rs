@@ -1,4 +1,4 @@
-//! Closes paths even while their owner's other rules are kept.
+//! Closes paths even while their route's other rules are kept.
 //!
 //! A revoked grant, or a new filter that cloudflared cannot apply, must not wait for another mistake to be corrected.
 
@@ -8,23 +8,23 @@ use super::live::LiveRule;
 use super::order::Candidate;
 use crate::routing::model::{Exposed, FAILED, Precedence};
 
-/// Adds an owner's paths that answer 500 to the `kept` rules, for the hosts that it already has rules for.
+/// Adds a route's paths that answer 500 to the `kept` rules, for the hosts that it already has rules for.
 ///
-/// A paused owner's edits do not count. Only a live rule that it may no longer keep is closed, so that its requests do
+/// A paused route's edits do not count. Only a live rule that it may no longer keep is closed, so that its requests do
 /// not fall through to a shorter path.
-pub(super) fn close(kept: &mut Vec<Candidate>, owner: &Exposed, live: &[Value]) {
-    let is_paused = owner.is_paused();
+pub(super) fn close(kept: &mut Vec<Candidate>, exposed: &Exposed, live: &[Value]) {
+    let is_paused = exposed.is_paused();
     for path in
-        owner.named().iter().filter(|path| path.service == FAILED && owner.may_keep(path.host.as_deref()))
+        exposed.named().iter().filter(|path| path.service == FAILED && exposed.may_keep(path.host.as_deref()))
     {
-        let is_at_host = |rule: &Candidate| rule.owner.key == owner.owner.key && rule.host == path.host;
+        let is_at_host = |rule: &Candidate| rule.route.key == exposed.route.key && rule.host == path.host;
         let is_at_path = |rule: &Candidate| is_at_host(rule) && rule.expression == path.expression;
         let is_live = || live.iter().any(|rule| LiveRule::read(rule).is_by(path));
         if !is_paused && kept.iter().any(is_at_host) {
             kept.retain(|rule| !is_at_path(rule));
-            kept.push(Candidate::of(owner, path));
+            kept.push(Candidate::of(exposed, path));
         } else if !kept.iter().any(is_at_path) && is_live() {
-            kept.push(Candidate { precedence: Precedence::Yielding, ..Candidate::of(owner, path) });
+            kept.push(Candidate { precedence: Precedence::Yielding, ..Candidate::of(exposed, path) });
         }
     }
 }

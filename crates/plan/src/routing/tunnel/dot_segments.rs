@@ -10,7 +10,7 @@ use serde_json::Value;
 
 use super::live::LiveRule;
 use super::order::Candidate;
-use crate::OwnerKey;
+use crate::RouteKey;
 use crate::routing::model::{Exposed, forwards, matches_all};
 
 /// The path of the rule that rejects such requests. Some origins treat a backslash as a slash.
@@ -35,23 +35,23 @@ pub(crate) fn are_allowed(exposed: &Exposed) -> bool {
 pub(crate) fn guarded<'a>(
     rules: &'a [Candidate],
     has_last: bool,
-    (all, rejected): (&[Arc<Exposed>], &BTreeSet<OwnerKey>),
+    (all, rejected): (&[Arc<Exposed>], &BTreeSet<RouteKey>),
     live: &[Value],
 ) -> BTreeSet<(Option<&'a str>, &'static str)> {
     let live: BTreeSet<_> =
         live.iter().map(LiveRule::read).filter(is_guard).map(|rule| (rule.host, rule.path)).collect();
-    let allowing: BTreeSet<_> = all.iter().filter(|one| are_allowed(one)).map(|one| &one.owner.key).collect();
+    let allowing: BTreeSet<_> = all.iter().filter(|one| are_allowed(one)).map(|one| &one.route.key).collect();
     let strict: BTreeSet<_> =
         rules.iter().filter(|rule| rule.is_dropped && rule.kept.is_none()).map(|rule| &rule.host).collect();
     let mut beside_access = BTreeSet::new();
     for rules in rules.chunk_by(|one, other| one.host == other.host) {
-        for rule in rules.iter().filter(|rule| rule.is_protected && !rejected.contains(&rule.owner.key)) {
+        for rule in rules.iter().filter(|rule| rule.is_protected && !rejected.contains(&rule.route.key)) {
             // `//admin` misses a protected `/admin`. Hosts without a broader rule keep `//`, which some APIs use.
             let is_broader = |other: &Candidate| {
                 other != rule
                     && forwards(&other.service)
                     && other.path.may_hide(&rule.path)
-                    && (other.is_public() || other.owner != rule.owner || !forwards(&rule.service))
+                    && (other.is_public() || other.route != rule.route || !forwards(&rule.service))
             };
             let can_be_missed =
                 !matches_all(rule.expression.as_deref()) && (has_last || rules.iter().any(is_broader));
@@ -64,7 +64,7 @@ pub(crate) fn guarded<'a>(
         _ if strict.contains(&rule.host) => true,
         _ if beside_access.contains(&(&rule.host, guard)) => true,
         Some(_) => live.contains(&(rule.host.as_deref(), Some(guard))),
-        None => guard == EXPRESSION && !allowing.contains(&rule.owner.key),
+        None => guard == EXPRESSION && !allowing.contains(&rule.route.key),
     };
     let all = rules.iter().flat_map(|rule| [(rule, EXPRESSION), (rule, EMPTY_SEGMENTS)]);
     all.filter(|(rule, guard)| needs(rule, *guard))

@@ -10,9 +10,9 @@ use serde_json::Value;
 
 use super::live::LiveRule;
 use super::order::Candidate;
-use crate::OwnerKey;
+use crate::RouteKey;
 use crate::dns::host::{is_wildcard, parents};
-use crate::routing::model::{Exposed, NOT_FOUND, OwnerState, covering, matches_all};
+use crate::routing::model::{Exposed, NOT_FOUND, RouteState, covering, matches_all};
 
 /// The destination of a guard rule.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -44,14 +44,14 @@ impl<'a> Coverage<'a> {
     }
 }
 
-/// Returns the hosts that need a guard after `rules`, given the owner of the last rule.
+/// Returns the hosts that need a guard after `rules`, given the route of the last rule.
 ///
-/// A held or `rejected` owner gets no new rules, so its host is not taken away from a live rule that serves it now,
+/// A held or `rejected` route gets no new rules, so its host is not taken away from a live rule that serves it now,
 /// and the last rule gets no requests for it that it does not get now.
 pub(crate) fn guards<'a>(
     rules: &'a [Candidate],
-    last: Option<&OwnerKey>,
-    (all, rejected): (&'a [Arc<Exposed>], &BTreeSet<OwnerKey>),
+    last: Option<&RouteKey>,
+    (all, rejected): (&'a [Arc<Exposed>], &BTreeSet<RouteKey>),
     live: &[Value],
 ) -> BTreeMap<&'a str, Guard> {
     if last.is_none() && rules.iter().all(|rule| rule.host.as_deref().is_some_and(|host| !is_wildcard(host)))
@@ -67,25 +67,25 @@ pub(crate) fn guards<'a>(
     };
     let closed: BTreeSet<&str> = live.clone().filter(is_closing).filter_map(|rule| rule.host).collect();
     let live = Coverage::of(live.map(|rule| rule.host));
-    // Each host, with an owner whose namespace's last rule may serve it.
-    let mut named: Vec<(&str, Option<&OwnerKey>)> =
-        rules.iter().filter_map(|rule| Some((rule.host.as_deref()?, Some(&rule.owner.key)))).collect();
-    for one in all.iter().filter(|one| one.standing != OwnerState::Going) {
-        let is_applied = !one.is_held() && !rejected.contains(&one.owner.key);
-        // A listener takes a host from this owner's broader rules, but not from those of another.
+    // Each host, with a route whose namespace's last rule may serve it.
+    let mut named: Vec<(&str, Option<&RouteKey>)> =
+        rules.iter().filter_map(|rule| Some((rule.host.as_deref()?, Some(&rule.route.key)))).collect();
+    for one in all.iter().filter(|one| one.standing != RouteState::Going) {
+        let is_applied = !one.is_held() && !rejected.contains(&one.route.key);
+        // A listener takes a host from this route's broader rules, but not from those of another.
         let is_caught_by_it = |host: &&str| {
             let nearest = covering(host).find(|name| name != host && wanted.hosts.contains(&**name));
-            rules.iter().any(|rule| rule.host == nearest && rule.owner.key == one.owner.key)
+            rules.iter().any(|rule| rule.host == nearest && rule.route.key == one.route.key)
         };
         let hosts = one
             .named_hosts()
             .chain(one.isolated_hosts.iter().map(String::as_str).filter(is_caught_by_it))
             .filter(|host| is_applied || live.hosts.contains(host) || !live.catches(host));
         named.extend(
-            hosts.map(|host| (host, (is_applied || !closed.contains(host)).then_some(&one.owner.key))),
+            hosts.map(|host| (host, (is_applied || !closed.contains(host)).then_some(&one.route.key))),
         );
     }
-    let shares_namespace = |key: &OwnerKey| last.is_some_and(|last| last.namespace == key.namespace);
+    let shares_namespace = |key: &RouteKey| last.is_some_and(|last| last.namespace == key.namespace);
     let served_by_last: BTreeSet<&str> =
         named.iter().filter(|(_, key)| key.is_some_and(shares_namespace)).map(|(host, _)| *host).collect();
     let whole = whole_hosts(rules);

@@ -1,7 +1,7 @@
-//! Keeps the old route of an owner working while its host is renamed or moved to another tunnel (make before break).
+//! Keeps the old rules of a route working while its host is renamed or moved to another tunnel (make before break).
 //!
 //! Tunnel rules and DNS records are written by separate API calls, any of which may fail. This module determines which
-//! old rules and records must be kept until the new ones are in place. The old routes are read from the live tunnel
+//! old rules and records must be kept until the new ones are in place. The old rules are read from the live tunnel
 //! rules, so this also works for edits that were made while kflare was not running.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -11,30 +11,30 @@ use serde_json::Value;
 use super::dot_segments;
 use super::live::{LiveRule, Url};
 use super::rules::{Rule, Source};
-use crate::OwnerKey;
+use crate::RouteKey;
 use crate::dns::{HostPlan, LiveRecord, tunnel_target};
 use crate::routing::dns::desired::{DesiredHost, DesiredHosts, TunnelName};
 use crate::routing::model::path::covers;
-use crate::routing::model::{Exposed, Exposure, NOT_FOUND, Owner, is_incomparable};
+use crate::routing::model::{Exposed, Exposure, NOT_FOUND, RouteIdentity, is_incomparable};
 
 /// The rules of one tunnel that have a host, keyed by host and path.
-pub type Routes = BTreeMap<Url, Route>;
+pub type RoutedRules = BTreeMap<Url, RoutedRule>;
 
-/// The origin of a rule and its owner.
+/// The origin of a rule and its route.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Route {
+pub struct RoutedRule {
     service: String,
-    /// `None` if this process has never seen an owner declare the rule.
-    pub(crate) owner: Option<OwnerKey>,
+    /// `None` if this process has never seen a route declare the rule.
+    pub(crate) route: Option<RouteKey>,
 }
 
 /// The managed tunnels of an account by ID. The value is `None` if the tunnel's rules have not been read.
-pub type Tunnels<'a> = BTreeMap<&'a str, Option<&'a Routes>>;
+pub type Tunnels<'a> = BTreeMap<&'a str, Option<&'a RoutedRules>>;
 
 /// The rules of a tunnel that are kept until a handover completes.
 pub type RetainedRules = BTreeMap<Url, RetainReason>;
 
-/// A host and path that an owner declares but that is not yet reachable through the desired tunnel.
+/// A host and path that a route declares but that is not yet reachable through the desired tunnel.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PendingHost {
     /// The hostname, in lower case.
@@ -43,11 +43,11 @@ pub struct PendingHost {
     path: Option<String>,
     /// The ID of the desired tunnel. `None` while that tunnel does not exist or kflare does not own it.
     pub tunnel: Option<String>,
-    /// The ID of a different tunnel through which an older owner serves the host.
+    /// The ID of a different tunnel through which an older route serves the host.
     lost_to: Option<String>,
-    /// The owner that declares the host.
-    pub owner: Owner,
-    /// The hostname in the owner's status. It refers to the old tunnel until the handover completes.
+    /// The route that declares the host.
+    pub route: RouteIdentity,
+    /// The hostname in the route's status. It refers to the old tunnel until the handover completes.
     address: Option<String>,
 }
 
@@ -63,15 +63,15 @@ impl PendingHost {
 
     /// Whether the rule is known to exist in the desired tunnel.
     fn stands(&self, tunnels: &Tunnels<'_>) -> bool {
-        let routes = self.tunnel.as_deref().and_then(|tunnel| *tunnels.get(tunnel)?);
-        routes.is_some_and(|routes| routes.contains_key(&self.url()))
+        let rules = self.tunnel.as_deref().and_then(|tunnel| *tunnels.get(tunnel)?);
+        rules.is_some_and(|rules| rules.contains_key(&self.url()))
     }
 
-    /// Whether a route in `tunnel` belongs to this host's owner. After a restart the route's owner is unknown, so
-    /// this checks whether the owner was last served through that tunnel.
-    fn owns(&self, tunnel: &str, route: &Route) -> bool {
+    /// Whether a rule in `tunnel` belongs to this host's route. After a restart the rule's route is unknown, so
+    /// this checks whether the route was last served through that tunnel.
+    fn owns(&self, tunnel: &str, rule: &RoutedRule) -> bool {
         let was_served_through = || self.address == Some(tunnel_target(tunnel));
-        route.owner.as_ref().map_or_else(was_served_through, |owner| *owner == self.owner.key)
+        rule.route.as_ref().map_or_else(was_served_through, |route| *route == self.route.key)
     }
 }
 
@@ -80,7 +80,7 @@ impl PendingHost {
 pub struct RetainReason {
     /// The host and path that replace the rule.
     pub until: PendingHost,
-    /// Whether an owner still declares the rule's host and path. If none does, the rule is kept for at most
+    /// Whether a route still declares the rule's host and path. If none does, the rule is kept for at most
     /// [`HANDOVER_MAX`](crate::limits::HANDOVER_MAX).
     pub is_wanted: bool,
     /// The expressions that the rule is narrowed to if only part of its path is still declared. Empty if the rule is
@@ -121,13 +121,13 @@ pub struct Handover<'e> {
     by_url: BTreeMap<Url, Vec<(PendingHost, String)>>,
     /// The pending hosts by origin service, which a rename does not change, and then by path.
     by_service: BTreeMap<String, BTreeMap<Option<String>, Vec<PendingHost>>>,
-    /// The hosts and paths that any owner declares. These have not been renamed.
+    /// The hosts and paths that any route declares. These have not been renamed.
     named: BTreeSet<(&'e str, Option<&'e str>)>,
-    /// The hosts of owners that kflare no longer serves. These have not been renamed either.
+    /// The hosts of routes that kflare no longer serves. These have not been renamed either.
     released: BTreeSet<String>,
 }
 
-/// A host whose CNAME is about to be switched to another tunnel, or deleted because no owner lists it.
+/// A host whose CNAME is about to be switched to another tunnel, or deleted because no route lists it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LeavingHost {
     /// The hostname, in lower case.
@@ -143,7 +143,7 @@ impl LeavingHost {
     /// not known to have a rule for the host.
     #[must_use]
     pub fn may_cut_traffic(&self, tunnels: &Tunnels<'_>) -> bool {
-        tunnels.get(self.from.as_str()) == Some(&None) && !has_route(tunnels, self.to.as_deref(), &self.host)
+        tunnels.get(self.from.as_str()) == Some(&None) && !has_rule(tunnels, self.to.as_deref(), &self.host)
     }
 }
 
@@ -166,47 +166,47 @@ pub fn departures(plans: &[HostPlan], live: &[LiveRecord], desired_hosts: &Desir
 
 /// Whether the tunnel with this ID is known to have a rule for `host`.
 #[must_use]
-pub fn has_route(tunnels: &Tunnels<'_>, tunnel: Option<&str>, host: &str) -> bool {
+pub fn has_rule(tunnels: &Tunnels<'_>, tunnel: Option<&str>, host: &str) -> bool {
     let next = tunnel.and_then(|tunnel| (*tunnels.get(tunnel)?)?.range((host.to_owned(), None)..).next());
     next.is_some_and(|((next, _), _)| next == host)
 }
 
-/// Builds the routes of a live configuration, copying the known owners from `before`.
+/// Indexes the rules of a live configuration, copying the known routes from `before`.
 #[must_use]
-pub fn live_routes(live: &[Value], before: &Routes) -> Routes {
-    let route = |rule: LiveRule<'_>| {
+pub fn live_routed_rules(live: &[Value], before: &RoutedRules) -> RoutedRules {
+    let entry = |rule: LiveRule<'_>| {
         let url = rule.url()?;
-        let owner = before.get(&url).and_then(|route| route.owner.clone());
-        Some((url, Route { service: rule.service.to_owned(), owner }))
+        let route = before.get(&url).and_then(|known| known.route.clone());
+        Some((url, RoutedRule { service: rule.service.to_owned(), route }))
     };
-    live.iter().map(LiveRule::read).filter(|rule| !dot_segments::is_guard(rule)).filter_map(route).collect()
+    live.iter().map(LiveRule::read).filter(|rule| !dot_segments::is_guard(rule)).filter_map(entry).collect()
 }
 
-/// Builds the routes of an assembled rule list.
+/// Indexes the rules of an assembled rule list.
 #[must_use]
-pub fn routes(rules: &[Rule]) -> Routes {
-    let route = |rule: &Rule| {
-        let (host, owner) = routed(rule)?;
+pub fn routed_rules(rules: &[Rule]) -> RoutedRules {
+    let entry = |rule: &Rule| {
+        let (host, route) = routed(rule)?;
         Some((
             (host.clone(), rule.path.clone()),
-            Route { service: rule.service.clone(), owner: Some(owner.clone()) },
+            RoutedRule { service: rule.service.clone(), route: Some(route.clone()) },
         ))
     };
-    rules.iter().filter_map(route).collect()
+    rules.iter().filter_map(entry).collect()
 }
 
-/// The host and owner of a rule that counts as a route.
-pub(crate) fn routed(rule: &Rule) -> Option<(&String, &OwnerKey)> {
-    let (Source::Declared(owner) | Source::Kept(owner)) = &rule.source else { return None };
+/// The host and route of a rule that takes part in handovers.
+pub(crate) fn routed(rule: &Rule) -> Option<(&String, &RouteKey)> {
+    let (Source::Declared(route) | Source::Kept(route)) = &rule.source else { return None };
     // This cluster neither waits for the rules of another one, nor hands them over.
-    Some((rule.host.as_ref()?, owner)).filter(|_| owner.name != super::attribution::OF_OTHER_CLUSTERS)
+    Some((rule.host.as_ref()?, route)).filter(|_| route.name != super::attribution::OF_OTHER_CLUSTERS)
 }
 
 fn url(exposure: &Exposure) -> Option<(&str, Option<&str>)> {
     Some((exposure.host.as_deref()?, exposure.expression.as_deref()))
 }
 
-/// Whether every live route is still declared, and no owner declares its host for another tunnel. No rule is kept then,
+/// Whether every live rule is still declared, and no route declares its host for another tunnel. No rule is kept then,
 /// and this is much quicker to find out than the pending hosts.
 pub(crate) fn is_at_rest(all: &[(&Exposed, Option<&TunnelName>)], tunnels: &Tunnels<'_>) -> bool {
     let mut named = Vec::new();
@@ -214,22 +214,22 @@ pub(crate) fn is_at_rest(all: &[(&Exposed, Option<&TunnelName>)], tunnels: &Tunn
         named.extend(exposed.named().iter().filter_map(url).map(|url| (url, through.map(|it| &*it.id))));
     }
     named.sort_unstable_by_key(|((host, _), _)| *host);
-    tunnels.iter().all(|(tunnel, routes)| {
+    tunnels.iter().all(|(tunnel, rules)| {
         let mut hosts = named.chunk_by(|one, other| one.0.0 == other.0.0).peekable();
-        routes.iter().copied().flatten().all(|((host, path), route)| {
+        rules.iter().copied().flatten().all(|((host, path), rule)| {
             while hosts.next_if(|all| all.iter().take(1).any(|((named, _), _)| *named < &**host)).is_some() {}
             let mut of_host =
                 hosts.peek().copied().into_iter().flatten().take_while(|((named, _), _)| named == host);
             of_host.clone().all(|(_, through)| *through == Some(tunnel))
-                && (route.service == NOT_FOUND || of_host.any(|((_, named), _)| *named == path.as_deref()))
+                && (rule.service == NOT_FOUND || of_host.any(|((_, named), _)| *named == path.as_deref()))
         })
     })
 }
 
 impl<'e> Handover<'e> {
-    /// Collects the pending hosts of `all` owners, each paired with its tunnel if kflare can write to that tunnel.
+    /// Collects the pending hosts of `all` routes, each paired with its tunnel if kflare can write to that tunnel.
     ///
-    /// `released` holds the hosts of owners that kflare no longer serves. `has_arrived(host, tunnel_id)` returns
+    /// `released` holds the hosts of routes that kflare no longer serves. `has_arrived(host, tunnel_id)` returns
     /// whether the host's handover to that tunnel is complete.
     #[must_use]
     pub fn new(
@@ -261,7 +261,7 @@ impl<'e> Handover<'e> {
                     path: exposure.expression.clone(),
                     tunnel: through.map(|tunnel| tunnel.id.clone()),
                     lost_to,
-                    owner: exposed.owner.clone(),
+                    route: exposed.route.clone(),
                     address: exposed.address.clone(),
                 };
                 handover.add(arrival, &exposure.service);
@@ -271,7 +271,7 @@ impl<'e> Handover<'e> {
     }
 
     fn add(&mut self, arrival: PendingHost, service: &str) {
-        // Do not keep an old hostname for a new one that an older owner holds through another tunnel.
+        // Do not keep an old hostname for a new one that an older route holds through another tunnel.
         if arrival.lost_to.is_none() {
             let paths = self.by_service.entry(service.to_owned()).or_default();
             paths.entry(arrival.path.clone()).or_default().push(arrival.clone());
@@ -283,16 +283,16 @@ impl<'e> Handover<'e> {
             .push((arrival, service.to_owned()));
     }
 
-    /// Returns the routes of the tunnel with this ID that must be kept for now.
+    /// Returns the rules of the tunnel with this ID that must be kept for now.
     #[must_use]
-    pub fn staying(&self, tunnel: &str, routes: &Routes) -> RetainedRules {
-        let stay = |url, route| {
-            self.moved(tunnel, url, route)
-                .or_else(|| self.moved_with_another_path(tunnel, url, route, routes))
-                .or_else(|| self.renamed(tunnel, url, route, routes))
+    pub fn staying(&self, tunnel: &str, rules: &RoutedRules) -> RetainedRules {
+        let stay = |url, rule| {
+            self.moved(tunnel, url, rule)
+                .or_else(|| self.moved_with_another_path(tunnel, url, rule, rules))
+                .or_else(|| self.renamed(tunnel, url, rule, rules))
         };
-        let routes = routes.iter().take_while(|_| !self.by_url.is_empty());
-        routes.filter_map(|(url, route)| stay(url, route).map(|stay| (url.clone(), stay))).collect()
+        let rules = rules.iter().take_while(|_| !self.by_url.is_empty());
+        rules.filter_map(|(url, rule)| stay(url, rule).map(|stay| (url.clone(), stay))).collect()
     }
 
     /// Returns the subset of `staying` that is kept even if the tunnel has no room for both the old and the new rules.
@@ -308,15 +308,15 @@ impl<'e> Handover<'e> {
     ) -> RetainedRules {
         let comes_here =
             |stay: &RetainReason| stay.is_moving() && stay.until.tunnel.as_deref() == Some(tunnel);
-        let swaps = |other, routes: &Routes| {
-            let leaving = self.staying(other, routes).values().filter(|stay| comes_here(stay)).count();
+        let swaps = |other, rules: &RoutedRules| {
+            let leaving = self.staying(other, rules).values().filter(|stay| comes_here(stay)).count();
             let goes_there = |(arrival, _): &(PendingHost, String)| arrival.tunnel.as_deref() == Some(other);
-            let new = self.by_url.iter().filter(|(url, _)| !routes.contains_key(*url));
+            let new = self.by_url.iter().filter(|(url, _)| !rules.contains_key(*url));
             let coming = new.filter(|(_, arrivals)| arrivals.iter().any(goes_there)).count();
             (leaving > 0 && coming <= leaving).then_some(other)
         };
         let swapping: BTreeSet<&str> =
-            tunnels.iter().filter_map(|(other, routes)| swaps(*other, (*routes)?)).collect();
+            tunnels.iter().filter_map(|(other, rules)| swaps(*other, (*rules)?)).collect();
         let is_swapped = |stay: &RetainReason| {
             stay.is_moving() && stay.until.tunnel.as_deref().is_some_and(|to| swapping.contains(to))
         };
@@ -324,32 +324,32 @@ impl<'e> Handover<'e> {
         needed.map(|(url, stay)| (url.clone(), stay.clone().unsplit())).collect()
     }
 
-    /// Keeps a route whose host and path move to another tunnel. The pending host must have the same owner or
-    /// service, so that it cannot keep open a route that another owner has removed.
-    fn moved(&self, tunnel: &str, url: &Url, route: &Route) -> Option<RetainReason> {
+    /// Keeps a rule whose host and path move to another tunnel. The pending host must have the same route or
+    /// service, so that it cannot keep open a rule that another route has removed.
+    fn moved(&self, tunnel: &str, url: &Url, rule: &RoutedRule) -> Option<RetainReason> {
         let (until, _) = self.by_url.get(url)?.iter().find(|(arrival, service)| {
-            (*service == route.service || arrival.owns(tunnel, route)) && arrival.may_route_through(tunnel)
+            (*service == rule.service || arrival.owns(tunnel, rule)) && arrival.may_route_through(tunnel)
         })?;
         Some(RetainReason::whole(until, true))
     }
 
-    /// Keeps a route whose owner moves to another tunnel and changes its paths for the same service. Only the overlap
-    /// of the old and new paths is kept. If the overlap cannot be computed, the whole route is kept.
+    /// Keeps a rule whose route moves to another tunnel and changes its paths for the same service. Only the overlap
+    /// of the old and new paths is kept. If the overlap cannot be computed, the whole rule is kept.
     fn moved_with_another_path(
         &self,
         tunnel: &str,
         (host, path): &Url,
-        route: &Route,
-        routes: &Routes,
+        rule: &RoutedRule,
+        rules: &RoutedRules,
     ) -> Option<RetainReason> {
         let of_host = self.by_url.range((host.clone(), None)..).take_while(|(url, _)| url.0 == *host);
-        let new = of_host.filter(|(url, _)| !routes.contains_key(*url)).flat_map(|(_, arrivals)| arrivals);
+        let new = of_host.filter(|(url, _)| !rules.contains_key(*url)).flat_map(|(_, arrivals)| arrivals);
         let its = new.filter(|(arrival, service)| {
-            let is_its = route.owner.as_ref().is_none_or(|owner| *owner == arrival.owner.key);
-            *service == route.service && is_its && arrival.may_route_through(tunnel)
+            let is_its = rule.route.as_ref().is_none_or(|route| *route == arrival.route.key);
+            *service == rule.service && is_its && arrival.may_route_through(tunnel)
         });
         let (its, old): (Vec<&PendingHost>, _) = (its.map(|(arrival, _)| arrival).collect(), path.as_deref());
-        // A host that lost to an older owner may be pending forever, which is too long to keep a path that may have
+        // A host that lost to an older route may be pending forever, which is too long to keep a path that may have
         // been removed.
         let needs_it_whole = |new: &&&PendingHost| {
             covers(new.path.as_deref(), old)
@@ -361,28 +361,34 @@ impl<'e> Handover<'e> {
             .or_else(|| RetainReason::within(old, &its, true))
     }
 
-    /// Keeps the route of an old hostname until a new hostname of the same owner is reachable. After a restart the
-    /// owner is unknown, so any pending host with the same service qualifies. One that was served through this tunnel
+    /// Keeps the rule of an old hostname until a new hostname of the same route is reachable. After a restart the
+    /// route is unknown, so any pending host with the same service qualifies. One that was served through this tunnel
     /// and has no rule in it yet is preferred.
-    fn renamed(&self, tunnel: &str, url: &Url, route: &Route, routes: &Routes) -> Option<RetainReason> {
+    fn renamed(
+        &self,
+        tunnel: &str,
+        url: &Url,
+        rule: &RoutedRule,
+        rules: &RoutedRules,
+    ) -> Option<RetainReason> {
         if self.named.contains(&(&url.0, url.1.as_deref())) || self.released.contains(&url.0) {
             return None;
         }
-        let among = |fits: &dyn Fn(&PendingHost) -> bool| self.successor(url, &route.service, routes, fits);
-        let is_likely = |new: &PendingHost| new.owns(tunnel, route) && !routes.contains_key(&new.url());
-        match &route.owner {
-            Some(owner) => among(&|new| new.owner.key == *owner),
+        let among = |fits: &dyn Fn(&PendingHost) -> bool| self.successor(url, &rule.service, rules, fits);
+        let is_likely = |new: &PendingHost| new.owns(tunnel, rule) && !rules.contains_key(&new.url());
+        match &rule.route {
+            Some(route) => among(&|new| new.route.key == *route),
             None => among(&is_likely).or_else(|| among(&|_| true)),
         }
     }
 
-    /// Finds the pending host that replaces a route: the same path under another hostname. If no owner lists the old
+    /// Finds the pending host that replaces a rule: the same path under another hostname. If no route lists the old
     /// hostname any more, new paths qualify too, because one edit may have changed both host and path.
     fn successor(
         &self,
         (host, path): &Url,
         service: &str,
-        routes: &Routes,
+        rules: &RoutedRules,
         fits: &dyn Fn(&PendingHost) -> bool,
     ) -> Option<RetainReason> {
         let paths = self.by_service.get(service)?;
@@ -392,10 +398,10 @@ impl<'e> Handover<'e> {
         if self.named.range((host.as_str(), None)..).next().is_some_and(|(named, _)| named == host) {
             return None;
         }
-        let new = paths.iter().filter(|(path, _)| !routes.contains_key(&(host.clone(), (*path).clone())));
+        let new = paths.iter().filter(|(path, _)| !rules.contains_key(&(host.clone(), (*path).clone())));
         let new: Vec<&PendingHost> =
             new.filter_map(|(_, alike)| alike.iter().find(|new| fits(new))).collect();
-        let of_host = || routes.range((host.clone(), None)..).take_while(|(url, _)| url.0 == *host);
+        let of_host = || rules.range((host.clone(), None)..).take_while(|(url, _)| url.0 == *host);
         // A new path that lies within another old path replaces that path instead.
         let is_free = |new: &&&PendingHost| {
             covers(new.path.as_deref(), path.as_deref())
@@ -406,14 +412,14 @@ impl<'e> Handover<'e> {
     }
 
     /// Returns the hosts whose DNS records must not change yet: moving hosts whose rules are not yet in the new tunnel,
-    /// and the old names of renamed hosts that no other owner lists.
+    /// and the old names of renamed hosts that no other route lists.
     #[must_use]
     pub fn frozen(&self, tunnels: &Tunnels<'_>, desired_hosts: &DesiredHosts) -> BTreeSet<String> {
         let waits = |((host, _), stay): &(Url, RetainReason)| match stay.is_wanted {
             true => stay.is_moving() && !stay.until.stands(tunnels),
             false => !desired_hosts.named_by.contains_key(host),
         };
-        let staying = tunnels.iter().filter_map(|(tunnel, routes)| Some(self.staying(tunnel, (*routes)?)));
+        let staying = tunnels.iter().filter_map(|(tunnel, rules)| Some(self.staying(tunnel, (*rules)?)));
         staying.flatten().filter(waits).map(|((host, _), _)| host).collect()
     }
 }

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use serde_json::Value;
 
 use super::live::LiveRule;
-use crate::OwnerKey;
+use crate::RouteKey;
 use crate::limits::NAMES_SHOWN;
 use crate::routing::model::sources::key::PATH_MATCH;
 use crate::routing::model::{Exposed, Exposure, NOT_FOUND, PathKind, matches_all};
@@ -84,7 +84,7 @@ pub fn routing_changes(
     all: &[Arc<Exposed>],
     live: &[Value],
     wanted: &[Rule],
-) -> Vec<(OwnerKey, RoutingChange)> {
+) -> Vec<(RouteKey, RoutingChange)> {
     let live: Vec<LiveRule<'_>> = live.iter().map(LiveRule::read).collect();
     let services: BTreeMap<_, _> = live.iter().map(|rule| ((rule.host, rule.path), rule.service)).collect();
     let places: BTreeSet<_> =
@@ -99,7 +99,7 @@ pub fn routing_changes(
             };
             let change =
                 exposure.former.iter().find(is_replaced).and_then(|former| of_path(exposure, former));
-            changes.extend(change.map(|change| (one.owner.key.clone(), change)));
+            changes.extend(change.map(|change| (one.route.key.clone(), change)));
         }
     }
     changes.extend(of_last_rule(all, &live, wanted));
@@ -127,14 +127,14 @@ fn of_last_rule(
     all: &[Arc<Exposed>],
     live: &[LiveRule<'_>],
     wanted: &[Rule],
-) -> Option<(OwnerKey, RoutingChange)> {
+) -> Option<(RouteKey, RoutingChange)> {
     let (before, after) = (live.last().filter(|rule| rule.is_last())?.service, wanted.last()?);
     if before != after.service {
-        let owners = all.iter().filter(|one| one.host_default.as_deref() == Some(before));
-        let owner = owners.filter(|one| !one.is_elsewhere).map(|one| &one.owner).min()?;
-        return Some((owner.key.clone(), RoutingChange::DefaultPerHost));
+        let routes = all.iter().filter(|one| one.host_default.as_deref() == Some(before));
+        let route = routes.filter(|one| !one.is_elsewhere).map(|one| &one.route).min()?;
+        return Some((route.key.clone(), RoutingChange::DefaultPerHost));
     }
-    let Source::Last(Some(owner)) = &after.source else { return None };
+    let Source::Last(Some(route)) = &after.source else { return None };
     let mut open: BTreeSet<&str> = live.iter().filter_map(|rule| rule.host).collect();
     let is_closing = |rule: &&LiveRule<'_>| matches_all(rule.path) && rule.service != before;
     for host in live.iter().filter(is_closing).filter_map(|rule| rule.host) {
@@ -145,5 +145,5 @@ fn of_last_rule(
     let closed: Vec<&str> = closed.collect();
     let more = if closed.len() > NAMES_SHOWN { " and more" } else { "" };
     let shown = closed.chunks(NAMES_SHOWN).next()?.join(", ");
-    Some((owner.clone(), RoutingChange::DefaultPerNamespace(format!("{shown}{more}"))))
+    Some((route.clone(), RoutingChange::DefaultPerNamespace(format!("{shown}{more}"))))
 }

@@ -7,7 +7,7 @@ use serde_json::Value;
 use super::dot_segments::{BAD_REQUEST, is_guard};
 use super::live::LiveRule;
 use super::rules::Rule;
-use crate::OwnerKey;
+use crate::RouteKey;
 use crate::dns::host;
 use crate::routing::model::path::covers;
 use crate::routing::model::{Path, covering, forwards, is_incomparable};
@@ -21,7 +21,7 @@ pub struct Opened {
     /// The host and path, such as `app.example.com/admin`.
     pub url: String,
     /// The route that serves it.
-    pub owner: OwnerKey,
+    pub route: RouteKey,
 }
 
 /// The `live` rules that have the token check.
@@ -63,7 +63,7 @@ pub(crate) fn opened(live: &[Value], wanted: &[Rule], lifted: &BTreeSet<Protecte
         let url = format!("{host}{}", Path::of_expression(path).text);
         Some(Opened {
             url,
-            owner: rule.owner().filter(|_| forwards(&rule.service) && !rule.is_protected)?.clone(),
+            route: rule.route().filter(|_| forwards(&rule.service) && !rule.is_protected)?.clone(),
         })
     };
     let is_new =

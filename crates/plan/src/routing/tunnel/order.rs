@@ -9,7 +9,7 @@ use std::collections::BTreeSet;
 use serde_json::Value;
 
 use crate::dns::host::is_wildcard;
-use crate::routing::model::{Exposed, Exposure, Owner, Path, PathKind, Precedence, matches_all};
+use crate::routing::model::{Exposed, Exposure, Path, PathKind, Precedence, RouteIdentity, matches_all};
 
 /// The position of a rule. Exact hosts come first, then wildcards (most dots first), then rules without a host. Ties
 /// are broken by hostname, path length (longest first), path and path type.
@@ -57,8 +57,8 @@ pub(crate) struct Candidate {
     pub(crate) expression: Option<String>,
     pub(crate) service: String,
     pub(crate) origin: Option<Value>,
-    pub(crate) owner: Owner,
-    /// Whether it is a default backend, which loses to a declared path of any owner.
+    pub(crate) route: RouteIdentity,
+    /// Whether it is a default backend, which loses to a declared path of any route.
     pub(crate) is_default: bool,
     /// The unchanged live rule, if this candidate is a kept rule.
     pub(crate) kept: Option<Value>,
@@ -71,8 +71,8 @@ impl Candidate {
     pub(crate) fn of(exposed: &Exposed, exposure: &Exposure) -> Self {
         let Exposure { host, path, expression, service, origin, is_default, precedence, is_dropped, .. } =
             exposure.clone();
-        let (place, origin, owner) =
-            (SortKey::new(host.as_deref(), &path), origin.to_json(), exposed.owner.clone());
+        let (place, origin, route) =
+            (SortKey::new(host.as_deref(), &path), origin.to_json(), exposed.route.clone());
         Self {
             place,
             host,
@@ -80,7 +80,7 @@ impl Candidate {
             expression,
             service,
             origin,
-            owner,
+            route,
             is_default,
             kept: None,
             precedence,
@@ -98,7 +98,7 @@ pub(crate) struct Shadowed {
 }
 
 /// Returns the winning candidates in match order, and the shadowed ones. Among candidates with the same host and
-/// expression, [`Precedence`] decides and then the oldest owner wins. Within one owner, the first in sort order wins.
+/// expression, [`Precedence`] decides and then the oldest route wins. Within one route, the first in sort order wins.
 pub(crate) fn settle(mut candidates: Vec<Candidate>) -> (Vec<Candidate>, Vec<Shadowed>) {
     // Comparing the hosts first saves most checks of the expressions.
     candidates
@@ -140,12 +140,12 @@ fn requests(Candidate { host, expression, .. }: &Candidate) -> (Option<&str>, Op
     (host.as_deref(), expression.as_deref().map(|one| if matches_all(Some(one)) { "/" } else { one }))
 }
 
-fn rank(candidate: &Candidate) -> (bool, Precedence, &Owner, &SortKey, &str, String) {
+fn rank(candidate: &Candidate) -> (bool, Precedence, &RouteIdentity, &SortKey, &str, String) {
     let origin = candidate.origin.as_ref().map(Value::to_string).unwrap_or_default();
     (
         candidate.is_default,
         candidate.precedence,
-        &candidate.owner,
+        &candidate.route,
         &candidate.place,
         &candidate.service,
         origin,

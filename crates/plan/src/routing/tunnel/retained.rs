@@ -1,7 +1,7 @@
-//! Determines which live tunnel rules are kept even though no served owner declares them.
+//! Determines which live tunnel rules are kept even though no served route declares them.
 //!
-//! A rule is kept if it routes to the namespace or ExternalName of a held owner, such as one that is paused or
-//! invalid. Rules are also kept during a handover, and for an owner whose new rules Cloudflare rejected. The last
+//! A rule is kept if it leads to the namespace or ExternalName of a held route, such as one that is paused or
+//! invalid. Rules are also kept during a handover, and for a route whose new rules Cloudflare rejected. The last
 //! valid rules are read from the live configuration, so they survive a restart.
 
 use std::sync::Arc;
@@ -10,17 +10,17 @@ use kinds::cloudflared::Configuration;
 use serde_json::{Value, json};
 
 use super::closed::close;
-use super::handover::{RetainedRules, Routes};
+use super::handover::{RetainedRules, RoutedRules};
 use super::live::{LiveRule, Target, namespace_of, target};
 use super::order::{Candidate, SortKey};
 use super::{attribution, dot_segments};
 use crate::routing::model::{
-    DefaultBackend, Exposed, Exposure, ExternalTargets, FAILED, HoldReason, NOT_FOUND, Owner, OwnerState,
-    Path, Precedence, Reach, forwards,
+    DefaultBackend, Exposed, Exposure, ExternalTargets, FAILED, HoldReason, NOT_FOUND, Path, Precedence,
+    Reach, RouteIdentity, RouteState, forwards,
 };
 
-/// Whether the rule may belong to this owner. If the origins of a held owner are unknown, a rule to any hostname
-/// outside the cluster may belong to it, provided that the owner may list the rule's host.
+/// Whether the rule may belong to this route. If the origins of a held route are unknown, a rule to any hostname
+/// outside the cluster may belong to it, provided that the route may list the rule's host.
 pub(super) fn may_be_of(rule: &LiveRule<'_>, exposed: &Exposed, cluster_domain: &str) -> bool {
     if exposed.is_held() && !exposed.may_keep(rule.host) {
         return false;
@@ -43,7 +43,7 @@ pub(super) fn may_be_of(rule: &LiveRule<'_>, exposed: &Exposed, cluster_domain: 
         }
         // A host whose route is gone stays only while the Gateway is paused.
         Reach::Address => {
-            let is_paused = exposed.standing == OwnerState::Held(HoldReason::Paused);
+            let is_paused = exposed.standing == RouteState::Held(HoldReason::Paused);
             return exposed.named().iter().any(|one| rule.is_by(one))
                 || is_paused
                     && matches!(&exposed.outside, ExternalTargets::Names(all) if all.iter().any(|name| leads_to(&format!("{name}:"))));
@@ -51,7 +51,7 @@ pub(super) fn may_be_of(rule: &LiveRule<'_>, exposed: &Exposed, cluster_domain: 
         Reach::Namespace => {}
     }
     match target(rule.service, cluster_domain) {
-        Target::Namespace(namespace) => namespace == exposed.owner.key.namespace,
+        Target::Namespace(namespace) => namespace == exposed.route.key.namespace,
         Target::Name(name) => match &exposed.outside {
             ExternalTargets::Names(names) => names.iter().any(|it| it == name),
             ExternalTargets::Unknown => exposed.is_held() && may_name(exposed, rule.host),
@@ -62,7 +62,7 @@ pub(super) fn may_be_of(rule: &LiveRule<'_>, exposed: &Exposed, cluster_domain: 
     }
 }
 
-/// Returns whether a rule leads to an owner that may not use its host. Such a rule is never kept.
+/// Returns whether a rule leads to a route that may not use its host. Such a rule is never kept.
 fn denied<'a>(
     all: impl Iterator<Item = &'a Exposed>,
     cluster_domain: &'a str,
@@ -88,7 +88,7 @@ fn may_name(exposed: &Exposed, host: Option<&str>) -> bool {
 #[derive(Debug, Default)]
 pub(crate) struct Retained {
     pub(crate) rules: Vec<Candidate>,
-    pub(crate) last: Option<(Owner, LastRule)>,
+    pub(crate) last: Option<(RouteIdentity, LastRule)>,
 }
 
 /// The catch-all rule at the end of the list.
@@ -110,7 +110,7 @@ impl From<&DefaultBackend> for LastRule {
     }
 }
 
-/// Returns the live rules to keep for held owners and for handovers.
+/// Returns the live rules to keep for held routes and for handovers.
 pub(crate) fn kept(
     live: &[Value],
     all: &[Arc<Exposed>],
@@ -142,37 +142,37 @@ pub(crate) fn kept(
             false => one.named().iter().any(|exposure| rule.is_by(exposure)),
         };
         let Some(holder) = holders
-            .min_by_key(|one| (!writes_it(one), !names_it(one), !may_name(one, rule.host), &one.owner))
+            .min_by_key(|one| (!writes_it(one), !names_it(one), !may_name(one, rule.host), &one.route))
         else {
             kept.rules.extend(handed_over(rule, all, staying));
             continue;
         };
-        // If the held owner declares this host and path, only an older owner can take the rule over.
+        // If the held route declares this host and path, only an older route can take the rule over.
         let is_named = names_it(holder);
         let mut others = all
             .iter()
-            .filter(|one| !one.is_held() && (!is_named || !one.is_elsewhere && one.owner < holder.owner));
+            .filter(|one| !one.is_held() && (!is_named || !one.is_elsewhere && one.route < holder.route));
         // A rule of an earlier controller is ambiguous: `/` can be Exact or Prefix, and the last rule can be any default
-        // backend. So such a match does not take over a rule that the held owner itself would write.
+        // backend. So such a match does not take over a rule that the held route itself would write.
         let stands_for_it = |one: &Exposed| names_it(one) && (!writes_it(holder) || writes_it(one));
         let is_anothers = others.any(|other| may_be_of(rule, other, cluster_domain) && stands_for_it(other));
         if is_anothers
-            && holder.owner.key.name != attribution::OF_OTHER_CLUSTERS
+            && holder.route.key.name != attribution::OF_OTHER_CLUSTERS
             && !succeeds(rule, holder, all)
         {
             kept.rules.extend(handed_over(rule, all, staying));
             continue;
         }
         if rule.is_last() {
-            kept.last = Some((holder.owner.clone(), rule.into()));
+            kept.last = Some((holder.route.clone(), rule.into()));
         } else {
-            // The rule is kept either way. Prefer the owner that the handover recorded: it is more accurate, and the
+            // The rule is kept either way. Prefer the route that the handover recorded: it is more accurate, and the
             // handover needs it when the hold ends.
             let stay = rule.url().and_then(|url| staying.get(&url)).filter(|_| !is_named);
             kept.rules.push(candidate(
                 rule,
                 holder.named(),
-                stay.map_or(&holder.owner, |stay| &stay.until.owner),
+                stay.map_or(&holder.route, |stay| &stay.until.route),
             ));
         }
     }
@@ -186,20 +186,20 @@ fn succeeds(rule: &LiveRule<'_>, new: &Exposed, all: &[Arc<Exposed>]) -> bool {
         true => one.catch_all.is_some(),
         false => one.named().iter().any(|exposure| rule.is_by(exposure)),
     };
-    new.standing == OwnerState::Held(HoldReason::MissingFinalizer)
+    new.standing == RouteState::Held(HoldReason::MissingFinalizer)
         && declares_it(new)
-        && all.iter().any(|old| old.standing == OwnerState::Going && !old.is_elsewhere && declares_it(old))
+        && all.iter().any(|old| old.standing == RouteState::Going && !old.is_elsewhere && declares_it(old))
 }
 
-/// Returns the live rules to keep for owners whose new rules Cloudflare `refused`, except rules that only `others`
+/// Returns the live rules to keep for routes whose new rules Cloudflare `refused`, except rules that only `others`
 /// declare.
 ///
-/// Unlike a held owner, such an owner never keeps a rule that another owner has removed, because `routes` records
-/// the owner of each rule. After a restart the owner is inferred from the host, unless the rule routes to another
-/// namespace or its service does not distinguish it from another owner with that host.
+/// Unlike a held route, such a route never keeps a rule that another route has removed, because `routed` records
+/// the route of each rule. After a restart the route is inferred from the host, unless the rule leads to another
+/// namespace or its service does not distinguish it from another route with that host.
 pub(crate) fn kept_for_rejected(
     live: &[Value],
-    routes: &Routes,
+    routed: &RoutedRules,
     (refused, others): (&[Arc<Exposed>], &[Arc<Exposed>]),
     cluster_domain: &str,
 ) -> Retained {
@@ -209,7 +209,7 @@ pub(crate) fn kept_for_rejected(
         let is_at_host = |one: &Exposed| {
             let is_near = match target(rule.service, cluster_domain) {
                 Target::Namespace(namespace) => {
-                    namespace == one.owner.key.namespace
+                    namespace == one.route.key.namespace
                         || one.reach != Reach::Namespace && may_be_of(rule, one, cluster_domain)
                 }
                 Target::Name(_) | Target::Nowhere503 | Target::Other => true,
@@ -217,28 +217,28 @@ pub(crate) fn kept_for_rejected(
             is_near && one.named().iter().any(|exposure| exposure.host.as_deref() == rule.host)
         };
         let leads_there = |one: &Exposed| one.named().iter().any(|exposure| exposure.service == rule.service);
-        let owner = rule.url().and_then(|url| routes.get(&url)?.owner.as_ref());
-        let owners = refused.iter().filter(|one| match owner {
-            Some(owner) => *owner == one.owner.key,
+        let route = rule.url().and_then(|url| routed.get(&url)?.route.as_ref());
+        let routes = refused.iter().filter(|one| match route {
+            Some(route) => *route == one.route.key,
             None => {
                 let mut rivals = others.iter().filter(|other| is_at_host(other));
                 is_at_host(one)
                     && (names_it(one) || rivals.all(|rival| leads_there(one) && !leads_there(rival)))
             }
         });
-        let its = owners.min_by_key(|one| !names_it(one))?;
-        // If this owner declares the host and path too, keep the rule. The conflict is resolved later by age.
+        let its = routes.min_by_key(|one| !names_it(one))?;
+        // If this route declares the host and path too, keep the rule. The conflict is resolved later by age.
         let is_free = names_it(its) || !others.iter().any(|one| names_it(one));
         let stays = is_free && !rule.is_last() && !is_guard(rule, &rules, [&**its]) && is_taken(rule);
-        stays.then(|| candidate(rule, its.named(), &its.owner))
+        stays.then(|| candidate(rule, its.named(), &its.route))
     };
     let last = rules.last().filter(|rule| rule.is_last() && is_taken(rule)).and_then(|rule| {
-        let owners = refused.iter().filter(|one| one.declares_default_backend());
-        let owners = owners.filter(|one| may_be_of(rule, one, cluster_domain));
-        let owner = owners.min_by_key(|one| (one.catch_all.is_none(), &one.owner))?;
+        let routes = refused.iter().filter(|one| one.declares_default_backend());
+        let routes = routes.filter(|one| may_be_of(rule, one, cluster_domain));
+        let exposed = routes.min_by_key(|one| (one.catch_all.is_none(), &one.route))?;
         // A default backend for hosts owns the last rule only if an earlier version wrote it, so it yields to any other.
-        let is_anothers = owner.catch_all.is_none() && others.iter().any(|one| one.catch_all.is_some());
-        (!is_anothers).then(|| (owner.owner.clone(), rule.into()))
+        let is_anothers = exposed.catch_all.is_none() && others.iter().any(|one| one.catch_all.is_some());
+        (!is_anothers).then(|| (exposed.route.clone(), rule.into()))
     });
     let is_denied = denied(refused.iter().map(Arc::as_ref), cluster_domain);
     let mut rules = rules.iter().filter(|rule| !is_denied(rule)).filter_map(kept).collect();
@@ -246,7 +246,7 @@ pub(crate) fn kept_for_rejected(
     Retained { rules, last }
 }
 
-/// Returns the rule, or its narrowed parts, if a handover keeps it. Hosts and paths that an owner of this tunnel
+/// Returns the rule, or its narrowed parts, if a handover keeps it. Hosts and paths that a route of this tunnel
 /// declares are omitted.
 fn handed_over(rule: &LiveRule<'_>, all: &[Arc<Exposed>], staying: &RetainedRules) -> Vec<Candidate> {
     let Some(stay) = rule.url().and_then(|url| staying.get(&url)) else { return Vec::new() };
@@ -259,7 +259,7 @@ fn handed_over(rule: &LiveRule<'_>, all: &[Arc<Exposed>], staying: &RetainedRule
     let rules = narrowed.iter().map(LiveRule::read).chain(narrowed.is_empty().then_some(*rule));
     let named = || all.iter().filter(|one| !one.is_elsewhere).flat_map(|one| one.named());
     let is_free = |rule: &LiveRule<'_>| !named().any(|exposure| rule.is_by(exposure));
-    rules.filter(is_free).map(|rule| candidate(&rule, &[], &stay.until.owner)).collect()
+    rules.filter(is_free).map(|rule| candidate(&rule, &[], &stay.until.route)).collect()
 }
 
 /// Whether cloudflared accepts the rule. An invalid rule has never served traffic, and blocks all other rules until it
@@ -272,27 +272,27 @@ fn is_taken(rule: &LiveRule<'_>) -> bool {
 
 /// Whether the rule is a guard: it rejects `..` segments, or has a host and no path and answers 404 or has the same
 /// origin as the last rule. Guards are never kept, because they are regenerated where needed. A rule that one of its
-/// possible `owners` declares, such as a default backend, is not a guard.
+/// possible `routes` declares, such as a default backend, is not a guard.
 fn is_guard<'e>(
     rule: &LiveRule<'_>,
     rules: &[LiveRule<'_>],
-    owners: impl IntoIterator<Item = &'e Exposed>,
+    routes: impl IntoIterator<Item = &'e Exposed>,
 ) -> bool {
     let leads_as_last = rules
         .last()
         .is_some_and(|last| last.is_last() && (rule.service, rule.origin) == (last.service, last.origin));
     // Another cluster would write its rule again, whether a route declares it or not.
     let declares = |one: &Exposed| {
-        one.owner.key.name == attribution::OF_OTHER_CLUSTERS || one.named().iter().any(|it| rule.is_by(it))
+        one.route.key.name == attribution::OF_OTHER_CLUSTERS || one.named().iter().any(|it| rule.is_by(it))
     };
-    let is_declared = || owners.into_iter().any(declares);
+    let is_declared = || routes.into_iter().any(declares);
     dot_segments::is_guard(rule)
         || rule.host.is_some()
             && rule.path.is_none()
             && (rule.service == NOT_FOUND || leads_as_last && !is_declared())
 }
 
-fn candidate(rule: &LiveRule<'_>, named: &[Exposure], owner: &Owner) -> Candidate {
+fn candidate(rule: &LiveRule<'_>, named: &[Exposure], route: &RouteIdentity) -> Candidate {
     let expression = rule.path.map(str::to_owned);
     let own = named
         .iter()
@@ -305,7 +305,7 @@ fn candidate(rule: &LiveRule<'_>, named: &[Exposure], owner: &Owner) -> Candidat
         expression,
         service: rule.service.to_owned(),
         origin: rule.origin.cloned(),
-        owner: owner.clone(),
+        route: route.clone(),
         is_default: own.is_some_and(|exposure| exposure.is_default),
         kept: Some(rule.json.clone()),
         precedence: own

@@ -10,15 +10,15 @@ use serde_json::{Map, Value, json};
 
 use super::access::{Protection, close_in_place, close_last, without_additions};
 use super::fallback::{Guard, guards, whole_hosts};
-use super::handover::{RetainReason, RetainedRules, Routes};
+use super::handover::{RetainReason, RetainedRules, RoutedRules};
 use super::live::LiveRule;
 use super::order::{Candidate, Shadowed, SortKey, settle};
 use super::retained::{LastRule, Retained, kept, kept_for_rejected};
 use super::{dot_segments, withheld};
 use crate::limits::NAMES_SHOWN;
-use crate::model::OwnerKey;
+use crate::model::RouteKey;
 use crate::routing::model::{
-    Exposed, NOT_FOUND, Notice, OriginSettings, Owner, Path, Precedence, matches_all,
+    Exposed, NOT_FOUND, Notice, OriginSettings, Path, Precedence, RouteIdentity, matches_all,
 };
 use crate::routing::source::gateway::objects::HTTP_ROUTE;
 
@@ -43,15 +43,15 @@ pub struct Rule {
 /// The reason why a rule is in the list.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Source {
-    /// This owner declares it.
-    Declared(OwnerKey),
-    /// It is a live rule that is kept because this owner is held or its replacement is not reachable yet.
-    Kept(OwnerKey),
+    /// This route declares it.
+    Declared(RouteKey),
+    /// It is a live rule that is kept because this route is held or its replacement is not reachable yet.
+    Kept(RouteKey),
     /// It stops unmatched paths of a host from falling through to a wildcard, a hostless rule or the last rule. With
     /// a path, it rejects `..` segments.
     Guard,
-    /// It is the catch-all rule, with the owner whose default backend it serves, if any.
-    Last(Option<OwnerKey>),
+    /// It is the catch-all rule, with the route whose default backend it serves, if any.
+    Last(Option<RouteKey>),
 }
 
 /// The desired rules of a tunnel, and the notices that resulted from assembling them.
@@ -60,19 +60,19 @@ pub struct Assembled {
     /// The rules in match order. The last one is the catch-all rule.
     pub rules: Vec<Rule>,
     /// The notices, each with the route that it concerns.
-    pub notices: Vec<(OwnerKey, Notice)>,
+    pub notices: Vec<(RouteKey, Notice)>,
     /// The hosts of rules that are kept for a held route or a handover.
     pub kept_hosts: BTreeSet<String>,
     /// The routes that have nothing to serve.
-    pub(crate) empty: BTreeSet<OwnerKey>,
+    pub(crate) empty: BTreeSet<RouteKey>,
 }
 
 impl Assembled {
     /// Returns the routes that got no rule at all, because all their rules are skipped, older routes hold all
     /// their hosts and paths, or the tunnel has no room.
     #[must_use]
-    pub fn outdone(&self) -> BTreeSet<OwnerKey> {
-        let standing: BTreeSet<&OwnerKey> = self.rules.iter().filter_map(Rule::owner).collect();
+    pub fn outdone(&self) -> BTreeSet<RouteKey> {
+        let standing: BTreeSet<&RouteKey> = self.rules.iter().filter_map(Rule::route).collect();
         let reported = self.notices.iter().map(|(key, _)| key).chain(&self.empty);
         reported.filter(|key| !standing.contains(key)).cloned().collect()
     }
@@ -91,7 +91,7 @@ pub fn assemble(
 
 fn assemble_with(
     all: &[Arc<Exposed>],
-    rejected: &BTreeSet<OwnerKey>,
+    rejected: &BTreeSet<RouteKey>,
     live: &[Value],
     Retained { rules: kept_rules, last: kept_last }: Retained,
 ) -> Assembled {
@@ -120,40 +120,40 @@ fn assemble_with(
     }
     let whole = LazyCell::new(|| whole_hosts(winners.iter().filter(|rule| !rule.is_default)));
     notices.extend(beaten.into_iter().filter_map(|shadowed| shadow_notice(shadowed, &whole)));
-    // Losing rules are sorted by owner, so duplicate notices for one owner are adjacent.
+    // Losing rules are sorted by route, so duplicate notices for one route are adjacent.
     notices.dedup();
-    let (last, last_owner) = last_rule(all, kept_last, &mut notices);
-    let guards = guards(&winners, last_owner.as_ref(), (all, rejected), live);
+    let (last, last_route) = last_rule(all, kept_last, &mut notices);
+    let guards = guards(&winners, last_route.as_ref(), (all, rejected), live);
     let kept = winners.iter().filter(|rule| rule.kept.is_some());
     let kept_hosts = kept.filter_map(|rule| rule.host.clone()).collect();
-    let routed_by_path = dot_segments::guarded(&winners, last_owner.is_some(), (all, rejected), live);
+    let routed_by_path = dot_segments::guarded(&winners, last_route.is_some(), (all, rejected), live);
     let guards = guard_rules(&guards, &routed_by_path, &last);
     Assembled {
-        rules: list(winners, guards, last.rule(None, Source::Last(last_owner))),
+        rules: list(winners, guards, last.rule(None, Source::Last(last_route))),
         kept_hosts,
-        empty: all.iter().filter(|one| one.is_empty()).map(|one| one.owner.key.clone()).collect(),
+        empty: all.iter().filter(|one| one.is_empty()).map(|one| one.route.key.clone()).collect(),
         notices,
     }
 }
 
 /// Removes the rules of canaries for hosts that another route serves. Even with a different path, such a rule would
 /// take all of its requests from the stable route.
-fn drop_canaries(candidates: &mut Vec<Candidate>) -> Vec<(OwnerKey, Notice)> {
+fn drop_canaries(candidates: &mut Vec<Candidate>) -> Vec<(RouteKey, Notice)> {
     let canaries: Vec<Candidate> =
-        candidates.extract_if(.., |rule| rule.owner.is_canary && rule.kept.is_none()).collect();
-    let mut stable: BTreeMap<Option<&str>, &Owner> = BTreeMap::new();
-    for rule in candidates.iter().filter(|rule| !canaries.is_empty() && !rule.owner.is_canary) {
-        let oldest = stable.entry(rule.host.as_deref()).or_insert(&rule.owner);
-        *oldest = (*oldest).min(&rule.owner);
+        candidates.extract_if(.., |rule| rule.route.is_canary && rule.kept.is_none()).collect();
+    let mut stable: BTreeMap<Option<&str>, &RouteIdentity> = BTreeMap::new();
+    for rule in candidates.iter().filter(|rule| !canaries.is_empty() && !rule.route.is_canary) {
+        let oldest = stable.entry(rule.host.as_deref()).or_insert(&rule.route);
+        *oldest = (*oldest).min(&rule.route);
     }
     let (mut alone, mut notices) = (Vec::new(), Vec::new());
     for rule in canaries {
         match stable.get(&rule.host.as_deref()) {
             None => alone.push(rule),
-            Some(owner) => {
-                let kind = rule.owner.key.kind;
-                let (host, stable) = (rule.host.clone().unwrap_or_default(), owner.key.clone());
-                notices.push((rule.owner.key, Notice::CanaryIgnored { kind, host, stable }));
+            Some(route) => {
+                let kind = rule.route.key.kind;
+                let (host, stable) = (rule.host.clone().unwrap_or_default(), route.key.clone());
+                notices.push((rule.route.key, Notice::CanaryIgnored { kind, host, stable }));
             }
         }
     }
@@ -169,7 +169,7 @@ fn drop_canaries(candidates: &mut Vec<Candidate>) -> Vec<(OwnerKey, Notice)> {
 #[must_use]
 pub fn assemble_without_suspects(
     all: &[Arc<Exposed>],
-    (live, routes): (&[Value], &Routes),
+    (live, routed): (&[Value], &RoutedRules),
     staying: &RetainedRules,
     cluster_domain: &str,
     why: &Notice,
@@ -200,10 +200,10 @@ pub fn assemble_without_suspects(
         if suspects.is_empty() {
             return None;
         }
-        let theirs = kept_for_rejected(live, routes, (&suspects, &all), cluster_domain);
+        let theirs = kept_for_rejected(live, routed, (&suspects, &all), cluster_domain);
         all.extend(suspects.iter().map(|one| Arc::new(one.without_rules())));
         // Do not narrow a suspect's rule: it keeps the original too, so the list would grow.
-        let unsplit = |stay: &RetainReason| match suspects.iter().any(|one| one.owner == stay.until.owner) {
+        let unsplit = |stay: &RetainReason| match suspects.iter().any(|one| one.route == stay.until.route) {
             true => RetainReason { narrowed: Vec::new(), ..stay.clone() },
             false => stay.clone().unsplit(),
         };
@@ -211,9 +211,9 @@ pub fn assemble_without_suspects(
         let mut kept = kept(live, &all, &staying, cluster_domain);
         kept.rules.extend(theirs.rules);
         kept.last = kept.last.or(theirs.last);
-        let rejected = suspects.iter().map(|one| one.owner.key.clone()).collect();
+        let rejected = suspects.iter().map(|one| one.route.key.clone()).collect();
         let mut assembled = assemble_with(&all, &rejected, live, kept);
-        assembled.notices.extend(suspects.into_iter().map(|one| (one.owner.key.clone(), why.clone())));
+        assembled.notices.extend(suspects.into_iter().map(|one| (one.route.key.clone(), why.clone())));
         Some(assembled)
     };
     let least = without(true);
@@ -247,21 +247,21 @@ fn assemble_without_hostless(
     let why = Notice::NotWritten(format!(
         "the paths without a host are not served, so give them a hostname: {why}"
     ));
-    assembled.notices.extend(hostless().map(|one| (one.owner.key.clone(), why.clone())));
+    assembled.notices.extend(hostless().map(|one| (one.route.key.clone(), why.clone())));
     Some(assembled)
 }
 
 /// The notice for a shadowed rule. A default backend is not missed on the `whole` hosts, whose paths match everything.
-fn shadow_notice(Shadowed { candidate, by }: Shadowed, whole: &BTreeSet<&str>) -> Option<(OwnerKey, Notice)> {
+fn shadow_notice(Shadowed { candidate, by }: Shadowed, whole: &BTreeSet<&str>) -> Option<(RouteKey, Notice)> {
     if candidate.kept.is_some() || candidate.precedence == Precedence::Yielding {
         return None;
     }
     let differs = (&candidate.service, &candidate.origin) != (&by.service, &by.origin);
-    let is_older = candidate.owner < by.owner;
-    let (host, path, winner) = (candidate.host.unwrap_or_default(), candidate.path.text, by.owner.key);
+    let is_older = candidate.route < by.route;
+    let (host, path, winner) = (candidate.host.unwrap_or_default(), candidate.path.text, by.route.key);
     let notice = if candidate.is_default {
         (differs && !whole.contains(host.as_str())).then_some(Notice::HostDefaultConflict { host, winner })?
-    } else if winner == candidate.owner.key {
+    } else if winner == candidate.route.key {
         // An HTTPRoute repeats its paths for Gateways with different annotations.
         (winner.kind != HTTP_ROUTE.kind).then_some(Notice::DuplicatePath {
             kind: winner.kind,
@@ -274,19 +274,19 @@ fn shadow_notice(Shadowed { candidate, by }: Shadowed, whole: &BTreeSet<&str>) -
     } else {
         Notice::PathConflict { host, path, winner }
     };
-    Some((candidate.owner.key, notice))
+    Some((candidate.route.key, notice))
 }
 
 /// Selects the catch-all rule. The oldest route that asks for it wins, and the others get a notice.
 fn last_rule(
     all: &[Arc<Exposed>],
-    kept: Option<(Owner, LastRule)>,
-    notices: &mut Vec<(OwnerKey, Notice)>,
-) -> (LastRule, Option<OwnerKey>) {
-    let mut wanting: Vec<(Owner, LastRule, bool)> = all
+    kept: Option<(RouteIdentity, LastRule)>,
+    notices: &mut Vec<(RouteKey, Notice)>,
+) -> (LastRule, Option<RouteKey>) {
+    let mut wanting: Vec<(RouteIdentity, LastRule, bool)> = all
         .iter()
-        .filter_map(|one| one.served_catch_all().map(|last| (one.owner.clone(), LastRule::from(last), true)))
-        .chain(kept.map(|(owner, last)| (owner, last, false)))
+        .filter_map(|one| one.served_catch_all().map(|last| (one.route.clone(), LastRule::from(last), true)))
+        .chain(kept.map(|(route, last)| (route, last, false)))
         .collect();
     wanting.sort_by(|one, other| one.0.cmp(&other.0));
     let mut wanting = wanting.into_iter();
@@ -295,7 +295,7 @@ fn last_rule(
     };
     let losers = wanting.filter(|(_, _, is_declared)| *is_declared);
     notices.extend(
-        losers.map(|(owner, _, _)| (owner.key, Notice::DefaultConflict { winner: winner.key.clone() })),
+        losers.map(|(route, _, _)| (route.key, Notice::DefaultConflict { winner: winner.key.clone() })),
     );
     notices.extend(close_last(&mut last, &winner.key, all));
     (last, Some(winner.key))
@@ -322,8 +322,8 @@ fn guard_rules(
 /// Builds the final list. A host's rules are adjacent, between its guards.
 fn list(winners: Vec<Candidate>, guards: Vec<(SortKey, Rule)>, last: Rule) -> Vec<Rule> {
     let declared = winners.into_iter().map(|rule| {
-        let Candidate { place, host, expression, service, origin, owner, kept, is_protected, .. } = rule;
-        let source = if kept.is_some() { Source::Kept(owner.key) } else { Source::Declared(owner.key) };
+        let Candidate { place, host, expression, service, origin, route, kept, is_protected, .. } = rule;
+        let source = if kept.is_some() { Source::Kept(route.key) } else { Source::Declared(route.key) };
         (place, Rule { host, path: expression, service, origin, source, is_protected, kept })
     });
     // Without a chain, the vector's memory is reused.
@@ -341,9 +341,9 @@ impl LastRule {
 }
 
 impl Rule {
-    /// The owner that the rule exists for, if any.
+    /// The route that the rule exists for, if any.
     #[must_use]
-    pub const fn owner(&self) -> Option<&OwnerKey> {
+    pub const fn route(&self) -> Option<&RouteKey> {
         match &self.source {
             Source::Declared(key) | Source::Kept(key) | Source::Last(Some(key)) => Some(key),
             Source::Guard | Source::Last(None) => None,

@@ -226,6 +226,6 @@ impl Rule {
 
     /// Whether the rule stays only for another cluster.
     pub(crate) fn is_of_other_cluster(&self) -> bool {
-        self.owner().is_some_and(|key| key.name == OF_OTHER_CLUSTERS)
+        self.route().is_some_and(|key| key.name == OF_OTHER_CLUSTERS)
     }
 }

@@ -6,9 +6,9 @@ use std::sync::Arc;
 use serde_json::Value;
 
 use super::live::LiveRule;
-use crate::OwnerKey;
+use crate::RouteKey;
 use crate::routing::model::{
-    DefaultBackend, Exposed, Notice, OriginSettings, OwnerState, UNAVAILABLE, forwards,
+    DefaultBackend, Exposed, Notice, OriginSettings, RouteState, UNAVAILABLE, forwards,
 };
 
 /// The hostname of an origin URL.
@@ -20,11 +20,11 @@ fn backend(service: &str) -> Option<&str> {
 pub(super) fn closed(
     all: &[Arc<Exposed>],
     live: &[Value],
-    notices: &mut Vec<(OwnerKey, Notice)>,
+    notices: &mut Vec<(RouteKey, Notice)>,
 ) -> Vec<Arc<Exposed>> {
     let mut all = all.to_vec();
-    for one in all.iter_mut().filter(|one| !one.withheld.is_empty() && one.standing == OwnerState::Served) {
-        let Exposed { owner, withheld, exposures, catch_all, .. } = Arc::make_mut(one);
+    for one in all.iter_mut().filter(|one| !one.withheld.is_empty() && one.standing == RouteState::Served) {
+        let Exposed { route, withheld, exposures, catch_all, .. } = Arc::make_mut(one);
         let open =
             || live.iter().map(LiveRule::read).filter(|rule| forwards(rule.service) && !rule.has_check());
         for (host, notice) in &*withheld {
@@ -48,7 +48,7 @@ pub(super) fn closed(
                 (last.service, last.origin, has_closed) =
                     (UNAVAILABLE.to_owned(), OriginSettings::none(), true);
             }
-            notices.extend(notice.clone().filter(|_| has_closed).map(|notice| (owner.key.clone(), notice)));
+            notices.extend(notice.clone().filter(|_| has_closed).map(|notice| (route.key.clone(), notice)));
         }
     }
     all

@@ -8,7 +8,7 @@ use expect_test::{Expect, expect};
 use super::harness::World;
 use crate::routing::dns::desired::{TunnelName, desired_hosts};
 use crate::routing::model::exposure::Exposed;
-use crate::routing::tunnel::handover::{Handover, RetainedRules, Routes, Tunnels, routes};
+use crate::routing::tunnel::handover::{Handover, RetainedRules, RoutedRules, Tunnels, routed_rules};
 use crate::routing::tunnel::rules::assemble;
 
 const BEFORE: &str = "{name: apps/web, rules: [{host: a.example.com, paths: [Prefix /api web-a:80]}]}";
@@ -17,8 +17,8 @@ fn exposed(ingresses: &str) -> Vec<Arc<Exposed>> {
     World::read(&format!("ingresses: [{ingresses}]")).exposed()
 }
 
-fn routes_of(exposed: &[Arc<Exposed>]) -> Routes {
-    routes(&assemble(exposed, &[], &RetainedRules::new(), "cluster.local").rules)
+fn routes_of(exposed: &[Arc<Exposed>]) -> RoutedRules {
+    routed_rules(&assemble(exposed, &[], &RetainedRules::new(), "cluster.local").rules)
 }
 
 /// Checks the edit from [`BEFORE`] on tunnel `old` to `ingresses` on tunnel `through`. Nothing may be kept once the

@@ -201,7 +201,7 @@ fn backend(to: &str) -> Value {
 /// Renders all rules and notices, one per line.
 pub(super) fn told(exposed: &[Arc<Exposed>], assembled: &Assembled) -> String {
     let mut lines: Vec<String> = assembled.rules.iter().map(ToString::to_string).collect();
-    let own = exposed.iter().flat_map(|one| one.notices.iter().map(|notice| (&one.owner.key, notice)));
+    let own = exposed.iter().flat_map(|one| one.notices.iter().map(|notice| (&one.route.key, notice)));
     let others = assembled.notices.iter().map(|(key, notice)| (key, notice));
     lines.extend(own.chain(others).map(|(key, notice)| {
         let kind = if notice.is_normal() { "Normal" } else { "Warning" };

@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 
 use super::harness::{compiles, expose, service, told};
 use crate::routing::model::backend::Services;
-use crate::routing::model::exposure::{Exposed, ExposureContext, HoldReason, OwnerState, PathOutcome};
+use crate::routing::model::exposure::{Exposed, ExposureContext, HoldReason, PathOutcome, RouteState};
 use crate::routing::tunnel::handover::RetainedRules;
 use crate::routing::tunnel::rules::assemble;
 
@@ -62,8 +62,8 @@ fn an_object_of_wrong_types_is_held_with_its_name() {
         "spec": {"rules": "all"},
     });
     let exposed = exposed(&object);
-    assert_eq!(exposed.standing, OwnerState::Held(HoldReason::Unreadable));
-    assert_eq!(exposed.owner.key.key(), super::harness::key("apps/web"));
+    assert_eq!(exposed.standing, RouteState::Held(HoldReason::Unreadable));
+    assert_eq!(exposed.route.key.key(), super::harness::key("apps/web"));
     let live = [
         json!({"hostname": "a.example.com", "service": "http://web.apps.svc.cluster.local:80"}),
         json!({"hostname": "b.example.com", "service": "http://db.example.net:80"}),

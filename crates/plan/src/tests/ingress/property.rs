@@ -252,7 +252,7 @@ pub(super) fn plan(all: &[Arc<Exposed>], live: &[LiveRecord]) -> Vec<crate::dns:
     let (edge, second) = (tunnel("edge"), tunnel("second"));
     let through: Vec<_> = all
         .iter()
-        .map(|one| (&**one, if one.owner.key.namespace == "team" { &second } else { &edge }))
+        .map(|one| (&**one, if one.route.key.namespace == "team" { &second } else { &edge }))
         .collect();
     let zones = [Zone { id: "z".to_owned(), name: "example.com".to_owned() }];
     let scope = ZoneScope {

@@ -6,7 +6,7 @@ use serde_json::Value;
 
 use super::harness::{World, told};
 use crate::routing::model::notice::Notice;
-use crate::routing::tunnel::handover::{RetainedRules, Routes, routes};
+use crate::routing::tunnel::handover::{RetainedRules, RoutedRules, routed_rules};
 use crate::routing::tunnel::rules::{Rule, assemble, assemble_without_suspects};
 
 const DOMAIN: &str = "cluster.local";
@@ -20,15 +20,15 @@ fn check(big: &str, neighbour: &str, expected: &Expect) {
     let json = |rules: &[Rule]| rules.iter().map(Rule::to_json).collect::<Vec<Value>>();
     let (stood, all) =
         (assemble(&exposed(BIG, NEIGHBOUR), &[], &RetainedRules::new(), DOMAIN), exposed(big, neighbour));
-    let lists = |rules: &[Rule], routes: &Routes| {
+    let lists = |rules: &[Rule], routed: &RoutedRules| {
         let why = Notice::NotWritten("refused".to_owned());
-        assemble_without_suspects(&all, (&json(rules), routes), &RetainedRules::new(), DOMAIN, &why)
+        assemble_without_suspects(&all, (&json(rules), routed), &RetainedRules::new(), DOMAIN, &why)
     };
-    let tried = lists(&stood.rules, &routes(&stood.rules));
+    let tried = lists(&stood.rules, &routed_rules(&stood.rules));
     expected.assert_eq(&tried.iter().map(|list| told(&[], list)).collect::<Vec<_>>().join("or\n"));
-    assert_eq!(lists(&stood.rules, &Routes::new()), tried, "after a restart");
+    assert_eq!(lists(&stood.rules, &RoutedRules::new()), tried, "after a restart");
     for list in &tried {
-        let again = lists(&list.rules, &routes(&list.rules));
+        let again = lists(&list.rules, &routed_rules(&list.rules));
         assert!(
             again.iter().any(|again| json(&again.rules) == json(&list.rules)),
             "a second look writes again"

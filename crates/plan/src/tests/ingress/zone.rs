@@ -156,7 +156,7 @@ pub(super) fn check_dns(ingresses: &str, setting: &str, expected: &Expect) {
     let through: Vec<_> = exposed
         .iter()
         .map(|one| {
-            (&**one, if setting.second.contains(&one.owner.key.to_string()) { &second } else { &edge })
+            (&**one, if setting.second.contains(&one.route.key.to_string()) { &second } else { &edge })
         })
         .collect();
     let kept = assemble(&exposed, &world.live, &RetainedRules::new(), "cluster.local").kept_hosts;

@@ -15,7 +15,7 @@ use super::{Layer, OverlayError};
 use crate::cluster::gateways::crd;
 use crate::commands::plan::routing_inputs::CHART_CLASS;
 use crate::manifest::Manifest;
-use crate::preview::routing_objects::{Overlaid, kind_of, owner_key};
+use crate::preview::routing_objects::{Overlaid, kind_of, route_key};
 
 impl Layer<'_> {
     /// Prepares the admission of Gateway API manifests. Only the cluster's own CRDs can validate and default them.
@@ -48,18 +48,18 @@ impl Layer<'_> {
             Topology::of(routing, &laid.objects).with_namespaces(self.overlay.world.namespaces.clone());
         let bare = |it: &Resource| Resource { metadata: it.metadata.clone(), ..Resource::default() };
         topology.set_parameters(self.objects.values().map(|(kind, it)| (kind.name, bare(it))));
-        for owner in laid.named.keys() {
-            let name = (owner.kind, owner.key());
+        for route in laid.named.keys() {
+            let name = (route.kind, route.key());
             let Some(object) = laid.objects.get_mut(&name).filter(|it| !it.is_deleting()) else { continue };
-            if owner.kind == GATEWAY.kind {
+            if route.kind == GATEWAY.kind {
                 self.overlay.notes.extend(preview::gateway_note(object, &topology));
-            } else if owner.kind == HTTP_ROUTE.kind {
+            } else if route.kind == HTTP_ROUTE.kind {
                 let is_changed = |key: &Key| {
                     laid.changed.contains(&name) || laid.changed.contains(&(GATEWAY.kind, key.clone()))
                 };
                 for gateway in preview::assume_accepted(object, &topology, is_changed) {
                     self.overlay.notes.push(format!(
-                        "assuming that the controller of Gateway {gateway} accepts HTTPRoute {owner}"
+                        "assuming that the controller of Gateway {gateway} accepts HTTPRoute {route}"
                     ));
                 }
                 self.overlay.notes.extend(preview::route_notes(object, &topology));
@@ -80,13 +80,13 @@ impl Layer<'_> {
                 self.assume(&member, &mut tunnel);
                 self.overlay.world.namespaces.entry(member.key.namespace.to_string()).or_default();
             }
-            let location = laid.named.get(&owner_key(GATEWAY, tunnel.key()));
+            let location = laid.named.get(&route_key(GATEWAY, tunnel.key()));
             self.overlay.named.extend(location.map(|it| (member.clone(), it.clone())));
             self.objects.insert(member, (kind, tunnel));
         }
-        for (owner, location) in laid.named.iter().filter(|(owner, _)| owner.kind == GATEWAY.kind) {
-            let member = MemberId::new(kind, owner.key());
-            if laid.objects.get(&(owner.kind, owner.key())).is_none_or(Resource::is_deleting)
+        for (route, location) in laid.named.iter().filter(|(route, _)| route.kind == GATEWAY.kind) {
+            let member = MemberId::new(kind, route.key());
+            if laid.objects.get(&(route.kind, route.key())).is_none_or(Resource::is_deleting)
                 && let Some(gateway) = laid.in_cluster(GATEWAY, &member.key)
                 && self
                     .objects

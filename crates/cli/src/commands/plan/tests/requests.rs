@@ -136,7 +136,7 @@ pub(super) fn line(act: &Act) -> String {
                 plan::model::act::Target::Kind(name) => kinds::kind(name).map_or("", |kind| kind.plural),
                 plan::model::act::Target::Secret => "secrets",
                 plan::model::act::Target::Lease => "leases",
-                plan::model::act::Target::Owner(kind) | plan::model::act::Target::OwnerStatus(kind) => {
+                plan::model::act::Target::Route(kind) | plan::model::act::Target::RouteStatus(kind) => {
                     &plan::routing::model::watched::Watched::of(kind).unwrap().plural.to_lowercase()
                 }
             };

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use kinds::names::routing::ADOPT_EXTERNAL_DNS;
 use kinds::{Reason, Resource};
 
-use crate::OwnerKey;
+use crate::RouteKey;
 use crate::dns::external_dns::{OwnershipTxt, resource};
 use crate::dns::published::{Fact, PublishedRecords};
 use crate::dns::{LiveRecord, Publishers, ZoneRecords};
@@ -88,7 +88,7 @@ fn predecessor(host: &DesiredHost) -> Option<&str> {
 }
 
 /// Returns true if a TXT record names one of these routes, or an HTTPRoute of one that is a Gateway.
-fn was_made_for(txt: &OwnershipTxt<'_>, routes: &[OwnerKey], index: &Index) -> bool {
+fn was_made_for(txt: &OwnershipTxt<'_>, routes: &[RouteKey], index: &Index) -> bool {
     let children = routes.iter().flat_map(|route| index.children(route.key()));
     let children = children.map(|(source, key, _)| source.key(key.clone()));
     routes.iter().cloned().chain(children).any(|route| resource(&route) == txt.resource)

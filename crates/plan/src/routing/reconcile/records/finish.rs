@@ -12,7 +12,7 @@ use crate::limits::{MOVE_RECHECK, NEW_CONFLICT_RECHECK, POLL_INTERVAL_MAX};
 use crate::routing::index::last_sync::LastRecordsSync;
 use crate::routing::model::notice::Notice;
 use crate::routing::reconcile::progress::changed;
-use crate::{NextCheck, OwnerKey};
+use crate::{NextCheck, RouteKey};
 
 impl Records {
     /// Stores the result and queues the affected routes and tunnels.
@@ -76,7 +76,7 @@ impl Records {
             cx.index.wake_zones(&self.account, cx.wakes);
         }
         cx.index.wake_handed_over(cx.wakes);
-        cx.index.wake_owners(news, cx.wakes);
+        cx.index.wake_routes(news, cx.wakes);
         // A failure frees no tunnel, and the tunnel's reconcile would queue this zone again without backoff.
         if failure.is_none() {
             cx.index.wake_unreferenced_tunnels(cx.wakes);
@@ -103,7 +103,7 @@ impl Records {
         last: &mut LastRecordsSync,
         plans: impl Iterator<Item = (&'p HostPlan, Option<&'p HostRejection>)>,
         standbys: &BTreeMap<String, Standby>,
-    ) -> Vec<OwnerKey> {
+    ) -> Vec<RouteKey> {
         let addresses = self.live.iter().flatten().filter(|record| record.is_address());
         let resolving = BTreeSet::from_iter(addresses.map(|record| &record.name));
         let conflicts = plans.filter_map(|(plan, rejection)| match (&plan.outcome, rejection) {
@@ -124,7 +124,7 @@ impl Records {
             ) => Some((plan.host.clone(), plan.outcome.clone())),
             _ => None,
         });
-        let mut beaten: BTreeMap<OwnerKey, Vec<Notice>> = BTreeMap::new();
+        let mut beaten: BTreeMap<RouteKey, Vec<Notice>> = BTreeMap::new();
         for (key, notice) in &self.desired.beaten {
             if matches!(notice, Notice::HostElsewhere { host, .. } if self.is_here(host)) {
                 beaten.entry(key.clone()).or_default().push(notice.clone());

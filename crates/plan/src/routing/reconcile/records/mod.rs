@@ -36,7 +36,7 @@ use crate::routing::index::last_sync::{LastRecordsSync, TunnelOwnership};
 use crate::routing::index::tunnels::ManagedTunnel;
 use crate::routing::index::view::RoutingView;
 use crate::routing::index::{Index, Removal, Routed, TunnelSource};
-use crate::routing::model::{Moment, Notice, OWNER, RECORDS_OF_ZONE};
+use crate::routing::model::{ANY_ROUTE, Moment, Notice, RECORDS_OF_ZONE};
 use crate::routing::tunnel::handover::{LeavingHost, departures};
 use crate::{MemberId, NextCheck, Outcome};
 
@@ -146,7 +146,7 @@ impl Unit for Records {
                 if index.changes() > self.view.at =>
             {
                 index.view().iter().for_each(|view| index.compare_desired(view, wakes));
-                index.wake_owners([], wakes);
+                index.wake_routes([], wakes);
                 index.wake_unreferenced_tunnels(wakes);
             }
             Ok(_) => {}
@@ -154,7 +154,7 @@ impl Unit for Records {
                 let last = self.last(index);
                 last.failure = Some(error.notice());
                 last.due_for = last.due_for.filter(|due| *due != self.digest);
-                index.wake_owners([], wakes);
+                index.wake_routes([], wakes);
                 if matches!(error.class, Some(ErrorClass::Forbidden | ErrorClass::NotFound)) {
                     // List the zones again, so that routes stop waiting for a zone that was deleted.
                     index.wake_zones(&self.account, wakes);
@@ -287,14 +287,14 @@ impl Records {
 
     /// Whether the zone may hold records of routes: one has or had a host there, or a live rule has.
     fn is_needed(&self, index: &Index) -> bool {
-        let routes = index.routes(&self.account).into_values().flatten().flat_map(BTreeMap::keys);
+        let routed = index.routed_rules(&self.account).into_values().flatten().flat_map(BTreeMap::keys);
         let named = self.desired.hosts.keys().chain(self.view.released.values().flatten());
         // A token may lack DNS permissions on purpose if the routes manage their own records.
         let manages_dns =
             |one: &&Routed| one.exposed.options.as_ref().is_none_or(|options| options.manages_dns);
         let (managing, others): (Vec<_>, Vec<_>) = self.view.exposed.iter().partition(manages_dns);
         let unmanaged = &hosts_of(&others) - &hosts_of(&managing);
-        named.chain(routes.map(|(host, _)| host)).any(|host| self.is_here(host) && !unmanaged.contains(host))
+        named.chain(routed.map(|(host, _)| host)).any(|host| self.is_here(host) && !unmanaged.contains(host))
             || index.records.get(&self.facts.zone.id).is_some_and(|last| last.synced.has_hosts())
             || index
                 .predicted
@@ -333,7 +333,7 @@ impl Records {
         orphans.retain(|name| self.desired.is_complete && index.config.domains.includes(name));
         let reported = std::mem::replace(&mut self.last(cx.index).orphans, orphans.clone());
         cx.effects.warnings.extend(orphans.difference(&reported).map(|name| {
-            format!("CNAME {name} points at the tunnel, but no {OWNER} names it; it is kept because it has no ownership TXT record, so delete it in Cloudflare if it is unused")
+            format!("CNAME {name} points at the tunnel, but no {ANY_ROUTE} names it; it is kept because it has no ownership TXT record, so delete it in Cloudflare if it is unused")
         }));
         self.last(cx.index).synced.planned(&plans, &self.desired);
         // Keep the ownership TXT record while the tunnel is unchecked. Without it, a CNAME to a deleted tunnel could
@@ -350,7 +350,7 @@ impl Records {
             postponed.clear();
         }
         if !postponed.is_empty() {
-            let (index, routes) = (&*cx.index, cx.index.routes(&self.account));
+            let (index, routed) = (&*cx.index, cx.index.routed_rules(&self.account));
             let desired = index.desired_hosts(&self.view, &self.account);
             if desired
                 .is_none_or(|desired| index.digest(&desired, &self.account, &self.facts.zone) != self.digest)
@@ -359,7 +359,7 @@ impl Records {
                 return end(NextCheck::Now(seen.class));
             }
             let released: BTreeSet<&String> = self.view.released.values().flatten().collect();
-            postponed.retain(|leaving| leaving.may_cut_traffic(&routes) && !released.contains(&leaving.host));
+            postponed.retain(|leaving| leaving.may_cut_traffic(&routed) && !released.contains(&leaving.host));
             plans.retain(|plan| !postponed.iter().any(|leaving| leaving.host == plan.host));
         }
         Ok(Planned { plans, postponed, has_unknown_tunnels: !unknown.is_empty(), undeleted, placements })

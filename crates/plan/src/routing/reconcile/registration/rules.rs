@@ -7,7 +7,7 @@ use serde_json::Value;
 
 use super::TunnelRegistry;
 use super::entries::register;
-use crate::OwnerKey;
+use crate::RouteKey;
 use crate::dns::host_object;
 use crate::registry::{Cluster, Entry, Query, Role, Situation};
 use crate::routing::index::last_sync::{KeptBecause, Leaving};
@@ -65,7 +65,7 @@ impl TunnelRegistry<'_> {
                 .map(|rule| (rule.host.as_deref(), rule.path.as_deref())),
         );
         let served_hosts = BTreeSet::from_iter(
-            own.iter().filter(|rule| rule.owner().is_some()).filter_map(|rule| rule.host.as_deref()),
+            own.iter().filter(|rule| rule.route().is_some()).filter_map(|rule| rule.host.as_deref()),
         );
         let mut left = Left::default();
         for rule in live.iter().map(LiveRule::read) {
@@ -130,7 +130,7 @@ impl TunnelRegistry<'_> {
             let mut peers = self.peers_of(rule);
             let loses_backend = !forwards(&rule.service) && live.is_some_and(|live| forwards(live.service));
             let standby = |host| {
-                if rule.owner().is_some() { self.standby_for(host) } else { self.standby_for_path(host) }
+                if rule.route().is_some() { self.standby_for(host) } else { self.standby_for_path(host) }
             };
             if let Some(host) = host.filter(|_| loses_backend && peers.served_because.is_none())
                 && let Some(standby) = standby(host)
@@ -239,15 +239,15 @@ impl TunnelRegistry<'_> {
 
 /// The catch-all rule is not registered, unless a route has asked for it.
 fn is_registered(rule: &Rule) -> bool {
-    rule.owner().is_some() || rule.host.is_some()
+    rule.route().is_some() || rule.host.is_some()
 }
 
 /// Whether a rule requires a login, or is closed because it cannot.
 fn wants_login(rule: &Rule, exposed: &[Arc<Exposed>]) -> bool {
     let is_protected =
-        |owner: &OwnerKey| exposed.iter().any(|one| one.owner.key == *owner && one.access.is_some());
+        |route: &RouteKey| exposed.iter().any(|one| one.route.key == *route && one.access.is_some());
     match &rule.source {
-        Source::Last(Some(owner)) if !forwards(&rule.service) => is_protected(owner),
+        Source::Last(Some(route)) if !forwards(&rule.service) => is_protected(route),
         _ => rule.is_protected || rule.has_check(),
     }
 }

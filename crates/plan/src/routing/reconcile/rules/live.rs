@@ -81,13 +81,13 @@ impl Rules {
         self.stop(seen, cx)
     }
 
-    /// Ends the reconcile of a deleted tunnel. It has no rules, so owners that are being deleted need not wait.
+    /// Ends the reconcile of a deleted tunnel. It has no rules, so routes that are being deleted need not wait.
     fn stop(&mut self, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<()> {
         self.next = NextCheck::Resync;
         let nothing = assemble(&[], &[], &RetainedRules::new(), &cx.index.config.cluster_domain);
         let ended = self.in_sync(nothing, seen, cx);
         cx.effects.served_paths = None;
-        cx.index.wake_every_owner(cx.wakes);
+        cx.index.wake_every_route(cx.wakes);
         ended
     }
 }

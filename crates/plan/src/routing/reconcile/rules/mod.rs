@@ -1,4 +1,4 @@
-//! Reconciles a tunnel's rules: reads them, assembles the list for all of its owners, and writes it if it differs.
+//! Reconciles a tunnel's rules: reads them, assembles the list for all of its routes, and writes it if it differs.
 //!
 //! Cloudflare does not say which rule it rejects, so a rejected list is followed by shorter ones.
 
@@ -27,19 +27,19 @@ use crate::routing::index::last_sync::{Leaving, TunnelOwnership};
 use crate::routing::index::tunnels::ManagedTunnel;
 use crate::routing::index::view::RoutingView;
 use crate::routing::index::{Index, LastRulesSync, OwnedTunnel, Removal, Routed, TunnelSource};
-use crate::routing::model::{Exposed, HoldReason, Notice, OwnerState};
+use crate::routing::model::{Exposed, HoldReason, Notice, RouteState};
 use crate::routing::tunnel::audit::{TunnelState, rule_changes};
 use crate::routing::tunnel::change::{Change, NewConfig, change, derived, differs};
-use crate::routing::tunnel::handover::{RetainedRules, Routes, live_routes, routed, routes};
+use crate::routing::tunnel::handover::{RetainedRules, RoutedRules, live_routed_rules, routed, routed_rules};
 use crate::routing::tunnel::host_ownership;
 use crate::routing::tunnel::rules::{Assembled, Rule, assemble, assemble_without_suspects, live_rules};
-use crate::{Lookup, NextCheck, Outcome, OwnerKey, Reply};
+use crate::{Lookup, NextCheck, Outcome, Reply, RouteKey};
 
 pub(super) struct Rules {
     source: TunnelSource,
     tunnel: TunnelName,
     view: RoutingView,
-    /// The owners that the rules are assembled from.
+    /// The routes that the rules are assembled from.
     exposed: Vec<Arc<Exposed>>,
     /// Whether `exposed` and `staying` reflect the live rules.
     is_attributed: bool,
@@ -63,14 +63,14 @@ pub(super) struct Rules {
 
 struct PendingWrite {
     assembled: Assembled,
-    /// The removal of rules whose host no owner mentions.
+    /// The removal of rules whose host no route mentions.
     removal: Option<Removal>,
 }
 
 enum Fallback {
-    /// The list without the old routes of handovers. If both do not fit, a brief outage beats never applying the new.
+    /// The list without the old rules of handovers. If both do not fit, a brief outage beats never applying the new.
     WithoutHandovers,
-    /// The lists without the changes of some owners, so that the others can still change.
+    /// The lists without the changes of some routes, so that the others can still change.
     WithoutSuspects,
     /// Those of these lists that remain. The error is reported even if one succeeds, so that the full list is retried.
     Remaining(Vec<Assembled>, ReconcileError),
@@ -137,7 +137,7 @@ impl Unit for Rules {
         match error.class {
             _ if may_land(&outcome) => {
                 if matches!(self.fallback, Fallback::WithoutSuspects) {
-                    // Only now: had this list been rejected too, the old routes would still need their records.
+                    // Only now: had this list been rejected too, the old rules would still need their records.
                     self.forget_dropped_routes(&assembled, cx);
                 }
                 Err(error.into())
@@ -159,7 +159,7 @@ impl Unit for Rules {
         }
         if let (Err(error), Some(last)) = (done, self.last(cx.index)) {
             (last.failure, last.is_locked_out) = (Some(error.notice()), error.is_about_credentials());
-            cx.index.wake_owners([], cx.wakes);
+            cx.index.wake_routes([], cx.wakes);
         }
     }
 }
@@ -177,7 +177,7 @@ impl Rules {
         // Queue changed zones right away, so that an unreadable tunnel does not block DNS records.
         cx.index.compare_desired(&view, cx.wakes);
         let is_served =
-            |one: &Routed| one.source.as_ref() == Some(&source) && one.exposed.standing == OwnerState::Served;
+            |one: &Routed| one.source.as_ref() == Some(&source) && one.exposed.standing == RouteState::Served;
         if view.exposed.iter().any(is_served) && cx.may_be_deleting(id) {
             return end(NextCheck::After(CATCH_UP_DELAY, class));
         }
@@ -235,18 +235,18 @@ impl Rules {
             } else if seen.class == Class::Drift {
                 last.overwrites.clear();
             }
-            let mut before = last.routes.take().unwrap_or_default();
+            let mut before = last.routed.take().unwrap_or_default();
             std::mem::take(&mut last.going)
                 .into_iter()
                 .for_each(|(url, old)| _ = before.entry(url).or_insert(old));
-            last.routes = Some(live_routes(self.live_rules(), &before));
+            last.routed = Some(live_routed_rules(self.live_rules(), &before));
             let (staying, left) = cx.index.stay(&self.view, &self.source, cx.now);
             (self.staying, self.next) =
                 (staying, left.map_or(self.next, |left| NextCheck::After(left, Class::Drift)));
         }
     }
 
-    /// Assembles the rules of all owners, plus those retained for handovers and for other clusters.
+    /// Assembles the rules of all routes, plus those retained for handovers and for other clusters.
     fn plan(
         &mut self,
         registry: Option<&TunnelRegistry<'_>>,
@@ -262,19 +262,19 @@ impl Rules {
                 &cx.index.config.cluster_domain,
             ),
         };
-        let is_new = |one: &Arc<Exposed>| one.standing == OwnerState::Held(HoldReason::MissingFinalizer);
+        let is_new = |one: &Arc<Exposed>| one.standing == RouteState::Held(HoldReason::MissingFinalizer);
         let is_unused = self.live_rules().is_empty() && self.view.released.is_empty();
         if is_unused && !self.exposed.is_empty() && self.exposed.iter().all(is_new) && !cx.index.is_preview()
         {
             // The first finalizer queues the rules again, so cloudflared does not start with only the 404.
-            cx.index.wake_owners([], cx.wakes);
+            cx.index.wake_routes([], cx.wakes);
             return end(NextCheck::Wait);
         }
         self.forget_dropped_routes(&whole, cx);
         self.propose(whole, seen, cx)
     }
 
-    /// Tells the held owners which rules are not theirs, and adds placeholders for those that are not watched.
+    /// Tells the held routes which rules are not theirs, and adds placeholders for those that are not watched.
     fn attribute(&mut self, cx: &mut UnitContext<'_>) {
         let may_keep = cx.index.keeps_unwatched() || self.exposed.iter().any(|one| one.is_held());
         let Some(ManagedTunnel { rules: last, .. }) = cx.index.of(&self.source).filter(|_| may_keep) else {
@@ -286,7 +286,7 @@ impl Rules {
         }
         let unwatched = unwatched(self.live_rules(), &served, &self.view, cx.index);
         let new = unwatched.iter().filter(|one| {
-            !last.held.contains(&one.owner.key) && !cx.index.topology.scope.namespaces.is_empty()
+            !last.held.contains(&one.route.key) && !cx.index.topology.scope.namespaces.is_empty()
         });
         cx.effects.warnings.extend(new.map(|one| warning(one)));
         self.exposed.extend(unwatched);
@@ -315,7 +315,7 @@ impl Rules {
             },
         )?;
         if !removed.is_empty() && cx.index.is_partial {
-            // The rules may belong to owners that are not in the index.
+            // The rules may belong to routes that are not in the index.
             return self.in_sync(assembled, seen, cx);
         }
         let host = |rule: &Value| rule["hostname"].as_str().unwrap_or_default().to_owned();
@@ -343,10 +343,10 @@ impl Rules {
         }
         if matches!(self.fallback, Fallback::WithoutSuspects) {
             let last =
-                cx.index.of(&self.source).map(|it| it.rules.routes.iter().flatten().chain(&it.rules.going));
-            let routes: Routes =
+                cx.index.of(&self.source).map(|it| it.rules.routed.iter().flatten().chain(&it.rules.going));
+            let by_url: RoutedRules =
                 last.into_iter().flatten().map(|(url, one)| (url.clone(), one.clone())).collect();
-            let live = (&*self.keepable_rules(cx.index), &routes);
+            let live = (&*self.keepable_rules(cx.index), &by_url);
             let lists =
                 assemble_without_suspects(&self.exposed, live, &self.staying, domain, &error.notice());
             self.fallback = Fallback::Remaining(lists, error.clone());
@@ -360,13 +360,13 @@ impl Rules {
         }
     }
 
-    /// Stops counting the routes of hosts that `assembled` drops, so that no DNS record is pointed here while the write
+    /// Stops counting the rules of hosts that `assembled` drops, so that no DNS record is pointed here while the write
     /// may take effect. Hosts that only change paths are kept.
     fn forget_dropped_routes(&self, assembled: &Assembled, cx: &mut UnitContext<'_>) {
         let hosts: BTreeSet<&String> =
             assembled.rules.iter().filter_map(|rule| Some(routed(rule)?.0)).collect();
-        if let Some(LastRulesSync { routes: Some(routes), going, .. }) = self.last(cx.index) {
-            going.extend(routes.extract_if(.., |(host, _), _| !hosts.contains(host)));
+        if let Some(LastRulesSync { routed: Some(by_url), going, .. }) = self.last(cx.index) {
+            going.extend(by_url.extract_if(.., |(host, _), _| !hosts.contains(host)));
         }
         cx.index.compare_desired(&self.view, cx.wakes);
     }
@@ -387,15 +387,15 @@ impl Rules {
     /// Records that the rules are in sync with the view, queues the reconciles that were waiting for that, and ends
     /// this one.
     fn in_sync(&self, assembled: Assembled, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<()> {
-        let routes = (!cx.index.is_preview()).then(|| routes(&assembled.rules));
+        let by_url = (!cx.index.is_preview()).then(|| routed_rules(&assembled.rules));
         let served_hosts = self.served_hosts(cx.index);
         let left = self.others.left.as_ref();
         let Some(last) = self.last(cx.index) else { return end(self.next) };
         let (outdone, is_first) = (assembled.outdone(), last.at.is_none());
         let is_overwritten = last.overwrites.len() == OVERWRITES_REPORTED;
-        let warned = self.exposed.iter().filter(|one| is_overwritten && one.standing == OwnerState::Served);
-        let warned = warned.map(|one| (one.owner.key.clone(), Notice::RulesOverwritten));
-        let mut notices: BTreeMap<OwnerKey, Vec<Notice>> = BTreeMap::new();
+        let warned = self.exposed.iter().filter(|one| is_overwritten && one.standing == RouteState::Served);
+        let warned = warned.map(|one| (one.route.key.clone(), Notice::RulesOverwritten));
+        let mut notices: BTreeMap<RouteKey, Vec<Notice>> = BTreeMap::new();
         for (key, notice) in
             assembled.notices.into_iter().chain(host_ownership::notices(&self.exposed)).chain(warned)
         {
@@ -406,7 +406,7 @@ impl Rules {
         *last = LastRulesSync {
             at: Some(self.view.at),
             kept_hosts: assembled.kept_hosts,
-            routes,
+            routed: by_url,
             notices,
             outdone,
             failure: None,
@@ -414,7 +414,7 @@ impl Rules {
             served_hosts,
             left: left.cloned(),
             version: self.version,
-            held: self.exposed.iter().filter(|one| one.is_held()).map(|one| one.owner.key.clone()).collect(),
+            held: self.exposed.iter().filter(|one| one.is_held()).map(|one| one.route.key.clone()).collect(),
             synced: Some(assembled.rules.into()),
             ..std::mem::take(last)
         };
@@ -424,7 +424,7 @@ impl Rules {
         // If a delayed removal was cancelled and is later planned again, its delay starts over.
         index.pending_removals.delay(&seen.member, None, cx.now);
         index.compare_desired(&self.view, wakes);
-        index.wake_owners(news, wakes);
+        index.wake_routes(news, wakes);
         index.wake_handed_over(wakes);
         index.wake_unreferenced_tunnels(wakes);
         if is_first {

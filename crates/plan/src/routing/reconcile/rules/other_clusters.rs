@@ -11,7 +11,7 @@ use super::Rules;
 use crate::limits::{KEPT_HOSTS_NOTED_MAX, NAMES_SHOWN, READS_MAY_LAG};
 use crate::routing::index::LeftRules;
 use crate::routing::index::last_sync::{KeptBecause, Leaving, SharedRules};
-use crate::routing::model::{Notice, OwnerState, Severity, forwards};
+use crate::routing::model::{Notice, RouteState, Severity, forwards};
 use crate::routing::reconcile::registration::{Left, TunnelRegistry};
 use crate::routing::reconcile::step::{Flow, send};
 use crate::routing::reconcile::unit::UnitContext;
@@ -20,7 +20,7 @@ use crate::routing::tunnel::attribution::of_other_clusters;
 use crate::routing::tunnel::live::LiveRule;
 use crate::routing::tunnel::rules::{Assembled, Source, assemble};
 use crate::routing::tunnel::shared::{Sharing, restore_order};
-use crate::{NextCheck, OwnerKey};
+use crate::{NextCheck, RouteKey};
 
 /// What the other clusters mean for a tunnel's rules.
 #[derive(Default)]
@@ -29,14 +29,14 @@ pub(super) struct Others {
     pub(super) left: Option<LeftRules>,
     sharing: Sharing,
     /// The Warnings about rules that stay public.
-    notices: Vec<(OwnerKey, Notice)>,
+    notices: Vec<(RouteKey, Notice)>,
     has_peers: bool,
     /// Whether this reconcile has written `kflare.dev/kept-hosts`.
     has_noted: bool,
 }
 
 impl Rules {
-    /// Assembles and registers the rules of all owners, plus those that stay for other clusters.
+    /// Assembles and registers the rules of all routes, plus those that stay for other clusters.
     pub(super) fn assemble_beside_others(
         &mut self,
         registry: &TunnelRegistry<'_>,
@@ -47,7 +47,7 @@ impl Rules {
         let leaving =
             cx.index.of(&self.source).map(|served| served.rules.leaving.clone()).unwrap_or_default();
         let mut whole = assemble(&self.exposed, &live, &self.staying, domain);
-        let has_backend = whole.rules.iter().any(|rule| rule.owner().is_some() && forwards(&rule.service));
+        let has_backend = whole.rules.iter().any(|rule| rule.route().is_some() && forwards(&rule.service));
         let differs = self.differs(&whole.rules);
         let mut left = registry.left(&whole.rules, &live, &leaving);
         let mut all = self.exposed.clone();
@@ -74,7 +74,7 @@ impl Rules {
     }
 
     /// Returns a Warning for each route that has the host or the Service of a rule which stays, since it may have given that up.
-    fn still_public(&self, left: &Left<'_>) -> Vec<(OwnerKey, Notice)> {
+    fn still_public(&self, left: &Left<'_>) -> Vec<(RouteKey, Notice)> {
         let mut by_key: BTreeMap<&str, Vec<&(LiveRule<'_>, KeptBecause)>> = BTreeMap::new();
         for kept in left.rules.iter().filter(|(rule, _)| forwards(rule.service)) {
             for key in kept.0.host.into_iter().chain([kept.0.service]) {
@@ -82,10 +82,10 @@ impl Rules {
             }
         }
         let mut notices = Vec::new();
-        for route in
-            self.exposed.iter().filter(|one| !by_key.is_empty() && one.standing == OwnerState::Served)
+        for exposed in
+            self.exposed.iter().filter(|one| !by_key.is_empty() && one.standing == RouteState::Served)
         {
-            let keys = route.named_hosts().chain(route.served().iter().map(|path| &*path.service));
+            let keys = exposed.named_hosts().chain(exposed.served().iter().map(|path| &*path.service));
             let kept = Vec::from_iter(keys.filter_map(|key| by_key.get(key)).flatten());
             let Some((_, why)) = kept.first() else { continue };
             let urls = BTreeSet::from_iter(
@@ -99,7 +99,7 @@ impl Rules {
             let urls = abridged(urls.into_iter(), NAMES_SHOWN, ", ");
             let text = format!("the tunnel still serves {urls}, which no route here asks for: {why}");
             notices.push((
-                route.owner.key.clone(),
+                exposed.route.key.clone(),
                 Notice::OfSource(Severity::Advisory, Reason::ObjectKept, text),
             ));
         }
@@ -160,7 +160,7 @@ impl Rules {
             .filter(|rule| !sharing.overrides.is_empty() && rule.source != Source::Guard)
         {
             let notice = sharing.overrides.get(&rule.place()).and_then(|found| found.notice.clone());
-            assembled.notices.extend(rule.owner().cloned().zip(notice));
+            assembled.notices.extend(rule.route().cloned().zip(notice));
         }
         assembled.notices.extend(notices.iter().cloned());
         sharing.apply(&mut assembled.rules, self.live_rules());

@@ -15,7 +15,7 @@ use super::objects::{GATEWAY_CLASS, text};
 use super::{ROUTES, publish, rules};
 use crate::dns::host::covering;
 use crate::routing::model::access::{Access, Requirement, warning};
-use crate::routing::model::exposure::{Exposed, Exposure, Owner};
+use crate::routing::model::exposure::{Exposed, Exposure, RouteIdentity};
 use crate::routing::model::path::{Path, PathKind, covers};
 use crate::routing::source::Topology;
 use crate::routing::source::access::{declared, is_pending, of_classes, resolve};
@@ -31,7 +31,7 @@ pub(super) fn of_route(route: &Resource, gateways: &[&Resource], topology: &Topo
 
 /// A route on one listener of a published Gateway.
 struct Route<'g> {
-    owner: Owner,
+    identity: RouteIdentity,
     listener: Listener<'g>,
     requirement: Option<Requirement>,
     is_accepted: bool,
@@ -64,9 +64,10 @@ fn routes<'g>(gateway: &'g Resource, inputs: &Inputs<'_>) -> BTreeMap<Option<Str
             .map(path)
             .collect();
         for one in attachments(&route, gateway, inputs.topology) {
-            let (owner, requirement, paths) = (ROUTES.owner_of(&route), requirement.clone(), paths.clone());
+            let (identity, requirement, paths) =
+                (ROUTES.identity_of(&route), requirement.clone(), paths.clone());
             all.entry(one.host).or_default().push(Route {
-                owner,
+                identity,
                 listener: one.listener,
                 requirement,
                 is_accepted,
@@ -74,7 +75,7 @@ fn routes<'g>(gateway: &'g Resource, inputs: &Inputs<'_>) -> BTreeMap<Option<Str
             });
         }
     }
-    all.values_mut().for_each(|routes| routes.sort_by(|one, other| one.owner.cmp(&other.owner)));
+    all.values_mut().for_each(|routes| routes.sort_by(|one, other| one.identity.cmp(&other.identity)));
     all
 }
 
@@ -130,7 +131,7 @@ pub(super) fn protect_published(
                 paths.filter(|(_, path)| !is_taken(path, (route, names_host), &served)).collect();
             let text = format!(
                 "the application of HTTPRoute {} does not protect all of host {host:?}, so its paths return 503, and those that the namespace that has the host also serves are not protected; give it its own hostnames, or set annotation {ACCESS} only on HTTPRoute {}",
-                route.owner.key,
+                route.identity.key,
                 exposed.claimant(host).key
             );
             warnings.extend((!its.is_empty()).then_some((route, text)));
@@ -141,7 +142,7 @@ pub(super) fn protect_published(
         for (route, text) in warnings.into_iter().filter(|_| !exposed.is_paused()) {
             access
                 .notices
-                .extend([&route.owner, &exposed.owner].map(|to| (to.key.clone(), warning(text.clone()))));
+                .extend([&route.identity, &exposed.route].map(|to| (to.key.clone(), warning(text.clone()))));
         }
     }
     exposed.access = Some(Box::new(access));
@@ -154,7 +155,7 @@ fn choose(
     namespace: &str,
     is_usable: impl Fn(&Requirement) -> bool,
 ) -> Option<Requirement> {
-    let protected = || named.iter().filter_map(|one| Some((&one.owner.key, one.requirement.as_ref()?)));
+    let protected = || named.iter().filter_map(|one| Some((&one.identity.key, one.requirement.as_ref()?)));
     let own = || protected().filter(|(key, _)| key.namespace == namespace);
     let (first, chosen) = own().next().or_else(|| protected().find(|(_, one)| is_usable(one)))?;
     Some(match own().find(|(_, other)| *other != chosen && chosen.is_ok()) {
@@ -171,7 +172,7 @@ fn is_taken(path: &Path, (route, names_host): (&Route<'_>, bool), served: &[&Rou
     let is_plain = route.paths.iter().all(|(own, is_plain)| own != path || *is_plain);
     served.iter().any(|other| {
         other.paths.iter().filter(|(_, is_plain)| *is_plain).any(|(its, _)| match names_host {
-            true => its == path && is_plain && other.owner < route.owner,
+            true => its == path && is_plain && other.identity < route.identity,
             false => its == path || covers(its.expression().as_deref(), path.expression().as_deref()),
         })
     })
@@ -183,20 +184,20 @@ fn split(
     whole: &Exposure,
     closed: &[(&Route<'_>, &Path)],
     served: &[&Route<'_>],
-    owner: &str,
+    namespace: &str,
 ) -> Vec<Exposure> {
-    let is_owners = |route: &Route<'_>| route.owner.key.namespace == owner;
-    let is_by_others = !closed.iter().any(|(route, _)| is_owners(route));
+    let is_of_namespace = |route: &Route<'_>| route.identity.key.namespace == namespace;
+    let is_by_others = !closed.iter().any(|(route, _)| is_of_namespace(route));
     let served = served
         .iter()
         .filter(|_| !closed.is_empty())
         .flat_map(|one| one.paths.iter().map(move |path| (*one, path)));
     let reserved: BTreeSet<&Path> =
-        served.clone().filter(|(one, _)| is_owners(one)).map(|(_, (path, _))| path).collect();
-    let closed = closed.iter().filter(|(route, path)| is_owners(route) || !reserved.contains(path));
+        served.clone().filter(|(one, _)| is_of_namespace(one)).map(|(_, (path, _))| path).collect();
+    let closed = closed.iter().filter(|(route, path)| is_of_namespace(route) || !reserved.contains(path));
     let closed: BTreeSet<&Path> = closed.map(|(_, path)| *path).collect();
     let kept = served.filter(|(one, (path, is_plain))| {
-        *is_plain && path.kind != PathKind::Expression || is_by_others && is_owners(one)
+        *is_plain && path.kind != PathKind::Expression || is_by_others && is_of_namespace(one)
     });
     let kept = kept.map(|(_, (path, _))| path);
     let paths: BTreeSet<&Path> = kept.chain(closed.iter().copied()).chain([&whole.path]).collect();

@@ -18,7 +18,7 @@ use crate::routing::source::interface::Children;
 /// The effect of a change on other objects.
 #[derive(Debug, Default)]
 pub(crate) struct Effect {
-    /// Whether the rules of any owner may change.
+    /// Whether the rules of any route may change.
     pub(crate) is_global: bool,
     /// Whether references into the object's namespace may resolve differently.
     pub(crate) is_grant: bool,

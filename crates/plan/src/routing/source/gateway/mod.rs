@@ -1,7 +1,7 @@
 //! Gateway API as a source of routes.
 //!
-//! A *native* Gateway has a class of kflare, and each of its HTTPRoutes is an owner. A *published* Gateway belongs to
-//! another controller, and is itself the owner of its routes' hosts.
+//! A *native* Gateway has a class of kflare, and each of its HTTPRoutes is served by itself. A *published* Gateway belongs to
+//! another controller, and counts as one route with the hosts of all its HTTPRoutes.
 //!
 //! ```text
 //! class    GatewayClass, Gateway -> the tunnel
@@ -42,7 +42,7 @@ use super::{RouteSource, misspelled};
 
 pub(crate) const ROUTES: RouteSource = RouteSource {
     watched: &[HTTP_ROUTE, REFERENCE_GRANT],
-    owner: HTTP_ROUTE,
+    route: HTTP_ROUTE,
     unit: "HTTPRouteObject",
     finalizer: |settings| settings.gateway_controller.as_deref().unwrap_or(CONTROLLER),
     class: GATEWAY_CLASS,
@@ -61,7 +61,7 @@ pub(crate) const ROUTES: RouteSource = RouteSource {
 
 pub(crate) const GATEWAYS: RouteSource = RouteSource {
     watched: &[GATEWAY],
-    owner: GATEWAY,
+    route: GATEWAY,
     unit: "GatewayObject",
     class_fields: "its publish-through annotation and the GatewayClass",
     references: publish::references,
@@ -74,7 +74,7 @@ pub(crate) const GATEWAYS: RouteSource = RouteSource {
 /// A class declares no hosts, but has a status.
 pub(crate) const CLASSES: RouteSource = RouteSource {
     watched: &[GATEWAY_CLASS],
-    owner: GATEWAY_CLASS,
+    route: GATEWAY_CLASS,
     unit: "GatewayClassObject",
     correct: |_, _| {},
     select: |_, _| Vec::new(),

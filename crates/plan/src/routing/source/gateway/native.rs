@@ -20,8 +20,8 @@ use crate::dns::host::covers;
 use crate::routing::model::notice::Severity::{Advisory, Blocking};
 use crate::routing::model::sources::key::forms;
 use crate::routing::model::{
-    Assignment, Exposed, Exposure, FAILED, HoldReason, Notice, Options, OriginSettings, OwnerState,
-    PathOutcome, PathReport, Precedence, Reach, Role, SERVICE, Selection, Watched, is_frozen, is_observed,
+    Assignment, Exposed, Exposure, FAILED, HoldReason, Notice, Options, OriginSettings, PathOutcome,
+    PathReport, Precedence, Reach, Role, RouteState, SERVICE, Selection, Watched, is_frozen, is_observed,
 };
 use crate::routing::source::interface::Inputs;
 use crate::routing::source::{Topology, annotations};
@@ -32,7 +32,7 @@ pub(super) fn references(route: &Resource, of: Watched) -> BTreeSet<Key> {
     match of.role {
         Role::Parent => parents(route).map(|(key, _)| key).collect(),
         Role::Backend => backends.filter_map(|one| grant::target(route, one, SERVICE.kind)).collect(),
-        Role::Owner | Role::Class => BTreeSet::new(),
+        Role::Route | Role::Class => BTreeSet::new(),
     }
 }
 
@@ -121,8 +121,8 @@ pub(super) fn expose(route: &Resource, assignment: &Assignment, inputs: &Inputs<
             close_for_client_certificates(&mut rules, &its);
             add_rules(&mut exposed, &rules, &hosts, &options);
         }
-        Err(why) if exposed.standing == OwnerState::Served => {
-            (exposed.standing, exposed.hosts) = (OwnerState::Held(HoldReason::Unreadable), None);
+        Err(why) if exposed.standing == RouteState::Served => {
+            (exposed.standing, exposed.hosts) = (RouteState::Held(HoldReason::Unreadable), None);
             exposed.notices.push(Notice::Invalid(why));
         }
         Err(_) => exposed.hosts = Some(hosts.keys().flatten().cloned().collect()),

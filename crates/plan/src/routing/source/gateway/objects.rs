@@ -16,7 +16,7 @@ pub const HTTP_ROUTE: Watched = Watched {
     plural: "HTTPRoutes",
     api_version: "gateway.networking.k8s.io/v1",
     scope: Scope::Namespaced,
-    role: Role::Owner,
+    role: Role::Route,
     is_optional: true,
     // A published Gateway may select its routes by any label or annotation.
     prune: |route| selector::prune(&mut route.metadata, is_relevant),

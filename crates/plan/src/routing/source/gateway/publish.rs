@@ -22,7 +22,7 @@ use crate::routing::model::key::DISABLE_DNS_MANAGEMENT;
 use crate::routing::model::notice::Severity::{Advisory, Blocking};
 use crate::routing::model::{
     Assignment, BackendPort, Exposed, Exposure, ExposureContext, ExternalTargets, HoldReason, Notice, OptOut,
-    Origin, OriginSettings, OwnerState, Path, PathKind, PathOutcome, PathReport, Reach, Resolved, SERVICE,
+    Origin, OriginSettings, Path, PathKind, PathOutcome, PathReport, Reach, Resolved, RouteState, SERVICE,
     Selection, UNAVAILABLE, Unavailable, Watched, resolve,
 };
 use crate::routing::source::interface::Inputs;
@@ -116,12 +116,12 @@ fn listeners<'g>(
     let mut published = PublishedHosts::new(gateway, inputs);
     if let Err(why) = filter::of(gateway) {
         exposed.notices.push(Notice::Invalid(why));
-        if exposed.standing == OwnerState::Served {
-            exposed.standing = OwnerState::Held(HoldReason::BadAnnotation);
+        if exposed.standing == RouteState::Served {
+            exposed.standing = RouteState::Held(HoldReason::BadAnnotation);
         }
     }
     for route in children.of(gateway.key()) {
-        let (its, owner) = (hosts(&route, gateway, topology), ROUTES.owner_of(&route));
+        let (its, identity) = (hosts(&route, gateway, topology), ROUTES.identity_of(&route));
         if its.is_empty()
             && (!filter::admits(gateway, &route) || attachments(&route, gateway, topology).is_empty())
         {
@@ -133,8 +133,8 @@ fn listeners<'g>(
             exposed.awaited_hosts.extend(possible_hosts(&route, [gateway]));
         }
         for (host, listener) in its {
-            if exposed.claimants.get(&host).is_none_or(|other| owner < *other) {
-                exposed.claimants.insert(host.clone(), owner.clone());
+            if exposed.claimants.get(&host).is_none_or(|other| identity < *other) {
+                exposed.claimants.insert(host.clone(), identity.clone());
             }
             opt_outs.extend(
                 opt_out::of(&route).map(|(how, key)| (host.clone(), route.key(), how, key.to_owned())),
@@ -145,10 +145,10 @@ fn listeners<'g>(
         }
     }
     for (host, route, how, key) in opt_outs {
-        let owner = &exposed.claimant(&host).key.namespace;
+        let holder = &exposed.claimant(&host).key.namespace;
         let effect = match how {
-            _ if route.namespace != *owner => {
-                format!("has no effect on host {host:?}, which belongs to namespace {owner}")
+            _ if route.namespace != *holder => {
+                format!("has no effect on host {host:?}, which belongs to namespace {holder}")
             }
             OptOut::Foreign => format!(
                 "keeps host {host:?} from getting a DNS record, but one that exists stays; set {DISABLE_DNS_MANAGEMENT} to \
@@ -156,7 +156,7 @@ fn listeners<'g>(
             ),
             OptOut::Own => String::new(),
         };
-        if route.namespace == *owner {
+        if route.namespace == *holder {
             exposed.without_dns.entry(host).and_modify(|other| *other = how.max(*other)).or_insert(how);
         }
         if !effect.is_empty() {
@@ -216,8 +216,8 @@ pub(super) fn expose(gateway: &Resource, assignment: &Assignment, inputs: &Input
     }
     let lacks_origin =
         !listeners.is_empty() && exposed.exposures.iter().all(|one| one.service == UNAVAILABLE);
-    if lacks_origin && exposed.standing == OwnerState::Served && assignment.selection != Selection::Foreign {
-        exposed.standing = OwnerState::Held(HoldReason::LookupFailed);
+    if lacks_origin && exposed.standing == RouteState::Served && assignment.selection != Selection::Foreign {
+        exposed.standing = RouteState::Held(HoldReason::LookupFailed);
     }
     access::protect_published(&mut exposed, gateway, &listeners, inputs);
     Exposed { hosts: Some(listeners.into_keys().collect()), ..exposed }

@@ -14,7 +14,7 @@ use crate::dns::host;
 use crate::routing::model::notice::Severity::{Advisory, Blocking, Normal};
 use crate::routing::model::{
     DefaultBackend, Exposed, Exposure, ExposureContext, ExternalTargets, HoldReason, Matching, Notice,
-    Options, OriginSettings, OwnerState, Path, PathOutcome, PathReport, Resolved, UNAVAILABLE, Unavailable,
+    Options, OriginSettings, Path, PathOutcome, PathReport, Resolved, RouteState, UNAVAILABLE, Unavailable,
     matches_all, parse, resolve, warning,
 };
 use crate::routing::source::annotations::{self, matches_anywhere};
@@ -25,7 +25,7 @@ pub fn expose(ingress: &Resource, around: &ExposureContext<'_>) -> Exposed {
         Ok(spec) => ExposureBuilder::new(ingress, &spec, around).done(&ingress.metadata),
         Err(why) => Exposed {
             notices: vec![Notice::Invalid(why)],
-            ..Exposed::unknown(SOURCE.owner_of(ingress), OwnerState::Held(HoldReason::Unreadable))
+            ..Exposed::unknown(SOURCE.identity_of(ingress), RouteState::Held(HoldReason::Unreadable))
         },
     };
     Exposed { address: status::address(ingress).map(str::to_owned), ..exposed }
@@ -45,7 +45,7 @@ impl<'a> ExposureBuilder<'a> {
     fn new(ingress: &Resource, spec: &'a Spec, around: &'a ExposureContext<'a>) -> Self {
         let (mut exposed, options) = annotations::begin(&SOURCE, ingress, around);
         let metadata = &ingress.metadata;
-        exposed.owner.is_canary = foreign::is_canary(metadata);
+        exposed.route.is_canary = foreign::is_canary(metadata);
         Self { spec, around, options, syntax: path_syntax(metadata), unknown: None, exposed }
     }
 
@@ -73,8 +73,8 @@ impl<'a> ExposureBuilder<'a> {
         }
         if let Some(why) = self.unknown {
             self.exposed.outside = ExternalTargets::Unknown;
-            if self.exposed.standing == OwnerState::Served {
-                self.exposed.standing = OwnerState::Held(HoldReason::LookupFailed);
+            if self.exposed.standing == RouteState::Served {
+                self.exposed.standing = RouteState::Held(HoldReason::LookupFailed);
                 self.exposed.notices.push(Notice::LookupFailed(why));
             }
         }
@@ -228,7 +228,7 @@ impl<'a> ExposureBuilder<'a> {
 
     fn backend(&mut self, backend: &Backend) -> PathOutcome {
         let Some(service) = &backend.service else { return PathOutcome::Unavailable(Unavailable::NoService) };
-        let key = Key::new(&self.exposed.owner.key.namespace, &service.name);
+        let key = Key::new(&self.exposed.route.key.namespace, &service.name);
         match resolve(key, &service.port, self.around.services, self.around.cluster_domain) {
             Resolved::Unavailable(why) => PathOutcome::Unavailable(why),
             Resolved::Unknown(why) => {

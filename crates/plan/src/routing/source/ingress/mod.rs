@@ -24,7 +24,7 @@ pub const INGRESS: Watched = Watched {
     plural: "Ingresses",
     api_version: "networking.k8s.io/v1",
     scope: Scope::Namespaced,
-    role: Role::Owner,
+    role: Role::Route,
     is_optional: false,
     prune,
 };
@@ -42,7 +42,7 @@ pub const INGRESS_CLASS: Watched = Watched {
 
 pub(crate) const SOURCE: RouteSource = RouteSource {
     watched: &[INGRESS, INGRESS_CLASS],
-    owner: INGRESS,
+    route: INGRESS,
     class: INGRESS_CLASS,
     unit: "IngressObject",
     finalizer: |_| FINALIZER,

@@ -9,7 +9,7 @@ use super::unit::MemberId;
 
 /// The kind, namespace and name of an object that declares hosts. Objects of different kinds can share a name.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct OwnerKey {
+pub struct RouteKey {
     /// The object's namespace.
     pub namespace: ArcStr,
     /// The object's name.
@@ -18,7 +18,7 @@ pub struct OwnerKey {
     pub kind: &'static str,
 }
 
-impl OwnerKey {
+impl RouteKey {
     /// The namespace and name.
     #[must_use]
     pub fn key(&self) -> Key {
@@ -33,7 +33,7 @@ impl OwnerKey {
 }
 
 /// Shows the namespace and name.
-impl fmt::Display for OwnerKey {
+impl fmt::Display for RouteKey {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.key().fmt(f)
     }
