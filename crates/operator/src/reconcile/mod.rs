@@ -212,7 +212,7 @@ impl<'c> Reconcile<'c> {
         }
     }
 
-    async fn sync_registry(&mut self, request: &plan::registry::Request, asking: &[MemberId]) {
+    async fn sync_registry(&mut self, request: &plan::registry::RegistryRequest, asking: &[MemberId]) {
         // The members of a unit share their parent, and so their account.
         let account = self.snapshot.members.values().find_map(|member| member.registry.as_ref());
         if let Some((registrar, account)) = self.context.registrar.as_ref().zip(account) {

@@ -29,7 +29,7 @@ use crate::{registry, shape};
 pub fn decide(snapshot: &Snapshot, now: Timestamp) -> Decision {
     let mut patches = Vec::new();
     let mut calls = Vec::new();
-    let (mut asked, mut asking) = (None::<registry::Request>, Vec::new());
+    let (mut asked, mut asking) = (None::<registry::RegistryRequest>, Vec::new());
     let steps = steps(snapshot, by_priority(snapshot), now);
     // Of the writes that would give two objects the same key, only the first is sent in this stage.
     let mut taken = BTreeSet::new();
@@ -66,7 +66,7 @@ pub fn decide(snapshot: &Snapshot, now: Timestamp) -> Decision {
                 calls.extend(planned.into_iter().map(|planned| (id, member, cred.clone(), planned)));
             }
             Step::Registry(request) => {
-                asking.extend((request != registry::Request::fresh()).then(|| id.clone()));
+                asking.extend((request != registry::RegistryRequest::fresh()).then(|| id.clone()));
                 asked.get_or_insert_default().merge(request);
             }
             Step::Cloudflare(..) | Step::Done | Step::Held(_) | Step::Ended | Step::Reading => {}

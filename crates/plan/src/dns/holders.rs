@@ -3,7 +3,7 @@
 use kinds::names::routing::RECORD_KIND;
 
 use super::balancers::Balancers;
-use super::permit::{Action, Holder, Permit, Refusal, Request, Writer, permit};
+use super::permit::{Action, Holder, Permit, PermitRequest, Refusal, Writer, permit};
 use super::publishers::Publishers;
 use super::record::{LiveRecord, collide, is_address};
 use super::zone_records::ZoneRecords;
@@ -21,13 +21,17 @@ pub(crate) struct Holders<'a> {
 
 impl<'a> Holders<'a> {
     /// Asks [`permit`] about a request that concerns these records.
-    pub(crate) fn permit(&self, request: &Request<'_>, records: &[&LiveRecord]) -> Result<Permit, Refusal> {
+    pub(crate) fn permit(
+        &self,
+        request: &PermitRequest<'_>,
+        records: &[&LiveRecord],
+    ) -> Result<Permit, Refusal> {
         permit(request, &self.find(request, records))
     }
 
     /// Returns the holders of the request's host and of these records of it. Those that `take-from` cannot override come
     /// first, so that a refusal does not advise it in vain.
-    pub(crate) fn find(&self, request: &Request<'_>, records: &[&LiveRecord]) -> Vec<Holder<'a>> {
+    pub(crate) fn find(&self, request: &PermitRequest<'_>, records: &[&LiveRecord]) -> Vec<Holder<'a>> {
         let is_for_address = is_address(request.kind);
         let mut holders = Vec::new();
         for record in records {
@@ -58,7 +62,7 @@ impl<'a> Holders<'a> {
 /// and a route or a DNSPublisher only its host, so both must be looked up.
 pub(crate) fn in_registry<'r>(
     registry: &'r Registry,
-    request: &Request<'_>,
+    request: &PermitRequest<'_>,
     records: &[&LiveRecord],
 ) -> Vec<Holder<'r>> {
     if registry.others().next().is_none() && registry.unread.is_none() && registry.vanished.is_none() {

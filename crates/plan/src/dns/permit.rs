@@ -52,7 +52,7 @@ pub(crate) enum Action {
 
 /// A writer's request, with the consent that its annotations give.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Request<'a> {
+pub(crate) struct PermitRequest<'a> {
     pub(crate) writer: Writer,
     pub(crate) action: Action,
     pub(crate) host: &'a str,
@@ -68,7 +68,7 @@ pub(crate) struct Request<'a> {
     pub(crate) tunnels: Option<&'a [&'a str]>,
 }
 
-impl<'a> Request<'a> {
+impl<'a> PermitRequest<'a> {
     /// A request without any consent.
     pub(crate) const fn new(writer: Writer, action: Action, host: &'a str, kind: &'a str) -> Self {
         Self { writer, action, host, kind, has_host: false, namespace: None, take_from: None, tunnels: None }
@@ -149,7 +149,7 @@ impl Refusal {
 }
 
 /// Allows a request unless a holder objects. The first objection is returned.
-pub(crate) fn permit(request: &Request<'_>, holders: &[Holder<'_>]) -> Result<Permit, Refusal> {
+pub(crate) fn permit(request: &PermitRequest<'_>, holders: &[Holder<'_>]) -> Result<Permit, Refusal> {
     for holder in holders {
         check(request, holder)?;
     }
@@ -157,7 +157,7 @@ pub(crate) fn permit(request: &Request<'_>, holders: &[Holder<'_>]) -> Result<Pe
 }
 
 /// The table of precedence. It names every writer, so that a new one does not compile until each pair is decided.
-fn check(request: &Request<'_>, holder: &Holder<'_>) -> Result<(), Refusal> {
+fn check(request: &PermitRequest<'_>, holder: &Holder<'_>) -> Result<(), Refusal> {
     use Writer::{CustomDomain, LoadBalancer, Publisher, Record, Route};
     let is_taking = !request.has_host && !matches!(request.action, Action::Delete | Action::Disown);
     match (request.writer, holder) {
@@ -234,7 +234,7 @@ fn check(request: &Request<'_>, holder: &Holder<'_>) -> Result<(), Refusal> {
 }
 
 /// Checks a request against the DNSRecords of other clusters.
-fn check_record_entry(request: &Request<'_>, situation: &Situation<'_>) -> Result<(), Refusal> {
+fn check_record_entry(request: &PermitRequest<'_>, situation: &Situation<'_>) -> Result<(), Refusal> {
     let (other, is_other_owner) = match *situation {
         // The host's entry answers for a registry that cannot be read.
         Situation::Nobody | Situation::ThisCluster | Situation::Unknown(_) | Situation::OutOfTouch(_) => {
@@ -263,7 +263,7 @@ fn check_record_entry(request: &Request<'_>, situation: &Situation<'_>) -> Resul
 }
 
 /// Checks a request against the routes and DNSPublishers of other clusters.
-fn check_host_entry(request: &Request<'_>, situation: &Situation<'_>) -> Result<(), Refusal> {
+fn check_host_entry(request: &PermitRequest<'_>, situation: &Situation<'_>) -> Result<(), Refusal> {
     match (situation, request.action) {
         (Situation::Nobody | Situation::ThisCluster, _) => Ok(()),
         // A DNSRecord that is being deleted has no use for advice on taking the host.
@@ -304,7 +304,7 @@ fn check_host_entry(request: &Request<'_>, situation: &Situation<'_>) -> Result<
     }
 }
 
-fn other_owner_message(request: &Request<'_>, other: &Cluster) -> String {
+fn other_owner_message(request: &PermitRequest<'_>, other: &Cluster) -> String {
     match (request.writer, request.take_from) {
         (Writer::Record, take_from) => other.holds_object(take_from),
         (Writer::Publisher, None) => {

@@ -1,7 +1,7 @@
 //! Defines the writes to a DNS record.
 //!
 //! An update or deletion cannot be constructed without a [`Permit`], which shows that no other holder objects, and a
-//! [`Proof`] that the record is the writer's own or adopted.
+//! [`HostProof`] that the record is the writer's own or adopted.
 
 use std::fmt;
 
@@ -9,7 +9,7 @@ use serde_json::{Map, Value};
 
 use super::permit::Permit;
 use super::record::{DesiredRecord, LiveRecord};
-use crate::model::host_proof::{CnameTarget, Ownership, Proof};
+use crate::model::host_proof::{CnameTarget, HostProof, Ownership};
 
 /// One write to a record.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -27,7 +27,7 @@ pub enum RecordWrite {
         /// The fields that differ from the live record.
         fields: Map<String, Value>,
         /// The proof that kflare may update the record.
-        proof: Proof,
+        proof: HostProof,
         /// The permission to update it.
         permit: Permit,
     },
@@ -40,7 +40,7 @@ pub enum RecordWrite {
         /// The record name.
         name: String,
         /// The proof that kflare may delete the record.
-        proof: Proof,
+        proof: HostProof,
         /// The permission to delete it.
         permit: Permit,
     },
@@ -51,18 +51,18 @@ impl RecordWrite {
         permit: Permit,
         record: &LiveRecord,
         fields: Map<String, Value>,
-        proof: Proof,
+        proof: HostProof,
     ) -> Self {
         let (id, kind, name) = (record.id.clone(), record.kind.clone(), record.name.clone());
         Self::Update { id, kind, name, fields, proof, permit }
     }
 
-    pub(crate) fn delete(permit: Permit, record: &LiveRecord, proof: Proof) -> Self {
+    pub(crate) fn delete(permit: Permit, record: &LiveRecord, proof: HostProof) -> Self {
         let (id, kind, name) = (record.id.clone(), record.kind.clone(), record.name.clone());
         Self::Delete { id, kind, name, proof, permit }
     }
 
-    pub(crate) const fn proof(&self) -> Option<&Proof> {
+    pub(crate) const fn proof(&self) -> Option<&HostProof> {
         match self {
             Self::Create(_) => None,
             Self::Update { proof, .. } | Self::Delete { proof, .. } => Some(proof),
@@ -102,7 +102,7 @@ impl fmt::Display for Ownership {
     }
 }
 
-impl fmt::Display for Proof {
+impl fmt::Display for HostProof {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Unneeded(ownership, CnameTarget::Ours(id)) => write!(f, "{ownership}, points at {id}"),

@@ -47,7 +47,7 @@ pub enum Decision {
     /// Send these acts, in any order or concurrently, then decide again.
     Stage(Vec<Act>),
     /// Meet this request to the ownership registry, in which these members have entries, then decide again.
-    Registry(crate::registry::Request, Vec<MemberId>),
+    Registry(crate::registry::RegistryRequest, Vec<MemberId>),
 }
 
 impl fmt::Display for Decision {
@@ -268,7 +268,7 @@ pub enum Proof {
     /// The name of the token with this ID shows that it was made for the resource, or for one that it replaces.
     TokenName(String),
     /// The proof for a DNS record of a route's host.
-    Host(crate::model::host_proof::Proof),
+    Host(crate::model::host_proof::HostProof),
     /// This tunnel is recorded as managed by kflare, so kflare owns its whole configuration.
     ManagedTunnel(String),
 }

@@ -23,7 +23,7 @@ pub enum CnameTarget {
 
 /// The reason why kflare may change or delete a DNS record.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Proof {
+pub enum HostProof {
     /// A managed CNAME that no active host needs, and that points to a managed or deleted tunnel.
     Unneeded(Ownership, CnameTarget),
     /// A managed record of an active host.

@@ -23,7 +23,7 @@ pub enum Step {
     /// More data must be read first.
     Reading,
     /// The ownership registry must be read or written first.
-    Registry(crate::registry::Request),
+    Registry(crate::registry::RegistryRequest),
     /// A write to Kubernetes.
     Kubernetes(Write, Patch),
     /// Calls to Cloudflare, independent of each other.

@@ -7,7 +7,7 @@ use jiff::Timestamp;
 use crate::decide::lifecycle;
 use crate::model::{MemberId, Read, ReadResponse, ReadTarget, Snapshot, Step, reading_context};
 use crate::observe::quota;
-use crate::registry::{Registry, Request};
+use crate::registry::{Registry, RegistryRequest};
 use crate::shape;
 
 /// Returns the reads that the next decision needs, which are independent of each other. Returns an empty list if the
@@ -36,7 +36,7 @@ pub fn fold(snapshot: &mut Snapshot, read: &Read, answer: ReadResponse, began: T
 /// Updates the snapshot with the registry as it is after a [`Decision::Registry`](crate::Decision::Registry).
 pub fn fold_registry(
     snapshot: &mut Snapshot,
-    (request, asking): (&Request, &[MemberId]),
+    (request, asking): (&RegistryRequest, &[MemberId]),
     registry: &Arc<Registry>,
 ) {
     for member in snapshot.members.values_mut().filter(|member| member.registry.is_some()) {

@@ -16,10 +16,10 @@ use crate::dns::external_dns::{OwnershipTxt, resource, source_name};
 use crate::dns::permit::Permit;
 use crate::dns::published::{Fact, PublishedRecords};
 use crate::dns::{
-    self, Action, Cause, Conflict, Holder, Holders, HostOutcome, HostPlan, LiveRecord, RecordWrite, Refusal,
-    Request, Writer, ZoneInfo, collide, is_address,
+    self, Action, Cause, Conflict, Holder, Holders, HostOutcome, HostPlan, LiveRecord, PermitRequest,
+    RecordWrite, Refusal, Writer, ZoneInfo, collide, is_address,
 };
-use crate::model::host_proof::Proof;
+use crate::model::host_proof::HostProof;
 use crate::model::listed;
 use crate::model::published::Problem;
 
@@ -210,11 +210,11 @@ impl<'s> HostPlanner<'_, 's> {
         Ok(())
     }
 
-    fn request<'r>(&'r self, action: Action, kind: &'r str) -> Request<'r> {
-        Request {
+    fn request<'r>(&'r self, action: Action, kind: &'r str) -> PermitRequest<'r> {
+        PermitRequest {
             has_host: self.txt.is_some(),
             take_from: self.inputs.take_from.as_deref(),
-            ..Request::new(Writer::Publisher, action, self.host, kind)
+            ..PermitRequest::new(Writer::Publisher, action, self.host, kind)
         }
     }
 
@@ -235,7 +235,7 @@ impl<'s> HostPlanner<'_, 's> {
             return Ok(None);
         }
         let namespace = self.inputs.has_tenants.then(|| source.namespace());
-        let request = Request { namespace, ..self.request(Action::Serve, set.kind) };
+        let request = PermitRequest { namespace, ..self.request(Action::Serve, set.kind) };
         // A writer that is about to take the host counts as its holder.
         let mut holders = Vec::new();
         if awaits_route {
@@ -278,7 +278,7 @@ impl<'s> HostPlanner<'_, 's> {
         for kind in self.inputs.settings.types.iter().filter(|kind| !served.contains(kind)) {
             let is_replaced = served.iter().any(|served| collide(served, kind));
             let proof = match proof(self.inputs, self.live, self.host, kind) {
-                Some(proof @ Proof::Owned(_)) => proof,
+                Some(proof @ HostProof::Owned(_)) => proof,
                 // An adopted record is deleted only to make room for another.
                 Some(proof) if is_replaced => proof,
                 _ => continue,
@@ -402,7 +402,10 @@ impl<'s> HostPlanner<'_, 's> {
     fn awaits_route(&self, kind: &str) -> bool {
         let Some(route) = self.inputs.route_hosts.get(self.host) else { return false };
         let namespace = self.inputs.has_tenants.then_some(&*route.namespace);
-        let request = Request { namespace, ..Request::new(Writer::Route, Action::Serve, self.host, "CNAME") };
+        let request = PermitRequest {
+            namespace,
+            ..PermitRequest::new(Writer::Route, Action::Serve, self.host, "CNAME")
+        };
         let own = self.live.any_own_txt(self.host);
         let own = own.map(|txt| Holder::Publisher { name: self.host.to_owned(), namespace: txt.namespace() });
         is_address(kind) && dns::permit(&request, own.as_slice()).is_ok()

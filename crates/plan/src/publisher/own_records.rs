@@ -19,7 +19,8 @@ use super::tenants::Requesters;
 use crate::audit::confirmation;
 use crate::dns::published::{Fact, PublishedRecords};
 use crate::dns::{
-    self, Action, Holder, HostPlan, LiveRecord, RecordWrite, Request, Writer, is_address, is_reserved_text,
+    self, Action, Holder, HostPlan, LiveRecord, PermitRequest, RecordWrite, Writer, is_address,
+    is_reserved_text,
 };
 use crate::model::Outcome;
 use crate::registry::{Registry, Situation};
@@ -129,7 +130,7 @@ impl Survey<'_> {
     fn is_shared_with_sibling(&self, host: &str) -> bool {
         let Some(registry) = self.registry else { return false };
         let holders =
-            dns::in_registry(registry, &Request::new(Writer::Publisher, Action::Serve, host, ""), &[]);
+            dns::in_registry(registry, &PermitRequest::new(Writer::Publisher, Action::Serve, host, ""), &[]);
         holders.iter().any(|holder| {
             matches!(
                 holder,

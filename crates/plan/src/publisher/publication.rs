@@ -14,7 +14,7 @@ use crate::dns::zone::{Zone, zone_of};
 use crate::dns::{ZoneInfo, host_entry};
 use crate::limits::POLL_INTERVAL_MAX;
 use crate::model::{Hold, Member, Read, ReadResponse, ReadTarget, context, hold_from_fault, policy};
-use crate::registry::{Entry, Registry, Request};
+use crate::registry::{Entry, Registry, RegistryRequest};
 use crate::routing::reconcile::acts::{RECORDS, Writer};
 use crate::routing::reconcile::{PAGE, RECORDS_PAGE};
 
@@ -168,7 +168,12 @@ impl Publication {
 
     /// Returns the request that removes from the registry the hosts which the publisher no longer has, if there are any.
     #[must_use]
-    pub fn deregistration(&self, member: &Member, memory: &Memory, registry: &Registry) -> Option<Request> {
+    pub fn deregistration(
+        &self,
+        member: &Member,
+        memory: &Memory,
+        registry: &Registry,
+    ) -> Option<RegistryRequest> {
         let is_in_sync = |zone: &Zone| memory.zones.get(&zone.id).is_some_and(|last| last.digest.is_some());
         if self.inputs.is_observed || !self.zones.iter().all(is_in_sync) {
             return None;
@@ -181,7 +186,7 @@ impl Publication {
             .filter(|entry| entry.resource() == publisher && !held.contains(&entry.object))
             .copied()
             .collect();
-        (!remove.is_empty()).then(|| Request { remove, ..Request::default() })
+        (!remove.is_empty()).then(|| RegistryRequest { remove, ..RegistryRequest::default() })
     }
 }
 

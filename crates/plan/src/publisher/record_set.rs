@@ -15,15 +15,15 @@ use crate::dns::external_dns::resource;
 use crate::dns::permit::Permit;
 use crate::dns::published::{Fact, PublishedRecords};
 use crate::dns::{DesiredRecord, LiveRecord, RecordWrite, Refusal, ZoneInfo, collide, host};
-use crate::model::host_proof::{Ownership, Proof};
+use crate::model::host_proof::{HostProof, Ownership};
 use crate::model::published::Problem;
 use crate::routing::model::comment::truncated;
 
 /// Returns the proof that the publisher may change a host's records of one type: its TXT record, or `adopt-hosts`.
-pub(super) fn proof(inputs: &Inputs, live: &LiveZone<'_>, host: &str, kind: &str) -> Option<Proof> {
+pub(super) fn proof(inputs: &Inputs, live: &LiveZone<'_>, host: &str, kind: &str) -> Option<HostProof> {
     match live.own_txt(host, kind) {
-        Some(txt) => Some(Proof::Owned(Ownership::Record(txt.record.id.clone()))),
-        None if inputs.adopted.contains(host) => Some(Proof::Adoption(inputs.publisher.clone())),
+        Some(txt) => Some(HostProof::Owned(Ownership::Record(txt.record.id.clone()))),
+        None if inputs.adopted.contains(host) => Some(HostProof::Adoption(inputs.publisher.clone())),
         None => None,
     }
 }
@@ -156,7 +156,7 @@ impl SetPlanner<'_> {
         &self,
         record: &LiveRecord,
         fields: Map<String, Value>,
-        proof: &Proof,
+        proof: &HostProof,
     ) -> Result<Option<RecordWrite>, Refusal> {
         if fields.is_empty() {
             return Ok(None);
@@ -242,7 +242,7 @@ impl SetPlanner<'_> {
     fn txt_write(
         &self,
         changes_records: bool,
-        proof: Option<&Proof>,
+        proof: Option<&HostProof>,
     ) -> Result<Option<RecordWrite>, Refusal> {
         let (host, kind) = (&*self.set.host, self.set.kind);
         let own = self.live.own_txt(host, kind);

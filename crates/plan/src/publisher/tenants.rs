@@ -21,7 +21,7 @@ use super::live::LiveZone;
 use super::source::Source;
 use crate::RouteKey;
 use crate::dns::host::{covering, parents};
-use crate::dns::{self, Action, Holder, LiveRecord, RecordNamespaces, Request, Writer};
+use crate::dns::{self, Action, Holder, LiveRecord, PermitRequest, RecordNamespaces, Writer};
 use crate::model::published::Problem;
 use crate::registry::{Registry, Situation};
 use crate::routing::index::ForeignHosts;
@@ -190,7 +190,8 @@ impl<'s> Owners<'_, 's> {
     /// Says which cluster of another owner holds a host, or the DNSRecord of one of its addresses.
     fn other_owner_refusal(&self, host: &str) -> Option<String> {
         let take_from = self.inputs.take_from.as_deref();
-        let request = Request { take_from, ..Request::new(Writer::Publisher, Action::Serve, host, "") };
+        let request =
+            PermitRequest { take_from, ..PermitRequest::new(Writer::Publisher, Action::Serve, host, "") };
         let holders = dns::in_registry(self.others.registry?, &request, &self.live.zone.addresses(host));
         holders.iter().find_map(|holder| match holder {
             Holder::HostEntry(Situation::OtherOwner(other))

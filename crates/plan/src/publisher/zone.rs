@@ -28,9 +28,9 @@ use crate::limits::{
     CREATE_COMPLETES_WITHIN, HOST_BATCH_MAX, POLL_INTERVAL_MAX, READS_MAY_LAG, REJECTED_HOST_RETRY,
 };
 use crate::model::api_error::hold_from_rejected_write;
-use crate::model::host_proof::Proof;
+use crate::model::host_proof::HostProof;
 use crate::model::{Act, Hold, Member, MemberId, Outcome, ReadResponse, awaited};
-use crate::registry::{Entry, Registry, Request};
+use crate::registry::{Entry, Registry, RegistryRequest};
 use crate::routing::model::{Moment, Resources};
 use crate::routing::reconcile::RegistryStage;
 
@@ -108,7 +108,7 @@ impl<'p> ZoneSync<'p> {
     }
 
     /// Plans the zone. If that returns a request, the caller meets it and plans again with the new registry.
-    pub fn plan(&mut self, registry: Option<&Registry>) -> Option<Request> {
+    pub fn plan(&mut self, registry: Option<&Registry>) -> Option<RegistryRequest> {
         let Self { publication, member, zone, .. } = *self;
         self.planned = plan(
             &publication.inputs,
@@ -123,7 +123,7 @@ impl<'p> ZoneSync<'p> {
     }
 
     /// Returns the request that registers the zone's hosts or reads the registry, if the plans need either.
-    fn registry_request(&mut self, registry: &Registry) -> Option<Request> {
+    fn registry_request(&mut self, registry: &Registry) -> Option<RegistryRequest> {
         let (inputs, hosts) = (&self.publication.inputs, &self.planned.hosts);
         let publisher = registry.entry(self.member.kind, &self.member.object.key());
         let (mut add, mut is_contested) = (Vec::new(), false);
@@ -147,13 +147,13 @@ impl<'p> ZoneSync<'p> {
             // An entry for a host that turns out to be another owner's would lock that owner out, so the read comes first.
             RegistryStage::Cached if is_contested => {
                 self.registry_stage = RegistryStage::Read;
-                Some(Request::fresh())
+                Some(RegistryRequest::fresh())
             }
             RegistryStage::Cached if add.is_empty() && !changes_a_record => None,
             RegistryStage::Read if add.is_empty() => None,
             RegistryStage::Cached | RegistryStage::Read => {
                 self.registry_stage = RegistryStage::Written;
-                Some(Request { add, ..Request::fresh() })
+                Some(RegistryRequest { add, ..RegistryRequest::fresh() })
             }
             RegistryStage::Written => None,
         }
@@ -326,7 +326,7 @@ impl<'p> ZoneSync<'p> {
         let source = position.ok().and_then(|position| self.planned.hosts[position].source);
         let last_asked = self.memory.held.get(&plan.host).and_then(|held| held.asked);
         let is_unchanged = last_asked == Some(self.publication.inputs.host_digest(&plan.host));
-        let cause = if plan.writes.iter().any(|write| matches!(write.proof(), Some(Proof::Adoption(_)))) {
+        let cause = if plan.writes.iter().any(|write| matches!(write.proof(), Some(HostProof::Adoption(_)))) {
             Cause::Adoption
         } else if source.is_none() {
             Cause::Deletion

@@ -7,7 +7,7 @@ use super::entry::{self, Entry};
 
 /// What a reconcile needs from the registry before it can go on.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Request {
+pub struct RegistryRequest {
     /// Whether the registry must be read, even if nothing is written.
     pub is_fresh: bool,
     /// The entries for objects that the reconcile has verified.
@@ -20,7 +20,7 @@ pub struct Request {
     pub replace: Option<u64>,
 }
 
-impl Request {
+impl RegistryRequest {
     /// Asks only for a read.
     #[must_use]
     pub fn fresh() -> Self {
@@ -97,7 +97,7 @@ impl Registry {
         &self,
         known: &BTreeSet<Entry>,
         holdings: &Holdings,
-        request: &Request,
+        request: &RegistryRequest,
     ) -> BTreeSet<Entry> {
         let recorded = holdings
             .recorded

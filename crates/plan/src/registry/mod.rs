@@ -33,7 +33,7 @@ use kinds::{Key, Kind, names};
 pub use self::changes::Change;
 pub use self::cluster::{Cluster, Identity};
 pub use self::entry::{Entry, Role};
-pub use self::holdings::{Holdings, Request};
+pub use self::holdings::{Holdings, RegistryRequest};
 pub use self::peers::Relation;
 pub use self::record::{Header, ignored_warning, is_valid_name};
 pub(crate) use self::situation::{Expiry, Query, Reclaimable, Situation};

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use plan::limits::{QUOTA_RECHECK, READS_MAY_LAG};
 use plan::model::CredId;
-use plan::registry::{Change, Entry, Holdings, Registry, Request};
+use plan::registry::{Change, Entry, Holdings, Registry, RegistryRequest};
 use tokio::time::Instant;
 
 use super::client::{self, Client};
@@ -48,7 +48,7 @@ impl Ledger {
         &mut self,
         registry: &mut Registry,
         holdings: &mut Holdings,
-        request: &Request,
+        request: &RegistryRequest,
         reading: Reading,
     ) -> Reading {
         request.apply(&mut self.known);
@@ -74,7 +74,7 @@ impl Ledger {
         client: &Client<'_>,
         registry: &mut Registry,
         holdings: &mut Holdings,
-        request: &Request,
+        request: &RegistryRequest,
         reading: Reading,
     ) -> Result<(), String> {
         let (began, keeps_own) =
@@ -107,7 +107,12 @@ impl Ledger {
         Ok(())
     }
 
-    fn wanted(&mut self, registry: &Registry, holdings: &mut Holdings, request: &Request) -> BTreeSet<Entry> {
+    fn wanted(
+        &mut self,
+        registry: &Registry,
+        holdings: &mut Holdings,
+        request: &RegistryRequest,
+    ) -> BTreeSet<Entry> {
         if let Some(unseen) = &mut self.unseen {
             holdings.find_absent(unseen);
         }

@@ -14,7 +14,7 @@ use std::time::Duration;
 
 use cf_api::budget::Class;
 use plan::limits::{POLL_INTERVAL_MAX, REGISTRY_POLL_INTERVAL, REGISTRY_RENEWAL, RENEWAL_OVERDUE};
-use plan::registry::{Cluster, Identity, Registry, Request};
+use plan::registry::{Cluster, Identity, Registry, RegistryRequest};
 use plan::{MemberId, NextCheck};
 use tokio::sync::OnceCell;
 use tokio::time::Instant;
@@ -59,7 +59,7 @@ impl Registrar {
         let seen = lock(&self.seen).get(account).cloned();
         match seen {
             Some(registry) => registry,
-            None => self.sync(context, account, &Request::default(), time).await,
+            None => self.sync(context, account, &RegistryRequest::default(), time).await,
         }
     }
 
@@ -68,7 +68,7 @@ impl Registrar {
         &self,
         context: &Context,
         account: &str,
-        request: &Request,
+        request: &RegistryRequest,
         time: &ReconcileTimer,
     ) -> Arc<Registry> {
         let asked = Instant::now();
@@ -86,7 +86,7 @@ impl Registrar {
         &self,
         context: &Context,
         account: &str,
-        request: &Request,
+        request: &RegistryRequest,
         reading: impl FnOnce(&Ledger) -> Reading,
         time: &ReconcileTimer,
     ) -> Arc<Registry> {
@@ -170,7 +170,7 @@ impl Registrar {
 async fn update(
     context: &Context,
     (ledger, registry): (&mut Ledger, &mut Registry),
-    request: &Request,
+    request: &RegistryRequest,
     reading: Reading,
     time: &ReconcileTimer,
 ) {
@@ -242,7 +242,7 @@ pub(crate) async fn run(context: &Context, slice: &Slice) -> Vec<(MemberId, Requ
             };
             let time = ReconcileTimer::start(context.reconcile_timeout, context.parked.clone());
             let registry =
-                registrar.sync_reading(context, account, &Request::default(), reading, &time).await;
+                registrar.sync_reading(context, account, &RegistryRequest::default(), reading, &time).await;
             is_polled |= registry.has_peers() || (registry.unread.is_none() && registry.unwritten.is_none());
         }
     }

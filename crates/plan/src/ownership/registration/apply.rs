@@ -13,7 +13,7 @@ use crate::model::policy;
 use crate::model::request::full_key;
 use crate::model::step::{ApplyTask, Step};
 use crate::ownership::patches::take;
-use crate::registry::{self, Entry, Expiry, Query, Registry, Request, Role, Situation};
+use crate::registry::{self, Entry, Expiry, Query, Registry, RegistryRequest, Role, Situation};
 use crate::{Hold, Member, Write};
 
 /// An object that a member may reclaim. The order of the fields is the order of preference.
@@ -124,7 +124,7 @@ pub(crate) fn guard(task: &ApplyTask<'_>, step: Result<Step, Hold>) -> Result<St
     let is_acquiring = !target.is_recorded && (target.exists || member.found.seen().is_some());
     let is_changing = (target.is_changed && !member.progress.create.done) || !changes.is_empty();
     if !member.progress.registry.is_fresh && (is_acquiring || is_changing || conflict.is_some()) {
-        return Ok(Step::Registry(Request::fresh()));
+        return Ok(Step::Registry(RegistryRequest::fresh()));
     }
     if let Some(hold) = conflict {
         return Err(hold);
@@ -189,7 +189,7 @@ fn register(
     target: &Target<'_>,
     situation: &Situation<'_>,
     only_refers: bool,
-) -> Result<Option<Request>, Hold> {
+) -> Result<Option<RegistryRequest>, Hold> {
     let (Some(id), true) = (target.id, target.exists) else { return Ok(None) };
     let mut entry = lookup::entry(registry, member, id);
     let is_unclaimed = !target.is_recorded && member.label().is_none();
@@ -218,7 +218,7 @@ fn register(
         return Err(Hold::new(Reason::RegistryUnavailable, message));
     }
     if is_missing && !has_asked {
-        return Ok(Some(Request { add: vec![entry], ..Request::default() }));
+        return Ok(Some(RegistryRequest { add: vec![entry], ..RegistryRequest::default() }));
     }
     Ok(None)
 }

@@ -9,7 +9,7 @@ use crate::limits::POLL_INTERVAL_MAX;
 use crate::model::create_intent::CreateIntent;
 use crate::model::step::Step;
 use crate::ownership::patches::release;
-use crate::registry::{Cluster, Entry, Expiry, Query, Registry, Request, Situation};
+use crate::registry::{Cluster, Entry, Expiry, Query, Registry, RegistryRequest, Situation};
 use crate::{Event, Hold, Member};
 
 /// Returns the step that must come before the member's object is deleted, or in its place. `None` allows the deletion.
@@ -21,7 +21,7 @@ pub(crate) fn before_deletion(member: &Member) -> Result<Option<Step>, Hold> {
         return Ok(None);
     }
     if !member.progress.registry.is_fresh {
-        return Ok(Some(Step::Registry(Request::fresh())));
+        return Ok(Some(Step::Registry(RegistryRequest::fresh())));
     }
     match verdict(registry, member) {
         Verdict::Delete => {
@@ -128,7 +128,7 @@ fn withdraw(registry: &Registry, member: &Member) -> Step {
     if entries.all(|entry| entry.resource() != resource) || member.progress.registry.has_asked {
         release(member)
     } else {
-        Step::Registry(Request { release: vec![resource], ..Request::fresh() })
+        Step::Registry(RegistryRequest { release: vec![resource], ..RegistryRequest::fresh() })
     }
 }
 
@@ -140,7 +140,7 @@ pub(crate) fn withdraw_entries(member: &Member) -> Option<Step> {
         return None;
     }
     let release = vec![registry.entry(member.kind, &member.object.key()).resource()];
-    Some(Step::Registry(Request { release, ..Request::default() }))
+    Some(Step::Registry(RegistryRequest { release, ..RegistryRequest::default() }))
 }
 
 /// Fails if the member's object is the zone that has the registry, and the registry lists anything else.
@@ -184,7 +184,7 @@ pub(crate) fn last_update(account: &Member) -> Option<Step> {
     if account.registry.is_none() || account.progress.registry.is_fresh {
         return None;
     }
-    Some(Step::Registry(Request::fresh()))
+    Some(Step::Registry(RegistryRequest::fresh()))
 }
 
 /// Returns the Warning for a deleted member whose object stays for another cluster.

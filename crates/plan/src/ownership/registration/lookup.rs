@@ -4,7 +4,7 @@ use kinds::json::text;
 use kinds::names;
 
 use crate::Member;
-use crate::dns::{self, Action, Refusal, Request, Writer};
+use crate::dns::{self, Action, PermitRequest, Refusal, Writer};
 use crate::model::request::reading_context;
 use crate::model::{access, context, policy};
 use crate::registry::{Entry, Expiry, Query, Reclaimable, Registry, Role};
@@ -46,7 +46,7 @@ pub(super) fn check_host(registry: &Registry, member: &Member, action: Action) -
     let Ok(context) = reading_context(member) else { return Ok(()) };
     let Ok(desired) = context::desired(member, &context) else { return Ok(()) };
     let Some((host, true)) = (member.kind.hooks.tenancy.dns_name)(&desired.canonical) else { return Ok(()) };
-    let mut request = Request::new(Writer::Record, action, host, text(&desired.canonical, "type"));
+    let mut request = PermitRequest::new(Writer::Record, action, host, text(&desired.canonical, "type"));
     // `take-from` gives no right to delete what the former owner still holds.
     if action != Action::Delete {
         request.take_from = take_from(member);

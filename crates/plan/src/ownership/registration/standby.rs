@@ -11,7 +11,7 @@ use super::lookup;
 use crate::limits::PEER_CREATES_WITHIN;
 use crate::model::step::{ApplyTask, Planned, Step};
 use crate::model::{Proof, listed};
-use crate::registry::{Cluster, Registry, Relation, Request, Situation};
+use crate::registry::{Cluster, Registry, RegistryRequest, Relation, Situation};
 use crate::{Hold, Member, Write};
 
 /// Returns the peer that writes the member's object, by the registry as it was last read.
@@ -104,7 +104,7 @@ pub(crate) fn guard_move(member: &Member, step: &mut Step) {
         return;
     }
     if registry.has_peers() && !member.progress.registry.is_fresh {
-        *step = Step::Registry(Request::fresh());
+        *step = Step::Registry(RegistryRequest::fresh());
     } else if let Some(hold) =
         hold(registry, member, &registry.before_change(lookup::query(registry, member, id)), &moves)
     {

@@ -9,7 +9,7 @@ use super::desired::{DesiredHost, DesiredHosts};
 use crate::audit::records::describe;
 use crate::audit::{Cause, ChangeRecord};
 use crate::dns::{HostOutcome, HostPlan, LiveRecord, RecordWrite};
-use crate::model::host_proof::Proof;
+use crate::model::host_proof::HostProof;
 use crate::model::{Outcome, RouteKey};
 use crate::routing::source::subject;
 
@@ -101,7 +101,7 @@ fn undoes_an_external_edit(write: &RecordWrite, live: &BTreeMap<&str, &LiveRecor
 }
 
 fn adopter(write: &RecordWrite) -> Option<&RouteKey> {
-    if let Proof::Adoption(key) = write.proof()? { Some(key) } else { None }
+    if let HostProof::Adoption(key) = write.proof()? { Some(key) } else { None }
 }
 
 fn oldest_route<'d>(desired: &'d DesiredHosts, host: &str) -> Option<&'d RouteKey> {

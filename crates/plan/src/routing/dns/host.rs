@@ -11,10 +11,10 @@ use crate::RouteKey;
 use crate::dns::owner_record::{self, OwnerRecord};
 use crate::dns::permit::Permit;
 use crate::dns::{
-    Action, Cause, Conflict, DesiredRecord, Holder, Holders, HostOutcome, HostPlan, LiveRecord, RecordWrite,
-    Refusal, Request, Standby, Writer, tunnel_target,
+    Action, Cause, Conflict, DesiredRecord, Holder, Holders, HostOutcome, HostPlan, LiveRecord,
+    PermitRequest, RecordWrite, Refusal, Standby, Writer, tunnel_target,
 };
-use crate::model::host_proof::{CnameTarget, Ownership, Proof};
+use crate::model::host_proof::{CnameTarget, HostProof, Ownership};
 use crate::routing::model::RecordAttributes;
 use crate::routing::model::comment::{Variables, truncated};
 use crate::routing::model::watched::Watched;
@@ -121,8 +121,9 @@ impl<'a> HostPlanner<'a> {
     }
 
     /// Returns the proof for a host that moves between two clusters.
-    fn moving(&self) -> Option<Proof> {
-        matches!(self.placement()?, Placement::Take | Placement::Give(..)).then_some(Proof::BetweenClusters)
+    fn moving(&self) -> Option<HostProof> {
+        matches!(self.placement()?, Placement::Take | Placement::Give(..))
+            .then_some(HostProof::BetweenClusters)
     }
 
     fn is_owned(&self) -> bool {
@@ -133,7 +134,7 @@ impl<'a> HostPlanner<'a> {
     fn permit(&self, action: Action, kind: &str, records: &[&LiveRecord]) -> Result<Permit, Refusal> {
         let (host, others) = (self.host.as_str(), self.others);
         let action = if action == Action::Change && self.moving().is_some() { Action::Move } else { action };
-        let request = Request {
+        let request = PermitRequest {
             has_host: self.is_owned(),
             namespace: others
                 .claimants
@@ -141,7 +142,7 @@ impl<'a> HostPlanner<'a> {
                 .map(|all| all.get(host).map_or("", |route| &route.namespace)),
             take_from: others.take_from.get(host).map(String::as_str),
             tunnels: Some(self.tunnel_ids),
-            ..Request::new(Writer::Route, action, host, kind)
+            ..PermitRequest::new(Writer::Route, action, host, kind)
         };
         let holders = Holders {
             zone: &self.standing.zone,
@@ -157,7 +158,7 @@ impl<'a> HostPlanner<'a> {
         &self,
         record: &LiveRecord,
         fields: Map<String, Value>,
-        proof: &Proof,
+        proof: &HostProof,
     ) -> Result<Option<RecordWrite>, Refusal> {
         if fields.is_empty() {
             return Ok(None);
@@ -166,7 +167,7 @@ impl<'a> HostPlanner<'a> {
         Ok(Some(RecordWrite::update(permit, record, fields, proof.clone())))
     }
 
-    fn delete(&self, action: Action, record: &LiveRecord, proof: Proof) -> Result<RecordWrite, Refusal> {
+    fn delete(&self, action: Action, record: &LiveRecord, proof: HostProof) -> Result<RecordWrite, Refusal> {
         Ok(RecordWrite::delete(self.permit(action, &record.kind, &[record])?, record, proof))
     }
 
@@ -203,17 +204,17 @@ impl<'a> HostPlanner<'a> {
     }
 
     /// Returns the proof that kflare may manage the existing CNAME of a served host, or a description of the conflict.
-    fn claim(&self, cname: &LiveRecord, adopter: Option<&RouteKey>) -> Result<Proof, String> {
+    fn claim(&self, cname: &LiveRecord, adopter: Option<&RouteKey>) -> Result<HostProof, String> {
         let aim = self.scope.target_of(cname);
         let is_foreign_tunnel = cname.tunnel().is_some() && aim.is_none();
         let proof = match (self.ownership(cname), &aim) {
-            (Some(ownership), _) if !is_foreign_tunnel => Some(Proof::Owned(ownership)),
+            (Some(ownership), _) if !is_foreign_tunnel => Some(HostProof::Owned(ownership)),
             (None, Some(CnameTarget::Ours(_))) if !self.may_be_of_external_dns() => {
-                Some(Proof::PointsAtManagedTunnel)
+                Some(HostProof::PointsAtManagedTunnel)
             }
             _ => None,
         };
-        self.moving().or(proof).or_else(|| adopter.cloned().map(Proof::Adoption)).ok_or_else(|| {
+        self.moving().or(proof).or_else(|| adopter.cloned().map(HostProof::Adoption)).ok_or_else(|| {
             if is_foreign_tunnel {
                 "its CNAME points at a tunnel that kflare does not manage".to_owned()
             } else {
@@ -258,32 +259,36 @@ impl<'a> HostPlanner<'a> {
         writes.extend(self.owner_record_writes(tunnel, &proof)?);
         if let Some(Takeover { route, txts }) = takeover {
             for txt in txts {
-                writes.push(self.delete(Action::Change, txt, Proof::Adoption((*route).clone()))?);
+                writes.push(self.delete(Action::Change, txt, HostProof::Adoption((*route).clone()))?);
             }
         }
         Ok(writes)
     }
 
     /// Returns the proof that a CNAME may be created for a host that has none, in place of its other addresses.
-    fn free(&self, adopter: Option<&RouteKey>) -> Result<Proof, String> {
-        if let Some(proof) = self.moving().or_else(|| adopter.cloned().map(Proof::Adoption)) {
+    fn free(&self, adopter: Option<&RouteKey>) -> Result<HostProof, String> {
+        if let Some(proof) = self.moving().or_else(|| adopter.cloned().map(HostProof::Adoption)) {
             return Ok(proof);
         }
         if let Some(address) = self.addresses.first() {
             return Err(format!("it has a record of type {} that kflare did not create", address.kind));
         }
         match (self.own_owner_records().next(), self.owner_records().first()) {
-            (Some(own), _) => Ok(Proof::Owned(Ownership::Record(own.id.clone()))),
+            (Some(own), _) => Ok(HostProof::Owned(Ownership::Record(own.id.clone()))),
             (None, Some((_, txt))) => Err(format!(
                 "its ownership TXT record names tunnel {:?}, which kflare does not manage",
                 txt.tunnel
             )),
-            (None, None) => Ok(Proof::OwnerRecord),
+            (None, None) => Ok(HostProof::OwnerRecord),
         }
     }
 
     /// Returns the writes that leave the host with exactly one ownership TXT record of kflare's.
-    fn owner_record_writes(&self, tunnel: &TunnelName, proof: &Proof) -> Result<Vec<RecordWrite>, Refusal> {
+    fn owner_record_writes(
+        &self,
+        tunnel: &TunnelName,
+        proof: &HostProof,
+    ) -> Result<Vec<RecordWrite>, Refusal> {
         let hashed = self.scope.hashes_wildcards && self.host.starts_with("*.");
         let name = owner_record::name(self.host, &self.scope.zone.name, hashed);
         let content = owner_record::content(&name, self.host, &tunnel.name);
@@ -308,16 +313,16 @@ impl<'a> HostPlanner<'a> {
             .iter()
             .min_by_key(|(record, txt)| (!own(txt), fields(record, txt).len(), record.id.clone()));
         let Some((kept, txt)) = best else { return Ok(vec![RecordWrite::Create(wanted)]) };
-        let proof = if own(txt) { &Proof::OwnerRecord } else { proof };
+        let proof = if own(txt) { &HostProof::OwnerRecord } else { proof };
         let mut writes = Vec::from_iter(self.update(kept, fields(kept, txt), proof)?);
         for duplicate in self.own_owner_records().filter(|record| record.id != kept.id) {
-            writes.push(self.delete(Action::Change, duplicate, Proof::OwnerRecord)?);
+            writes.push(self.delete(Action::Change, duplicate, HostProof::OwnerRecord)?);
         }
         Ok(writes)
     }
 
     fn delete_owner_records(&self, action: Action) -> Result<Vec<RecordWrite>, Refusal> {
-        self.own_owner_records().map(|record| self.delete(action, record, Proof::OwnerRecord)).collect()
+        self.own_owner_records().map(|record| self.delete(action, record, HostProof::OwnerRecord)).collect()
     }
 
     fn let_go(&self) -> Result<Vec<RecordWrite>, Refusal> {
@@ -325,7 +330,7 @@ impl<'a> HostPlanner<'a> {
         if let Some(cname) = self.cname()
             && let (Some(ownership), Some(target)) = (self.ownership(cname), self.scope.target_of(cname))
         {
-            writes.push(self.delete(Action::Delete, cname, Proof::Unneeded(ownership, target))?);
+            writes.push(self.delete(Action::Delete, cname, HostProof::Unneeded(ownership, target))?);
         }
         writes.extend(self.delete_owner_records(Action::Delete)?);
         Ok(writes)

@@ -42,7 +42,7 @@ pub enum Query {
     /// Something in Kubernetes that is not cached.
     Cluster(ClusterQuery),
     /// The ownership registry of an account, after this request has been met.
-    Registry(String, RegistryStage, Box<registry::Request>),
+    Registry(String, RegistryStage, Box<registry::RegistryRequest>),
 }
 
 /// How far a reconcile has got with the ownership registry. Each stage includes the earlier ones.
@@ -185,7 +185,7 @@ impl Answers {
         &self,
         account: &str,
         stage: RegistryStage,
-        request: registry::Request,
+        request: registry::RegistryRequest,
     ) -> Flow<&Registry> {
         let reached = self.registry.as_ref().filter(|(reached, _)| *reached >= stage);
         let query = || NextStep::Read(Query::Registry(account.to_owned(), stage, Box::new(request)));

@@ -15,7 +15,7 @@ use super::{Answers, Endpoint, ReconcileError};
 use crate::NextCheck;
 use crate::limits::{FAILOVER_POLL_INTERVAL, POLL_INTERVAL_MIN};
 use crate::model::unit::Projection;
-use crate::registry::Request;
+use crate::registry::RegistryRequest;
 use crate::routing::dns::desired::TunnelName;
 use crate::routing::dns::failover::Connection;
 use crate::routing::index::TunnelSource;
@@ -61,7 +61,7 @@ impl Unit for PeerTunnels {
         let Some((source, _)) = source.filter(|_| !zones.is_empty() && !index.is_preview()) else {
             return Ok(NextCheck::Forget);
         };
-        let registry = seen.registry(&self.account, RegistryStage::Cached, Request::default())?;
+        let registry = seen.registry(&self.account, RegistryStage::Cached, RegistryRequest::default())?;
         let interval = if registry.identity.fails_over { FAILOVER_POLL_INTERVAL } else { POLL_INTERVAL_MIN };
         // A drift check would be postponed when the call budget is low.
         self.next = NextCheck::After(

@@ -103,7 +103,7 @@ fn check(
     let (wanted, live) = states(&reads, desired);
     let needs_registry = member.registry.is_some() && !member.progress.registry.is_fresh;
     if needs_registry && taken_host(&reads, &wanted, &live).is_some() {
-        return Ok(Some(Step::Registry(registry::Request::fresh())));
+        return Ok(Some(Step::Registry(registry::RegistryRequest::fresh())));
     }
     let verdict = judge(&mut reads, &wanted, &live);
     match reads.failed {

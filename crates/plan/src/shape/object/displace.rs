@@ -75,13 +75,13 @@ pub(super) fn step(task: &ApplyTask<'_>) -> Result<Option<Step>, Hold> {
     };
     let Some(next) = listed.iter().find(is_left) else { return Ok(None) };
     if member.registry.is_some() && !member.progress.registry.is_fresh {
-        return Ok(Some(Step::Registry(registry::Request::fresh())));
+        return Ok(Some(Step::Registry(registry::RegistryRequest::fresh())));
     }
 
-    let request = dns::Request {
+    let request = dns::PermitRequest {
         namespace: member.settings.has_tenants.then_some(&member.object.metadata.namespace),
         take_from: registration::take_from(member),
-        ..dns::Request::new(Writer::CustomDomain, Action::Change, host, "CNAME")
+        ..dns::PermitRequest::new(Writer::CustomDomain, Action::Change, host, "CNAME")
     };
     let publishers = Publishers::new(snapshot.publishers.clone());
     let holders = Holders {

@@ -26,10 +26,10 @@ pub(super) fn ensure_may_override(reads: &mut Reads<'_>, host: &str, is_served: 
     let zone = ZoneRecords::new(&zone, &live);
     let (records, publishers) = (zone.addresses(host), Publishers::new(snapshot.publishers.clone()));
     let namespace = &member.object.metadata.namespace;
-    let request = dns::Request {
+    let request = dns::PermitRequest {
         namespace: member.settings.has_tenants.then_some(namespace),
         take_from: registration::take_from(member),
-        ..dns::Request::new(Writer::LoadBalancer, Action::Serve, host, "CNAME")
+        ..dns::PermitRequest::new(Writer::LoadBalancer, Action::Serve, host, "CNAME")
     };
     let registry = member.registry.as_deref();
     let mut holders = Vec::from_iter(other_namespace(member, host, &records).map(Holder::OtherNamespace));

@@ -15,7 +15,7 @@ use crate::model::{
     ensure_update_applied, policy, unusable_id,
 };
 use crate::ownership::{issued_secret, only_copy, proof_of, registration};
-use crate::registry::Request;
+use crate::registry::RegistryRequest;
 
 /// The field under which plans and logs show a rotation.
 const FIELD: &str = "secret";
@@ -92,7 +92,7 @@ pub(super) fn step(task: &ApplyTask<'_>, external: &str) -> Result<Option<Step>,
         let is_new_request =
             requested(member) > last_request(member) && Stored::of(member) != Stored::Current;
         if is_new_request && !member.progress.registry.is_fresh && matches!(step, Ok(None)) {
-            return Ok(Some(Step::Registry(Request::fresh())));
+            return Ok(Some(Step::Registry(RegistryRequest::fresh())));
         }
         return step;
     }

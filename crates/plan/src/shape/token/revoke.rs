@@ -20,7 +20,7 @@ use crate::model::{
     context, listed, policy, reading_context,
 };
 use crate::ownership::{await_create, release};
-use crate::registry::{Expiry, Query, Request, Situation};
+use crate::registry::{Expiry, Query, RegistryRequest, Situation};
 
 /// Plans the revocation of the tokens that are not needed or not allowed. The token with the ID `current` is spared the
 /// check of its grants, because the caller is about to update it.
@@ -101,7 +101,7 @@ fn revoke<'t>(member: &Member, tokens: impl Iterator<Item = &'t Value>, now: Tim
         tokens.partition(|token| is_of_other_cluster(member, token));
     if to_delete.is_empty() && !of_others.is_empty() {
         if member.registry.is_some() && !member.progress.registry.is_fresh {
-            return Some(Step::Registry(Request::fresh()));
+            return Some(Step::Registry(RegistryRequest::fresh()));
         }
         to_delete.extend(of_others.into_iter().filter(|token| is_abandoned(member, token, now)));
     }

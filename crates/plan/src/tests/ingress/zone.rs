@@ -12,7 +12,7 @@ use serde::Deserialize;
 use super::harness::World;
 use crate::dns::zone::Zone;
 use crate::dns::{HostPlan, LiveRecord, RecordWrite, owner_record, tunnel_target};
-use crate::model::host_proof::Proof;
+use crate::model::host_proof::HostProof;
 use crate::routing::dns::desired::{DesiredHosts, TunnelName, desired_hosts};
 use crate::routing::dns::{LiveRecords, ZoneScope, host_notices, plan_zone, unknown_tunnels};
 use crate::routing::model::comment::Template;
@@ -132,15 +132,17 @@ pub(super) fn assert_proven(live: &[LiveRecord], plans: &[HostPlan]) {
         let record = live.iter().find(|record| record.id == *id).unwrap();
         assert!(!record.is_claimed, "{write}");
         match proof {
-            Proof::Unneeded(..) => {
+            HostProof::Unneeded(..) => {
                 let ours = ["edge", "second", "gone"].map(|name| tunnel_target(id_of(name)));
                 assert!(kind == "CNAME" && ours.contains(&record.content), "{write}");
             }
-            Proof::OwnerRecord => {
+            HostProof::OwnerRecord => {
                 assert!(kind == "TXT" && record.content.contains(names::CONTROLLER), "{write}")
             }
-            Proof::Adoption(_) => {}
-            Proof::Owned(_) | Proof::PointsAtManagedTunnel | Proof::BetweenClusters => panic!("{write}"),
+            HostProof::Adoption(_) => {}
+            HostProof::Owned(_) | HostProof::PointsAtManagedTunnel | HostProof::BetweenClusters => {
+                panic!("{write}")
+            }
         }
     }
 }

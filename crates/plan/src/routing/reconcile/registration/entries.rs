@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::registry::{Entry, Registry, Request};
+use crate::registry::{Entry, Registry, RegistryRequest};
 use crate::routing::reconcile::observed::{Answers, RegistryStage};
 use crate::routing::reconcile::step::Flow;
 
@@ -26,6 +26,6 @@ pub(super) fn register(
     if !needs_read && listed.eq(BTreeSet::from_iter(&entries)) {
         return Ok(());
     }
-    let request = Request { add: entries, replace: Some(holder), ..Request::fresh() };
+    let request = RegistryRequest { add: entries, replace: Some(holder), ..RegistryRequest::fresh() };
     answers.registry(&cached.account, RegistryStage::Written, request).map(drop)
 }

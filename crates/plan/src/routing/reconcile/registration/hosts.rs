@@ -7,7 +7,7 @@ use kinds::names::TAKE_FROM;
 use super::entries::{self, register};
 use crate::dns::{HostOutcome, HostPlan, host_entry, host_object};
 use crate::model::access;
-use crate::registry::{Entry, Expiry, Query, Registry, Request, Situation};
+use crate::registry::{Entry, Expiry, Query, Registry, RegistryRequest, Situation};
 use crate::routing::dns::desired::{DesiredHost, DesiredHosts, TunnelName};
 use crate::routing::index::Index;
 use crate::routing::index::tunnels::ManagedTunnel;
@@ -32,7 +32,7 @@ impl<'a> ZoneHosts<'a> {
         if !self.index.has_registry {
             return Ok(None);
         }
-        answers.registry(self.account, RegistryStage::Cached, Request::default()).map(Some)
+        answers.registry(self.account, RegistryStage::Cached, RegistryRequest::default()).map(Some)
     }
 
     /// Returns the owner that each host may be taken from.
@@ -141,7 +141,7 @@ impl<'a> ZoneHosts<'a> {
             matches!(plan.outcome, HostOutcome::Conflict(_)) || (plan.changes_a_record() && !plan.is_owned)
         });
         if is_contested {
-            answers.registry(self.account, RegistryStage::Read, Request::fresh())?;
+            answers.registry(self.account, RegistryStage::Read, RegistryRequest::fresh())?;
         }
         let needs_read = !is_contested
             && plans.iter().any(|plan| plan.changes_a_record() || plan.is_refused_by_registry());

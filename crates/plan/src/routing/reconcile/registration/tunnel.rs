@@ -9,7 +9,7 @@ use serde_json::Value;
 use super::entries;
 use crate::NextCheck;
 use crate::limits::POLL_INTERVAL_MAX;
-use crate::registry::{Cluster, Entry, Expiry, Query, Registry, Request, Situation};
+use crate::registry::{Cluster, Entry, Expiry, Query, Registry, RegistryRequest, Situation};
 use crate::routing::index::TunnelSource;
 use crate::routing::index::last_sync::TunnelOwnership;
 use crate::routing::index::tunnels::ManagedTunnel;
@@ -45,7 +45,7 @@ impl<'a> TunnelRegistry<'a> {
         let Some(account) = cx.index.of(source).and_then(|served| served.account.as_ref()) else {
             return Ok(None);
         };
-        let registry = answers.registry(account, RegistryStage::Cached, Request::default())?;
+        let registry = answers.registry(account, RegistryStage::Cached, RegistryRequest::default())?;
         let take_from = match source {
             TunnelSource::Tunnel(key) => {
                 let tunnel = cx.resources.get(PARAMETERS_KIND, key);
@@ -80,7 +80,7 @@ impl<'a> TunnelRegistry<'a> {
         let is_managed = cx.index.of(&self.source).and_then(ManagedTunnel::ours).is_some();
         if !is_managed || matches!(situation, Situation::OtherOwner(_)) {
             // Neither taking a tunnel nor giving it up may rely on the cached registry.
-            self.answers.registry(&self.registry.account, RegistryStage::Read, Request::fresh())?;
+            self.answers.registry(&self.registry.account, RegistryStage::Read, RegistryRequest::fresh())?;
         }
         // An unused tunnel has only its catch-all rule.
         let has_rules = live.len() > 1;
