@@ -256,12 +256,22 @@ fn ended(again: &[(MemberId, Requeue)]) -> Ended {
     }
 }
 
-/// Reconciles the due members of any unit, and returns when to requeue each. Catches a panic.
+/// Reconciles the due members of any unit in its loop, and returns when to requeue each. Catches a panic.
 pub async fn run(context: &Context, slice: &Slice) -> Vec<(MemberId, Requeue)> {
     let reconcile = match slice.unit {
-        UnitKey::Projection { of: Projection::Registry, .. } => registry::run(context, slice).left_future(),
-        UnitKey::Projection { .. } => routing::run(context, slice).right_future(),
-        _ => return reconcile::run(context, slice).await,
+        // This cluster's records in the ownership registries.
+        UnitKey::Projection { of: Projection::Registry, .. } => registry::run(context, slice).boxed(),
+        // The cloudflared of a tunnel.
+        UnitKey::Projection { of: Projection::Connector, .. } => {
+            routing::run_connector(context, slice).boxed()
+        }
+        // Tunnels, rules and DNS records for routes.
+        UnitKey::Projection { .. } => routing::run(context, slice).boxed(),
+        // Custom resources. A DNSPublisher's loop, `reconcile::publisher`, runs within this one, because it needs the same
+        // gathering of its account and token, and the same finalizer and status.
+        UnitKey::Object(_) | UnitKey::Children { .. } | UnitKey::Phase { .. } => {
+            return reconcile::run(context, slice).await;
+        }
     };
     let reconcile = AssertUnwindSafe(reconcile).catch_unwind();
     reconcile.await.unwrap_or_else(|_| panicked(context, slice))

@@ -1,7 +1,7 @@
 //! The I/O of routing, which serves routes through Cloudflare tunnels.
 //!
 //! `plan::routing::reconcile` decides every step. [`run`] performs them: `gather` answers the reads, and `context` sends
-//! the writes and publishes the results. `connector` runs cloudflared.
+//! the writes and publishes the results. [`run_connector`] runs cloudflared.
 
 pub(crate) mod connector;
 mod context;
@@ -14,24 +14,41 @@ mod tests;
 use cf_api::budget::Class;
 use plan::NextCheck;
 use plan::model::{MemberId, Projection, UnitKey};
-use plan::routing::reconcile::{NextStep, Reconcile};
+use plan::routing::reconcile::{NextStep, Reconcile, postponement};
 
 use self::context::ReconcileContext;
 use crate::queue::{Requeue, Slice};
 use crate::reconcile::Context;
 
-/// Reconciles one unit. Does nothing if routing is disabled.
+/// Reconciles a tunnel, its rules, a zone's records or a route. Does nothing if routing is disabled.
 pub async fn run(context: &Context, slice: &Slice) -> Vec<(MemberId, Requeue)> {
-    let class = slice.members.values().map(|due| due.class).min().unwrap_or(Class::User);
     let (mut next, mut detached) = (None, None);
-    if let UnitKey::Projection { of, place } = &slice.unit
-        && let Some(mut work) = ReconcileContext::begin(context, of.member(place.clone()), class)
-    {
-        next = rounds(&mut work, *of, &mut detached).await;
+    if let Some((of, mut work)) = begin(context, slice) {
+        next = rounds(&mut work, of, &mut detached).await;
     }
+    detached.map(|name| (name, Requeue::Forget)).into_iter().chain(requeue(context, slice, next)).collect()
+}
+
+/// Reconciles the cloudflared of a tunnel. Does nothing if routing is disabled.
+pub async fn run_connector(context: &Context, slice: &Slice) -> Vec<(MemberId, Requeue)> {
+    let Some((of, mut work)) = begin(context, slice) else { return requeue(context, slice, None) };
+    let mut next = work.plan(|cx| postponement(of, cx)).flatten();
+    if next.is_none() {
+        let done = connector::run(&mut work).await.inspect_err(|error| work.warn(&error.message));
+        next = Some(done.unwrap_or_else(|error| error.again));
+    }
+    requeue(context, slice, next)
+}
+
+fn begin<'c>(context: &'c Context, slice: &Slice) -> Option<(Projection, ReconcileContext<'c>)> {
+    let UnitKey::Projection { of, place } = &slice.unit else { return None };
+    let class = slice.members.values().map(|due| due.class).min().unwrap_or(Class::User);
+    Some((*of, ReconcileContext::begin(context, of.member(place.clone()), class)?))
+}
+
+fn requeue(context: &Context, slice: &Slice, next: Option<NextCheck>) -> Vec<(MemberId, Requeue)> {
     let again = Requeue::of(next.unwrap_or(NextCheck::Forget), context.shared.lock().queue.timings());
-    let members = slice.members.keys().map(|member| (member.clone(), again));
-    detached.map(|name| (name, Requeue::Forget)).into_iter().chain(members).collect()
+    slice.members.keys().map(|member| (member.clone(), again)).collect()
 }
 
 async fn rounds(
@@ -40,11 +57,7 @@ async fn rounds(
     detached: &mut Option<MemberId>,
 ) -> Option<NextCheck> {
     let time = (work.context.clock)();
-    let Some(mut reconcile) = work.plan(|cx| Reconcile::begin(of, &work.member.key, work.class, time, cx))?
-    else {
-        let done = connector::run(work).await.inspect_err(|error| work.warn(&error.message));
-        return Some(done.unwrap_or_else(|error| error.again));
-    };
+    let mut reconcile = work.plan(|cx| Reconcile::begin(of, &work.member.key, work.class, time, cx))?;
     loop {
         match work.plan(|cx| reconcile.decide(cx))? {
             NextStep::Read(query) => reconcile.observed.fold(work.read(query).await),

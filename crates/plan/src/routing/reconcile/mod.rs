@@ -60,6 +60,21 @@ use crate::limits::{CREATE_COMPLETES_WITHIN, PREDECESSOR_RECHECK, READS_MAY_LAG}
 use crate::model::unit::Projection;
 use crate::{Act, MemberId, NextCheck, Outcome, Request};
 
+/// Returns when to try again, if a unit may not run now.
+#[must_use]
+pub fn postponement(of: Projection, cx: &UnitContext<'_>) -> Option<NextCheck> {
+    match of {
+        _ if cx.index.is_passive() => Some(NextCheck::Forget),
+        Projection::Tunnel | Projection::GatewayMarker => None,
+        // Acquiring the Lease queues the tunnels, which in turn queue this unit.
+        _ if !cx.holds_old_lease => Some(NextCheck::Wait),
+        // A route still reports that another controller is running.
+        Projection::Route(_) => None,
+        _ if cx.index.rival.is_some() => Some(NextCheck::After(PREDECESSOR_RECHECK, Class::Retry)),
+        _ => None,
+    }
+}
+
 /// One reconcile of a routing unit, other than a connector.
 pub struct Reconcile {
     /// The answers to its reads so far.
@@ -71,24 +86,22 @@ pub struct Reconcile {
 }
 
 impl Reconcile {
-    /// Takes the snapshot for a reconcile. Returns `None` for a connector that may run, which has its own steps.
+    /// Takes the snapshot for a reconcile.
     pub fn begin(
         of: Projection,
         place: &Key,
         class: Class,
         time: Timestamp,
         cx: &mut UnitContext<'_>,
-    ) -> Option<Self> {
+    ) -> Self {
         fn boxed(unit: impl Unit + 'static) -> Box<dyn Unit> {
             Box::new(unit)
         }
-        let unit = match of {
-            _ if cx.index.is_passive() => end(NextCheck::Forget),
-            Projection::Tunnel => Ok(boxed(tunnel::Tunnel::new(place))),
-            Projection::GatewayMarker => Ok(boxed(marker::Marker)),
-            // Acquiring the Lease queues the tunnels, which in turn queue this unit.
-            _ if !cx.holds_old_lease => end(NextCheck::Wait),
-            Projection::Route(_) => {
+        let unit = match (postponement(of, cx), of) {
+            (Some(next), _) => end(next),
+            (None, Projection::Tunnel) => Ok(boxed(tunnel::Tunnel::new(place))),
+            (None, Projection::GatewayMarker) => Ok(boxed(marker::Marker)),
+            (None, Projection::Route(_)) => {
                 Ok(match RouteSource::of_member(&of.member(place.clone())).map(|from| &from.status) {
                     Some(StatusForm::Conditions(reporter)) => {
                         boxed(conditions::Conditions::new(*reporter, time))
@@ -96,16 +109,17 @@ impl Reconcile {
                     _ => boxed(status::Status::default()),
                 })
             }
-            _ if cx.index.rival.is_some() => end(NextCheck::After(PREDECESSOR_RECHECK, Class::Retry)),
-            Projection::HostZones => zones::Zones::begin(&place.name, cx).map(boxed),
-            Projection::TunnelRules => rules::Rules::begin(&place.name, class, cx).map(boxed),
-            Projection::HostRecords => records::Records::begin(&place.name, class, time, cx).map(boxed),
-            Projection::PeerTunnels => Ok(boxed(peer_tunnels::PeerTunnels::new(&place.name, time))),
-            Projection::Connector => return None,
-            Projection::Registry => end(NextCheck::Forget),
+            (None, Projection::HostZones) => zones::Zones::begin(&place.name, cx).map(boxed),
+            (None, Projection::TunnelRules) => rules::Rules::begin(&place.name, class, cx).map(boxed),
+            (None, Projection::HostRecords) => {
+                records::Records::begin(&place.name, class, time, cx).map(boxed)
+            }
+            (None, Projection::PeerTunnels) => Ok(boxed(peer_tunnels::PeerTunnels::new(&place.name, time))),
+            // These have loops of their own.
+            (None, Projection::Connector | Projection::Registry) => end(NextCheck::Forget),
         };
         let (unit, next) = unit.map_or_else(|step| (None, Some(step)), |unit| (Some(unit), None));
-        Some(Self { observed: Answers::new(of.member(place.clone()), class), began: cx.now, unit, next })
+        Self { observed: Answers::new(of.member(place.clone()), class), began: cx.now, unit, next }
     }
 
     /// Returns the next step.
