@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use cf_api::items::Items;
+use jiff::Timestamp;
 use kinds::hooks::domain_name::canonical;
 use kinds::names::routing::{RECORD_KIND, TUNNEL_DOMAIN};
 use serde::{Deserialize, Deserializer};
@@ -39,6 +40,8 @@ pub struct LiveRecord {
     pub tags: BTreeSet<String>,
     /// The priority of an MX or SRV record.
     pub priority: Option<u16>,
+    /// When the record was created. An update does not change that.
+    pub created: Option<Timestamp>,
     /// Whether a DNSRecord resource manages this record. If so, it is never modified for another writer.
     pub is_claimed: bool,
     /// Whether a Cloudflare product has created the record, and lets nobody else change it.
@@ -58,6 +61,7 @@ struct Listed {
     comment: Value,
     tags: Value,
     priority: Value,
+    created_on: Value,
     meta: Value,
 }
 
@@ -78,6 +82,7 @@ impl LiveRecord {
             comment: text(item.comment).unwrap_or_default(),
             tags: tags.filter_map(Value::as_str).map(str::to_owned).collect(),
             priority: item.priority.as_u64().and_then(|it| it.try_into().ok()),
+            created: item.created_on.as_str().and_then(|time| time.parse().ok()),
             is_claimed,
             is_read_only: item.meta["read_only"] == true,
         })

@@ -303,7 +303,7 @@ impl<'s> HostPlanner<'_, 's> {
                 txts.iter().filter(|txt| self.live.is_own(txt)).map(|txt| txt.record).collect()
             } else {
                 // Beside the values of others, an object could not publish again without the TXT record. Their addresses
-                // are an exception, because with it they would count as the publisher's after a rebuild.
+                // are an exception, because with it they could count as the publisher's after a rebuild.
                 Vec::new()
             };
             // The TXT record of a host that is lost or empty may go, even if another owner has taken the host.

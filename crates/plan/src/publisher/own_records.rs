@@ -5,21 +5,23 @@
 //!
 //! - kflare created it, or has counted it as its own before.
 //! - An object asks for its value.
-//! - It is an A, AAAA or CNAME record, and kflare cannot know who made it. That is so when it first sees the TXT record, as
-//!   after an upgrade, a take-over or a rebuild, and while another cluster of this owner publishes the host too.
+//! - It is an A, AAAA or CNAME record that is as old as its TXT record, or must make room for a missing address. This applies
+//!   only where kflare cannot remember who made it: when it first sees the TXT record, as after a take-over or a rebuild, and
+//!   while another cluster of this owner publishes the host too.
 //! - Its host is adopted, and it is an address or is replaced by a value that an object asks for.
 
 use std::collections::BTreeSet;
 
 use super::inputs::Inputs;
 use super::live::LiveZone;
-use super::source::Source;
+use super::source::{RecordSet, Source};
 use super::targets::{desired_target, has_target, target_of};
 use super::tenants::Requesters;
 use crate::audit::confirmation;
+use crate::dns::external_dns::OwnershipTxt;
 use crate::dns::published::{Fact, PublishedRecords};
 use crate::dns::{
-    self, Action, Holder, HostPlan, LiveRecord, PermitRequest, RecordWrite, Writer, is_address,
+    self, Action, Holder, HostPlan, LiveRecord, PermitRequest, RecordWrite, Writer, collide, is_address,
     is_reserved_text,
 };
 use crate::model::Outcome;
@@ -98,17 +100,23 @@ impl Survey<'_> {
         let mut txts = self.live.txts(host, kind);
         txts.retain(|txt| self.live.is_own(txt));
         let is_first_sight = !txts.iter().any(|txt| self.known.knows_txt(&txt.record.id));
-        for txt in &txts {
-            known.remove(Fact::LeftoverTxt(&txt.record.id));
-            known.add(Fact::UsedTxt(&txt.record.id));
-        }
 
         let (mut own, mut others): (Vec<_>, Vec<_>) = records.into_iter().partition(|record| {
             self.was_published(record) || asked.iter().any(|target| has_target(record, target))
         });
-        if is_address(kind) {
-            if !others.is_empty() && (is_adopted || is_first_sight || self.is_shared_with_sibling(host)) {
-                own.append(&mut others);
+        let mut is_undecided = false;
+        if is_address(kind) && is_adopted {
+            own.append(&mut others);
+        } else if is_address(kind) {
+            if !others.is_empty() && (is_first_sight || self.is_shared_with_sibling(host)) {
+                let sets = requesters.iter().flat_map(|source| source.sets_of(host));
+                let sets = Vec::from_iter(sets.filter(|set| collide(set.kind, kind)));
+                own.extend(others.extract_if(.., |record| is_as_old_as(record, &txts)));
+                let needed = self.room_needed(&sets, &own).min(others.len());
+                others.sort_by_key(|record| record.created);
+                own.extend(others.drain(..needed));
+                // In a rebuilt cluster, the object may get its address later, and must then still replace the old one.
+                is_undecided = is_first_sight && sets.is_empty() && !others.is_empty();
             }
         } else if is_adopted && own.is_empty() {
             own.extend(
@@ -118,6 +126,27 @@ impl Survey<'_> {
         for record in own {
             known.add(Fact::Record(&record.id));
         }
+        if is_undecided {
+            return;
+        }
+        for txt in &txts {
+            known.remove(Fact::LeftoverTxt(&txt.record.id));
+            known.add(Fact::UsedTxt(&txt.record.id));
+        }
+    }
+
+    /// Counts the addresses that the sets lack, and that cannot replace one of the publisher's `own` records.
+    fn room_needed(&self, sets: &[&RecordSet], own: &[&LiveRecord]) -> usize {
+        let mut missing = BTreeSet::new();
+        for set in sets {
+            let records = self.live.records_of_type(&set.host, set.kind);
+            let is_missing = |target: &&String| !records.iter().any(|record| has_target(record, target));
+            missing.extend(set.targets.iter().filter(is_missing));
+        }
+        let is_asked_for = |record: &LiveRecord| {
+            sets.iter().flat_map(|set| &set.targets).any(|target| has_target(record, target))
+        };
+        missing.len().saturating_sub(own.iter().filter(|record| !is_asked_for(record)).count())
     }
 
     fn was_published(&self, record: &LiveRecord) -> bool {
@@ -166,6 +195,12 @@ pub(super) fn absorb(known: &mut PublishedRecords, plans: &[&HostPlan], outcome:
             (RecordWrite::Delete { .. } | RecordWrite::Update { .. }, _) => {}
         }
     }
+}
+
+/// Returns true if a record was created with its TXT records. kflare and external-dns both create the address first.
+fn is_as_old_as(record: &LiveRecord, txts: &[OwnershipTxt<'_>]) -> bool {
+    let first_txt = txts.iter().filter_map(|txt| txt.record.created).min();
+    record.created.zip(first_txt).is_some_and(|(created, first_txt)| created <= first_txt)
 }
 
 /// Returns true if a target takes the place of a record of an adopted host. A name has at most one policy of a sort, such as

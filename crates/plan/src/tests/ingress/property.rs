@@ -242,6 +242,7 @@ fn record() -> impl Strategy<Value = LiveRecord> {
                 comment,
                 tags: BTreeSet::new(),
                 priority: None,
+                created: None,
                 is_claimed,
                 is_read_only: false,
             }

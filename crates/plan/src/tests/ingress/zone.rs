@@ -91,6 +91,7 @@ impl ShortRecord {
             comment: self.comment.clone(),
             tags: self.tags.clone(),
             priority: None,
+            created: None,
             is_claimed: self.claimed,
             is_read_only: false,
         }
