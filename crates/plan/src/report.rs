@@ -163,6 +163,9 @@ fn final_report(snapshot: &Snapshot, member: &Member, hold: Option<Hold>, now: T
             record_conditions(member, hold, (remark.as_deref(), snapshot.deletion_default), &mut status, now)
         }
     };
+    shape::record_filters(member, &mut status, |state| {
+        transition_time(old, names::FILTERS_APPLIED, state, now)
+    });
     // The hash alone does not justify a write to a status that has none, such as one stored by an earlier version.
     let is_applied =
         hold.is_none() && member.kind.lifecycle == Lifecycle::Managed && !policy::is_observed(member);

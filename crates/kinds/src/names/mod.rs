@@ -143,6 +143,8 @@ pub const READY: &str = "Ready";
 pub const STALLED: &str = "Stalled";
 /// The condition type of a resource that Argo CD has just applied, while pruning another may still make it Ready.
 pub const AWAITING_PRUNE: &str = "AwaitingPrune";
+/// The condition type of a DNSPublisher that deletes records. It is false while a new filter that matches nothing would delete any.
+pub const FILTERS_APPLIED: &str = "FiltersApplied";
 /// The condition type of a Tunnel whose deletion waits for nothing but its cloudflared, which may therefore stop.
 pub const AWAITING_CONNECTOR: &str = "AwaitingConnector";
 /// The condition type of a resource that gives another cluster of its owner time to create and register its object.

@@ -7,6 +7,7 @@ use plan::MemberId;
 use plan::publisher::{ClusterState, Sources, add_owners, sources_of};
 use plan::routing::index::{ForeignHosts, Index};
 use plan::routing::model::zone_kind;
+use plan::routing::reconcile::Effects;
 
 use super::State;
 use crate::cache::{Change, ObjectSummary};
@@ -85,6 +86,12 @@ impl State {
                 self.update_routing_index(|index, wakes| index.host_freed(wakes));
                 // Its filters decide which hosts of a published Gateway get a record.
                 self.survey();
+            }
+            // A published Gateway deletes no record for a filter until the status says that it is applied.
+            PUBLISHER_KIND => {
+                self.routing_step(false, &mut Effects::default(), |cx| {
+                    cx.index.refresh_publishers(cx.resources, cx.wakes);
+                });
             }
             _ => {}
         }

@@ -5,6 +5,7 @@ use std::net::IpAddr;
 
 use ipnet::IpNet;
 use kinds::hooks::external_dns::PREFIXES;
+use kinds::names::{DELETION_POLICY, FILTERS_APPLIED};
 use kinds::{Key, Resource};
 use serde::Deserialize;
 use serde_json::Value;
@@ -42,8 +43,19 @@ pub(crate) struct Filters {
 impl Filters {
     /// Whether an object has the labels and annotations that the filters ask for.
     pub(crate) fn selects(&self, object: &Resource) -> bool {
+        self.selects_labels(object) && self.selects_annotations(object)
+    }
+
+    pub(crate) fn selects_labels(&self, object: &Resource) -> bool {
         selects(&self.label_filter.0, &object.metadata.labels)
-            && selects(&self.annotation_filter.0, &annotations_with_new_prefix(object))
+    }
+
+    pub(crate) fn selects_annotations(&self, object: &Resource) -> bool {
+        selects(&self.annotation_filter.0, &annotations_with_new_prefix(object))
+    }
+
+    pub(crate) fn selects_gateway_labels(&self, gateway: &Resource) -> bool {
+        selects(&self.gateway_label_filter.0, &gateway.metadata.labels)
     }
 
     /// Whether a Gateway has the name and namespace that the filters ask for.
@@ -54,7 +66,7 @@ impl Filters {
 
     /// Whether the filters include the routes of a Gateway.
     pub(crate) fn selects_gateway(&self, gateway: &Resource) -> bool {
-        self.names_gateway(&gateway.key()) && selects(&self.gateway_label_filter.0, &gateway.metadata.labels)
+        self.names_gateway(&gateway.key()) && self.selects_gateway_labels(gateway)
     }
 
     /// Whether any filter is about Gateways.
@@ -63,6 +75,16 @@ impl Filters {
             || self.gateway_namespace.is_some()
             || !self.gateway_label_filter.0.is_null()
     }
+}
+
+/// Returns true if a filter of this publisher that matches nothing is no typo, and so may delete records: the filters of this
+/// generation have been applied before, or the user has confirmed them.
+pub(crate) fn are_filters_confirmed(publisher: &Resource) -> bool {
+    let is_current = |condition: &Value| {
+        condition["status"] == "True" && condition["observedGeneration"] == publisher.metadata.generation
+    };
+    publisher.annotation(DELETION_POLICY) == Some("delete")
+        || publisher.condition_of(FILTERS_APPLIED).is_some_and(is_current)
 }
 
 /// Returns true unless a target is an IP address outside `nets`, or inside `excluded`.

@@ -23,6 +23,20 @@ pub struct Published {
     pub(crate) records: Option<Value>,
     /// The delay until a zone must be read again.
     pub(crate) recheck: Option<Duration>,
+    pub(crate) filters: FilterState,
+}
+
+/// Whether the filters of a DNSPublisher's generation have had their effect, for the condition `FiltersApplied`.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) enum FilterState {
+    /// Not every zone has been compared with them, so the condition stays as it is.
+    #[default]
+    Unknown,
+    /// The publisher deletes no records, and needs no condition.
+    Harmless,
+    Applied,
+    /// Records are kept because a filter matches nothing, as this warning says.
+    Held(String),
 }
 
 impl Published {

@@ -66,6 +66,8 @@ pub(super) struct HostPlanner<'a, 's> {
     pub(super) protector: Option<&'s Source>,
     /// The objects that were refused for the sake of another host. Their records stay.
     pub(super) refused: &'a [&'s Source],
+    /// Whether an object that a filter hides by mistake may need the host's records.
+    pub(super) is_hidden: bool,
 }
 
 /// Why the records of a host stay as they are.
@@ -149,7 +151,8 @@ impl<'s> HostPlanner<'_, 's> {
             );
             return Some(Kept { source: None, why });
         }
-        None
+        // The publisher has one warning for all such hosts.
+        self.is_hidden.then(|| Kept { source: deciding, why: String::new() })
     }
 
     /// Returns true if the publisher would see the object that a TXT record names.

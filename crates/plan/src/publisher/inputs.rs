@@ -10,6 +10,7 @@ use kinds::{Reason, Resource, names};
 use super::annotations::FilteredAnnotations;
 use super::config_maps::ConfigMaps;
 use super::endpoints::translate;
+use super::hidden::Hidden;
 use super::memory::digest;
 use super::settings::Settings;
 use super::source::Source;
@@ -65,6 +66,7 @@ pub(super) struct Inputs {
     pub(super) sources: Vec<Source>,
     /// The warnings about filters that name something that the cluster does not have.
     pub(super) unmatched: Vec<String>,
+    pub(super) hidden: Hidden,
     /// Why one of the publisher's ConfigMaps cannot be used.
     pub(super) unreadable: Option<String>,
     /// The hosts whose records may be replaced without a TXT record.
@@ -104,12 +106,13 @@ impl Inputs {
         if !cluster.resources.is_ready_for(RECORD_KIND) || !cluster.routing.is_none_or(Index::is_synced) {
             return Err(Hold::new(Reason::APIError, "the DNSRecords and routes have not been listed yet"));
         }
-        let mut unmatched = unmatched::in_cluster(&settings, cluster.sources, cluster.namespaces);
-        unmatched.extend(unmatched::on_publisher(object));
+        let filters = unmatched::in_cluster(&settings, cluster.sources, cluster.namespaces);
+        let mut unmatched = unmatched::on_publisher(object, &settings);
+        unmatched.extend(filters.into_iter().map(|filter| filter.message));
         let config_maps = cluster.sources.config_maps.get(&object.key());
         let unreadable = config_maps.and_then(ConfigMaps::failure).cloned();
         let may_miss_objects = shares_records || cluster.sources.is_partial || unreadable.is_some();
-        if may_miss_objects || unmatched.iter().any(|it| it.is_typo) {
+        if may_miss_objects {
             // A record that no object asks for here may still be needed.
             settings.deletes = false;
         }
@@ -117,6 +120,7 @@ impl Inputs {
         let filtered = FilteredAnnotations::of(&publishers, cluster.sources.all(GATEWAY.kind));
         let mut sources =
             translate(&mut settings, cluster.sources, config_maps, cluster.namespaces, &filtered);
+        let hidden = Hidden::find(object, &settings, &sources, cluster.sources, cluster.namespaces);
         for source in &mut sources {
             check_account(source, member, cluster.namespaces);
         }
@@ -134,11 +138,11 @@ impl Inputs {
                 is_observed,
                 frozen,
                 settings.deletes,
+                &hidden,
                 cluster.external_changes,
                 member.awaited.len(),
             )),
             host_digests: host_digests(&sources, &route_owners),
-            unmatched: unmatched.into_iter().map(|it| it.message).collect(),
             adopted: adopted.map(str::to_ascii_lowercase).collect(),
             take_from: object.annotation(names::TAKE_FROM).map(str::to_owned),
             route_hosts: cluster.routing.map(Index::tunnel_hosts).unwrap_or_default(),
@@ -151,6 +155,8 @@ impl Inputs {
             scope: cluster.scope,
             is_preview: cluster.is_preview,
             now: cluster.now,
+            unmatched,
+            hidden,
             unreadable,
             is_observed,
             route_owners,

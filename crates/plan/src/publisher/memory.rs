@@ -70,6 +70,8 @@ pub(super) struct ZoneMemory {
     /// Whether any host has a TXT record of the publisher.
     pub(super) has_own: bool,
     pub(super) problems: Vec<Problem>,
+    /// The hosts whose records stay because a filter matches nothing.
+    pub(super) hidden: Vec<String>,
     /// The writes that were not sent because the publisher is observed.
     pub(super) differences: Vec<String>,
     /// Since when each host has been waiting for its removal.

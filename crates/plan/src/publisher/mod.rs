@@ -6,6 +6,7 @@
 //! settings     spec                         -> filters and defaults
 //! config_maps  ConfigMaps                   -> lists of records, and default targets
 //! endpoints    settings + objects           -> the record sets that each object asks for
+//! hidden       filters that match nothing   -> the objects whose records stay
 //! tenants      the objects of a zone        -> those that may use each host
 //! own_records  live records + the status    -> the records that are the publisher's
 //! winners      the objects of one host      -> the record sets that win
@@ -20,6 +21,7 @@ mod annotations;
 mod config_maps;
 mod endpoints;
 mod gateways;
+mod hidden;
 mod host;
 mod inputs;
 mod listed;

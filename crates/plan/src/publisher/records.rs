@@ -22,6 +22,8 @@ pub(super) struct Planned<'s> {
     pub(super) problems: Vec<Problem>,
     /// The warnings about values that others have added. Nothing waits for those to go, so they cause no polling.
     pub(super) foreign_values: Vec<Problem>,
+    /// The hosts whose records stay because a filter matches nothing.
+    pub(super) hidden: Vec<String>,
     /// What the publisher knows about its records, before any of the writes.
     pub(super) published: PublishedRecords,
 }
@@ -66,12 +68,30 @@ pub(super) fn plan<'s>(
         let protector = txt.and_then(|txt| protectors.of(host, txt));
         let requesters = requesters.get(host).map_or(&[][..], Vec::as_slice);
         let (published, refused) = (&published, kept.get(host).map_or(&[][..], Vec::as_slice));
-        let planner =
-            HostPlanner { inputs, zone, live, published, holders, host, requesters, txt, protector, refused };
+        let mut own = live.records(host).iter().filter(|record| published.has(Fact::Record(&record.id)));
+        let is_hidden = txt.is_some() && own.any(|record| inputs.hidden.needs(record, requesters));
+        if is_hidden {
+            planned.hidden.push(host.to_owned());
+        }
+        let planner = HostPlanner {
+            inputs,
+            zone,
+            live,
+            published,
+            holders,
+            host,
+            requesters,
+            txt,
+            protector,
+            refused,
+            is_hidden,
+        };
         let host = planner.plan(&mut planned.problems);
         planned.foreign_values.extend(planner.foreign_values(&host));
         planned.hosts.push(host);
     }
+    let routed = inputs.hidden.route_hosts.iter().filter(|host| !records.route_txts(host).is_empty());
+    planned.hidden.extend(routed.cloned());
     planned.published = published;
     planned
 }

@@ -11,16 +11,17 @@ use super::publication::Publication;
 use super::source::Source;
 use super::unmatched;
 use crate::dns::published::PublishedRecords;
-use crate::dns::zone::zone_of;
+use crate::dns::zone::{Zone, zone_of};
 use crate::limits::{POLL_INTERVAL_MAX, UNSTORED_WRITES_MAX};
-use crate::model::published::{Problem, Published};
+use crate::model::published::{FilterState, Problem, Published};
 use crate::model::{DownHost, Event, Hold, MemberId, Verdict, listed};
 
 impl Publication {
     /// Returns the result, and the Warnings that are new. `failure` is the first error of a zone.
     pub fn finish(self, memory: &mut Memory, failure: Option<Hold>) -> (Published, Vec<(MemberId, Event)>) {
         let (mut problems, mut events, mut reported) = (Vec::new(), Vec::new(), BTreeSet::new());
-        for problem in self.problems(memory) {
+        let filters = self.filter_state(memory);
+        for problem in self.problems(memory, &filters) {
             let id = digest(&(problem.object.as_ref().map(ToString::to_string), &problem.message));
             if !reported.insert(id) {
                 continue;
@@ -39,6 +40,7 @@ impl Publication {
             hold: failure.or_else(|| self.hold(memory, &problems)),
             records: self.records_for_status(memory),
             recheck,
+            filters,
             problems,
             is_preview: self.inputs.is_preview,
         };
@@ -79,8 +81,29 @@ impl Publication {
         if writes > UNSTORED_WRITES_MAX { None } else { Some(records) }
     }
 
-    fn problems(&self, memory: &Memory) -> Vec<Problem> {
+    fn filter_state(&self, memory: &Memory) -> FilterState {
+        if !self.inputs.settings.is_sync() {
+            return FilterState::Harmless;
+        }
+        let kept = Vec::from_iter(memory.zones.values().flat_map(|zone| &zone.hidden).cloned());
+        let is_compared = |zone: &Zone| {
+            memory.zones.get(&zone.id).is_some_and(|last| last.digest == Some(self.zone_digest(zone)))
+        };
+        if !kept.is_empty() && !self.inputs.hidden.is_empty() {
+            FilterState::Held(self.inputs.hidden.warning(&kept))
+        } else if self.inputs.unreadable.is_none() && self.zones.iter().all(is_compared) {
+            FilterState::Applied
+        } else {
+            FilterState::Unknown
+        }
+    }
+
+    fn problems(&self, memory: &Memory, state: &FilterState) -> Vec<Problem> {
         let (mut problems, mut filters) = (Vec::new(), self.inputs.unmatched.clone());
+        if let FilterState::Held(warning) = state {
+            problems.push(Problem::new(None, "", Reason::AnnotationNotEnforced, warning));
+            filters.retain(|message| !self.inputs.hidden.includes(message));
+        }
         if self.zones.is_empty() {
             let message =
                 "no zone that the token can access matches spec.domains and spec.zoneIDs; correct them";

@@ -192,6 +192,11 @@ impl Settings {
         })
     }
 
+    /// Returns true if the policy asks for deletions. Unlike `deletes`, it stays so while they are held back.
+    pub(super) fn is_sync(&self) -> bool {
+        self.spec.policy == "Sync"
+    }
+
     pub(super) fn includes(&self, host: &str) -> bool {
         self.domains.includes(host) && (self.excluded.0.is_empty() || !self.excluded.includes(host))
     }

@@ -260,7 +260,7 @@ impl<'p> ZoneSync<'p> {
             publication,
             zone,
             memory,
-            planned: Planned { hosts, mut problems, foreign_values, .. },
+            planned: Planned { hosts, mut problems, foreign_values, hidden, .. },
             ..
         } = self;
         let now = publication.inputs.now;
@@ -294,6 +294,7 @@ impl<'p> ZoneSync<'p> {
         memory.published = hosts.iter().filter(|host| host.plan.outcome == HostOutcome::Served).count();
         problems.extend(foreign_values);
         memory.problems = problems;
+        memory.hidden = hidden;
         memory.digest = Some(publication.zone_digest(&zone.zone));
         Ok(hosts.iter().any(|host| deletes(&host.plan)))
     }

@@ -27,7 +27,7 @@ pub use self::object::losses::{Losses, Lost, losses};
 pub use self::object::read::is_about_to_create;
 pub(crate) use self::object::renewal;
 pub use self::object::sub_resource::means_empty;
-pub(crate) use self::publisher::record as record_publication;
+pub(crate) use self::publisher::{record as record_publication, record_filters};
 pub use self::ruleset::{POSITION, lacks_first_items, validation_request};
 pub(crate) use self::singleton::ensure_may_manage;
 pub(crate) use self::status::{record_last_seen, record_object, stored_forms};

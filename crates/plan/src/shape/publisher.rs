@@ -1,13 +1,16 @@
 //! Reports the result of a DNSPublisher, whose reads and writes `publisher` has planned before.
 
+use cf_api::sanitize::one_line;
+use kinds::Reason;
+use kinds::names::FILTERS_APPLIED;
 use serde_json::{Value, json};
 
 use super::driver::Driver;
 use super::object;
 use crate::dns::hosts_down::HostsDown;
 use crate::dns::published::STATUS_FIELD;
-use crate::limits::PROBLEMS_SHOWN;
-use crate::model::published::Problem;
+use crate::limits::{MESSAGE_BYTES_MAX, PROBLEMS_SHOWN};
+use crate::model::published::{FilterState, Problem};
 use crate::model::{Member, Snapshot, remove};
 
 pub(super) const DRIVER: Driver = Driver {
@@ -47,4 +50,28 @@ pub(crate) fn record(member: &Member, status: &mut Value) {
     status["problems"] = published.problems.iter().take(most).map(shown).collect();
     // A CRD that cannot store the records would drop this too, so that the status would never be in sync.
     HostsDown::record(if published.records.is_some() { &published.problems } else { &[] }, status);
+}
+
+/// Writes the condition `FiltersApplied`. `since` returns the transition time for one of its states.
+pub(crate) fn record_filters(member: &Member, status: &mut Value, since: impl Fn(&str) -> Value) {
+    let Some(published) = &member.published else { return };
+    let Some(conditions) = status.get_mut("conditions").and_then(Value::as_array_mut) else { return };
+    let (state, reason, message) = match &published.filters {
+        FilterState::Unknown => return,
+        FilterState::Harmless => return conditions.retain(|condition| condition["type"] != FILTERS_APPLIED),
+        FilterState::Applied => ("True", Reason::Synced, "no record is kept because of a filter"),
+        FilterState::Held(warning) => ("False", Reason::AnnotationNotEnforced, warning.as_str()),
+    };
+    let condition = json!({
+        "type": FILTERS_APPLIED,
+        "status": state,
+        "reason": reason.name(),
+        "message": one_line(message, MESSAGE_BYTES_MAX),
+        "observedGeneration": member.object.metadata.generation,
+        "lastTransitionTime": since(state),
+    });
+    match conditions.iter_mut().find(|old| old["type"] == FILTERS_APPLIED) {
+        Some(old) => *old = condition,
+        None => conditions.push(condition),
+    }
 }

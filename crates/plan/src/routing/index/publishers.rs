@@ -12,7 +12,7 @@ use crate::routing::source::gateway::publishers::RouteFilters;
 
 impl Index {
     /// Reads the publishers again, and queues the published Gateways if their filters have changed.
-    pub(crate) fn refresh_publishers(&mut self, cache: &dyn Resources, wakes: &mut Wakes) {
+    pub fn refresh_publishers(&mut self, cache: &dyn Resources, wakes: &mut Wakes) {
         let zones = Vec::from_iter(self.zones.keys().flat_map(|account| self.zone_names(account)));
         let mut filters = RouteFilters::default();
         for publisher in list_publishers(cache) {

@@ -13,7 +13,7 @@ use serde_json::Value;
 
 use super::objects::GATEWAY;
 use super::opt_out;
-use crate::dns::publisher_filters::{Filters, allows_target, type_of};
+use crate::dns::publisher_filters::{Filters, allows_target, are_filters_confirmed, type_of};
 use crate::dns::zone::{Zone, zone_of};
 use crate::model::{Lookup, access, listed, policy};
 use crate::routing::model::domain_filter::{Domain, DomainFilter};
@@ -41,6 +41,8 @@ pub(crate) struct RouteFilter {
     types: BTreeSet<String>,
     /// Whether it deletes the records that no object asks for.
     deletes: bool,
+    /// Whether it does so even if its filters match nothing.
+    is_confirmed: bool,
 }
 
 /// The DNSPublishers that have HTTPRoutes as a source, by name. One with an invalid filter has `None`.
@@ -73,6 +75,7 @@ impl RouteFilter {
             deletes: spec["policy"] == "Sync"
                 && !policy::is_paused(publisher)
                 && !policy::forbids_writes(publisher.annotation(MANAGEMENT_POLICY)),
+            is_confirmed: are_filters_confirmed(publisher),
         })
     }
 
@@ -155,8 +158,8 @@ impl RouteFilters {
 struct Verdict {
     /// Whether one of them would publish it.
     is_published: bool,
-    /// Whether one of them would delete its record, because its routes have lost the label or annotation that selects them.
-    is_withdrawn: bool,
+    /// Those that would delete its record, because its routes lack the label or annotation that selects them.
+    withdrawn_by: BTreeSet<String>,
     /// The namespaces of the routes that ask for a record whatever the publishers say.
     requested_by: BTreeSet<String>,
 }
@@ -193,8 +196,8 @@ impl<'a> PublishedHosts<'a> {
             if filter.filters.selects(route) {
                 self.active.insert(name);
                 verdict.is_published = true;
-            } else {
-                verdict.is_withdrawn |= filter.deletes;
+            } else if filter.deletes {
+                verdict.withdrawn_by.insert((*name).clone());
             }
         }
     }
@@ -242,7 +245,11 @@ impl<'a> PublishedHosts<'a> {
             }
         };
         for (host, verdict) in left_out {
-            let how = if is_named && verdict.is_withdrawn { OptOut::Own } else { OptOut::Foreign };
+            // A new filter that selects nothing may have a typo.
+            let is_withdrawn = self.publishers.iter().flatten().any(|(name, filter)| {
+                verdict.withdrawn_by.contains(*name) && (filter.is_confirmed || self.active.contains(name))
+            });
+            let how = if is_named && is_withdrawn { OptOut::Own } else { OptOut::Foreign };
             exposed.without_dns.insert(host.clone(), how);
         }
         if let Some(warning) = warning {
