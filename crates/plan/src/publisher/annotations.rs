@@ -117,11 +117,15 @@ fn seconds(ttl: &str) -> Result<u64, String> {
 }
 
 /// Describes an annotation that is one typo away from a known one. Ignoring it could delete a record or expose an origin.
-pub(super) fn misspelling(object: &Resource) -> Option<String> {
+pub(super) fn misspelling(kind: &str, object: &Resource) -> Option<String> {
     object.metadata.annotations.keys().find_map(|key| {
         let name = without_prefix(key)?;
         let mut known = COMMON.into_iter().chain(ATTRIBUTES).chain(["target"]);
         let meant = known.find(|known| strsim::osa_distance(name, known) == 1)?;
+        // The others would have no effect on a Gateway even if they were spelled correctly.
+        if kind == GATEWAY.kind && !is_read(kind, meant) {
+            return None;
+        }
         Some(format!("annotation {key} is unknown; did you mean {meant}?"))
     })
 }

@@ -109,6 +109,10 @@ impl Translator<'_> {
                 &attributes,
             );
         }
+        if !found.misread.is_empty() {
+            source.problems.extend(found.misread);
+            return source.freeze();
+        }
         if source.hosts().next().is_some() {
             source.problems.extend(found.problems);
         }
@@ -214,7 +218,7 @@ impl Translator<'_> {
 
     /// Warns of annotations that have no effect, and freezes the object if ignoring one could do harm.
     fn check_annotations(&self, source: &mut Source, object: &Resource) {
-        if let Some(why) = annotations::misspelling(object) {
+        if let Some(why) = annotations::misspelling(self.kind, object) {
             source.warn(
                 "",
                 Reason::TransformFailed,

@@ -7,7 +7,7 @@ use kinds::names::gateway::GROUP;
 use kinds::{Key, Reason, Resource};
 use serde_json::Value;
 
-use super::annotations::{FilteredAnnotations, is_for_external_dns, targets, without_effect};
+use super::annotations::{FilteredAnnotations, is_for_external_dns, misspelling, targets, without_effect};
 use super::sources::{Namespaces, Sources, addresses};
 use crate::dns::host::covers;
 use crate::dns::publisher_filters::Filters;
@@ -24,6 +24,8 @@ pub(super) struct HostTargets {
     pub(super) unresolved: Option<String>,
     /// Why a Gateway that allows the route does not serve it. That may be a bad edit, and no withdrawal.
     pub(super) rejected: Option<String>,
+    /// The warnings for the Gateways that have a misspelled annotation, and so may have another target than they seem to.
+    pub(super) misread: Vec<Problem>,
     /// The warnings for the Gateways that serve it.
     pub(super) problems: Vec<Problem>,
 }
@@ -81,9 +83,15 @@ impl<'a> Gateways<'a> {
                     continue;
                 }
             };
+            if let Some(why) = misspelling(GATEWAY.kind, gateway) {
+                let text = format!("the records of its routes are left as they are, because {why}");
+                let object = MemberId { kind: GATEWAY.kind, key: gateway.key() };
+                found.misread.push(Problem::new(Some(object), "", Reason::TransformFailed, &text));
+            }
             let mut statuses = Vec::from_iter(items(&route.status, "parents"));
             statuses.retain(|status| Parent::of(route, &status["parentRef"]) == parent);
-            if !statuses.iter().any(|status| matches!(text(status, "accepted"), "True" | "False")) {
+            statuses.retain(|status| matches!(text(status, "accepted"), "True" | "False"));
+            if is_outdated(&statuses, route, &parent, gateway) {
                 found.unresolved = Some(format!(
                     "Gateway {} has not accepted it yet; check the Gateway's controller",
                     parent.key
@@ -149,6 +157,30 @@ impl<'a> Gateways<'a> {
             && matches!(text(listener, "protocol"), "HTTP" | "HTTPS")
             && (kinds.is_empty() || kinds.iter().any(|allowed| allowed["kind"] == kind))
     }
+}
+
+/// Returns true if a Gateway's verdicts on a route predate the last edit of either, as when a listener was just renamed.
+fn is_outdated(statuses: &[&Value], route: &Resource, parent: &Parent<'_>, gateway: &Resource) -> bool {
+    let listeners = items(&gateway.spec, "listeners");
+    let has_verdict = |reference: &Value| {
+        // Some controllers report on the whole Gateway, or fill in a port.
+        let is_about = |status: &Value| {
+            let has_same = |field: &&str| {
+                let (reported, asked) = (&status["parentRef"][*field], &reference[*field]);
+                reported.is_null() || asked.is_null() || reported == asked
+            };
+            ["sectionName", "port"].iter().all(has_same)
+        };
+        statuses.iter().any(|status| is_about(status))
+    };
+    let lacks_listener = |status: &Value| {
+        status["accepted"] == "True"
+            && !listeners.iter().any(|listener| refers_to(&status["parentRef"], listener))
+    };
+    let mut references =
+        items(&route.spec, "parentRefs").iter().filter(|reference| Parent::of(route, reference) == *parent);
+    references.any(|reference| !has_verdict(reference))
+        || statuses.iter().any(|status| lacks_listener(status))
 }
 
 fn annotations_without_effect(
