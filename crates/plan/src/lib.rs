@@ -58,6 +58,7 @@ pub mod unknown_annotation;
 #[cfg(test)]
 mod tests;
 
+pub use decide::lifecycle::resume_updates;
 pub use decide::stage::decide;
 pub use model::{
     Act, CredId, Decision, Event, FieldDiff, Hold, Lookup, Member, MemberId, Memory, Observed, Outcome,

@@ -14,9 +14,9 @@ use kinds::table::Lifecycle;
 use kinds::{Reason, Resource, names};
 use serde_json::{Value, json};
 
-use crate::decide::account;
 use crate::decide::lifecycle::step;
 use crate::decide::stage::steps;
+use crate::decide::{account, held_deletion};
 use crate::model::{
     CreateIntent, Deletion, End, Event, Hold, Member, MemberId, MemberStep, Observed, Snapshot, Step,
     at_seconds, followed, gitops, lag, next_poll_delay, policy, secret_content, shortened,
@@ -94,7 +94,12 @@ pub fn report(snapshot: &Snapshot, now: Timestamp) -> Vec<(MemberId, Report)> {
 #[must_use]
 pub fn is_in_sync(snapshot: &Snapshot, id: &MemberId, now: Timestamp) -> Option<Report> {
     let member = snapshot.members.get(id)?;
-    let report = member_report(snapshot, id, member, step(snapshot, id, member, now), now);
+    let step = step(snapshot, id, member, now);
+    if held_deletion::is_waiting(member, &step) {
+        // It may still get an update or a renewal.
+        return None;
+    }
+    let report = member_report(snapshot, id, member, step, now);
     let goes_on = matches!(report.next, NextCheck::Now(_) | NextCheck::Event | NextCheck::Forget);
     (report.status.is_none() && report.event.is_none() && !goes_on).then_some(report)
 }
@@ -148,10 +153,12 @@ fn member_report(snapshot: &Snapshot, id: &MemberId, member: &Member, step: Step
 
 fn final_report(snapshot: &Snapshot, member: &Member, hold: Option<Hold>, now: Timestamp) -> Report {
     let hide = |text| secret_content::hide_in_text(member, text);
-    let hold = hold.map(|hold| Hold { message: hide(hold.message), ..hold });
+    // The two differ if a deletion waits. The status then records the update, and the condition reports the wait.
+    let failure = hold.map(|hold| Hold { message: hide(hold.message), ..hold });
+    let hold = held_deletion::reported(member, failure.as_ref());
     let (old, hold) = (&member.object, hold.as_ref());
     let mut status = if old.status.is_object() { old.status.clone() } else { json!({}) };
-    record_object(member, hold, &mut status);
+    record_object(member, failure.as_ref(), &mut status);
     shape::record_last_seen(snapshot, member, &mut status);
     let mut stored = if hold.is_none() { shape::stored_forms(member) } else { Vec::new() };
     let suffix = stored_form::suffix(&stored);
@@ -168,7 +175,7 @@ fn final_report(snapshot: &Snapshot, member: &Member, hold: Option<Hold>, now: T
     });
     // The hash alone does not justify a write to a status that has none, such as one stored by an earlier version.
     let is_applied =
-        hold.is_none() && member.kind.lifecycle == Lifecycle::Managed && !policy::is_observed(member);
+        failure.is_none() && member.kind.lifecycle == Lifecycle::Managed && !policy::is_observed(member);
     let is_outdated = || !was_in_sync(member) || stored_form::recorded(member) != suffix;
     if is_applied && (status != old.status || status.get(SYNCED_HASH).is_some() && is_outdated()) {
         status[SYNCED_HASH] = json!(synced_hash(member) + &suffix);
@@ -183,7 +190,7 @@ fn final_report(snapshot: &Snapshot, member: &Member, hold: Option<Hold>, now: T
             .or_else(|| remarks::replaced(member))
             .or_else(|| remarks::follow_up(member)),
         reason: Some(reason),
-        token_rejected: hold.is_some_and(|hold| hold.token_rejected),
+        token_rejected: failure.as_ref().is_some_and(|hold| hold.token_rejected),
         next: match next(member, hold, now) {
             NextCheck::Resync if has_deadline => NextCheck::After(limits::AWAITING_PRUNE_MAX, Class::Drift),
             next => next,

@@ -183,7 +183,12 @@ impl<'c> Reconcile<'c> {
                 continue;
             }
             match plan::decide(&self.snapshot, self.now()) {
-                Decision::Done => return,
+                Decision::Done => {
+                    let now = self.now();
+                    if !plan::resume_updates(&mut self.snapshot, now) {
+                        return;
+                    }
+                }
                 Decision::Stage(acts) if !is_confirmed && self.may_overtake(&acts) => {
                     Box::pin(self.confirm_awaited()).await;
                     is_confirmed = true;

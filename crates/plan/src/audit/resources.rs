@@ -8,7 +8,7 @@ use super::fields::bounded;
 use super::{Action, Cause, ChangeRecord, Fields, confirmation};
 use crate::model::followed;
 use crate::model::{Act, Member, Outcome, Part, Request, Snapshot, Write, policy, secret_content};
-use crate::ownership::synced::{is_applied, was_in_sync};
+use crate::ownership::synced::was_in_sync;
 use crate::shape;
 
 /// Returns the changes that `act` made. Call it before [`absorb`](crate::absorb), while the snapshot still holds the
@@ -92,7 +92,7 @@ fn cause(snapshot: &Snapshot, member: &Member, part: &Part) -> Cause {
         policy::adopted_object(object, id) && object.status_str(member.kind.identity.status) != Some(id)
     };
     match &part.write {
-        _ if object.is_deleting() => Cause::Deletion,
+        _ if member.is_in_teardown() => Cause::Deletion,
         Write::Delete(_) if member.kind.traits().is_credential => Cause::Revocation,
         // The only other object that is deleted while its resource exists.
         Write::Delete(_) | Write::BeforeDelete(..) => Cause::Duplicate,
@@ -128,7 +128,7 @@ fn last_known(member: &Member, id: &str, parents: &Parents<'_>) -> Option<Value>
     let mut read = read.chain(member.found.seen().into_iter().flatten());
     let read = read.find(|wire| member.kind.id_of(wire) == Some(id));
     read.cloned().or_else(|| {
-        is_applied(member)
+        was_in_sync(member)
             .then(|| (member.kind.hooks.conversion.body)(&*followed::spec(member).ok()?, parents).ok())
             .flatten()
     })

@@ -5,7 +5,7 @@ use jiff::Timestamp;
 use kinds::table::{Call, Lifecycle};
 use kinds::{Reason, names};
 
-use crate::decide::{account, deletion};
+use crate::decide::{account, deletion, held_deletion};
 use crate::model::{ApplyTask, DeleteTask, Hold, Member, MemberId, Snapshot, Step, context, gitops, policy};
 use crate::ownership::patches::annotate;
 use crate::ownership::{clear_deleting, read_only, registration, synced, take_back_create_intent};
@@ -20,6 +20,25 @@ pub fn step(snapshot: &Snapshot, id: &MemberId, member: &Member, now: Timestamp)
         }
         step => step,
     }
+}
+
+/// Turns the members whose deletion waits to their edits and renewals. Call it once no step is left. Returns true if the
+/// reconcile has more to do.
+pub fn resume_updates(snapshot: &mut Snapshot, now: Timestamp) -> bool {
+    let mut waiting = Vec::new();
+    for (id, member) in snapshot.members.iter().filter(|(_, member)| member.is_in_teardown()) {
+        let step = step(snapshot, id, member, now);
+        if held_deletion::is_waiting(member, &step)
+            && let Step::Held(wait) = step
+        {
+            waiting.push((id.clone(), wait));
+        }
+    }
+    let mut has_more = false;
+    for (id, wait) in waiting {
+        has_more |= held_deletion::resume_updates(snapshot, &id, wait);
+    }
+    has_more
 }
 
 fn usual_step(snapshot: &Snapshot, id: &MemberId, member: &Member, now: Timestamp) -> Step {
@@ -46,7 +65,7 @@ fn usual_step(snapshot: &Snapshot, id: &MemberId, member: &Member, now: Timestam
             Step::Held(paused(member))
         };
     }
-    let next = if member.object.is_deleting() {
+    let next = if member.is_in_teardown() {
         deletion::step(&DeleteTask { snapshot, id, member, now })
     } else {
         apply(snapshot, id, member, now)
@@ -80,6 +99,9 @@ fn apply(snapshot: &Snapshot, id: &MemberId, member: &Member, now: Timestamp) ->
     shape::ensure_may_manage(snapshot, member, &context)?;
     let desired = context::desired(member, &context)?;
     let task = ApplyTask { snapshot, id, member, context: &context, desired, now };
+    if let Some((_, upkeep)) = member.progress.held_deletion {
+        return held_deletion::step(&task, upkeep);
+    }
     let step = registration::guard(&task, (driver.apply)(&task))?;
     match step {
         _ if policy::is_observed(member) => Ok(step),

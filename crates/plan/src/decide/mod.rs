@@ -6,5 +6,6 @@
 pub mod account;
 pub mod deletion;
 pub mod guards;
+pub(crate) mod held_deletion;
 pub mod lifecycle;
 pub mod stage;

@@ -80,7 +80,7 @@ pub(crate) fn record(member: &Member, hold: Option<&Hold>, status: &mut Value) {
     let may_be_written = |hold: &Hold| {
         !progress.update.fields.is_empty() || hold.reason == Reason::APIError && progress.rejected.is_none()
     };
-    if object.is_deleting() || !hold.is_none_or(may_be_written) {
+    if member.is_in_teardown() || !hold.is_none_or(may_be_written) {
         return;
     }
     let references = kind.references.iter().filter(|it| !it.parent);

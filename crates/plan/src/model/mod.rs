@@ -70,7 +70,7 @@ pub(crate) use self::message::{NEEDS_PERMISSION, at_seconds};
 pub use self::phase::{EntryPoint, ListedRule, Phase};
 pub(crate) use self::policy::is_guarded;
 pub use self::policy::{Adoption, Deletion, OBSERVE};
-pub(crate) use self::progress::{End, Intent, OneTimeSecret};
+pub(crate) use self::progress::{End, Intent, OneTimeSecret, Upkeep};
 pub use self::read::{Read, ReadResponse, ReadTarget, unexpected_response};
 pub(crate) use self::request::{
     STAND_IN, full_key, is_below, is_id_of, loose_key, reading_context, unusable_id,

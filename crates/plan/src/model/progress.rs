@@ -36,6 +36,8 @@ pub struct Progress {
     pub create: CreateProgress,
     pub(crate) update: UpdateProgress,
     pub(crate) delete: DeleteProgress,
+    /// Why the member's deletion waits, once the reconcile has turned to keeping its object up to date.
+    pub(crate) held_deletion: Option<(Box<Hold>, Upkeep)>,
     pub(crate) rule: RuleProgress,
     pub(crate) settings: SettingsProgress,
     pub(crate) upload: UploadProgress,
@@ -123,6 +125,15 @@ pub(crate) struct DeleteProgress {
     pub(crate) hidden: Option<Hold>,
     /// The member's object now belongs to its successor.
     pub(crate) handed_over: bool,
+}
+
+/// What is done for an object whose deletion waits.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Upkeep {
+    /// The resource has an edit to apply. That includes any renewal.
+    Edit,
+    /// The object is only kept from expiring.
+    Renewal,
 }
 
 /// State that only `shape::ruleset` uses.

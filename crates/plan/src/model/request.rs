@@ -101,7 +101,7 @@ pub(crate) fn full_key(member: &Member, item: &Value, parents: &Parents<'_>) -> 
 /// Returns the context for a member's reads. A member that is being deleted has fewer prerequisites, and so has a
 /// token, which may have to be revoked at any time.
 pub(crate) fn reading_context(member: &Member) -> Result<Context<'_>, Hold> {
-    if member.object.is_deleting() || member.kind.traits().is_credential {
+    if member.is_in_teardown() || member.kind.traits().is_credential {
         return match context::for_deletion(member) {
             Teardown::Able(context) => Ok(context),
             Teardown::Held(hold) => Err(hold),

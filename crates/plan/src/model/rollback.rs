@@ -62,10 +62,20 @@ impl Content {
     }
 }
 
+/// Returns the generation of a resource without the one that a deletion adds, which is no edit.
+pub(crate) fn spec_generation(resource: &Resource) -> i64 {
+    resource.metadata.generation - i64::from(resource.is_deleting())
+}
+
+/// Returns the generation in the recorded stamp.
+pub(crate) fn stamped_generation(resource: &Resource) -> Option<i64> {
+    recorded(resource)?.split('-').next()?.parse().ok()
+}
+
 /// Returns the generation of a resource, the number of values in its spec, and their hash.
 pub(crate) fn stamp(resource: &Resource) -> String {
     let Content { values, hash } = Content::of(&resource.spec);
-    format!("{}-{values}-{HASH_PREFIX}{hash:x}", resource.metadata.generation)
+    format!("{}-{values}-{HASH_PREFIX}{hash:x}", spec_generation(resource))
 }
 
 /// Returns the recorded stamp. An annotation counts only on the resource that it was written for, not on a copy.

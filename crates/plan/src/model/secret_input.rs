@@ -17,7 +17,7 @@ const APPLIED: &str = "appliedSecrets";
 
 /// Returns the secrets that the member's writes carry.
 pub(crate) fn values(member: &Member) -> Result<Vec<SecretValue>, Hold> {
-    let writes = || !member.object.is_deleting() && !policy::is_observed(member);
+    let writes = || !member.is_in_teardown() && !policy::is_observed(member);
     if !(member.kind.inputs.iter().any(|input| input.wire.is_some()) && writes()) {
         return Ok(Vec::new());
     }

@@ -380,6 +380,11 @@ impl Member {
         kind.partition(resource)
     }
 
+    /// Whether the reconcile works on the member's deletion. That ends when it turns to the edits of one that waits.
+    pub(crate) fn is_in_teardown(&self) -> bool {
+        self.object.is_deleting() && self.progress.held_deletion.is_none()
+    }
+
     /// Returns the Cloudflare ID in the status.
     pub(crate) fn recorded_id(&self) -> Option<&str> {
         self.object.status_str(self.kind.identity.status)

@@ -63,6 +63,7 @@ pub(crate) fn should_fetch(snapshot: &Snapshot, member: &Member, external: &str)
     member.kind.issued.is_some_and(|row| row.once.is_none())
         && serves
         && !policy::is_observed(member)
+        && !member.object.is_deleting()
         && matches!(member.issued, Observed::Unread)
         && (is_free(member).is_ok() || unmarked(member).is_some())
         && ensure_no_conflict(snapshot, &id, external).is_ok()

@@ -15,7 +15,7 @@ use crate::ownership::fingerprint::digest;
 /// The [stamp](rollback::stamp) of the spec follows it. A status field of its own would be lost in the very rollback that it
 /// reveals.
 pub(crate) fn synced_hash(member: &Member) -> String {
-    format!("{}-{}", hash_at(member, member.object.metadata.generation), rollback::stamp(&member.object))
+    format!("{}-{}", hash(member), rollback::stamp(&member.object))
 }
 
 /// Returns the parts of the recorded [`synced_hash`]. Earlier versions recorded only the first.
@@ -34,7 +34,7 @@ pub(crate) fn ensure_nothing_vanished(member: &Member) -> Result<(), Hold> {
     if has_vanished { Err(rollback::blocked()) } else { Ok(()) }
 }
 
-fn hash_at(member: &Member, generation: i64) -> String {
+fn hash(member: &Member) -> String {
     let mut ids: Vec<&str> = Vec::new();
     for reference in member.kind.references {
         let id = |(place, _)| kinds::kind(reference.kind)?.shown_id(member.references.get(&place)?.found()?);
@@ -48,7 +48,7 @@ fn hash_at(member: &Member, generation: i64) -> String {
     let followed = followed::content(member).unwrap_or_default();
     let followed = followed.map(|content| secret_content::salted(member, content));
     ids.extend(followed.as_deref());
-    digest(&json!([generation, ids]))
+    digest(&json!([rollback::spec_generation(&member.object), ids]))
 }
 
 /// Whether the current desired state has been in sync before. Unlike the `Ready` condition, the hash outlasts a failed
@@ -56,14 +56,25 @@ fn hash_at(member: &Member, generation: i64) -> String {
 pub(crate) fn was_in_sync(member: &Member) -> bool {
     let object = &member.object;
     match recorded(member).next() {
-        Some(hash) => hash == hash_at(member, object.metadata.generation),
+        Some(recorded) => recorded == hash(member),
         None => {
-            object.ready() == Some("True") && object.observed_generation() == Some(object.metadata.generation)
+            object.ready() == Some("True")
+                && object.observed_generation() == Some(rollback::spec_generation(object))
         }
     }
 }
 
-/// Whether the spec of a resource that is being deleted was in sync before. Deletion increments the generation by one.
-pub(crate) fn is_applied(member: &Member) -> bool {
-    recorded(member).next() == Some(&hash_at(member, member.object.metadata.generation - 1))
+/// Whether the desired state of a resource that is being deleted has changed since it was last in sync.
+pub(crate) fn has_edit(member: &Member) -> bool {
+    let object = &member.object;
+    // Without a hash, an edit shows only until the status has observed it.
+    let is_known =
+        recorded(member).next().is_some() || object.observed_generation() != Some(object.metadata.generation);
+    is_known && !was_in_sync(member)
+}
+
+/// Whether the spec itself has been edited since it was last in sync, whatever has happened to its inputs.
+pub(crate) fn has_spec_edit(member: &Member) -> bool {
+    let object = &member.object;
+    rollback::stamped_generation(object).is_some_and(|stamped| stamped < rollback::spec_generation(object))
 }

@@ -22,7 +22,7 @@ pub(crate) fn is_idle(snapshot: &Snapshot, member: &Member) -> bool {
 /// deletion of each dependent wakes the member too.
 pub(crate) fn id_to_refresh(member: &Member) -> Option<&str> {
     let applies = member.kind.is_shared()
-        && member.object.is_deleting()
+        && member.is_in_teardown()
         && member.class != Class::User
         && !(member.dependents.is_empty()
             || member.progress.is_settled()
@@ -34,7 +34,7 @@ pub(crate) fn id_to_refresh(member: &Member) -> Option<&str> {
 /// Returns true if the member is being deleted but its Cloudflare object will not be, so no read is needed. This is the
 /// case if the object is observed, handed over or retained, or the deletion policy is invalid.
 fn stays(snapshot: &Snapshot, member: &Member) -> bool {
-    member.object.is_deleting()
+    member.is_in_teardown()
         && (policy::is_observed(member)
             || successor::hand_over(snapshot, &member.id(), member).is_some()
             || policy::is_deleted_with_crd(snapshot, member)

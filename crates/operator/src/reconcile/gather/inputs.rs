@@ -6,9 +6,9 @@ use std::sync::Arc;
 
 use futures::StreamExt;
 use k8s_openapi::api::core::v1::{ConfigMap, Secret};
+use kinds::Key;
 use kinds::table::{Lifecycle, Source};
 use kinds::upload::Data;
-use kinds::{Key, names};
 use kube::{Api, Client};
 use plan::model::snapshot::{Credential, Lookup, Member, Snapshot};
 use plan::publisher::ConfigMaps;
@@ -42,9 +42,8 @@ pub async fn inputs(snapshot: &mut Snapshot, client: &Client, shared: &Shared) {
 /// Returns the objects to read for a member. One that is paused or waiting for a reference has no token, and needs none.
 /// A publisher always needs them, because they decide which namespace owns a host.
 fn needed(member: &Member) -> Vec<(Source, Key)> {
-    // A Secret's UID salts the creating annotation, by which a deletion finds the object of an unanswered create.
-    let is_wanted = !member.object.is_deleting() || member.object.annotation(names::CREATING).is_some();
-    let is_active = is_wanted && matches!(member.credential, Credential::Usable(_));
+    // A member that is being deleted needs them too, because its edits are applied while the deletion waits.
+    let is_active = matches!(member.credential, Credential::Usable(_));
     if !is_active && member.kind.lifecycle != Lifecycle::Publishing {
         return Vec::new();
     }

@@ -107,7 +107,8 @@ fn owned(task: &ApplyTask<'_>, live: &Value, external: &str) -> Result<Step, Hol
 fn resolve_create_intent(task: &ApplyTask<'_>, external: &str) -> Result<Option<Step>, Hold> {
     let ApplyTask { snapshot, id, member, context, desired, now } = *task;
     let Some(intent) = CreateIntent::of(&member.object) else { return Ok(None) };
-    if claim::awaits_status(member, external) {
+    // A deletion needs the annotation to find a duplicate.
+    if claim::awaits_status(member, external) || member.object.is_deleting() {
         return Ok(None);
     }
     // Where keys are unique and rename in place, the annotation has only been waiting for the status.

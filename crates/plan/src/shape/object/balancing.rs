@@ -17,7 +17,7 @@ use crate::shape::reading::is_idle;
 
 fn applies(snapshot: &Snapshot, member: &Member) -> bool {
     member.kind.hooks.exposure.misroutes.is_some()
-        && !(member.object.is_deleting() || policy::is_observed(member) || is_idle(snapshot, member))
+        && !(member.is_in_teardown() || policy::is_observed(member) || is_idle(snapshot, member))
 }
 
 /// Returns the member's object as the spec would make it, and as it is. The second is null until the member has one.

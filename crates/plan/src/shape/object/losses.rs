@@ -432,12 +432,7 @@ fn protection(member: &Member) -> Option<Hold> {
     match &member.live {
         Observed::Absent(_) => None,
         Observed::Seen(live, _) if is_empty(live) => None,
-        _ => Some(Hold::new(
-            Reason::InUse,
-            format!(
-                "the deletion would destroy {loses} (--protect-data), and the object is not updated while it waits"
-            ),
-        )),
+        _ => Some(Hold::new(Reason::InUse, format!("the deletion would destroy {loses} (--protect-data)"))),
     }
 }
 

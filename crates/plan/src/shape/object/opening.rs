@@ -14,7 +14,7 @@ use crate::ownership::synced::was_in_sync;
 /// Whether the member has an edit that may remove a protection. Reverting a change made outside kflare is no edit.
 pub(super) fn is_guarded_edit(member: &Member) -> bool {
     member.kind.hooks.exposure.keeps_closed.is_some()
-        && !member.object.is_deleting()
+        && !member.is_in_teardown()
         && is_guarded(member)
         && !policy::is_observed(member)
         && !was_in_sync(member)
@@ -23,6 +23,9 @@ pub(super) fn is_guarded_edit(member: &Member) -> bool {
 /// Plans the update of an object, without the part that would leave something open to anyone.
 pub(super) fn update(task: &ApplyTask<'_>, live: &Value, external: &str) -> Result<Step, Hold> {
     let ApplyTask { snapshot, member, context, now, .. } = *task;
+    if !is_guarded_edit(member) {
+        return update::step(task, live, external);
+    }
     let losses = losses::losses(snapshot, member);
     if !losses.pending.is_empty() {
         return Ok(Step::Reading);

@@ -31,7 +31,7 @@ pub(super) fn of(snapshot: &Snapshot, member: &Member) -> Option<Read> {
     let tunnels = tunnel_names::listed_kind(member);
     let path =
         tunnels.map(|kind| kind.routes.collection).or(member.kind.parent_read.map(|read| read.path))?;
-    if *member.detail(path) != Observed::Unread || member.object.is_deleting() || is_idle(snapshot, member) {
+    if *member.detail(path) != Observed::Unread || member.is_in_teardown() || is_idle(snapshot, member) {
         return None;
     }
     let context = context::for_apply(member).ok()?;

@@ -172,8 +172,12 @@ pub(crate) fn need(snapshot: &Snapshot, member: &Member, context: &Context<'_>) 
     if is_idle(snapshot, member) {
         return Need::Nothing;
     }
-    if member.object.is_deleting() {
+    if member.is_in_teardown() {
         return deletion_need(snapshot, member);
+    }
+    // Nothing is created or adopted while a deletion waits.
+    if member.object.is_deleting() && matches!(member.live, Observed::Absent(_)) {
+        return Need::Nothing;
     }
     if singleton::ensure_may_manage(snapshot, member, context).is_err() {
         return Need::Nothing;

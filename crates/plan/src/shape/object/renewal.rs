@@ -8,10 +8,11 @@ use serde_json::json;
 
 use crate::model::act::Part;
 use crate::model::difference::ensure_update_applied;
-use crate::model::policy;
 use crate::model::request::{request, unusable_id};
 use crate::model::step::{ApplyTask, Step};
-use crate::ownership::claim::proof_of;
+use crate::model::{hold_from_fault, policy};
+use crate::ownership::claim::{self, proof_of};
+use crate::ownership::{ensure_no_conflict, registration};
 use crate::{FieldDiff, Hold, Member, Observed, Write, limits};
 
 /// The field under which plans and logs show a renewal.
@@ -39,11 +40,33 @@ fn due_in(member: &Member, now: Timestamp) -> Option<Duration> {
     renews.then(|| (left - lifetime / limits::RENEWAL_SHARE).try_into().unwrap_or_default())
 }
 
-/// Plans the renewal if it is due.
+/// Whether the member's object has been read, and is one that kflare renews.
+pub(crate) fn is_renewed(member: &Member) -> bool {
+    matches!(member.live, Observed::Seen(_, read) if due_in(member, read).is_some())
+}
+
+/// Returns the next step for an object that gets no write but its renewal.
+pub(crate) fn only(task: &ApplyTask<'_>, external: &str) -> Result<Step, Hold> {
+    let ApplyTask { snapshot, id, member, context, desired, .. } = *task;
+    ensure_no_conflict(snapshot, id, external)?;
+    claim::ensure_valid_id(member, external)?;
+    match &member.live {
+        Observed::Unread => Ok(Step::Reading),
+        Observed::Absent(_) => Ok(Step::Done),
+        Observed::Failed(fault) => Err(hold_from_fault(member, fault, "read it")),
+        Observed::Seen(live, _) => {
+            claim::ensure_owned(member, context, desired, live, external)?;
+            Ok(step(task, external)?.unwrap_or(Step::Done))
+        }
+    }
+}
+
+/// Plans the renewal if it is due. That is left to the writer, if another cluster is.
 pub(super) fn step(task: &ApplyTask<'_>, external: &str) -> Result<Option<Step>, Hold> {
     let ApplyTask { member, context, now, .. } = *task;
-    let is_due =
-        due_in(member, now) == Some(Duration::ZERO) && !member.progress.update.fields.contains(FIELD);
+    let is_due = due_in(member, now) == Some(Duration::ZERO)
+        && !member.progress.update.fields.contains(FIELD)
+        && registration::writer(member).is_none();
     let Some((once, expiry)) = member.kind.once().zip(expiry(member)).filter(|_| is_due) else {
         return Ok(None);
     };

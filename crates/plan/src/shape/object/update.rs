@@ -8,7 +8,7 @@ use kinds::table::{FieldUpdate, OwnCall, OwnMethod, Sent, Update};
 use kinds::upload::Upload;
 use serde_json::{Value, json};
 
-use super::{balancing, entries, rotation, sub_resource};
+use super::{balancing, entries, renewal, rotation, sub_resource};
 use crate::model::difference::{replacement_body, update_body};
 use crate::model::request::request;
 use crate::model::snapshot::has_managed;
@@ -57,6 +57,8 @@ pub(crate) fn step(task: &ApplyTask<'_>, live: &Value, external: &str) -> Result
     diffs.extend(secret_input::differences(member).filter(|_| registration::writer(member).is_none()));
     let secret = match member.kind.once() {
         _ if policy::is_observed(member) => Ok(None),
+        // The Secret may already be gone with its namespace, and nothing is rotated while a deletion waits.
+        _ if member.object.is_deleting() => renewal::step(task, external),
         Some(_) => rotation::step(task, external),
         None => issued_secret::step(member),
     };
@@ -64,7 +66,9 @@ pub(crate) fn step(task: &ApplyTask<'_>, live: &Value, external: &str) -> Result
     // can keep failing too, and the update may disable the credential.
     let is_dry_run = matches!(secret, Ok(Some(Step::Kubernetes(Write::CheckSecret, _))));
     if diffs.is_empty()
-        || !is_dry_run && matches!(secret, Ok(Some(Step::Kubernetes(..) | Step::Cloudflare(..))))
+        || !is_dry_run
+            && !member.object.is_deleting()
+            && matches!(secret, Ok(Some(Step::Kubernetes(..) | Step::Cloudflare(..))))
     {
         return Ok(secret?.unwrap_or(Step::Done));
     }
