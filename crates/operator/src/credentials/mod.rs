@@ -43,6 +43,8 @@ pub struct Content {
     pub owners: Vec<String>,
     /// Each data entry parsed as a token, or the parse error.
     pub entries: BTreeMap<String, Result<Secret, TokenError>>,
+    /// The checksum of each value, also of one that is no token.
+    pub checksums: BTreeMap<String, String>,
 }
 
 /// The result of reading a Secret.
@@ -163,6 +165,10 @@ async fn fetch(client: &Client, key: &Key) -> SecretRead {
         Ok(Some(secret)) => {
             let is_immutable = secret.immutable == Some(true);
             let entries = secret.data.unwrap_or_default();
+            let checksums = entries
+                .iter()
+                .map(|(name, value)| (name.clone(), ExistingSecret::checksum(&value.0)))
+                .collect();
             let entries = entries.into_iter().map(|(name, value)| (name, Secret::parse(&value.0))).collect();
             let (namespaces, others): (Vec<_>, Vec<_>) = secret
                 .metadata
@@ -177,6 +183,7 @@ async fn fetch(client: &Client, key: &Key) -> SecretRead {
                 secret,
                 owners,
                 entries,
+                checksums,
                 is_immutable,
                 has_namespace_owner,
             }))
@@ -199,6 +206,7 @@ pub fn kept(issued: &kinds::table::IssuedSecret, read: &SecretRead) -> Lookup<Ex
             owners: content.owners.clone(),
             has_namespace_owner: content.has_namespace_owner,
             is_immutable: content.is_immutable,
+            checksums: content.checksums.clone(),
             value: content.entries.get(issued.key).and_then(|value| value.as_ref().ok()).cloned(),
             id: issued
                 .id_key

@@ -11,6 +11,7 @@ pub mod context;
 pub mod create_intent;
 pub mod desired;
 pub mod difference;
+pub mod existing_secret;
 pub mod followed;
 pub(crate) mod gitops;
 pub mod grants;
@@ -61,6 +62,7 @@ pub(crate) use self::desired::Desired;
 pub(crate) use self::difference::{
     create_body, differences, ensure_update_applied, is_set, remove, request_body, set_fields,
 };
+pub use self::existing_secret::ExistingSecret;
 pub use self::hold::Hold;
 pub(crate) use self::hold::next_poll_delay;
 pub use self::host_owners::{HostZone, RouteHosts};
@@ -79,8 +81,8 @@ pub use self::request::{can_be_id, is_placeholder_id};
 pub use self::route_key::RouteKey;
 pub use self::settings::Settings;
 pub use self::snapshot::{
-    Claim, Credential, DeletionState, ExistingSecret, Labelled, Lookup, Member, Memory, Observed, ReadFault,
-    SecretMetadata, Snapshot, Successor, holder,
+    Claim, Credential, DeletionState, Labelled, Lookup, Member, Memory, Observed, ReadFault, SecretMetadata,
+    Snapshot, Successor, holder,
 };
 pub(crate) use self::step::{ApplyTask, DeleteTask, MemberCall, MemberStep, Planned, Step};
 pub use self::unit::{MemberId, Projection, UnitKey};

@@ -21,6 +21,7 @@ use super::desired::Desired;
 use super::host_owners::HostOwners;
 use crate::model::act::CredId;
 use crate::model::create_intent::CreateIntent;
+use crate::model::existing_secret::ExistingSecret;
 use crate::model::hold::Hold;
 use crate::model::phase::Phase;
 pub use crate::model::progress::{Memory, Progress};
@@ -175,23 +176,6 @@ pub struct SecretMetadata {
     pub secret: Lookup<Resource>,
     /// Whether another resource also references the Secret.
     pub shared: bool,
-}
-
-/// An existing Secret with the name that a member uses for its issued secret. It may belong to another owner.
-#[derive(Clone, Debug, PartialEq)]
-pub struct ExistingSecret {
-    /// The Secret's metadata. Spec and status are null.
-    pub secret: Resource,
-    /// The UIDs in the Secret's owner references, except its Namespace's.
-    pub owners: Vec<String>,
-    /// Whether its Namespace is an owner, so that the garbage collector leaves it.
-    pub has_namespace_owner: bool,
-    /// The value under the key that the kind specifies, if it is a well-formed token.
-    pub value: Option<Secret>,
-    /// The value under the kind's key for the object's ID.
-    pub id: Option<String>,
-    /// Whether its data cannot be changed.
-    pub is_immutable: bool,
 }
 
 /// One Kubernetes resource within a unit, together with the related Kubernetes and Cloudflare state.

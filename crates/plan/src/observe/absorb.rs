@@ -85,6 +85,7 @@ fn issued_secret_written(member: &mut Member, part: &Part, patch: &Patch, outcom
                 has_namespace_owner,
                 is_immutable: false,
                 value: patch.value.clone(),
+                checksums: issued_secret::checksums(patch),
                 id: issued_secret::id(member).map(str::to_owned),
             };
             member.kept.insert(key, Lookup::Found(kept));

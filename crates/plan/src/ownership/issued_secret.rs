@@ -4,6 +4,8 @@
 //! annotation names the resource, as after a restore, or as `only_copy` describes.
 //! Token values are compared here but never inspected. The `operator` crate reads and writes the Secrets.
 
+use std::collections::BTreeMap;
+
 use cf_api::error::Class as ErrorClass;
 use cf_api::token::Secret;
 use jiff::Timestamp;
@@ -177,6 +179,15 @@ pub(crate) fn former(member: &Member, wanted: &Key) -> Result<Option<Step>, Hold
         return Ok(None);
     };
     Ok((!former.secret.is_deleting()).then(|| withdraw(key, former)))
+}
+
+/// Returns the checksum of each value that a write of a Secret sets.
+pub(crate) fn checksums(patch: &Patch) -> BTreeMap<String, String> {
+    let entries = |field: &str| patch.body[field].as_object().into_iter().flatten();
+    let hidden = entries("data").filter_map(|(key, placeholder)| Some((key, patch.revealed(placeholder)?)));
+    let plain =
+        entries("stringData").filter_map(|(key, text)| Some((key, text.as_str()?.as_bytes().to_vec())));
+    hidden.chain(plain).map(|(key, value)| (key.clone(), ExistingSecret::checksum(&value))).collect()
 }
 
 pub(crate) fn withdraw(key: Key, secret: &ExistingSecret) -> Step {

@@ -13,7 +13,7 @@ use crate::model::request::reading_context;
 use crate::model::{FieldDiff, context, lag, merge_patch, policy, secret_input};
 use crate::ownership::stored_form;
 use crate::shape::object::{parent_read, sub_resource};
-use crate::shape::{self, reading, settings, switches, upload};
+use crate::shape::{self, reading, settings, switches, token, upload};
 use crate::{Hold, Member, Observed, Snapshot, limits};
 
 pub(crate) fn record_object(member: &Member, hold: Option<&Hold>, status: &mut Value) {
@@ -40,7 +40,10 @@ pub(crate) fn record_object(member: &Member, hold: Option<&Hold>, status: &mut V
     if hold.is_none() || upload::is_complete(member) || member.progress.update.operation.is_some() {
         mirror_object(member, status);
         (shape::of(member.kind).record)(member, status);
-    } else if needs_id_despite_rejection(member) || reading::id_to_refresh(member).is_some() {
+    } else if needs_id_despite_rejection(member)
+        || reading::id_to_refresh(member).is_some()
+        || member.kind.traits().is_credential && token::has_unrecorded_token(member)
+    {
         mirror_object(member, status);
     }
     secret_input::record(member, status);

@@ -18,8 +18,8 @@ use super::{grants, name, revoke};
 use crate::limits;
 use crate::model::request::request;
 use crate::model::{
-    Adoption, ApplyTask, CreateIntent, FieldDiff, Hold, Intent, Member, Observed, OneTimeSecret, Proof, Step,
-    Write, ensure_update_applied, policy, unusable_id,
+    Adoption, ApplyTask, Context, CreateIntent, FieldDiff, Hold, Intent, Member, Observed, OneTimeSecret,
+    Proof, Step, Write, ensure_update_applied, policy, unusable_id,
 };
 use crate::ownership::fingerprint::digest;
 use crate::ownership::{clear_create_intent, issued_secret, only_copy, prepare, read_only};
@@ -27,7 +27,7 @@ use crate::shape::renewal::duration;
 
 /// Why a new token replaces an earlier one.
 #[derive(Clone, Copy)]
-enum Replacement {
+pub(super) enum Replacement {
     /// `spec.rotation.request` was raised.
     Requested,
     /// The token is about to expire.
@@ -105,7 +105,7 @@ fn ensure_valid(member: &Member, now: Timestamp) -> Result<(), Hold> {
 }
 
 /// Returns the token with this ID, if it was created for this very resource and works.
-fn own_usable<'m>(member: &'m Member, id: &str, now: Timestamp) -> Option<&'m Value> {
+pub(super) fn own_usable<'m>(member: &'m Member, id: &str, now: Timestamp) -> Option<&'m Value> {
     find(member, id).filter(|token| name::serial(member, token).is_some() && is_usable(token, now))
 }
 
@@ -126,7 +126,7 @@ fn in_use(member: &Member, now: Timestamp) -> Option<String> {
     [in_secret, in_status].into_iter().flatten().find(works)
 }
 
-fn new_receipt(
+pub(super) fn new_receipt(
     member: &Member,
     new: &OneTimeSecret,
     token: &Value,
@@ -143,13 +143,24 @@ fn new_receipt(
     }
 }
 
-/// Checks that the Secret can be written, then writes the creating annotation, and then creates the token.
 fn create(
     task: &ApplyTask<'_>,
     desired: &DesiredToken,
     replacement: Option<Replacement>,
 ) -> Result<Step, Hold> {
     let ApplyTask { member, context, now, .. } = *task;
+    create_until(member, context, desired, expiry(member, now), replacement, now)
+}
+
+/// Checks that the Secret can be written, then writes the creating annotation, and then creates the token.
+pub(super) fn create_until(
+    member: &Member,
+    context: &Context<'_>,
+    desired: &DesiredToken,
+    expiry: Option<Timestamp>,
+    replacement: Option<Replacement>,
+    now: Timestamp,
+) -> Result<Step, Hold> {
     if member.progress.create.done {
         return Err(Hold::new(Reason::APIError, "the new token is not usable; check the operator's clock"));
     }
@@ -163,7 +174,7 @@ fn create(
     }
     let last_serial = tokens(member).iter().filter_map(|token| name::serial(member, token)).max();
     let name = name::of(member, last_serial.unwrap_or_default().saturating_add(1));
-    let Change { body, mut differences } = desired.change(member, &Value::Null, &name, expiry(member, now));
+    let Change { body, mut differences } = desired.change(member, &Value::Null, &name, expiry);
     differences.retain(|difference| difference.field != "name");
     if let Some(replacement) = replacement {
         differences.push(describe(member, replacement, now));
@@ -220,7 +231,10 @@ fn maintain(
     let Some(key) = issued_secret::wanted(member) else { return Ok(Step::Done) };
     let receipt = Receipt { endpoint: desired.endpoint.clone(), ..stored.receipt.clone() };
     let secret_step = if key == stored.key && receipt == stored.receipt {
-        issued_secret::former(member, &key)?
+        match secret::restore_s3_keys(member, stored)? {
+            None => issued_secret::former(member, &key)?,
+            restore => restore,
+        }
     } else {
         secret::store(member, &receipt, stored.value)?
     };

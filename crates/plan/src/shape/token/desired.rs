@@ -23,6 +23,8 @@ const UNMANAGED: [&str; 2] = ["/not_before", "/condition/request_ip/not_in"];
 /// What the spec asks of a token, besides its name and expiry.
 pub(super) struct DesiredToken {
     pub(super) policies: Value,
+    /// What the policies allow, by name.
+    rights: BTreeSet<Right>,
     allowed_ips: BTreeSet<String>,
     /// The S3 endpoint, if the token is for buckets.
     pub(super) endpoint: Option<String>,
@@ -51,7 +53,22 @@ impl DesiredToken {
             };
             allowed_ips.insert(network);
         }
-        Ok(Self { policies, allowed_ips, endpoint })
+        let rights = rights::asked(member).into_iter().map(|asked| asked.right).collect();
+        Ok(Self { policies, rights, allowed_ips, endpoint })
+    }
+
+    /// Describes a token with the same rights and addresses as a live one.
+    pub(super) fn like(member: &Member, live: &Value, endpoint: Option<String>) -> Self {
+        let copy = |policy: &Value| {
+            let groups = items(policy, "permission_groups").iter().map(|group| json!({ "id": group["id"] }));
+            json!({ "effect": policy["effect"], "resources": policy["resources"], "permission_groups": Value::from_iter(groups) })
+        };
+        Self {
+            policies: items(live, "policies").iter().map(copy).collect(),
+            rights: rights::held(live, observe::zones(member)),
+            allowed_ips: allowed_ips(live),
+            endpoint,
+        }
     }
 
     /// Returns the change that brings a `live` token into this state. For a new token, `live` is null.
@@ -69,17 +86,11 @@ impl DesiredToken {
         };
         // Rights are compared by their IDs, and shown by their names.
         if permission_ids(live) != permission_ids(&body) {
-            let asked = rights::asked(member).into_iter().map(|asked| asked.right).collect();
-            add("rights", shown(&rights::held(live, observe::zones(member))), shown(&asked));
+            add("rights", shown(&rights::held(live, observe::zones(member))), shown(&self.rights));
         }
-        let live_ips = live.pointer(ALLOWED_IPS).map_or(&[][..], as_items);
         for (field, from, to) in [
             ("name", live["name"].clone(), json!(name)),
-            (
-                "allowedIPs",
-                json!(BTreeSet::from_iter(live_ips.iter().filter_map(network))),
-                json!(self.allowed_ips),
-            ),
+            ("allowedIPs", json!(allowed_ips(live)), json!(self.allowed_ips)),
             ("expiresOn", json!(time(&live["expires_on"])), json!(expiry)),
         ] {
             if from != to {
@@ -109,6 +120,10 @@ impl DesiredToken {
         }
         body
     }
+}
+
+fn allowed_ips(token: &Value) -> BTreeSet<String> {
+    token.pointer(ALLOWED_IPS).map_or(&[][..], as_items).iter().filter_map(network).collect()
 }
 
 fn invalid(message: impl Into<String>) -> Hold {

@@ -7,6 +7,7 @@
 //! |---|---|
 //! | `apply` | Chooses the next step: store, revoke, create or update. Start here |
 //! | `revoke` | Chooses the tokens to revoke, also for a resource that is held or deleted |
+//! | `held` | Renews the token of a resource whose spec cannot be applied |
 //! | `observe`, `absorb` | Plan the reads, and apply the responses to reads and writes |
 //! | `desired`, `lifetime` | Translate the spec into a request body and an expiry |
 //! | `rights`, `grants` | Read the rights of a spec or a token, and check them against the account's grants |
@@ -18,6 +19,7 @@ mod apply;
 mod desired;
 mod grants;
 mod groups;
+mod held;
 mod lifetime;
 mod name;
 mod observe;
@@ -25,6 +27,7 @@ mod revoke;
 mod rights;
 mod secret;
 
+pub(super) use self::secret::has_unrecorded_token;
 use super::driver::Driver;
 use super::object;
 
@@ -33,7 +36,7 @@ pub(super) const DRIVER: Driver = Driver {
     is_readable: |_, member| observe::next_read(member).is_some(),
     fold: observe::fold,
     apply: apply::step,
-    despite_hold: revoke::despite_hold,
+    despite_hold: held::despite_hold,
     delete: revoke::delete,
     absorb: absorb::absorb,
     claimed: |_| (),

@@ -4,7 +4,6 @@
 use cf_api::token::Secret;
 use jiff::Timestamp;
 use kinds::Key;
-use kinds::hash::short_hash;
 use kinds::names::issued::{GENERATED_FOR, TOKEN};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
@@ -61,9 +60,8 @@ pub(super) struct Stored<'m> {
     pub(super) value: &'m Secret,
 }
 
-/// The plain SHA-256 of a token is its S3 secret, which this hash does not reveal.
 pub(super) fn check(value: &Secret) -> String {
-    short_hash([value.expose()])
+    ExistingSecret::checksum(value.expose())
 }
 
 fn is_own(member: &Member, secret: &ExistingSecret) -> bool {
@@ -112,6 +110,26 @@ pub(super) fn store(member: &Member, receipt: &Receipt, value: &Secret) -> Resul
     }
     let patch = Patch { verb, target: Target::Secret, key, body, value: Some(value.clone()) };
     Ok(Some(Step::Kubernetes(Write::Issue, patch)))
+}
+
+/// Plans the write that restores the S3 keys, if someone has edited or removed one. They all follow from the token.
+pub(super) fn restore_s3_keys(member: &Member, stored: &Stored<'_>) -> Result<Option<Step>, Hold> {
+    let Some(existing) = secret(member, &stored.key)? else { return Ok(None) };
+    if stored.receipt.endpoint.is_none() || existing.is_immutable {
+        return Ok(None);
+    }
+    let step = store(member, &stored.receipt, stored.value)?;
+    let Some(Step::Kubernetes(_, patch)) = &step else { return Ok(None) };
+    let desired = issued_secret::checksums(patch);
+    let is_intact =
+        [S3_ID, S3_SECRET, S3_ENDPOINT].iter().all(|key| existing.checksums.get(*key) == desired.get(*key));
+    Ok(if is_intact { None } else { step })
+}
+
+/// Returns true if the member's object is the token in its Secret, and the status still has another.
+pub(crate) fn has_unrecorded_token(member: &Member) -> bool {
+    let live = member.live.seen().and_then(|token| token["id"].as_str());
+    stored(member).is_some_and(|stored| Some(&*stored.receipt.id) == live && live != member.recorded_id())
 }
 
 /// Plans the delete of a Secret whose tokens are revoked.

@@ -6,10 +6,11 @@ use serde::Deserialize;
 use serde_json::{Value, json};
 
 use super::World;
+use crate::model::ExistingSecret;
 use crate::model::act::{Outcome, Patch, Reply};
 use crate::model::read::ReadResponse;
 use crate::model::request::is_placeholder_id;
-use crate::model::snapshot::{ExistingSecret, Lookup, ReadFault};
+use crate::model::snapshot::{Lookup, ReadFault};
 
 /// A Secret that is kept for a resource.
 #[derive(Clone, Debug, Default, Deserialize)]
@@ -43,6 +44,7 @@ impl World {
                 owners,
                 has_namespace_owner: false,
                 id: None,
+                checksums: std::collections::BTreeMap::new(),
                 is_immutable: false,
                 value: Secret::parse(kept.value.as_bytes()).ok(),
             })
