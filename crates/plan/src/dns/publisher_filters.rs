@@ -5,6 +5,7 @@ use std::net::IpAddr;
 
 use ipnet::IpNet;
 use kinds::hooks::external_dns::PREFIXES;
+use kinds::json::items;
 use kinds::names::{DELETION_POLICY, FILTERS_APPLIED};
 use kinds::{Key, Resource};
 use serde::Deserialize;
@@ -56,6 +57,13 @@ impl Filters {
 
     pub(crate) fn selects_gateway_labels(&self, gateway: &Resource) -> bool {
         selects(&self.gateway_label_filter.0, &gateway.metadata.labels)
+    }
+
+    /// Whether objects are selected by this annotation.
+    pub(crate) fn reads_annotation(&self, key: &str) -> bool {
+        items(&self.annotation_filter.0, "matchExpressions")
+            .iter()
+            .any(|requirement| requirement["key"] == key)
     }
 
     /// Whether a Gateway has the name and namespace that the filters ask for.

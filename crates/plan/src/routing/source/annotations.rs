@@ -278,16 +278,18 @@ pub(super) fn keep_protective(kind: &str, class: &mut Meta) {
 
 /// Warns of the annotations that look like kflare's, but are neither [`known`] nor among the kind's `own`.
 pub(super) fn warn_of_unknown(exposed: &mut Exposed, metadata: &Meta, own: &[&'static str]) {
-    let check = |key: &String| {
-        UnknownAnnotation::check(key::canonical(key), known_with_strrl_prefix().chain(own.iter().copied()))
-    };
-    for (key, unknown) in metadata.annotations.keys().filter_map(|key| Some((key, check(key)?))) {
+    for (key, unknown) in metadata.annotations.keys().filter_map(|key| Some((key, unknown(key, own)?))) {
         let text = match access::is_attempt(key) {
             true => format!("annotation {key} is unknown here; replace it with {}", key::ACCESS),
             false => unknown.to_string(),
         };
         exposed.notice(Severity::Blocking, Reason::UnknownAnnotation, text);
     }
+}
+
+/// Describes a key that looks like kflare's, but is neither [`known`] nor among the kind's `own`.
+pub(super) fn unknown(key: &str, own: &[&'static str]) -> Option<UnknownAnnotation> {
+    UnknownAnnotation::check(key::canonical(key), known_with_strrl_prefix().chain(own.iter().copied()))
 }
 
 /// The annotations that every route can have, in their `kflare.dev/` form.

@@ -27,6 +27,7 @@ pub(crate) mod opt_out;
 pub mod preview;
 mod publish;
 pub(crate) mod publishers;
+mod route_annotations;
 mod rules;
 mod status;
 

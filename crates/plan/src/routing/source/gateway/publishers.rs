@@ -123,6 +123,11 @@ impl RouteFilters {
         self.0.values().flatten().any(|it| !it.account.spec["allowedNamespaces"]["selector"].is_null())
     }
 
+    /// Whether any publisher selects routes by this annotation.
+    pub(super) fn read_annotation(&self, key: &str) -> bool {
+        self.0.values().flatten().any(|filter| filter.filters.reads_annotation(key))
+    }
+
     /// Returns the names of the publishers whose label and annotation filters select a route.
     pub(super) fn selecting(&self, route: &Resource) -> Vec<&String> {
         let selects =

@@ -11,7 +11,7 @@ use super::attach::{self, Listener, attachments, parents};
 use super::class::{self, Mode};
 use super::conditions::{Conditions, Problem};
 use super::objects::{GATEWAY, HTTP_ROUTE};
-use super::{GATEWAYS, ROUTES, grant, native, publish, rules};
+use super::{GATEWAYS, ROUTES, grant, native, publish, route_annotations, rules};
 use crate::routing::model::notice::Severity::{Advisory, Blocking};
 use crate::routing::model::{Notice, is_frozen};
 use crate::routing::source::interface::{Progress, Report, Results};
@@ -69,7 +69,12 @@ pub(super) fn of_gateway(gateway: &Resource, results: &Results<'_>) -> Report {
     let mode = class::mode(gateway, topology);
     if mode == Mode::Published {
         return Report {
-            notices: [publish::leaks(gateway, inputs), publish::left_out(gateway, inputs)].concat(),
+            notices: [
+                publish::leaks(gateway, inputs),
+                publish::left_out(gateway, inputs),
+                route_annotations::without_effect(gateway, inputs),
+            ]
+            .concat(),
             ..Report::default()
         };
     }
