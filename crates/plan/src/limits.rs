@@ -308,6 +308,10 @@ pub const DOWN_HASHES_MAX: usize = 25_000;
 /// The longest value that a selector can match. Longer annotations are not cached.
 pub(crate) const SELECTED_VALUE_MAX: usize = 63;
 
+/// The most hosts that the Lease lists for a marked Gateway. One is enough to recognize its successor, and the Lease is written
+/// every few seconds.
+pub(crate) const MARKED_HOSTS_MAX: usize = 100;
+
 /// The most hashes that a DNSPublisher's status stores, two for a typical host. They take 800 kB, which is about half of what
 /// Kubernetes allows for a resource. A publisher with more keeps them only in memory.
 pub const PUBLISHED_HASHES_MAX: usize = 100_000;

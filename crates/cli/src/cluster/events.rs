@@ -7,6 +7,7 @@ use k8s_openapi::api::events::v1::Event;
 use kinds::{Key, Reason, Resource, names};
 use kube::{Api, Client, ResourceExt};
 use operator::limits::NEW_LEADER_PERIOD;
+use plan::routing::index::blocked_hosts;
 use plan::routing::model::events::{host_of, is_state_of_standby, resolved};
 
 use super::list::list;
@@ -25,6 +26,8 @@ pub(crate) struct Events {
     pub(crate) is_leader_new: bool,
     /// The value of `kflare.dev/kept-hosts` on the Lease, which is read for the leader anyway.
     pub(crate) kept_hosts: String,
+    /// The hosts of published Gateways that the Lease lists as kept out of DNS.
+    pub(crate) blocked_hosts: BTreeSet<String>,
 }
 
 impl Events {
@@ -44,6 +47,8 @@ impl Events {
             .and_then(|it| it.annotations().get(names::KEPT_HOSTS))
             .cloned()
             .unwrap_or_default();
+        let marks = lease.as_ref().and_then(|lease| lease.annotations().get(names::gateway::GATEWAY_MARKS));
+        let blocked_hosts = marks.map(|marks| blocked_hosts(marks)).unwrap_or_default();
         let held =
             lease.and_then(|it| it.spec).filter(|it| it.holder_identity.iter().any(|name| !name.is_empty()));
         // Both times are from the operator's clock, which may differ from this machine's.
@@ -66,7 +71,7 @@ impl Events {
                 newer.insert((uid, note));
             }
         }
-        Ok(Self { by_uid, is_leader_new, kept_hosts })
+        Ok(Self { by_uid, is_leader_new, kept_hosts, blocked_hosts })
     }
 
     /// The reasons and notes of an object's Warnings and of its Events for being in sync, newest first.

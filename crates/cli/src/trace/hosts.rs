@@ -266,10 +266,12 @@ impl<'s> Hosts<'s> {
             let held = self.hold(&id, &standing, was_served);
             self.held.extend(held.map(|it| (id.clone(), it)));
             for host in exposed.hosts.iter().flatten() {
+                let manages_dns =
+                    exposed.wants_record(host) && !self.snapshot.events.blocked_hosts.contains(host);
                 self.entry(host).routes.push(HostRoute {
                     id: id.clone(),
                     tunnel: tunnel.clone(),
-                    manages_dns: exposed.wants_record(host),
+                    manages_dns,
                     was_served,
                 });
             }

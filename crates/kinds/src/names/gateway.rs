@@ -36,3 +36,5 @@ pub const ANNOTATIONS: &[&str] = &[
 pub const TUNNEL_LABEL: &str = "kflare.dev/gateway-uid";
 /// The annotation on kflare's Lease while it serves a Gateway. A process that cannot read Gateways then keeps their rules.
 pub const SERVES_GATEWAYS: &str = "kflare.dev/serves-gateways";
+/// The annotation on kflare's Lease that remembers the published Gateways whose hosts a DNSPublisher has kept out of DNS.
+pub const GATEWAY_MARKS: &str = "kflare.dev/gateway-marks";

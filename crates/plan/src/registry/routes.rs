@@ -1,5 +1,7 @@
 //! Names the entries that routes have besides those of their hosts, and says what they tell about the other clusters.
 
+use kinds::Key;
+
 use super::{Cluster, Entry, Registry};
 
 impl Registry {
@@ -31,6 +33,16 @@ impl Registry {
     /// Returns the [`Entry::object`] with which a cluster remembers that a tunnel was a peer's, for when that is forgotten.
     pub(crate) fn peer_tunnel(&self, tunnel: &str) -> u64 {
         self.hash(&["peer tunnel", tunnel])
+    }
+
+    /// Returns the [`Entry::object`] which says that a published Gateway has a mark.
+    pub(crate) fn gateway_mark(&self, gateway: &Key, mark: &str) -> u64 {
+        self.hash(&["gateway mark", &gateway.namespace, &gateway.name, mark])
+    }
+
+    /// Returns true if this cluster or a peer has an entry for the object, whether it is alive or not.
+    pub(crate) fn is_listed_by_owner(&self, object: u64) -> bool {
+        self.own_entries_for(object).next().is_some() || self.is_listed_by_sibling(object)
     }
 
     /// Returns true if a cluster's routes use the tunnel with this ID.

@@ -8,6 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use crate::RouteKey;
+use crate::routing::model::marks::Mark;
 use crate::routing::model::{Exposed, Notice, OptOut, RecordAttributes, RouteState};
 
 /// The ID and name of a tunnel, as used in DNS records.
@@ -52,6 +53,8 @@ pub struct DesiredHosts {
     pub beaten: Vec<(RouteKey, Notice)>,
     /// The hosts whose records are left unchanged until a new tunnel rule to their Service is reachable.
     pub handed_over: BTreeSet<String>,
+    /// The hosts that only published Gateways ask for, each with those Gateways and the marks that would block them.
+    pub(crate) blockable: BTreeMap<String, Vec<(RouteKey, BTreeSet<Mark>)>>,
     /// Whether every route could be read. If not, unused hosts are not cleaned up.
     pub is_complete: bool,
 }
@@ -111,8 +114,30 @@ pub fn desired_hosts(all: &[(&Exposed, &TunnelName)], kept_hosts: &BTreeSet<Stri
         through: BTreeMap::from_iter(through),
         beaten,
         handed_over: BTreeSet::new(),
+        blockable: blockable(all),
         is_complete: all.iter().all(|(exposed, _)| exposed.hosts.is_some()),
     }
+}
+
+/// Returns [`DesiredHosts::blockable`].
+fn blockable(all: &[(&Exposed, &TunnelName)]) -> BTreeMap<String, Vec<(RouteKey, BTreeSet<Mark>)>> {
+    let (mut hosts, mut unconditional) = (BTreeMap::<String, Vec<_>>::new(), BTreeSet::new());
+    if all.iter().all(|(exposed, _)| exposed.mark_rules.is_none()) {
+        return hosts;
+    }
+    for (exposed, _) in all.iter().filter(|(exposed, _)| exposed.standing == RouteState::Served) {
+        for host in exposed.hosts.iter().flatten().filter(|host| exposed.wants_record(host)) {
+            match &exposed.mark_rules {
+                Some(rules) if !rules.blocking.is_empty() && !rules.opted_in.contains(host) => {
+                    let gateway = (exposed.route.key.clone(), rules.blocking.clone());
+                    hosts.entry(host.clone()).or_default().push(gateway);
+                }
+                _ => _ = unconditional.insert(host),
+            }
+        }
+    }
+    hosts.retain(|host, _| !unconditional.contains(host));
+    hosts
 }
 
 /// Whether the route is held and has records that point at this tunnel. Those records must be left unchanged.
@@ -161,6 +186,7 @@ impl DesiredHosts {
             through: BTreeMap::new(),
             beaten: self.beaten.clone(),
             handed_over: self.handed_over.clone(),
+            blockable: part(&self.blockable, zone),
             is_complete: self.is_complete,
         }
     }

@@ -292,6 +292,11 @@ impl Index {
         let mut hasher = DefaultHasher::new();
         let is_below = |host: &&String| host.ends_with(zone.name.as_str());
         desired_hosts.hosts.iter().filter(|(host, _)| is_below(host)).for_each(|it| it.hash(&mut hasher));
+        desired_hosts
+            .blockable
+            .iter()
+            .filter(|(host, _)| is_below(host))
+            .for_each(|host| host.hash(&mut hasher));
         // A route that loses a host to another tunnel changes no record, but needs a reconcile to get its warning.
         for (key, notice) in &desired_hosts.beaten {
             let Notice::HostElsewhere { host, .. } = notice else { continue };

@@ -10,7 +10,7 @@ use super::store::Row;
 use super::view::{Destination, RoutingView};
 use super::{Index, TunnelSource};
 use crate::limits::ROUTES_WITHOUT_DELAY_MAX;
-use crate::model::{MemberId, Projection};
+use crate::model::MemberId;
 use crate::routing::model::{HostOwnership, Role, Wakes, Watched};
 use crate::routing::source::RouteSource;
 use crate::routing::source::access::declared;
@@ -107,9 +107,7 @@ impl Index {
 
     pub(super) fn changed_everywhere(&mut self, wakes: &mut Wakes) {
         self.changed(Role::Class, GATEWAY.kind, &Key::default(), wakes);
-        if self.watches(GATEWAY) && !self.is_preview() {
-            wakes.push(Projection::GatewayMarker.member(Key::new("", self.config.lease)));
-        }
+        self.wake_marker(wakes);
     }
 
     /// The routes that reference a Gateway.
@@ -152,6 +150,14 @@ impl Index {
         }
         if is_global {
             return self.changed_everywhere(wakes);
+        }
+        // Only a publisher causes a new mark. One that exists may pass to another Gateway, or end with its own.
+        let has_published =
+            self.topology.all(GATEWAY).any(|gateway| gateway.annotation(PUBLISH_THROUGH).is_some());
+        let may_change_marks =
+            (has_published && !self.topology.publishers.0.is_empty()) || !self.marks.is_empty();
+        if may_change_marks && (!hosts.is_empty() || is_content) {
+            self.wake_marker(wakes);
         }
         for gateway in hosts {
             self.changes += 1;

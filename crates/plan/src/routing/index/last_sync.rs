@@ -191,6 +191,8 @@ pub(crate) struct LastRecordsSync {
     pub(crate) connections: BTreeMap<String, Connection>,
     /// Hosts whose records were left unchanged, for any reason, by the last complete reconcile.
     pub(crate) untouched: BTreeSet<String>,
+    /// The hosts that get no record because of the marks of their Gateway.
+    pub(crate) marked: BTreeSet<String>,
     /// The writes that a list may not show yet.
     pub(crate) written: RecentWrites,
     /// Notices for routes that have a host on another tunnel than their own, or that have a standby.
@@ -272,7 +274,7 @@ impl LastRecordsSync {
 
     /// Whether a reconcile that knew every tunnel in `ours` pointed the host to this tunnel, as far as it could.
     pub(crate) fn has_led(&self, host: &str, tunnel: &str, ours: &[TunnelName]) -> bool {
-        self.led.get(host).is_some_and(|led| led == tunnel)
+        (self.marked.contains(host) || self.led.get(host).is_some_and(|led| led == tunnel))
             && ours.iter().all(|one| self.led_among.contains(one))
     }
 }

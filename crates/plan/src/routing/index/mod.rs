@@ -14,6 +14,7 @@ mod grace;
 mod handover;
 pub mod host_rules;
 pub(crate) mod last_sync;
+mod marks;
 pub(crate) mod mass_removal;
 pub mod observation;
 pub mod preview;
@@ -39,6 +40,7 @@ pub(crate) use self::last_sync::{
     AccountZones, LastRecordsSync, LastRulesSync, LeftRules, OwnedTunnel, Predicted, Reported,
     TunnelOwnership,
 };
+pub use self::marks::blocked_hosts;
 pub(crate) use self::mass_removal::{PendingRemovals, Removal};
 pub(crate) use self::store::{Row, Store, StoreChange};
 pub use self::token::{CachedToken, TunnelToken};
@@ -108,6 +110,7 @@ pub struct Index {
     /// The published hosts that keep their CNAMEs, each with the change counter at its route's deletion. Such a route has no
     /// finalizer, so nothing else remembers them.
     pub(crate) retained: BTreeMap<String, u64>,
+    pub(crate) marks: marks::GatewayMarks,
     /// The units that wait for finalizers, each with the number that were missing.
     waiting_units: BTreeMap<MemberId, usize>,
     pub(crate) pending_removals: PendingRemovals,
@@ -153,6 +156,7 @@ impl Index {
             records: BTreeMap::new(),
             reported: BTreeMap::new(),
             retained: BTreeMap::new(),
+            marks: marks::GatewayMarks::default(),
             waiting_units: BTreeMap::new(),
             pending_removals: PendingRemovals::default(),
             unanswered: BTreeMap::new(),

@@ -12,6 +12,7 @@ use kinds::{Key, Reason, names};
 
 use super::access::Access;
 use super::backend::{Origin, Services, Unavailable};
+use super::marks::MarkRules;
 use super::notice::{Notice, Severity};
 use super::options::{OptOut, Options, OriginSettings};
 use super::path::{Compiles, Path};
@@ -228,6 +229,8 @@ pub struct Exposed {
     pub(crate) adopted_hosts: BTreeSet<String>,
     /// The hosts of a published Gateway whose routes ask for no DNS record.
     pub(crate) without_dns: BTreeMap<String, OptOut>,
+    /// Set for a published Gateway.
+    pub(crate) mark_rules: Option<Box<MarkRules>>,
     /// The hosts, or all for `None`, whose paths return 503 unless the tunnel already serves them, each with its Warning.
     pub(crate) withheld: Vec<(Option<String>, Option<Notice>)>,
     pub(crate) reach: Reach,
@@ -273,6 +276,7 @@ impl Exposed {
             isolated_hosts: BTreeSet::new(),
             adopted_hosts: BTreeSet::new(),
             without_dns: BTreeMap::new(),
+            mark_rules: None,
             withheld: Vec::new(),
             reach: Reach::Namespace,
             access: None,

@@ -1,32 +1,69 @@
-//! Records on kflare's Lease whether it serves any Gateway.
+//! Records on kflare's Lease whether it serves any Gateway, and the marks of published Gateways.
 //!
 //! A later process that may not read Gateways could otherwise not tell their rules from leftovers, and would remove them.
 
+use cf_api::budget::Class;
 use kinds::Key;
-use kinds::names::gateway::SERVES_GATEWAYS;
+use kinds::names::gateway::{GATEWAY_MARKS, SERVES_GATEWAYS};
 
 use super::step::{Flow, end, send};
 use super::unit::{Unit, UnitContext};
-use super::{Answers, ClusterQuery, acts};
+use super::{Answers, ClusterQuery, ReconcileError, acts};
 use crate::routing::source::gateway::objects::GATEWAY;
+use crate::routing::source::gateway::published_hosts;
 use crate::{NextCheck, Outcome};
 
-pub(super) struct Marker;
+pub(super) struct Marker {
+    /// When to reconcile again once the write has succeeded.
+    after_write: NextCheck,
+}
+
+impl Marker {
+    pub(super) const fn new() -> Self {
+        Self { after_write: NextCheck::Resync }
+    }
+}
+
+/// Brings the marks in memory up to date, and returns when they next change by themselves.
+fn update_marks(UnitContext { index, wakes, now, .. }: &mut UnitContext<'_>) -> NextCheck {
+    if !index.watches(GATEWAY) || !index.is_synced() {
+        return NextCheck::Resync;
+    }
+    if !index.marks.is_empty() || !index.topology.publishers.0.is_empty() {
+        let gateways = index.with_inputs(std::iter::empty(), |inputs| {
+            Vec::from_iter(
+                inputs.topology.all(GATEWAY).filter_map(|gateway| published_hosts(gateway, inputs)),
+            )
+        });
+        for gateway in &gateways {
+            index.update_marks(gateway, None, wakes);
+            index.note_marked_hosts(gateway);
+        }
+    }
+    let due = index.forget_deleted_gateways(*now);
+    due.map_or(NextCheck::Resync, |due| NextCheck::After(due.saturating_sub(*now), Class::Drift))
+}
 
 impl Unit for Marker {
-    fn decide(&mut self, seen: &Answers, UnitContext { index, .. }: &mut UnitContext<'_>) -> Flow<NextCheck> {
-        let wanted = index.rows(GATEWAY).any(|(_, row)| row.is_prepared).then_some("true");
+    fn decide(&mut self, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<NextCheck> {
         let annotations = seen.cluster(ClusterQuery::Lease)?;
-        if annotations[SERVES_GATEWAYS].as_str() == wanted {
-            return Ok(NextCheck::Resync);
-        }
+        cx.index.marks.load(annotations).map_err(ReconcileError::fault)?;
+        let next = update_marks(cx);
+        let index = &*cx.index;
+        let marks = index.marks.annotation();
+        let serves = index.rows(GATEWAY).any(|(_, row)| row.is_prepared).then_some("true");
+        let mut outdated = [(SERVES_GATEWAYS, serves), (GATEWAY_MARKS, marks.as_deref())]
+            .into_iter()
+            .filter(|(key, value)| annotations[*key].as_str() != *value);
+        let Some(annotation) = outdated.next() else { return Ok(next) };
+        self.after_write = if outdated.next().is_some() { NextCheck::Now(seen.class) } else { next };
         let lease = Key::new(&index.config.namespace, index.config.lease);
-        send(acts::annotate_lease(&seen.member, lease, !annotations.is_null(), (SERVES_GATEWAYS, wanted)))
+        send(acts::annotate_lease(&seen.member, lease, !annotations.is_null(), annotation))
     }
 
     fn absorb(&mut self, outcome: Outcome, seen: &Answers, _: &mut UnitContext<'_>) -> Flow<()> {
         match outcome {
-            Outcome::Done(_) => end(NextCheck::Resync),
+            Outcome::Done(_) => end(self.after_write),
             outcome => Err(seen.failed(&outcome, "annotate the Lease").into()),
         }
     }

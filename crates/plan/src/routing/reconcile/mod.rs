@@ -13,7 +13,7 @@
 //! | `HostRecords` | zone | `records` | Writes the CNAME and ownership TXT record of each host |
 //! | `PeerTunnels` | account | `peer_tunnels` | Queues the zones when a tunnel that may get or lose hosts goes up or down |
 //! | `Route` | route | `status` or `conditions`; `progress`, `remains` | Writes the finalizer, the status and Events |
-//! | `GatewayMarker` | operator | `marker` | Records whether any Gateway is served |
+//! | `GatewayMarker` | operator | `marker` | Records whether any Gateway is served, and the marks of published ones |
 //!
 //! A unit asks [`Answers`] for what it needs. If that has not been read yet, `?` returns the read as the next step, and
 //! the unit runs again with the answer.
@@ -100,7 +100,7 @@ impl Reconcile {
         let unit = match (postponement(of, cx), of) {
             (Some(next), _) => end(next),
             (None, Projection::Tunnel) => Ok(boxed(tunnel::Tunnel::new(place))),
-            (None, Projection::GatewayMarker) => Ok(boxed(marker::Marker)),
+            (None, Projection::GatewayMarker) => Ok(boxed(marker::Marker::new())),
             (None, Projection::Route(_)) => {
                 Ok(match RouteSource::of_member(&of.member(place.clone())).map(|from| &from.status) {
                     Some(StatusForm::Conditions(reporter)) => {

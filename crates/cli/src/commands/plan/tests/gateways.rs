@@ -251,6 +251,12 @@ fn the_plan_of_a_publisher_shows_the_records_of_a_gateway_that_follows_it() {
         let narrowed = publisher.replace("httpRoutes: {}", "httpRoutes: {labelFilter: public=true}");
         let findings = ask(world, Ask::apply(&narrowed)).await.unwrap();
         let text = text::render(&findings, Style::default());
+        assert!(findings.counts().delete == Some(0) && text.contains("matches no HTTPRoute"), "{text}");
+
+        let confirmed =
+            narrowed.replace("{name: edge", "{name: edge, annotations: {kflare.dev/deletion-policy: delete}");
+        let findings = ask(world, Ask::apply(&confirmed)).await.unwrap();
+        let text = text::render(&findings, Style::default());
         assert!(findings.counts().delete > Some(0) && text.contains("shop.example.com"), "{text}");
     });
 }

@@ -2,6 +2,7 @@
 
 mod aliases;
 mod balancers;
+mod marks;
 mod verdicts;
 
 use expect_test::expect;

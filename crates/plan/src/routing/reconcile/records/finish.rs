@@ -32,6 +32,7 @@ impl Records {
         let (may_land, is_whole) = (cx.index.may_land(&zone.id), self.elsewhere.is_empty());
         let rejection = |plan: &HostPlan| refused.get(&plan.host);
         self.store_placements(&plans, &placements, failure.is_none() && self.removal_waits.is_none(), cx);
+        self.store_marked_hosts(cx);
         let last = self.last(cx.index);
         if failure.is_none() {
             // If Cloudflare rejected the update, the CNAME still points to the old tunnel.
@@ -134,6 +135,9 @@ impl Records {
             for key in self.desired.named_by.get(host).into_iter().flatten() {
                 beaten.entry(key.clone()).or_default().push(Notice::MoveWaits(host.clone()));
             }
+        }
+        for (key, notice) in self.blocked_notices() {
+            beaten.entry(key).or_default().push(notice);
         }
         for (host, standby) in standbys {
             for key in self.desired.named_by.get(host).into_iter().flatten() {

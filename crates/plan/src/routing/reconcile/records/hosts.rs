@@ -9,6 +9,7 @@ use super::placement::{Placements, Placer};
 use super::{Answers, Flow, Records, UnitContext};
 use crate::dns::{Balancers, HostOutcome, HostPlan, Publishers, list_publishers};
 use crate::model::unit::Projection;
+use crate::registry::Registry;
 use crate::routing::dns::{LiveRecords, OtherWriters, ZoneScope, plan_zone};
 use crate::routing::model::{HostOwnership, Notice};
 use crate::routing::reconcile::registration::ZoneHosts;
@@ -25,7 +26,8 @@ impl Records {
     ) -> Flow<(Vec<HostPlan>, Placements)> {
         let (index, resources, desired) = (&*cx.index, cx.resources, &self.desired);
         let (account, zone, tunnels) = (&self.account, &self.facts.zone.id, &self.tunnels);
-        let hosts = ZoneHosts { account, zone, desired, tunnels, index, resources };
+        let marks = &|registry: &Registry| self.mark_objects(index, registry);
+        let hosts = ZoneHosts { account, zone, desired, tunnels, index, resources, marks };
         let publishers = Publishers::new(list_publishers(resources));
         let balancers = Balancers::of(resources);
         let has_tenants = index.config.host_ownership == HostOwnership::Namespace;

@@ -7,6 +7,7 @@ mod detach;
 mod external_dns;
 mod finish;
 mod hosts;
+mod marks;
 mod placement;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -38,7 +39,7 @@ use crate::routing::index::view::RoutingView;
 use crate::routing::index::{Index, Removal, Routed, TunnelSource};
 use crate::routing::model::{ANY_ROUTE, Moment, Notice, RECORDS_OF_ZONE};
 use crate::routing::tunnel::handover::{LeavingHost, departures};
-use crate::{MemberId, NextCheck, Outcome};
+use crate::{MemberId, NextCheck, Outcome, RouteKey};
 
 pub(super) struct Records {
     view: RoutingView,
@@ -66,6 +67,8 @@ pub(super) struct Records {
     removal_waits: Option<NextCheck>,
     /// The hosts that stay on their tunnel until a cloudflared connects to the new one.
     unconnected: BTreeSet<String>,
+    /// The hosts that get no record because of the marks of their Gateway.
+    blocked: BTreeMap<(RouteKey, marks::Blocked), Vec<String>>,
     batches: Batches<ReconcileError>,
     /// Whether to ask again for what Cloudflare has rejected.
     is_retry_due: bool,
@@ -93,6 +96,7 @@ impl Unit for Records {
             self.live = Some(self.read(seen, cx)?);
         }
         if self.planned.is_none() {
+            self.apply_marks(seen, cx)?;
             self.planned = Some(self.plan(seen, cx)?);
         }
         if !self.is_sending {
@@ -216,6 +220,7 @@ impl Records {
             is_sending: false,
             removal_waits: None,
             unconnected: BTreeSet::new(),
+            blocked: BTreeMap::new(),
             batches: Batches::default(),
             is_retry_due: false,
             elsewhere: BTreeSet::new(),

@@ -24,6 +24,8 @@ pub(crate) struct ZoneHosts<'a> {
     pub(crate) tunnels: &'a [TunnelName],
     pub(crate) index: &'a Index,
     pub(crate) resources: &'a dyn Resources,
+    /// Returns the objects for the marks of the zone's published Gateways.
+    pub(crate) marks: &'a dyn Fn(&Registry) -> Vec<u64>,
 }
 
 impl<'a> ZoneHosts<'a> {
@@ -97,6 +99,7 @@ impl<'a> ZoneHosts<'a> {
             }
         }
         entries.extend(peer_tunnels.iter().map(|tunnel| note(registry.peer_tunnel(tunnel))));
+        entries.extend((self.marks)(registry).into_iter().map(note));
         // After a start, some tunnels are known before others. The plans say nothing about the hosts of the rest.
         if self.index.served.values().any(|served| self.is_unplanned(served)) {
             let planned_hosts = BTreeSet::from_iter(entries.iter().map(|entry| entry.object));

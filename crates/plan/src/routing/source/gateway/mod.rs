@@ -37,6 +37,7 @@ pub(crate) use self::class::restored_tunnel;
 pub use self::class::tunnel_manifest;
 pub(crate) use self::effect::{Effect, effect, selects_namespaces};
 use self::objects::{GATEWAY, GATEWAY_CLASS, HTTP_ROUTE, REFERENCE_GRANT};
+pub(crate) use self::publish::published_hosts;
 pub(crate) use self::status::certificates;
 use super::interface::StatusForm;
 use super::{RouteSource, misspelled};

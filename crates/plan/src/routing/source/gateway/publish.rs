@@ -171,6 +171,16 @@ fn listeners<'g>(
     listeners
 }
 
+/// Resolves only the hosts of a Gateway, if it is published. Unlike [`expose`], this needs no tunnel.
+pub(crate) fn published_hosts(gateway: &Resource, inputs: &Inputs<'_>) -> Option<Exposed> {
+    if class::mode(gateway, inputs.topology) != Mode::Published {
+        return None;
+    }
+    let (mut exposed, _) = annotations::begin(&GATEWAYS, gateway, inputs.around);
+    let hosts = listeners(&mut exposed, gateway, inputs).into_keys().collect();
+    Some(Exposed { hosts: Some(hosts), ..exposed })
+}
+
 /// Resolves a published Gateway. It is held if no host has an origin.
 pub(super) fn expose(gateway: &Resource, assignment: &Assignment, inputs: &Inputs<'_>) -> Exposed {
     let (mut exposed, options) = annotations::begin(&GATEWAYS, gateway, inputs.around);

@@ -1,4 +1,5 @@
-//! Keeps a published Gateway from giving a DNS record to a host that the cluster's DNSPublishers leave out.
+//! Keeps a published Gateway from giving a DNS record to a host that the cluster's DNSPublishers leave out, and decides which
+//! marks remember that.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -18,6 +19,7 @@ use crate::dns::zone::{Zone, zone_of};
 use crate::model::{Lookup, access, listed, policy};
 use crate::routing::model::domain_filter::{Domain, DomainFilter};
 use crate::routing::model::key::DISABLE_DNS_MANAGEMENT;
+use crate::routing::model::marks::{Mark, MarkRules};
 use crate::routing::model::notice::Severity::Advisory;
 use crate::routing::model::{Exposed, OptOut};
 use crate::routing::source::interface::Inputs;
@@ -39,6 +41,8 @@ pub(crate) struct RouteFilter {
     nets: Vec<IpNet>,
     excluded_nets: Vec<IpNet>,
     types: BTreeSet<String>,
+    /// The targets that replace those of every Gateway. Empty if a ConfigMap has them.
+    forced_targets: Option<BTreeSet<String>>,
     /// Whether it deletes the records that no object asks for.
     deletes: bool,
     /// Whether it does so even if its filters match nothing.
@@ -72,6 +76,7 @@ impl RouteFilter {
             nets: nets("targetNets")?,
             excluded_nets: nets("excludeTargetNets")?,
             types: names("recordTypes"),
+            forced_targets: (spec["forceDefaultTargets"] == true).then(|| names("defaultTargets")),
             deletes: spec["policy"] == "Sync"
                 && !policy::is_paused(publisher)
                 && !policy::forbids_writes(publisher.annotation(MANAGEMENT_POLICY)),
@@ -93,20 +98,25 @@ impl RouteFilter {
             && self.zones.as_ref().is_none_or(is_in_zones)
     }
 
-    /// Whether the publisher has something to point the hosts of a Gateway at.
-    fn has_target(&self, gateway: &Resource) -> bool {
+    /// Whether the publisher has something to point the hosts of a Gateway at. `None` while the address is unknown.
+    fn has_target(&self, gateway: &Resource) -> Option<bool> {
         let annotation =
             |name| PREFIXES.iter().find_map(|prefix| gateway.annotation(&format!("{prefix}{name}")));
-        let targets = match annotation("target") {
-            Some(list) => Vec::from_iter(list.split(',').map(str::trim)),
-            None => items(&gateway.status, "addresses").iter().map(|it| as_text(&it["value"])).collect(),
+        if annotation("controller").is_some_and(|controller| controller != "dns-controller") {
+            return Some(false);
+        }
+        let targets = match (&self.forced_targets, annotation("target")) {
+            (Some(forced), _) => Vec::from_iter(forced.iter().map(String::as_str)),
+            (None, Some(list)) => list.split(',').map(str::trim).collect(),
+            (None, None) => {
+                items(&gateway.status, "addresses").iter().map(|address| as_text(&address["value"])).collect()
+            }
         };
         let is_usable = |target: &&str| {
             allows_target(target, &self.nets, &self.excluded_nets)
                 && (self.types.is_empty() || self.types.contains(type_of(target)))
         };
-        annotation("controller").is_none_or(|it| it == "dns-controller")
-            && (targets.is_empty() || targets.iter().any(is_usable))
+        (!targets.is_empty()).then(|| targets.iter().any(is_usable))
     }
 }
 
@@ -187,7 +197,7 @@ impl<'a> PublishedHosts<'a> {
 
     /// Adds one host of a route.
     pub(super) fn add(&mut self, route: &Resource, host: &str) {
-        if self.publishers.as_ref().is_ok_and(Vec::is_empty) {
+        if self.publishers.as_ref().is_ok_and(Vec::is_empty) && !opt_out::opts_in(route) {
             return;
         }
         let verdict = self.hosts.entry(host.to_owned()).or_default();
@@ -220,38 +230,48 @@ impl<'a> PublishedHosts<'a> {
         !filter.filters.has_gateway_filter() && others.any(|other| children.of(other.key()).any(publishes))
     }
 
-    /// Keeps the other hosts out of DNS.
+    /// Returns true if a publisher is certainly one of this Gateway.
+    fn is_for_gateway(&self, name: &String, filter: &RouteFilter) -> bool {
+        self.gateway.annotation(DNS_PUBLISHER).is_some()
+            || filter.filters.has_gateway_filter()
+            || self.active.contains(name)
+    }
+
+    /// Keeps the other hosts out of DNS, and sets the rules for the Gateway's marks.
     pub(super) fn restrict(self, exposed: &mut Exposed) {
-        self.warn_of_hosts_without_target(exposed);
-        let is_left_out = |(host, verdict): &(&String, &Verdict)| {
-            !verdict.is_published
-                && !verdict.requested_by.contains(exposed.claimant(host).key.namespace.as_str())
-                && !exposed.without_dns.contains_key(*host)
-        };
-        let left_out = BTreeMap::from_iter(self.hosts.iter().filter(is_left_out));
+        let (mut opted_in, mut left_out) = (BTreeSet::new(), BTreeMap::new());
+        for (host, verdict) in &self.hosts {
+            if verdict.requested_by.contains(exposed.claimant(host).key.namespace.as_str()) {
+                opted_in.insert(host.clone());
+            } else if !verdict.is_published && !exposed.without_dns.contains_key(host) {
+                left_out.insert(host, verdict);
+            }
+        }
+        let mut deciding = self.publishers.clone().unwrap_or_default();
+        deciding
+            .retain(|(name, filter)| self.is_for_gateway(name, filter) || !self.is_meant_for_others(filter));
+        let is_dns_off = exposed.options.as_ref().is_some_and(|options| !options.manages_dns);
+        let rules = self.mark_rules(&deciding, !left_out.is_empty(), is_dns_off);
+        exposed.mark_rules = Some(Box::new(MarkRules { opted_in, ..rules }));
+
         let is_named = self.gateway.annotation(DNS_PUBLISHER).is_some();
         let warning = match &self.publishers {
             _ if left_out.is_empty() => return,
             Err(why) => Some(format!("the DNS records are left as they are, because {why}")),
+            Ok(_) if deciding.is_empty() => return,
             Ok(_) if is_named => None,
-            Ok(all) => {
-                let meant = all
-                    .iter()
-                    .filter(|(name, it)| self.active.contains(name) || !self.is_meant_for_others(it));
-                let names = Vec::from_iter(meant.map(|(name, _)| name.as_str())).join(",");
-                if names.is_empty() {
-                    return;
-                }
+            Ok(_) => {
+                let names = Vec::from_iter(deciding.iter().map(|(name, _)| name.as_str())).join(",");
                 Some(format!(
-                    "no DNS record is added for {}, which DNSPublisher {names} leaves out; to keep it that way, set annotation \
-                     {DNS_PUBLISHER} to \"{names}\"; to publish a host, set {DISABLE_DNS_MANAGEMENT} to \"false\" on its route",
+                    "no DNS record is added for {}, which DNSPublisher {names} leaves out; to publish a host, set \
+                     {DISABLE_DNS_MANAGEMENT} to \"false\" on its route",
                     listed(&Vec::from_iter(left_out.keys().map(|host| (*host).clone())))
                 ))
             }
         };
         for (host, verdict) in left_out {
             // A new filter that selects nothing may have a typo.
-            let is_withdrawn = self.publishers.iter().flatten().any(|(name, filter)| {
+            let is_withdrawn = deciding.iter().any(|(name, filter)| {
                 verdict.withdrawn_by.contains(*name) && (filter.is_confirmed || self.active.contains(name))
             });
             let how = if is_named && is_withdrawn { OptOut::Own } else { OptOut::Foreign };
@@ -262,21 +282,46 @@ impl<'a> PublishedHosts<'a> {
         }
     }
 
-    /// Before DNS management is turned on, names the hosts that have no record only because no publisher has a target for the
-    /// Gateway. Its tunnel is a target of its own, so that will not hold them back.
-    fn warn_of_hosts_without_target(&self, exposed: &mut Exposed) {
-        let Ok(publishers) = &self.publishers else { return };
-        let selected = self.hosts.iter().filter(|(_, verdict)| verdict.is_published);
-        let hosts = Vec::from_iter(selected.map(|(host, _)| host.clone()));
-        let manages_dns = exposed.options.as_ref().is_none_or(|options| options.manages_dns);
-        if manages_dns || hosts.is_empty() || publishers.iter().any(|(_, it)| it.has_target(self.gateway)) {
-            return;
+    /// `deciding` are the publishers whose filters apply to the Gateway.
+    fn mark_rules(
+        &self,
+        deciding: &[(&String, &RouteFilter)],
+        leaves_out: bool,
+        is_dns_off: bool,
+    ) -> MarkRules {
+        let mut rules = MarkRules::default();
+        if self.gateway.metadata.raw_annotation(DNS_PUBLISHER) == Some("") {
+            rules.removed.extend(Mark::ALL);
+            return rules;
         }
-        let warning = format!(
-            "no DNSPublisher gives {} a record, because of the Gateway's annotation controller, or the publisher's networks or \
-             record types; removing {DISABLE_DNS_MANAGEMENT} publishes them, so first set it on each route that must stay internal",
-            listed(&hosts)
-        );
-        exposed.notice(Advisory, Reason::RouteNotPublished, warning);
+        let Ok(selecting) = &self.publishers else {
+            // No host gets a record meanwhile, so the marks stay as they are.
+            return rules;
+        };
+        let certain = deciding.iter().filter(|(name, filter)| self.is_for_gateway(name, filter));
+        let has_targets = Vec::from_iter(certain.map(|(_, filter)| filter.has_target(self.gateway)));
+        let has_certain = !has_targets.is_empty();
+
+        if leaves_out && has_certain {
+            rules.added.insert(Mark::LeftOut);
+        }
+        if has_certain || (deciding.is_empty() && !selecting.is_empty()) {
+            rules.removed.insert(Mark::Unmatched);
+        } else if leaves_out && !deciding.is_empty() {
+            rules.added.insert(Mark::Unmatched);
+        }
+        if has_targets.contains(&Some(true)) {
+            rules.removed.insert(Mark::NoTarget);
+        } else if is_dns_off && has_certain && !has_targets.contains(&None) {
+            // With DNS management on, the tunnel is the target, so the publisher needs none.
+            rules.added.insert(Mark::NoTarget);
+        }
+
+        rules.blocking.insert(Mark::NoTarget);
+        if deciding.is_empty() {
+            rules.blocking.extend([Mark::LeftOut, Mark::Unmatched]);
+        }
+        rules.blocking.retain(|mark| !rules.removed.contains(mark));
+        rules
     }
 }

@@ -1,0 +1,191 @@
+//! Remembers the marks of published Gateways.
+//!
+//! The unit `GatewayMarker` stores them on the Lease. Each zone's reconcile lists them in the ownership registry, adds those
+//! of the owner's other clusters, and gives no new record to a host that they block.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use kinds::Key;
+use kinds::names::gateway::{GATEWAY_MARKS, PUBLISH_THROUGH};
+use serde::{Deserialize, Serialize};
+use serde_json::Value;
+
+use super::Index;
+use crate::dns::host::is_wildcard;
+use crate::limits::MARKED_HOSTS_MAX;
+use crate::model::Projection;
+use crate::registry::Registry;
+use crate::routing::model::marks::Mark;
+use crate::routing::model::{Exposed, Moment, RouteState, Wakes};
+use crate::routing::source::gateway::objects::GATEWAY;
+
+/// What the Lease says about one Gateway.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+struct Marked {
+    marks: BTreeSet<Mark>,
+    /// Some of the hosts that it has had. A new Gateway with one of them is its successor.
+    hosts: BTreeSet<String>,
+    /// The Gateways that are not new: those that were published when it was marked, and the successors so far.
+    others: BTreeSet<String>,
+    /// Some of the hosts that the marks keep from getting a record, for `kflare status`.
+    blocked: BTreeSet<String>,
+}
+
+/// Returns the hosts that have no record because of a mark, given the annotation of the Lease.
+#[must_use]
+pub fn blocked_hosts(annotation: &str) -> BTreeSet<String> {
+    let all: BTreeMap<String, Marked> = serde_json::from_str(annotation).unwrap_or_default();
+    all.into_values().flat_map(|marked| marked.blocked).collect()
+}
+
+/// The marks of all Gateways.
+#[derive(Debug, Default)]
+pub(crate) struct GatewayMarks {
+    /// By `namespace/name`. `None` until the Lease has been read.
+    marked: Option<BTreeMap<String, Marked>>,
+    /// When each marked Gateway was found to be deleted.
+    deleted_at: BTreeMap<String, Moment>,
+}
+
+fn name_of(gateway: &Exposed) -> String {
+    gateway.route.key.key().to_string()
+}
+
+/// The hosts of a Gateway, with those of the routes that its controller has yet to accept.
+fn hosts_of(gateway: &Exposed) -> impl Iterator<Item = &String> {
+    // Such a route may have the wildcard of a listener, which unrelated Gateways have too.
+    let awaited = gateway.awaited_hosts.iter().filter(|host| !is_wildcard(host));
+    gateway.hosts.iter().flatten().chain(awaited)
+}
+
+impl GatewayMarks {
+    pub(crate) const fn is_loaded(&self) -> bool {
+        self.marked.is_some()
+    }
+
+    pub(crate) fn is_empty(&self) -> bool {
+        self.marked.as_ref().is_some_and(BTreeMap::is_empty)
+    }
+
+    /// Reads the annotations of the Lease, the first time. After that, the marks in memory are the newer ones.
+    pub(crate) fn load(&mut self, annotations: &Value) -> Result<(), String> {
+        if self.marked.is_none() {
+            let text = annotations[GATEWAY_MARKS].as_str().unwrap_or("{}");
+            let marked = serde_json::from_str(text).map_err(|error| {
+                format!(
+                    "annotation {GATEWAY_MARKS} of kflare's Lease is malformed: {error}; correct or remove it"
+                )
+            })?;
+            self.marked = Some(marked);
+        }
+        Ok(())
+    }
+
+    /// The value for the Lease.
+    pub(crate) fn annotation(&self) -> Option<String> {
+        if self.is_empty() { None } else { serde_json::to_string(self.marked.as_ref()?).ok() }
+    }
+
+    pub(crate) fn of(&self, gateway: &Key) -> BTreeSet<Mark> {
+        let marked = self.marked.as_ref().and_then(|marked| marked.get(&gateway.to_string()));
+        marked.map(|marked| marked.marks.clone()).unwrap_or_default()
+    }
+}
+
+impl Index {
+    /// Notes the blocked hosts of a Gateway, and those by which its successor is recognized. If not all of these fit, those
+    /// without a record come first.
+    pub(crate) fn note_marked_hosts(&mut self, gateway: &Exposed) {
+        let Some(marked) = self.marks.marked.as_mut().and_then(|marked| marked.get_mut(&name_of(gateway)))
+        else {
+            return;
+        };
+        let still_there = hosts_of(gateway).filter(|host| marked.hosts.contains(*host));
+        let mut hosts = BTreeSet::new();
+        for host in
+            gateway.without_dns.keys().chain(still_there).chain(hosts_of(gateway)).chain(&marked.hosts)
+        {
+            if hosts.len() == MARKED_HOSTS_MAX {
+                break;
+            }
+            hosts.insert(host.clone());
+        }
+        marked.hosts = hosts;
+
+        // After a start, the stored hosts count until every zone has been reconciled.
+        let is_known = !self.records.is_empty() && self.records.values().all(|last| last.at.is_some());
+        let is_blocked = |host: &&String| {
+            self.records.values().any(|last| last.marked.contains(*host))
+                || (!is_known && marked.blocked.contains(*host))
+        };
+        marked.blocked = hosts_of(gateway).filter(is_blocked).take(MARKED_HOSTS_MAX).cloned().collect();
+    }
+
+    /// Gives a published Gateway the marks of its publishers, of the Gateway that it replaces and of the owner's clusters.
+    pub(crate) fn update_marks(&mut self, gateway: &Exposed, registry: Option<&Registry>, wakes: &mut Wakes) {
+        let (Some(rules), Some(all)) = (&gateway.mark_rules, &mut self.marks.marked) else { return };
+        if gateway.standing == RouteState::Going {
+            return;
+        }
+        let (name, key) = (name_of(gateway), gateway.route.key.key());
+        let before = all.get(&name).map(|marked| marked.marks.clone()).unwrap_or_default();
+        let mut marks = &before | &rules.added;
+        for (other, marked) in all.iter_mut() {
+            let is_new = *other != name && !marked.others.contains(&name);
+            if is_new && hosts_of(gateway).any(|host| marked.hosts.contains(host)) {
+                marks.extend(&marked.marks);
+                marked.others.insert(name.clone());
+            }
+        }
+        if let Some(registry) = registry {
+            let is_listed =
+                |mark: &Mark| registry.is_listed_by_owner(registry.gateway_mark(&key, mark.name()));
+            marks.extend(Mark::ALL.into_iter().filter(is_listed));
+        }
+        marks.retain(|mark| !rules.removed.contains(mark));
+        if marks == before {
+            return;
+        }
+        if marks.is_empty() {
+            all.remove(&name);
+        } else {
+            let published =
+                self.topology.all(GATEWAY).filter(|other| other.annotation(PUBLISH_THROUGH).is_some());
+            let others =
+                published.map(|other| other.key().to_string()).filter(|other| *other != name).collect();
+            all.entry(name).or_insert(Marked { others, ..Marked::default() }).marks = marks;
+        }
+        self.wake_marker(wakes);
+        if self.has_registry && !self.is_preview() {
+            self.zones.keys().for_each(|account| self.wake_records(account, wakes));
+        }
+    }
+
+    /// Forgets the Gateways that have been deleted for longer than a rename may take. Returns when the next one is due.
+    pub(crate) fn forget_deleted_gateways(&mut self, now: Moment) -> Option<Moment> {
+        let existing =
+            BTreeSet::from_iter(self.topology.all(GATEWAY).map(|gateway| gateway.key().to_string()));
+        let earlier = std::mem::take(&mut self.marks.deleted_at);
+        let GatewayMarks { marked, deleted_at } = &mut self.marks;
+        marked.as_mut()?.retain(|name, marked| {
+            marked.others.retain(|other| existing.contains(other));
+            if existing.contains(name) {
+                return true;
+            }
+            let since = earlier.get(name).copied().unwrap_or(now);
+            let is_kept = now < since + self.rename_grace;
+            if is_kept {
+                deleted_at.insert(name.clone(), since);
+            }
+            is_kept
+        });
+        deleted_at.values().min().map(|since| *since + self.rename_grace)
+    }
+
+    pub(crate) fn wake_marker(&self, wakes: &mut Wakes) {
+        if self.watches(GATEWAY) && !self.is_preview() {
+            wakes.push(Projection::GatewayMarker.member(Key::new("", self.config.lease)));
+        }
+    }
+}
