@@ -1,5 +1,7 @@
 //! Collects the warnings about a resource whose reconcile has succeeded.
 
+use std::borrow::Cow;
+
 use kinds::{Reason, names};
 use serde_json::Value;
 
@@ -10,10 +12,10 @@ use crate::shape;
 /// Returns the warnings for the Ready message of a member that is in sync, apart from these `stored` forms.
 pub(crate) fn of(snapshot: &Snapshot, member: &Member, stored: &[FieldDiff]) -> Option<String> {
     let live = member.live.seen().unwrap_or(&Value::Null);
-    let remark =
-        (member.kind.hooks.messages.remark)(&member.object.spec, live, &context::found_parents(member))
-            .or_else(|| (shape::of(member.kind).remark)(snapshot, member))
-            .or_else(|| registration::remark(member));
+    let spec = followed::spec(member).unwrap_or(Cow::Borrowed(&member.object.spec));
+    let remark = (member.kind.hooks.messages.remark)(&spec, live, &context::found_parents(member))
+        .or_else(|| (shape::of(member.kind).remark)(snapshot, member))
+        .or_else(|| registration::remark(member));
     let all = [
         remark,
         waits_for(member),

@@ -1,6 +1,7 @@
 //! Finds the records that this cluster's DNSPublishers have, for the other writers.
 
 use kinds::Resource;
+use kinds::hooks::dns_record::coexistence::ADDRESS_TYPES;
 use kinds::hooks::domain_name::is_below;
 use kinds::json::{as_text, items};
 use kinds::names::routing::PUBLISHER_KIND;
@@ -58,7 +59,7 @@ impl Publishers {
         for (publisher, settings) in
             self.0.iter().filter(|(publisher, _)| includes(publisher, &zone.zone.id, host))
         {
-            for kind in ["A", "AAAA", "CNAME"] {
+            for kind in ADDRESS_TYPES {
                 let own =
                     zone.txts_of(settings, host, kind).into_iter().filter(|txt| txt.owner == settings.owner);
                 found.extend(own.map(|txt| (txt, publisher)));

@@ -4,6 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use cf_api::items::Items;
 use jiff::Timestamp;
+use kinds::hooks::dns_record::coexistence::excludes;
+pub(crate) use kinds::hooks::dns_record::coexistence::is_address;
 use kinds::hooks::domain_name::canonical;
 use kinds::names::routing::{RECORD_KIND, TUNNEL_DOMAIN};
 use serde::{Deserialize, Deserializer};
@@ -113,14 +115,11 @@ impl LiveRecord {
     }
 }
 
-/// Whether records of this type decide where a host's requests go.
-pub(crate) fn is_address(kind: &str) -> bool {
-    ["A", "AAAA", "CNAME"].contains(&kind)
-}
-
-/// Returns true if records of two types cannot share a name, or would share its requests.
+/// Returns true if a record of one type takes the place of a record of the other, so that only one writer can have them.
+///
+/// A delegation excludes other records too, but it never replaces them and they never replace it.
 pub(crate) fn collide(one: &str, other: &str) -> bool {
-    one == other || (is_address(one) && is_address(other) && [one, other].contains(&"CNAME"))
+    one == other || (![one, other].contains(&"NS") && excludes(one, other, false))
 }
 
 /// Parses one record, given the claims of DNSRecords by ID.

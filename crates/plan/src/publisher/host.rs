@@ -113,7 +113,7 @@ impl<'s> HostPlanner<'_, 's> {
             }
             return PlannedHost { plan, source, is_moving: false, is_adopting };
         }
-        let winners = winners(self.host, self.requesters, self.txt, problems);
+        let winners = winners(self.host, self.requesters, self.txt, self.live, problems);
         let source = winners.values().next().map(|pool| pool.source).or(self.protector);
         let mut planned = PlannedHost { plan, source, is_moving: self.changes_namespace(), is_adopting };
         if let Err(refusal) = self.decide(&winners, &mut planned.plan, problems) {

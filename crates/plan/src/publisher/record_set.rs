@@ -1,6 +1,7 @@
 //! Plans the records of one name and type, and their TXT record.
 
 use kinds::Reason;
+use kinds::hooks::dns_record::coexistence::excludes;
 use kinds::hooks::domain_name::is_below;
 use kinds::limits::dns_comment;
 use kinds::names::gateway::ADOPT_HOSTS;
@@ -14,7 +15,7 @@ use super::targets::has_target;
 use crate::dns::external_dns::resource;
 use crate::dns::permit::Permit;
 use crate::dns::published::{Fact, PublishedRecords};
-use crate::dns::{DesiredRecord, LiveRecord, RecordWrite, Refusal, ZoneInfo, collide, host};
+use crate::dns::{DesiredRecord, LiveRecord, RecordWrite, Refusal, ZoneInfo, host};
 use crate::model::host_proof::{HostProof, Ownership};
 use crate::model::published::Problem;
 use crate::routing::model::comment::truncated;
@@ -95,7 +96,7 @@ impl SetPlanner<'_> {
     fn added_in_the_way(&self) -> Option<&LiveRecord> {
         let (host, kind) = (&*self.set.host, self.set.kind);
         self.live.records(host).iter().copied().find(|record| {
-            let excludes_set = collide(&record.kind, kind) && (kind == "CNAME" || record.kind == "CNAME");
+            let excludes_set = excludes(&record.kind, kind, host == self.zone.zone.name);
             excludes_set && !self.is_own(record) && self.live.own_txt(host, &record.kind).is_some()
         })
     }

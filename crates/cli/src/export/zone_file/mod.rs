@@ -12,6 +12,7 @@ use std::path::Path;
 use std::rc::Rc;
 
 use anyhow::Context;
+use kinds::hooks::dns_record::coexistence::excludes;
 use kinds::hooks::domain_name;
 use plan::shape::inventory::ObjectList;
 use serde_json::{Value, json};
@@ -118,11 +119,12 @@ fn check_together(records: &[Record], zone: &str, lines: &mut Lines) -> Vec<Stri
         }
         let name = record.name.to_ascii_lowercase();
         let note = match record.record_type.as_str() {
-            "NS" | "DS" => continue,
-            _ if delegated.contains(&name) => {
+            kind if delegated.contains(&name) && excludes(kind, "NS", name == zone) => {
                 "Cloudflare refuses the record in {} beside NS records of the same name; remove it"
             }
-            "A" | "AAAA" if aliases.contains(&name) => {
+            // The NS records stay, and a second CNAME is reported as a repeat.
+            "NS" | "CNAME" => continue,
+            kind if aliases.contains(&name) && excludes(kind, "CNAME", name == zone) => {
                 "Cloudflare refuses the address in {} beside a CNAME of the same name; remove one of them"
             }
             "DNSKEY" if name == zone => {

@@ -5,6 +5,7 @@
 mod address;
 mod body;
 mod canonical;
+pub mod coexistence;
 mod encoding;
 mod export;
 mod layout;
@@ -62,7 +63,7 @@ pub static HOOKS: Hooks = hooks! {
     tenancy {
         host,
         dns_name: |record| {
-            Some((record["name"].as_str()?, ["A", "AAAA", "CNAME"].contains(&record["type"].as_str()?)))
+            Some((record["name"].as_str()?, coexistence::is_address(record["type"].as_str()?)))
         },
         excludes,
         private_origin: address::private_origin,
@@ -172,7 +173,7 @@ fn host(record: &Value, zone: &Resource) -> Option<String> {
 
 /// Only addresses get requests, and names such as those of DKIM keys do not.
 fn serves(record: &Resource, zone: &Resource) -> Vec<String> {
-    let is_address = ["A", "AAAA", "CNAME"].contains(&json::text(&record.spec, "type"));
+    let is_address = coexistence::is_address(json::text(&record.spec, "type"));
     let written =
         || record.status_str("/name").or(record.spec_str("/name")).map(super::domain_name::canonical);
     let name = host(&record.spec, zone).or_else(written).filter(|_| is_address);
@@ -183,22 +184,20 @@ fn serves(record: &Resource, zone: &Resource) -> Vec<String> {
 fn unproxied_tunnel(spec: &Value) -> Option<String> {
     let is_to_tunnel = || target::canonical(json::text(spec, "content")).ends_with(body::TUNNEL_HOSTS);
     (spec["type"] == "CNAME" && spec["proxied"] != true && is_to_tunnel()).then(|| {
-        "spec.content is a tunnel's address, which answers only through Cloudflare's proxy; set spec.proxied to true, \
-         or use spec.tunnelRef"
-            .to_owned()
+        let content = if spec["contentFrom"].is_object() { "the value of spec.contentFrom" } else { "spec.content" };
+        format!(
+            "{content} is a tunnel's address, which answers only through Cloudflare's proxy; set spec.proxied to true, \
+             or use spec.tunnelRef"
+        )
     })
 }
 
-/// A CNAME cannot share its name with an address, and a delegated name has nothing but NS and DS records.
+/// Two CNAMEs of one name have the same key, so they are reported as duplicates instead.
 fn excludes(one: &Value, other: &Value, zone: &Resource) -> bool {
     let is_apex =
         zone.spec_str("/name").is_some_and(|zone| one["name"] == super::domain_name::canonical(zone));
     let [one, other] = [one, other].map(|record| json::text(record, "type"));
-    [(one, other), (other, one)].into_iter().any(|types| match types {
-        ("CNAME", "A" | "AAAA") => true,
-        ("NS", other) => !is_apex && !matches!(other, "NS" | "DS"),
-        _ => false,
-    })
+    one != other && coexistence::excludes(one, other, is_apex)
 }
 
 fn title(canonical: &Value) -> Option<String> {

@@ -70,7 +70,7 @@ impl Index {
         let record = cache.get(record.kind, &record.key);
         let record = record.found()?;
         let name = in_zone(record.spec_str("/name")?, &self.zone(zone)?.1.zone.name).ok()?;
-        let is_address = matches!(record.spec_str("/type"), Some("A" | "AAAA" | "CNAME"));
+        let is_address = record.spec_str("/type").is_some_and(crate::dns::is_address);
         let adopts = |write: &RecordWrite| match write {
             RecordWrite::Update { id, .. } | RecordWrite::Delete { id, .. } => {
                 record.metadata.annotations.get(ADOPT_ID) == Some(id)
