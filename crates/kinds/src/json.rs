@@ -4,6 +4,31 @@ use std::collections::BTreeSet;
 
 use serde_json::{Map, Value};
 
+/// Says what is wrong with a text that is not JSON, and how to fix it. It quotes nothing, because the text may be secret.
+#[must_use]
+pub fn syntax_problem(text: &str, error: &serde_json::Error) -> String {
+    if text.trim().is_empty() {
+        return "it is empty; write a value".to_owned();
+    }
+    if error.is_eof() {
+        return "it ends too early; close each quote and bracket".to_owned();
+    }
+    let line_start: usize =
+        text.split_inclusive('\n').take(error.line().saturating_sub(1)).map(str::len).sum();
+    let (before, rest) =
+        text.split_at_checked(line_start + error.column().saturating_sub(1)).unwrap_or_default();
+    let character = rest.chars().next().unwrap_or_default();
+    let what = match character {
+        '}' | ']' if before.trim_end().ends_with(',') => "a bracket after a comma; remove the comma",
+        '\'' => "a single quote; use double quotes",
+        '/' | '#' => "a comment; remove it",
+        _ => crate::spelling::lookalike(character)
+            .unwrap_or("something unexpected; check the double quotes, commas and brackets"),
+    };
+    let column = before.chars().rev().take_while(|character| *character != '\n').count() + 1;
+    format!("column {column} has {what}")
+}
+
 /// Returns a field unless it is absent or null.
 pub(crate) fn present<'v>(object: &'v Value, member: &str) -> Option<&'v Value> {
     object.get(member).filter(|value| !value.is_null())

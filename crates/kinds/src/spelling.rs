@@ -19,6 +19,20 @@ pub fn nearest<'n>(word: &str, names: impl IntoIterator<Item = &'n str>) -> Opti
     begun.next().filter(|_| begun.next().is_none())
 }
 
+/// Names a character that looks like one of the syntax, or like nothing. Chat programs and word processors insert them.
+#[must_use]
+pub const fn lookalike(character: char) -> Option<&'static str> {
+    match character {
+        '\u{a0}' | '\u{202f}' => Some("a no-break space; replace it with a normal space"),
+        '\u{2000}'..='\u{200a}' | '\u{3000}' => Some("a typographic space; replace it with a normal space"),
+        '\u{ad}' | '\u{200b}' | '\u{200e}' | '\u{200f}' | '\u{2060}' | '\u{feff}' => {
+            Some("an invisible character; remove it")
+        }
+        '\u{2018}'..='\u{201f}' => Some("a typographic quote; replace it with a straight one"),
+        _ => None,
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

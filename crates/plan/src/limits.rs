@@ -319,3 +319,6 @@ pub const PUBLISHED_HASHES_MAX: usize = 100_000;
 /// How often a DNSPublisher writes the same records to a status that does not get them. A failed write is retried, but an
 /// older CRD drops the field every time.
 pub(crate) const UNSTORED_WRITES_MAX: u8 = 3;
+
+/// How often a YAML text is parsed again to tolerate a slip that Go's parser accepts. Each time costs a whole parse.
+pub(crate) const YAML_RESPELLINGS_MAX: usize = 100;

@@ -36,7 +36,7 @@ pub(crate) fn split(text: &str) -> Result<Vec<Part<'_>>, SyntaxError> {
         match stream.next() {
             None => return Ok(parts),
             Some(Err(error)) => {
-                return Err(SyntaxError { values: parts.len(), fault: fault(&error, "invalid JSON: ") });
+                return Err(SyntaxError { values: parts.len(), fault: fault(text, &error) });
             }
             Some(Ok(IgnoredAny)) => {
                 let read = text.get(before..stream.byte_offset()).unwrap_or_default();
@@ -53,14 +53,19 @@ pub(crate) fn split(text: &str) -> Result<Vec<Part<'_>>, SyntaxError> {
 pub(super) fn parse(text: &str, budget: &mut Budget) -> Result<Parsed, LineMessage> {
     let state = RefCell::new((budget, Vec::new()));
     let value = Bounded { state: &state, depth: 0 }.deserialize(&mut Deserializer::from_str(text));
-    Ok((value.map_err(|error| fault(&error, ""))?, state.into_inner().1))
+    Ok((value.map_err(|error| fault(text, &error))?, state.into_inner().1))
 }
 
 /// Converts a parser error. The position is removed from the message, because the caller reports the line in the file.
-fn fault(error: &serde_json::Error, before: &str) -> LineMessage {
-    let text = error.to_string();
-    let said = text.rsplit_once(" at line ").map_or(text.as_str(), |(said, _)| said);
-    LineMessage { line: Some(error.line()).filter(|line| *line > 0), said: format!("{before}{said}") }
+fn fault(text: &str, error: &serde_json::Error) -> LineMessage {
+    let said = if error.is_data() {
+        // This is the message of an exceeded budget.
+        let message = error.to_string();
+        message.rsplit_once(" at line ").map_or(message.as_str(), |(said, _)| said).to_owned()
+    } else {
+        format!("invalid JSON: {}", kinds::json::syntax_problem(text, error))
+    };
+    LineMessage { line: Some(error.line()).filter(|line| *line > 0), said }
 }
 
 /// Deserializes a value while enforcing the size and depth limits.
@@ -162,7 +167,7 @@ mod tests {
     fn a_fault_knows_what_stands_before_it() {
         let broken = split("{\"a\": 1}\n{\"b\": [2}\n").unwrap_err();
         assert_eq!((broken.values, broken.fault.line), (1, Some(2)));
-        assert_eq!(broken.fault.said, "invalid JSON: expected `,` or `]`");
+        assert!(broken.fault.said.ends_with("check the double quotes, commas and brackets"), "{broken:?}");
     }
 
     #[test]

@@ -163,11 +163,11 @@ fn broken_json_is_told_as_json() {
     let said = |text: &str| parse("a.json", text).unwrap_err().to_string();
     assert_eq!(
         said("{\"kind\": \"x\",\n\"metadata\": [1}\n"),
-        "a.json: document 1 (line 2): invalid JSON: expected `,` or `]`"
+        "a.json: document 1 (line 2): invalid JSON: column 15 has something unexpected; check the double quotes, commas and brackets"
     );
     let later =
         said("{\"apiVersion\": \"v1\", \"kind\": \"x\", \"metadata\": {\"name\": \"a\"}}\n{\"kind\": }\n");
-    assert!(later.ends_with("(line 2): invalid JSON: expected value"), "{later}");
+    assert!(later.contains("(line 2): invalid JSON: column 10 has something unexpected"), "{later}");
 }
 
 #[test]

@@ -5,6 +5,7 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 use base64::Engine as _;
+use plan::model::yaml::{Mistake, respelled, syntax_mistake};
 use serde_json::{Map, Value};
 use serde_saphyr::granit_parser::{ErrorKind, Event, Parser, ScalarStyle, ScanError, StrInput, Tag};
 
@@ -12,9 +13,8 @@ use super::budget::{Budget, Exceeded};
 use super::scalar;
 use crate::output::terminal;
 
-/// The maximum lengths of a quoted key or value and of a parser message. All can contain arbitrary user input.
+/// The maximum length of a quoted key or value, which can contain arbitrary user input.
 const QUOTED_CHARACTERS: usize = 80;
-const MESSAGE_CHARACTERS: usize = 500;
 
 /// The memory that a value or key takes in addition to its text, roughly.
 const NODE_BYTES: usize = 64;
@@ -50,25 +50,7 @@ pub(super) fn parse(text: &str, budget: &mut Budget) -> Result<Parsed, LineMessa
             }
         };
         let again = respelled(&text, &error).filter(|it| budget.may_reread(it.len()));
-        text = again
-            .ok_or_else(|| LineMessage { line: Some(error.marker().line()), said: syntax(&error) })?
-            .into();
-    }
-}
-
-/// Corrects the place of an error that kubectl tolerates: a comment without a space before it, or the escape `\'`.
-fn respelled(text: &str, error: &ScanError) -> Option<String> {
-    let (before, rest) = text.split_at_checked(error.marker().byte_offset()?)?;
-    match error.kind() {
-        ErrorKind::CommentNotSeparated if rest.starts_with('#') && !before.ends_with(' ') => {
-            Some(format!("{before} {rest}"))
-        }
-        // If another escape is at fault, the error remains, whatever this replaces.
-        ErrorKind::UnknownQuotedScalarEscape => {
-            let at = rest.replace(r"\\", "  ").find(r"\'")?;
-            Some([before, &rest[..at], &rest[at + 1..]].concat())
-        }
-        _ => None,
+        text = again.ok_or_else(|| syntax(&text, &error))?.into();
     }
 }
 
@@ -257,16 +239,14 @@ pub(super) fn lines_of_items(text: &str) -> Vec<usize> {
     lines
 }
 
-/// Rewrites a parser error for users.
-fn syntax(error: &ScanError) -> String {
-    match error.kind() {
-        ErrorKind::UnknownAnchor => {
-            "an alias (*) refers to an undefined anchor (&): define the anchor first, or quote text that starts with *"
-                .to_owned()
-        }
+/// Explains a parser error.
+fn syntax(text: &str, error: &ScanError) -> LineMessage {
+    let Mistake { line, problem } = syntax_mistake(text, error);
+    let said = match error.kind() {
         ErrorKind::RecursionLimitExceeded => Exceeded::Depth.to_string(),
-        _ => terminal::cut(&terminal::escaped(&format!("invalid YAML: {}", error.info())), MESSAGE_CHARACTERS).into_owned(),
-    }
+        _ => format!("invalid YAML: {problem}"),
+    };
+    LineMessage { line: Some(line), said }
 }
 
 fn quoted(text: &str) -> String {

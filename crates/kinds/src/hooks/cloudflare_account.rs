@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use ipnet::IpNet;
 use serde_json::{Value, json};
 
 use super::hooks;
@@ -12,7 +13,7 @@ use crate::table::{self, Hooks, Parents, SpecError};
 pub static HOOKS: Hooks = hooks! {
     Hooks::NONE;
     conversion { body, canonical, key, loose_key: key }
-    messages { remark: |spec, _, _| misspelled_grant(spec) }
+    messages { remark: |spec, _, _| remark(spec) }
 };
 
 /// The length of every Cloudflare account ID.
@@ -36,6 +37,24 @@ fn canonical(wire: &Value, _parents: &Parents<'_>) -> Value {
 
 fn key(canonical: &Value) -> BTreeMap<&'static str, String> {
     BTreeMap::from([("id", json::text(canonical, "id").to_owned())])
+}
+
+fn remark(spec: &Value) -> Option<String> {
+    misspelled_grant(spec)
+        .into_iter()
+        .chain(invalid_network(spec))
+        .reduce(|one, other| format!("{one}; {other}"))
+}
+
+/// Warns of a granted network that has the form of one, but that no route can be in.
+fn invalid_network(spec: &Value) -> Option<String> {
+    json::items(spec, "networkGrants").iter().enumerate().find_map(|(index, grant)| {
+        let mut networks = json::items(grant, "networks").iter().map(json::as_text);
+        let invalid = networks.find(|network| network.parse::<IpNet>().is_err())?;
+        Some(format!(
+            "spec.networkGrants[{index}].networks: {invalid:?} is no network, so it grants nothing; write it like 10.1.0.0/16"
+        ))
+    })
 }
 
 /// Warns of a granted permission that no token can ever match.

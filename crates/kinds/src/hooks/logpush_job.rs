@@ -82,7 +82,10 @@ fn preserve(body: &mut Value, job: &Value) {
 fn refused(job: &Value, _: &Parents<'_>) -> Option<SpecError> {
     let filter = Some(text(job, "filter")).filter(|filter| !filter.is_empty())?;
     let error = serde_json::from_str::<Value>(filter).err()?;
-    Some(invalid("filter", format!("is not JSON ({error}); correct it")))
+    Some(invalid(
+        "filter",
+        format!("is not JSON: line {}: {}", error.line(), crate::json::syntax_problem(filter, &error)),
+    ))
 }
 
 fn uncreatable(body: &Value) -> Option<SpecError> {

@@ -149,8 +149,13 @@ impl Customization {
         if text.len() > BYTES_MAX {
             return Err(CustomizationError::TooLong);
         }
-        let value: Value =
-            serde_json::from_str(text).map_err(|error| CustomizationError::NotJson(error.to_string()))?;
+        let value: Value = serde_json::from_str(text).map_err(|error| {
+            CustomizationError::NotJson(format!(
+                "line {}: {}",
+                error.line(),
+                kinds::json::syntax_problem(text, &error)
+            ))
+        })?;
         let Value::Object(map) = value else { return Err(CustomizationError::NotAnObject) };
         let mut fields = Vec::new();
         for (name, value) in map {

@@ -2,9 +2,10 @@
 
 use std::borrow::Cow;
 
+use kinds::hooks::domain_name;
 use kinds::json::as_text;
 use kinds::table::Source;
-use kinds::{Reason, names};
+use kinds::{Reason, Resource, names};
 use serde_json::Value;
 
 use super::difference::remove;
@@ -22,6 +23,9 @@ pub const CONTENT: &str = "content";
 /// The spec field that leaves the content to another updater.
 pub(crate) const IGNORES_CONTENT: &str = "ignoreContentChanges";
 
+/// What jq, Python, JavaScript and Go's templates print for a missing value.
+const NO_VALUE: [&str; 5] = ["null", "None", "undefined", "<nil>", "<no value>"];
+
 /// Returns the member's spec, with the content of its source if it has one.
 pub(crate) fn spec(member: &Member) -> Result<Cow<'_, Value>, Hold> {
     let mut spec = Cow::Borrowed(&member.object.spec);
@@ -37,6 +41,16 @@ pub fn with_placeholder(spec: &Value) -> Cow<'_, Value> {
     let mut spec = Cow::Borrowed(spec);
     if spec.get(CONTENT_FROM).is_some() {
         spec.to_mut()[CONTENT] = placeholder(as_text(&spec["type"])).into();
+    }
+    spec
+}
+
+/// Returns a resource's spec, with the content of its source if its status shows that.
+#[must_use]
+pub fn with_shown_content(object: &Resource) -> Cow<'_, Value> {
+    let mut spec = Cow::Borrowed(&object.spec);
+    if spec.get(CONTENT_FROM).is_some() && object.status[CONTENT].is_string() {
+        spec.to_mut()[CONTENT] = object.status[CONTENT].clone();
     }
     spec
 }
@@ -91,8 +105,29 @@ pub(crate) fn content(member: &Member) -> Result<Option<String>, Hold> {
                 let why = format!("key {key:?} of the {} has no text; give it a value", source.name());
                 return Err(unavailable(&why));
             }
+            if let Some(why) = implausible(as_text(&member.object.spec["type"]), text) {
+                return Err(unavailable(&format!("key {key:?} of the {} {why}", source.name())));
+            }
             Ok(Some(text.to_owned()))
         }
+    }
+}
+
+/// Says why a value that is valid for a record type is more likely a mistake, such as the output of a failed job. The
+/// text follows the name of the value's place, and does not quote the value, which may be secret.
+pub(crate) fn implausible(record_type: &str, value: &str) -> Option<&'static str> {
+    let is_one_word = !value.trim_end_matches('.').contains('.') && domain_name::parse(value).is_ok();
+    match record_type {
+        "TXT" if NO_VALUE.contains(&value) => Some(
+            "is what a program prints for a missing value; check what writes it, or put it in double quotes",
+        ),
+        // Some domains say in this way that they accept no mail.
+        "MX" if value.trim_end_matches('.') == "localhost" => None,
+        // `@` is the zone's own name.
+        "CNAME" | "MX" | "NS" | "PTR" | "SRV" if is_one_word && value != "@" => {
+            Some("is a word without a domain; write a full hostname, such as lb.example.com")
+        }
+        _ => None,
     }
 }
 

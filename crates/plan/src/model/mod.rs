@@ -46,6 +46,7 @@ pub(crate) mod tunnel_names;
 pub mod unit;
 pub mod verdict;
 pub mod version;
+pub mod yaml;
 
 pub use self::act::{
     Act, CredId, Decision, FieldDiff, HIDDEN, Outcome, Part, Patch, Proof, Reply, Request, Target, Verb,

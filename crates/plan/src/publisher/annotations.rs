@@ -11,10 +11,12 @@ use super::settings::Settings;
 use super::source::RecordSet;
 use super::sources::DNS_ENDPOINT;
 use crate::model::selector;
+use crate::protective;
 use crate::routing::model::SERVICE;
 use crate::routing::source::gateway::objects::{GATEWAY, HTTP_ROUTE};
 use crate::routing::source::gateway::opt_out;
 use crate::routing::source::ingress::INGRESS;
+use crate::unknown_annotation::UnknownAnnotation;
 
 /// The annotations, without their prefix, that set something on each record. A DNSEndpoint has them in `providerSpecific`.
 pub(super) const ATTRIBUTES: [&str; 3] =
@@ -116,17 +118,69 @@ fn seconds(ttl: &str) -> Result<u64, String> {
     seconds.ok_or_else(|| format!("ttl is {ttl:?}; use seconds or a duration, such as 300 or 5m"))
 }
 
+/// Returns the annotation's name if its prefix is one typo away from that of external-dns. A prefix that differs more
+/// may be another instance's, such as `internal-dns.kubernetes.io/`.
+fn after_misspelled_prefix(key: &str) -> Option<&str> {
+    let (prefix, name) = key.split_at(key.find('/')? + 1);
+    let is_near =
+        |known: &&str| known.len().abs_diff(prefix.len()) <= 1 && strsim::osa_distance(prefix, known) == 1;
+    PREFIXES.iter().any(is_near).then_some(name)
+}
+
+/// Returns true if an annotation has a prefix of external-dns, or a misspelling of one.
+pub(super) fn is_of_external_dns(key: &str) -> bool {
+    without_prefix(key).or_else(|| after_misspelled_prefix(key)).is_some()
+}
+
+/// The annotations of external-dns, without their prefix, that decide which records an object has.
+fn deciding() -> impl Iterator<Item = &'static str> {
+    COMMON.into_iter().chain(ATTRIBUTES).chain(["target"])
+}
+
 /// Describes an annotation that is one typo away from a known one. Ignoring it could delete a record or expose an origin.
 pub(super) fn misspelling(kind: &str, object: &Resource) -> Option<String> {
+    // The others would have no effect on a Gateway even if they were spelled correctly.
+    let relevant = || deciding().filter(|name| kind != GATEWAY.kind || is_read(kind, name));
     object.metadata.annotations.keys().find_map(|key| {
-        let name = without_prefix(key)?;
-        let mut known = COMMON.into_iter().chain(ATTRIBUTES).chain(["target"]);
-        let meant = known.find(|known| strsim::osa_distance(name, known) == 1)?;
-        // The others would have no effect on a Gateway even if they were spelled correctly.
-        if kind == GATEWAY.kind && !is_read(kind, meant) {
+        let meant = if let Some(name) = without_prefix(key) {
+            relevant().find(|known| strsim::osa_distance(name, known) == 1)?.to_owned()
+        } else if let Some(name) = after_misspelled_prefix(key) {
+            let name = relevant().find(|known| *known == name && get(object, known).is_none())?;
+            format!("{}{name}", PREFIXES[0])
+        } else if kind != GATEWAY.kind
+            && key.starts_with(names::GROUP)
+            && strsim::osa_distance(key, names::ACCESS) == 1
+        {
+            names::ACCESS.to_owned()
+        } else {
             return None;
-        }
+        };
         Some(format!("annotation {key} is unknown; did you mean {meant}?"))
+    })
+}
+
+/// Describes each annotation with kflare's prefix that kflare does not know.
+pub(super) fn unknown(object: &Resource) -> impl Iterator<Item = String> {
+    let lists = [
+        names::ANNOTATIONS,
+        names::ingress::STRRL_ANNOTATIONS,
+        names::ingress::OWN_ANNOTATIONS,
+        names::gateway::ANNOTATIONS,
+        // kflare sets these on the Service of its cloudflared.
+        &[names::APPLIED_HASH, names::TOKEN_HASH],
+    ];
+    object.metadata.annotations.keys().filter_map(move |key| {
+        let name = key.strip_prefix(names::GROUP)?.strip_prefix('/')?;
+        let unknown = UnknownAnnotation::check(key, lists.into_iter().flatten().copied())?;
+        if deciding().any(|known| known == name) {
+            return Some(format!(
+                "annotation {key} is unknown and has no effect (did you mean {}{name}?)",
+                PREFIXES[0]
+            ));
+        }
+        // A misspelled pause does have an effect.
+        let attempt = protective::attempts(&object.metadata).find(|attempt| attempt.key == *key);
+        Some(attempt.map_or_else(|| unknown.to_string(), |attempt| attempt.to_string()))
     })
 }
 

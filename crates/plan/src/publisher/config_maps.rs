@@ -3,14 +3,15 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use kinds::spelling::lookalike;
 use kinds::upload::Data;
 use kinds::{Key, Resource};
-use serde::Deserialize;
 use serde_json::Value;
 
 use super::settings::{KeyRef, Settings};
 use super::targets::{normalized, type_of};
-use crate::model::Lookup;
+use crate::model::yaml::{self, Booleans};
+use crate::model::{Lookup, followed};
 use crate::routing::model::{SERVICE, Watched};
 
 /// The kind ConfigMap. It is read by name, and only its metadata is watched.
@@ -19,12 +20,13 @@ pub const CONFIG_MAP: Watched = Watched { kind: "ConfigMap", plural: "ConfigMaps
 /// The fields of a record in a list. They have the names of Cloudflare's API, which Terraform's provider uses too.
 const FIELDS: [&str; 7] = ["name", "type", "content", "ttl", "proxied", "priority", "comment"];
 
+/// The fields that a template may leave empty, because their default changes neither a record's value nor its proxy.
+const MAY_BE_EMPTY: [&str; 3] = ["ttl", "priority", "comment"];
+
 /// One record of a list. Terraform writes every value of a map as a string, so each is kept as text.
-#[derive(Clone, Debug, Default, Deserialize)]
-#[serde(default)]
+#[derive(Clone, Debug)]
 pub(super) struct ListedRecord {
     pub(super) name: String,
-    #[serde(rename = "type")]
     pub(super) kind: String,
     pub(super) content: Option<String>,
     pub(super) ttl: Option<String>,
@@ -110,17 +112,14 @@ fn parse_value<T>(
     text.and_then(parse).map_err(|why| format!("key {key:?} of ConfigMap {object} is invalid: {why}"))
 }
 
-fn is_full_name(name: &str) -> bool {
-    name.trim_end_matches('.').contains('.')
-}
-
 fn parse_targets(text: &str) -> Result<Vec<String>, String> {
     let words = text.split(|c: char| c == ',' || c.is_whitespace()).filter(|word| !word.is_empty());
     let targets = Vec::from_iter(words.map(str::to_owned));
-    // A job that has failed may write a text such as `null`, which is a valid hostname.
     let is_valid = match targets.as_slice() {
         [] => false,
-        [only] if type_of(only) == "CNAME" => is_full_name(only) && normalized("CNAME", only).is_some(),
+        [only] if type_of(only) == "CNAME" => {
+            normalized("CNAME", only).is_some() && followed::implausible("CNAME", only).is_none()
+        }
         all => all.iter().all(|target| type_of(target) != "CNAME"),
     };
     if !is_valid {
@@ -130,15 +129,39 @@ fn parse_targets(text: &str) -> Result<Vec<String>, String> {
 }
 
 fn parse_records(text: &str) -> Result<Vec<ListedRecord>, String> {
-    let options = serde_saphyr::options! { with_snippet: false, strict_booleans: true };
-    let list: Value =
-        serde_saphyr::from_str_with_options(text, options).map_err(|error| error.to_string())?;
+    let mut documents: Vec<Value> =
+        yaml::documents(text, Booleans::Strict).map_err(|mistake| mistake.to_string())?;
+    if documents.len() > 1 {
+        return Err(
+            "it has several YAML documents; remove the lines with ---, so that it is one list".to_owned()
+        );
+    }
     // An empty text is more likely a failed template than the wish to delete every record.
-    let Value::Array(entries) = list else {
+    let Some(Value::Array(entries)) = documents.pop() else {
         return Err("it is no list; write a YAML or JSON list of records, or [] for none".to_owned());
     };
+    // Terraform writes `null` for what is not set, but a key without any value is a slip or an unset variable.
+    if let Some((line, key)) = yaml::key_without_value(text, |key| !MAY_BE_EMPTY.contains(&key)) {
+        return Err(format!("line {line}: {}", describe_empty(&key)));
+    }
     let parse = |(index, entry)| parse_record(entry).map_err(|why| format!("record {}: {why}", index + 1));
     entries.into_iter().enumerate().map(parse).collect()
+}
+
+/// Explains a key without a value. In a mapping on one line, almost every slip results in one.
+fn describe_empty(key: &str) -> String {
+    let field = FIELDS.into_iter().find(|field| key.starts_with(field));
+    match (key.chars().find_map(lookalike), field) {
+        (Some(what), _) => format!("{key:?} has {what}"),
+        (None, Some(field)) if field == key => format!("{field} has no value; give it one, or remove it"),
+        (None, Some(field)) => {
+            format!("the field {key:?} is unknown; write `{field}: VALUE`, with a colon and a space")
+        }
+        (None, None) => format!(
+            "the field {key:?} is unknown and has no value; if it is the rest of a value with a comma, put quotes around \
+             that value"
+        ),
+    }
 }
 
 fn parse_record(entry: Value) -> Result<ListedRecord, String> {
@@ -156,7 +179,10 @@ fn parse_record(entry: Value) -> Result<ListedRecord, String> {
         match value {
             Value::String(_) => {}
             // YAML would have changed a text such as 007 or 1.10.
-            Value::Number(_) | Value::Bool(_) if !is_text => *value = value.to_string().into(),
+            Value::Number(_) | Value::Bool(_) if !is_text => {
+                // Some programs write each number with a fraction.
+                *value = value.to_string().trim_end_matches(".0").into();
+            }
             _ => {
                 return Err(format!(
                     "{field} must be one string; put quotes around it, or write one record for each value"
@@ -164,11 +190,18 @@ fn parse_record(entry: Value) -> Result<ListedRecord, String> {
             }
         }
     }
-    if let Some(field) = ["name", "type"].into_iter().find(|field| !fields.contains_key(*field)) {
-        return Err(format!("it has no {field}; add it"));
-    }
-    let record: ListedRecord = serde_json::from_value(fields.into()).map_err(|error| error.to_string())?;
-    if !is_full_name(&record.name) {
+    let text = |field: &str| fields.get(field).and_then(Value::as_str).map(str::to_owned);
+    let required = |field: &str| text(field).ok_or_else(|| format!("it has no {field}; add it"));
+    let record = ListedRecord {
+        name: required("name")?,
+        kind: required("type")?,
+        content: text("content"),
+        ttl: text("ttl"),
+        proxied: text("proxied"),
+        priority: text("priority"),
+        comment: text("comment"),
+    };
+    if !record.name.trim_end_matches('.').contains('.') {
         return Err(format!(
             "the name {:?} has no domain; write the full name, such as www.example.com",
             record.name
@@ -184,11 +217,18 @@ mod tests {
     #[test]
     fn a_list_may_be_yaml_or_json_with_strings_and_nulls() {
         let yaml =
-            "- {name: a.example.com, type: MX, content: mail.example.com, priority: 10, proxied: false}";
+            "- {name: a.example.com, type: MX, content: mail.example.com, priority: 10.0, proxied: false}";
         let json = r#"[{"name":"a.example.com","type":"MX","content":"mail.example.com","priority":"10","proxied":"false","ttl":null}]"#;
         let [yaml, json] = [yaml, json].map(|text| format!("{:?}", parse_records(text).unwrap()));
         assert_eq!(yaml, json);
         assert!(parse_records("[]").unwrap().is_empty());
+    }
+
+    #[test]
+    fn a_list_may_have_aliases_and_fields_that_are_not_set() {
+        let first = "---\n- &a {name: a.example.com, type: A, ttl: , content: ~, tags: null}\n";
+        let list = format!("{first}{}---\n", "- {<<: *a, content: 192.0.2.1}\n".repeat(120));
+        assert_eq!(parse_records(&list).unwrap().len(), 121);
     }
 
     #[test]
@@ -205,6 +245,8 @@ mod tests {
             ("", "no list"),
             ("null", "no list"),
             ("{name: a.example.com}", "no list"),
+            ("```yaml\n[]\n```", "line 1: it is the fence"),
+            ("[\n  // web\n  {\n    \"name\": 1}]", "line 2: a comment"),
             ("[a.example.com]", "record 1: it has no fields"),
             (
                 "[{name: a.example.com, type: A}, {name: b, type: A, value: x}]",
@@ -215,7 +257,18 @@ mod tests {
             ("[{name: '@', type: A}]", "write the full name"),
             ("[{type: A}]", "it has no name"),
             ("- {name: a, type: A}\n---\n- {name: b, type: A}", "document"),
-            ("- {name: a, name: b, type: A}", "duplicate"),
+            ("- {name: a, name: b, type: A}", "line 1: the key \"name\" appears twice"),
+            (
+                "- {name: a.example.com, type: A,\n   proxied:true}",
+                "line 2: the field \"proxied:true\" is unknown",
+            ),
+            ("- {name: a.example.com, type: A, proxied true}", "write `proxied: VALUE`"),
+            ("- {name: a.example.com, type: A, proxied=true}", "write `proxied: VALUE`"),
+            ("- {name: a.example.com, proxied, type: A}", "proxied has no value"),
+            ("- name: a.example.com\n  proxied:\n  type: A", "line 2: proxied has no value"),
+            ("- {name: a.example.com, type: A, proxied:\u{a0}true}", "no-break space"),
+            ("- {name: a.example.com, type: TXT, content: a,b}", "put quotes around"),
+            ("- name: a.example.com\n\ttype: A", "line 2: it has a tab"),
             ("[{name: a, type: A}", "line 1"),
         ] {
             let error = parse_records(text).unwrap_err();

@@ -181,11 +181,19 @@ impl Translator<'_> {
     fn add_entry(&self, source: &mut Source, entry: &Value) {
         let host = canonical(text(entry, "dnsName"));
         if !self.settings.includes(&host) {
+            source.check_name(&host);
             return;
         }
         let properties = items(entry, "providerSpecific");
         let mut ignored = Vec::from_iter(properties.iter().map(|property| text(property, "name")));
         ignored.retain(|name| !ATTRIBUTES.contains(&&*attribute_name(name)));
+        for name in &ignored {
+            // Ignoring it could turn the proxy off.
+            let is_meant = |known: &&str| strsim::osa_distance(&attribute_name(name), known) == 1;
+            if let Some(meant) = ATTRIBUTES.into_iter().find(is_meant) {
+                return source.refuse(&host, &format!("{name:?} is unknown; did you mean {meant}?"));
+            }
+        }
         if !text(entry, "setIdentifier").is_empty() {
             ignored.push("setIdentifier");
         }
@@ -226,7 +234,18 @@ impl Translator<'_> {
             );
             return source.freeze();
         }
-        if source.hosts().next().is_none() {
+        let has_hosts = source.hosts().next().is_some();
+        for text in annotations::unknown(object) {
+            if has_hosts {
+                source.warn("", Reason::UnknownAnnotation, &text);
+            } else {
+                // It may have replaced the annotation that named the hosts.
+                let text = format!("{text}; any record of the object is kept until you correct or remove it");
+                source.warn("", Reason::UnknownAnnotation, &text);
+                source.freeze();
+            }
+        }
+        if !has_hosts {
             return;
         }
         for key in annotations::without_effect(self.kind, object, self.filtered) {

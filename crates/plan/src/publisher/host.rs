@@ -292,7 +292,7 @@ impl<'s> HostPlanner<'_, 's> {
                 .into_iter()
                 .partition(|record| self.is_own(record));
             // A route replaces the record itself, so that the host has no gap.
-            let is_needed = is_asked_for(kind) || self.awaits_route(kind);
+            let is_needed = is_asked_for(kind) || self.awaits_route(kind) || self.is_kept_by_its_object(kind);
             let is_unwanted = !is_needed && self.inputs.settings.deletes;
             let is_vacated = own.is_empty() && foreign.is_empty();
             let makes_room = self.has_lost(kind) || (!is_vacated && self.blocks_dns_record(kind));
@@ -327,6 +327,15 @@ impl<'s> HostPlanner<'_, 's> {
             }
         }
         Ok(removals)
+    }
+
+    /// Returns true if the object that the records of one type were made for has a mistake, or is paused.
+    fn is_kept_by_its_object(&self, kind: &str) -> bool {
+        let Some(txt) = self.live.own_txt(self.host, kind) else { return false };
+        self.inputs
+            .sources
+            .iter()
+            .any(|source| source.keeps(self.host) && resource(&source.key) == txt.resource)
     }
 
     fn is_own(&self, record: &LiveRecord) -> bool {

@@ -11,6 +11,7 @@ use super::annotations::FilteredAnnotations;
 use super::config_maps::ConfigMaps;
 use super::endpoints::translate;
 use super::hidden::Hidden;
+use super::listed;
 use super::memory::digest;
 use super::settings::Settings;
 use super::source::Source;
@@ -163,6 +164,16 @@ impl Inputs {
             settings,
             sources,
         })
+    }
+
+    /// Checks the names of the lists, given every zone that the token can access.
+    pub(super) fn check_names(&mut self, zones: &[Zone]) {
+        for source in &mut self.sources {
+            listed::check_zones(source, zones);
+            if source.has_unknown_name {
+                self.common_digest = digest(&(self.common_digest, &source.key));
+            }
+        }
     }
 
     /// The hosts that objects name.

@@ -1,6 +1,6 @@
 //! Translates the list of records in a ConfigMap into the record sets that it asks for.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use kinds::Reason;
 use kinds::hooks::domain_name::canonical;
@@ -11,6 +11,7 @@ use super::settings::{Settings, TYPES};
 use super::source::{RecordSet, Source};
 use super::targets::{Target, type_of};
 use crate::dns::is_address;
+use crate::dns::zone::{Zone, zone_of};
 
 /// Returns what a ConfigMap asks for. If its list is unknown, the records that were made for it stay.
 pub(super) fn translate(list: &RecordList, settings: &Settings) -> Source {
@@ -39,6 +40,23 @@ pub(super) fn translate(list: &RecordList, settings: &Settings) -> Source {
     source.finish(&list.object)
 }
 
+/// Keeps all records of a list that has a name in none of these zones, such as a name without its domain.
+pub(super) fn check_zones(source: &mut Source, zones: &[Zone]) {
+    if source.key.kind != CONFIG_MAP.kind {
+        return;
+    }
+    let unknown = BTreeSet::from_iter(source.hosts().filter(|host| zone_of(host, zones).is_none()).cloned());
+    for host in unknown {
+        let why = "is in no zone that the token can access; write the full name, or remove it";
+        source.keep_for_unknown_name(format!("the list's name {host:?} {why}"));
+        source.warn(
+            &host,
+            Reason::ZoneNotFound,
+            &format!("no record of the list is deleted, because this name {why}"),
+        );
+    }
+}
+
 /// Adds the records of one name and type.
 fn add(
     source: &mut Source,
@@ -50,9 +68,9 @@ fn add(
     if !settings.includes(host) {
         let message = "it is not published, because it is outside the DNSPublisher's domains; write the full name, such as www.example.com";
         source.warn(host, Reason::ZoneNotFound, message);
-        // It may be a typo for a name that has records.
-        source.frozen =
-            Some(format!("the list has the name {host:?} outside the domains; correct or remove it"));
+        source.keep_for_unknown_name(format!(
+            "the list has the name {host:?} outside the domains; correct or remove it"
+        ));
         return Ok(());
     }
     let Some(kind) = TYPES.into_iter().find(|known| *known == kind) else {
@@ -71,6 +89,9 @@ fn add(
         match (&record.content, &record.priority) {
             (Some(content), Some(priority)) if matches!(kind, "MX" | "SRV") => {
                 values.push(format!("{priority} {content}"));
+            }
+            (Some(content), None) if kind == "MX" && !content.contains(' ') => {
+                return Err("its MX record has no priority; add it".to_owned());
             }
             (Some(content), _) => values.push(content.clone()),
             (None, _) => values.extend(default_targets(settings, kind)?),

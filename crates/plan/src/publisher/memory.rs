@@ -5,6 +5,7 @@ use std::hash::{DefaultHasher, Hash, Hasher};
 
 use crate::dns::batches::Batches;
 use crate::dns::published::PublishedRecords;
+use crate::dns::zone::Zone;
 use crate::dns::{RecentWrites, ZoneInfo};
 use crate::model::published::Problem;
 use crate::model::{Hold, RouteKey};
@@ -47,6 +48,8 @@ impl Memory {
 #[derive(Debug)]
 pub(super) struct ZoneList {
     pub(super) zones: Vec<ZoneInfo>,
+    /// Also those that the spec leaves out.
+    pub(super) accessible: Vec<Zone>,
     pub(super) listed_at: Moment,
     /// The digest of the spec and the account that the zones were listed for.
     pub(super) inputs: u64,

@@ -116,6 +116,7 @@ impl Publication {
                 && now < list.listed_at + POLL_INTERVAL_MAX
                 && self.hosts_without_zone().all(|host| list.hosts_without_zone.contains(host));
             if is_current {
+                self.inputs.check_names(&list.accessible);
                 return None;
             }
         }
@@ -132,6 +133,8 @@ impl Publication {
         response: &ReadResponse,
     ) -> Result<(), Hold> {
         let mut zones = ZoneInfo::parse(items(member, response, "list the zones")?);
+        let accessible = Vec::from_iter(zones.iter().map(|info| info.zone.clone()));
+        self.inputs.check_names(&accessible);
         let (domains, ids) = (&self.inputs.settings.domains, &self.inputs.settings.spec.zone_ids);
         zones.retain(|info| {
             domains.overlaps(&info.zone.name) && (ids.is_empty() || ids.contains(&info.zone.id))
@@ -140,6 +143,7 @@ impl Publication {
         memory.zones.retain(|id, _| self.zones.iter().any(|zone| zone.id == *id));
         memory.zone_list = Some(ZoneList {
             zones,
+            accessible,
             listed_at: self.inputs.now,
             inputs: self.zone_list_digest(member),
             hosts_without_zone: self.hosts_without_zone().cloned().collect(),

@@ -143,6 +143,10 @@ impl SetPlanner<'_> {
                 let Some(record) = unmatched.pop() else { break };
                 writes.extend(self.update(record, replacement(record, &desired), proof)?);
             }
+            if self.source.has_unknown_name {
+                // The entry with that name may be the one that these records were made for.
+                unmatched.clear();
+            }
             for record in unmatched {
                 writes.push(RecordWrite::delete((self.permit)(record)?, record, proof.clone()));
             }

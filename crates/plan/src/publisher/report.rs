@@ -6,6 +6,7 @@ use std::time::Duration;
 use kinds::Reason;
 use serde_json::Value;
 
+use super::config_maps::CONFIG_MAP;
 use super::memory::{Memory, digest};
 use super::publication::Publication;
 use super::source::Source;
@@ -115,8 +116,10 @@ impl Publication {
         // With `zoneIDs`, the hosts of other zones are left out on purpose.
         let uses_all_zones = self.inputs.settings.spec.zone_ids.is_empty();
         for source in &self.inputs.sources {
+            // A list reports such names itself, because they stop its deletions.
+            let is_list = source.key.kind == CONFIG_MAP.kind;
             for set in &source.sets {
-                if uses_all_zones && zone_of(&set.host, &self.zones).is_none() {
+                if uses_all_zones && !is_list && zone_of(&set.host, &self.zones).is_none() {
                     let message = "it is in no zone that the token can access; correct it, or leave it out with spec.domains of the DNSPublisher";
                     problems.push(source.problem(&set.host, Reason::ZoneNotFound, message));
                 }

@@ -7,7 +7,7 @@ use kinds::{Key, Reason, Resource, names};
 
 use super::config_maps::CONFIG_MAP;
 use super::settings::Settings;
-use super::targets::{Target, has_target, normalized};
+use super::targets::{Target, has_target, likely_mistake, normalized};
 use crate::dns::{AllowedNamespaces, LiveRecord, host, is_address, is_reserved_name};
 use crate::model::published::Problem;
 use crate::model::{RouteKey, policy};
@@ -40,6 +40,8 @@ pub struct Source {
     pub kept: BTreeMap<String, String>,
     /// Why all records that were made for it stay, whichever hosts it names now. Empty if it is paused.
     pub(super) frozen: Option<String>,
+    /// Whether it has a name that cannot be published. Its other hosts then keep the values that it no longer has.
+    pub(super) has_unknown_name: bool,
     pub(super) created: Timestamp,
     pub(super) is_observed: bool,
     /// The value of `kflare.dev/allowed-namespaces`.
@@ -56,6 +58,7 @@ impl Source {
             sets: Vec::new(),
             kept: BTreeMap::new(),
             frozen: None,
+            has_unknown_name: false,
             created: object.metadata.creation_timestamp.unwrap_or(Timestamp::MAX),
             is_observed: is_observed(object),
             grants: AllowedNamespaces::of(object).unwrap_or_default(),
@@ -71,11 +74,7 @@ impl Source {
         targets: Vec<Target<'_>>,
         attributes: &Result<RecordSet, String>,
     ) {
-        let is_valid = host::read(host).is_some();
-        if !is_valid {
-            // A malformed name may be a typo for one that has records.
-            self.frozen = Some(format!("the host {host:?} is invalid; correct it"));
-        }
+        let is_valid = self.check_name(host);
         if !settings.includes(host) {
             return;
         }
@@ -111,6 +110,9 @@ impl Source {
                 return self
                     .refuse(host, &format!("{value:?} is no valid target for type {kind}; correct it"));
             };
+            if let Some(why) = likely_mistake(kind, &target) {
+                return self.refuse(host, &format!("the target {value:?} {why}"));
+            }
             by_type.entry(kind).or_default().insert(target);
         }
         for (kind, targets) in by_type {
@@ -126,6 +128,28 @@ impl Source {
                 ..attributes.clone()
             });
         }
+    }
+
+    /// Returns true if a name is well-formed. Otherwise the object loses no record.
+    pub(super) fn check_name(&mut self, host: &str) -> bool {
+        let is_valid = host::read(host).is_some();
+        if !is_valid {
+            self.keep_for_unknown_name(format!("the host {host:?} is invalid; correct it"));
+        }
+        is_valid
+    }
+
+    /// Deletes none of the object's records, because one of its names may be a typo for a name that has some.
+    pub(super) fn keep_for_unknown_name(&mut self, why: String) {
+        self.frozen.get_or_insert(why);
+        self.has_unknown_name = true;
+    }
+
+    /// Returns true if the records that were made for it at a host stay, although it does not ask for them.
+    pub(super) fn keeps(&self, host: &str) -> bool {
+        self.has_unknown_name
+            || self.kept.contains_key(host)
+            || (self.frozen.is_some() && !self.asks_for(host))
     }
 
     /// Applies the object's pause, once all its records are added.

@@ -6,12 +6,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use kinds::address::is_private_text;
-use kinds::hooks::external_dns::PREFIXES;
 use kinds::json::{as_text, items};
 use kinds::table::Lifecycle;
 use kinds::{Key, Kind, Resource, names};
 use serde_json::{Value, json};
 
+use super::annotations::{self, is_of_external_dns};
 use super::config_maps::ConfigMaps;
 use super::targets::type_of;
 use crate::model::followed::{CONTENT, CONTENT_FROM};
@@ -78,7 +78,7 @@ struct Row {
     /// The pruned object, without its version.
     json: Box<[u8]>,
     version: u64,
-    /// False for a Service without an annotation of external-dns.
+    /// False for a Service without an annotation of external-dns, or an unknown one of kflare.
     may_have_hosts: bool,
 }
 
@@ -163,14 +163,11 @@ pub(super) fn addresses(object: &Resource) -> Vec<&str> {
     all.into_iter().map(as_text).filter(|address| !address.is_empty()).collect()
 }
 
-fn is_of_external_dns(annotation: &str) -> bool {
-    PREFIXES.iter().any(|prefix| annotation.starts_with(prefix))
-}
-
 impl Row {
     fn new(kind: &str, mut object: Resource) -> Self {
         let version = object.metadata.resource_version.parse().unwrap_or_default();
-        let is_annotated = object.metadata.annotations.keys().any(|key| is_of_external_dns(key));
+        let is_annotated = object.metadata.annotations.keys().any(|key| is_of_external_dns(key))
+            || annotations::unknown(&object).next().is_some();
         prune(&mut object);
         let json = serde_json::to_vec(&object).unwrap_or_default().into();
         Self { json, version, may_have_hosts: is_annotated || kind != SERVICE.kind }

@@ -3,9 +3,11 @@
 use std::net::IpAddr;
 
 use kinds::hooks::domain_name::canonical;
+use kinds::spelling::lookalike;
 
 pub(super) use crate::dns::publisher_filters::type_of;
 use crate::dns::{DesiredRecord, LiveRecord, host, is_reserved_text};
+use crate::model::followed::implausible;
 
 /// A target with the type of its record.
 #[derive(Clone, Copy)]
@@ -32,6 +34,29 @@ pub(super) fn normalized(kind: &str, target: &str) -> Option<String> {
         "MX" => numbers_and_name(target, 1),
         "SRV" => numbers_and_name(target, 3),
         _ => numbers_and_name(target, 0),
+    }
+}
+
+/// Says why a valid, normalized target is more likely a mistake. The text follows the target in a message.
+pub(super) fn likely_mistake(kind: &str, target: &str) -> Option<String> {
+    if kind != "TXT" {
+        // The hostname of an MX or SRV record follows its numbers.
+        return implausible(kind, target.rsplit(' ').next()?).map(str::to_owned);
+    }
+    // Cloudflare would store each of these, and a policy such as SPF would stop working.
+    if target.starts_with(' ') {
+        return Some("starts with a space; remove it".to_owned());
+    }
+    if target.contains(|character: char| character.is_control() && !character.is_whitespace()) {
+        return Some("has a control character; remove it".to_owned());
+    }
+    // Within a text, a typographic quote is an apostrophe.
+    let mut suspects = target
+        .char_indices()
+        .filter(|(at, character)| *at == 0 || !matches!(character, '\u{2018}'..='\u{201f}'));
+    match suspects.find_map(|(_, character)| lookalike(character)) {
+        Some(what) => Some(format!("has {what}")),
+        None => implausible(kind, target).map(str::to_owned),
     }
 }
 
@@ -79,5 +104,23 @@ pub(super) fn desired_target(desired: &DesiredRecord) -> String {
     match (desired.kind, desired.other.get("priority")) {
         ("MX", Some(priority)) => format!("{priority} {}", desired.content),
         (kind, _) => comparable(kind, &desired.content),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_traces_of_pasting_and_of_failed_jobs_are_mistakes() {
+        for text in [" v=spf1", "v=spf1\u{a0}-all", "\u{1b}[32mv=spf1", "\u{201c}v=spf1\u{201d}", "null"] {
+            assert!(likely_mistake("TXT", text).is_some(), "{text:?}");
+        }
+        assert!(likely_mistake("MX", "10 none").is_some());
+        for (kind, target) in
+            [("TXT", "it\u{2019}s ours\n"), ("TXT", "\"null\""), ("MX", "0 ."), ("MX", "0 localhost")]
+        {
+            assert_eq!(likely_mistake(kind, target), None, "{target:?}");
+        }
     }
 }

@@ -321,9 +321,13 @@ fn remark(member: &MemberId, after: &kinds::Resource, titles: Titles<'_>) -> Opt
     let parents = targets.iter().map(|(at, target)| (at.as_ref(), *target)).collect();
     // A dry run shows a write that would wait for a tunnel or its rules, because the same manifests may bring them.
     let may_wait = kind.hooks.exposure.misroutes.is_some() || kind.hooks.conversion.tunnel_names.is_some();
-    (kind.hooks.messages.remark)(&after.spec, &serde_json::Value::Null, &parents)
-        .or_else(|| plan::report::warning(after).filter(|_| may_wait).map(str::to_owned))
-        .map(|remark| format!("{member}: {remark}"))
+    (kind.hooks.messages.remark)(
+        &plan::model::followed::with_shown_content(after),
+        &serde_json::Value::Null,
+        &parents,
+    )
+    .or_else(|| plan::report::warning(after).filter(|_| may_wait).map(str::to_owned))
+    .map(|remark| format!("{member}: {remark}"))
 }
 
 /// Reads the resource's Ready condition after the dry run. Returns the blocker if it is not ready, or the message if it

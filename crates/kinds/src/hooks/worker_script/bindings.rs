@@ -74,11 +74,15 @@ pub(super) fn of(spec: &Value, parents: &Parents<'_>, inputs: &Inputs) -> Result
 }
 
 fn encoded(binding: &Value, place: &str) -> Result<Option<Value>, SpecError> {
-    let value = binding["jsonText"].as_str().map(serde_json::from_str::<Value>).transpose();
-    let error = |error| {
-        invalid(&format!("{place}.jsonText"), format!("is not JSON ({error}); correct it, or use plainText"))
-    };
-    Ok(value.map_err(error)?.map(|value| json!({ "type": "json", "json": value })))
+    let Some(text) = binding["jsonText"].as_str() else { return Ok(None) };
+    let value: Value = serde_json::from_str(text).map_err(|error| {
+        let problem = crate::json::syntax_problem(text, &error);
+        invalid(
+            &format!("{place}.jsonText"),
+            format!("is not JSON: line {}: {problem}, or use plainText", error.line()),
+        )
+    })?;
+    Ok(Some(json!({ "type": "json", "json": value })))
 }
 
 /// Returns a binding that is given in Cloudflare's format. Plans and logs show it, so it must hold no secret.

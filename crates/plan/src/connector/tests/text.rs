@@ -33,10 +33,10 @@ fn a_file_that_cannot_be_used_says_why() {
         Err(why) => format!("{file}: {why}\n"),
     });
     expect![[r#"
-        : the file is not valid JSON: EOF while parsing a value at line 1 column 0
-        resources: {}: the file is not valid JSON: expected value at line 1 column 1
+        : the file is not valid JSON: line 1: it is empty; write a value
+        resources: {}: the file is not valid JSON: line 1: column 1 has something unexpected; check the double quotes, commas and brackets
         []: the file must contain a JSON object, such as {"resources": {…}}
-        {} {}: the file is not valid JSON: trailing characters at line 1 column 4
+        {} {}: the file is not valid JSON: line 1: column 4 has something unexpected; check the double quotes, commas and brackets
         {"toleration":[]}: unknown key toleration; valid keys are resources, securityContext, podSecurityContext, podLabels, podAnnotations, nodeSelector, tolerations, affinity, topologySpreadConstraints, priorityClassName, probes, volumes, volumeMounts, strategy, env, envFrom, imagePullSecrets, terminationGracePeriodSeconds, dnsConfig, dnsPolicy, hostAliases, runtimeClassName, serviceAccountName
         {"resources":[]}: resources must be an object
         {"podLabels":{"a":1}}: podLabels must be an object with string values
