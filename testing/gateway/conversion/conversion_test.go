@@ -104,6 +104,17 @@ func compare(t *testing.T, file []byte, urls []string) {
 	before, err := ingress.ParseIngress(&parsed)
 	must(t, err)
 	manifests, err := convert(file)
+	if exit, ok := err.(*exec.ExitError); ok && bytes.Contains(exit.Stderr, []byte("would serve no host")) {
+		for _, address := range urls {
+			request, err := url.Parse(address)
+			must(t, err)
+			rule, _ := before.FindMatchingRule(request.Host, request.Path)
+			if !strings.HasPrefix(rule.Service.String(), "http_status:") {
+				t.Errorf("the file was refused, although %s reaches %s", address, rule.Service)
+			}
+		}
+		return
+	}
 	must(t, err)
 	after := remoteRules(t, manifests)
 	for _, address := range urls {

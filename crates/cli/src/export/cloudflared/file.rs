@@ -8,7 +8,8 @@ use serde::de::IgnoredAny;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};
 
-use super::input::documents;
+use super::input::{RENDERED, documents};
+use super::placeholder;
 
 const NANOSECONDS_PER_SECOND: i64 = 1_000_000_000;
 
@@ -144,12 +145,7 @@ pub(super) fn parse(text: &str) -> anyhow::Result<Parsed> {
         for (index, rule) in rules.into_iter().enumerate() {
             parsed.add_rule(&format!("ingress[{index}]"), rule, &common)?;
         }
-        for key in SINGLE_ORIGIN_KEYS.map(|(key, _)| key).into_iter().chain([
-            "hello-world",
-            "socks5",
-            "unix-socket",
-            "url",
-        ]) {
+        for key in single_origin_keys() {
             parsed.ignored_keys.extend(others.remove(key).map(|_| key.to_owned()));
         }
     }
@@ -177,10 +173,18 @@ impl Parsed {
 
     /// Adds the one rule of a file without `ingress`, and removes the keys that it comes from.
     fn add_single_origin(&mut self, keys: &mut Map<String, Value>) -> anyhow::Result<()> {
+        for key in single_origin_keys() {
+            ensure!(!keys.get(key).is_some_and(placeholder::is_in_value), "{key} has a variable; {RENDERED}");
+        }
         let mut take = |key: &str| keys.remove(key).filter(|value| !value.is_null() && *value != false);
         let mut settings = Map::new();
         for (key, setting) in SINGLE_ORIGIN_KEYS {
-            settings.extend(take(key).map(|value| (setting.to_owned(), value)));
+            let Some(value) = take(key) else { continue };
+            ensure!(
+                Origin::deserialize(json!({ setting: value })).is_ok(),
+                "{key}: the value has the wrong type; write it as for cloudflared's flag --{key}"
+            );
+            settings.insert(setting.to_owned(), value);
         }
         settings.extend(take("socks5").map(|_| ("proxyType".to_owned(), json!("socks"))));
         // cloudflared takes the first of these.
@@ -194,7 +198,8 @@ impl Parsed {
                     "it has no rule in `ingress` and no `url`; add what cloudflared gets on its command line"
                 ),
             };
-        let origin = serde_json::from_value(settings.into()).context("a setting of the origin is invalid")?;
+        let origin =
+            serde_json::from_value(settings.into()).ok().context("a setting of the origin is invalid")?;
         let rule =
             Rule { hostname: None, path: None, service: Some(service), origin, unknown: Unknown::new() };
         self.add_rule("url", rule, &Map::new())
@@ -217,6 +222,7 @@ impl Parsed {
         let Value::Object(mut settings) = without_nulls(json!(origin)) else { return Ok(Map::new()) };
         for name in DURATIONS {
             let Some(Value::String(text)) = settings.get(name) else { continue };
+            ensure!(!placeholder::is_in(text), "{place}.{name} has a variable; {RENDERED}");
             let nanoseconds = kinds::duration::nanoseconds(text)
                 .map_err(|_| anyhow!("{place}.{name}: {text:?} is no duration; write it like 30s"))?;
             let rest = nanoseconds % NANOSECONDS_PER_SECOND;
@@ -232,6 +238,11 @@ impl Parsed {
     fn ignore(&mut self, place: &str, keys: &Unknown) {
         self.ignored_keys.extend(keys.keys().map(|key| format!("{place}.{key}")));
     }
+}
+
+/// The top-level keys that count only in a file without rules.
+fn single_origin_keys() -> impl Iterator<Item = &'static str> {
+    SINGLE_ORIGIN_KEYS.map(|(key, _)| key).into_iter().chain(["hello-world", "socks5", "unix-socket", "url"])
 }
 
 /// Returns the top-level `url` as a rule's service. Unlike that, it may lack a scheme, and its path is dropped.

@@ -3,8 +3,11 @@
 use anyhow::{anyhow, bail};
 use base64::Engine as _;
 use kinds::json::{items, text};
+use plan::model::yaml::{self, Booleans};
 use serde::de::DeserializeOwned;
 use serde_json::Value;
+
+use super::placeholder;
 
 /// A configuration has at least one of these keys.
 const ORIGIN_KEYS: [&str; 5] = ["ingress", "url", "hello-world", "bastion", "unix-socket"];
@@ -24,12 +27,12 @@ pub(super) struct Input {
 
 /// Parses the documents of a YAML text. An error quotes no line, because the text may hold the tunnel's credentials.
 pub(super) fn documents<T: DeserializeOwned>(text: &str) -> anyhow::Result<Vec<T>> {
-    let options = serde_saphyr::options! { with_snippet: false };
-    serde_saphyr::from_multiple_with_options(text, options).map_err(|error| {
-        if text.contains("{{") {
-            anyhow!("{error}; if this is a template, {RENDERED}")
+    yaml::documents(text, Booleans::Yaml11).map_err(|mistake| {
+        let line = text.lines().nth(mistake.line.saturating_sub(1)).unwrap_or_default();
+        if text.contains("{{") || placeholder::is_in(line) {
+            anyhow!("{mistake}; if this is a template or has a variable, {RENDERED}")
         } else {
-            anyhow!("{error}")
+            anyhow!("{mistake}")
         }
     })
 }

@@ -3,6 +3,7 @@
 
 mod file;
 mod input;
+mod placeholder;
 mod summary;
 #[cfg(test)]
 mod tests;
@@ -39,15 +40,23 @@ const UUID_GROUPS: [usize; 5] = [8, 4, 4, 4, 12];
 /// Fails if the file has no configuration that cloudflared accepts, or one that a TunnelConfiguration cannot hold.
 pub fn convert(file: &str, account: &str, namespace: Option<&str>) -> anyhow::Result<Converted> {
     let input = input::find(file)?;
-    let converted = convert_input(&input, account, namespace);
+    let converted = file::parse(&input.text).and_then(|parsed| {
+        let converted = convert_parsed(&input, &parsed, account, namespace)?;
+        ensure_serves(&parsed.rules)?;
+        Ok(converted)
+    });
     match input.place {
         Some(place) => converted.context(place),
         None => converted,
     }
 }
 
-fn convert_input(input: &input::Input, account: &str, namespace: Option<&str>) -> anyhow::Result<Converted> {
-    let parsed = file::parse(&input.text)?;
+fn convert_parsed(
+    input: &input::Input,
+    parsed: &file::Parsed,
+    account: &str,
+    namespace: Option<&str>,
+) -> anyhow::Result<Converted> {
     ensure_rendered(&parsed.rules)?;
     let configuration = Configuration::read(&json!({ "ingress": parsed.rules }))
         .map_err(|error| anyhow!("cloudflared does not accept it: {error}"))?;
@@ -77,7 +86,7 @@ fn convert_input(input: &input::Input, account: &str, namespace: Option<&str>) -
     }
     let summary = Summary {
         name: &name,
-        parsed: &parsed,
+        parsed,
         rules: &rules,
         unmatchable: &unmatchable,
         files: configuration.certificate_files().map(|(_, file)| file).collect(),
@@ -90,11 +99,28 @@ fn convert_input(input: &input::Input, account: &str, namespace: Option<&str>) -
 fn ensure_rendered(rules: &[Value]) -> anyhow::Result<()> {
     for (index, rule) in rules.iter().enumerate() {
         for field in ["hostname", "path", "service", "originRequest"] {
-            let value = rule[field].to_string();
-            if ["${", "{{"].iter().any(|start| value.contains(start)) {
+            let has_variable = match field {
+                "path" => placeholder::is_in_path(text(rule, field)),
+                _ => placeholder::is_in_value(&rule[field]),
+            };
+            if has_variable {
                 bail!("ingress[{index}].{field} has a variable; {}", input::RENDERED);
             }
         }
+    }
+    Ok(())
+}
+
+/// Fails if no request would reach an origin. Beside a token, such a file is a stub, and the real rules are in Cloudflare.
+fn ensure_serves(rules: &[Value]) -> anyhow::Result<()> {
+    let serves = |rule: &Value| {
+        can_match(text(rule, "hostname")) && !text(rule, "service").starts_with("http_status:")
+    };
+    if !rules.iter().any(serves) {
+        bail!(
+            "none of its rules leads a request to an origin, so the new tunnel would serve no host; check their hostnames, or \
+             if the real rules are in Cloudflare's dashboard, export them with --account-id as docs/export.md describes"
+        );
     }
     Ok(())
 }
@@ -132,7 +158,7 @@ fn rules_spec(mut rules: Vec<Value>) -> Value {
 
 /// Names the new tunnel after the old one, or else after the object that holds its configuration.
 fn new_name(tunnel: Option<&str>, object: Option<&str>) -> String {
-    let is_name = |name: &&str| !name.split('-').map(str::len).eq(UUID_GROUPS) && !name.contains(['$', '{']);
+    let is_name = |name: &&str| !name.split('-').map(str::len).eq(UUID_GROUPS) && !placeholder::is_in(name);
     let lowercase = tunnel.filter(is_name).or(object).unwrap_or_default().to_ascii_lowercase();
     let words = lowercase.split(|c: char| !c.is_ascii_alphanumeric()).filter(|word| !word.is_empty());
     let mut name = Vec::from_iter(words).join("-");

@@ -180,6 +180,23 @@ fn an_error_names_the_fix_and_quotes_no_credential() {
         ("kind: Secret\nsops: {}\ndata: {a: SECRET}".to_owned(), "decrypt"),
         ("kind: HelmRelease".to_owned(), "no ConfigMap or Secret"),
         (with_rule("{hostname: 'a.${DOMAIN}', service: 'http://a'}"), "ingress[0].hostname has a variable"),
+        (
+            "token: SECRET\ningress: [{service: 'http_status:404'}]".to_owned(),
+            "export them with --account-id",
+        ),
+        (with_rule("{hostname: example.com., service: 'http://a'}"), "would serve no host"),
+        (with_rule("path: /a\n  path: /b"), "line 4: the key \"path\" appears twice"),
+        ("tunnel:\u{a0}SECRET\nurl: web".to_owned(), "line 1: column 8 has a no-break space"),
+        (
+            with_rule("{service: 'http://a', originRequest: {noTLSVerify: SECRET}}"),
+            "line 3: a value must be true or false",
+        ),
+        (
+            with_rule("{service: 'http://a', originRequest: {proxyPort: SECRET}}"),
+            "line 3: a value must be a whole number",
+        ),
+        (with_rule("SECRET"), "line 3: a key or value has the wrong form"),
+        ("url: web\nproxy-port: SECRET".to_owned(), "proxy-port: the value has the wrong type"),
         (with_rule("hostname: {{ .Values.host }}"), "template"),
         (with_rule("{path: /a, service: 'http://a', originRequest: {connectTimeout: 30}}"), "like 30s"),
         (
@@ -190,6 +207,40 @@ fn an_error_names_the_fix_and_quotes_no_credential() {
         let error = error(&file);
         assert!(error.contains(advice) && !error.contains("SECRET"), "{file}: {error}");
     }
+}
+
+#[test]
+fn a_placeholder_is_an_error_in_any_spelling_and_field() {
+    let file = |rule: &str| format!("ingress:\n- {{{rule}}}\n- service: http://b");
+    for variable in
+        ["$APP_X", "${APP_X}", "$(APP_X)", "%APP_X%", "__APP_X__", "<APP_X>", "#{APP_X}#", "{{ .x }}"]
+    {
+        for text in [
+            file("hostname: 'VAR', service: 'http://a'"),
+            file("path: '^/VAR', service: 'http://a'"),
+            file("path: /a, service: 'http://VAR'"),
+            file("path: /a, service: 'http://a', originRequest: {httpHostHeader: 'VAR'}"),
+            file("path: /a, service: 'http://a', originRequest: {connectTimeout: 'VAR'}"),
+            file("path: /a, service: 'http://a', originRequest: {noTLSVerify: 'VAR'}"),
+            "url: web\nhello-world: 'VAR'".to_owned(),
+        ] {
+            let text = text.replace("VAR", variable);
+            assert!(error(&text).contains("has a variable"), "{text}: {}", error(&text));
+        }
+    }
+    for path in ["^/api$", "(^/a$|^/B$)", r"^/\$BATCH", "^/(?P<NAME>.*)", "/%C3%A4%C3%B6", "^/__debug__/"] {
+        convert(&file(&format!("path: '{path}', service: 'http://a'")), "main", None).unwrap();
+    }
+}
+
+#[test]
+fn what_the_parser_of_cloudflared_tolerates_is_converted() {
+    let rule = "- {path: /a, service: 'http://a', originRequest: *common}\n";
+    let file = format!(
+        "originRequest: &common {{noTLSVerify: true}}\ningress:\n{}- service: 'http://b'# last",
+        rule.repeat(120)
+    );
+    assert!(convert(&file, "main", None).unwrap().summary.starts_with("Converted 121 rules"));
 }
 
 /// Gives each duration of the API's form the unit that the file needs.
@@ -215,7 +266,9 @@ fn each_request_reaches_the_service_that_cloudflared_chose_for_it() {
         let Some(hits) = case["hits"].as_array().cloned() else { continue };
         with_units(&mut case["config"]);
         let (name, old) = (text(&case, "name"), &case["config"]);
-        let new = match convert(&old.to_string(), "main", None) {
+        // Many cases have no origin, which the command refuses, but their rules must be converted correctly too.
+        let input = input::find(&old.to_string()).unwrap();
+        let new = match convert_parsed(&input, &file::parse(&input.text).unwrap(), "main", None) {
             Ok(converted) => rules(&converted),
             Err(error) => {
                 differences += &format!("{name}: {error:#}\n");
