@@ -220,6 +220,25 @@ pub(super) fn rename(list: &mut Checklist<'_>) {
     }
 }
 
+pub(super) fn rebuild(list: &mut Checklist<'_>) {
+    let table = &list.kind.table;
+    // A scene that cannot be derived is a gap in another promise.
+    let Ok(scene) = Scene::usual(list) else { return };
+    let Some((moved, true)) = other_key(table, &scene.resource.object["spec"]) else { return };
+    if !table.identity.claims {
+        return;
+    }
+    let strip = format!(
+        "patch  {} {}",
+        scene.resource.name(),
+        json!({ "metadata": { "labels": null, "annotations": null } })
+    );
+    for (subject, strip) in [("manifests", strip), ("backup", String::new())] {
+        let words = [("strip", strip), ("move", scene.with_spec(&moved).apply())];
+        list.add(subject, Ok(scene.fill(include_str!("rebuild.in"), &words)));
+    }
+}
+
 pub(super) fn wake(list: &mut Checklist<'_>) {
     let table = &list.kind.table;
     let of_samples =

@@ -25,7 +25,7 @@ pub struct Promise {
 }
 
 /// All promises.
-pub const PROMISES: [Promise; 8] = [
+pub const PROMISES: [Promise; 9] = [
     Promise {
         name: "rollback",
         rule: "A field that a CRD rollback drops is no edit",
@@ -40,6 +40,11 @@ pub const PROMISES: [Promise; 8] = [
         name: "rename",
         rule: "A rename finishes in either order, whatever the two resources compete for",
         derive: checks::rename,
+    },
+    Promise {
+        name: "rebuild",
+        rule: "A rebuilt or restored cluster keeps a resource's object although the spec gives it another name",
+        derive: checks::rebuild,
     },
     Promise {
         name: "wake",

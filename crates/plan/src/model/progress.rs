@@ -185,6 +185,8 @@ pub(crate) struct RegistryProgress {
     pub(crate) is_fresh: bool,
     /// This reconcile has asked to add or remove the member's entry.
     pub(crate) has_asked: bool,
+    /// The listed objects with another key than the spec's that a lost cluster may have held for this resource.
+    pub(crate) former_objects: Vec<serde_json::Value>,
 }
 
 /// A credential that Cloudflare shows only once.

@@ -12,6 +12,7 @@ use crate::model::{
     Claim, Context, CreateIntent, Desired, Hold, Labelled, Member, MemberId, Proof, Snapshot, context,
     holder, is_below, is_id_of, loose_key, policy, reading_context,
 };
+use crate::ownership::registration;
 
 /// Checks that the object `external` belongs to the member.
 ///
@@ -42,10 +43,22 @@ pub(crate) fn ensure_owned(
     Err(Hold::new(Reason::AdoptionMismatch, message))
 }
 
-/// Returns whether the object has the spec's key, or the key that the spec had when kflare created the object.
+/// Returns whether the object has the spec's key, or a former key of the member's object.
 fn has_key(member: &Member, context: &Context<'_>, desired: &Desired, live: &Value) -> bool {
     let key = loose_key(member, live, &context.parents);
-    key == desired.loose_key || Some(key) == CreateIntent::former_key(member, desired)
+    key == desired.loose_key
+        || Some(key) == CreateIntent::former_key(member, desired)
+        || is_known_by_id(member, context, live)
+}
+
+/// Returns whether kflare itself has recorded the object for this resource, in the registry or for a Gateway, so that its key
+/// need not match.
+pub(crate) fn is_known_by_id(member: &Member, context: &Context<'_>, live: &Value) -> bool {
+    let resource = &member.object;
+    let is_of_gateway = member.kind.name == names::routing::PARAMETERS_KIND
+        && resource.label(names::gateway::TUNNEL_LABEL).is_some()
+        && resource.annotation(names::ADOPT_ID).is_some_and(|id| member.kind.id_of(live) == Some(id));
+    is_of_gateway || registration::is_own_with_other_key(member, live, &context.parents)
 }
 
 /// Returns whether the creating annotation must stay until the status describes the member's object. That is the case if

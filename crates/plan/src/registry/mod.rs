@@ -7,6 +7,7 @@
 //! |---|---|
 //! | `situation` | Judges who holds an object, and who writes it. Start here |
 //! | `peers` | Judges whether another cluster is alive, and which of two is senior |
+//! | `predecessors` | Finds what lost clusters have left behind |
 //! | `routes` | Names the entries for rules, logins and tunnels |
 //! | `holdings` | Derives the entries that this cluster should have |
 //! | `changes` | Plans the writes to this cluster's records |
@@ -18,6 +19,7 @@ mod cluster;
 mod entry;
 mod holdings;
 mod peers;
+mod predecessors;
 mod reading;
 mod record;
 mod routes;

@@ -1,10 +1,9 @@
-//! Applies the registry to a resource that is not being deleted: reclaims the object that this owner holds for it,
-//! registers an object before it is used, and refuses the objects of other owners.
+//! Applies the registry to a resource that is not being deleted: registers an object before it is used, and refuses the
+//! objects of other owners.
 
 use kinds::{Reason, names};
-use serde_json::Value;
 
-use super::lookup::{self, reclaimable, take_from};
+use super::lookup::{self, take_from};
 use super::standby;
 use crate::dns::Action;
 use crate::limits::POLL_INTERVAL_MIN;
@@ -12,41 +11,8 @@ use crate::model::create_intent::CreateIntent;
 use crate::model::policy;
 use crate::model::request::full_key;
 use crate::model::step::{ApplyTask, Step};
-use crate::ownership::patches::take;
 use crate::registry::{self, Entry, Expiry, Query, Registry, RegistryRequest, Role, Situation};
 use crate::{Hold, Member, Write};
-
-/// An object that a member may reclaim. The order of the fields is the order of preference.
-#[derive(PartialEq, Eq, PartialOrd, Ord)]
-struct Candidate<'c> {
-    has_same_name: bool,
-    has_same_key: bool,
-    id: &'c str,
-    is_created: bool,
-}
-
-/// Reclaims the object that this owner holds under the member's name, or else the one that has the spec's key.
-pub(crate) fn reclaim(task: &ApplyTask<'_>, objects: &[Value]) -> Option<Step> {
-    let best = objects.iter().filter_map(|object| candidate(task, object)).max()?;
-    Some(take(task.member, best.id, !best.is_created))
-}
-
-fn candidate<'c>(task: &ApplyTask<'_>, object: &'c Value) -> Option<Candidate<'c>> {
-    let ApplyTask { snapshot, id: member_id, member, context, desired, .. } = *task;
-    let id = member.kind.id_of(object)?;
-    let held = reclaimable(member, id)?;
-    if let Some(other) = snapshot.other_holder(member_id, id) {
-        let may_share = member.kind.is_shared() && other.key.namespace != member_id.key.namespace;
-        if !may_share {
-            return None;
-        }
-    }
-    let has_same_key = full_key(member, object, &context.parents) == desired.key;
-    if !held.has_same_name && !has_same_key {
-        return None;
-    }
-    Some(Candidate { has_same_name: held.has_same_name, has_same_key, id, is_created: held.is_created })
-}
 
 /// What the member's next step means for the registry.
 struct Target<'t> {

@@ -1,19 +1,21 @@
 //! Applies the ownership registry to resources of every kind. Without `--owner-id`, only the check for
 //! reserved names has an effect.
 //!
-//! `apply` reclaims and registers objects, `standby` leaves changes to a peer that writes them, and `deletion` keeps the
-//! objects that another cluster holds. All act on the situation that `registry` reports.
+//! `reclaim` finds a resource's object again, `apply` registers it, `standby` leaves changes to a peer that writes them, and
+//! `deletion` keeps the objects that another cluster holds. All act on the situation that `registry` reports.
 
 mod apply;
 mod deletion;
 mod lookup;
+mod reclaim;
 mod standby;
 
-pub(crate) use self::apply::{guard, reclaim};
+pub(crate) use self::apply::guard;
 pub(crate) use self::deletion::{
     before_deletion, event, has_other_clusters, holder_of_affected, last_update, withdraw_entries,
 };
 pub(crate) use self::lookup::{is_shared, reclaimable, take_from};
+pub(crate) use self::reclaim::{former_objects, is_left_behind, is_own_with_other_key, reclaim};
 pub(crate) use self::standby::{await_senior, guard_move, writer};
 use crate::Member;
 use crate::model::snapshot::Credential;

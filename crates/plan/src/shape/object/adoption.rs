@@ -16,6 +16,7 @@ use crate::model::{
     Adoption, ApplyTask, Hold, Intent, Member, MemberId, Observed, ReadFault, Snapshot, Step, full_key,
     hold_from_fault, hosts, is_below, is_id_of, lag, listed, loose_key, policy, shortened,
 };
+use crate::ownership::claim::is_known_by_id;
 use crate::ownership::{adopt, conflict, ensure_no_conflict, read_only};
 use crate::shape::singleton;
 use crate::shape::switches::is_switches;
@@ -188,7 +189,7 @@ fn adopt_named(
         }
         Observed::Seen(live, _) => {
             let loose = loose_key(member, live, &context.parents);
-            if loose == desired.loose_key {
+            if loose == desired.loose_key || is_known_by_id(member, context, live) {
                 return adopt_safely(member, live, external);
             }
             Err(Hold::new(

@@ -55,7 +55,9 @@ pub(crate) fn acquire(task: &ApplyTask<'_>) -> Result<Step, Hold> {
     if let Some(own) = recorded(task, candidates) {
         return Ok(claim(member, desired, own));
     }
-    if let Some(step) = registration::reclaim(task, candidates).filter(|_| !is_named(member)) {
+    if !is_named(member)
+        && let Some(step) = registration::reclaim(task, candidates)?
+    {
         return Ok(step);
     }
     let over = |intent: &CreateIntent| only_refused || began.is_some_and(|began| intent.is_over(began));

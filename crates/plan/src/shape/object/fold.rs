@@ -6,7 +6,7 @@ use jiff::Timestamp;
 use kinds::{Reason, names};
 use serde_json::Value;
 
-use super::listing::exists;
+use super::listing::{exists, note_former_objects};
 use super::sub_resource;
 use crate::model::{
     CreateIntent, Hold, Member, Observed, Read, ReadFault, ReadResponse, ReadTarget, STAND_IN, Snapshot,
@@ -63,9 +63,12 @@ pub(crate) fn fold(snapshot: &mut Snapshot, read: &Read, mut answer: ReadRespons
         ReadTarget::Issued => {
             each(snapshot, read, |member| member.issued = issued_secret::seen(member, answer.clone(), began))
         }
-        ReadTarget::Lookup => {
-            each(snapshot, read, |member| member.found = lookup_seen(member, &answer, began))
-        }
+        ReadTarget::Lookup => each(snapshot, read, |member| {
+            member.found = lookup_seen(member, &answer, began);
+            if let ReadResponse::Many { items, .. } = &answer {
+                note_former_objects(member, items.iter());
+            }
+        }),
         _ => {}
     }
 }

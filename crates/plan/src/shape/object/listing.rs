@@ -38,6 +38,23 @@ pub(crate) fn exists(kind: &Kind, object: &Value) -> bool {
     kind.routes.tombstone.and_then(|pointer| object.pointer(pointer)).is_none_or(Value::is_null)
 }
 
+/// Keeps the objects of a whole list that a lost cluster held for the member, unless the lookup by key has found one.
+pub(super) fn note_former_objects(member: &mut Member, list: impl Iterator<Item = Value>) {
+    if member.live.seen().is_some()
+        || member.found.seen().into_iter().flatten().any(|item| is_held(member, item))
+    {
+        return;
+    }
+    let former = registration::former_objects(member, list.filter(|item| exists(member.kind, item)));
+    member.progress.registry.former_objects = former;
+}
+
+/// Returns true if this owner holds the object for a resource with the member's namespace and name.
+fn is_held(member: &Member, object: &Value) -> bool {
+    let held = member.kind.id_of(object).and_then(|id| registration::reclaimable(member, id));
+    held.is_some_and(|held| held.has_same_name)
+}
+
 /// The list that a unit's members share, indexed by Cloudflare ID and by the part of the key that adoption matches. It
 /// can be applied to all members at once or to one portion of them at a time.
 #[derive(Debug)]
@@ -196,16 +213,16 @@ impl List {
         let intent = CreateIntent::of(&member.object).map(|intent| intent.key);
         let exact = matching.iter().any(|item| {
             let key = full_key(member, item, &context.parents);
-            let is_held = || {
-                let held = member.kind.id_of(item).and_then(|id| registration::reclaimable(member, id));
-                held.is_some_and(|held| held.has_same_name)
-            };
-            key == desired.key || Some(&key) == intent.as_ref() || is_held()
+            key == desired.key
+                || Some(&key) == intent.as_ref()
+                || is_held(member, item)
+                || registration::is_left_behind(member, item)
         });
         if !matching.is_empty() && (exact || one_page) {
             member.found = Observed::Seen(matching, began);
         } else if one_page {
             member.found = Observed::Absent(began);
         }
+        note_former_objects(member, self.by_id.0.iter().filter_map(|(_, at)| self.items.get(*at)));
     }
 }
