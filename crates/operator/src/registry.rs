@@ -18,6 +18,7 @@ use crate::cloudflare::transport::Transport;
 use crate::config::{Config, RegistryConfig};
 use crate::credentials::{Credentials, SecretRead, flag_token};
 use crate::leader::Lease;
+use crate::reader::Reader;
 use crate::reconcile::registry::client::Client;
 use crate::reconcile::registry::sources;
 use crate::timings::deadline::{Parked, ReconcileTimer};
@@ -28,6 +29,8 @@ pub struct Opened {
     pub registry: Registry,
     /// The account's CloudflareAccounts.
     pub accounts: Vec<Resource>,
+    /// A read-only client for each of the account's tokens.
+    pub readers: Vec<Reader>,
     cloudflare: Cloudflare,
     tokens: Vec<Secret>,
     timeout: Duration,
@@ -100,8 +103,16 @@ impl Opened {
         let cloudflare =
             Cloudflare::new(transport.clone(), clock, Arc::default(), timeout, Lease::unneeded());
         let registry = Registry { account, zone, identity, now: (config.clock)(), ..Registry::default() };
-        let mut opened =
-            Self { registry, accounts: Vec::new(), cloudflare, tokens, timeout: config.reconcile_timeout };
+        let readers =
+            tokens.iter().map(|token| Reader::new(transport.clone(), token.clone(), config)).collect();
+        let mut opened = Self {
+            registry,
+            accounts: Vec::new(),
+            readers,
+            cloudflare,
+            tokens,
+            timeout: config.reconcile_timeout,
+        };
         opened.registry.unread = opened.with_any_token(None).await.err();
         opened
     }

@@ -99,7 +99,9 @@ pub(crate) fn in_registry<'r>(
     holders
 }
 
-pub(crate) fn host_object(registry: &Registry, host: &str) -> u64 {
+/// Returns the `Entry::object` for the DNS records of a host.
+#[must_use]
+pub fn host_object(registry: &Registry, host: &str) -> u64 {
     registry.hash(&["host", host])
 }
 

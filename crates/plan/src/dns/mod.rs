@@ -33,7 +33,8 @@ mod zone_records;
 
 pub(crate) use self::allowed_namespaces::AllowedNamespaces;
 pub(crate) use self::balancers::Balancers;
-pub(crate) use self::holders::{Holders, host_entry, host_object, in_registry};
+pub use self::holders::host_object;
+pub(crate) use self::holders::{Holders, host_entry, in_registry};
 pub(crate) use self::permit::{Action, Cause, Holder, PermitRequest, Refusal, Writer, permit};
 pub use self::plan::{Conflict, HostOutcome, HostPlan, Standby};
 pub(crate) use self::publishers::Publishers;

@@ -182,9 +182,9 @@ impl Registry {
         self.read_error().or_else(|| Some(format!("{UNWRITTEN} {}: {}", self.zone, unwritten?)))
     }
 
-    /// Counts the objects that a cluster manages and no other one holds.
+    /// Returns the [`Entry::object`] of each object that a cluster manages and no other one holds.
     #[must_use]
-    pub fn held_only_by(&self, cluster: &Cluster) -> usize {
+    pub fn held_only_by(&self, cluster: &Cluster) -> BTreeSet<u64> {
         let others = Vec::from_iter(self.clusters.iter().filter(|other| other.id != cluster.id));
         let mut objects = BTreeSet::new();
         for entry in &cluster.entries {
@@ -192,6 +192,6 @@ impl Registry {
                 objects.insert(entry.object);
             }
         }
-        objects.len()
+        objects
     }
 }

@@ -16,7 +16,8 @@ impl Registry {
     }
 
     /// Returns the [`Entry::object`] of a tunnel's rule. A cluster manages it only while it has a backend for it.
-    pub(crate) fn rule(&self, tunnel: &str, host: Option<&str>, path: Option<&str>) -> u64 {
+    #[must_use]
+    pub fn rule(&self, tunnel: &str, host: Option<&str>, path: Option<&str>) -> u64 {
         self.hash(&["tunnel rule", tunnel, host.unwrap_or_default(), path.unwrap_or_default()])
     }
 

@@ -71,11 +71,18 @@ impl ObjectList {
         for kind in kinds::KINDS {
             let Some(zone) = kind.routes.zone.filter(|zone| zone.needs_zone_permission) else { continue };
             if kind.references.iter().any(|it| it.field == zone.reference && it.kind == parent.name) {
-                let all = Self::all(kind, account, id).into_iter();
-                lists.extend(all.map(|list| Self { collection: zone.collection, ..list }));
+                lists.extend(Self::of_zone(kind, account, id));
             }
         }
         lists
+    }
+
+    /// Returns the lists of the objects whose scope is this zone, for a kind that can also have the account as its scope.
+    #[must_use]
+    pub fn of_zone(kind: &'static Kind, account: &str, zone: &str) -> Vec<Self> {
+        let Some(routes) = kind.routes.zone else { return Vec::new() };
+        let all = Self::all(kind, account, zone).into_iter();
+        all.map(|list| Self { collection: routes.collection, ..list }).collect()
     }
 
     /// Returns the request for the objects whose scope is this zone, if the kind can have such.

@@ -1,5 +1,7 @@
 //! The `kflare clusters` command: lists the ownership registry, and deletes the records of a lost cluster.
 
+mod left_objects;
+
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -16,7 +18,7 @@ use serde_json::json;
 
 use crate::cluster::installation::{Installation, OperatorArguments, Secrets};
 use crate::flags::{ClusterArguments, cloudflare_url, trimmed};
-use crate::output::{Cell, Format, TableStyle, confirmed, format, harmless, print, table};
+use crate::output::{Cell, Format, Progress, TableStyle, confirmed, format, harmless, print, table};
 
 /// The version of the JSON output. It changes only if a member is removed or changes its meaning.
 const FORMAT_VERSION: u32 = 1;
@@ -225,23 +227,27 @@ async fn forget(all: &mut [Opened], name: &str, is_confirmed: bool) -> anyhow::R
     {
         bail!("nothing was removed: {why}");
     }
-    let found = Vec::from_iter(clusters(all).filter(|(_, it)| it.name == name || it.id == name));
-    let Some(id) = found.first().map(|(_, it)| it.id.clone()) else {
+    let found = clusters(all).find(|(_, cluster)| cluster.name == name || cluster.id == name);
+    let Some(id) = found.map(|(_, cluster)| cluster.id.clone()) else {
         let names = Vec::from_iter(clusters(all).map(|(_, it)| it.name.clone()));
         bail!("the registry has no cluster {}; it has: {}", harmless(name), harmless(&names.join(", ")));
     };
     if all.iter().any(|it| it.registry.identity.id == id) {
         bail!("{name} is the cluster that you are connected to: use another --context, or --no-cluster");
     }
-    for (registry, cluster) in found.into_iter().filter(|(_, it)| it.id == id) {
-        let (zone, lone) = (&registry.zone, registry.held_only_by(cluster));
+    for opened @ Opened { registry, .. } in &*all {
+        let Some(cluster) = registry.clusters.iter().find(|cluster| cluster.id == id) else { continue };
+        let zone = &registry.zone;
         let minutes = registry.now.duration_since(cluster.alive).as_mins().max(0);
         print(&format!(
-            "The records of {} in zone {zone} will be deleted. It was last seen at {}, {minutes} min ago.\n\
-             Objects that no other cluster holds: {lone}. Such objects stay in Cloudflare, but can then only be adopted.\n",
+            "The records of {} in zone {zone} will be deleted. It was last seen at {}, {minutes} min ago.\n",
             harmless(&cluster.to_string()),
             cluster.alive
         ))?;
+        let progress = Progress::begin("reading");
+        let left = left_objects::find(opened, cluster, &progress.handle()).await;
+        drop(progress);
+        print(&left.render())?;
         if registry.has_written_recently(cluster) {
             print(
                 "If it still runs, other clusters may delete its objects until it has written its records again.\n",
