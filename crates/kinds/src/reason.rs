@@ -420,6 +420,9 @@ reasons! {
     /// tunnel's configuration for two minutes, so it serves older rules or none. Its log says why. The usual cause is a
     /// CA file that does not exist.
     ConfigurationNotApplied => Wait,
+    /// Event: the default tunnel was renamed in Cloudflare. kflare keeps using it, but a rebuilt cluster would create
+    /// another. Rename it back, or set `--cloudflare-tunnel-name` to its new name.
+    TunnelRenamed => None,
     /// Event: another controller keeps changing a field that kflare writes, so kflare retries with backoff. The message
     /// names its field manager. Stop one of the two from managing the object.
     FieldConflict => Wait,

@@ -282,6 +282,9 @@ pub(crate) const FAILOVER_POLL_INTERVAL: Duration = Duration::from_secs(30);
 /// How long a cluster counts as alive after that. It survives a night's outage, and three failed renewals.
 pub const REGISTRY_ALIVE: Duration = Duration::from_hours(24);
 
+/// The most retained tunnels of Gateways that kflare's Lease records. Every renewal sends them, at about 110 bytes each.
+pub(crate) const RETAINED_TUNNELS_MAX: usize = 250;
+
 /// The most hosts that the annotation `kflare.dev/kept-hosts` lists. They take at most a tenth of what Kubernetes allows.
 pub(crate) const KEPT_HOSTS_NOTED_MAX: usize = 100;
 

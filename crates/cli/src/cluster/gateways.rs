@@ -13,7 +13,7 @@ use plan::routing::source::gateway::objects::GATEWAY;
 use serde_json::{Value, json};
 
 use super::preflight::REQUEST_TIMEOUT;
-use super::{ClusterError, list, timed_request};
+use super::{ClusterError, leader, list, timed_request};
 
 /// The advice for missing rights.
 pub(crate) const RIGHTS: &str =
@@ -27,6 +27,8 @@ pub(crate) struct Gateways {
     pub(crate) obstacle: Option<ClusterError>,
     /// Whether the operator's Lease says that it serves Gateways.
     pub(crate) are_served: bool,
+    /// The annotations of that Lease, which record the retained tunnels of Gateways. Null if it cannot be read.
+    pub(crate) lease: Value,
 }
 
 impl Gateways {
@@ -49,6 +51,8 @@ impl Gateways {
         if let Err(error @ ClusterError::MissingCrds(_)) = discovery.await {
             return Ok(Self { obstacle: Some(error), ..found });
         }
+        let lease = Key::new(&routing.namespace, routing.lease);
+        found.lease = leader::annotations(client, server, &lease).await.unwrap_or_default();
         for of in Watched::all().filter(|of| of.is_optional) {
             let name = |it: &Object| (of.kind, Key::new(it.namespace().unwrap_or_default(), it.name_any()));
             match list::watched(client, server, of, namespaces).await {

@@ -6,6 +6,7 @@ use std::time::Duration;
 use k8s_openapi::api::coordination::v1::Lease;
 use kinds::{Key, names};
 use kube::{Api, Client};
+use serde_json::{Value, json};
 
 use super::list::list;
 use super::{ClusterError, timed_request};
@@ -48,6 +49,13 @@ pub(crate) async fn running(
         tokio::time::sleep(POLL_INTERVAL).await;
     }
     Ok(None)
+}
+
+/// Reads the annotations of a Lease, which are null if it does not exist.
+pub(crate) async fn annotations(client: &Client, server: &str, key: &Key) -> Result<Value, ClusterError> {
+    let api = Api::<Lease>::namespaced(client.clone(), &key.namespace);
+    let lease = timed_request(server, format!("Lease {key}"), api.get_opt(&key.name)).await?;
+    Ok(json!(lease.and_then(|lease| lease.metadata.annotations)))
 }
 
 /// Returns the Leases of other installations, if the user may list them. The chart ends each name in kflare's API group.

@@ -46,13 +46,15 @@ pub(crate) struct Live {
     has_gateways: bool,
     /// Whether Gateways may be served although they could not be read.
     pub(crate) hides_gateways: bool,
+    /// See [`Gateways::lease`].
+    lease: Value,
 }
 
 impl Live {
     /// Adds the objects of Gateway API.
     pub(crate) fn with(mut self, gateways: Gateways) -> Self {
         self.objects.extend(gateways.objects);
-        Self { has_gateways: true, ..self }
+        Self { has_gateways: true, lease: gateways.lease, ..self }
     }
 
     /// Lists them in these namespaces, or in all if there are none.
@@ -97,6 +99,11 @@ impl Overlaid {
     /// Whether the manifests of a kind take part in the plan.
     pub(crate) const fn covers(&self, of: Watched) -> bool {
         !of.is_optional || self.live.has_gateways
+    }
+
+    /// The ID of the tunnel that an earlier Gateway with this key has left in Cloudflare.
+    pub(crate) fn retained_tunnel(&self, gateway: &Key) -> Option<&str> {
+        plan::routing::model::recorded_tunnels::of_gateway(&self.live.lease, gateway)
     }
 
     /// The cluster's current version of an object.

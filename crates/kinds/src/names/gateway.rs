@@ -34,6 +34,8 @@ pub const ANNOTATIONS: &[&str] = &[
 
 /// The label of a Tunnel that kflare created for a Gateway, with that Gateway's UID.
 pub const TUNNEL_LABEL: &str = "kflare.dev/gateway-uid";
+/// Begins the key of each annotation on kflare's Lease that records a Gateway's retained tunnel, as `NAMESPACE/NAME=ID`.
+pub const RETAINED_TUNNEL_PREFIX: &str = "kflare.dev/retained-tunnel-";
 /// The annotation on kflare's Lease while it serves a Gateway. A process that cannot read Gateways then keeps their rules.
 pub const SERVES_GATEWAYS: &str = "kflare.dev/serves-gateways";
 /// The annotation on kflare's Lease that remembers the published Gateways whose hosts a DNSPublisher has kept out of DNS.

@@ -62,6 +62,9 @@ pub const SPEC_STAMP: &str = "kflare.dev/spec-stamp";
 /// Tunnel that an IngressClass references.
 pub const TUNNEL_TAKEN: &str = "kflare.dev/tunnel-taken";
 
+/// Annotation on kflare's Lease with the default tunnel's name from the flags and its ID, as `NAME=ID`.
+pub const DEFAULT_TUNNEL: &str = "kflare.dev/default-tunnel";
+
 /// Annotation beside [`TUNNEL_TAKEN`] with the hosts that the tunnel serves only because another cluster holds them,
 /// separated by commas.
 pub const KEPT_HOSTS: &str = "kflare.dev/kept-hosts";

@@ -133,9 +133,7 @@ pub fn adoption(resource: &Resource) -> Result<Adoption, Hold> {
 /// precedence. Without it, adopted objects are retained and other objects follow `default`.
 pub fn retains_object(member: &Member, default: Deletion) -> Result<bool, Hold> {
     match member.object.annotation(names::DELETION_POLICY) {
-        _ if member.kind.traits().has_settings => Ok(true),
-        Some("retain") => Ok(true),
-        None if is_adopted(member.kind, &member.object) || default == Deletion::Retain => Ok(true),
+        _ if is_retained(member.kind, &member.object, default) => Ok(true),
         None | Some("delete") => {
             let attempt = attempts(member).find(|attempt| attempt.protection == Protection::Retain);
             attempt.filter(|_| !member.settings.skips_deletion_guards).map_or(Ok(false), |attempt| {
@@ -152,6 +150,15 @@ pub fn retains_object(member: &Member, default: Deletion) -> Result<bool, Hold> 
                 names::DELETION_POLICY
             ),
         )),
+    }
+}
+
+/// Like [`retains_object`], but false if the policy is invalid.
+pub(crate) fn is_retained(kind: &Kind, resource: &Resource, default: Deletion) -> bool {
+    match resource.annotation(names::DELETION_POLICY) {
+        _ if kind.traits().has_settings => true,
+        Some(policy) => policy == "retain",
+        None => is_adopted(kind, resource) || default == Deletion::Retain,
     }
 }
 

@@ -9,13 +9,16 @@ use kinds::{Key, Resource};
 use operator::cache::object::token_place;
 use operator::credentials::{Credentials, SecretRead};
 use operator::reader::is_temporary;
+use plan::routing::model::recorded_tunnels::{RecordedDefault, rename_warning};
 use plan::routing::model::{DefaultTunnelAccess, Selection};
 use plan::shape::inventory::children;
+use serde_json::Value;
 
 use super::report::{Report, Verdict};
 use super::token::{TokenCheck, Uses, why};
 use super::{Check, Resources, ZONE, ancestors, probes, traffic};
 use crate::cloudflare::is_in_zone;
+use crate::cluster::leader;
 
 const DEFAULT_TUNNEL: &str = "Default tunnel";
 
@@ -25,12 +28,42 @@ const WRITES: &str = "a read does not prove an Edit permission; `kflare selftest
 const RESTART: &str = "the operator uses the token that it read at its start, so restart it if the token was replaced since; \
                        with --token-reload-file, that is not needed";
 
+/// How the operator finds the default tunnel.
+#[derive(Clone, Copy)]
+struct DefaultTunnel<'r> {
+    name: &'r str,
+    /// The annotations of its Lease. `None` if they could not be read.
+    lease: Option<&'r Value>,
+}
+
+impl DefaultTunnel<'_> {
+    fn check(self, report: &mut Report, live: &[Value], has_routes: bool) {
+        let recorded = match self.lease.map(|annotations| RecordedDefault::of(annotations, self.name)) {
+            Some(RecordedDefault::ForName(id)) => live.iter().find(|tunnel| tunnel["id"] == id),
+            _ => None,
+        };
+        let tunnel = recorded.or_else(|| live.iter().find(|tunnel| tunnel["name"] == self.name));
+        match tunnel.map(|tunnel| as_text(&tunnel["name"])) {
+            Some(present) if present != self.name => {
+                report.add(Verdict::Warning, DEFAULT_TUNNEL, rename_warning(self.name, present));
+            }
+            None if self.lease.is_none() => {
+                let doubt =
+                    "cannot read the operator's Lease, which would show whether the tunnel was renamed";
+                report.add(Verdict::Skipped, DEFAULT_TUNNEL, doubt);
+            }
+            _ => {}
+        }
+        traffic::tunnel(report, DEFAULT_TUNNEL, tunnel, has_routes);
+    }
+}
+
 /// What one token serves.
 struct Served<'r> {
     /// The name of its account resource.
     account: Option<&'r str>,
-    /// The name of the default tunnel, if that uses this token.
-    default_tunnel: Option<&'r str>,
+    /// The default tunnel, if that uses this token.
+    default_tunnel: Option<DefaultTunnel<'r>>,
     resources: &'r Resources,
     routes: &'r [(Selection, Resource)],
     /// The sandbox serves its zones although they stay pending.
@@ -47,7 +80,11 @@ impl Check {
     ) {
         let (config, before) = (&self.operator().config, report.0.len());
         let default = config.routing.as_ref().and_then(|it| it.flags.as_ref());
-        let default_tunnel = default.map(|it| it.name.as_str());
+        let lease = match default {
+            Some(_) => leader::annotations(&self.client, &self.server, &self.operator().lease).await.ok(),
+            None => None,
+        };
+        let default_tunnel = default.map(|flags| DefaultTunnel { name: &flags.name, lease: lease.as_ref() });
         let mut default_account = None;
         self.operator().problems.iter().for_each(|it| report.add(Verdict::Failed, DEFAULT_TUNNEL, it));
         match default.map(|it| &it.access) {
@@ -122,7 +159,6 @@ impl Served<'_> {
     async fn check(&self, report: &mut Report, token: &TokenCheck) {
         let (mut uses, mut zone_ids, mut tunnels) = (Uses::new(), BTreeSet::new(), Vec::new());
         let mut pools = Vec::new();
-        tunnels.extend(self.default_tunnel.map(|name| (Selection::DefaultTunnel, "name", name)));
         for entry @ (kind, resource) in self.resources.values() {
             let chain = Vec::from_iter(ancestors(self.resources, entry).skip(1));
             let root = chain
@@ -135,12 +171,16 @@ impl Served<'_> {
             uses.insert((kind.name, id.to_owned()), (format!("{} {}", of.name, parent.key()), headers));
             match (kind.name, kind.shown_id(resource)) {
                 (ZONE, Some(id)) => drop(zone_ids.insert(id)),
-                (PARAMETERS_KIND, Some(id)) => tunnels.push((Selection::Tunnel(resource.key()), "id", id)),
+                (PARAMETERS_KIND, Some(id)) => tunnels.push((resource.key(), id)),
                 (POOL_KIND, Some(id)) => pools.push((resource.key(), id)),
                 _ => {}
             }
         }
-        let routes = self.routes.iter().filter(|(via, _)| tunnels.iter().any(|(tunnel, ..)| tunnel == via));
+        let routes = self.routes.iter().filter(|(via, _)| match via {
+            Selection::DefaultTunnel => self.default_tunnel.is_some(),
+            Selection::Tunnel(key) => tunnels.iter().any(|(tunnel, _)| tunnel == key),
+            _ => false,
+        });
         let hosts = Vec::from_iter(routes.flat_map(|(_, route)| {
             let manages_dns = !kinds::names::ingress::disables_dns(&route.metadata);
             traffic::hosts(route).map(move |host| (host, manages_dns))
@@ -163,13 +203,14 @@ impl Served<'_> {
         traffic::zones(report, &token.subject, &zones);
         probes::check(report, token, &pools).await;
         let Some(live) = token.objects_in_use(report, PARAMETERS_KIND, &uses).await else { return };
-        for (tunnel, member, value) in tunnels {
-            let subject = match &tunnel {
-                Selection::Tunnel(key) => format!("{PARAMETERS_KIND} {key}"),
-                _ => DEFAULT_TUNNEL.to_owned(),
-            };
-            let has_routes = self.routes.iter().any(|(via, _)| *via == tunnel);
-            traffic::tunnel(report, &subject, live.iter().find(|it| it[member] == value), has_routes);
+        let has_routes = |tunnel: Selection| self.routes.iter().any(|(via, _)| *via == tunnel);
+        if let Some(tunnel) = self.default_tunnel {
+            tunnel.check(report, &live, has_routes(Selection::DefaultTunnel));
+        }
+        for (key, id) in tunnels {
+            let (subject, tunnel) =
+                (format!("{PARAMETERS_KIND} {key}"), live.iter().find(|tunnel| tunnel["id"] == id));
+            traffic::tunnel(report, &subject, tunnel, has_routes(Selection::Tunnel(key)));
         }
     }
 }

@@ -13,6 +13,7 @@ use serde_json::json;
 use super::*;
 use crate::cluster::installation::OperatorArguments;
 use crate::commands::plan::tests::balancers::{self, in_balanced_world};
+use crate::commands::plan::tests::clusters::{RENAMED, beside_serving_cluster};
 use crate::commands::plan::tests::gateways::{options, route, serve_both};
 use crate::commands::plan::tests::settings::deployment;
 use crate::commands::plan::tests::{apply, in_world, run};
@@ -58,6 +59,14 @@ fn flags(line: &str) -> OperatorArguments {
 fn grant(world: &World, more: &[Permission]) {
     let permissions = [&[Permission::AccountSettingsEdit, Permission::ZoneEdit], more].concat();
     world.cloudflare.set_token(TOKEN, Token::all(ACCOUNT_ID).with_permissions(permissions));
+}
+
+#[test]
+fn a_renamed_default_tunnel_is_found_by_its_id() {
+    beside_serving_cluster(RENAMED, async |world| {
+        let text = fails_with(world, &[]).await;
+        assert!(text.contains(r#"the default tunnel "edge" was renamed to "production""#), "{text}");
+    });
 }
 
 #[test]

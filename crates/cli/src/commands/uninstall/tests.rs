@@ -103,6 +103,18 @@ fn with_the_operator_gone_everything_that_it_made_goes_and_nothing_else() {
 }
 
 #[test]
+fn a_renamed_default_tunnel_is_cleaned_up() {
+    harness::scenario::simulate(async {
+        let world = served("").await;
+        let id = world.cloudflare.tunnels()[0]["id"].clone();
+        world.cloudflare.edit_tunnel(id.as_str().unwrap(), &json!({ "name": "production" })).unwrap();
+        assert_eq!(uninstall(&world).carry_out().await.unwrap(), []);
+        is_gone(&world);
+    })
+    .unwrap();
+}
+
+#[test]
 fn an_interrupted_one_is_finished_by_the_next_wherever_it_stopped() {
     for stop in 1..=2 {
         harness::scenario::simulate(async {

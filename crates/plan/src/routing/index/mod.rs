@@ -67,6 +67,8 @@ pub struct Index {
     has_namespaces: bool,
     /// The value of `--deletion-guards`.
     pub deletion_guards: bool,
+    /// The value of `--default-deletion-policy`.
+    pub default_deletion: crate::model::policy::Deletion,
     /// The value of `--rename-grace-period`.
     pub rename_grace: Duration,
     /// Whether `--owner-id` is set.
@@ -135,6 +137,7 @@ impl Index {
             config: Arc::new(config),
             is_partial: false,
             deletion_guards: true,
+            default_deletion: crate::model::policy::Deletion::default(),
             rename_grace: Duration::ZERO,
             has_registry: false,
             predicted: None,

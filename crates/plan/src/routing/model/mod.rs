@@ -15,6 +15,7 @@ pub(crate) mod overlap;
 pub(crate) mod parse;
 pub mod path;
 pub(crate) mod protection;
+pub mod recorded_tunnels;
 pub mod sources;
 pub mod wakes;
 pub mod watched;

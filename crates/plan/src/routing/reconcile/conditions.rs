@@ -15,7 +15,7 @@ use serde_json::Value;
 use super::status::{Status, back_off, identity_of, source_of};
 use super::step::{Flow, end, send};
 use super::unit::{Unit, UnitContext};
-use super::{Answers, ClusterQuery, ReconcileError, acts};
+use super::{Answers, ClusterQuery, ReconcileError, acts, gateway_tunnel};
 use crate::dns::tunnel_target;
 use crate::limits::{
     CATCH_UP_DELAY, OWN_TUNNEL_WATCH_DELAY, POLL_INTERVAL_MAX, POLL_INTERVAL_MIN, ROUTES_WITHOUT_DELAY_MAX,
@@ -30,13 +30,24 @@ use crate::routing::source::gateway::{self, GATEWAYS};
 use crate::routing::source::interface::{Progress, Report, Reporter, Results};
 use crate::{NextCheck, Outcome};
 
+/// What the last write was for.
+#[derive(Clone, Copy, Default)]
+enum LastWrite {
+    /// The finalizer or status of the object itself.
+    #[default]
+    Object,
+    /// The Gateway's Tunnel.
+    Tunnel,
+    /// The record of the Gateway's retained tunnel.
+    Lease,
+}
+
 pub(super) struct Conditions {
     reporter: Reporter,
     time: Timestamp,
     status: Status,
-    /// Whether the last write creates the Gateway's Tunnel.
-    creates_tunnel: bool,
-    /// The error of that write. The status is still written, to show it.
+    last_write: LastWrite,
+    /// The error of creating the Gateway's Tunnel. The status is still written, to show it.
     not_created: Option<ReconcileError>,
 }
 
@@ -74,14 +85,16 @@ impl Unit for Conditions {
     }
 
     fn absorb(&mut self, outcome: Outcome, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<()> {
-        match outcome {
-            outcome if !std::mem::take(&mut self.creates_tunnel) => self.status.absorb(outcome, seen, cx),
-            Outcome::Done(_) => {
+        match (std::mem::take(&mut self.last_write), outcome) {
+            (LastWrite::Object, outcome) => self.status.absorb(outcome, seen, cx),
+            (LastWrite::Lease, Outcome::Done(_)) => end(NextCheck::Now(Class::User)),
+            (LastWrite::Lease, outcome) => Err(seen.failed(&outcome, "annotate the Lease").into()),
+            (LastWrite::Tunnel, Outcome::Done(_)) => {
                 let reported = cx.index.reported.entry(GATEWAYS.key(seen.member.key.clone())).or_default();
                 reported.tunnel_unseen_since = None;
                 end(NextCheck::After(CATCH_UP_DELAY, Class::Retry))
             }
-            Outcome::Stale => {
+            (LastWrite::Tunnel, Outcome::Stale) => {
                 // Usually an earlier reconcile created the Tunnel, and its watch event is still to come.
                 let reported = cx.index.reported.entry(GATEWAYS.key(seen.member.key.clone())).or_default();
                 if cx.now < *reported.tunnel_unseen_since.get_or_insert(cx.now) + OWN_TUNNEL_WATCH_DELAY {
@@ -93,7 +106,7 @@ impl Unit for Conditions {
                 )));
                 Ok(())
             }
-            outcome => {
+            (LastWrite::Tunnel, outcome) => {
                 self.not_created = Some(seen.failed(&outcome, &format!("create Tunnel {}", seen.member.key)));
                 Ok(())
             }
@@ -103,7 +116,7 @@ impl Unit for Conditions {
 
 impl Conditions {
     pub(super) fn new(reporter: Reporter, time: Timestamp) -> Self {
-        Self { reporter, time, status: Status::default(), creates_tunnel: false, not_created: None }
+        Self { reporter, time, status: Status::default(), last_write: LastWrite::Object, not_created: None }
     }
 
     /// Creates a Gateway's Tunnel if it needs one, and returns its Secrets that hold no certificate.
@@ -125,11 +138,15 @@ impl Conditions {
         {
             return end(NextCheck::After(at + CATCH_UP_DELAY - cx.now, Class::Retry));
         }
-        let tunnel = gateway::tunnel_manifest(object, &index.topology)
-            .or_else(|| gateway::restored_tunnel(object, &index.topology));
-        if let Some(tunnel) = tunnel.filter(|_| self.not_created.is_none()) {
-            self.creates_tunnel = true;
-            return send(acts::create_tunnel(&seen.member, tunnel));
+        if self.not_created.is_none()
+            && let Some(act) = gateway_tunnel::create(object, seen, cx)?
+        {
+            self.last_write = LastWrite::Tunnel;
+            return send(act);
+        }
+        if let Some(act) = gateway_tunnel::record(&object.key(), seen, cx)? {
+            self.last_write = LastWrite::Lease;
+            return send(act);
         }
         let mut invalid = BTreeSet::new();
         for secret in gateway::certificates(object, &index.topology) {

@@ -22,6 +22,7 @@ pub mod acts;
 mod conditions;
 mod error;
 mod events;
+mod gateway_tunnel;
 mod marker;
 mod observed;
 mod peer_tunnels;

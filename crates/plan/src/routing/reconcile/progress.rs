@@ -3,6 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use kinds::Reason;
 use kinds::hooks::domain_name::is_below;
 
 use crate::dns::zone::{Zone, zone_of};
@@ -11,7 +12,7 @@ use crate::routing::index::last_sync::{AccountZones, Leaving};
 use crate::routing::index::tunnels::ManagedTunnel;
 use crate::routing::index::view::RoutingView;
 use crate::routing::index::{Index, TunnelSource};
-use crate::routing::model::{Exposed, Notice, RouteState};
+use crate::routing::model::{Exposed, Notice, RouteState, Severity};
 
 /// The keys whose values differ between two maps.
 pub(super) fn changed<K: Ord + Clone, V: PartialEq>(
@@ -154,6 +155,8 @@ impl Index {
         }
         let (key, mut notices) = (&one.route.key, Vec::new());
         notices.extend(served.connector.clone());
+        let renamed = served.rename_warning.clone();
+        notices.extend(renamed.map(|text| Notice::OfSource(Severity::Advisory, Reason::TunnelRenamed, text)));
         notices.extend(served.rules.notices.get(key).into_iter().flatten().cloned());
         notices.extend(served.rules.failure.clone().filter(|_| served.rules.at < Some(since)));
         let Some(account) = &served.account else { return notices };

@@ -5,8 +5,8 @@
 
 use cf_api::budget::Class;
 use kinds::Key;
-use kinds::names::TUNNEL_TAKEN;
 use kinds::names::routing::{CONFIGURATION_KIND, PARAMETERS_KIND};
+use kinds::names::{DEFAULT_TUNNEL, TUNNEL_TAKEN};
 use serde_json::Value;
 
 use super::step::{Flow, end, send};
@@ -17,8 +17,9 @@ use crate::routing::index::TunnelSource;
 use crate::routing::index::last_sync::{OwnedTunnel, TunnelOwnership};
 use crate::routing::index::view::RoutingView;
 use crate::routing::model::notice::Notice;
+use crate::routing::model::recorded_tunnels;
 use crate::routing::tunnel::rules::summary;
-use crate::{Act, Lookup, NextCheck};
+use crate::{Act, Lookup, NextCheck, Request};
 
 /// Describes the write of the annotation in an error message.
 pub(super) const RECORDING: &str = "record the tunnel's ownership";
@@ -128,7 +129,15 @@ pub(super) fn record(
     seen: &Answers,
     cx: &UnitContext<'_>,
 ) -> Flow<Act> {
-    annotate(source, (TUNNEL_TAKEN, id), seen, cx)
+    let mut act = annotate(source, (TUNNEL_TAKEN, id), seen, cx)?;
+    // The name is in the same write, so that no crash leaves the default tunnel's ID without it.
+    if let (TunnelSource::Default, Some(flags), Request::Kubernetes(patch)) =
+        (source, &cx.index.config.flags, &mut act.request)
+    {
+        let value = id.map(|id| recorded_tunnels::value(&flags.name, id));
+        patch.body["metadata"]["annotations"][DEFAULT_TUNNEL] = value.into();
+    }
+    Ok(act)
 }
 
 /// The value of an annotation on the Lease or Tunnel of `source`.

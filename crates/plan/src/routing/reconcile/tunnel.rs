@@ -1,29 +1,37 @@
 //! Prepares a tunnel for use by routes, and queues the reconciles of its zones, rules and connector.
 //!
-//! The default tunnel is found by name or created here. A Tunnel resource is created by its own reconcile, so this
-//! module only starts using it, and releases it once no class references it and its rules and records are
-//! removed.
+//! The default tunnel is found by the ID on the Lease, or else by name, or created here. A Tunnel resource is created by its
+//! own reconcile, so this module only starts using it, and releases it once no class references it and its rules and
+//! records are removed.
 
 use std::collections::BTreeSet;
 
-use cf_api::items::Items;
+use cf_api::error::Class as ErrorClass;
 use kinds::Key;
 use kinds::names::routing::PARAMETERS_KIND;
+use serde_json::Value;
 
-use super::step::{Flow, end, send};
+use super::step::{Flow, NextStep, end, send};
 use super::unit::{Unit, UnitContext};
-use super::{Answers, Endpoint, ReconcileError, takeover};
+use super::{Answers, ClusterQuery, Endpoint, ReconcileError, takeover};
+use crate::dns::{ZoneInfo, parse_records};
 use crate::limits::{POLL_INTERVAL_MAX, READS_MAY_LAG};
+use crate::model::is_id_of;
 use crate::routing::dns::desired::TunnelName;
+use crate::routing::dns::proves_ownership;
 use crate::routing::index::TunnelSource;
 use crate::routing::index::last_sync::TunnelOwnership;
+use crate::routing::model::RECORDS_OF_ZONE;
+use crate::routing::model::recorded_tunnels::{RecordedDefault, rename_warning};
 use crate::routing::tunnel::audit::creation;
 use crate::{NextCheck, Outcome, Reply};
 
 pub(super) struct Tunnel {
     source: TunnelSource,
-    /// The default tunnel, once this reconcile has created it.
-    created: Option<TunnelName>,
+    /// The ID of the default tunnel, once this reconcile has created it.
+    created: Option<String>,
+    /// When to reconcile again, if the last write only adds the default tunnel's name to the Lease.
+    after_recording: Option<NextCheck>,
 }
 
 impl Unit for Tunnel {
@@ -37,10 +45,10 @@ impl Unit for Tunnel {
     }
 
     fn absorb(&mut self, outcome: Outcome, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<()> {
-        if self.source != TunnelSource::Default {
-            // The changed annotation queues the Tunnel again if there is more to do.
+        if self.source != TunnelSource::Default || self.after_recording.is_some() {
+            // The changed annotation queues a Tunnel again if there is more to do.
             return match outcome {
-                Outcome::Done(_) => end(NextCheck::Wait),
+                Outcome::Done(_) => end(self.after_recording.unwrap_or(NextCheck::Wait)),
                 outcome => Err(seen.failed(&outcome, takeover::RECORDING).into()),
             };
         }
@@ -53,7 +61,7 @@ impl Unit for Tunnel {
         let id = created["id"]
             .as_str()
             .ok_or(ReconcileError::fault("Cloudflare returned no ID for the new tunnel"))?;
-        self.created = Some(TunnelName { id: id.to_owned(), name: name.to_string() });
+        self.created = Some(id.to_owned());
         if let Some(served) = cx.index.served.get_mut(&self.source) {
             served.created = Some(cx.now);
         }
@@ -74,15 +82,16 @@ impl Unit for Tunnel {
 
 impl Tunnel {
     pub(super) fn new(place: &Key) -> Self {
-        Self { source: TunnelSource::at(place), created: None }
+        Self { source: TunnelSource::at(place), created: None, after_recording: None }
     }
 
-    fn default_tunnel(&self, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<NextCheck> {
+    fn default_tunnel(&mut self, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<NextCheck> {
         let (source, name) = (&self.source, &seen.member.key.name);
-        let listed = seen.list(source, Endpoint::Tunnels(name.to_string()), "look up the tunnel")?;
-        let (live, deleted) = of_name(listed, name);
+        let (live, deleted) = find_default(name, seen, cx)?;
+        let created =
+            self.created.clone().map(|id| LiveTunnel { id, name: name.to_string(), unusable: None });
         // Cloudflare rejects duplicate names, so creating the tunnel again after a lost response is safe.
-        let Some((tunnel, mut unusable)) = live.or_else(|| Some((self.created.clone()?, None))) else {
+        let Some(LiveTunnel { id, name: present_name, mut unusable }) = live.or(created) else {
             if let Some(served) = cx.index.of(source).filter(|served| !served.rules.is_deleted)
                 && let (Some(tunnel), Some(created)) = (&served.tunnel, served.created)
                 && cx.now < created + READS_MAY_LAG
@@ -92,6 +101,8 @@ impl Tunnel {
             }
             return send(seen.writer(source)?.tunnel(name)?);
         };
+        // Ownership records and comments keep the name from the flags, so that a rename changes none of them.
+        let tunnel = TunnelName { id: id.clone(), name: name.to_string() };
         let is_usable = kinds::kind(PARAMETERS_KIND).and_then(|kind| kind.hooks.checks.usable_if);
         if let Some((_, is_usable)) = is_usable.filter(|_| unusable.is_some()) {
             let stored = seen.get(
@@ -101,7 +112,7 @@ impl Tunnel {
             )?;
             unusable = unusable.filter(|_| !stored.is_some_and(is_usable));
         }
-        let recorded = if unusable.is_none() { takeover::recorded(source, seen, cx)? } else { None };
+        let recorded = takeover::recorded(source, seen, cx)?;
         let Some(served) = cx.index.served.get_mut(source) else { return Ok(NextCheck::Forget) };
         served.deleted_tunnels = deleted;
         if let Some(why) = unusable {
@@ -116,12 +127,34 @@ impl Tunnel {
             served.replace(Some(tunnel), recorded.as_deref());
             cx.index.wake_retaining_tunnels(cx.wakes);
         }
+        self.report_rename((present_name != name.as_str()).then(|| rename_warning(name, &present_name)), cx);
         // A Tunnel resource may refer to the same tunnel.
         cx.index.survey(cx.resources, cx.wakes);
         self.wake_dependents(cx);
-        // Once the tunnel has rules, their drift check detects its deletion, so it needs no drift check of its own.
+        // Once the tunnel has rules, their drift check detects its deletion, so it needs no drift check of its own,
+        // except to end the warning about a rename.
         let has_rules = cx.index.of(source).is_some_and(|one| one.ours().is_some() && one.rules.version > 0);
-        Ok(if has_rules { NextCheck::Resync } else { NextCheck::Drift })
+        let next =
+            if has_rules && present_name == name.as_str() { NextCheck::Resync } else { NextCheck::Drift };
+        let is_recorded =
+            RecordedDefault::of(seen.cluster(ClusterQuery::Lease)?, name) == RecordedDefault::ForName(&id);
+        if is_recorded || recorded.as_ref() != Some(&id) || cx.index.is_preview() {
+            return Ok(next);
+        }
+        // An older release took the tunnel, or the flags have followed its rename.
+        self.after_recording = Some(next);
+        send(takeover::record(source, Some(&id), seen, cx)?)
+    }
+
+    /// Stores the warning that the default tunnel has another name, for the log and its routes.
+    fn report_rename(&self, warning: Option<String>, cx: &mut UnitContext<'_>) {
+        if let Some(served) = cx.index.served.get_mut(&self.source)
+            && served.rename_warning != warning
+        {
+            cx.effects.warnings.extend(warning.clone());
+            served.rename_warning = warning;
+            cx.index.wake_every_route(cx.wakes);
+        }
     }
 
     /// Reconciles a tunnel that a Tunnel resource provides. Its state comes from the caches, not from Cloudflare.
@@ -160,18 +193,84 @@ impl Tunnel {
     }
 }
 
-/// Returns the live tunnel with this name, with the reason why rules would have no effect in it, and the IDs of deleted
-/// ones. STRRL's ingress controller can create duplicates, in which case the first usable tunnel is chosen.
-fn of_name(listed: &Items, name: &str) -> (Option<(TunnelName, Option<String>)>, BTreeSet<String>) {
+/// A tunnel that exists.
+struct LiveTunnel {
+    id: String,
+    /// Its name in Cloudflare.
+    name: String,
+    /// Why rules would have no effect in it.
+    unusable: Option<String>,
+}
+
+impl LiveTunnel {
+    /// Returns `None` for a deleted tunnel.
+    fn parse(item: &Value) -> Option<Self> {
+        if !item["deleted_at"].is_null() {
+            return None;
+        }
+        let unusable = kinds::kind(PARAMETERS_KIND).and_then(|kind| (kind.hooks.checks.unusable)(item));
+        Some(Self { id: item["id"].as_str()?.to_owned(), name: item["name"].as_str()?.to_owned(), unusable })
+    }
+}
+
+/// Returns the default tunnel, and the IDs of the deleted tunnels with its name. The tunnel that the Lease records for the name
+/// comes first, whatever it is called now.
+fn find_default(
+    name: &str,
+    seen: &Answers,
+    cx: &UnitContext<'_>,
+) -> Flow<(Option<LiveTunnel>, BTreeSet<String>)> {
+    let source = &TunnelSource::Default;
+    let listed = seen.list(source, Endpoint::Tunnels(name.to_owned()), "look up the tunnel")?;
     let (mut live, mut deleted) = (Vec::new(), BTreeSet::new());
     for item in listed.iter().filter(|item| item["name"] == name) {
-        let Some(id) = item["id"].as_str() else { continue };
-        if item["deleted_at"].is_null() {
-            let unusable = kinds::kind(PARAMETERS_KIND).and_then(|kind| (kind.hooks.checks.unusable)(&item));
-            live.push((TunnelName { id: id.to_owned(), name: name.to_owned() }, unusable));
-        } else {
-            deleted.insert(id.to_ascii_lowercase());
+        match LiveTunnel::parse(&item) {
+            Some(tunnel) => live.push(tunnel),
+            None => deleted.extend(item["id"].as_str().map(str::to_ascii_lowercase)),
         }
     }
-    (live.into_iter().min_by_key(|(_, unusable)| unusable.is_some()), deleted)
+    let recorded = RecordedDefault::of(seen.cluster(ClusterQuery::Lease)?, name);
+    let recorded_id = match recorded {
+        RecordedDefault::ForName(id) | RecordedDefault::WithoutName(id) => Some(id),
+        RecordedDefault::Nothing => None,
+    };
+    if let Some(id) = recorded_id
+        && is_tunnel_id(id)
+        && !deleted.contains(id)
+        && live.iter().all(|tunnel| tunnel.id != id)
+        && let Some(tunnel) = seen.get(source, Endpoint::Tunnel(id.to_owned()), "read the default tunnel")?
+        && let Some(tunnel) = LiveTunnel::parse(tunnel)
+        && (recorded == RecordedDefault::ForName(id) || records_name_it(id, name, seen, cx)?)
+    {
+        return Ok((Some(tunnel), deleted));
+    }
+    // STRRL's ingress controller can create several tunnels with one name.
+    let rank = |tunnel: &LiveTunnel| (tunnel.unusable.is_some(), Some(&*tunnel.id) != recorded_id);
+    Ok((live.into_iter().min_by_key(rank), deleted))
+}
+
+/// A user may have edited the Lease, and other text could address another endpoint.
+fn is_tunnel_id(text: &str) -> bool {
+    kinds::kind(PARAMETERS_KIND).is_some_and(|kind| is_id_of(kind, text))
+}
+
+/// Whether a host's ownership record calls the tunnel with this ID `name`. If the Lease has no name, only that tells a tunnel
+/// that was renamed in Cloudflare from a flag that was changed.
+fn records_name_it(id: &str, name: &str, seen: &Answers, cx: &UnitContext<'_>) -> Flow<bool> {
+    let tunnel = TunnelName { id: id.to_owned(), name: name.to_owned() };
+    let list = |endpoint, doing: &str| match seen.list(&TunnelSource::Default, endpoint, doing) {
+        // kflare has no records where its token may not read.
+        Err(NextStep::Done(Err(error))) if error.class == Some(ErrorClass::Forbidden) => Ok(None),
+        listed => listed.map(Some),
+    };
+    let zones = list(Endpoint::Zones, "list the zones of the account")?.map(ZoneInfo::parse);
+    for ZoneInfo { zone, .. } in zones.unwrap_or_default() {
+        let doing = format!("list the {RECORDS_OF_ZONE} {}", zone.name);
+        if let Some(listed) = list(Endpoint::Records(zone.id), &doing)?
+            && proves_ownership(&parse_records(listed, cx.resources), &zone.name, &tunnel)
+        {
+            return Ok(true);
+        }
+    }
+    Ok(false)
 }

@@ -8,7 +8,7 @@ use plan::MemberId;
 use plan::routing::model::{RoutingConfig, Watched};
 use plan::routing::source::Topology;
 use plan::routing::source::gateway::objects::{GATEWAY, GATEWAY_CLASS, HTTP_ROUTE};
-use plan::routing::source::gateway::{preview, tunnel_manifest};
+use plan::routing::source::gateway::{adopt_retained, preview, tunnel_manifest};
 use serde_json::json;
 
 use super::{Layer, OverlayError};
@@ -71,7 +71,15 @@ impl Layer<'_> {
 
     fn own_tunnels(&mut self, laid: &Overlaid, topology: &Topology) {
         let Some(kind) = kinds::kind(PARAMETERS_KIND) else { return };
-        for manifest in topology.gateways().filter_map(|gateway| tunnel_manifest(gateway, topology)) {
+        for gateway in topology.gateways() {
+            let Some(mut manifest) = tunnel_manifest(gateway, topology) else { continue };
+            let tunnels = self.objects.values().filter(|(of, _)| of.name == kind.name);
+            let mut claimed = tunnels.filter_map(|(_, tunnel)| kind.external_id(tunnel));
+            if let Some(id) = laid.retained_tunnel(&gateway.key())
+                && !claimed.any(|other| other == id)
+            {
+                adopt_retained(&mut manifest, id);
+            }
             let Ok(tunnel) = serde_json::from_value::<Resource>(manifest) else { continue };
             let member = MemberId::new(kind, tunnel.key());
             let mut tunnel = self.merge_into_existing(&member, tunnel);

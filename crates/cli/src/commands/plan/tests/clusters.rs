@@ -32,6 +32,20 @@ pub(crate) fn beside_serving_cluster(steps: &str, test: impl AsyncFnOnce(&mut Wo
     .unwrap();
 }
 
+/// The steps that stop the operator and rename its default tunnel in the dashboard.
+pub(crate) const RENAMED: &str = "crash\ncf set tunnel edge name=production";
+
+#[test]
+fn a_renamed_default_tunnel_is_kept_with_a_warning() {
+    beside_serving_cluster(RENAMED, async |world| {
+        let findings = ask(world, Ask::apply(include_str!("../../../../../../scenarios/ingress/web.yaml")))
+            .await
+            .unwrap();
+        let text = text::render(&findings, Style { colour: false, verbose: true, columns: None });
+        assert!(text.contains("TunnelRenamed") && findings.is_at_rest(), "{text}");
+    });
+}
+
 #[test]
 fn a_narrowed_rule_is_shown_as_kept_for_the_cluster_that_holds_it() {
     beside_serving_cluster("cluster green\napply class.yaml web.yaml\nadvance 3m\ncrash", async |world| {

@@ -260,3 +260,24 @@ fn the_plan_of_a_publisher_shows_the_records_of_a_gateway_that_follows_it() {
         assert!(findings.counts().delete > Some(0) && text.contains("shop.example.com"), "{text}");
     });
 }
+
+#[test]
+fn a_recreated_gateway_adopts_its_retained_tunnel() {
+    in_world(options(), async |world| {
+        serve_both(world, PER_GATEWAY).await;
+        let retain = json!({ "metadata": { "annotations": { "kflare.dev/deletion-policy": "retain" } } });
+        let tunnels = operator::cache::object::api(
+            &world.ways().0,
+            kinds::kind("Tunnel").unwrap(),
+            &Key::new("default", "edge"),
+        );
+        tunnels.patch("edge", &Default::default(), &kube::api::Patch::Merge(retain)).await.unwrap();
+        world.kubernetes.delete("Gateway", Some("default"), "edge").unwrap();
+        world.start();
+        world.advance(std::time::Duration::from_mins(10)).await;
+        world.crash();
+        assert!(world.kubernetes.get("Tunnel", Some("default"), "edge").is_none());
+        let planned = planned(world, &gateway("edge", "cloudflare-tunnel")).await.to_string();
+        assert!(planned.contains(r#""adopt""#) && !planned.contains("AlreadyExists"), "{planned}");
+    });
+}

@@ -210,6 +210,12 @@ pub(crate) fn restored_tunnel(gateway: &Resource, topology: &Topology) -> Option
     is_restored.then(|| json!({ "metadata": { "labels": { TUNNEL_LABEL: uid }, "ownerReferences": [owner_reference(gateway)] } }))
 }
 
+/// Makes the manifest of a Gateway's Tunnel adopt the tunnel with this ID, or create another if that has been deleted.
+pub fn adopt_retained(manifest: &mut Value, id: &str) {
+    manifest["metadata"]["annotations"] =
+        json!({ names::ADOPT_ID: id, names::ADOPTION_POLICY: "adopt-or-create" });
+}
+
 /// The Tunnel to create for a Gateway whose class references a CloudflareAccount, unless it exists.
 #[must_use]
 pub fn tunnel_manifest(gateway: &Resource, topology: &Topology) -> Option<Value> {

@@ -34,7 +34,7 @@ mod status;
 use kinds::names::gateway::CONTROLLER;
 
 pub(crate) use self::class::restored_tunnel;
-pub use self::class::tunnel_manifest;
+pub use self::class::{adopt_retained, tunnel_manifest};
 pub(crate) use self::effect::{Effect, effect, selects_namespaces};
 use self::objects::{GATEWAY, GATEWAY_CLASS, HTTP_ROUTE, REFERENCE_GRANT};
 pub(crate) use self::publish::published_hosts;
