@@ -1,4 +1,4 @@
-# Generated from kinds/load_balancer.toml (sha256 0cbbcf9af0f7acc307dfe6dd469958010749b6b8ed7b30d3cbf3feb65ea95064) by kindgen, do not edit.
+# Generated from kinds/load_balancer.toml (sha256 252c90940f545a7f3659680cd3266a714882b1cb3b5bb6e1026599ba6d4cf0e2) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: LoadBalancer
 metadata:

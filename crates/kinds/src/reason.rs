@@ -44,6 +44,9 @@ reasons! {
     /// Event: a deleted resource or route left something in Cloudflare, because another cluster holds it. If that cluster
     /// is gone, run `kflare clusters forget`.
     ObjectKept => None,
+    /// Event: a deletion, or an edit that removes a login, went ahead although the deletion guards could not check
+    /// everything that it affects. The message names what the token may not read. Add those permissions for the next time.
+    GuardSkipped => None,
     /// Event on a CloudflareAccount: its API token expires within `--token-expiry-warning`. Extend or replace the token.
     TokenExpiresSoon => None,
     /// Event on a CloudflareAccount: its API token has expired. `Ready` has the reason `InvalidToken`. Extend or replace
@@ -188,7 +191,8 @@ reasons! {
     /// A Secret that the spec names lacks the key. Add it, or correct the reference.
     ValueSecretKeyMissing => Wait,
     /// A pool cannot serve a load balancer's host yet: its tunnel lacks the host's rules or their login, or the load balancer
-    /// is not proxied. The message names the pool and the fix.
+    /// is not proxied. The message names the pool and the fix. Also the reason of a new load balancer that is not proxied, while
+    /// the token may not read whether its host has a login.
     HostNotServed => Look,
     /// Cloudflare could not connect to the database of a Hyperdrive, or could not log in. The message has the cause.
     OriginRejected => Look,

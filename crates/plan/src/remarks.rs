@@ -75,6 +75,11 @@ pub(crate) fn replaced(member: &Member) -> Option<Event> {
     (!records.is_empty()).then_some(Event { normal: true, reason: Reason::RecordReplaced, note })
 }
 
+/// Returns the Event for a write that went ahead without some of the deletion guards.
+pub(crate) fn skipped_checks(member: &Member) -> Option<Event> {
+    Some(Event::warning(Reason::GuardSkipped, member.progress.delete.skipped_checks.as_ref()?))
+}
+
 /// Returns the Event for a deleted resource whose object stays public.
 pub(crate) fn still_public(snapshot: &Snapshot, member: &Member) -> Option<Event> {
     let is_kept = member.object.is_deleting()

@@ -43,6 +43,8 @@ pub struct Report {
     pub next: NextCheck,
     /// Whether Cloudflare rejected the token. If so, other resources that use the token can skip their calls.
     pub token_rejected: bool,
+    /// The hold of a resource that stays Ready in spite of it. Such a resource may well differ from its object.
+    pub unreported: Option<Box<Hold>>,
 }
 
 /// Specifies when to reconcile a member again.
@@ -84,6 +86,7 @@ pub fn report(snapshot: &Snapshot, now: Timestamp) -> Vec<(MemberId, Report)> {
         let recheck = recheck.filter(|_| step == Step::Done);
         let mut report = member_report(snapshot, id, member, step, now);
         report.next = recheck.map_or(report.next, NextCheck::Unsettled);
+        report.notice = report.notice.or_else(|| remarks::skipped_checks(member));
         (id.clone(), report)
     };
     steps.map(report).collect()
@@ -106,8 +109,15 @@ pub fn is_in_sync(snapshot: &Snapshot, id: &MemberId, now: Timestamp) -> Option<
 
 fn member_report(snapshot: &Snapshot, id: &MemberId, member: &Member, step: Step, now: Timestamp) -> Report {
     let progress = &member.progress;
-    let silent =
-        |next| Report { status: None, event: None, notice: None, reason: None, next, token_rejected: false };
+    let silent = |next| Report {
+        status: None,
+        event: None,
+        notice: None,
+        reason: None,
+        next,
+        token_rejected: false,
+        unreported: None,
+    };
     if progress.end == Some(End::Gone) {
         return Report {
             notice: successor::event(member)
@@ -164,7 +174,8 @@ fn final_report(snapshot: &Snapshot, member: &Member, hold: Option<Hold>, now: T
     let suffix = stored_form::suffix(&stored);
     secret_content::hide_in_diffs(member, &mut stored);
     let remark = hold.is_none().then(|| remarks::of(snapshot, member, &stored)).flatten().map(hide);
-    let (reason, event) = match hold.filter(|hold| stays_ready(member, hold)) {
+    let unreported = hold.filter(|hold| stays_ready(member, hold));
+    let (reason, event) = match unreported {
         Some(hold) => (hold.reason, record_wait(member, hold, &mut status)),
         None => {
             record_conditions(member, hold, (remark.as_deref(), snapshot.deletion_default), &mut status, now)
@@ -191,6 +202,7 @@ fn final_report(snapshot: &Snapshot, member: &Member, hold: Option<Hold>, now: T
             .or_else(|| remarks::follow_up(member)),
         reason: Some(reason),
         token_rejected: failure.as_ref().is_some_and(|hold| hold.token_rejected),
+        unreported: unreported.cloned().map(Box::new),
         next: match next(member, hold, now) {
             NextCheck::Resync if has_deadline => NextCheck::After(limits::AWAITING_PRUNE_MAX, Class::Drift),
             next => next,

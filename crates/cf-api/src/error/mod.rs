@@ -173,6 +173,9 @@ const FULL: &[i64] = &[81045, 50001];
 /// "Invalid zone identifier". With any other message, 9109 is a permission error.
 const UNKNOWN_ZONE: &[i64] = &[9109, 1001];
 
+/// The code, with HTTP 403, for an account that has not enabled Zero Trust.
+const NO_ZERO_TRUST: i64 = 9_999;
+
 /// Codes that mean "already exists", each with the statuses for which it has that meaning. An empty list matches any
 /// status, because no other product uses the code. Other products reuse each other's codes, so theirs are in the kind
 /// tables.
@@ -285,6 +288,11 @@ impl ApiError {
     pub fn may_lack_permission(&self) -> bool {
         let is_invalid = self.errors.iter().any(|error| error.message.starts_with("Invalid access token"));
         !is_invalid && (self.class() == Class::Forbidden || self.has_code(AUTHENTICATION))
+    }
+
+    /// Returns true if the account has not enabled Zero Trust. It then has no Access objects, whatever the token may read.
+    pub fn lacks_zero_trust(&self) -> bool {
+        self.status == 403 && self.has_code(NO_ZERO_TRUST)
     }
 
     /// Returns true if a write may have taken effect despite this error. For example, a gateway's 502 or a truncated

@@ -2,12 +2,11 @@
 
 pub(crate) mod calls;
 
-use cf_api::error::Class;
 use kinds::hooks::domain_name;
 use kinds::table::Paging;
 use operator::reader::Reader;
 use plan::model::{ReadFault, ReadResponse, unexpected_response};
-use plan::shape::inventory::ObjectList;
+use plan::shape::inventory::{ObjectList, ensure_permitted};
 use serde_json::Value;
 
 /// The environment variable with the API token for `--no-cluster`. There is no flag for it, because other users of the
@@ -18,9 +17,6 @@ pub(crate) const TOKEN: &str = "CLOUDFLARE_API_TOKEN";
 const PAGE_SIZE: u32 = 1_000;
 
 pub(crate) const NOT_ENABLED: i64 = 10_042;
-
-/// The error code, also with HTTP 403, for an account without Zero Trust. It has no Access objects.
-pub(crate) const NO_ZERO_TRUST: i64 = 9_999;
 
 pub(crate) fn described(fault: &ReadFault) -> String {
     match fault {
@@ -51,15 +47,8 @@ pub(crate) async fn objects(reader: &Reader, list: &ObjectList) -> Result<Vec<Va
     Ok(objects)
 }
 
-/// Fails if a list is empty only because the token lacks its permission. A read of one object then gets 403 instead of 404.
+/// Fails if a list is empty only because the token lacks its permission.
 pub(crate) async fn ensure_not_filtered(reader: &Reader, list: &ObjectList) -> Result<(), ReadFault> {
-    const NO_SUCH_ID: &str = "00000000-0000-4000-8000-000000000000";
-    let routes = &list.kind.routes;
-    let Some(probe) = list.get(routes.item, NO_SUCH_ID).filter(|_| routes.list_is_filtered) else {
-        return Ok(());
-    };
-    match reader.one(&probe).await {
-        Err(ReadFault::Api(error)) if matches!(error.class(), Class::NotFound | Class::Invalid) => Ok(()),
-        result => result.map(drop),
-    }
+    let Some(probe) = list.permission_probe() else { return Ok(()) };
+    ensure_permitted(reader.one(&probe).await.map_or_else(ReadResponse::Failed, ReadResponse::One))
 }

@@ -63,17 +63,19 @@ pub(crate) async fn outdated(client: &Client, server: &str) -> Vec<OutdatedCrd> 
     compared(client, server).await.0
 }
 
-/// Like [`outdated`], and also returns whether the fields could be compared.
-pub(crate) async fn compared(client: &Client, server: &str) -> (Vec<OutdatedCrd>, bool) {
-    let resources = get(client, server, &format!("/apis/{}", names::API_VERSION)).await;
-    let described: Option<Document> =
-        get(client, server, &format!("/openapi/v3/apis/{}", names::API_VERSION)).await;
+/// Like [`outdated`], and also returns the error if the comparison is incomplete.
+pub(crate) async fn compared(client: &Client, server: &str) -> (Vec<OutdatedCrd>, Option<ClusterError>) {
+    let resources: Result<Value, _> = try_get(client, server, &format!("/apis/{}", names::API_VERSION)).await;
+    let described: Result<Document, _> =
+        try_get(client, server, &format!("/openapi/v3/apis/{}", names::API_VERSION)).await;
     let ours = kinds::CRDS.iter().filter_map(|crd| serde_json::from_str::<Value>(crd).ok());
     let check = |crd: Value| {
-        let theirs = described.as_ref().and_then(|document| document.schema(&crd["spec"]["names"]["kind"]));
-        gap(&crd, resources.as_ref(), theirs.as_ref())
+        let theirs =
+            described.as_ref().ok().and_then(|document| document.schema(&crd["spec"]["names"]["kind"]));
+        gap(&crd, resources.as_ref().ok(), theirs.as_ref())
     };
-    (ours.filter_map(check).collect(), described.is_some())
+    let gaps = ours.filter_map(check).collect();
+    (gaps, described.err().or(resources.err()))
 }
 
 /// The OpenAPI document of kflare's API group. Parsed as a whole, it would be the operator's peak of memory, so its
@@ -118,14 +120,16 @@ pub(crate) async fn absent(client: &Client, server: &str, missing: Vec<String>) 
 }
 
 async fn get<T: DeserializeOwned>(client: &Client, server: &str, path: &str) -> Option<T> {
-    let request = http::Request::get(path).body(Vec::new()).ok()?;
-    match timed_request(server, path.to_owned(), client.request(request)).await {
-        Ok(found) => Some(found),
-        Err(error) => {
-            tracing::debug!(%error, path, "cannot read the API server's discovery or OpenAPI data");
-            None
-        }
-    }
+    try_get(client, server, path).await.ok()
+}
+
+async fn try_get<T: DeserializeOwned>(client: &Client, server: &str, path: &str) -> Result<T, ClusterError> {
+    let found = async {
+        client.request(http::Request::get(path).body(Vec::new()).map_err(kube::Error::HttpError)?).await
+    };
+    timed_request(server, path.to_owned(), found).await.inspect_err(
+        |error| tracing::debug!(%error, path, "cannot read the API server's discovery or OpenAPI data"),
+    )
 }
 
 /// Compares one built-in CRD with the cluster's. Returns `None` if it is up to date, or if it is not installed at all,

@@ -40,8 +40,12 @@ impl Events {
         lease: &Key,
     ) -> Result<Self, ClusterError> {
         let leases = Api::<Lease>::namespaced(client.clone(), &lease.namespace);
-        let lease = timed_request(server, format!("Lease {lease}"), leases.get(&lease.name)).await;
-        let lease = lease.ok();
+        let lease = timed_request(server, format!("Lease {lease}"), leases.get_opt(&lease.name)).await;
+        let lease = match lease {
+            // The Lease only refines the Events, so a user need not have access to the operator's namespace.
+            Err(ClusterError::Forbidden { .. }) => None,
+            lease => lease?,
+        };
         let kept_hosts = lease
             .as_ref()
             .and_then(|it| it.annotations().get(names::KEPT_HOSTS))

@@ -91,11 +91,17 @@ pub(super) fn settings(object: &Object) -> Vec<&'static str> {
     set.map(|(_, _, name)| *name).chain(parts.into_iter().flatten()).collect()
 }
 
-/// Records the internal zones, which Cloudflare lists only on request. If that fails, [`PRODUCTS`] still mentions them.
+/// Records the internal zones, which Cloudflare lists only on request.
 pub(super) async fn read_internal_zones(reader: &Reader, account: &str, inventory: &mut Inventory) {
     let list = kinds::kind(ZONE).and_then(|kind| ObjectList::all(kind, account, account).pop()?.request());
     let Some((request, Some(paging))) = list else { return };
-    let Ok(zones) = reader.list(&request.query("type", "internal"), paging).await else { return };
+    let zones = match reader.list(&request.query("type", "internal"), paging).await {
+        Ok(zones) => zones,
+        Err(fault) => {
+            let what = format!("internal zones ({})", described(&fault));
+            return inventory.unread_parts.entry(what).or_default().push("the account".to_owned());
+        }
+    };
     for zone in zones.iter().filter(|zone| zone["type"] == "internal") {
         let what = format!("the internal zone {} and its records; a Zone must be public", zone["name"]);
         inventory.uncovered.entry(what).or_default().push("the account".to_owned());

@@ -7,7 +7,6 @@ use std::rc::Rc;
 
 use anyhow::{anyhow, bail};
 use cf_api::error::{ApiError, Class};
-use cf_api::items::Items;
 use futures::{StreamExt, TryStreamExt, stream};
 use http::header::CONTENT_TYPE;
 use kinds::export::{Download, DownloadedFile, Export, ZONE_SCOPE};
@@ -24,7 +23,7 @@ use serde_json::{Value, json};
 use super::arguments::ExportArguments;
 use super::object::{Inventory, Object, RECORD, State, Unread, ZONE};
 use super::{coverage, foreign, names, page_rules, settings};
-use crate::cloudflare::{NO_ZERO_TRUST, NOT_ENABLED, TOKEN, described, is_in_zone, objects};
+use crate::cloudflare::{NOT_ENABLED, TOKEN, described, is_in_zone, objects};
 use crate::output::progress::ProgressHandle;
 
 /// The number of reads under way at once. The rate limit, not this number, decides how long a large export takes.
@@ -147,12 +146,11 @@ impl Reading<'_> {
                 // The default jurisdiction comes first, and shows whether the token may read the product.
                 Err(ReadFault::Api(error))
                     if error.has_code(NO_JURISDICTION) && done > 0 && !kind.routes.headers.is_empty() => {}
-                Err(ReadFault::Api(error)) if error.status == 403 && error.has_code(NO_ZERO_TRUST) => {}
+                Err(ReadFault::Api(error)) if error.lacks_zero_trust() => {}
                 Err(fault) => self.refused(&list, Some(parent), &fault)?,
             }
-            self.look_again(kind).await?;
         }
-        Ok(())
+        self.look_again(kind).await
     }
 
     /// Clears the obstacle of each object that only seems to be unusable.
@@ -167,7 +165,10 @@ impl Reading<'_> {
             match get(self.reader, &object.list, path, object.id()).await {
                 Ok(response) if is_usable(&response) => object.obstacle = None,
                 Ok(_) => {}
-                Err(fault) => drop(refusal(kind, &fault)?),
+                Err(fault) => {
+                    let why = refusal(kind, &fault)?;
+                    object.obstacle = Some(format!("cannot tell whether kflare can manage it: {why}"));
+                }
             }
         }
         Ok(())
@@ -178,14 +179,21 @@ impl Reading<'_> {
         let Some(list) = ObjectList::all(kind, self.account, self.account).pop().map(Rc::new) else {
             return Ok(());
         };
-        let zones = self.inventory.objects.iter().filter(|it| it.kind().name == ZONE && it.is_exportable());
-        for (zone, (request, paging)) in
-            Vec::from_iter(zones.filter_map(|it| Some((it.id().to_owned(), list.in_zone(it.id())?))))
-        {
+        let is_reported = self.inventory.unread.iter().any(|unread| unread.list.kind.name == kind.name);
+        let objects = self.inventory.objects.iter().enumerate();
+        let zones = objects.filter(|(_, object)| object.kind().name == ZONE && object.is_exportable());
+        let lists = zones.filter_map(|(at, zone)| Some((at, zone.id().to_owned(), list.in_zone(zone.id())?)));
+        for (at, zone, (request, paging)) in Vec::from_iter(lists) {
             let found = match self.reader.list(&request, paging).await {
                 Ok(found) => found,
-                // The account's list has reported a missing permission.
-                Err(fault) => refusal(kind, &fault).map(|_| Items::default())?,
+                Err(ReadFault::Api(error)) if error.lacks_zero_trust() => continue,
+                // The summary already says that the account's list lacks the same permission.
+                Err(fault) if is_reported && !is_temporary(&fault) => continue,
+                Err(fault) => {
+                    self.inventory.relevant.get_mut().insert(kind.name);
+                    self.refused(&list, Some(at), &fault)?;
+                    continue;
+                }
             };
             for (mut wire, position) in found.iter().zip(1..) {
                 if !self
@@ -315,7 +323,12 @@ impl Reading<'_> {
             progress.set_message(|| format!("reading {}: {} of {total}", kind.plural, done.get()));
         };
         let read = async |(at, object): (usize, &mut Object)| {
-            let unread = details(reader, object).await.and(settings::read(reader, object, tick).await);
+            let unread = match details(reader, object).await {
+                Ok(fields) => {
+                    settings::read(reader, object, tick).await.map(|settings| [fields, settings].concat())
+                }
+                Err(fault) => Err(fault),
+            };
             tick();
             if let Err(fault) = &unread {
                 object.obstacle = Some(refusal(kind, fault)?);
@@ -325,7 +338,7 @@ impl Reading<'_> {
         let unread = stream::iter(objects).map(read).buffered(CONCURRENT_READS).try_concat().await?;
         for (at, what) in unread {
             let place = format!("{} {}", kind.name, self.inventory.title(&self.inventory.objects[at]));
-            self.inventory.uncovered.entry(what).or_default().push(place);
+            self.inventory.unread_parts.entry(what).or_default().push(place);
         }
         Ok(())
     }
@@ -369,7 +382,7 @@ fn refusal(kind: &Kind, fault: &ReadFault) -> anyhow::Result<String> {
             Err(anyhow!("cannot read the {}, so nothing was written: {why}; try again", kind.plural))
         }
         ReadFault::Api(error) if error.may_lack_permission() && !error.has_code(NOT_ENABLED) => {
-            let name = permission.name.replace(": Edit", ": Read");
+            let name = permission.read_name();
             let role = permission.roles().map(|[role, _]| format!(" or {role}")).unwrap_or_default();
             Ok(format!("the token needs {name:?} on the {}{role} ({why})", permission.on))
         }
@@ -394,7 +407,9 @@ async fn get(
     reader.one(&list.get(template, id).ok_or_else(unexpected_response)?).await
 }
 
-pub(super) async fn details(reader: &Reader, object: &mut Object) -> Result<(), ReadFault> {
+/// Completes the object from its own endpoints. Returns the fields that the token may not read, each with the reason.
+pub(super) async fn details(reader: &Reader, object: &mut Object) -> Result<Vec<String>, ReadFault> {
+    let mut unread = Vec::new();
     let (kind, list, id) = (object.kind(), Rc::clone(&object.list), object.id().to_owned());
     if kind.routes.list.is_none() || kind.fields.iter().any(|field| !field.listed) {
         object.wire = get(reader, &list, kind.routes.item, &id).await?;
@@ -407,7 +422,10 @@ pub(super) async fn details(reader: &Reader, object: &mut Object) -> Result<(), 
         let value = match read.paging {
             Some(paging) => match reader.list(&request, paging).await {
                 // A field of another product stays unmanaged if the token may not read that product.
-                Err(fault) if call.permission != kind.permissions.read && !is_temporary(&fault) => continue,
+                Err(fault) if call.permission != kind.permissions.read && !is_temporary(&fault) => {
+                    unread.push(settings::unread(kind, field.name, call.permission, &fault));
+                    continue;
+                }
                 items => {
                     Some(items?.iter().flat_map(|item| (kind.hooks.conversion.entries)(item, &id)).collect())
                 }
@@ -431,7 +449,7 @@ pub(super) async fn details(reader: &Reader, object: &mut Object) -> Result<(), 
     if let Some(route) = kind.content_routes() {
         object.download = Some(download(reader, &list, route, &id).await?);
     }
-    Ok(())
+    Ok(unread)
 }
 
 async fn download(

@@ -1,9 +1,13 @@
 //! Reads the settings of a zone, which take one request each.
 
+use cf_api::error::Class;
+use kinds::Kind;
+use kinds::table::Permission;
 use operator::reader::{Reader, is_temporary};
 use plan::model::{ReadFault, unexpected_response};
 
 use super::object::Object;
+use crate::cloudflare::described;
 
 /// Adds the settings that the zone's plan can change to the object. Names those that the token may not read.
 pub(super) async fn read(
@@ -11,7 +15,7 @@ pub(super) async fn read(
     object: &mut Object,
     tick: impl Fn(),
 ) -> Result<Vec<String>, ReadFault> {
-    let (kind, mut unread) = (object.kind(), Vec::new());
+    let (kind, mut refused) = (object.kind(), Vec::new());
     for endpoint in
         kind.settings().endpoints.iter().filter(|it| it.path != kind.routes.collection && !it.only_if_named)
     {
@@ -21,15 +25,25 @@ pub(super) async fn read(
             Ok(response) if response["editable"] != false => endpoint.read(&response, &mut object.wire),
             Err(fault) if is_temporary(&fault) => return Err(fault),
             Err(ReadFault::Api(error))
-                if error.may_lack_permission() && endpoint.permission != kind.permissions.read =>
+                if error.may_lack_permission() || error.class() == Class::Unauthorized =>
             {
-                let permission = endpoint.permission.name.replace(": Edit", ": Read");
                 let fields = kind.fields.iter().filter(|field| field.wire == endpoint.wire);
-                unread.extend(fields.map(|it| format!("{}, which needs {permission:?}", it.name)));
+                let fault = ReadFault::Api(error);
+                refused.extend(fields.map(|field| unread(kind, field.name, endpoint.permission, &fault)));
             }
             // The zone's plan lacks the setting.
             Ok(_) | Err(_) => {}
         }
     }
-    Ok(unread)
+    Ok(refused)
+}
+
+/// Names a field that Cloudflare refused to show, for the summary.
+pub(super) fn unread(kind: &Kind, field: &str, permission: Permission, fault: &ReadFault) -> String {
+    // The token has read the object, so it has the kind's own permission.
+    if permission == kind.permissions.read {
+        format!("{field} ({})", described(fault))
+    } else {
+        format!("{field}, which needs {:?} ({})", permission.read_name(), described(fault))
+    }
 }

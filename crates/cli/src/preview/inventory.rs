@@ -35,6 +35,8 @@ pub(crate) struct Inventory {
     pub(crate) unlisted: Vec<Unlisted>,
     /// Installed CRDs that lack parts of this version's schema.
     pub(crate) older: Vec<OutdatedCrd>,
+    /// The reason why `older` may be incomplete.
+    pub(crate) uncompared: Option<ClusterError>,
     /// The labels of every namespace.
     pub(crate) namespaces: BTreeMap<String, BTreeMap<String, String>>,
     /// The metadata of every namespace, as the base for merging a Namespace manifest.
@@ -115,7 +117,9 @@ impl Inventory {
         }
         // Their references would wrongly appear to be missing.
         objects.retain(|member, _| !unlisted.iter().any(|it| optional::needs(member.kind, it.kind)));
-        let older = crds::outdated(&client, &server).await;
+        let (older, error) = crds::compared(&client, &server).await;
+        // A cluster without the CRDs answers 404.
+        let uncompared = error.filter(|error| !matches!(error, ClusterError::MissingCrds(_)));
         let api: Api<v1::Namespace> = Api::all(client.clone());
         let namespaces = list(&[api], &server, "namespaces").await?;
         let terminating =
@@ -131,7 +135,7 @@ impl Inventory {
             (namespace.metadata.name.unwrap_or_default(), labels)
         };
         let namespaces = namespaces.into_iter().map(named).collect();
-        Ok(Self { client, server, objects, unlisted, older, namespaces, bases, terminating })
+        Ok(Self { client, server, objects, unlisted, older, uncompared, namespaces, bases, terminating })
     }
 
     /// Checks that everything needed to plan resources of these kinds was listed.

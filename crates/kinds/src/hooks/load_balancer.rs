@@ -98,9 +98,9 @@ fn misroutes(wanted: &Value, live: &Value, surroundings: &mut dyn Surroundings) 
                 "pool {pool} has a tunnel, which needs Cloudflare's proxy; set spec.proxied to true"
             )];
         }
-        if !was_unproxied
-            && surroundings.list(APPLICATION_KIND, None).iter().any(|it| is_protected_by(it, &host))
-        {
+        let doing = format!("check that spec.proxied: false bypasses no login of {host}");
+        let is_login = |application: &Value| is_protected_by(application, &host);
+        if !was_unproxied && surroundings.list_if_permitted(APPLICATION_KIND, &doing).iter().any(is_login) {
             return vec![format!("visitors would not pass the login of {host}; set spec.proxied to true")];
         }
     }

@@ -61,10 +61,22 @@ pub struct Reach {
 /// Lists the objects of a kind in Cloudflare, below the parent with this ID or else below the account.
 pub type Lister<'l> = dyn FnMut(&str, Option<&str>) -> Vec<Value> + 'l;
 
+/// What a deletion or an update would leave open to anyone.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Opened {
+    /// The message that names it, if there is anything.
+    pub problem: Option<String>,
+    /// The hosts that could not be checked, because the token sees no zone for them.
+    pub unseen_hosts: Vec<String>,
+}
+
 /// What a hook may ask about, besides its own object. The caller discards the result while an answer is missing.
 pub trait Surroundings {
     /// Like a [`Lister`].
     fn list(&mut self, kind: &str, parent: Option<&str>) -> Vec<Value>;
+    /// Lists the account's objects of a kind that the token need not be able to read. Without the permission, a create
+    /// waits and an existing object gets a warning. In their message, `doing` follows "cannot".
+    fn list_if_permitted(&mut self, kind: &str, doing: &str) -> Vec<Value>;
     /// Returns the result of a GET of this path template, whose `{id}` is that of the hook's object.
     fn get(&mut self, path: &'static str, id: &str) -> Value;
     /// Returns the rules of each tunnel through which this cluster's routes ask to serve a host.
@@ -251,7 +263,7 @@ groups! {
         misroutes: Option<Misroutes> = None,
         /// Returns what would be left open to anyone by the deletion of a resource's object or, if the resource is not being
         /// deleted, by its update. It may list zones and their records.
-        opens: Option<fn(resource: &Resource, list: &mut Lister<'_>) -> Option<String>> = None,
+        opens: Option<fn(resource: &Resource, list: &mut Lister<'_>) -> Opened> = None,
         /// For a kind whose update can open something: returns the spec, extended to keep what the object protects now, except
         /// what one of the `successors` is to protect.
         keeps_closed: Option<fn(resource: &Resource, successors: &[&Resource]) -> Value> = None,

@@ -16,7 +16,7 @@ pub use self::field::{
     WhenUnset,
 };
 pub(crate) use self::hooks::invalid;
-pub use self::hooks::{FieldUpdate, Hooks, Lister, Parents, SpecError, Surroundings};
+pub use self::hooks::{FieldUpdate, Hooks, Lister, Opened, Parents, SpecError, Surroundings};
 pub use self::permission::{GrantedOn, Permission, Scope};
 pub use self::references::{Hosts, Input, IssuedSecret, Once, Reference, SecretReference, Source};
 pub use self::routes::{

@@ -21,6 +21,12 @@ pub struct Permission {
 }
 
 impl Permission {
+    /// Returns the name of the permission that allows only the reads of this one.
+    #[must_use]
+    pub fn read_name(&self) -> String {
+        self.name.replace(": Edit", ": Read")
+    }
+
     /// Returns the roles for reading and for writing with which Cloudflare is replacing this permission.
     #[must_use]
     pub fn roles(&self) -> Option<[&'static str; 2]> {

@@ -24,7 +24,7 @@ use std::time::Duration;
 use kinds::{Key, Kind, Resource};
 use kube::Client;
 use plan::audit::ChangeRecord;
-use plan::model::{Act, MemberId, Projection, UnitKey};
+use plan::model::{Act, Hold, MemberId, Projection, UnitKey};
 use plan::publisher::Sources;
 use plan::routing::index::Index;
 use plan::routing::index::preview::Routes;
@@ -45,8 +45,8 @@ use crate::limits::PREVIEW_RECONCILES_MAX;
 use crate::queue::{Queue, Requeue, RequeueCause, Slice, triggers};
 use crate::reconcile::Context;
 use crate::reconcile::effects::Effects;
-use crate::reconcile::overlay::Overlay;
 pub use crate::reconcile::overlay::PhaseOrder;
+use crate::reconcile::overlay::{Overlay, PredictedState};
 use crate::reconcile::registry::Registrar;
 use crate::reconcile::send::Sender;
 use crate::state::{Shared, State};
@@ -95,6 +95,10 @@ pub struct Preview {
     pub reads: usize,
     /// Resources that reached the limit on reconciles without converging.
     pub restless: BTreeSet<MemberId>,
+    /// Resources that stay Ready although they could not be compared with Cloudflare, each with the cause.
+    pub uncompared: BTreeMap<MemberId, Hold>,
+    /// Says what the dry run has assumed, because Cloudflare did not show it.
+    pub assumptions: BTreeSet<String>,
     /// The predicted tunnel rules and DNS records for routes, if the preview included them.
     pub routes: Option<Routes>,
     /// The order of the rules in each phase that has a planned write.
@@ -170,24 +174,25 @@ pub async fn preview(
     });
     let mut acts = overlay.acts();
     acts.retain(|act| !routes.as_ref().is_some_and(|routes| routes.is_unsaid(act)));
+    let (reads, restless) = (count.get(), reconciles.restless);
+    Preview { objects, acts, tokens, reads, restless, routes, ..details(&overlay) }
+}
+
+/// Returns what the reconciles have recorded besides their writes.
+fn details(overlay: &Overlay) -> Preview {
     let (phases, unvalidated) = (overlay.phases(), overlay.unvalidated());
-    let (reads, restless, lost, clashes) =
-        (count.get(), reconciles.restless, overlay.lost(), overlay.clashes());
-    let (kept, published) =
-        overlay.predicted(|predicted| (predicted.kept.clone(), predicted.published.clone()));
+    let (lost, clashes) = (overlay.lost(), overlay.clashes());
+    let PredictedState { uncompared, assumptions, kept, published, .. } = overlay.predicted(std::mem::take);
     Preview {
-        objects,
-        acts,
-        tokens,
-        reads,
-        restless,
-        routes,
+        uncompared,
+        assumptions,
         phases,
         unvalidated,
         lost,
         clashes,
         kept,
         published,
+        ..Preview::default()
     }
 }
 

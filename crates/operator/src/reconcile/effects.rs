@@ -54,6 +54,7 @@ impl Context {
             Some(answer) => answer,
             None => {
                 let answer = self.sender.read(read, account, tokens, time).await;
+                self.note_assumption(overlay, (read, &answer), account, tokens, time).await;
                 overlay.record_response(place, read, answer)
             }
         }
@@ -90,6 +91,7 @@ impl Context {
                 Some(answer) => answer,
                 None => {
                     let answer = self.sender.read(read, account, tokens, time).await;
+                    self.note_assumption(overlay, (read, &answer), account, tokens, time).await;
                     overlay.corrected(snapshot, read, answer)
                 }
             },

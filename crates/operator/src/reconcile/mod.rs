@@ -5,6 +5,7 @@
 //! and feeds the results back to it.
 
 pub mod age;
+mod assumptions;
 mod audit;
 mod awaited;
 mod calls;
@@ -295,6 +296,7 @@ impl<'c> Reconcile<'c> {
         }
         let mut reports = plan::report(&self.snapshot, self.now());
         reports.retain(|(id, _)| !self.elsewhere.contains(id));
+        self.context.note_uncompared(&reports);
         self.is_terminal |= reports.iter().any(|(_, report)| report.reason == Some(Reason::TerminalError));
         let status_updates = self.status_updates(&mut reports);
         let failed = self.context.write_statuses(status_updates).await;

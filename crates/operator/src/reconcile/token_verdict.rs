@@ -134,6 +134,7 @@ mod tests {
             reason: None,
             next: NextCheck::Drift,
             token_rejected: false,
+            unreported: None,
         };
         verdict(&snapshot.members[&id(name)], &report)
     }

@@ -2,9 +2,9 @@
 
 use cf_api::sanitize::one_line;
 use jiff::Timestamp;
-use kinds::Reason;
 use kinds::listing::abridged;
 use kinds::table::GrantedOn;
+use kinds::{Kind, Reason};
 
 use crate::limits;
 
@@ -47,6 +47,15 @@ pub fn shortened(text: &str, bytes: usize) -> String {
 #[must_use]
 pub fn listed(names: &[String]) -> String {
     abridged(names.iter(), limits::NAMES_SHOWN, ", ")
+}
+
+/// Ends a message about an object that was not found, if its kind's list is also empty for a token without the permission.
+pub(crate) fn hidden_without_permission(kind: &Kind) -> String {
+    if kind.routes.list_is_filtered {
+        format!("; a token also sees none without {}", kind.permissions.read)
+    } else {
+        String::new()
+    }
 }
 
 /// Precedes the permission in the message of a refused request.

@@ -69,7 +69,7 @@ pub(crate) use self::hold::next_poll_delay;
 pub use self::host_owners::{HostZone, RouteHosts};
 pub(crate) use self::lag::recently_written;
 pub use self::message::{Event, listed, shortened};
-pub(crate) use self::message::{NEEDS_PERMISSION, at_seconds};
+pub(crate) use self::message::{NEEDS_PERMISSION, at_seconds, hidden_without_permission};
 pub use self::phase::{EntryPoint, ListedRule, Phase};
 pub(crate) use self::policy::is_guarded;
 pub use self::policy::{Adoption, Deletion, OBSERVE};

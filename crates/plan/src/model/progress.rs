@@ -125,6 +125,8 @@ pub(crate) struct DeleteProgress {
     pub(crate) hidden: Option<Hold>,
     /// The member's object now belongs to its successor.
     pub(crate) handed_over: bool,
+    /// Says what the deletion guards could not check before a write of this reconcile.
+    pub(crate) skipped_checks: Option<Box<str>>,
 }
 
 /// What is done for an object whose deletion waits.

@@ -9,6 +9,7 @@ use kinds::{Kind, Reason};
 use serde_json::{Value, json};
 
 use super::hold::Hold;
+use super::message::hidden_without_permission;
 use super::snapshot::{Member, Observed};
 use crate::limits::POLL_INTERVAL_MIN;
 
@@ -81,8 +82,12 @@ fn missing(member: &Member) -> impl Iterator<Item = (String, &str)> {
 /// Fails if a name stands for no tunnel. The list must have been read.
 pub(crate) fn ensure_found(member: &Member) -> Result<(), Hold> {
     let Some((place, name)) = missing(member).next() else { return Ok(()) };
-    let message =
-        format!("spec.{place}: the account has no tunnel {name:?}; correct the name, or start its cluster");
+    let hidden =
+        if tunnels(member).is_empty() { listed_kind(member).map(hidden_without_permission) } else { None };
+    let message = format!(
+        "spec.{place}: the account has no tunnel {name:?}; correct the name, or start its cluster{}",
+        hidden.unwrap_or_default()
+    );
     Err(Hold { retry_after: Some(POLL_INTERVAL_MIN), ..Hold::new(Reason::TunnelNotFound, message) })
 }
 

@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 
 use kinds::{Reason, names};
 
-use crate::model::{Hold, Member, Step, policy};
+use crate::model::{Hold, Member, Step, hidden_without_permission, policy};
 
 /// Replaces the writes of an observed member with a hold. It names fields but no values, which may be confidential.
 pub(crate) fn guard(member: &Member, step: &mut Step) {
@@ -28,7 +28,8 @@ pub(crate) fn guard(member: &Member, step: &mut Step) {
 
 /// Builds the hold for an observed member whose object does not exist.
 pub(crate) fn not_found(member: &Member, key: &str) -> Hold {
-    let message = format!("no {} in Cloudflare matches {key}; {}", member.kind.name, unchanged(member));
+    let (kind, hidden) = (member.kind.name, hidden_without_permission(member.kind));
+    let message = format!("no {kind} in Cloudflare matches {key}{hidden}; {}", unchanged(member));
     Hold::new(Reason::NotFound, message)
 }
 

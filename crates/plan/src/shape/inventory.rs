@@ -14,6 +14,9 @@ use crate::model::{EntryPoint, ReadFault, ReadResponse, is_below, unexpected_res
 use crate::shape::object::listing::{exists, of_parent};
 use crate::shape::ruleset::request::level;
 
+/// A well-formed ID that no object has.
+const NO_SUCH_ID: &str = "00000000-0000-4000-8000-000000000000";
+
 /// The objects of one kind and parent that one list returns. A kind has one for each phase and each value of a header.
 #[derive(Clone, Debug)]
 pub struct ObjectList {
@@ -144,6 +147,14 @@ impl ObjectList {
         Some((of_parent(self.get(self.collection, "")?, self.kind, &self.parent), routes.list))
     }
 
+    /// Returns the read that tells an empty list from one that hides its objects from the token, if this list can do that.
+    /// [`ensure_permitted`] interprets the response.
+    #[must_use]
+    pub fn permission_probe(&self) -> Option<Request> {
+        let routes = &self.kind.routes;
+        if routes.list_is_filtered { self.get(routes.item, NO_SUCH_ID) } else { None }
+    }
+
     /// Returns the objects in the response. Rules are in the order in which they run.
     ///
     /// # Errors
@@ -178,6 +189,22 @@ impl ObjectList {
         }
         put(&mut document, kind.identity.wire, self.parent.as_str().into());
         Some(vec![document])
+    }
+}
+
+/// Interprets the response to an [`ObjectList::permission_probe`].
+///
+/// # Errors
+/// Fails unless the token may read the kind. Without the permission, it gets 403 instead of 404.
+pub fn ensure_permitted(response: ReadResponse) -> Result<(), ReadFault> {
+    match response {
+        ReadResponse::Failed(ReadFault::Api(error))
+            if matches!(error.class(), ErrorClass::NotFound | ErrorClass::Invalid) =>
+        {
+            Ok(())
+        }
+        ReadResponse::Failed(fault) => Err(fault),
+        ReadResponse::One(_) | ReadResponse::Many { .. } => Ok(()),
     }
 }
 

@@ -15,7 +15,7 @@ use plan::shape::inventory::children;
 use serde_json::Value;
 
 use super::report::{Report, Verdict};
-use super::token::{TokenCheck, Uses, why};
+use super::token::{TokenCheck, Uses, not_checked, why};
 use super::{Check, Resources, ZONE, ancestors, probes, traffic};
 use crate::cloudflare::is_in_zone;
 use crate::cluster::leader;
@@ -217,11 +217,14 @@ impl Served<'_> {
 
 /// Checks a token without a cluster. No product is in use, so it lists those that the token may read.
 pub(super) async fn alone(report: &mut Report, mut token: TokenCheck) {
-    let seen = if token.account.is_empty() { token.accounts_of_zones().await } else { Vec::new() };
-    if let [only] = seen.as_slice() {
+    let seen = if token.account.is_empty() { token.accounts_of_zones().await } else { Ok(Vec::new()) };
+    if let Ok([only]) = seen.as_deref() {
         token.account.clone_from(only);
     }
     let is_active = token.is_active(report).await;
+    if is_active && let Err(fault) = &seen {
+        not_checked(report, "Account", "find it from the token's zones", fault);
+    }
     if token.account.is_empty() {
         let advice = "set CLOUDFLARE_ACCOUNT_ID to check the products, or to verify an account API token";
         return report.add(Verdict::Skipped, "Account", advice);
@@ -229,7 +232,11 @@ pub(super) async fn alone(report: &mut Report, mut token: TokenCheck) {
     if !is_active || !token.has_account(report, None).await {
         return;
     }
-    let zones = token.objects(ZONE).await.unwrap_or_default();
+    let zones = token.objects(ZONE).await;
+    let sees_no_zone = zones.as_ref().is_ok_and(Vec::is_empty);
+    let zones = zones
+        .map_err(|fault| not_checked(report, &token.subject, "list the zones", &fault))
+        .unwrap_or_default();
     let account = kinds::KINDS.iter().copied().find(|it| it.secret.is_some());
     let zone = zones.first().map(|it| (kinds::kind(ZONE), as_text(&it["id"]), as_text(&it["name"])));
     let mut reads_any = !zones.is_empty();
@@ -268,7 +275,7 @@ pub(super) async fn alone(report: &mut Report, mut token: TokenCheck) {
             &token.subject,
             "it can read nothing; check the account ID, and the token's permissions",
         );
-    } else if zones.is_empty() {
+    } else if sees_no_zone {
         report.add(Verdict::Warning, &token.subject, "it sees no zone; DNS and Ingresses need Zone: Read");
     }
     traffic::zones(report, &token.subject, &Vec::from_iter(zones.into_iter().map(|it| (it, false))));

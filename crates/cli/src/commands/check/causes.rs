@@ -126,6 +126,16 @@ pub(super) fn of_hosts(report: &mut Report, snapshot: &Snapshot) {
         report.0.iter().any(|it| it.subject == subject && it.message == traffic::CONNECTED)
     };
     let (count, down) = trace::down_hosts(snapshot, is_connected);
+    if count > 0
+        && let Some(error) = snapshot.unread.values().next()
+    {
+        let kinds = listed(&Vec::from_iter(snapshot.unread.keys().map(ToString::to_string)));
+        report.add(
+            Verdict::Skipped,
+            "Hosts",
+            format!("not fully checked, because {kinds} could not be listed: {error}"),
+        );
+    }
     let Some((first, cause)) = down.first() else {
         if count > 0 && snapshot.unread.is_empty() {
             report.add(Verdict::Passed, "Hosts", format!("none of {count} is down"));

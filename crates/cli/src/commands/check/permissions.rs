@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use kinds::json::as_items;
-use kinds::names::routing::{PARAMETERS_KIND, POOL_KIND, RECORD_KIND};
+use kinds::names::routing::{APPLICATION_KIND, PARAMETERS_KIND, POOL_KIND, RECORD_KIND};
 use kinds::table::{GrantedOn, Permission, Permissions, Scope};
 use kinds::{Key, Kind, Resource, names};
 use plan::model::policy::{Adoption, adoption, forbids_writes};
@@ -110,8 +110,7 @@ impl Needs {
             }
             GrantedOn::Account => ACCOUNT,
         };
-        let name =
-            if writes { permission.name.to_owned() } else { permission.name.replace(": Edit", ": Read") };
+        let name = if writes { permission.name.to_owned() } else { permission.read_name() };
         self.needs.entry((token.to_owned(), name, place.to_owned())).or_default().insert(user);
     }
 
@@ -307,6 +306,12 @@ fn consulted_kinds(kind: &Kind, resource: &Resource) -> impl Iterator<Item = &'s
     let items = kind.hooks.conversion.tunnel_names.map_or(&[][..], |field| as_items(&resource.spec[field]));
     // The pools of a load balancer may be outside the manifests, so any of them can have a tunnel.
     let reads_tunnels = is_balancer || items.iter().any(|item| item.get("tunnelName").is_some());
-    let all = [(RECORD_KIND, is_balancer), (POOL_KIND, is_balancer), (PARAMETERS_KIND, reads_tunnels)];
+    let all = [
+        (RECORD_KIND, is_balancer),
+        (POOL_KIND, is_balancer),
+        // Also for a proxied one, because nothing else would stop an edit that turns the proxy off in front of a login.
+        (APPLICATION_KIND, is_balancer),
+        (PARAMETERS_KIND, reads_tunnels),
+    ];
     all.into_iter().filter_map(|(kind, is_read)| is_read.then_some(kind))
 }

@@ -9,16 +9,17 @@ use kinds::names::routing::{MONITOR_KIND, POOL_KIND};
 use serde_json::Value;
 
 use super::report::{Report, Verdict};
-use super::token::{TokenCheck, why};
+use super::token::{TokenCheck, not_checked, why};
 
-/// Checks the pools with these resources and IDs. A token that cannot list them has been reported already.
+/// Checks the pools with these resources and IDs.
 pub(super) async fn check(report: &mut Report, token: &TokenCheck, resources: &[(Key, &str)]) {
     if resources.is_empty() {
         return;
     }
-    let (Ok(pools), Ok(monitors)) = (token.objects(POOL_KIND).await, token.objects(MONITOR_KIND).await)
-    else {
-        return;
+    let lists = async { Ok((token.objects(POOL_KIND).await?, token.objects(MONITOR_KIND).await?)) };
+    let (pools, monitors) = match lists.await {
+        Ok(lists) => lists,
+        Err(fault) => return not_checked(report, "Probes", "list the pools and monitors", &fault),
     };
     for (key, id) in resources {
         let Some(pool) = pools.iter().find(|pool| pool["id"] == *id) else { continue };

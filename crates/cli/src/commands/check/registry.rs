@@ -7,7 +7,7 @@ use plan::registry::{UNWRITTEN, ignored_warning};
 use plan::routing::model::Selection;
 
 use super::report::{Report, Verdict};
-use super::token::TokenCheck;
+use super::token::{TokenCheck, not_checked};
 use super::{Check, ZONE, traffic};
 use crate::cloudflare::is_in_zone;
 
@@ -19,13 +19,20 @@ const ADVICE: &str = "set --owner-id and --registry-zone (chart: ownerID and reg
 impl TokenCheck {
     /// Warns if a zone of these routes has a registry. For the token of a CloudflareAccount, its condition says that.
     pub(super) async fn ignored_registry(&self, report: &mut Report, routes: &[(Selection, Resource)]) {
-        for zone in self.objects(ZONE).await.unwrap_or_default() {
+        let zones = match self.objects(ZONE).await {
+            Ok(zones) => zones,
+            Err(fault) => return not_checked(report, SUBJECT, "list the zones", &fault),
+        };
+        for zone in zones {
             let (id, name) = (as_text(&zone["id"]), as_text(&zone["name"]));
-            if routes.iter().flat_map(|(_, route)| traffic::hosts(route)).any(|host| is_in_zone(host, name))
-                && let Some(warning) =
-                    self.registry_records(id, name).await.as_ref().and_then(ignored_warning)
+            if !routes.iter().flat_map(|(_, route)| traffic::hosts(route)).any(|host| is_in_zone(host, name))
             {
-                return report.add(Verdict::Warning, SUBJECT, warning);
+                continue;
+            }
+            match self.registry_records(id, name).await.map(|records| ignored_warning(&records)) {
+                Ok(None) => {}
+                Ok(Some(warning)) => return report.add(Verdict::Warning, SUBJECT, warning),
+                Err(fault) => not_checked(report, SUBJECT, &format!("look for one in zone {name}"), &fault),
             }
         }
     }

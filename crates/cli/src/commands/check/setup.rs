@@ -52,14 +52,25 @@ impl Check {
             };
             report.add(Verdict::Failed, "Resources", format!("not checked: {problem}"));
         }
-        let (outdated, is_compared) = crds::compared(&self.client, &self.server).await;
+        let (outdated, error) = crds::compared(&self.client, &self.server).await;
         let mut gaps =
             Vec::from_iter(missing.iter().map(|kind| format!("{} is missing", optional::crd_name(kind))));
         gaps.extend(outdated.iter().map(ToString::to_string));
         if missing.len() == kinds::KINDS.len() && controllers.is_empty() {
             report.add(Verdict::Warning, "CRDs", "none is installed, so kflare can only serve Ingresses");
-        } else if gaps.is_empty() && !is_compared {
-            report.add(Verdict::Skipped, "CRDs", "installed, but the API server does not show their fields");
+        } else if gaps.is_empty()
+            && let Some(error) = error
+        {
+            let cause = if matches!(error, ClusterError::MissingCrds(_)) {
+                String::new()
+            } else {
+                format!(": {error}")
+            };
+            report.add(
+                Verdict::Skipped,
+                "CRDs",
+                format!("installed, but the API server does not show their fields{cause}"),
+            );
         } else if gaps.is_empty() {
             report.add(Verdict::Passed, "CRDs", "installed and up to date");
         } else {

@@ -116,7 +116,10 @@ impl TokenCheck {
         if let Some(problem) = wrong_id.or(unread) {
             report.add(Verdict::Failed, &self.subject, problem);
         } else {
-            let said = "the account cannot be read; Ingresses do without, but a CloudflareAccount needs Account Settings: Read";
+            let said = format!(
+                "the account cannot be read; Ingresses do without, but a CloudflareAccount needs Account Settings: Read ({})",
+                why(&fault)
+            );
             report.add(Verdict::Skipped, &self.subject, said);
         }
         may_be_right
@@ -131,10 +134,10 @@ impl TokenCheck {
                 "the account ID is the zone ID of {name}; use that of its account, {account}"
             ));
         }
-        let seen = self.accounts_of_zones().await;
+        let seen = self.accounts_of_zones().await.ok()?;
         let is_wrong = !seen.is_empty()
             && !seen.contains(&self.account)
-            && self.objects(ZONE).await.unwrap_or_default().is_empty();
+            && self.objects(ZONE).await.is_ok_and(|zones| zones.is_empty());
         is_wrong.then(|| {
             format!(
                 "check the account ID: the token cannot read that account, and its zones are in {}",
@@ -144,11 +147,11 @@ impl TokenCheck {
     }
 
     /// Returns the accounts on the first page of the token's zones.
-    pub(super) async fn accounts_of_zones(&self) -> Vec<String> {
-        let zones = self.get("/zones", &[]).await.unwrap_or_default();
+    pub(super) async fn accounts_of_zones(&self) -> Result<Vec<String>, ReadFault> {
+        let zones = self.get("/zones", &[]).await?;
         let ids =
             zones.as_array().into_iter().flatten().map(|zone| as_text(&zone["account"]["id"]).to_owned());
-        Vec::from_iter(BTreeSet::from_iter(ids))
+        Ok(Vec::from_iter(BTreeSet::from_iter(ids)))
     }
 
     /// Lists the account's objects of one kind.
@@ -157,7 +160,7 @@ impl TokenCheck {
         objects(&self.reader, &list.ok_or_else(unexpected_response)?).await
     }
 
-    /// Like [`Self::objects`], if the kind is in use. [`Self::products`] reports a refusal.
+    /// Like [`Self::objects`], if the kind is in use.
     pub(super) async fn objects_in_use(
         &self,
         report: &mut Report,
@@ -166,10 +169,7 @@ impl TokenCheck {
     ) -> Option<Vec<Value>> {
         uses.get(&(kind, self.account.clone()))?;
         let found = self.objects(kind).await;
-        if let Some(fault) = found.as_ref().err().filter(|it| is_temporary(it)) {
-            report.add(Verdict::Failed, &self.subject, format!("cannot list each {kind}: {}", why(fault)));
-        }
-        found.ok()
+        found.map_err(|fault| not_checked(report, &self.subject, &format!("list each {kind}"), &fault)).ok()
     }
 
     /// Reads the first page of a kind's objects.
@@ -218,12 +218,10 @@ impl TokenCheck {
     }
 
     /// Lists the records of a zone that belong to an ownership registry.
-    pub(super) async fn registry_records(&self, id: &str, name: &str) -> Option<Items> {
-        let request = Request::new(Method::Get, "/zones/{id}/dns_records", &[id]).ok()?;
-        self.reader
-            .list(&request.query("name.endswith", format!("._kflare.{name}")), Paging::Single)
-            .await
-            .ok()
+    pub(super) async fn registry_records(&self, id: &str, name: &str) -> Result<Items, ReadFault> {
+        let request =
+            Request::new(Method::Get, "/zones/{id}/dns_records", &[id]).map_err(|_| unexpected_response())?;
+        self.reader.list(&request.query("name.endswith", format!("._kflare.{name}")), Paging::Single).await
     }
 
     fn list(&self, kind: &'static Kind, parent: &str) -> Option<ObjectList> {
@@ -235,6 +233,13 @@ impl TokenCheck {
             .one(&Request::new(Method::Get, template, values).map_err(|_| unexpected_response())?)
             .await
     }
+}
+
+/// Reports a check that a failed read has prevented. A refusal is no failure here, because [`TokenCheck::products`] fails for
+/// the permissions that are needed.
+pub(super) fn not_checked(report: &mut Report, subject: &str, doing: &str, fault: &ReadFault) {
+    let verdict = if is_temporary(fault) { Verdict::Failed } else { Verdict::Skipped };
+    report.add(verdict, subject, format!("not checked: cannot {doing}: {}", why(fault)));
 }
 
 fn refusal(kind: &Kind, fault: &ReadFault) -> String {

@@ -18,7 +18,7 @@ use plan::registry::{Cluster, Registry};
 use plan::shape::inventory::{ObjectList, children};
 use serde_json::Value;
 
-use crate::cloudflare::{NO_ZERO_TRUST, described, objects};
+use crate::cloudflare::{described, objects};
 use crate::output::{Cell, ProgressHandle, TableStyle, harmless, table, title};
 
 /// The number of reads under way at once, as in an export.
@@ -243,7 +243,7 @@ async fn read(readers: &[Reader], list: &ObjectList) -> (Vec<Value>, Option<Read
                 found.extend(zones);
                 was_read = true;
             }
-            Err(ReadFault::Api(error)) if error.has_code(NO_ZERO_TRUST) => return (found, None),
+            Err(ReadFault::Api(error)) if error.lacks_zero_trust() => return (found, None),
             Err(fault) if is_temporary(&fault) => return (found, Some(fault)),
             Err(fault) => refusal = Some(fault),
         }

@@ -141,6 +141,8 @@ struct Row<'r> {
     role: &'static str,
     /// The names of the tunnels that its routes use.
     tunnels: Vec<String>,
+    /// Whether it has routes, but no tunnel could be listed. A token without the permission gets an empty list.
+    tunnels_unread: bool,
 }
 
 async fn rows(all: &[Opened]) -> Vec<Row<'_>> {
@@ -164,6 +166,7 @@ async fn rows(all: &[Opened]) -> Vec<Row<'_>> {
                 state,
                 role,
                 tunnels: used.map(|(_, name)| name.clone()).collect(),
+                tunnels_unread: tunnels.is_empty() && cluster.entries.iter().any(|entry| entry.is_route),
             });
         }
     }
@@ -192,22 +195,24 @@ fn state(registry: &Registry, view: &Registry, cluster: &Cluster) -> &'static st
 async fn listed(all: &[Opened], output: Format) -> String {
     let rows = rows(all).await;
     if output == Format::Json {
-        let item = |Row { registry, cluster: it, state, role, tunnels }: &Row<'_>| {
+        let item = |Row { registry, cluster: it, state, role, tunnels, tunnels_unread }: &Row<'_>| {
             json!({
                 "account": registry.account, "zone": registry.zone, "id": it.id, "name": it.name, "owner": it.owner,
                 "lastSeen": it.alive.to_string(), "alive": registry.has_written_recently(it),
                 "current": it.id == registry.identity.id, "entries": it.entries.len(),
                 "priority": it.priority(), "state": state, "writer": role.starts_with("writer"), "tunnels": tunnels,
+                "tunnelsUnread": tunnels_unread,
             })
         };
         return format::json(
             &json!({ "version": FORMAT_VERSION, "clusters": Vec::from_iter(rows.iter().map(item)) }),
         );
     }
-    let cells = |Row { registry, cluster: it, state, role, tunnels }: &Row<'_>| {
+    let cells = |Row { registry, cluster: it, state, role, tunnels, tunnels_unread }: &Row<'_>| {
+        let tunnels = if *tunnels_unread { "(could not be read)".to_owned() } else { tunnels.join(", ") };
         let (seen, priority, entries) =
             (it.alive.to_string(), it.priority().to_string(), it.entries.len().to_string());
-        [&*registry.zone, &it.name, &it.owner, &priority, &seen, state, role, &tunnels.join(", "), &entries]
+        [&*registry.zone, &it.name, &it.owner, &priority, &seen, state, role, &tunnels, &entries]
             .map(Cell::from)
     };
     match Vec::from_iter(rows.iter().map(cells)) {
@@ -265,8 +270,21 @@ async fn forget(all: &mut [Opened], name: &str, is_confirmed: bool) -> anyhow::R
 
 #[cfg(test)]
 mod tests {
+    use sandbox::fault::{Fault, Target};
+
     use super::*;
     use crate::commands::plan::tests::clusters::{STANDBY, beside_serving_cluster};
+
+    #[test]
+    fn tunnels_that_cannot_be_listed_are_not_shown_as_none() {
+        beside_serving_cluster(STANDBY, async |world| {
+            let (client, cloudflare, config) = world.ways();
+            let all =
+                Opened::all(&client, &cloudflare, &config, config.registry.as_ref().unwrap()).await.unwrap();
+            world.cloudflare.faults().arm(Fault::Forbidden, Target::default(), 0, u32::MAX);
+            assert_eq!(listed(&all, Format::Text).await.matches("(could not be read)").count(), 2);
+        });
+    }
 
     #[test]
     fn each_cluster_is_listed_with_its_state_role_and_tunnel() {

@@ -102,8 +102,10 @@ pub(super) fn problems(inventory: &Inventory, arguments: &ExportArguments) -> St
     });
     let page_rules = inventory.page_rules.unread.iter();
     let page_rules = page_rules.map(|(why, zones)| format!("Page Rules in {}: {why}", zones.join(", ")));
+    let parts =
+        inventory.unread_parts.iter().map(|(what, places)| format!("In {}: {what}", places.join(", ")));
     section("Skipped:", skipped)
-        + &section("Could not be read:", unread.chain(page_rules).collect())
+        + &section("Could not be read:", unread.chain(page_rules).chain(parts).collect())
         + &left_out(inventory, arguments)
 }
 

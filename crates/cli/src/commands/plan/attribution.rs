@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use kinds::listing::abridged;
 use plan::MemberId;
 
-use super::finding::{Finding, Findings};
+use super::finding::{Blocker, Finding, Findings};
 use super::overlay::Overlay;
 use super::phases;
 
@@ -61,7 +61,9 @@ pub(super) fn set_apart(findings: &mut Findings, others: &BTreeSet<MemberId>, be
     let apart: BTreeSet<&MemberId> = findings.apart.iter().map(|object| &object.member).collect();
     findings.acts.retain(|act| !act.parts.iter().all(|part| apart.contains(&part.member)));
     findings.phases.retain(|phase| phases::is_written(phase, &findings.acts));
-    findings.notes.extend(note(&findings.apart));
+    let is_failing = |object: &&Finding| object.blocker.as_ref().is_some_and(Blocker::is_error);
+    let (failing, known): (Vec<_>, Vec<_>) = findings.apart.iter().partition(is_failing);
+    findings.notes.extend(note(&known).into_iter().chain(error_note(&failing)));
 }
 
 /// Whether both have the same actions, blocking reason and paused state. Messages are not compared, because they may
@@ -73,7 +75,15 @@ fn is_same(now: &Finding, then: &Finding) -> bool {
         && now.paused.is_some() == then.paused.is_some()
 }
 
-fn note(apart: &[Finding]) -> Option<String> {
+fn error_note(apart: &[&Finding]) -> Option<String> {
+    let shown = abridged(apart.iter().map(|object| &object.member), SHOWN, ", ");
+    let cause = &apart.first()?.blocker.as_ref()?.message;
+    Some(format!(
+        "the effect of these manifests on {shown} is unknown, because of an error that also occurs without them: {cause}"
+    ))
+}
+
+fn note(apart: &[&Finding]) -> Option<String> {
     let shown = abridged(apart.iter().map(|object| &object.member), SHOWN, ", ");
     let (are, them) = match apart.len() {
         0 => return None,

@@ -26,6 +26,15 @@ pub(super) struct Blocker {
     pub(super) message: String,
 }
 
+impl Blocker {
+    /// Whether a request fails, so that it may be unknown what the resource needs.
+    pub(super) fn is_error(&self) -> bool {
+        [kinds::Reason::APIError, kinds::Reason::RateLimited, kinds::Reason::TerminalError]
+            .iter()
+            .any(|reason| reason.name() == self.reason)
+    }
+}
+
 /// The plan for one resource.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Finding {
@@ -86,6 +95,9 @@ impl Finding {
             Some(after) => blocker_or_pause(after, preview.restless.contains(member), &overlay.stand_ins),
             None => (None, None),
         };
+        if let Some(hold) = preview.uncompared.get(member) {
+            blocker = Some(Blocker { reason: hold.reason.name().to_owned(), message: hold.message.clone() });
+        }
         if let Some(other) = preview.clashes.get(member) {
             let message = format!(
                 "Cloudflare does not allow this object beside {other}; use another name, or delete that one once nothing depends on it"
@@ -134,7 +146,7 @@ impl Finding {
     }
 
     /// Whether the resource counts as changed. A new or deleted object does not, even if some fields need their own request.
-    fn is_changed(&self) -> bool {
+    pub(super) fn is_changed(&self) -> bool {
         let changed = self.has(|deed| matches!(deed, Action::Change(_)));
         changed && !self.has(|deed| matches!(deed, Action::Create(..) | Action::Delete(_)))
     }
@@ -180,18 +192,24 @@ impl Findings {
         let rank = |kind: &str| kinds::KINDS.iter().position(|known| known.name == kind);
         objects
             .sort_by(|a, b| (rank(a.member.kind), &a.member.key).cmp(&(rank(b.member.kind), &b.member.key)));
-        let remarks = preview.objects.iter().filter(|(member, _)| overlay.named.contains_key(member));
-        let remarks: Vec<String> =
-            remarks.filter_map(|(member, after)| remark(member, after.as_ref()?, titles)).collect();
+        let remark = |(member, after): (&MemberId, &Option<kinds::Resource>)| {
+            if overlay.named.contains_key(member) {
+                remark(member, after.as_ref()?, titles)
+            } else {
+                notes::new_warning(member, after.as_ref()?, overlay)
+            }
+        };
+        let remarks: Vec<String> = preview.objects.iter().filter_map(remark).collect();
         let problems = Vec::from_iter(
             preview
                 .objects
                 .iter()
                 .flat_map(|(member, after)| notes::problems(member, after.as_ref(), overlay)),
         );
-        let Preview { mut acts, reads, phases, unvalidated, .. } = preview;
+        let Preview { mut acts, reads, phases, unvalidated, assumptions, .. } = preview;
         let (mut notes, has_cluster) = (overlay.notes.clone(), overlay.has_cluster);
         notes.extend(remarks.into_iter().chain(problems).chain(phases::unvalidated_note(&unvalidated)));
+        notes.extend(assumptions);
         if !has_cluster {
             // Writes to Kubernetes depend on the cluster's state, which is unknown.
             acts.retain(|act| matches!(act.request, Request::Cloudflare { .. }));
@@ -240,7 +258,7 @@ impl Findings {
         }
         for object in self.objects.iter().filter(|object| object.has(|it| matches!(it, Action::Delete(_)))) {
             if kinds::kind(object.member.kind).is_some_and(|kind| kind.holds_data)
-                || object.losses != Losses::default()
+                || object.losses.may_destroy_data()
             {
                 self.is_refused = true;
                 self.notes.push(format!(

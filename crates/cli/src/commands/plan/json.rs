@@ -104,6 +104,8 @@ fn action(deed: &Action, object: &Finding) -> Value {
             let mut action = json!({ "action": "change", "fields": fields(diffs) });
             if let Some(warning) = object.change_warning() {
                 action["warning"] = json!(warning);
+            }
+            if object.is_changed() {
                 object.losses.add_to(&mut action);
             }
             action

@@ -17,13 +17,22 @@ pub(super) struct Losses {
     objects: Vec<(&'static str, String, String)>,
     /// The kinds that could not be listed, by the reason.
     unread: BTreeMap<String, Vec<&'static str>>,
+    /// Whether such a kind may have objects that are destroyed or broken, and not only left open.
+    is_incomplete: bool,
+    /// The hosts that lose a login, and for which the token sees no zone.
+    unseen_hosts: Vec<String>,
 }
 
 impl Losses {
     pub(super) fn of(found: &plan::shape::Losses) -> Self {
         let objects = found.objects.iter().map(|lost| (lost.kind, title::cut(&lost.name), lost.id.clone()));
-        let mut losses = Self { objects: objects.collect(), ..Self::default() };
-        for (kind, fault) in BTreeMap::from_iter(found.unread.iter().cloned()) {
+        let mut losses = Self {
+            objects: objects.collect(),
+            unread: BTreeMap::new(),
+            is_incomplete: !found.unread.is_empty(),
+            unseen_hosts: found.unseen_hosts.clone(),
+        };
+        for (kind, fault) in BTreeMap::from_iter(found.skipped.iter().chain(&found.unread).cloned()) {
             let why = match fault {
                 ReadFault::Api(error) if error.may_lack_permission() => {
                     "the token may not read them".to_owned()
@@ -40,6 +49,10 @@ impl Losses {
         self.objects.len()
     }
 
+    pub(super) fn may_destroy_data(&self) -> bool {
+        self.count() > 0 || self.is_incomplete
+    }
+
     /// The lines below the deletion in the text output.
     pub(super) fn lines(&self, verbose: bool) -> Vec<String> {
         let shown = if verbose { usize::MAX } else { OBJECTS_SHOWN };
@@ -52,12 +65,15 @@ impl Losses {
         }
         let unread = self.unread.iter();
         lines.extend(unread.map(|(why, kinds)| {
-            format!("Also lost, but not listed: any {} ({})", kinds.join(", "), harmless(why))
+            format!("Not checked: whether this affects any {} ({})", kinds.join(", "), harmless(why))
+        }));
+        lines.extend(self.unseen_hosts.iter().map(|host| {
+            format!("Not checked: what serves {} (the token sees no zone for it)", harmless(host))
         }));
         lines
     }
 
-    /// Adds the keys `lost` and `unread` to a deletion in the JSON output, where they are not empty.
+    /// Adds the keys `lost`, `unread` and `unreadHosts` to an action in the JSON output, where they are not empty.
     pub(super) fn add_to(&self, action: &mut Value) {
         if self.count() > 0 {
             action["lost"] = self
@@ -68,6 +84,9 @@ impl Losses {
         }
         if !self.unread.is_empty() {
             action["unread"] = self.unread.values().flatten().copied().collect();
+        }
+        if !self.unseen_hosts.is_empty() {
+            action["unreadHosts"] = json!(self.unseen_hosts);
         }
     }
 }

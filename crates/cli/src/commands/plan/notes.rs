@@ -98,6 +98,14 @@ pub(super) fn forbidden(unlisted: &[Unlisted]) -> Option<String> {
     })
 }
 
+/// The warning that a load balancer outside the manifests would get, such as that its tunnels could not be checked.
+pub(super) fn new_warning(member: &MemberId, after: &Resource, overlay: &Overlay) -> Option<String> {
+    kinds::kind(member.kind)?.hooks.exposure.misroutes?;
+    let warning = plan::report::warning(after)?;
+    let before = overlay.before.get(member).and_then(plan::report::warning);
+    (before != Some(warning)).then(|| format!("{member}: {warning}"))
+}
+
 /// The warnings of a DNSPublisher: all if it is among the manifests, and otherwise those that they cause.
 pub(super) fn problems(member: &MemberId, after: Option<&Resource>, overlay: &Overlay) -> Vec<String> {
     let of = |it: Option<&Resource>| it.map_or(&[][..], |it| as_items(&it.status["problems"])).to_vec();

@@ -163,8 +163,9 @@ fn lines(deed: &Action, object: &Finding, style: Style) -> Vec<String> {
             .collect(),
         Action::Change(diffs) => {
             let mut lines: Vec<String> = diffs.iter().flat_map(|diff| fields::changed(kind, diff)).collect();
-            if let Some(warning) = object.change_warning() {
-                lines.push(warning.to_owned());
+            lines.extend(object.change_warning().map(str::to_owned));
+            // The losses of an object that is also deleted are shown with the deletion.
+            if object.is_changed() {
                 lines.extend(object.losses.lines(style.verbose));
             }
             lines

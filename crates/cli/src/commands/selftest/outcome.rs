@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use super::assumptions::Assumption;
 use super::case;
 use super::guard::Exchange;
-use crate::cloudflare::{NO_ZERO_TRUST, NOT_ENABLED};
+use crate::cloudflare::NOT_ENABLED;
 use crate::output::{Cell, TableStyle, Tone, harmless, table};
 
 const PASSED: &str = "passed";
@@ -35,7 +35,7 @@ pub(super) enum Verdict {
 pub(super) fn skip_reason(kind: &Kind, error: &ApiError) -> Option<Verdict> {
     let (text, class) = (error.text(), error.class());
     let is_off = error.status == 403
-        && (class == Class::Invalid || error.has_code(NOT_ENABLED) || error.has_code(NO_ZERO_TRUST));
+        && (class == Class::Invalid || error.has_code(NOT_ENABLED) || error.lacks_zero_trust());
     if matches!(class, Class::Transient | Class::RateLimited) {
         None
     } else if is_off

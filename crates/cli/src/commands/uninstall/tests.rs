@@ -16,6 +16,7 @@ use tower::ServiceExt;
 use tower::util::BoxCloneSyncService;
 
 use super::*;
+use crate::commands::plan::tests::unread::{FORBIDDEN, Sweep};
 use crate::manifest;
 
 const CLASS: &str = include_str!("../../../../../scenarios/ingress/class.yaml");
@@ -460,6 +461,29 @@ fn a_zone_that_cannot_be_read_blocks_only_if_it_has_a_host() {
         forbid(format!("{other}/dns_records"), u32::MAX);
         assert_eq!(uninstall(&world).carry_out().await.unwrap(), []);
         is_gone(&world);
+    })
+    .unwrap();
+}
+
+#[test]
+fn an_uninstall_names_each_route_that_it_could_not_read() {
+    harness::scenario::simulate(async {
+        let (world, mut sweep) = (&served("").await, Sweep::default());
+        // An uninstall does not depend on the version of the CRDs.
+        sweep.skip("/apis/kflare.dev/v1alpha1");
+        sweep.skip("/openapi/v3/apis/kflare.dev/v1alpha1");
+        let look = async |job: Uninstall| anyhow::Ok(job.look().await?.described());
+        sweep
+            .cloudflare(world, "uninstall", FORBIDDEN, async |cloudflare| {
+                look(Uninstall { cloudflare, ..uninstall(world) }).await
+            })
+            .await;
+        sweep
+            .kubernetes(world, "uninstall", async |client| {
+                look(Uninstall { client, ..uninstall(world) }).await
+            })
+            .await;
+        sweep.finish(50);
     })
     .unwrap();
 }

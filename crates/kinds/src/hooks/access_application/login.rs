@@ -10,12 +10,15 @@ use crate::hooks::domain_name::{canonical, is_below, matches_pattern};
 use crate::hooks::pool_tunnels::{active, pools_of, tunnel_of};
 use crate::json::{as_text, items, text};
 use crate::names::routing::{BALANCER_KIND, CONFIGURATION_KIND, POOL_KIND, RECORD_KIND, TUNNEL_DOMAIN};
-use crate::table::Lister;
+use crate::table::{Lister, Opened};
 use crate::{Reason, Resource};
 
 /// What a kind that publishes a hostname waits for.
 pub(crate) const AFTER_APPLICATION: Option<(&str, Reason)> =
     Some((crate::names::routing::APPLICATION_KIND, Reason::AccessApplicationNotReady));
+
+/// The domains whose hosts can have an application, although they are in no zone of the account.
+const CLOUDFLARE_DOMAINS: [&str; 3] = ["pages.dev", "workers.dev", "cloudflareaccess.com"];
 
 /// The addresses that an application had in Cloudflare when it was last read.
 fn stored(application: &Resource) -> impl Iterator<Item = &str> {
@@ -75,24 +78,28 @@ pub(super) fn with_former_addresses(application: &Resource, successors: &[&Resou
 }
 
 /// Names the hosts that are about to lose their only login.
-pub(super) fn opens(application: &Resource, list: &mut Lister<'_>) -> Option<String> {
+pub(super) fn opens(application: &Resource, list: &mut Lister<'_>) -> Opened {
     let former = former(application);
     if former.is_empty() {
-        return None;
+        return Opened::default();
     }
     let mut others = list(KIND.name, None);
     others.retain(|it| {
         KIND.id_of(it) != KIND.external_id(application) && it["type"] != "bookmark" && !admits_everyone(it)
     });
     let others = Vec::from_iter(others.iter().flat_map(uris));
-    let mut open = BTreeSet::new();
+    let (mut open, mut unseen) = (BTreeSet::new(), BTreeSet::new());
     for (pattern, path) in former.into_iter().map(split) {
         if others.iter().any(|other| covers(other, pattern, path)) {
             continue;
         }
         open.extend(served_outside_zones(pattern, list));
-        for zone in list("Zone", None).iter().filter(|zone| is_below(pattern, &canonical(text(zone, "name"))))
-        {
+        let mut zones = list("Zone", None);
+        zones.retain(|zone| is_below(pattern, &canonical(text(zone, "name"))));
+        if zones.is_empty() && !CLOUDFLARE_DOMAINS.iter().any(|domain| is_below(pattern, domain)) {
+            unseen.insert(pattern.to_owned());
+        }
+        for zone in &zones {
             open.extend(balanced(pattern, path, zone, list));
             let mut records = list(RECORD_KIND, zone["id"].as_str());
             records.retain(|it| overlaps(pattern, text(it, "name")));
@@ -113,7 +120,9 @@ pub(super) fn opens(application: &Resource, list: &mut Lister<'_>) -> Option<Str
         }
     }
     let hosts = Vec::from_iter(open).join(", ");
-    (!hosts.is_empty()).then(|| format!("{hosts} would be left without a login; delete what serves it first"))
+    let problem = (!hosts.is_empty())
+        .then(|| format!("{hosts} would be left without a login; delete what serves it first"));
+    Opened { problem, unseen_hosts: Vec::from_iter(unseen) }
 }
 
 /// Names the load balancers of a zone that have an origin which would serve the address without a token.

@@ -11,7 +11,7 @@ use crate::export::{Export, Exported};
 use crate::generated::pages_project::KIND;
 use crate::hooks::hooks;
 use crate::json::{present, put, text};
-use crate::table::{Hooks, Lister, Parents, SpecError};
+use crate::table::{Hooks, Lister, Opened, Parents, SpecError};
 
 /// The deployment configurations, which have the same names in the spec and in Cloudflare.
 const ENVIRONMENTS: [&str; 2] = ["production", "preview"];
@@ -73,20 +73,21 @@ fn follow_up(field: Option<&str>, project: &Value) -> Option<&'static str> {
 }
 
 /// Anyone can create a project with the name of a deleted one, and so gets the hosts that point at it.
-fn opens(project: &Resource, list: &mut Lister<'_>) -> Option<String> {
-    let name = project.status_str("/cloudflareMetadata/subdomain")?;
+fn opens(project: &Resource, list: &mut Lister<'_>) -> Opened {
+    let Some(name) = project.status_str("/cloudflareMetadata/subdomain") else { return Opened::default() };
     let records =
         list("Zone", None).iter().flat_map(|zone| list("DNSRecord", zone["id"].as_str())).collect::<Vec<_>>();
     let points_there = |it: &&Value| {
         it["type"] == "CNAME" && domain_name::is_below(&domain_name::canonical(text(it, "content")), name)
     };
     let hosts = Vec::from_iter(records.iter().filter(points_there).map(|it| text(it, "name")));
-    (!hosts.is_empty()).then(|| {
+    let problem = (!hosts.is_empty()).then(|| {
         format!(
             "anyone could take {name}, at which the CNAME record of {} still points; delete that record",
             hosts.join(", ")
         )
-    })
+    });
+    Opened { problem, ..Opened::default() }
 }
 
 /// Cloudflare documents only that variables are merged, so the other members of what an update names are repeated.

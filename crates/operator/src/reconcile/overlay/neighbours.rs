@@ -77,12 +77,7 @@ impl Inner {
     pub(super) fn note_losses(&mut self, snapshot: &Snapshot, act: &Act) {
         let lost = act.parts.iter().filter_map(|part| {
             let member = snapshot.members.get(&part.member)?;
-            let losses = match &part.write {
-                Write::Delete(_) => plan::shape::losses(snapshot, member),
-                Write::Update(_, body) => Losses::of_update(member.kind, body),
-                _ => return None,
-            };
-            Some((part.member.clone(), losses))
+            Some((part.member.clone(), plan::shape::losses_of_write(snapshot, member, &part.write)))
         });
         self.neighbours.lost.extend(lost.filter(|(_, losses)| *losses != Losses::default()));
     }

@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use plan::MemberId;
 use plan::audit::ChangeRecord;
+use plan::{Hold, MemberId};
 
 use super::Overlay;
 use crate::credentials::Tokens;
@@ -15,6 +15,12 @@ pub(crate) struct PredictedState {
     pub(crate) tokens: Tokens,
     /// Error messages of optional reads that failed. The preview continued without their results.
     pub(crate) unread: BTreeSet<String>,
+    /// The resources that stay Ready although their last reconcile could not compare them, each with the cause.
+    pub(crate) uncompared: BTreeMap<MemberId, Hold>,
+    /// Says what the dry run has assumed, because Cloudflare did not show it.
+    pub(crate) assumptions: BTreeSet<String>,
+    /// The kinds and tokens for which the dry run has tested whether an empty list hides objects.
+    pub(crate) probed: BTreeSet<(&'static str, plan::CredId)>,
     /// The rule resources that Cloudflare should have validated, but could not.
     pub(crate) unvalidated: BTreeSet<MemberId>,
     /// The deleted resources whose objects stay for another cluster, each with the Event's note.

@@ -8,12 +8,15 @@ use kinds::table::Update;
 use serde_json::Value;
 
 use super::rejection::{deleted, record_unknown_rename, refused, unanswered};
-use super::{rotation, sub_resource};
+use super::{losses, rotation, sub_resource};
 use crate::model::{Act, Hold, Member, Observed, Outcome, Part, Reply, Request, Snapshot, Write, batch, lag};
 use crate::shape::{switches, upload};
 
 pub(crate) fn absorb(snapshot: &mut Snapshot, act: &Act, outcome: Outcome, now: Timestamp) {
     batch::record_failure(snapshot, act, &outcome, now);
+    if matches!(outcome, Outcome::Done(_)) && !snapshot.deletions.responses.is_empty() {
+        act.parts.iter().for_each(|part| record_skipped_checks(snapshot, part));
+    }
     if let (Request::Cloudflare { call, .. }, Outcome::Done(_), [part]) =
         (&act.request, &outcome, &act.parts[..])
         && let Some(member) = snapshot.members.get_mut(&part.member)
@@ -152,4 +155,14 @@ pub(crate) fn claimed(member: &mut Member) {
     };
     let found = found.filter(|_| !member.needs_own_read());
     member.live = found.map_or(Observed::Unread, |(object, began)| Observed::Seen(object.clone(), began));
+}
+
+/// Keeps what the guards of a write could not check for its Event. Once the write is absorbed, they no longer apply.
+fn record_skipped_checks(snapshot: &mut Snapshot, part: &Part) {
+    let Some(member) = snapshot.members.get(&part.member) else { return };
+    if let Some(note) = losses::of_write(snapshot, member, &part.write).skipped_checks()
+        && let Some(member) = snapshot.members.get_mut(&part.member)
+    {
+        member.progress.delete.skipped_checks = Some(note.into());
+    }
 }

@@ -14,7 +14,8 @@ use crate::model::followed::IGNORES_CONTENT;
 use crate::model::secret_content;
 use crate::model::{
     Adoption, ApplyTask, Hold, Intent, Member, MemberId, Observed, ReadFault, Snapshot, Step, full_key,
-    hold_from_fault, hosts, is_below, is_id_of, lag, listed, loose_key, policy, shortened,
+    hidden_without_permission, hold_from_fault, hosts, is_below, is_id_of, lag, listed, loose_key, policy,
+    shortened,
 };
 use crate::ownership::claim::is_known_by_id;
 use crate::ownership::{adopt, conflict, ensure_no_conflict, read_only};
@@ -91,11 +92,6 @@ pub(crate) fn take_over(task: &ApplyTask<'_>, candidates: &[Value]) -> Result<Op
         return Err(read_only::not_found(member, &desired.key));
     }
     if step.is_none() && adoption == Adoption::Adopt {
-        let hidden = member
-            .kind
-            .routes
-            .list_is_filtered
-            .then(|| format!("; a token also sees none without {}", member.kind.permissions.read));
         let fix = if adopt_id.is_some() {
             format!("remove annotation {}", names::ADOPT_ID)
         } else if member.object.annotation(names::TAKE_FROM).is_some() {
@@ -109,7 +105,7 @@ pub(crate) fn take_over(task: &ApplyTask<'_>, candidates: &[Value]) -> Result<Op
                 "found no {} to adopt that matches {}; to create it, {fix}{}",
                 member.kind.name,
                 desired.key,
-                hidden.unwrap_or_default()
+                hidden_without_permission(member.kind)
             ),
         ));
     }

@@ -1,6 +1,8 @@
 //! Holds back a write that would give a load balancer someone else's host, or send a host's requests to a tunnel that cannot
 //! serve them. What is wrong with an object that is already in use is only a warning, so that it can be repaired.
 
+use std::time::Duration;
+
 use cf_api::request::Request;
 use kinds::Reason;
 use kinds::json::put;
@@ -9,6 +11,7 @@ use serde_json::Value;
 
 use super::overriding::ensure_may_override;
 use super::surroundings::Reads;
+use crate::limits;
 use crate::model::{
     ApplyTask, Desired, Hold, Member, STAND_IN, Snapshot, Step, context, differences, policy,
 };
@@ -87,7 +90,9 @@ pub(super) fn before_write(task: &ApplyTask<'_>) -> Result<Option<Step>, Hold> {
         }
         // A dry run does not see the rules that it has written, so it shows the write, with a warning.
         let problem = misroutes(reads, wanted, live).filter(|_| task.snapshot.deletions.simulated.is_none());
-        problem.map_or(Ok(()), |why| Err(Hold::new(Reason::HostNotServed, why)))
+        // An object that exists stays manageable with the token that it has had so far, and gets a warning.
+        let skipped = if live.is_null() { reads.skipped.take() } else { None };
+        problem.or(skipped).map_or(Ok(()), |why| Err(Hold::new(Reason::HostNotServed, why)))
     })
 }
 
@@ -113,10 +118,35 @@ fn check(
     }
 }
 
-/// Returns the warning about an object that is in sync, such as that a route has left one of its tunnels.
-pub(super) fn remark(snapshot: &Snapshot, member: &Member) -> Option<String> {
+/// The result of checking an object that is in sync.
+enum Warning {
+    /// Something is wrong, or the token may not check it.
+    Lasting(String),
+    /// A read failed.
+    Unread(String),
+}
+
+fn warning(snapshot: &Snapshot, member: &Member) -> Option<Warning> {
     let context = applies(snapshot, member).then(|| context::for_apply(member))?.ok()?;
     let mut reads = Reads::new(snapshot, member, &context);
     let problem = misroutes(&mut reads, member.live.seen()?, &Value::Null);
-    problem.filter(|_| reads.failed.is_none() && reads.pending.is_empty())
+    match reads.failed {
+        Some(hold) if matches!(hold.reason, Reason::APIError | Reason::RateLimited) => {
+            Some(Warning::Unread(hold.message))
+        }
+        Some(hold) => Some(Warning::Lasting(hold.message)),
+        None if reads.pending.is_empty() => problem.or(reads.skipped).map(Warning::Lasting),
+        None => None,
+    }
+}
+
+/// Returns the warning about an object that is in sync, such as that a route has left one of its tunnels.
+pub(super) fn remark(snapshot: &Snapshot, member: &Member) -> Option<String> {
+    warning(snapshot, member).map(|(Warning::Lasting(message) | Warning::Unread(message))| message)
+}
+
+/// Repeats a check whose read failed, so that its warning does not last until the next drift check.
+pub(super) fn recheck(snapshot: &Snapshot) -> Option<Duration> {
+    let is_unread = |member| matches!(warning(snapshot, member), Some(Warning::Unread(_)));
+    snapshot.members.values().any(is_unread).then_some(limits::POLL_INTERVAL_MIN)
 }

@@ -11,63 +11,17 @@ use kinds::{Kind, Reason, names};
 use serde_json::Value;
 
 use super::delete::object_to_delete;
+use super::lost::{Losses, Lost, is_refusal};
 use super::opening;
 use crate::model::request::request;
 use crate::model::{
     Context, DeleteTask, DeletionState, Hold, Member, NEEDS_PERMISSION, Observed, ReadFault, ReadResponse,
-    Snapshot, Step, is_guarded, is_id_of, listed, next_poll_delay, policy, reading_context, shortened,
+    Snapshot, Step, Write, is_guarded, is_id_of, listed, next_poll_delay, policy, reading_context, shortened,
     unexpected_response,
 };
 use crate::ownership::registration;
-use crate::shape::inventory::ObjectList;
+use crate::shape::inventory::{ObjectList, ensure_permitted};
 use crate::{limits, registry};
-
-/// One thing that is deleted together with an object.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Lost {
-    /// The name of its kind, or a word such as `secret`.
-    pub kind: &'static str,
-    /// Its name for people.
-    pub name: String,
-    /// Its Cloudflare ID.
-    pub id: String,
-}
-
-impl Lost {
-    fn part((kind, name): (&'static str, String)) -> Self {
-        Self { kind, id: name.clone(), name }
-    }
-}
-
-/// What the deletion of one object affects.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub struct Losses {
-    /// What is deleted with it.
-    pub objects: Vec<Lost>,
-    /// The names of the Workers and other objects that bind it.
-    pub users: Vec<String>,
-    /// The kinds and names of the objects that have its ID in their settings.
-    referrers: Vec<String>,
-    /// What would be left open to anyone.
-    opened: Option<String>,
-    /// An affected object that another cluster holds, with that cluster.
-    held: Option<String>,
-    /// The failed reads, each with the name of the kind that is therefore unknown.
-    pub unread: Vec<(&'static str, ReadFault)>,
-    /// The reads that must be made before the result is complete.
-    pub(crate) pending: Vec<(Request, Option<Paging>)>,
-}
-
-impl Losses {
-    /// Returns the data that an update with this body destroys.
-    #[must_use]
-    pub fn of_update(kind: &Kind, body: &Value) -> Self {
-        Self {
-            objects: (kind.upload_hooks().destroys)(body).into_iter().map(Lost::part).collect(),
-            ..Self::default()
-        }
-    }
-}
 
 /// Collects the losses from the responses that have arrived.
 struct Search<'s> {
@@ -104,7 +58,7 @@ fn find(
     } else if registration::has_other_clusters(member) {
         let known = search.losses.unread.len();
         search.add_users_in_zones(live.seen().unwrap_or(&Value::Null));
-        search.ignore_refusals(known);
+        search.skip_refusals(known);
     }
     search.losses.objects.sort();
     search.losses
@@ -126,9 +80,28 @@ impl Search<'_> {
 
     fn list(&mut self, list: &ObjectList) -> Vec<Value> {
         let Some(response) = self.response(list.kind, list.request()) else { return Vec::new() };
-        list.objects(response)
-            .map_err(|fault| self.losses.unread.push((list.kind.name, fault)))
-            .unwrap_or_default()
+        match list.objects(response) {
+            Ok(objects) if objects.is_empty() => self.probe_permission(list),
+            Ok(objects) => return objects,
+            Err(fault) => self.add_unread(list.kind, fault),
+        }
+        Vec::new()
+    }
+
+    /// Finds out whether a list is empty only because it hides its objects from the token.
+    fn probe_permission(&mut self, list: &ObjectList) {
+        let Some(probe) = list.permission_probe() else { return };
+        let known = self.losses.unread.len();
+        if let Some(Err(fault)) = self.response(list.kind, Some((probe, None))).map(ensure_permitted) {
+            self.add_unread(list.kind, fault);
+        }
+        self.skip_refusals(known);
+    }
+
+    fn add_unread(&mut self, kind: &Kind, fault: ReadFault) {
+        if !matches!(&fault, ReadFault::Api(error) if error.lacks_zero_trust()) {
+            self.losses.unread.push((kind.name, fault));
+        }
     }
 
     /// Returns the settings of an uploaded object.
@@ -164,10 +137,10 @@ impl Search<'_> {
         }
     }
 
-    /// Drops the reads that failed for lack of a permission, except among the first `known` failures.
-    fn ignore_refusals(&mut self, known: usize) {
-        let is_refused = |(_, fault): &mut (_, ReadFault)| matches!(fault, ReadFault::Api(error) if error.may_lack_permission());
-        self.losses.unread.extract_if(known.., is_refused).for_each(drop);
+    /// Skips the reads that failed for lack of a permission, except among the first `known` failures.
+    fn skip_refusals(&mut self, known: usize) {
+        let Losses { unread, skipped, .. } = &mut self.losses;
+        skipped.extend(unread.extract_if(known.., |(_, fault)| is_refusal(fault)));
     }
 
     fn add_holder(&mut self, kind: &Kind, object: &Value, parent: &str) {
@@ -313,8 +286,9 @@ impl Search<'_> {
             objects
         });
         // A token often sees zones whose records it may not read.
-        self.ignore_refusals(known);
-        self.losses.opened = opened.map(|why| shortened(&why, limits::NOTE_BYTES_MAX));
+        self.skip_refusals(known);
+        self.losses.opened = opened.problem.map(|why| shortened(&why, limits::NOTE_BYTES_MAX));
+        self.losses.unseen_hosts = opened.unseen_hosts;
     }
 
     fn add_users(&mut self) {
@@ -366,6 +340,21 @@ pub fn losses(snapshot: &Snapshot, member: &Member) -> Losses {
         Some(find(&snapshot.deletions, member, &context, &external, is_guarded(member)))
     };
     is_wanted.then(search).flatten().unwrap_or_default()
+}
+
+/// Returns what a write destroys, and what its guards could not check. The write must not have been absorbed yet.
+#[must_use]
+pub fn of_write(snapshot: &Snapshot, member: &Member, write: &Write) -> Losses {
+    match write {
+        Write::Delete(_) => losses(snapshot, member),
+        Write::Update(_, body) => {
+            let objects = (member.kind.upload_hooks().destroys)(body).into_iter().map(Lost::part).collect();
+            let Losses { skipped, unseen_hosts, .. } =
+                if opening::is_guarded_edit(member) { losses(snapshot, member) } else { Losses::default() };
+            Losses { objects, skipped, unseen_hosts, ..Losses::default() }
+        }
+        _ => Losses::default(),
+    }
 }
 
 /// Returns the ID of the member's object if its deletion waits for its data, or for others that use or want it. The

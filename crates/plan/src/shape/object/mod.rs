@@ -12,6 +12,7 @@ pub(super) mod fold;
 mod identical;
 pub(super) mod listing;
 pub(super) mod losses;
+pub(super) mod lost;
 pub(super) mod need;
 mod opening;
 mod overriding;
@@ -49,7 +50,7 @@ pub(super) const DRIVER: Driver = Driver {
             .or_else(|| tunnel_names::remark(member))
             .or_else(|| balancing::remark(snapshot, member))
     },
-    recheck: |_| None,
+    recheck: balancing::recheck,
     next_check: |member, now| update::standby_check(member).or_else(|| renewal::next_check(member, now)),
     predict: predict::predict,
     created: |result, _| Some(result),

@@ -8,10 +8,10 @@ use serde_json::Value;
 
 use crate::model::request::request;
 use crate::model::{
-    Context, Hold, Lookup, Member, ReadFault, ReadResponse, Snapshot, hold_from_other_read,
+    Context, Hold, Lookup, Member, NEEDS_PERMISSION, ReadFault, ReadResponse, Snapshot, hold_from_other_read,
     is_placeholder_id, unexpected_response,
 };
-use crate::shape::inventory::ObjectList;
+use crate::shape::inventory::{ObjectList, ensure_permitted};
 
 /// The reads of one check.
 pub(super) struct Reads<'s> {
@@ -22,11 +22,13 @@ pub(super) struct Reads<'s> {
     pub(super) pending: Vec<(Request, Option<Paging>)>,
     /// The first failure, which also voids the result.
     pub(super) failed: Option<Hold>,
+    /// Says what was not checked, because the token lacks an optional permission.
+    pub(super) skipped: Option<String>,
 }
 
 impl<'s> Reads<'s> {
     pub(super) const fn new(snapshot: &'s Snapshot, member: &'s Member, context: &'s Context<'s>) -> Self {
-        Self { snapshot, member, context, pending: Vec::new(), failed: None }
+        Self { snapshot, member, context, pending: Vec::new(), failed: None, skipped: None }
     }
 
     fn response(&mut self, kind: &Kind, read: Option<(Request, Option<Paging>)>) -> Option<ReadResponse> {
@@ -46,10 +48,20 @@ impl<'s> Reads<'s> {
     }
 
     fn fail(&mut self, kind: &Kind, fault: &ReadFault) {
-        // Such a list is empty for a token without the permission, or refused, and so is that of an account without the product.
-        if !(kind.routes.list_is_filtered && matches!(fault, ReadFault::Api(error) if error.status == 403)) {
-            self.failed.get_or_insert_with(|| hold_from_other_read(self.member, fault, kind));
+        self.failed.get_or_insert_with(|| hold_from_other_read(self.member, fault, kind));
+    }
+
+    /// Returns the objects of a list, or none while a response is missing. Fails if the list hides them from the token.
+    fn objects(&mut self, list: &ObjectList) -> Result<Vec<Value>, ReadFault> {
+        let Some(response) = self.response(list.kind, list.request()) else { return Ok(Vec::new()) };
+        let objects = list.objects(response)?;
+        if objects.is_empty()
+            && let Some(probe) = list.permission_probe()
+            && let Some(response) = self.response(list.kind, Some((probe, None)))
+        {
+            ensure_permitted(response)?;
         }
+        Ok(objects)
     }
 }
 
@@ -58,10 +70,29 @@ impl Surroundings for Reads<'_> {
         let (account, mut objects) = (self.context.account, Vec::new());
         let Some(kind) = kinds::kind(kind) else { return objects };
         for list in ObjectList::all(kind, account, parent.unwrap_or(account)) {
-            match self.response(kind, list.request()).map(|response| list.objects(response)) {
-                Some(Ok(found)) => objects.extend(found),
-                Some(Err(fault)) => self.fail(kind, &fault),
-                None => {}
+            match self.objects(&list) {
+                Ok(found) => objects.extend(found),
+                Err(fault) => self.fail(kind, &fault),
+            }
+        }
+        objects
+    }
+
+    fn list_if_permitted(&mut self, kind: &str, doing: &str) -> Vec<Value> {
+        let (account, mut objects) = (self.context.account, Vec::new());
+        let Some(kind) = kinds::kind(kind) else { return objects };
+        for list in ObjectList::all(kind, account, account) {
+            match self.objects(&list) {
+                Ok(found) => objects.extend(found),
+                Err(ReadFault::Api(error)) if error.lacks_zero_trust() => {}
+                Err(ReadFault::Api(error)) if error.may_lack_permission() => {
+                    let permission = kind.permissions.read;
+                    let (name, on) = (permission.read_name(), permission.on);
+                    self.skipped = Some(format!(
+                        "cannot {doing}{NEEDS_PERMISSION}{name:?} on the {on}; add it to the token"
+                    ));
+                }
+                Err(fault) => self.fail(kind, &fault),
             }
         }
         objects

@@ -11,6 +11,7 @@ mod logins;
 mod page_rules;
 mod real_answers;
 mod round_trip;
+pub(crate) mod unread;
 mod zone_file;
 
 use clap::Parser;

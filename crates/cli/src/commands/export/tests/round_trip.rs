@@ -9,7 +9,7 @@ use super::*;
 use crate::commands::plan::tests::{apply, is_full, planned, run};
 
 /// The Secrets that the summary asks for.
-fn secrets(world: &World, output: &Output) -> String {
+pub(super) fn secrets(world: &World, output: &Output) -> String {
     let value = |key: &str| {
         let returned =
             [("url", "notification-webhook", "url"), ("destination", "logpush-job", "destination_conf")];

@@ -25,6 +25,7 @@ mod service_tokens;
 pub(crate) mod settings;
 mod tunnels;
 mod unknowable;
+pub(crate) mod unread;
 mod upgrade;
 mod workers;
 

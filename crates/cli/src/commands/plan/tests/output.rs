@@ -213,7 +213,7 @@ fn a_deletion_takes_what_is_named_and_waits_for_the_rest() {
                       will delete A www.example.com 192.0.2.1 from Cloudflare
 
                 Plan: 0 to create, 0 to change, 1 to delete, 1 to retain, 1 blocked.
-                kflare would send 1 write to Cloudflare and 2 patches to Kubernetes. Planning took 25 reads.
+                kflare would send 1 write to Cloudflare and 2 patches to Kubernetes. Planning took 26 reads.
             "#]],
         );
         let zone = ask(world, Ask::delete(&format!("{ZONE}{www}"))).await.unwrap();
@@ -226,7 +226,7 @@ fn a_deletion_takes_what_is_named_and_waits_for_the_rest() {
                       will delete A www.example.com 192.0.2.1 from Cloudflare
 
                 Plan: 0 to create, 0 to change, 1 to delete, 1 blocked.
-                kflare would send 1 write to Cloudflare and 1 patch to Kubernetes. Planning took 4 reads.
+                kflare would send 1 write to Cloudflare and 1 patch to Kubernetes. Planning took 5 reads.
             "#]],
         );
         let unknown = ask(world, Ask::delete(&record("gone", "type: A, content: 192.0.2.1"))).await.unwrap();

@@ -106,7 +106,7 @@ fn deleting_a_zone_waits_or_lists_what_is_lost_with_it() {
                     - DNSRecord A kept.example.com 192.0.2.2
                     - DNSRecord TXT example.com v=spf1 -all
                     - WAFCustomRule "Block bots"
-                  Also lost, but not listed: any WorkerRoute (the token may not read them)
+                  Not checked: whether this affects any WorkerRoute (the token may not read them)
               DNSRecord default/kept  a.yaml:11
                   will be deleted from Kubernetes and retained in Cloudflare
             - DNSRecord default/www  a.yaml:6

@@ -125,7 +125,7 @@ fn a_long_phase_shows_only_the_rules_near_a_change() {
                      5      5  WAFCustomRule default/r3
               +      -      6  WAFCustomRule default/r29
 
-            Note: WAFCustomRule default/r10, WAFCustomRule default/r11, WAFCustomRule default/r12, WAFCustomRule default/r13, WAFCustomRule default/r14 and 20 more are left out, because they are blocked, paused or out of sync even without these manifests; kflare plan --all shows them.
+            Note: the effect of these manifests on WAFCustomRule default/r10, WAFCustomRule default/r11, WAFCustomRule default/r12, WAFCustomRule default/r13, WAFCustomRule default/r14 and 20 more is unknown, because of an error that also occurs without them: cannot create the rule: exceeded the maximum number of rules in the phase http_request_firewall_custom: 6 out of 5 (50001).
             Plan: 1 to create, 0 to change, 0 to delete.
         "#]]
         .assert_eq(&text::changes(&findings, Style::default()));

@@ -73,7 +73,7 @@ fn tunnels_that_are_yet_to_be_made_have_rules_and_records() {
               https://b.example.com/  edge/two  1     Service default/web port 80
 
             Plan: 6 to create, 2 to change, 0 to delete, 4 to update in Kubernetes only.
-            kflare would send 5 writes to Cloudflare and 12 patches to Kubernetes. Planning took 6 reads.
+            kflare would send 5 writes to Cloudflare and 12 patches to Kubernetes. Planning took 7 reads.
         "#]]);
     })
     .unwrap();

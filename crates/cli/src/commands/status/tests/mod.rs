@@ -3,6 +3,7 @@
 mod aliases;
 mod balancers;
 mod marks;
+mod unread;
 mod verdicts;
 
 use expect_test::expect;

@@ -1,5 +1,7 @@
 //! Tests `kflare check` against the in-memory Kubernetes and Cloudflare APIs.
 
+mod unread;
+
 use std::time::Duration;
 
 use clap::{Args, FromArgMatches};
@@ -72,9 +74,9 @@ fn a_renamed_default_tunnel_is_found_by_its_id() {
 #[test]
 fn each_mistake_in_an_account_is_named_once() {
     in_world(Options::default(), async |world| {
-        apply(world, include_str!("../../../../../scenarios/dns_record/zone.yaml"));
+        apply(world, include_str!("../../../../../../scenarios/dns_record/zone.yaml"));
         assert!(fails_with(world, &[]).await.contains("not active; set its name servers"));
-        let www = include_str!("../../../../../scenarios/dns_record/www.yaml");
+        let www = include_str!("../../../../../../scenarios/dns_record/www.yaml");
         apply(world, www);
         apply(world, &www.replace("www", "api"));
         grant(world, &[Permission::DnsRead]);
@@ -106,8 +108,8 @@ fn the_default_tunnel_and_its_ingresses_are_checked() {
                 "example.com",
                 Default::default(),
             ));
-            apply(world, include_str!("../../../../../scenarios/ingress/class.yaml"));
-            apply(world, include_str!("../../../../../scenarios/ingress/web.yaml"));
+            apply(world, include_str!("../../../../../../scenarios/ingress/class.yaml"));
+            apply(world, include_str!("../../../../../../scenarios/ingress/web.yaml"));
             grant(world, &[Permission::TunnelEdit]);
             let text = fails_with(
                 world,
@@ -239,8 +241,8 @@ fn repeating(world: &World, identity: &str) -> operator::Operator {
 #[test]
 fn the_warnings_of_an_earlier_leader_count_until_the_new_one_has_repeated_its_own() {
     in_world(Options { empty: true, ingress: Some(String::new()), ..Options::default() }, async |world| {
-        apply(world, include_str!("../../../../../scenarios/ingress/class.yaml"));
-        apply(world, include_str!("../../../../../scenarios/ingress/web.yaml"));
+        apply(world, include_str!("../../../../../../scenarios/ingress/class.yaml"));
+        apply(world, include_str!("../../../../../../scenarios/ingress/web.yaml"));
         let has_warning = async || {
             let (client, cloudflare, config) = world.ways();
             let operator = Installation::new(Key::new(SECRET_NAMESPACE, names::LEASE), config);
@@ -270,8 +272,8 @@ fn a_legacy_annotation_of_another_class_does_not_hide_a_served_ingress() {
             "example.com",
             Default::default(),
         ));
-        apply(world, include_str!("../../../../../scenarios/ingress/class.yaml"));
-        apply(world, include_str!("../../../../../scenarios/ingress/web.yaml"));
+        apply(world, include_str!("../../../../../../scenarios/ingress/class.yaml"));
+        apply(world, include_str!("../../../../../../scenarios/ingress/web.yaml"));
         apply(
             world,
             "apiVersion: networking.k8s.io/v1\nkind: IngressClass\nmetadata: {name: nginx}\nspec: {controller: k8s.io/ingress-nginx}",
@@ -324,12 +326,12 @@ fn the_probe_is_traced_through_the_tunnel_of_each_pool() {
             2,
             "{text}"
         );
-        apply(world, include_str!("../../../../../scenarios/clusters/login.yaml"));
+        apply(world, include_str!("../../../../../../scenarios/clusters/login.yaml"));
         let login = json!({"metadata": {"annotations": {names::ACCESS: "web"}}});
         world.kubernetes.patch("Ingress", Some("default"), "web", login).unwrap();
         fails_with(world, &["default/blue: origin blue: the probe for web.example.com/healthz gets 403"])
             .await;
-        apply(world, include_str!("../../../../../scenarios/load_balancer/health.yaml"));
+        apply(world, include_str!("../../../../../../scenarios/load_balancer/health.yaml"));
         fails_with(world, &[]).await;
     });
 }
@@ -368,7 +370,7 @@ fn permissions_follow_policies_and_fields() {
         resource("Queue", "a", "kflare.dev/management-policy: observe", "accountRef: {name: main}, name: a"),
         resource("Zone", "b", "", "accountRef: {name: other}, name: example.org, plan: pro"),
         resource("DNSRecord", "c", "", "zoneRef: {name: c}, name: c.example.net, type: TXT, content: c"),
-        format!("---\n{}", include_str!("../../../../../scenarios/ingress/web.yaml")),
+        format!("---\n{}", include_str!("../../../../../../scenarios/ingress/web.yaml")),
     ]
     .concat();
     let needs = |text: &str| permissions::Needs::of(&manifest::parse("a.yaml", text).unwrap(), &flags(""));
@@ -401,7 +403,7 @@ fn permissions_follow_policies_and_fields() {
           Zone: Read                                               example.com  Ingress
     "#]]
     .assert_eq(&needs(&text).unwrap().render(false));
-    let class = include_str!("../../../../../scenarios/ingress/class.yaml");
+    let class = include_str!("../../../../../../scenarios/ingress/class.yaml");
     let mut both =
         manifest::parse("", &format!("{class}\n{text}").replace("ingressClassName", "unused")).unwrap();
     both[0].object["metadata"]["annotations"] =
@@ -413,8 +415,8 @@ fn permissions_follow_policies_and_fields() {
 #[test]
 fn a_warning_that_still_applies_outlives_its_event() {
     in_world(Options { empty: true, ingress: Some(String::new()), ..Options::default() }, async |world| {
-        apply(world, include_str!("../../../../../scenarios/ingress/class.yaml"));
-        apply(world, include_str!("../../../../../scenarios/ingress/web.yaml"));
+        apply(world, include_str!("../../../../../../scenarios/ingress/class.yaml"));
+        apply(world, include_str!("../../../../../../scenarios/ingress/web.yaml"));
         let (client, cloudflare, mut config) = world.ways();
         Arc::make_mut(&mut config.settings).events_expire = true;
         let _operator = operator::Operator::start(client, cloudflare, config);
@@ -431,7 +433,7 @@ fn a_warning_that_still_applies_outlives_its_event() {
             world.kubernetes.delete("Service", Some("default"), "web").unwrap();
             tokio::time::sleep(Duration::from_mins(1)).await;
             now_fails_with(world, &["Ingress default/web: BackendUnavailable", DOWN]).await;
-            apply(world, include_str!("../../../../../scenarios/ingress/web.yaml"));
+            apply(world, include_str!("../../../../../../scenarios/ingress/web.yaml"));
             tokio::time::sleep(Duration::from_mins(1)).await;
             now_fails_with(world, &[]).await;
         }
@@ -442,7 +444,7 @@ fn a_warning_that_still_applies_outlives_its_event() {
 fn data_protection_is_recommended_only_for_what_a_deletion_would_destroy() {
     in_world(Options::default(), async |world| {
         assert!(!fails_with(world, &[]).await.contains("--protect-data"));
-        apply(world, include_str!("../../../../../deploy/samples/queue.yaml"));
+        apply(world, include_str!("../../../../../../deploy/samples/queue.yaml"));
         assert!(fails_with(world, &[]).await.contains("destroys no data or keys (Queue)"));
         let retain = json!({"metadata": {"annotations": {names::DELETION_POLICY: "retain"}}});
         world.kubernetes.patch("Queue", None, "jobs", retain).unwrap();

@@ -1,0 +1,90 @@
+//! Records what a dry run could not read, where the status that it predicts does not show that.
+//!
+//! The operator retries such a read, or learns the truth from its next write. A dry run does neither.
+
+use plan::model::{ReadFault, ReadTarget};
+use plan::shape::inventory::{ObjectList, ensure_permitted};
+use plan::{MemberId, Read, ReadResponse, Report};
+
+use crate::credentials::Tokens;
+use crate::reconcile::context::Context;
+use crate::reconcile::overlay::Overlay;
+use crate::timings::deadline::ReconcileTimer;
+
+impl Context {
+    /// In a dry run, records the resources that stay Ready without having been compared with Cloudflare.
+    pub(super) fn note_uncompared(&self, reports: &[(MemberId, Report)]) {
+        let Some(overlay) = self.effects.overlay() else { return };
+        overlay.predicted(|predicted| {
+            for (id, report) in reports.iter().filter(|(_, report)| report.reason.is_some()) {
+                match &report.unreported {
+                    Some(hold) => predicted.uncompared.insert(id.clone(), *hold.clone()),
+                    None => predicted.uncompared.remove(id),
+                };
+            }
+        });
+    }
+
+    /// Records a failed read that holds up no resource, or a list that may be empty only for this token.
+    pub(super) async fn note_assumption(
+        &self,
+        overlay: &Overlay,
+        (read, answer): (&Read, &ReadResponse),
+        account: &str,
+        tokens: &Tokens,
+        time: &ReconcileTimer,
+    ) {
+        let assumption = match (read.what, answer) {
+            (ReadTarget::Usage, ReadResponse::Failed(fault)) => {
+                format!(
+                    "cannot read the quota, so the plan assumes that the new objects fit: {}",
+                    text(fault)
+                )
+            }
+            (ReadTarget::Detail(path), ReadResponse::Failed(fault)) => {
+                let kind = read.members.first().and_then(|member| kinds::kind(member.kind));
+                let parent_read = kind.and_then(|kind| kind.parent_read);
+                let Some(optional) = parent_read.filter(|read| read.optional && read.path == path) else {
+                    return;
+                };
+                format!("cannot {}, so the plan may lack a warning: {}", optional.doing, text(fault))
+            }
+            // The guards test the permission themselves.
+            (ReadTarget::Losses, _) => return,
+            (_, ReadResponse::Many { items, .. }) if items.is_empty() => {
+                let Some((kind, probe)) = permission_probe(read, account) else { return };
+                if !overlay.predicted(|predicted| predicted.probed.insert((kind.name, read.cred.clone()))) {
+                    return;
+                }
+                let response = Box::pin(self.sender.read(&probe, account, tokens, time)).await;
+                let Err(fault) = ensure_permitted(response) else { return };
+                format!(
+                    "the token sees no {}, so the plan assumes that there is none, but it may lack {:?}: {}",
+                    kind.name,
+                    kind.permissions.read.read_name(),
+                    text(&fault)
+                )
+            }
+            _ => return,
+        };
+        overlay.predicted(|predicted| predicted.assumptions.insert(assumption));
+    }
+}
+
+/// If the read is of a list that hides its objects from a token without the permission, returns the read that tests that.
+fn permission_probe(read: &Read, account: &str) -> Option<(&'static kinds::Kind, Read)> {
+    let filtered = kinds::KINDS.iter().filter(|kind| kind.routes.list_is_filtered);
+    let list = filtered
+        .flat_map(|kind| ObjectList::all(kind, account, account))
+        .find(|list| list.request().is_some_and(|(request, _)| request.path == read.request.path))?;
+    let probe =
+        Read { what: ReadTarget::Losses, request: list.permission_probe()?, paging: None, ..read.clone() };
+    Some((list.kind, probe))
+}
+
+fn text(fault: &ReadFault) -> String {
+    match fault {
+        ReadFault::Api(error) => error.text(),
+        ReadFault::Cause(cause) => cause.to_string(),
+    }
+}
