@@ -50,6 +50,7 @@ excuses! {
     LostCluster: "a right was given by a cluster that was lost with the history of its grants",
     // The outcome is the safe one.
     HeldElsewhere: "a deletion waited for a route, domain or rule of another cluster",
+    WaitingDeletion: "a resource whose deletion waited updated an object that a peer holds too",
     PendingRoute: "a host stayed closed for a protected route that no controller had accepted",
     Ambiguous: "a DNSRecord adopted none of the several records of a publisher at its host",
     Retry: "a failing resource was retried while everything else was idle",

@@ -75,21 +75,26 @@ pub(super) fn rollback(list: &mut Checklist<'_>) {
     }
 }
 
-pub(super) fn unset(list: &mut Checklist<'_>) {
-    let table = &list.kind.table;
+/// Returns the optional fields that an edit can add and remove, and that have an effect in Cloudflare.
+fn editable_fields(table: &Table) -> impl Iterator<Item = &Field> {
     let is_removable = |field: &&Field| {
         let is_fixed =
             field.immutable || field.sent == Sent::Create || field.fields.iter().any(|it| it.immutable);
         !is_fixed && field.unset != Some(Unset::Required)
     };
     // A setting, or a token's right, has no `unset` key: the first is always kept, and the second always removed.
-    let is_sent = |field: &&Field| {
+    let is_sent = move |field: &&Field| {
         let is_secret =
             table.issued.as_ref().is_some_and(|it| it.field == field.name) || field.name == "rotation";
         let is_own_shape = table.routes.token.is_some() || table.routes.upload.is_some();
         field.wire.is_some() || is_own_shape && !is_secret
     };
-    for field in optional_fields(table).filter(is_removable).filter(is_sent) {
+    optional_fields(table).filter(is_removable).filter(is_sent)
+}
+
+pub(super) fn unset(list: &mut Checklist<'_>) {
+    let table = &list.kind.table;
+    for field in editable_fields(table) {
         let is_kept = field.unset == Some(Unset::Keep)
             || table.promises.kept.contains(&field.name)
             || table.routes.settings.is_some() && field.default.is_none();
@@ -100,6 +105,36 @@ pub(super) fn unset(list: &mut Checklist<'_>) {
             scene.fill(include_str!("unset.in"), &words)
         };
         list.add(&field.name, field_scene(list, field).map(fill));
+    }
+}
+
+pub(super) fn held_deletion(list: &mut Checklist<'_>) {
+    let table = &list.kind.table;
+    // Their deletions never wait for another cluster: settings stay as they are, and a token is always revoked.
+    if table.lifecycle != Lifecycle::Managed
+        || table.routes.settings.is_some()
+        || table.routes.token.is_some()
+    {
+        return;
+    }
+    let fill = |scene: &Scene<'_>, without: &Value, with: &Value| {
+        let words = [
+            ("apply without", scene.with_spec(without).apply()),
+            ("edit", json!({ "spec": with }).to_string()),
+        ];
+        scene.fill(include_str!("held_deletion.in"), &words)
+    };
+    let is_checked = |field: &&Field| {
+        field.name != "position" && !table.promises.exempt.contains_key(&format!("unset {}", field.name))
+    };
+    if let Some(field) = editable_fields(table).find(is_checked) {
+        let scenario = field_scene(list, field)
+            .map(|(scene, without)| fill(&scene, &without, &scene.resource.object["spec"]));
+        list.add(&field.name, scenario);
+    } else if let Ok(scene) = Scene::usual(list)
+        && let Some((renamed, true)) = other_key(table, &scene.resource.object["spec"])
+    {
+        list.add("key", Ok(fill(&scene, &scene.resource.object["spec"], &renamed)));
     }
 }
 

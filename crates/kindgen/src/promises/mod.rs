@@ -25,7 +25,7 @@ pub struct Promise {
 }
 
 /// All promises.
-pub const PROMISES: [Promise; 9] = [
+pub const PROMISES: [Promise; 10] = [
     Promise {
         name: "rollback",
         rule: "A field that a CRD rollback drops is no edit",
@@ -66,6 +66,11 @@ pub const PROMISES: [Promise; 9] = [
         name: "unset",
         rule: "Removing a field does in Cloudflare what its `unset` key says",
         derive: checks::unset,
+    },
+    Promise {
+        name: "held-deletion",
+        rule: "An edit is applied while the resource's deletion waits",
+        derive: checks::held_deletion,
     },
 ];
 

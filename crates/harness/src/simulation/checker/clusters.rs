@@ -18,8 +18,11 @@ use super::transforms::{self, TRANSFORMS};
 use super::{ingress_model, settings};
 use crate::simulation::excuses::Excuse;
 use crate::simulation::history::{History, Versions, after, before, cluster_of, named_ids};
-use crate::simulation::object::{annotation, is_going, is_ready, items, key, text};
+use crate::simulation::object::{annotation, is_going, is_ready, items, key, ready, text};
 use crate::world::World;
+
+/// The reasons of a deletion that waits while its object is in use.
+const WAITS: [&str; 3] = ["InUse", "BucketNotEmpty", "ListInUse"];
 
 /// Seconds for which a cluster certainly counts as alive after its last request: 24 hours after a renewal every six.
 const ALIVE: i64 = 18 * 3_600;
@@ -200,6 +203,15 @@ impl Cluster<'_> {
                 .any(|life| throughout(life, change, slack, |it| is_named(it) && is_ready(it)))
     }
 
+    /// Whether a resource of the object is being deleted, and reports right after the change that it waits.
+    fn is_waiting(&self, change: &Change) -> bool {
+        let waits = |resource: &Value| is_going(resource) && WAITS.contains(&ready(resource).1);
+        let until = after(change.at, SLACK[0]);
+        self.claimants(change).iter().any(|life| {
+            life.between(change.at, until).any(|version| !version.is_last && waits(&version.object))
+        })
+    }
+
     fn has_taken_from(&self, other: &Self) -> bool {
         let lives = self.facts.lives.values().chain(self.facts.others_of("Ingress"));
         lives
@@ -282,6 +294,8 @@ fn among(all: &[Cluster<'_>]) -> Vec<String> {
                 && !writer.has_taken_from(other)
                 && !Excuse::Race.covers(is_inexact() && victim(SLACK[1]).is_none())
                 && !Excuse::Unregistered.covers(could_not_register(other, change))
+                && !Excuse::WaitingDeletion
+                    .covers(!is_deletion && other.owner() == writer.owner() && writer.is_waiting(change))
             {
                 let (holder, cluster) = (life.name(), &other.world.name);
                 broken.push(format!(
@@ -327,6 +341,33 @@ mod tests {
             !among(&all).is_empty()
         };
         simulate(run).unwrap()
+    }
+
+    /// Whether the checker objects if the second of two clusters updates their token after these steps.
+    fn objects_to_an_update(steps: &str) -> bool {
+        let token = r#"apply {"apiVersion":"kflare.dev/v1alpha1","kind":"AccessServiceToken","metadata":{"name":"ci"},"spec":{"accountRef":{"name":"main"},"name":"ci"}}"#;
+        let text = format!(
+            "world owner=prod registry=example.com\ncf create zone example.com\n{token}\nsettle\ncluster green\n{token}\n\
+             advance 2m\n{steps}\ndelete accessservicetoken/ci\nadvance 2m\ncf set access-service-token ci duration=720h"
+        );
+        let script = Script::parse("test", Path::new(""), &text).unwrap();
+        let run = async {
+            let mut runner = Runner::new(script, Mode { history: true, ..Mode::default() }).unwrap();
+            runner.run().await.unwrap();
+            let mut all = Vec::from_iter(
+                runner.world.clusters().map(|world| Cluster { world, facts: History::of(world) }),
+            );
+            all[0].facts.changes.last_mut().unwrap().who = "kflare@green".to_owned();
+            !among(&all).is_empty()
+        };
+        simulate(run).unwrap()
+    }
+
+    #[test]
+    fn an_update_for_a_deleted_resource_is_found_unless_its_deletion_waits() {
+        let policy = r#"apply {"apiVersion":"kflare.dev/v1alpha1","kind":"AccessPolicy","metadata":{"name":"ci"},"spec":{"accountRef":{"name":"main"},"name":"ci","decision":"non_identity","include":[{"serviceToken":{"tokenRef":{"name":"ci"}}}]}}"#;
+        assert!(objects_to_an_update("settle"));
+        assert!(!objects_to_an_update(&format!("{policy}\nadvance 6m")));
     }
 
     #[test]
