@@ -152,30 +152,30 @@ fn the_tunnel_of_a_gateway_is_created_and_deleted_with_it() {
         shows(
             &ask(world, Ask::apply(&new)).await.unwrap(),
             &expect![[r#"
-            + Tunnel default/team  a.yaml:2
-                  will be created in Cloudflare
-                    config_src: "cloudflare"
-                    name: "default.team"
-                    tunnel_secret: "(generated)"
-                  will write its credentials to Secret default/team-tunnel-token
+                + Tunnel default/team  a.yaml:2
+                      will be created in Cloudflare
+                        config_src: "cloudflare"
+                        name: "default.team"
+                        tunnel_secret: "(generated)"
+                      will write its credentials to Secret default/team-tunnel-token
 
-            Rules of Tunnel default/team, in match order (new tunnel)
-                 #  HOST              PATH  OWNER                   SERVICE
-              +  1  team.example.com  /     HTTPRoute default/team  http://origin.default.svc.cluster.local:80
-              +  2  *                       (catch-all)             http_status:404
+                Rules of Tunnel default/team, in match order (new tunnel)
+                     #  HOST              PATH  OWNER                   SERVICE
+                  +  1  team.example.com  /     HTTPRoute default/team  http://origin.default.svc.cluster.local:80
+                  +  2  *                       (catch-all)             http_status:404
 
-            DNS records
-                 NAME                            TYPE   ZONE         DETAILS
-              +  team.example.com                CNAME  example.com  -> (known after apply).cfargotunnel.com
-              +  _ctic_managed.team.example.com  TXT    example.com  -> {"controller":"strrl.dev/cloudflare-tunnel-ingress-controller","tunnel":"defaul…
+                DNS records
+                     NAME                            TYPE   ZONE         DETAILS
+                  +  team.example.com                CNAME  example.com  -> (known after apply).cfargotunnel.com
+                  +  _ctic_managed.team.example.com  TXT    example.com  -> {"controller":"strrl.dev/cloudflare-tunnel-ingress-controller","tunnel":"defaul…
 
-            Request routing
-              URL                        TUNNEL        RULE  BACKEND
-              https://team.example.com/  default/team  1     Service default/origin port 80
+                Request routing
+                  URL                        TUNNEL        RULE  BACKEND
+                  https://team.example.com/  default/team  1     Service default/origin port 80
 
-            Plan: 3 to create, 1 to change, 0 to delete, 3 to update in Kubernetes only.
-            kflare would send 3 writes to Cloudflare and 7 patches to Kubernetes. Planning took 9 reads.
-        "#]],
+                Plan: 3 to create, 1 to change, 0 to delete, 3 to update in Kubernetes only.
+                kflare would send 3 writes to Cloudflare and 7 patches to Kubernetes. Planning took 10 reads.
+            "#]],
         );
         shows(
             &ask(world, Ask::delete(&gateway("edge", "cloudflare-tunnel"))).await.unwrap(),
@@ -190,7 +190,7 @@ fn the_tunnel_of_a_gateway_is_created_and_deleted_with_it() {
                   -  _ctic_managed.web.example.com  TXT    example.com  will be deleted (names a managed tunnel)
 
                 Plan: 0 to create, 1 to change, 3 to delete.
-                kflare would send 4 writes to Cloudflare and 4 patches to Kubernetes. Planning took 12 reads.
+                kflare would send 4 writes to Cloudflare and 4 patches to Kubernetes. Planning took 13 reads.
             "#]],
         );
     });

@@ -3,19 +3,19 @@
 use std::collections::BTreeMap;
 
 use kinds::json::items;
-use kinds::names::{self, gateway, ingress};
+use kinds::names::{self, gateway};
 use kinds::{Reason, Resource};
 
 use super::{filter, publish};
 use crate::model::listed;
 use crate::routing::model::notice::Severity::Advisory;
-use crate::routing::model::{Notice, protection};
+use crate::routing::model::{Notice, key as keys, protection};
 use crate::routing::source::annotations;
 use crate::routing::source::interface::Inputs;
 
 /// The annotations that work on the route of a published Gateway. Any edit of a route causes a reconcile.
 const READ_ON_ROUTES: [&str; 4] =
-    [ingress::DISABLE_DNS_MANAGEMENT, names::ACCESS, names::ALLOWED_NAMESPACES, names::RECONCILE_AT];
+    [keys::DISABLE_DNS_MANAGEMENT, names::ACCESS, names::ALLOWED_NAMESPACES, names::RECONCILE_AT];
 
 /// The annotations of all kinds that also work on a Gateway.
 const POLICIES: [&str; 5] = [
@@ -59,11 +59,11 @@ fn warning(gateway: &Resource, written: &str, value: &str) -> Option<(String, Re
         return Some((value.to_owned(), Reason::UnknownAnnotation));
     }
     let mut known = annotations::known().chain(gateway::ANNOTATIONS.iter().copied());
-    let Some(key) = known.find(|key| *key == ingress::canonical(written)) else {
+    let Some(key) = known.find(|key| *key == keys::canonical(written)) else {
         let unknown = annotations::unknown(written, gateway::ANNOTATIONS)?;
         return Some((unknown.to_string(), Reason::UnknownAnnotation));
     };
-    if READ_ON_ROUTES.contains(&key) || ingress::forms(&gateway.metadata, key).any(|(_, own)| own == value) {
+    if READ_ON_ROUTES.contains(&key) || keys::forms(&gateway.metadata, key).any(|(_, own)| own == value) {
         return None;
     }
     let text = if works_on_gateway(key) {
@@ -79,8 +79,8 @@ fn warning(gateway: &Resource, written: &str, value: &str) -> Option<(String, Re
 }
 
 fn works_on_gateway(key: &str) -> bool {
-    let is_for_ingresses_only = [names::PATH_MATCH, names::PUBLIC].contains(&key);
+    let is_for_other_kinds = [names::PATH_MATCH, names::PUBLIC].contains(&key);
     POLICIES.contains(&key)
         || gateway::ANNOTATIONS.contains(&key)
-        || (ingress::is_annotation(key) && !is_for_ingresses_only)
+        || (keys::is_annotation(key) && !is_for_other_kinds)
 }
