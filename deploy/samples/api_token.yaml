@@ -1,4 +1,4 @@
-# Generated from kinds/api_token.toml (sha256 749c873e6372906f9d161229abd79868a9171ca254a6e96cc7f2bd71c791b62d) by kindgen, do not edit.
+# Generated from kinds/api_token.toml (sha256 70fcafd82f4e9b0453ad4272c9f46913fb1830f0c6d811a69ebbd690417f3863) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: CloudflareAccount
 metadata:

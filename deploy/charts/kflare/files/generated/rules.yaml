@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 33d473c8c6be456c892e411b238b42ef8a35575764c8f6c01398732b9c985952) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 61b50f8172f6fcae99ef0ffeed6accf278ccf8306137fd84ddbe4a98b60d00fa) by kindgen, do not edit.
 managerCluster:
 # Watch kflare resources
 - apiGroups: [kflare.dev]
