@@ -118,9 +118,14 @@ pub(super) fn held_deletion(list: &mut Checklist<'_>) {
         return;
     }
     let fill = |scene: &Scene<'_>, without: &Value, with: &Value| {
+        // The field may take the place of another, which the merge patch must remove.
+        let mut edit = with.clone();
+        for name in without.as_object().into_iter().flat_map(|spec| spec.keys()) {
+            edit[name] = with[name].clone();
+        }
         let words = [
             ("apply without", scene.with_spec(without).apply()),
-            ("edit", json!({ "spec": with }).to_string()),
+            ("edit", json!({ "spec": edit }).to_string()),
         ];
         scene.fill(include_str!("held_deletion.in"), &words)
     };
