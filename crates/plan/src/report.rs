@@ -199,6 +199,7 @@ fn final_report(snapshot: &Snapshot, member: &Member, hold: Option<Hold>, now: T
             .or_else(|| account::token_warning(member, now))
             .or_else(|| successor::event(member))
             .or_else(|| remarks::replaced(member))
+            .or_else(|| registration::left_beside(snapshot, member))
             .or_else(|| remarks::follow_up(member)),
         reason: Some(reason),
         token_rejected: failure.as_ref().is_some_and(|hold| hold.token_rejected),

@@ -15,7 +15,7 @@ pub(crate) use self::deletion::{
     before_deletion, event, has_other_clusters, holder_of_affected, last_update, withdraw_entries,
 };
 pub(crate) use self::lookup::{is_shared, reclaimable, take_from};
-pub(crate) use self::reclaim::{former_objects, is_left_behind, is_own_with_other_key, reclaim};
+pub(crate) use self::reclaim::{former_objects, is_left_behind, is_own_with_other_key, left_beside, reclaim};
 pub(crate) use self::standby::{await_senior, guard_move, writer};
 use crate::Member;
 use crate::model::snapshot::Credential;

@@ -4,9 +4,8 @@
 //! |---|---|
 //! | The key is the same, or only a loose part of it has changed, such as a DNS record's content | The lookup by key |
 //! | The key has changed, in the spec or in the dashboard | Its ID, in the whole list |
-//! | The resource's name and a loose part of the key have changed | The lookup by key, if no other resource wants it |
 //!
-//! The last two rows need an object that only predecessors hold.
+//! The second row needs an object that only predecessors hold.
 
 use kinds::names::routing::PARAMETERS_KIND;
 use kinds::table::Parents;
@@ -20,7 +19,7 @@ use crate::model::step::{ApplyTask, Step};
 use crate::model::{CreateIntent, context, is_below, listed, policy};
 use crate::ownership::patches::take;
 use crate::registry::{Cluster, Registry, RegistryRequest};
-use crate::{Hold, Member};
+use crate::{Event, Hold, Member, Snapshot};
 
 /// An object that a member may reclaim. The order of the fields is the order of preference.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
@@ -31,21 +30,19 @@ struct Candidate<'c> {
     is_created: bool,
 }
 
-/// Reclaims the object that this owner holds under the member's name, or else the one that has the spec's key, or else one
-/// whose resource no longer exists. `found` are the results of the lookup by key.
+/// Reclaims the object that this owner holds under the member's name, or else the one that has the spec's key. `found`
+/// are the results of the lookup by key.
 pub(crate) fn reclaim(task: &ApplyTask<'_>, found: &[Value]) -> Result<Option<Step>, Hold> {
     let member = task.member;
     let Some(registry) = member.registry.as_deref() else { return Ok(None) };
     let candidates = found.iter().filter_map(|object| candidate(task, object));
     let by_key = candidates.filter(|candidate| candidate.has_same_name || candidate.has_same_key).max();
     let is_settled = by_key.as_ref().is_some_and(|candidate| candidate.has_same_name);
-    if !is_settled && may_take_other_key(member) {
-        if let Some(former) = former_object(task, registry)? {
-            return take_from_predecessor(registry, member, &former).map(Some);
-        }
-        if let Some(orphan) = orphan(task, registry, found) {
-            return take_from_predecessor(registry, member, &orphan).map(Some);
-        }
+    if !is_settled
+        && may_take_other_key(member)
+        && let Some(former) = former_object(task, registry)?
+    {
+        return take_from_predecessor(registry, member, &former).map(Some);
     }
     Ok(by_key.map(|candidate| take(member, candidate.id, !candidate.is_created)))
 }
@@ -145,29 +142,27 @@ fn former_object<'t>(task: &ApplyTask<'t>, registry: &Registry) -> Result<Option
     Err(Hold { retry_after: Some(POLL_INTERVAL_MIN), ..Hold::new(Reason::AdoptionAmbiguous, message) })
 }
 
-/// Returns an object that kflare created for a resource which this cluster lacks, and which the member replaces. Beside a new
-/// DNS record, the old one would go on answering.
-fn orphan<'o>(task: &ApplyTask<'_>, registry: &Registry, found: &'o [Value]) -> Option<Candidate<'o>> {
-    let ApplyTask { snapshot, member, context, desired, .. } = *task;
-    let key_of = |object: &Value| full_key(member, object, &context.parents);
-    if member.external_id().is_some() || found.iter().any(|object| key_of(object) == desired.key) {
+/// Returns the Warning for a new object beside one that a lost cluster held for an unknown resource, such as a second address
+/// of a name. The other is not taken over, because its own resource may still be applied later in the rebuild.
+pub(crate) fn left_beside(snapshot: &Snapshot, member: &Member) -> Option<Event> {
+    if !member.progress.create.done {
         return None;
     }
-    let is_wanted_by_key = |object: &Value| {
-        let key = key_of(object);
-        snapshot.members.values().any(|other| {
-            reading_context(other)
-                .is_ok_and(|context| context::desired(other, &context).is_ok_and(|wanted| wanted.key == key))
-        })
+    let (registry, desired) = (member.registry.as_deref()?, member.desired.get()?.as_ref().ok()?);
+    let is_unclaimed = |id: &&str| {
+        snapshot.other_holder(&member.id(), id).is_none()
+            && !registry.awaits_reclaim(&lookup::entry(registry, member, id))
     };
-    let replaceable = found.iter().filter(|object| {
+    let alike = member.found.seen()?.iter().filter(|object| {
         is_left_behind(member, object)
             && (member.kind.hooks.adoption.may_overwrite)(&desired.canonical, object)
-            && !is_wanted_by_key(object)
     });
-    replaceable.filter_map(|object| candidate(task, object)).find(|candidate| {
-        candidate.is_created && !registry.awaits_reclaim(&lookup::entry(registry, member, candidate.id))
-    })
+    let id = alike.filter_map(|object| member.kind.id_of(object)).find(is_unclaimed)?;
+    let note = format!(
+        "the object {id} has the same name and still exists, because a cluster that seems lost holds it; if this resource \
+         replaces it, delete it in the dashboard; `kflare clusters forget` lists all such objects"
+    );
+    Some(Event::warning(Reason::ObjectKept, &note))
 }
 
 fn unconfirmed_holder<'r>(registry: &'r Registry, member: &Member, id: &str) -> Option<&'r Cluster> {
