@@ -42,7 +42,7 @@ reasons! {
     /// Event: a deleted resource gave its Cloudflare object to another resource that describes the same object.
     HandedOff => None,
     /// Event: a deleted resource or route left something in Cloudflare, because another cluster holds it. If that cluster
-    /// is gone, run `kflare clusters forget`.
+    /// is gone, run `kflare clusters forget`. On a new DNSRecord: a lost cluster's record of that name and type still answers.
     ObjectKept => None,
     /// Event: a deletion, or an edit that removes a login, went ahead although the deletion guards could not check
     /// everything that it affects. The message names what the token may not read. Add those permissions for the next time.
@@ -219,6 +219,9 @@ reasons! {
     /// The source of a DNSRecord's content is missing or has no address, or a DNSPublisher cannot list one of its sources.
     /// Existing records stay. On a published object, it means that the object has lost its address.
     SourceUnavailable => Wait,
+    /// In the condition `FiltersApplied` of a DNSPublisher: a filter matches nothing after an edit, so the records of the
+    /// objects that it hides are kept. Correct the filter, or set `kflare.dev/deletion-policy: delete`.
+    FilterMatchesNothing => None,
     /// The ConfigMap in `spec.scriptConfigMapRef` does not exist. Create it in the resource's namespace.
     ScriptConfigMapNotFound => Wait,
     /// The ConfigMap in `spec.scriptConfigMapRef` lacks a key that the spec names. Add the key or correct the spec.

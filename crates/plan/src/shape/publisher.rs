@@ -60,7 +60,7 @@ pub(crate) fn record_filters(member: &Member, status: &mut Value, since: impl Fn
         FilterState::Unknown => return,
         FilterState::Harmless => return conditions.retain(|condition| condition["type"] != FILTERS_APPLIED),
         FilterState::Applied => ("True", Reason::Synced, "no record is kept because of a filter"),
-        FilterState::Held(warning) => ("False", Reason::AnnotationNotEnforced, warning.as_str()),
+        FilterState::Held(warning) => ("False", Reason::FilterMatchesNothing, warning.as_str()),
     };
     let condition = json!({
         "type": FILTERS_APPLIED,
