@@ -62,27 +62,50 @@ pub fn documents<T: DeserializeOwned>(text: &str, booleans: Booleans) -> Result<
         .map_err(|error| value_mistake(&error))
 }
 
-/// Returns the first key that is followed by no value, not even `null`, and for which `matters` is true, with its line.
-pub(crate) fn key_without_value(text: &str, matters: impl Fn(&str) -> bool) -> Option<(usize, String)> {
-    let text = well_formed(text).ok()?;
-    let mut key: Option<(usize, String)> = None;
+/// A key that is followed by no value, not even `null`.
+pub(crate) struct BlankKey {
+    pub(crate) key: String,
+    pub(crate) line: usize,
+    /// The position, in the document's outer list, of the item that has the key.
+    pub(crate) item: usize,
+    /// Whether a colon follows it, as when a template has an unset variable. Without one, it is a slip.
+    pub(crate) has_colon: bool,
+}
+
+/// Returns the blank keys of a document that is a list.
+pub(crate) fn blank_keys(text: &str) -> Vec<BlankKey> {
+    let Ok(text) = well_formed(text) else { return Vec::new() };
+    let (mut blank, mut last_scalar) = (Vec::new(), None);
+    let (mut depth, mut items) = (0_usize, 0_usize);
     for (event, span) in Parser::new_from_str(&text).map_while(Result::ok) {
+        if depth == 1 && event.is_node() {
+            items += 1;
+        }
+        let key = last_scalar.take();
         match event {
             // The parser puts a `~` where a value is missing.
             Event::Scalar(value, ScalarStyle::Plain, ..)
                 if value == "~" && span.slice(&text) != Some("~") =>
             {
-                if let Some(found) = key.take().filter(|(_, key)| matters(key)) {
-                    return Some(found);
-                }
+                blank.extend(key);
             }
-            Event::Scalar(value, ..) => key = Some((span.start.line(), value.into_owned())),
-            Event::SequenceEnd | Event::MappingEnd => key = None,
-            other if other.is_node() => key = None,
-            _ => {}
+            Event::Scalar(value, ..) => {
+                let rest = span.end.byte_offset().and_then(|end| text.get(end..)).unwrap_or_default();
+                last_scalar = Some(BlankKey {
+                    key: value.into_owned(),
+                    line: span.start.line(),
+                    item: items.saturating_sub(1),
+                    has_colon: rest.trim_start().starts_with(':'),
+                });
+            }
+            Event::SequenceStart(..) | Event::MappingStart(..) => depth += 1,
+            Event::SequenceEnd | Event::MappingEnd => depth = depth.saturating_sub(1),
+            other if other.is_node() => {}
+            // A comment can stand between a key and its value.
+            _ => last_scalar = key,
         }
     }
-    None
+    blank
 }
 
 /// Returns a text without syntax errors that means the same to Go's parser.

@@ -1,6 +1,6 @@
 //! Parses what a DNSPublisher reads from ConfigMaps: lists of records, and its default targets.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use kinds::spelling::lookalike;
@@ -20,9 +20,6 @@ pub const CONFIG_MAP: Watched = Watched { kind: "ConfigMap", plural: "ConfigMaps
 /// The fields of a record in a list. They have the names of Cloudflare's API, which Terraform's provider uses too.
 const FIELDS: [&str; 7] = ["name", "type", "content", "ttl", "proxied", "priority", "comment"];
 
-/// The fields that a template may leave empty, because their default changes neither a record's value nor its proxy.
-const MAY_BE_EMPTY: [&str; 3] = ["ttl", "priority", "comment"];
-
 /// One record of a list. Terraform writes every value of a map as a string, so each is kept as text.
 #[derive(Clone, Debug)]
 pub(super) struct ListedRecord {
@@ -31,6 +28,8 @@ pub(super) struct ListedRecord {
     pub(super) content: Option<String>,
     pub(super) ttl: Option<String>,
     pub(super) proxied: Option<String>,
+    /// Whether `proxied` is there, but has no value.
+    pub(super) is_proxied_blank: bool,
     pub(super) priority: Option<String>,
     pub(super) comment: Option<String>,
 }
@@ -140,11 +139,17 @@ fn parse_records(text: &str) -> Result<Vec<ListedRecord>, String> {
     let Some(Value::Array(entries)) = documents.pop() else {
         return Err("it is no list; write a YAML or JSON list of records, or [] for none".to_owned());
     };
-    // Terraform writes `null` for what is not set, but a key without any value is a slip or an unset variable.
-    if let Some((line, key)) = yaml::key_without_value(text, |key| !MAY_BE_EMPTY.contains(&key)) {
-        return Err(format!("line {line}: {}", describe_empty(&key)));
+    // A template leaves a field blank if its variable is unset. A key without a colon is a slip.
+    let blank = yaml::blank_keys(text);
+    if let Some(slip) = blank.iter().find(|blank| !blank.has_colon) {
+        return Err(format!("line {}: {}", slip.line, describe_empty(&slip.key)));
     }
-    let parse = |(index, entry)| parse_record(entry).map_err(|why| format!("record {}: {why}", index + 1));
+    let blank_proxied =
+        BTreeSet::from_iter(blank.iter().filter(|blank| blank.key == "proxied").map(|blank| blank.item));
+    let parse = |(index, entry)| match parse_record(entry) {
+        Ok(record) => Ok(ListedRecord { is_proxied_blank: blank_proxied.contains(&index), ..record }),
+        Err(why) => Err(format!("record {}: {why}", index + 1)),
+    };
     entries.into_iter().enumerate().map(parse).collect()
 }
 
@@ -198,6 +203,7 @@ fn parse_record(entry: Value) -> Result<ListedRecord, String> {
         content: text("content"),
         ttl: text("ttl"),
         proxied: text("proxied"),
+        is_proxied_blank: false,
         priority: text("priority"),
         comment: text("comment"),
     };
@@ -265,7 +271,6 @@ mod tests {
             ("- {name: a.example.com, type: A, proxied true}", "write `proxied: VALUE`"),
             ("- {name: a.example.com, type: A, proxied=true}", "write `proxied: VALUE`"),
             ("- {name: a.example.com, proxied, type: A}", "proxied has no value"),
-            ("- name: a.example.com\n  proxied:\n  type: A", "line 2: proxied has no value"),
             ("- {name: a.example.com, type: A, proxied:\u{a0}true}", "no-break space"),
             ("- {name: a.example.com, type: TXT, content: a,b}", "put quotes around"),
             ("- name: a.example.com\n\ttype: A", "line 2: it has a tab"),

@@ -10,7 +10,7 @@ use super::config_maps::CONFIG_MAP;
 use super::inputs::Inputs;
 use super::live::LiveZone;
 use super::record_set::{SetPlanner, proof};
-use super::source::Source;
+use super::source::{RecordSet, Source};
 use super::winners::{Pool, winners};
 use crate::dns::external_dns::{OwnershipTxt, resource, source_name};
 use crate::dns::permit::Permit;
@@ -137,6 +137,12 @@ impl<'s> HostPlanner<'_, 's> {
         let deciding = if named.is_some() || is_asked_for { named } else { self.requesters.first().copied() };
         if let Some(why) = deciding.and_then(|source| source.kept.get(self.host)) {
             return Some(Kept { source: deciding, why: why.clone() });
+        }
+        let is_proxied = self.live.records(self.host).iter().any(|record| record.proxied);
+        let would_expose = |set: &RecordSet| set.is_proxied_blank && !set.proxied && is_address(set.kind);
+        if is_proxied && named.is_some_and(|source| source.sets_of(self.host).any(would_expose)) {
+            let why = "its field proxied has no value, which would turn the proxy off; write true or false";
+            return Some(Kept { source: named, why: why.to_owned() });
         }
         if let Some(source) = self.protector
             && let Some(why) = &source.frozen

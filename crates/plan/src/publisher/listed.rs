@@ -126,6 +126,7 @@ fn common_attributes(records: &[&ListedRecord], settings: &Settings) -> Result<R
         let own = attributes(value_of, record.ttl.as_deref(), settings)
             .map_err(|why| why.replace("cloudflare-proxied", "proxied"))?;
         let first = common.get_or_insert_with(|| own.clone());
+        first.is_proxied_blank |= record.is_proxied_blank;
         if (first.ttl, first.proxied) != (own.ttl, own.proxied) {
             return Err(format!("its {} records differ in ttl or proxied; give all the same", record.kind));
         }

@@ -24,6 +24,8 @@ pub struct RecordSet {
     pub targets: BTreeSet<String>,
     /// Whether the records are proxied.
     pub proxied: bool,
+    /// Whether `proxied` is only the default for a field that was left blank, so that it must not turn a proxy off.
+    pub(super) is_proxied_blank: bool,
     pub(super) ttl: Option<u64>,
     pub(super) comment: Option<String>,
     pub(super) tags: Option<BTreeSet<String>>,
