@@ -162,25 +162,22 @@ impl<'a> Gateways<'a> {
 /// Returns true if a Gateway's verdicts on a route predate the last edit of either, as when a listener was just renamed.
 fn is_outdated(statuses: &[&Value], route: &Resource, parent: &Parent<'_>, gateway: &Resource) -> bool {
     let listeners = items(&gateway.spec, "listeners");
-    let has_verdict = |reference: &Value| {
-        // Some controllers report on the whole Gateway, or fill in a port.
-        let is_about = |status: &Value| {
-            let has_same = |field: &&str| {
-                let (reported, asked) = (&status["parentRef"][*field], &reference[*field]);
-                reported.is_null() || asked.is_null() || reported == asked
-            };
-            ["sectionName", "port"].iter().all(has_same)
-        };
-        statuses.iter().any(|status| is_about(status))
+    // Some controllers report on the whole Gateway, or fill in a port.
+    let is_about = |status: &Value, reference: &Value| {
+        ["sectionName", "port"].iter().all(|field| {
+            let (reported, asked) = (&status["parentRef"][*field], &reference[*field]);
+            reported.is_null() || asked.is_null() || reported == asked
+        })
     };
-    let lacks_listener = |status: &Value| {
-        status["accepted"] == "True"
-            && !listeners.iter().any(|listener| refers_to(&status["parentRef"], listener))
+    // An acceptance is outdated once the Gateway no longer has that listener.
+    let is_current = |status: &Value| {
+        status["accepted"] == "False"
+            || listeners.iter().any(|listener| refers_to(&status["parentRef"], listener))
     };
     let mut references =
         items(&route.spec, "parentRefs").iter().filter(|reference| Parent::of(route, reference) == *parent);
-    references.any(|reference| !has_verdict(reference))
-        || statuses.iter().any(|status| lacks_listener(status))
+    references
+        .any(|reference| !statuses.iter().any(|status| is_about(status, reference) && is_current(status)))
 }
 
 fn annotations_without_effect(

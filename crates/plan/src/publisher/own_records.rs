@@ -112,7 +112,13 @@ impl Survey<'_> {
                 let sets = requesters.iter().flat_map(|source| source.sets_of(host));
                 let sets = Vec::from_iter(sets.filter(|set| collide(set.kind, kind)));
                 own.extend(others.extract_if(.., |record| is_as_old_as(record, &txts)));
-                let needed = self.room_needed(&sets, &own).min(others.len());
+                // A CNAME can stand beside no address at all.
+                let is_replaced_by_cname = kind != "CNAME" && sets.iter().any(|set| set.kind == "CNAME");
+                let needed = if is_replaced_by_cname {
+                    others.len()
+                } else {
+                    self.room_needed(&sets, &own).min(others.len())
+                };
                 others.sort_by_key(|record| record.created);
                 own.extend(others.drain(..needed));
                 // In a rebuilt cluster, the object may get its address later, and must then still replace the old one.
