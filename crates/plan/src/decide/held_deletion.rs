@@ -33,7 +33,7 @@ pub(crate) fn resume_updates(snapshot: &mut Snapshot, id: &MemberId, wait: Hold)
     resumed.progress.hold = None;
     // A document is written as a whole, so any write would erase the parts that the deletion waits for.
     if member.kind.traits().is_part_of_parent && !shape::losses(snapshot, member).objects.is_empty() {
-        resumed.progress.hold = Some(Hold::new(Reason::UpdateBlocked, "it would destroy the same"));
+        resumed.progress.hold = Some(Hold::new(Reason::UpdateBlocked, "it would remove those parts too"));
     }
     resumed.progress.rejected = None;
     resumed.progress.held_deletion = Some((Box::new(wait), Upkeep::Edit));

@@ -44,6 +44,13 @@ pub(super) fn update(task: &ApplyTask<'_>, live: &Value, external: &str) -> Resu
     if step != Step::Done || desired.canonical == task.desired.canonical {
         return Ok(step);
     }
+    if member.object.is_deleting() {
+        // The usual advice, the policy `delete`, would end the wait and delete the object.
+        return Err(Hold {
+            message: "the former addresses are kept, so that they do not become public".to_owned(),
+            ..hold
+        });
+    }
     hold.message = format!(
         "the edit is applied, except that the former addresses are kept: {}; to make them public, annotate the {} with \
          {}: delete until it is Ready",
