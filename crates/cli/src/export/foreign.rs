@@ -6,7 +6,7 @@ use kinds::hooks::external_dns::{self, Claim, Records};
 use kinds::hooks::rule::REF_PREFIX;
 use kinds::json::text;
 use kinds::names::ingress::CONTROLLER;
-use plan::dns::owner_record;
+use plan::dns::{owner_record, tunnel_target};
 use serde_json::Value;
 
 use super::object::{Inventory, Object, RECORD, TUNNEL};
@@ -17,10 +17,35 @@ const READ_ONLY: [&str; 3] = ["read_only", "managed_by_apps", "email_routing"];
 const EXTERNAL_DNS: &str = "external-dns manages it";
 pub(super) const INGRESS: &str = "an Ingress controller manages it";
 
-/// Returns the name of the tunnel that a record shows to be an Ingress controller's.
-pub(super) fn ingress_tunnel(record: &Value, zone: &str) -> Option<String> {
-    let owner = || owner_record::read(text(record, "name"), text(record, "content"), zone);
-    commented_tunnel(record).or_else(|| Some(owner()?.1.tunnel))
+/// The tunnels that DNS records show to be an Ingress controller's.
+#[derive(Default)]
+pub(super) struct IngressTunnels {
+    names: BTreeSet<String>,
+    /// The targets of the controller's CNAMEs. After a rename in the dashboard, only these still lead to the tunnel.
+    targets: BTreeSet<String>,
+}
+
+impl IngressTunnels {
+    /// Reads all records of a zone.
+    pub(super) fn of(records: &[Value], zone: &str) -> Self {
+        let (mut tunnels, mut hosts) = (Self::default(), BTreeSet::new());
+        for record in records {
+            tunnels.names.extend(commented_tunnel(record));
+            if let Some((host, owner)) =
+                owner_record::read(text(record, "name"), text(record, "content"), zone)
+            {
+                tunnels.names.insert(owner.tunnel);
+                hosts.insert(host);
+            }
+        }
+        let owned = records.iter().filter(|record| hosts.contains(text(record, "name")));
+        tunnels.targets.extend(owned.map(|record| text(record, "content").to_owned()));
+        tunnels
+    }
+
+    pub(super) fn includes(&self, tunnel: &Value) -> bool {
+        self.names.contains(text(tunnel, "name")) || self.targets.contains(&tunnel_target(text(tunnel, "id")))
+    }
 }
 
 /// Early versions of STRRL's ingress controller wrote no ownership record, but named the tunnel in the CNAME's comment.
@@ -32,7 +57,7 @@ fn commented_tunnel(record: &Value) -> Option<String> {
 /// Gives each such object its obstacle.
 pub(crate) fn mark(inventory: &mut Inventory) {
     let (mut zones, mut records, mut claims) = (BTreeMap::new(), Records::new(), Vec::new());
-    let (mut owned, mut tunnels, mut hosts) = (Vec::new(), BTreeSet::new(), Vec::new());
+    let (mut owned, mut tunnels, mut hosts) = (Vec::new(), IngressTunnels::default(), Vec::new());
     for (at, object) in inventory.objects.iter().enumerate().filter(|(_, it)| it.kind().name == RECORD) {
         let (Some(zone), record) = (object.parent, object.canonical()) else { continue };
         if inventory.objects[zone].wire["type"] == "secondary" {
@@ -43,7 +68,7 @@ pub(crate) fn mark(inventory: &mut Inventory) {
         }
         if let Some(tunnel) = commented_tunnel(&record) {
             owned.push((at, INGRESS));
-            tunnels.insert(tunnel);
+            tunnels.names.insert(tunnel);
         }
         let zone = zones.entry(zone).or_insert_with(|| inventory.title(&inventory.objects[zone]));
         let (name, content) =
@@ -51,7 +76,7 @@ pub(crate) fn mark(inventory: &mut Inventory) {
         if let Some((host, owner)) = owner_record::read(name, content, zone) {
             owned.push((at, INGRESS));
             hosts.push(host);
-            tunnels.insert(owner.tunnel);
+            tunnels.names.insert(owner.tunnel);
         } else if let Some(claim) = Claim::read(at, name, content, zone) {
             claims.push(claim);
         } else {
@@ -65,9 +90,12 @@ pub(crate) fn mark(inventory: &mut Inventory) {
         .iter()
         .filter_map(|host| records.get(host))
         .flat_map(|it| external_dns::of_types(it, &["cname"]));
-    owned.extend(cnames.map(|at| (at, INGRESS)));
+    for at in cnames {
+        owned.push((at, INGRESS));
+        tunnels.targets.insert(text(&inventory.objects[at].wire, "content").to_owned());
+    }
     for (at, object) in inventory.objects.iter().enumerate() {
-        if object.kind().name == TUNNEL && tunnels.contains(text(&object.wire, "name")) {
+        if object.kind().name == TUNNEL && tunnels.includes(&object.wire) {
             owned.push((at, INGRESS));
         }
     }

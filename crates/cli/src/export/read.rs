@@ -244,15 +244,14 @@ impl Reading<'_> {
                 let zone =
                     zones.filter(|(_, name)| is_in_zone(host, name)).max_by_key(|(_, name)| name.len());
                 if let Some((id, name)) = zone.filter(|(id, _)| !owners.contains_key(id)) {
-                    let named = |(_, record)| foreign::ingress_tunnel(&record, name);
                     let records = self.children(RECORD, id).await?;
-                    owners.insert(id, records.map(|it| Vec::from_iter(it.into_iter().filter_map(named))));
+                    let records =
+                        records.map(|listed| Vec::from_iter(listed.into_iter().map(|(_, record)| record)));
+                    owners.insert(id, records.map(|records| foreign::IngressTunnels::of(&records, name)));
                 }
                 let tunnel = &mut self.inventory.objects[at];
                 let why = match zone.and_then(|(id, _)| owners[id].as_ref()) {
-                    Some(names) if names.iter().any(|name| tunnel.wire["name"] == *name) => {
-                        foreign::INGRESS.to_owned()
-                    }
+                    Some(owned) if owned.includes(&tunnel.wire) => foreign::INGRESS.to_owned(),
                     None if rule["service"].as_str().is_some_and(|it| it.contains(".svc.")) => format!(
                         "an Ingress controller may own it; to tell, the token needs \"Zone: Read\" and \"DNS: Read\" for {host}"
                     ),

@@ -88,7 +88,9 @@ pub(super) fn resolve(hosts: &Hosts<'_>, host: &str) -> Resolution {
     to.links.insert(0, Link { health: zone.health.or_worse(certificate), ..zone });
     let failures =
         [Reason::CloudflareSyncFailed, Reason::TunnelConfigurationConflict, Reason::TunnelAlreadyConfigured];
-    to.sync = reported.find(&reported.current, &failures);
+    to.sync = reported
+        .find(&reported.current, &failures)
+        .or_else(|| reported.find(&reported.all, &[Reason::TunnelRenamed]));
     if serving.is_some() {
         // Neither the record nor the cluster that holds it decides where requests go.
         to.sync.take_if(|it| is_about_records(&it.message));

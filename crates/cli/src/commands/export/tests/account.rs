@@ -352,14 +352,30 @@ fn files_are_overwritten_only_with_force() {
 fn the_tunnel_of_an_ingress_controller_is_skipped_whatever_is_exported() {
     in_world(Options::default(), async |world| {
         let zone = add_zone(world, "example.com");
-        for name in ["marked", "commented", "free"] {
+        for name in ["marked", "commented", "free", "renamed"] {
             let id =
                 world.cloudflare.put_tunnel(ACCOUNT_ID, &json!({"name": name, "config_src": "cloudflare"}));
             let rule =
                 json!({"hostname": format!("{name}.example.com"), "service": "http://a.b.svc.cluster.local"});
             let rules = json!({"ingress": [rule, {"service": "http_status:404"}]});
-            world.cloudflare.configure_tunnel(&id.unwrap(), &rules).unwrap();
+            let id = id.unwrap();
+            world.cloudflare.configure_tunnel(&id, &rules).unwrap();
+            add_record(
+                world,
+                &zone,
+                "CNAME",
+                &format!("to-{name}.example.com"),
+                &plan::dns::tunnel_target(&id),
+            );
         }
+        let mark = "_ctic_managed.to-renamed.example.com";
+        add_record(
+            world,
+            &zone,
+            "TXT",
+            mark,
+            &plan::dns::owner_record::content(mark, "to-renamed.example.com", "old"),
+        );
         let mark = "_ctic_managed.marked.example.com";
         add_record(
             world,

@@ -3,6 +3,7 @@
 mod aliases;
 mod balancers;
 mod marks;
+mod renamed;
 mod unread;
 mod verdicts;
 
