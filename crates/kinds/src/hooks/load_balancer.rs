@@ -86,25 +86,31 @@ fn misroutes(wanted: &Value, live: &Value, surroundings: &mut dyn Surroundings) 
     };
     let (origins, serving) = (origins_of(wanted), origins_of(live));
     let mut named = items(wanted, "default_pools").iter().chain([&wanted["fallback_pool"]]);
-    if let Some(unknown) = named.find(|id| pools.iter().all(|pool| pool["id"] != **id)) {
-        return vec![format!("the account has no pool {unknown}; correct the ID")];
-    }
+    // In a dry run, a pool may only be planned, and the other checks still count.
+    let unknown = named.find(|id| pools.iter().all(|pool| pool["id"] != **id));
+    let mut problems =
+        Vec::from_iter(unknown.map(|id| format!("the account has no pool {id}; correct the ID")));
     if wanted["proxied"] != true {
         let was_unproxied = !public_host(live).is_empty() && live["proxied"] != true;
         let mut joining =
             origins.iter().filter(|(origin, _)| !(was_unproxied && serving.contains_key(*origin)));
         if let Some((_, pool)) = joining.next() {
-            return vec![format!(
+            problems.push(format!(
                 "pool {pool} has a tunnel, which needs Cloudflare's proxy; set spec.proxied to true"
-            )];
+            ));
+            return problems;
         }
         let doing = format!("check that spec.proxied: false bypasses no login of {host}");
         let is_login = |application: &Value| is_protected_by(application, &host);
         if !was_unproxied && surroundings.list_if_permitted(APPLICATION_KIND, &doing).iter().any(is_login) {
-            return vec![format!("visitors would not pass the login of {host}; set spec.proxied to true")];
+            problems.push(format!("visitors would not pass the login of {host}; set spec.proxied to true"));
         }
     }
-    pool_tunnels::problems(&host, &origins, &serving, surroundings)
+    if problems.is_empty() {
+        pool_tunnels::problems(&host, &origins, &serving, surroundings)
+    } else {
+        problems
+    }
 }
 
 fn bills(spec: &Value, change: Change<'_>) -> Option<String> {
