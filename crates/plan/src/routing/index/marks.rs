@@ -1,16 +1,15 @@
-//! Remembers the marks of published Gateways.
+//! Updates the marks of published Gateways.
 //!
 //! The unit `GatewayMarker` stores them on the Lease. Each zone's reconcile lists them in the ownership registry, adds those
 //! of the owner's other clusters, and gives no new record to a host that they block.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use kinds::Key;
-use kinds::names::gateway::{GATEWAY_MARKS, PUBLISH_THROUGH};
-use serde::{Deserialize, Serialize};
-use serde_json::Value;
+use kinds::names::gateway::PUBLISH_THROUGH;
 
 use super::Index;
+use super::stored_marks::{GatewayMarks, Marked};
 use crate::dns::host::is_wildcard;
 use crate::limits::MARKED_HOSTS_MAX;
 use crate::model::Projection;
@@ -18,35 +17,6 @@ use crate::registry::Registry;
 use crate::routing::model::marks::Mark;
 use crate::routing::model::{Exposed, Moment, RouteState, Wakes};
 use crate::routing::source::gateway::objects::GATEWAY;
-
-/// What the Lease says about one Gateway.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(default)]
-struct Marked {
-    marks: BTreeSet<Mark>,
-    /// Some of the hosts that it has had. A new Gateway with one of them is its successor.
-    hosts: BTreeSet<String>,
-    /// The Gateways that are not new: those that were published when it was marked, and the successors so far.
-    others: BTreeSet<String>,
-    /// Some of the hosts that the marks keep from getting a record, for `kflare status`.
-    blocked: BTreeSet<String>,
-}
-
-/// Returns the hosts that have no record because of a mark, given the annotation of the Lease.
-#[must_use]
-pub fn blocked_hosts(annotation: &str) -> BTreeSet<String> {
-    let all: BTreeMap<String, Marked> = serde_json::from_str(annotation).unwrap_or_default();
-    all.into_values().flat_map(|marked| marked.blocked).collect()
-}
-
-/// The marks of all Gateways.
-#[derive(Debug, Default)]
-pub(crate) struct GatewayMarks {
-    /// By `namespace/name`. `None` until the Lease has been read.
-    marked: Option<BTreeMap<String, Marked>>,
-    /// When each marked Gateway was found to be deleted.
-    deleted_at: BTreeMap<String, Moment>,
-}
 
 fn name_of(gateway: &Exposed) -> String {
     gateway.route.key.key().to_string()
@@ -57,40 +27,6 @@ fn hosts_of(gateway: &Exposed) -> impl Iterator<Item = &String> {
     // Such a route may have the wildcard of a listener, which unrelated Gateways have too.
     let awaited = gateway.awaited_hosts.iter().filter(|host| !is_wildcard(host));
     gateway.hosts.iter().flatten().chain(awaited)
-}
-
-impl GatewayMarks {
-    pub(crate) const fn is_loaded(&self) -> bool {
-        self.marked.is_some()
-    }
-
-    pub(crate) fn is_empty(&self) -> bool {
-        self.marked.as_ref().is_some_and(BTreeMap::is_empty)
-    }
-
-    /// Reads the annotations of the Lease, the first time. After that, the marks in memory are the newer ones.
-    pub(crate) fn load(&mut self, annotations: &Value) -> Result<(), String> {
-        if self.marked.is_none() {
-            let text = annotations[GATEWAY_MARKS].as_str().unwrap_or("{}");
-            let marked = serde_json::from_str(text).map_err(|error| {
-                format!(
-                    "annotation {GATEWAY_MARKS} of kflare's Lease is malformed: {error}; correct or remove it"
-                )
-            })?;
-            self.marked = Some(marked);
-        }
-        Ok(())
-    }
-
-    /// The value for the Lease.
-    pub(crate) fn annotation(&self) -> Option<String> {
-        if self.is_empty() { None } else { serde_json::to_string(self.marked.as_ref()?).ok() }
-    }
-
-    pub(crate) fn of(&self, gateway: &Key) -> BTreeSet<Mark> {
-        let marked = self.marked.as_ref().and_then(|marked| marked.get(&gateway.to_string()));
-        marked.map(|marked| marked.marks.clone()).unwrap_or_default()
-    }
 }
 
 impl Index {

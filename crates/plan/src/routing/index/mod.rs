@@ -22,6 +22,7 @@ mod publishers;
 mod requested;
 mod resolve;
 pub(crate) mod store;
+mod stored_marks;
 mod token;
 pub(crate) mod tunnels;
 pub mod view;
@@ -40,9 +41,9 @@ pub(crate) use self::last_sync::{
     AccountZones, LastRecordsSync, LastRulesSync, LeftRules, OwnedTunnel, Predicted, Reported,
     TunnelOwnership,
 };
-pub use self::marks::blocked_hosts;
 pub(crate) use self::mass_removal::{PendingRemovals, Removal};
 pub(crate) use self::store::{Row, Store, StoreChange};
+pub use self::stored_marks::blocked_hosts;
 pub use self::token::{CachedToken, TunnelToken};
 pub(crate) use self::tunnels::ManagedTunnel;
 pub use self::tunnels::TunnelSource;
@@ -112,7 +113,7 @@ pub struct Index {
     /// The published hosts that keep their CNAMEs, each with the change counter at its route's deletion. Such a route has no
     /// finalizer, so nothing else remembers them.
     pub(crate) retained: BTreeMap<String, u64>,
-    pub(crate) marks: marks::GatewayMarks,
+    pub(crate) marks: stored_marks::GatewayMarks,
     /// The units that wait for finalizers, each with the number that were missing.
     waiting_units: BTreeMap<MemberId, usize>,
     pub(crate) pending_removals: PendingRemovals,
@@ -159,7 +160,7 @@ impl Index {
             records: BTreeMap::new(),
             reported: BTreeMap::new(),
             retained: BTreeMap::new(),
-            marks: marks::GatewayMarks::default(),
+            marks: stored_marks::GatewayMarks::default(),
             waiting_units: BTreeMap::new(),
             pending_removals: PendingRemovals::default(),
             unanswered: BTreeMap::new(),
