@@ -449,6 +449,14 @@ reasons! {
     /// Event on an Ingress, HTTPRoute or Gateway: Access admits some requests that cloudflared then refuses with 403. The
     /// message names the path and the application.
     AccessTokenRefused => None,
+    /// Only in metrics: the tunnel that gets the host's requests has no connected cloudflared. Start it, or move the host.
+    TunnelDown => None,
+    /// Only in metrics: every pool of the host's load balancer is drained or unhealthy. Run `kflare check`.
+    NoHealthyPool => None,
+    /// Only in metrics: the host's AccessApplication has no policy, so every request is denied. Add one.
+    NoAccessPolicy => None,
+    /// Only in metrics: the host is new, and kflare has not written its rules or records yet. If that lasts, run `kflare check`.
+    NotReconciled => None,
     /// Event on a published Gateway: a route that its controller serves is not published. The message says why.
     RouteNotPublished => None,
     /// Event on an Ingress, HTTPRoute or Gateway: external-dns has marked the DNS record of a host as its own, and may

@@ -12,6 +12,7 @@ pub mod create_intent;
 pub mod desired;
 pub mod difference;
 pub mod existing_secret;
+pub mod finding;
 pub mod followed;
 pub(crate) mod gitops;
 pub mod grants;
