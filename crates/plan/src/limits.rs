@@ -65,6 +65,10 @@ pub const NOTE_BYTES_MAX: usize = 1_024;
 /// The part of a note that a list of hosts may take. The rest has room for the longest zone name, the cause and the fix.
 pub const NOTE_HOSTS_BYTES_MAX: usize = 512;
 
+/// The maximum number of hosts in each list of an Event's finding. With names of 253 bytes, both lists then fit into the 256 KiB
+/// that the API server allows for annotations.
+pub const FINDING_HOSTS_MAX: usize = 400;
+
 /// The maximum size of a condition message in bytes. The API allows 32,768, but one screen of text is enough.
 pub const MESSAGE_BYTES_MAX: usize = 2_048;
 

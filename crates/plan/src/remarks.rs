@@ -65,14 +65,19 @@ pub(crate) fn follow_up(member: &Member) -> Option<Event> {
         .into_iter()
         .chain(progress.update.fields.iter().copied().map(Some));
     let note = written.find_map(|field| (member.kind.hooks.messages.follow_up)(field, live))?;
-    Some(Event { normal: false, reason: Reason::DeploymentNeeded, note: note.to_owned() })
+    Some(Event { normal: false, reason: Reason::DeploymentNeeded, note: note.to_owned(), finding: None })
 }
 
 /// Returns the Event that lets a person restore the DNS records that a create has replaced.
 pub(crate) fn replaced(member: &Member) -> Option<Event> {
     let records = Vec::from_iter(member.progress.create.displaced_records()).join(", ");
     let note = format!("took over the hostname, and deleted the DNS record {records}");
-    (!records.is_empty()).then_some(Event { normal: true, reason: Reason::RecordReplaced, note })
+    (!records.is_empty()).then_some(Event {
+        normal: true,
+        reason: Reason::RecordReplaced,
+        note,
+        finding: None,
+    })
 }
 
 /// Returns the Event for a write that went ahead without some of the deletion guards.
@@ -93,5 +98,5 @@ pub(crate) fn still_public(snapshot: &Snapshot, member: &Member) -> Option<Event
         names::ADOPTION_POLICY,
         names::DELETION_POLICY
     );
-    Some(Event { normal: false, reason: Reason::StillPublic, note })
+    Some(Event { normal: false, reason: Reason::StillPublic, note, finding: None })
 }

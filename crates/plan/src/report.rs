@@ -221,7 +221,7 @@ fn attempt_warning(member: &Member, status: &Value) -> Option<Event> {
     };
     let mut notes = policy::attempts(member).map(|attempt| attempt.to_string());
     let note = notes.find(|note| mentions(status, note) && !mentions(&member.object.status, note))?;
-    Some(Event { normal: false, reason: Reason::UnknownAnnotation, note })
+    Some(Event { normal: false, reason: Reason::UnknownAnnotation, note, finding: None })
 }
 
 /// Whether a Ready resource keeps its condition despite a hold that says nothing about its object. That is so for a rate
@@ -325,7 +325,7 @@ fn record_conditions(
             reason,
             Reason::Paused | Reason::AwaitingSuccessor | Reason::ReplacingItems | Reason::IPListNotReady
         );
-    let event = || Event { normal, reason, note: shortened(&message, limits::NOTE_BYTES_MAX) };
+    let event = || Event { normal, reason, note: shortened(&message, limits::NOTE_BYTES_MAX), finding: None };
     let has_changed = old.ready() != Some(ready) || !old.has_reason(reason);
     (reason, (has_changed || is_new_remark).then(event))
 }

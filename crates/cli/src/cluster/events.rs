@@ -4,24 +4,38 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use k8s_openapi::api::coordination::v1::Lease;
 use k8s_openapi::api::events::v1::Event;
+use kinds::json::as_text;
 use kinds::{Key, Reason, Resource, names};
 use kube::{Api, Client, ResourceExt};
 use operator::limits::NEW_LEADER_PERIOD;
+use plan::model::finding::Finding;
 use plan::routing::index::blocked_hosts;
-use plan::routing::model::events::{host_of, is_state_of_standby, resolved};
+use plan::routing::model::events::is_about_standby;
+use serde_json::Value;
 
 use super::list::list;
-use super::{ClusterError, timed_request};
+use super::{ClusterError, legacy, timed_request};
 
 /// What the commands say while [`Events::is_leader_new`].
 pub(crate) const JUST_STARTED: &str =
     "the operator has just started, so its Warnings about Ingresses may be outdated; look again in a minute";
 
+/// Being in sync says nothing about these Warnings.
+const OUTLASTING_A_SYNC: [Reason; 3] =
+    [Reason::ZoneNotActive, Reason::CertificateNotCovering, Reason::TunnelRenamed];
+
+/// One of kflare's Events.
+struct Stored {
+    event: plan::Event,
+    /// Whether its finding is from its annotation, rather than from its note.
+    is_annotated: bool,
+}
+
 /// kflare's Events that may still apply.
 #[derive(Default)]
 pub(crate) struct Events {
-    /// By the UID of their object, newest first.
-    by_uid: BTreeMap<String, Vec<Event>>,
+    /// By the UID of their object and by their own namespace, newest first.
+    by_object: BTreeMap<(String, String), Vec<Stored>>,
     /// Whether the leader is so new that it may not have reported its Warnings yet.
     pub(crate) is_leader_new: bool,
     /// The value of `kflare.dev/kept-hosts` on the Lease, which is read for the leader anyway.
@@ -65,44 +79,197 @@ impl Events {
             it.reporting_controller.as_deref() == Some(names::EVENT_CONTROLLER) && it.event_time >= since
         });
         found.sort_by_key(|it| (it.event_time.clone(), it.resource_version().map(|it| (it.len(), it))));
-        let mut by_uid = BTreeMap::<_, Vec<Event>>::new();
-        let mut newer = BTreeSet::new();
-        for event in found.into_iter().rev() {
-            let uid = event.regarding.as_ref().and_then(|it| it.uid.clone()).unwrap_or_default();
-            let note = event.note.clone().unwrap_or_default();
-            if !newer.contains(&(uid.clone(), resolved(&note).note)) {
-                by_uid.entry(uid.clone()).or_default().push(event);
-                newer.insert((uid, note));
+        Ok(Self { by_object: by_object(found), is_leader_new, kept_hosts, blocked_hosts })
+    }
+
+    /// Leaves out the Events in other namespaces, because anyone who may create Events there could have written them.
+    fn of(&self, Resource { metadata, .. }: &Resource) -> &[Stored] {
+        self.by_object.get(&(metadata.uid.clone(), metadata.namespace.clone())).map_or(&[], Vec::as_slice)
+    }
+
+    /// Returns a route's Warnings and states of standbys that still apply, newest first and each with its finding. Also
+    /// returns whether an Event or one of its `conditions` says that it is in sync.
+    pub(crate) fn standing(&self, route: &Resource, conditions: &[&Value]) -> (Vec<plan::Event>, bool) {
+        let synced =
+            conditions.iter().copied().filter(|condition| condition["type"] == names::gateway::SYNCED);
+        let (met, unmet): (Vec<&Value>, Vec<&Value>) =
+            synced.partition(|condition| condition["status"] == "True");
+        // A condition is current, and so counts as newer than every Event.
+        let mut is_before_sync = !met.is_empty() && unmet.is_empty();
+        let (mut events, mut annotated_reasons) = (Vec::new(), BTreeSet::new());
+        for Stored { event, is_annotated } in self.of(route) {
+            if event.reason == Reason::CloudflareSynced {
+                is_before_sync = true;
+            } else if !is_before_sync
+                || OUTLASTING_A_SYNC.contains(&event.reason)
+                || is_about_standby(event.reason)
+            {
+                annotated_reasons.extend(is_annotated.then_some(event.reason));
+                events.push(event.clone());
             }
         }
-        Ok(Self { by_uid, is_leader_new, kept_hosts, blocked_hosts })
+        // The Event of a condition may have expired, or be an earlier release's.
+        let of_conditions = unmet.into_iter().filter_map(|condition| {
+            let (reason, note) =
+                (Reason::named(as_text(&condition["reason"]))?, as_text(&condition["message"]));
+            let finding = Some(Box::new(legacy::finding(reason, note)));
+            (!annotated_reasons.contains(&reason)).then(|| plan::Event {
+                normal: false,
+                reason,
+                note: note.to_owned(),
+                finding,
+            })
+        });
+        let mut seen = BTreeSet::new();
+        let standing = of_conditions.chain(events).filter(|event| seen.insert(event.clone())).collect();
+        (standing, is_before_sync || !met.is_empty())
     }
 
-    /// The reasons and notes of an object's Warnings and of its Events for being in sync, newest first.
-    pub(crate) fn of(&self, object: &Resource) -> impl Iterator<Item = (&str, &str)> + use<'_> {
-        let all = self.by_uid.get(&object.metadata.uid).into_iter().flatten();
-        let all = all
-            .filter(|it| it.type_.as_deref() == Some("Warning") || it.reason.as_deref().is_some_and(is_sync));
-        all.filter_map(|it| it.reason.as_deref().zip(it.note.as_deref()))
-    }
-
-    /// Returns whether the standby of a route's host is ready, and the note that says so and names where it is served.
-    pub(crate) fn standby(&self, route: &Resource, host: &str) -> Option<(bool, &str)> {
-        // An Event that says that a state has ended hides only that state, and not the older ones.
-        self.by_uid.get(&route.metadata.uid)?.iter().find_map(|event| {
-            let (reason, note) = event.reason.as_deref().zip(event.note.as_deref())?;
-            match reason {
-                _ if host_of(note) != Some(host) => None,
-                _ if reason == Reason::StandbyReady.name() => Some(Some((true, note))),
-                _ if reason == Reason::StandbyNotReady.name() => Some(Some((false, note))),
-                _ if reason == Reason::WarningResolved.name() && is_state_of_standby(note) => Some(None),
-                _ => None,
-            }
-        })?
+    /// Returns the reason and the note of the newest Warning about one host of an object that a DNSPublisher publishes.
+    pub(crate) fn of_published(&self, source: &Resource, host: &str) -> Option<(Reason, &str)> {
+        let names_host = |finding: &Finding| finding.scope.named().iter().any(|named| named == host);
+        let mut events = self.of(source).iter().map(|stored| &stored.event);
+        let found = events.find(|event| !event.normal && event.finding.as_deref().is_some_and(names_host))?;
+        Some((found.reason, &found.note))
     }
 }
 
-/// Whether this is the reason for being in sync, which ends all earlier Warnings that block a sync.
-pub(crate) fn is_sync(reason: &str) -> bool {
-    reason == Reason::CloudflareSynced.name()
+/// Takes Events from the oldest to the newest.
+fn by_object(found: Vec<Event>) -> BTreeMap<(String, String), Vec<Stored>> {
+    let mut all = BTreeMap::<_, Vec<Stored>>::new();
+    for event in found.into_iter().rev() {
+        let uid = event.regarding.as_ref().and_then(|object| object.uid.clone()).unwrap_or_default();
+        all.entry((uid, event.namespace().unwrap_or_default())).or_default().extend(Stored::of(event));
+    }
+    all.values_mut().for_each(remove_ended);
+    all
+}
+
+impl Stored {
+    /// Returns `None` for an Event that neither reports a problem or a state nor ends one.
+    fn of(event: Event) -> Option<Self> {
+        let reason = Reason::named(event.reason.as_deref()?)?;
+        let normal = event.type_.as_deref() != Some("Warning");
+        let annotated =
+            event.annotations().get(names::FINDING).and_then(|value| Finding::from_annotation(value));
+        let (is_annotated, note) = (annotated.is_some(), event.note.unwrap_or_default());
+        let finding = match reason {
+            Reason::CloudflareSynced => None,
+            Reason::WarningResolved => annotated,
+            _ if normal && !is_about_standby(reason) => return None,
+            _ => Some(annotated.unwrap_or_else(|| legacy::finding(reason, &note))),
+        };
+        Some(Self {
+            event: plan::Event { normal, reason, note, finding: finding.map(Box::new) },
+            is_annotated,
+        })
+    }
+}
+
+/// Takes the Events of one object, newest first. Removes each `WarningResolved` with what it ends, and all but the newest
+/// state of each standby.
+fn remove_ended(events: &mut Vec<Stored>) {
+    let (mut findings, mut notes, mut standbys) = (BTreeSet::new(), BTreeSet::new(), BTreeSet::new());
+    events.retain(|Stored { event, .. }| match (event.reason, event.finding.as_deref()) {
+        (Reason::WarningResolved, Some(finding)) => {
+            standbys.extend(finding.is_state_of_standby().then(|| finding.scope.clone()));
+            findings.insert(finding.clone());
+            false
+        }
+        (Reason::WarningResolved, None) => {
+            standbys.extend(legacy::ended_standby(&event.note));
+            notes.insert(event.note.clone());
+            false
+        }
+        (reason, Some(finding)) if is_about_standby(reason) => standbys.insert(finding.scope.clone()),
+        (_, Some(finding)) => {
+            !findings.contains(finding) && !notes.contains(&legacy::note_that_ends(&event.note))
+        }
+        (_, None) => true,
+    });
+}
+
+#[cfg(test)]
+mod tests {
+    use plan::model::finding::{Impact, Scope};
+    use plan::routing::model::events::resolved_note;
+    use serde_json::json;
+
+    use super::*;
+
+    fn event(reason: Reason, note: &str, finding: Option<&Finding>) -> Event {
+        let is_normal =
+            [Reason::CloudflareSynced, Reason::WarningResolved, Reason::StandbyReady].contains(&reason);
+        let annotations =
+            BTreeMap::from_iter(finding.map(|finding| (names::FINDING, finding.to_annotation())));
+        serde_json::from_value(json!({
+            "metadata": { "namespace": "shop", "annotations": annotations },
+            "regarding": { "uid": "u" },
+            "type": if is_normal { "Normal" } else { "Warning" },
+            "reason": reason.name(),
+            "note": note,
+        }))
+        .unwrap()
+    }
+
+    /// Takes Events from the oldest to the newest, and returns the notes that still apply.
+    fn standing(events: Vec<Event>, conditions: &[&Value]) -> (Vec<String>, bool) {
+        let mut route = Resource::default();
+        (route.metadata.uid, route.metadata.namespace) = ("u".to_owned(), "shop".to_owned());
+        let (events, is_synced) =
+            Events { by_object: by_object(events), ..Events::default() }.standing(&route, conditions);
+        (events.into_iter().map(|event| event.note).collect(), is_synced)
+    }
+
+    #[test]
+    fn a_warning_ends_by_its_finding_or_else_by_its_note() {
+        let reason = Reason::BackendUnavailable;
+        let [a, b] = ["a.example.com", "b.example.com"].map(|host| Finding::new(reason, Scope::host(host)));
+        let events = vec![
+            event(reason, "first of a", Some(&a)),
+            event(reason, "second of a", Some(&a)),
+            event(reason, "first of b", Some(&b)),
+            event(reason, "second of b", Some(&b)),
+            event(reason, "second of b", Some(&b)),
+            event(Reason::WarningResolved, "nonsense", Some(&a)),
+            event(Reason::WarningResolved, &resolved_note("first of b"), None),
+        ];
+        assert_eq!(standing(events, &[]), (vec!["second of b".to_owned()], false));
+    }
+
+    #[test]
+    fn a_sync_ends_neither_the_state_of_a_zone_nor_that_of_a_standby() {
+        let state = |host| Finding::new(Reason::StandbyReady, Scope::host(host));
+        let down = Finding { reason: Reason::TunnelDown, impact: Impact::Error, ..state("a.example.com") };
+        let events = vec![
+            event(Reason::CloudflareSyncFailed, "failed", None),
+            event(Reason::ZoneNotActive, "pending", None),
+            event(Reason::StandbyReady, "down", Some(&down)),
+            event(Reason::StandbyReady, "up", Some(&state("a.example.com"))),
+            event(Reason::StandbyNotReady, "host \"b.example.com\" is served by this cluster; old", None),
+            event(Reason::StandbyReady, "newer", Some(&state("b.example.com"))),
+            event(Reason::WarningResolved, "nonsense", Some(&state("b.example.com"))),
+            event(Reason::CloudflareSynced, "synced", None),
+        ];
+        assert_eq!(standing(events, &[]), (vec!["up".to_owned(), "pending".to_owned()], true));
+    }
+
+    #[test]
+    fn a_condition_counts_unless_an_annotated_event_has_its_reason() {
+        let reason = Reason::CloudflareSyncFailed;
+        let failed = json!({ "type": names::gateway::SYNCED, "status": "False", "reason": reason.name(), "message": "condition" });
+        let annotated = || vec![event(reason, "event", Some(&Finding::new(reason, Scope::All)))];
+        assert_eq!(standing(Vec::new(), &[&failed]).0, ["condition"]);
+        assert_eq!(standing(annotated(), &[&failed]).0, ["event"]);
+        let synced = json!({ "type": names::gateway::SYNCED, "status": "True" });
+        assert_eq!(standing(annotated(), &[&synced]), (Vec::new(), true));
+    }
+
+    #[test]
+    fn an_event_in_another_namespace_is_ignored() {
+        let mut foreign = event(Reason::CloudflareSynced, "synced", None);
+        foreign.metadata.namespace = Some("other".to_owned());
+        let events = vec![event(Reason::BackendUnavailable, "own", None), foreign];
+        assert_eq!(standing(events, &[]), (vec!["own".to_owned()], false));
+    }
 }

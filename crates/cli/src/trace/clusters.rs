@@ -3,6 +3,7 @@
 use kinds::Reason;
 use kinds::names::KEPT_HOSTS;
 use kinds::names::routing::PARAMETERS_KIND;
+use plan::routing::model::events::is_about_standby;
 
 use super::hosts::{Entry, Hosts};
 use super::report::{Link, State, Step};
@@ -29,15 +30,12 @@ pub(super) fn kept() -> Link {
 
 /// Returns what the operator has said about a host's standby, and about changes that it leaves to another cluster.
 pub(super) fn links(hosts: &Hosts<'_>, host: &str, entry: &Entry<'_>) -> Vec<Link> {
-    let snapshot = hosts.snapshot;
-    let Some((id, route)) =
-        entry.routes.first().and_then(|it| Some((&it.id, snapshot.get(it.id.kind, &it.id.key)?)))
-    else {
-        return Vec::new();
-    };
+    let Some(id) = entry.routes.first().map(|route| &route.id) else { return Vec::new() };
     let mut links = Vec::new();
-    if let Some((is_ready, note)) = snapshot.events.standby(route, host) {
-        let state = if is_ready { State::Ok } else { State::Warning };
+    if let Some((reason, note)) =
+        hosts.reports(id, host).into_iter().find(|(reason, _)| is_about_standby(*reason))
+    {
+        let state = if reason == Reason::StandbyReady { State::Ok } else { State::Warning };
         // The note begins with the host, which the report shows anyway.
         let text = note.split_once("\" is ").map_or(note, |(_, rest)| rest);
         let (place, readiness) = text.split_once("; ").unwrap_or((text, ""));

@@ -9,14 +9,13 @@ use kinds::names::routing::{PARAMETERS_KIND, RECORD_KIND, TUNNEL_DOMAIN};
 use kinds::{Kind, Reason, Resource, names};
 use plan::model::resources::zone_kind;
 use plan::routing::index::TunnelSource;
-use plan::routing::model::events::is_about_records;
 
 use super::balancer::{self, Balanced};
 use super::hosts::{Entry, Hosts, WORKER_ROUTE, is_custom_domain, tunnel_address};
 use super::paths::Probe;
 use super::report::{Health, Link, State, Step};
 use super::warnings;
-use crate::cluster::{EVENT, Snapshot, targets};
+use crate::cluster::{EVENT, Snapshot, legacy, targets};
 
 /// Where DNS sends the requests for a host.
 #[derive(Default)]
@@ -93,11 +92,15 @@ pub(super) fn resolve(hosts: &Hosts<'_>, host: &str) -> Resolution {
         .or_else(|| reported.find(&reported.all, &[Reason::TunnelRenamed]));
     if serving.is_some() {
         // Neither the record nor the cluster that holds it decides where requests go.
-        to.sync.take_if(|it| is_about_records(&it.message));
+        to.sync.take_if(|it| {
+            legacy::finding(Reason::CloudflareSyncFailed, &it.message).step == plan::model::finding::Step::DNS
+        });
         return to;
     }
     if let Some(record) = to.links.get_mut(1)
-        && let Some(failure) = to.sync.take_if(|it| is_about_records(&it.message))
+        && let Some(failure) = to.sync.take_if(|it| {
+            legacy::finding(Reason::CloudflareSyncFailed, &it.message).step == plan::model::finding::Step::DNS
+        })
     {
         (record.health, to.is_proxied) = (failure, None);
     }

@@ -27,6 +27,7 @@ use super::published::{self, Publication};
 use super::report::{Health, Link, State, Step};
 use super::warnings::{self, Warnings};
 use super::{access, clusters, unserved};
+use crate::cluster::legacy;
 use crate::cluster::snapshot::{Snapshot, targets};
 
 pub(super) const WORKER_ROUTE: &str = "WorkerRoute";
@@ -225,16 +226,11 @@ impl<'s> Hosts<'s> {
     }
 
     fn add_reports(&mut self, id: &MemberId, route: &Resource) {
-        let conditions = self.snapshot.conditions(route).into_iter();
-        let synced = conditions.filter(|it| it["type"] == names::gateway::SYNCED);
+        let (mut events, is_synced) = self.snapshot.events.standing(route, &self.snapshot.conditions(route));
+        events.sort_by_key(|event| plan::routing::model::events::is_about_standby(event.reason));
         let mut reports = Warnings::default();
-        for (reason, message) in synced
-            .map(|it| (as_text(&it["reason"]), as_text(&it["message"])))
-            .chain(self.snapshot.events.of(route))
-        {
-            if let Some(reason) = Reason::named(reason) {
-                reports.add(reason, message.to_owned());
-            }
+        for event in events.into_iter().chain(is_synced.then(|| Notice::Synced.event())) {
+            reports.add(event.reason, event.note);
         }
         self.reports.insert(id.clone(), reports);
     }
@@ -317,7 +313,11 @@ impl<'s> Hosts<'s> {
                 self.snapshot.unknown(&[PARAMETERS_KIND, SERVICE.kind]).unwrap_or_else(|| {
                     let notice = self.notices.get(route).and_then(Warnings::first);
                     notice.map_or(unreconciled, |(reason, why)| {
-                        judged(Verdict::of_warning(reason, why, was_served), was_served, why)
+                        judged(
+                            Verdict::of_warning(&legacy::finding(reason, why), was_served),
+                            was_served,
+                            why,
+                        )
                     })
                 })
             }

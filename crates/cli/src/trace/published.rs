@@ -11,7 +11,6 @@ use plan::dns::hosts_down::HostsDown;
 use plan::limits::PROBLEMS_SHOWN;
 use plan::model::Verdict;
 use plan::publisher::{RecordSet, sources_of};
-use plan::routing::model::events::host_of;
 
 use super::hosts::Hosts;
 use super::report::{Health, Link, State, Step};
@@ -81,7 +80,7 @@ fn problem(
     };
     let from_event = || {
         let source = snapshot.sources.get(object.kind, &object.key)?;
-        snapshot.events.of(&source).find(|(_, note)| host_of(note) == Some(host))
+        snapshot.events.of_published(&source, host).map(|(reason, note)| (reason.name(), note))
     };
     let worded = |(reason, message): (&str, &str)| format!("{reason}: {message}");
     match (is_down, listed) {

@@ -15,6 +15,7 @@ use plan::routing::source::{RouteSource, declared_hosts};
 use super::health::failure;
 use super::hosts::Hosts;
 use super::report::{State, Step};
+use crate::cluster::legacy;
 use crate::cluster::snapshot::{NAMESPACE, Snapshot};
 
 pub(super) fn add(hosts: &mut Hosts<'_>) {
@@ -33,8 +34,9 @@ pub(super) fn add(hosts: &mut Hosts<'_>) {
                 continue;
             }
             let notice = hosts.notices(&id, host).pop();
-            let is_harmless = notice
-                .is_some_and(|(reason, why)| Verdict::of_warning(reason, why, false) == Verdict::ChangesWait);
+            let is_harmless = notice.is_some_and(|(reason, why)| {
+                Verdict::of_warning(&legacy::finding(reason, why), false) == Verdict::ChangesWait
+            });
             let state = if is_harmless { State::Warning } else { State::Broken };
             let (why, is_meant) = match notice {
                 Some((_, why)) => (why.to_owned(), true),

@@ -4,10 +4,10 @@ use std::collections::BTreeMap;
 
 use kinds::Reason;
 use plan::model::Verdict;
-use plan::routing::model::events::{concerns, hosts_of};
 
 use super::health::judged;
 use super::report::Health;
+use crate::cluster::legacy;
 
 /// Reasons and messages, in the order in which they were added.
 #[derive(Default)]
@@ -19,10 +19,10 @@ pub(super) struct Warnings {
 
 impl Warnings {
     pub(super) fn add(&mut self, reason: Reason, message: String) {
-        let mut hosts = Vec::from_iter(hosts_of(&message));
-        hosts.extend(hosts.is_empty().then_some(""));
+        let mut hosts = legacy::finding(reason, &message).scope.named().to_vec();
+        hosts.extend(hosts.is_empty().then(String::new));
         for host in hosts {
-            self.by_host.entry(host.to_owned()).or_default().push(self.all.len());
+            self.by_host.entry(host).or_default().push(self.all.len());
         }
         self.all.push((reason, message));
     }
@@ -38,14 +38,14 @@ impl Warnings {
         positions.sort_unstable();
         positions.dedup();
         let all = positions.into_iter().map(|at| (self.all[*at].0, self.all[*at].1.as_str()));
-        all.filter(|(_, message)| concerns(message, host)).collect()
+        all.filter(|(reason, message)| legacy::finding(*reason, message).scope.includes(host)).collect()
     }
 }
 
 /// What a route's Warning means for the hosts that it concerns.
 pub(super) fn health((reason, message): (Reason, &str), was_served: bool) -> Health {
     judged(
-        Verdict::of_warning(reason, message, was_served),
+        Verdict::of_warning(&legacy::finding(reason, message), was_served),
         was_served,
         &format!("{}: {message}", reason.name()),
     )

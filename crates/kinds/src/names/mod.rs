@@ -69,6 +69,9 @@ pub const DEFAULT_TUNNEL: &str = "kflare.dev/default-tunnel";
 /// separated by commas.
 pub const KEPT_HOSTS: &str = "kflare.dev/kept-hosts";
 
+/// Annotation on an Event about a route or a published object, with the meaning of its note as JSON.
+pub const FINDING: &str = "kflare.dev/finding";
+
 /// All annotations: first those that users set, then those that kflare sets.
 pub const ANNOTATIONS: &[&str] = &[
     PAUSED,

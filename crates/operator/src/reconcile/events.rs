@@ -186,6 +186,10 @@ fn event_object(
     let namespace = if meta.namespace.is_empty() { CLUSTER_NAMESPACE } else { &meta.namespace };
     let mut hasher = DefaultHasher::new();
     (&meta.uid, version, event.reason.name(), &event.note).hash(&mut hasher);
+    let finding = event.finding.as_ref().map(|finding| finding.to_annotation());
+    if let Some(finding) = &finding {
+        finding.hash(&mut hasher);
+    }
     let name: String = meta.name.chars().take(EVENT_NAME_MAX).collect();
     // Each part of a name must end with a letter or digit.
     let name = name.trim_end_matches(['.', '-']);
@@ -193,6 +197,7 @@ fn event_object(
         metadata: ObjectMeta {
             name: Some(format!("{name}.{:016x}", hasher.finish())),
             namespace: Some(namespace.to_owned()),
+            annotations: finding.map(|finding| [(names::FINDING.to_owned(), finding)].into()),
             ..ObjectMeta::default()
         },
         event_time: Some(now),
@@ -218,6 +223,7 @@ fn event_object(
 #[cfg(test)]
 mod tests {
     use kinds::Reason;
+    use plan::model::finding::{Finding, Impact, Scope};
 
     use super::*;
 
@@ -225,13 +231,43 @@ mod tests {
     fn long_texts_are_cut_to_what_the_api_server_accepts() {
         let mut object = Resource::default();
         object.metadata.name = format!("{}-{}", "a".repeat(EVENT_NAME_MAX - 1), "b".repeat(20));
-        let event = Event { normal: false, reason: Reason::FieldConflict, note: "ü".repeat(600) };
+        let event =
+            Event { normal: false, reason: Reason::FieldConflict, note: "ü".repeat(600), finding: None };
         let of = object::api_resource(kinds::kind("Zone").unwrap());
         let at = MicroTime(jiff::Timestamp::UNIX_EPOCH);
         let built = event_object(&of, &object, &event, &1, at, &"host".repeat(50));
         assert_eq!(built.note.unwrap(), format!("{}…", "ü".repeat(510)));
         assert_eq!(built.reporting_instance.unwrap().len(), EVENT_INSTANCE_MAX);
         assert!(built.metadata.name.unwrap().contains("aa."), "the cut left a hyphen before the dot");
+    }
+
+    #[test]
+    fn a_finding_is_stored_in_an_annotation_and_changes_the_name() {
+        let of = object::api_resource(kinds::kind("Zone").unwrap());
+        let metadata = |finding: &Finding| {
+            let event = Event {
+                normal: false,
+                reason: finding.reason,
+                note: "same".to_owned(),
+                finding: Some(Box::new(finding.clone())),
+            };
+            event_object(
+                &of,
+                &Resource::default(),
+                &event,
+                &1,
+                MicroTime(jiff::Timestamp::UNIX_EPOCH),
+                "kflare-0",
+            )
+            .metadata
+        };
+        let finding = Finding::new(Reason::CloudflareSyncFailed, Scope::All);
+        let stored = metadata(&finding);
+        assert_eq!(
+            Finding::from_annotation(&stored.annotations.unwrap()[names::FINDING]).as_ref(),
+            Some(&finding)
+        );
+        assert_ne!(stored.name, metadata(&Finding { impact: Impact::Waits, ..finding }).name);
     }
 
     #[test]
@@ -245,7 +281,8 @@ mod tests {
             object
         };
         let named = |note: &str, second: i64| {
-            let event = Event { normal: false, reason: Reason::DriftBehind, note: note.to_owned() };
+            let event =
+                Event { normal: false, reason: Reason::DriftBehind, note: note.to_owned(), finding: None };
             let at = MicroTime(jiff::Timestamp::from_second(second).unwrap());
             let (of, version) = (object::api_resource(account), ("1", second));
             event_object(&of, &account_named_main(), &event, &version, at, "kflare-0").metadata.name.unwrap()

@@ -111,7 +111,7 @@ impl ChangeRecord {
         };
         let note = cf_api::sanitize::one_line(&note, limits::NOTE_BYTES_MAX);
         let note = shortened(&note, limits::NOTE_BYTES_MAX);
-        Some(Event { normal: true, reason: Reason::DriftCorrected, note })
+        Some(Event { normal: true, reason: Reason::DriftCorrected, note, finding: None })
     }
 }
 

@@ -81,5 +81,5 @@ fn warning(Apply { target, key, .. }: &Apply, difference: &Difference) -> Event 
         "{who} keeps changing {} of {target} {key}, so kflare restores it less and less often; {advice}",
         difference.path
     );
-    Event { normal: false, reason: Reason::FieldConflict, note }
+    Event { normal: false, reason: Reason::FieldConflict, note, finding: None }
 }

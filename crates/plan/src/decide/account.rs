@@ -111,7 +111,12 @@ pub(crate) fn token_warning(member: &Member, now: Timestamp) -> Option<Event> {
         ),
         _ => return None,
     };
-    Some(Event { normal: false, reason, note: format!("the token of {} {problem}", credentials(member)) })
+    Some(Event {
+        normal: false,
+        reason,
+        note: format!("the token of {} {problem}", credentials(member)),
+        finding: None,
+    })
 }
 
 /// Returns the time until the next check of a token that this reconcile has verified.

@@ -18,6 +18,7 @@ pub(crate) mod external_dns;
 mod holders;
 pub mod host;
 pub mod hosts_down;
+pub(crate) mod listed_addresses;
 pub mod owner_record;
 pub mod permit;
 mod plan;
@@ -36,7 +37,7 @@ pub(crate) use self::balancers::Balancers;
 pub use self::holders::host_object;
 pub(crate) use self::holders::{Holders, host_entry, in_registry};
 pub(crate) use self::permit::{Action, Cause, Holder, PermitRequest, Refusal, Writer, permit};
-pub use self::plan::{Conflict, HostOutcome, HostPlan, Standby};
+pub use self::plan::{Conflict, HostOutcome, HostPlan, Served, Standby};
 pub(crate) use self::publishers::Publishers;
 pub use self::publishers::list_publishers;
 pub(crate) use self::recent_writes::RecentWrites;
@@ -45,5 +46,6 @@ pub(crate) use self::record::{
     RecordNamespaces, collide, is_address, parse_record, parse_records, record_namespaces,
 };
 pub use self::write::RecordWrite;
+pub use self::zone_info::InactiveZone;
 pub(crate) use self::zone_info::ZoneInfo;
 pub(crate) use self::zone_records::{ZoneRecords, is_reserved_name, is_reserved_text};

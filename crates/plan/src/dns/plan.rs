@@ -39,6 +39,26 @@ pub struct Standby {
     pub reason: Reason,
     /// Its text, which follows the name of the host.
     pub text: String,
+    /// What visitors get.
+    pub served: Served,
+}
+
+impl Standby {
+    /// Returns a remark about a host that no other cluster's tunnel serves.
+    pub(crate) const fn new(reason: Reason, text: String) -> Self {
+        Self { reason, text, served: Served::Here }
+    }
+}
+
+/// Which cluster answers the requests for a host.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Served {
+    /// This one.
+    Here,
+    /// Another one, through its own tunnel.
+    Elsewhere,
+    /// Another one gets them, but fails for this reason.
+    Nowhere(Reason),
 }
 
 /// The planned outcome for the DNS records of one host.

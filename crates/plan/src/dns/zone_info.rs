@@ -13,8 +13,18 @@ pub(crate) struct ZoneInfo {
     pub(crate) zone: Zone,
     /// The zone's Cloudflare plan, which limits batch size and comment length.
     pub(crate) plan: String,
-    /// The warning for its hosts if Cloudflare does not proxy it.
-    pub(crate) inactive: Option<String>,
+    pub(crate) inactive: Option<InactiveZone>,
+}
+
+/// A zone that Cloudflare does not proxy.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct InactiveZone {
+    /// Its name.
+    pub name: String,
+    /// Whether it is paused. Otherwise its setup is not finished.
+    pub is_paused: bool,
+    /// The warning for its hosts.
+    pub warning: String,
 }
 
 impl ZoneInfo {
@@ -44,7 +54,7 @@ fn zone_info(item: &Value) -> Option<ZoneInfo> {
     })
 }
 
-fn inactive(name: &str, item: &Value) -> Option<String> {
+fn inactive(name: &str, item: &Value) -> Option<InactiveZone> {
     let servers: Vec<&str> = as_items(&item["name_servers"]).iter().filter_map(Value::as_str).collect();
     let (state, fix) = match item["status"].as_str()? {
         "active" if item["paused"] == true => ("paused", "resume it in Cloudflare".to_owned()),
@@ -54,5 +64,9 @@ fn inactive(name: &str, item: &Value) -> Option<String> {
         }
         status => (status, format!("set its name servers at the registrar to {}", servers.join(", "))),
     };
-    Some(format!("zone {name:?} is {state}, so visitors do not reach the tunnel; {fix}"))
+    Some(InactiveZone {
+        name: name.to_owned(),
+        is_paused: item["status"] == "active",
+        warning: format!("zone {name:?} is {state}, so visitors do not reach the tunnel; {fix}"),
+    })
 }

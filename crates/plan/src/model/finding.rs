@@ -4,6 +4,8 @@ use kinds::Reason;
 use kinds::hooks::domain_name::is_below;
 use serde::{Deserialize, Serialize};
 
+use crate::limits::FINDING_HOSTS_MAX;
+
 /// A step on the way of a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Step {
@@ -62,6 +64,21 @@ pub enum Scope {
 }
 
 impl Scope {
+    /// The scope of a rule with this host. One without a host gets the requests for all.
+    #[must_use]
+    pub fn host(host: &str) -> Self {
+        if host.is_empty() { Self::All } else { Self::Hosts(vec![host.to_owned()]) }
+    }
+
+    /// The hosts that it lists by name.
+    #[must_use]
+    pub fn named(&self) -> &[String] {
+        match self {
+            Self::Hosts(hosts) => hosts,
+            Self::All | Self::Zone(_) => &[],
+        }
+    }
+
     /// Whether it includes a host of its route.
     #[must_use]
     pub fn includes(&self, host: &str) -> bool {
@@ -112,6 +129,69 @@ pub struct Finding {
     pub unserved: Vec<String>,
 }
 
+impl Finding {
+    /// Returns what a Warning with this reason usually means. The code that knows better replaces the step or the impact.
+    #[must_use]
+    pub const fn new(reason: Reason, scope: Scope) -> Self {
+        let (step, impact) = match reason {
+            Reason::ZoneNotFound => (Step::Zone, Impact::Error),
+            Reason::ZoneNotActive => (Step::Zone, Impact::ZonePending),
+            Reason::CertificateNotCovering => (Step::Zone, Impact::Advice),
+            Reason::DNSRecordConflict => (Step::DNS, Impact::Error),
+            Reason::Standby | Reason::StandbyReady | Reason::StandbyNotReady => {
+                (Step::Cluster, Impact::Advice)
+            }
+            Reason::AccessNotReady => (Step::Access, Impact::Error),
+            Reason::AccessTokenRefused => (Step::Access, Impact::Advice),
+            Reason::CloudflareSyncFailed
+            | Reason::OwnerConflict
+            | Reason::TunnelAlreadyConfigured
+            | Reason::TunnelConfigurationConflict => (Step::Tunnel, Impact::Unapplied),
+            Reason::TunnelRenamed => (Step::Tunnel, Impact::Advice),
+            Reason::ConnectorUnavailable => (Step::Connector, Impact::Error),
+            Reason::ConfigurationNotApplied => (Step::Connector, Impact::Advice),
+            Reason::HostFiltered | Reason::PathRefused | Reason::RuleSkipped => (Step::Route, Impact::Error),
+            Reason::LookupFailed | Reason::NotAccepted | Reason::TransformFailed => {
+                (Step::Route, Impact::Unapplied)
+            }
+            // A host that belongs to another namespace is served for that one, which no tenant may call down.
+            Reason::DeletionBlocked | Reason::HostNotAllowed => (Step::Route, Impact::Waits),
+            Reason::BackendUnavailable => (Step::Service, Impact::Error),
+            _ => (Step::Route, Impact::Advice),
+        };
+        Self { scope, step, reason, impact, entry: None, unserved: Vec::new() }
+    }
+
+    /// Returns the finding for a path that is served without the login that its route asks for.
+    #[must_use]
+    pub fn without_login(scope: Scope) -> Self {
+        Self { impact: Impact::Waits, entry: Some(Entry::Public), ..Self::new(Reason::AccessNotReady, scope) }
+    }
+
+    /// Whether it says where a host with a standby is served. Only the newest such state of a host applies.
+    #[must_use]
+    pub fn is_state_of_standby(&self) -> bool {
+        self.step == Step::Cluster && self.reason != Reason::Standby
+    }
+
+    /// Returns the value of the annotation, with at most [`FINDING_HOSTS_MAX`] hosts in each list.
+    #[must_use]
+    pub fn to_annotation(&self) -> String {
+        let mut stored = self.clone();
+        stored.unserved.truncate(FINDING_HOSTS_MAX);
+        if let Scope::Hosts(hosts) = &mut stored.scope {
+            hosts.truncate(FINDING_HOSTS_MAX);
+        }
+        serde_json::to_string(&stored).unwrap_or_default()
+    }
+
+    /// Reads the annotation. Returns `None` for a value that this release does not know.
+    #[must_use]
+    pub fn from_annotation(value: &str) -> Option<Self> {
+        serde_json::from_str(value).ok()
+    }
+}
+
 mod reason_name {
     use kinds::Reason;
     use serde::de::Error;
@@ -124,5 +204,27 @@ mod reason_name {
 
     pub(super) fn deserialize<'d, D: Deserializer<'d>>(deserializer: D) -> Result<Reason, D::Error> {
         Reason::named(&String::deserialize(deserializer)?).ok_or_else(|| D::Error::custom("unknown reason"))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_annotation_keeps_its_form() {
+        let finding = Finding::without_login(Scope::host("a.example.com"));
+        let stored = r#"{"scope":{"hosts":["a.example.com"]},"step":"Access","reason":"AccessNotReady","outcome":"waits","entry":"public"}"#;
+        assert_eq!(finding.to_annotation(), stored);
+        assert_eq!(Finding::from_annotation(stored), Some(finding));
+        assert_eq!(Finding::from_annotation(&stored.replace("waits", "new")), None);
+    }
+
+    #[test]
+    fn the_largest_annotation_is_accepted_by_the_api_server() {
+        let hosts = vec!["a".repeat(253); 5_000];
+        let scope = Scope::Hosts(hosts.clone());
+        let finding = Finding { unserved: hosts, ..Finding::new(Reason::CloudflareSyncFailed, scope) };
+        assert!(finding.to_annotation().len() < 256 * 1_024);
     }
 }

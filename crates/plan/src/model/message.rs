@@ -3,9 +3,9 @@
 use cf_api::sanitize::one_line;
 use jiff::Timestamp;
 use kinds::listing::abridged;
-use kinds::table::GrantedOn;
 use kinds::{Kind, Reason};
 
+use super::finding::Finding;
 use crate::limits;
 
 /// A Kubernetes Event.
@@ -17,13 +17,15 @@ pub struct Event {
     pub reason: Reason,
     /// The condition's message, truncated to the size limit of an Event.
     pub note: String,
+    /// What it means, if it is a Warning about a route or a published object, the state of a standby, or the end of either.
+    pub finding: Option<Box<Finding>>,
 }
 
 impl Event {
     /// A Warning whose text may be untrusted.
     pub(crate) fn warning(reason: Reason, text: &str) -> Self {
         let note = shortened(&one_line(text, limits::NOTE_BYTES_MAX), limits::NOTE_BYTES_MAX);
-        Self { normal: false, reason, note }
+        Self { normal: false, reason, note, finding: None }
     }
 }
 
@@ -59,26 +61,4 @@ pub(crate) fn hidden_without_permission(kind: &Kind) -> String {
 }
 
 /// Precedes the permission in the message of a refused request.
-pub(crate) const NEEDS_PERMISSION: &str = ", which needs the permission ";
-
-/// Returns the permission that a message names as missing, and where it is granted.
-#[must_use]
-pub fn missing_permission(message: &str) -> Option<(&str, GrantedOn)> {
-    let (name, rest) = message.split_once(NEEDS_PERMISSION)?.1.strip_prefix('"')?.split_once('"')?;
-    let rest = rest.strip_prefix(" or \"").and_then(|alias| Some(alias.split_once('"')?.1)).unwrap_or(rest);
-    let mut places = [GrantedOn::Zone, GrantedOn::Account].into_iter();
-    Some((name, places.find(|on| rest.starts_with(&format!(" on the {on}")))?))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_permission_of_every_kind_is_read_back_from_its_message() {
-        for permission in kinds::KINDS.iter().map(|kind| kind.permissions.read) {
-            let message = format!("cannot read it{NEEDS_PERMISSION}{permission}: 403");
-            assert_eq!(missing_permission(&message), Some((permission.name, permission.on)));
-        }
-    }
-}
+pub const NEEDS_PERMISSION: &str = ", which needs the permission ";

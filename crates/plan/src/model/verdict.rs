@@ -7,14 +7,9 @@ use cf_api::error::RATE_LIMITED_UNTIL;
 use kinds::json::as_text;
 use kinds::{Kind, Reason, Resource};
 
+use super::finding::{Finding, Impact};
 use super::policy::is_paused;
 use super::unit::MemberId;
-
-/// Marks a Warning that usually means an outage, for a host that works nevertheless.
-pub(crate) const STILL_SERVED: &str = "is still served";
-
-/// Marks a failure to sync that also stops the requests.
-pub(crate) const NO_REQUEST_ARRIVES: &str = "no request arrives";
 
 /// In ascending order of severity.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -43,34 +38,12 @@ pub struct DownHost {
 impl Verdict {
     /// Judges the hosts that a Warning of an Ingress, an HTTPRoute or a Gateway concerns.
     #[must_use]
-    pub fn of_warning(reason: Reason, note: &str, was_served: bool) -> Self {
-        match reason {
-            _ if note.contains(STILL_SERVED) || note.contains(RATE_LIMITED_UNTIL) => Self::ChangesWait,
-            // Without that status, the Warning is about a path that lacks its login.
-            Reason::AccessNotReady => Self::down_if(note.contains(" 503")),
-            Reason::BackendUnavailable
-            | Reason::ConnectorUnavailable
-            | Reason::DNSRecordConflict
-            | Reason::HostFiltered
-            | Reason::PathRefused
-            | Reason::RuleSkipped
-            | Reason::ZoneNotActive
-            | Reason::ZoneNotFound => Self::Down,
-            Reason::CloudflareSyncFailed
-            | Reason::LookupFailed
-            | Reason::NotAccepted
-            | Reason::OwnerConflict
-            | Reason::TransformFailed
-            | Reason::TunnelAlreadyConfigured
-            | Reason::TunnelConfigurationConflict => {
-                Self::down_if(!was_served || note.contains(NO_REQUEST_ARRIVES))
-            }
-            // A host that belongs to another namespace is served for that one, which no tenant may call down.
-            Reason::ConfigurationNotApplied
-            | Reason::DeletionBlocked
-            | Reason::HostNotAllowed
-            | Reason::Standby => Self::ChangesWait,
-            _ => Self::Serving,
+    pub const fn of_warning(finding: &Finding, was_served: bool) -> Self {
+        match finding.impact {
+            Impact::Advice | Impact::Elsewhere => Self::Serving,
+            Impact::Waits => Self::ChangesWait,
+            Impact::Unapplied => Self::down_if(!was_served),
+            Impact::ZonePending | Impact::Error => Self::Down,
         }
     }
 

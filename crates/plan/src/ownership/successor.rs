@@ -296,5 +296,5 @@ pub(crate) fn ensure_grace_is_over(task: &DeleteTask<'_>) -> Result<(), Hold> {
 pub(crate) fn event(member: &Member) -> Option<Event> {
     let successor = member.successor.as_ref().filter(|_| member.progress.delete.handed_over)?;
     let note = format!("{} {} now manages the object in Cloudflare", member.kind.name, successor.key);
-    Some(Event { normal: true, reason: Reason::HandedOff, note })
+    Some(Event { normal: true, reason: Reason::HandedOff, note, finding: None })
 }

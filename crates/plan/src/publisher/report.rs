@@ -14,6 +14,7 @@ use super::unmatched;
 use crate::dns::published::PublishedRecords;
 use crate::dns::zone::{Zone, zone_of};
 use crate::limits::{POLL_INTERVAL_MAX, UNSTORED_WRITES_MAX};
+use crate::model::finding::{Finding, Scope};
 use crate::model::published::{FilterState, Problem, Published};
 use crate::model::{DownHost, Event, Hold, MemberId, Verdict, listed};
 
@@ -30,7 +31,11 @@ impl Publication {
             if let Some(object) = &problem.object
                 && !memory.reported.contains(&id)
             {
-                events.push((object.clone(), Event::warning(problem.reason, &problem.message)));
+                let finding = Some(Box::new(Finding::new(problem.reason, Scope::host(&problem.host))));
+                events.push((
+                    object.clone(),
+                    Event { finding, ..Event::warning(problem.reason, &problem.message) },
+                ));
             }
             problems.push(problem);
         }

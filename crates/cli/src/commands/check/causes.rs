@@ -5,16 +5,17 @@ use std::collections::BTreeMap;
 use kinds::names::routing::PARAMETERS_KIND;
 use kinds::table::GrantedOn;
 use kinds::{Key, Kind, Reason, Resource, names};
-use plan::model::message::{listed, missing_permission};
+use plan::model::message::listed;
 use plan::model::policy::is_paused;
 use plan::model::verdict::rate_limit_of;
-use plan::routing::model::events::host_of;
+use plan::routing::model::events::is_about_standby;
 use plan::routing::model::watched::Watched;
 
 use super::groups::Groups;
 use super::report::{Report, Verdict};
 use super::{Resources, ancestors, traffic, zone_of};
-use crate::cluster::{Events, Snapshot, is_in_sync, is_sync};
+use crate::cluster::legacy::missing_permission;
+use crate::cluster::{Events, Snapshot, is_in_sync};
 use crate::trace;
 
 /// The Warnings that mean that a host is down, or that its changes are not applied.
@@ -94,10 +95,12 @@ pub(super) fn of_routes(report: &mut Report, of: Watched, routes: &[Resource], e
     let (mut failing, mut doubtful) = (Groups::default(), Groups::default());
     for route in routes {
         let mut warnings = BTreeMap::new();
-        for (reason, note) in events.of(route).take_while(|(reason, _)| !is_sync(reason)) {
-            warnings.entry((reason, host_of(note))).or_insert(note);
+        for event in events.standing(route, &[]).0 {
+            if !is_about_standby(event.reason) && !CHECKED.contains(&event.reason) {
+                let scope = event.finding.map(|finding| finding.scope);
+                warnings.entry((event.reason.name(), scope)).or_insert(event.note);
+            }
         }
-        warnings.retain(|(reason, _), _| CHECKED.iter().all(|it| it.name() != *reason));
         let (is_served, sign) = match of.is_optional {
             true => (
                 route.metadata.finalizers.iter().any(|it| it.starts_with(names::gateway::CONTROLLER_PREFIX)),

@@ -76,7 +76,11 @@ impl DriftWatch {
                 note,
                 "the rate limit is too low for the drift check interval"
             );
-            self.events.publish(kind, &object, &Event { normal: false, reason: Reason::DriftBehind, note });
+            self.events.publish(
+                kind,
+                &object,
+                &Event { normal: false, reason: Reason::DriftBehind, note, finding: None },
+            );
         }
     }
 }

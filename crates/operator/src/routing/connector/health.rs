@@ -108,7 +108,11 @@ pub(super) fn report(
     if let Some(notice) = notice
         && before.as_ref() != Some(&notice)
     {
-        warn(work, about, &Event { normal: false, reason: notice.reason(), note: notice.to_string() });
+        warn(
+            work,
+            about,
+            &Event { normal: false, reason: notice.reason(), note: notice.to_string(), finding: None },
+        );
     }
 }
 

@@ -237,7 +237,7 @@ fn held(work: &ReconcileContext<'_>, tunnel: &str, hold: &Hold, about: EventTarg
     let told = hold.reason().map(|reason| (reason, note.clone()));
     let is_news = work.context.shared.lock().connectors.is_news(tunnel, told);
     if let (Some((of, object)), Some(reason)) = (about.filter(|_| is_news), hold.reason()) {
-        work.context.publish(&of, &object, &Event { normal: false, reason, note }, false);
+        work.context.publish(&of, &object, &Event { normal: false, reason, note, finding: None }, false);
     }
     // Retry less often if the problem needs manual action.
     let pause = if hold.needs_user_action() { POLL_INTERVAL_MIN } else { CONNECTOR_POLL_INTERVAL };

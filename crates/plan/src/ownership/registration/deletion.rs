@@ -193,5 +193,5 @@ pub(crate) fn event(member: &Member) -> Option<Event> {
         return None;
     }
     let Verdict::Keep(note) = verdict(member.registry.as_deref()?, member) else { return None };
-    Some(Event { normal: false, reason: Reason::ObjectKept, note })
+    Some(Event { normal: false, reason: Reason::ObjectKept, note, finding: None })
 }

@@ -8,26 +8,40 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::desired::{DesiredHost, DesiredHosts};
 use crate::audit::records::describe;
 use crate::audit::{Cause, ChangeRecord};
+use crate::dns::host::covering;
+use crate::dns::listed_addresses::ListedAddresses;
 use crate::dns::{HostOutcome, HostPlan, LiveRecord, RecordWrite};
 use crate::model::host_proof::HostProof;
 use crate::model::{Outcome, RouteKey};
 use crate::routing::source::subject;
 
-/// The hosts of one zone whose records have been in sync, each with its desired state at that time and its oldest route.
+/// What this process has seen of the hosts of one zone.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct SyncedHosts(BTreeMap<String, (DesiredHost, Option<RouteKey>)>);
+pub(crate) struct SyncedHosts {
+    /// Those whose records have been in sync, each with its desired state at that time and its oldest route.
+    hosts: BTreeMap<String, (DesiredHost, Option<RouteKey>)>,
+    /// `None` until the zone has been listed.
+    listed: Option<ListedAddresses>,
+}
 
 impl SyncedHosts {
     /// Whether any host has been in sync and is not released yet.
     #[must_use]
     pub(crate) fn has_hosts(&self) -> bool {
-        !self.0.is_empty()
+        !self.hosts.is_empty()
+    }
+
+    /// Whether a host is known not to resolve: no list has shown a record for it or a wildcard above it, and none was written.
+    pub(crate) fn lacks_record(&self, host: &str) -> bool {
+        self.listed.as_ref().is_some_and(|listed| !listed.resolves(host))
+            && !covering(host).any(|name| self.hosts.contains_key(&name))
     }
 
     /// Takes the plans of the whole zone. Records the hosts that need no write, and forgets those without a plan.
-    pub(crate) fn planned(&mut self, plans: &[HostPlan], desired: &DesiredHosts) {
+    pub(crate) fn planned(&mut self, plans: &[HostPlan], desired: &DesiredHosts, live: &[LiveRecord]) {
+        self.listed = Some(ListedAddresses::of(live));
         let planned: BTreeSet<&String> = plans.iter().map(|plan| &plan.host).collect();
-        self.0.retain(|host, _| planned.contains(host));
+        self.hosts.retain(|host, _| planned.contains(host));
         self.applied(plans.iter().filter(|plan| plan.writes.is_empty()), desired);
     }
 
@@ -36,9 +50,9 @@ impl SyncedHosts {
         for HostPlan { host, outcome, .. } in plans {
             match (outcome, desired.hosts.get(host)) {
                 (HostOutcome::Served | HostOutcome::Shared(_), Some(state)) => {
-                    self.0.insert(host.clone(), (state.clone(), oldest_route(desired, host).cloned()));
+                    self.hosts.insert(host.clone(), (state.clone(), oldest_route(desired, host).cloned()));
                 }
-                (HostOutcome::LetGo { .. } | HostOutcome::Claimed { .. }, _) => drop(self.0.remove(host)),
+                (HostOutcome::LetGo { .. } | HostOutcome::Claimed { .. }, _) => drop(self.hosts.remove(host)),
                 _ => {}
             }
         }
@@ -72,7 +86,7 @@ impl<'a> ZoneState<'a> {
         if let Some(adopter) = plan.writes.iter().find_map(adopter) {
             return (Some(adopter), Cause::Adoption);
         }
-        let synced = self.synced.0.get(&plan.host);
+        let synced = self.synced.hosts.get(&plan.host);
         let route = oldest_route(self.desired, &plan.host).or_else(|| synced?.1.as_ref());
         let is_drift = || match synced {
             Some((state, _)) => self.desired.hosts.get(&plan.host) == Some(state),

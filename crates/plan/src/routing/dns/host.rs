@@ -108,7 +108,7 @@ impl<'a> HostPlanner<'a> {
                 if self.is_owned() && matches!(refusal.cause, Cause::Standby | Cause::RegistryUnreadable) =>
             {
                 let text = format!("stays as it is: {}", refusal.message);
-                (HostOutcome::Standby(Standby { reason: Reason::Standby, text }), Err(refusal))
+                (HostOutcome::Standby(Standby::new(Reason::Standby, text)), Err(refusal))
             }
             Err(Obstacle::Refused(refusal)) => {
                 (HostOutcome::Conflict(Conflict::refused(&*refusal.message)), Err(refusal))

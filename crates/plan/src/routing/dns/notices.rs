@@ -9,6 +9,7 @@ use crate::RouteKey;
 use crate::dns::zone::{Zone, is_deeper_than_certificate, zone_of};
 use crate::dns::{Conflict, HostOutcome};
 use crate::limits::NOTE_HOSTS_BYTES_MAX;
+use crate::model::finding::Scope;
 use crate::routing::model::{Notice, Severity};
 
 /// Returns the DNS warnings for each route, given the planned outcome of each host.
@@ -48,9 +49,10 @@ pub fn host_notices<'p>(
                 }
                 (_, Some(HostOutcome::Claimed { is_elsewhere: true })) => Notice::HostClaimed { kind, host },
                 (_, Some(HostOutcome::Standby(standby))) => Notice::of_standby(&host, standby),
-                (_, Some(HostOutcome::Shared(why))) => Notice::OfSource(
+                (_, Some(HostOutcome::Shared(why))) => Notice::of_source(
                     Severity::Advisory,
                     Reason::RecordShared,
+                    Scope::host(&host),
                     format!("host {host:?}: {why}"),
                 ),
                 (Some(zone), _) if is_deeper_than_certificate(&host, zone) => {

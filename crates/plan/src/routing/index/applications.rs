@@ -12,6 +12,7 @@ use super::store::Row;
 use super::{Index, TunnelSource};
 use crate::dns::AllowedNamespaces;
 use crate::dns::host::matches_pattern;
+use crate::model::finding::Scope;
 use crate::routing::model::{
     Application, HostOwnership, Notice, Resources, Role, RouteIdentity, RouteState, Severity, Wakes,
     account_kind, covering,
@@ -140,7 +141,12 @@ impl Index {
             let text = format!("{url:?} is now public; if it should need a login, set annotation {ACCESS}");
             wakes.extend(member_of(&route));
             if let Some(reported) = self.reported.get_mut(&route) {
-                reported.queued.push(Notice::OfSource(Severity::Advisory, Reason::BecamePublic, text));
+                reported.queued.push(Notice::of_source(
+                    Severity::Advisory,
+                    Reason::BecamePublic,
+                    Scope::All,
+                    text,
+                ));
             }
         }
     }

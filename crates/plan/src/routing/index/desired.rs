@@ -13,6 +13,7 @@ use super::Index;
 use super::last_sync::{Declared, TunnelOwnership};
 use super::tunnels::TunnelSource;
 use super::view::{Routed, RoutingView};
+use crate::dns::InactiveZone;
 use crate::dns::zone::{Zone, zone_of};
 use crate::dns::{HostOutcome, ZoneInfo};
 use crate::model::{Projection, RouteKey};
@@ -136,7 +137,7 @@ impl Index {
     }
 
     /// The reason why Cloudflare does not proxy the zone of a host, if it does not.
-    pub(crate) fn inactive_zone(&self, account: &str, host: &str) -> Option<&String> {
+    pub(crate) fn inactive_zone(&self, account: &str, host: &str) -> Option<&InactiveZone> {
         let zones = self.zones_of(account).iter().filter(|facts| is_below(host, &facts.zone.name));
         zones.max_by_key(|facts| facts.zone.name.len())?.inactive.as_ref()
     }

@@ -5,15 +5,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use cf_api::sanitize::one_line;
 use kinds::{Reason, Resource, names};
 use serde_json::{Value, json};
 
 use super::Index;
 use super::preview::{LiveState, Routes, TunnelRoutes};
-use crate::limits::NOTE_BYTES_MAX;
+use crate::model::finding::Scope;
 use crate::model::{Event, Lookup, RouteKey, listed, policy};
-use crate::routing::model::{Exposed, Notice, Objects, Role, SourceSettings, Watched, is_observed};
+use crate::routing::model::{Exposed, Notice, Objects, Role, Severity, SourceSettings, Watched, is_observed};
 use crate::routing::source::RouteSource;
 use crate::routing::source::gateway::objects::GATEWAY;
 use crate::routing::tunnel::change::{Change, change};
@@ -65,10 +64,9 @@ pub fn events(
     settings: &SourceSettings,
 ) -> BTreeMap<RouteKey, Vec<Event>> {
     let mut events: BTreeMap<RouteKey, Vec<Event>> = BTreeMap::new();
-    let mut add = |key: &RouteKey, normal, reason, note: &str| {
+    let mut add = |key: &RouteKey, notice: &Notice| {
         if observed.contains_key(key) {
-            let note = one_line(note, NOTE_BYTES_MAX);
-            events.entry(key.clone()).or_default().push(Event { normal, reason, note });
+            events.entry(key.clone()).or_default().push(notice.event());
         }
     };
     let is_prepared = |key: &RouteKey| {
@@ -80,7 +78,7 @@ pub fn events(
         // The reconcile of a route that has the finalizer reports its mistakes.
         let is_reported = matches!(notice, Notice::Misplaced(_)) && !observes_only && is_prepared(key);
         if !notice.is_normal() && !is_reported {
-            add(key, false, notice.reason(), &notice.to_string());
+            add(key, notice);
         }
     }
     let plans = routes.zones.values().flatten().filter(|plan| !plan.writes.is_empty());
@@ -95,13 +93,13 @@ pub fn events(
                     let note = format!(
                         "Cloudflare differs in {parts}; nothing is written while the {kind} is observed"
                     );
-                    add(key, false, Reason::DriftDetected, &note);
+                    add(key, &Notice::of_source(Severity::Advisory, Reason::DriftDetected, Scope::All, note));
                 }
                 None if is_blocked || !routes.unread.is_empty() => {}
                 None => {
                     let note =
                         format!("the tunnel rules and DNS records match the {kind}, which is only observed");
-                    add(key, true, Reason::InSync, &note);
+                    add(key, &Notice::of_source(Severity::Normal, Reason::InSync, Scope::All, note));
                 }
             }
         }
@@ -110,14 +108,18 @@ pub fn events(
         if let Some(value) =
             route.annotation(names::MANAGEMENT_POLICY).filter(|value| *value != policy::OBSERVE)
         {
-            add(key, false, Reason::InvalidManagementPolicy, &policy::invalid_management(value));
+            let note = policy::invalid_management(value);
+            add(
+                key,
+                &Notice::of_source(Severity::Advisory, Reason::InvalidManagementPolicy, Scope::All, note),
+            );
         }
     }
     // Without the flag, the reconcile of the route reports this.
     for (key, _) in observed.iter().filter(|(_, route)| observes_only && route.is_deleting()) {
         if is_prepared(key) && !routes.foreign.contains(key) {
             let notice = Notice::DeletionFrozen("--observe-only".to_owned());
-            add(key, false, notice.reason(), &notice.to_string());
+            add(key, &notice);
         }
     }
     events

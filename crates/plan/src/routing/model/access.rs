@@ -18,6 +18,7 @@ use super::options::OriginSettings;
 use super::path::Path;
 use crate::RouteKey;
 use crate::model::awaited;
+use crate::model::finding::{Finding, Scope};
 
 /// The `originRequest.access` setting of a tunnel rule.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
@@ -127,8 +128,19 @@ impl Application {
     }
 }
 
-pub(crate) fn warning(text: String) -> Notice {
-    Notice::OfSource(Severity::Blocking, Reason::AccessNotReady, text)
+/// Returns the Warning for requests that return 503 because they would lack their login.
+pub(crate) fn warning(scope: Scope, text: String) -> Notice {
+    Notice::of_source(Severity::Blocking, Reason::AccessNotReady, scope, text)
+}
+
+/// Returns the Warning for requests that reach their backend without their login.
+pub(crate) fn unprotected_warning(scope: Scope, text: String) -> Notice {
+    Notice::OfSource(
+        Severity::Blocking,
+        Reason::AccessNotReady,
+        text,
+        Box::new(Finding::without_login(scope)),
+    )
 }
 
 /// Whether a rule with this service passes requests on.

@@ -1,47 +1,12 @@
-//! Writes and reads back the parts of a route's Events that the commands depend on.
-//!
-//! An Event has no field for its host, and does not say when it stops applying, so its note carries both.
+//! Gives each notice its [`Finding`], and turns notices into Events.
 
 use cf_api::sanitize::one_line;
 use kinds::Reason;
-use kinds::hooks::domain_name::is_below;
 
+use super::notice::Notice;
 use crate::Event;
 use crate::limits::NOTE_BYTES_MAX;
-
-/// Names a zone's records in the message of a failed request.
-pub(crate) const RECORDS_OF_ZONE: &str = "records of zone";
-
-/// Whether a failure is that of a zone's DNS records, rather than of a tunnel's rules.
-#[must_use]
-pub fn is_about_records(note: &str) -> bool {
-    note.contains(RECORDS_OF_ZONE)
-}
-
-fn quoted<'n>(note: &'n str, start: &str) -> Option<&'n str> {
-    note.split_once(start)?.1.split('"').next()
-}
-
-/// Returns the host that a note is about, if it names one. Several are separated by spaces.
-#[must_use]
-pub fn host_of(note: &str) -> Option<&str> {
-    quoted(note, "host \"").or_else(|| quoted(note, "hosts \""))
-}
-
-/// Returns the hosts that a note names.
-pub fn hosts_of(note: &str) -> impl Iterator<Item = &str> {
-    host_of(note).unwrap_or_default().split_whitespace()
-}
-
-/// Whether a note is about this host, about its zone, or about no particular host.
-#[must_use]
-pub fn concerns(note: &str, host: &str) -> bool {
-    match (host_of(note), quoted(note, "zone \"")) {
-        (Some(named), _) => named.is_empty() || hosts_of(note).any(|it| it == host),
-        (None, Some(zone)) => is_below(host, zone),
-        (None, None) => true,
-    }
-}
+use crate::model::finding::{Finding, Impact, Scope, Step};
 
 /// Whether an Event says where a host is served and whether its standby is ready. The newest one for a host applies.
 #[must_use]
@@ -49,55 +14,81 @@ pub const fn is_about_standby(reason: Reason) -> bool {
     matches!(reason, Reason::StandbyReady | Reason::StandbyNotReady)
 }
 
-/// Begins the text of such an Event, after its host.
-pub(crate) const SERVED_BY: &str = "is served by";
-
-/// Whether a note is that of such an Event, or ends one.
+/// Returns the note of the Event that ends the Warning with this note.
 #[must_use]
-pub fn is_state_of_standby(note: &str) -> bool {
-    note.contains(&format!("\" {SERVED_BY} "))
+pub fn resolved_note(note: &str) -> String {
+    one_line(&format!("this no longer applies: {note}"), NOTE_BYTES_MAX)
 }
 
-/// Returns the Event that ends the Warning with this note.
-#[must_use]
-pub fn resolved(note: &str) -> Event {
-    let note = one_line(&format!("this no longer applies: {note}"), NOTE_BYTES_MAX);
-    Event { normal: true, reason: Reason::WarningResolved, note }
-}
-
-/// A Warning replaces an older one with the same subject, which then needs no Event to end it.
-pub(crate) fn subject(warning: &Event) -> (Reason, Option<&str>) {
-    (warning.reason, host_of(&warning.note))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::routing::model::notice::Notice;
-
-    #[test]
-    fn a_notice_concerns_only_the_host_or_zone_that_it_names() {
-        let (kind, host, why) = ("Ingress", || "a.example.com".to_owned(), || "no".to_owned());
-        for notice in [
-            Notice::NoZone { host: host() },
-            Notice::DnsConflict { kind, host: host(), why: why() },
-            Notice::DnsRefused { host: host(), why: why() },
-            Notice::DnsRejected { host: host(), why: why() },
-            Notice::DnsNotChanged { host: host(), why: why() },
-            Notice::ZoneFull {
-                hosts: vec!["c.example.net".into(), host()],
-                zone: "example.net".into(),
-                limit: 200,
-            },
-            Notice::HostClaimed { kind, host: host() },
-            Notice::CertificateDepth { host: host(), zone: "example.net".to_owned() },
-            Notice::NotRemoved { host: host(), why: why() },
-            Notice::MoveWaits(host()),
-            Notice::TagsIgnored("example.com".to_owned()),
-        ] {
-            let note = notice.to_string();
-            assert!(concerns(&note, &host()) && !concerns(&note, "b.example.net"), "{note}");
+impl Notice {
+    /// What the notice means for the hosts of its route.
+    #[must_use]
+    pub fn finding(&self) -> Finding {
+        let usual = |scope| Finding::new(self.reason(), scope);
+        match self {
+            Self::OfSource(.., finding) => (**finding).clone(),
+            Self::PathConflict { host, .. }
+            | Self::PathOverruled { host, .. }
+            | Self::DuplicatePath { host, .. }
+            | Self::CanaryIgnored { host, .. }
+            | Self::HostDefaultConflict { host, .. }
+            | Self::NoZone { host }
+            | Self::DnsConflict { host, .. }
+            | Self::DnsRefused { host, .. }
+            | Self::DnsRejected { host, .. }
+            | Self::HostClaimed { host, .. }
+            | Self::CertificateDepth { host, .. }
+            | Self::HostNotAllowed { host, .. }
+            | Self::HostAddedTooLate { host, .. }
+            | Self::HostFiltered { host }
+            | Self::NotRemoved { host, .. }
+            | Self::RemovalWaits { host, .. } => usual(Scope::host(host)),
+            // These reasons usually mean an outage, but the host is still served.
+            Self::DnsNotChanged { host, .. } | Self::HostElsewhere { host, .. } | Self::MoveWaits(host) => {
+                Finding { impact: Impact::Waits, ..usual(Scope::host(host)) }
+            }
+            Self::ZoneFull { hosts, .. } => usual(Scope::Hosts(hosts.clone())),
+            Self::TagsIgnored(zone) => usual(Scope::Zone(zone.clone())),
+            Self::ZoneInactive(zone) => {
+                let impact = if zone.is_paused { Impact::Error } else { Impact::ZonePending };
+                Finding { impact, ..usual(Scope::Zone(zone.name.clone())) }
+            }
+            Self::SyncFailed { zone, is_rate_limited, .. } => {
+                let impact = if *is_rate_limited { Impact::Waits } else { Impact::Unapplied };
+                match zone {
+                    Some(zone) => Finding { step: Step::DNS, impact, ..usual(Scope::Zone(zone.clone())) },
+                    None => Finding { impact, ..usual(Scope::All) },
+                }
+            }
+            Self::TunnelDeleted(_) => Finding { impact: Impact::Error, ..usual(Scope::All) },
+            Self::Misplaced(_)
+            | Self::Invalid(_)
+            | Self::LookupFailed(_)
+            | Self::DefaultConflict { .. }
+            | Self::ForeignRules(_)
+            | Self::TunnelInUse(_)
+            | Self::TunnelOfOwner { .. }
+            | Self::Kept(_)
+            | Self::RulesOverwritten
+            | Self::AddressContested { .. }
+            | Self::TunnelHeld(_)
+            | Self::NotWritten(_)
+            | Self::DeletionFrozen(_)
+            | Self::StillPublic(_)
+            | Self::Released(..)
+            | Self::Rival(_)
+            | Self::NoTunnel(..)
+            | Self::ConnectorUnavailable(_)
+            | Self::ConfigurationNotApplied(_)
+            | Self::Synced => usual(Scope::All),
         }
-        assert!(concerns(&Notice::RulesOverwritten.to_string(), &host()));
+    }
+
+    /// Returns its Event. Only a Warning and the state of a standby have a finding.
+    #[must_use]
+    pub fn event(&self) -> Event {
+        let (normal, reason) = (self.is_normal(), self.reason());
+        let finding = (!normal || is_about_standby(reason)).then(|| Box::new(self.finding()));
+        Event { normal, reason, note: one_line(&self.to_string(), NOTE_BYTES_MAX), finding }
     }
 }

@@ -20,6 +20,7 @@ use crate::RouteKey;
 use crate::connector::ConnectorConfig;
 use crate::dns::host::covers;
 use crate::dns::tunnel_target;
+use crate::model::finding::Scope;
 
 /// The inputs for resolving a route, other than the route itself.
 #[derive(Clone, Copy)]
@@ -287,20 +288,31 @@ impl Exposed {
         }
     }
 
-    /// Adds a notice unless it is a duplicate. Notices about rules and paths apply only while the route is served.
+    /// Adds a notice about all its hosts.
     pub(crate) fn notice(&mut self, severity: Severity, reason: Reason, text: impl fmt::Display) {
-        let notice = Notice::OfSource(severity, reason, text.to_string());
+        self.notice_about(Scope::All, severity, reason, text);
+    }
+
+    /// Adds a notice unless it is a duplicate. Notices about rules and paths apply only while the route is served.
+    pub(crate) fn notice_about(
+        &mut self,
+        scope: Scope,
+        severity: Severity,
+        reason: Reason,
+        text: impl fmt::Display,
+    ) {
+        let notice = Notice::of_source(severity, reason, scope, text.to_string());
         if self.standing == RouteState::Served && !self.notices.contains(&notice) {
             self.notices.push(notice);
         }
     }
 
-    /// Returns the texts of a Warning that concerns these of its hosts. A text without a host would concern all of them.
-    pub(crate) fn about_hosts(&self, text: String, affected: &BTreeSet<String>) -> Vec<String> {
+    /// Returns the scopes and texts of a Warning that concerns these of its hosts.
+    pub(crate) fn about_hosts(&self, text: String, affected: &BTreeSet<String>) -> Vec<(Scope, String)> {
         if affected.is_empty() || self.hosts.as_ref().is_none_or(|all| all.is_subset(affected)) {
-            return vec![text];
+            return vec![(Scope::All, text)];
         }
-        affected.iter().map(|host| format!("host {host:?}: {text}")).collect()
+        affected.iter().map(|host| (Scope::host(host), format!("host {host:?}: {text}"))).collect()
     }
 
     /// Notes one of its origins, and returns the URL and settings for it. A scheme in `options` overrides `is_https`.

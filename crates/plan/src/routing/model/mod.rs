@@ -26,7 +26,6 @@ pub use self::attributes::RecordAttributes;
 pub(crate) use self::backend::{BackendPort, Origin, Resolved, resolve};
 pub use self::backend::{FAILED, NOT_FOUND, SERVICE, Services, UNAVAILABLE, Unavailable};
 pub use self::config::{DefaultTunnel, DefaultTunnelAccess, HostOwnership, RoutingConfig};
-pub(crate) use self::events::RECORDS_OF_ZONE;
 pub use self::exposure::{
     DefaultBackend, Exposed, Exposure, ExposureContext, ExternalTargets, HoldReason, PathOutcome, PathReport,
     RouteIdentity, RouteState,

@@ -7,9 +7,9 @@ use kinds::names::routing::GATEWAY_KIND;
 use kinds::{Reason, names};
 
 use super::sources::{ANY_ROUTE, ANY_ROUTES};
-use crate::dns::Standby;
 use crate::dns::batches::full_zone_text;
-use crate::model::verdict::{NO_REQUEST_ARRIVES, STILL_SERVED};
+use crate::dns::{InactiveZone, Served, Standby};
+use crate::model::finding::{Finding, Impact, Scope};
 use crate::model::{MemberId, RouteKey};
 
 /// The effect of a source's own notice.
@@ -26,9 +26,9 @@ pub enum Severity {
 /// A message about a route, published as an Event.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Notice {
-    /// A remark about the manifest, in the words of its source.
+    /// A remark about the manifest, in the words of its source, and what it means.
     #[error("{2}")]
-    OfSource(Severity, Reason, String),
+    OfSource(Severity, Reason, String, Box<Finding>),
     /// The route sets tags, but this zone's plan allows none.
     #[error("annotation {key} is ignored in zone {0:?} because the Free plan allows no tags; remove it, or upgrade the zone", key = names::DNS_TAGS)]
     TagsIgnored(String),
@@ -138,7 +138,7 @@ pub enum Notice {
     },
     /// Cloudflare rejected a change to the records of a host.
     #[error(
-        "host {host:?} {STILL_SERVED}, but Cloudflare rejected a change to its DNS records; correct the cause and kflare will retry: {why}"
+        "host {host:?} is still served, but Cloudflare rejected a change to its DNS records; correct the cause and kflare will retry: {why}"
     )]
     DnsNotChanged {
         /// The host of the rule.
@@ -167,7 +167,7 @@ pub enum Notice {
         host: String,
     },
     /// An older route serves the host through another tunnel.
-    #[error("the DNS record for host {host:?} points at tunnel {tunnel:?} because the older {} {winner} uses that host; it {STILL_SERVED}, but traffic will not reach this {kind}", .winner.kind
+    #[error("the DNS record for host {host:?} points at tunnel {tunnel:?} because the older {} {winner} uses that host; it is still served, but traffic will not reach this {kind}", .winner.kind
     )]
     HostElsewhere {
         /// The kind of the route that gets the notice.
@@ -218,7 +218,7 @@ pub enum Notice {
     )]
     RulesOverwritten,
     /// The tunnel with this name was deleted in Cloudflare.
-    #[error("tunnel {0:?} was deleted in Cloudflare, so {NO_REQUEST_ARRIVES} until it is created again")]
+    #[error("tunnel {0:?} was deleted in Cloudflare, so no request arrives until it is created again")]
     TunnelDeleted(String),
     /// Another controller keeps replacing the address in the status.
     #[error(
@@ -265,9 +265,19 @@ pub enum Notice {
         "cannot configure the tunnel: it is managed by {0}; use another tunnel for {ANY_ROUTES}, or delete that resource, which takes its hosts offline"
     )]
     TunnelHeld(MemberId),
-    /// A read or write in Cloudflare failed.
+    /// The rules cannot be written.
     #[error("{0}")]
     NotWritten(String),
+    /// A reconcile of the route's tunnel or zone has failed.
+    #[error("{message}; will retry")]
+    SyncFailed {
+        /// The error.
+        message: String,
+        /// The name of the zone, if only its records could not be read or written.
+        zone: Option<String>,
+        /// Whether Cloudflare's rate limit blocks the token until a known time.
+        is_rate_limited: bool,
+    },
     /// Cloudflare rejected the deletion of records that kflare manages.
     #[error(
         "Cloudflare rejected the deletion of the DNS records for host {host:?}; kflare will retry, or you can delete them manually: {why}"
@@ -293,11 +303,11 @@ pub enum Notice {
     #[error("the finalizer stays because {0}; to leave everything in Cloudflare instead, set annotation {key} to \"retain\"", key = names::DELETION_POLICY)]
     StillPublic(String),
     /// Cloudflare does not proxy the zone of a host.
-    #[error("{0}")]
-    ZoneInactive(String),
+    #[error("{}", .0.warning)]
+    ZoneInactive(InactiveZone),
     /// This host moves to a tunnel that cannot serve it yet.
     #[error(
-        "host {0:?} stays on its previous tunnel, where it {STILL_SERVED}, until a cloudflared connects to the new one; start cloudflared, or change the class back"
+        "host {0:?} stays on its previous tunnel, where it is still served, until a cloudflared connects to the new one; start cloudflared, or change the class back"
     )]
     MoveWaits(String),
     /// The route was served, but its class is no longer one that kflare serves. Has its kind and the fields to check.
@@ -322,8 +332,8 @@ pub enum Notice {
     Synced,
 }
 
-/// Writes the hosts in the form that [`super::events::hosts_of`] reads.
-fn name_hosts(hosts: &[String]) -> String {
+/// Writes the hosts in the form that the commands of earlier releases read.
+pub(crate) fn name_hosts(hosts: &[String]) -> String {
     format!("{} {:?}", if hosts.len() == 1 { "host" } else { "hosts" }, hosts.join(" "))
 }
 
@@ -336,20 +346,31 @@ fn how_to_adopt(kind: &str) -> String {
 }
 
 impl Notice {
+    /// Returns a source's remark whose meaning follows from its reason.
+    pub(crate) fn of_source(severity: Severity, reason: Reason, scope: Scope, text: String) -> Self {
+        Self::OfSource(severity, reason, text, Box::new(Finding::new(reason, scope)))
+    }
+
     /// Tells a host's routes about this cluster and its peers.
-    pub(crate) fn of_standby(host: &str, Standby { reason, text }: &Standby) -> Self {
+    pub(crate) fn of_standby(host: &str, Standby { reason, text, served }: &Standby) -> Self {
         let severity = match reason {
             Reason::StandbyReady | Reason::HostMoved => Severity::Normal,
             _ => Severity::Advisory,
         };
-        Self::OfSource(severity, *reason, format!("host {host:?} {text}"))
+        let (cause, impact) = match served {
+            Served::Here => (*reason, Impact::Advice),
+            Served::Elsewhere => (*reason, Impact::Elsewhere),
+            Served::Nowhere(cause) => (*cause, Impact::Error),
+        };
+        let finding = Finding { reason: cause, impact, ..Finding::new(*reason, Scope::host(host)) };
+        Self::OfSource(severity, *reason, format!("host {host:?} {text}"), Box::new(finding))
     }
 
     /// The Event's reason.
     #[must_use]
     pub const fn reason(&self) -> Reason {
         match self {
-            Self::OfSource(_, reason, _) => *reason,
+            Self::OfSource(_, reason, ..) => *reason,
             Self::Invalid(_) => Reason::TransformFailed,
             Self::Misplaced(_) => Reason::UnknownAnnotation,
             Self::TagsIgnored(_) => Reason::AnnotationNotEnforced,
@@ -383,6 +404,7 @@ impl Notice {
             Self::MoveWaits(_) | Self::ConnectorUnavailable(_) => Reason::ConnectorUnavailable,
             Self::ConfigurationNotApplied(_) => Reason::ConfigurationNotApplied,
             Self::NotWritten(_)
+            | Self::SyncFailed { .. }
             | Self::NotRemoved { .. }
             | Self::RemovalWaits { .. }
             | Self::Rival(_)

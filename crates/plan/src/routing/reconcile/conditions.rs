@@ -21,6 +21,7 @@ use crate::limits::{
     CATCH_UP_DELAY, OWN_TUNNEL_WATCH_DELAY, POLL_INTERVAL_MAX, POLL_INTERVAL_MIN, ROUTES_WITHOUT_DELAY_MAX,
     STATUS_DELAY_MAX,
 };
+use crate::model::finding::Scope;
 use crate::routing::index::tunnels::ManagedTunnel;
 use crate::routing::index::view::{Destination, Routed, RoutingView};
 use crate::routing::index::{Index, TunnelSource};
@@ -231,7 +232,7 @@ impl Conditions {
                 "another controller keeps replacing the status; if that is another kflare installation, give each its own {}",
                 from.class_flags
             );
-            let notice = Notice::OfSource(Severity::Advisory, Reason::FieldConflict, text);
+            let notice = Notice::of_source(Severity::Advisory, Reason::FieldConflict, Scope::All, text);
             writes.notice = Some(Box::new(notice.clone()));
             self.status.notices.push(notice);
             if let next @ NextCheck::After(..) = back_off(writes, object, seen, cx.now)? {

@@ -22,12 +22,22 @@ pub struct ReconcileError {
     pub again: NextCheck,
     /// The class of Cloudflare's error, if it returned one.
     pub class: Option<ErrorClass>,
+    /// The name of the zone, if only its records could not be read or written.
+    zone: Option<String>,
+    /// Whether Cloudflare's rate limit blocks the token until a known time.
+    is_rate_limited: bool,
 }
 
 impl ReconcileError {
     /// An error that is retried with backoff.
     pub fn fault(message: impl Into<String>) -> Self {
-        Self { message: message.into(), again: NextCheck::Fault(None), class: None }
+        Self {
+            message: message.into(),
+            again: NextCheck::Fault(None),
+            class: None,
+            zone: None,
+            is_rate_limited: false,
+        }
     }
 
     /// An error that a change in the cluster will fix. The retry waits for a watch event.
@@ -56,7 +66,7 @@ impl ReconcileError {
                 Self::fault(format!("cannot {doing}: {text}"))
             }
         };
-        Self { class: Some(class), ..failure }
+        Self { class: Some(class), is_rate_limited: error.blocked_until.is_some(), ..failure }
     }
 
     /// Converts the outcome of a write that failed, or may have failed.
@@ -75,6 +85,11 @@ impl ReconcileError {
         }
     }
 
+    /// Limits the error to the hosts of the zone with this name.
+    pub(super) fn about_records_of(self, zone: &str) -> Self {
+        Self { zone: Some(zone.to_owned()), ..self }
+    }
+
     /// Whether the API token is missing or was rejected, which only the user can fix.
     #[must_use]
     pub fn is_about_credentials(&self) -> bool {
@@ -84,7 +99,11 @@ impl ReconcileError {
 
     /// The warning to publish on affected routes.
     pub(super) fn notice(&self) -> Notice {
-        Notice::NotWritten(format!("{}; will retry", self.message))
+        Notice::SyncFailed {
+            message: self.message.clone(),
+            zone: self.zone.clone(),
+            is_rate_limited: self.is_rate_limited,
+        }
     }
 }
 

@@ -1,24 +1,23 @@
 //! Turns the notices of a route into Events, and remembers which of them apply and which hosts they take down.
 
+use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 use cf_api::sanitize::one_line;
-use kinds::names::routing::GATEWAY_KIND;
 use kinds::resource::Meta;
 use kinds::{Reason, Resource};
 
 use super::status::Status;
 use super::unit::UnitContext;
 use crate::limits::NOTE_BYTES_MAX;
-use crate::model::verdict::NO_REQUEST_ARRIVES;
+use crate::model::finding::{Finding, Scope};
 use crate::model::{DownHost, Event, RouteKey, Verdict, gitops};
 use crate::routing::index::Index;
 use crate::routing::index::view::RoutingView;
 use crate::routing::model::backend::{FAILED, UNAVAILABLE};
-use crate::routing::model::events::{concerns, host_of, hosts_of, is_about_standby, resolved, subject};
+use crate::routing::model::events::{is_about_standby, resolved_note};
 use crate::routing::model::{Exposed, Notice, RouteState};
 use crate::routing::source::{declared_hosts, was_served};
-use crate::routing::tunnel::rules::Rule;
 
 impl Status {
     /// Publishes the notices that are new. An Ingress unchanged since startup gets no Event for being in sync.
@@ -43,8 +42,8 @@ impl Status {
             note: one_line(&gitops::advise(&object.metadata, event.reason, event.note), NOTE_BYTES_MAX),
             ..event
         };
-        let mut current = Vec::from_iter(notices.iter().map(event).map(advised));
-        cx.index.mark_unserved(key, &own, &mut current);
+        let mut current = Vec::from_iter(notices.iter().map(Notice::event).map(advised));
+        cx.index.name_unserved(key, view, &mut current);
         let unwritten = cx.index.unwritten_fixes(key, &own, &current);
         let is_blocked = !unwritten.is_empty() || notices.iter().any(Notice::blocks_sync);
         self.settled.take_if(|_| !unwritten.is_empty());
@@ -58,9 +57,8 @@ impl Status {
             .partition(|it| is_about_standby(it.reason));
         reported.ended.extend(ended.into_iter().filter(|it| !it.normal).cloned());
         reported.has_recovered |= !reported.ended.is_empty();
-        let states = BTreeSet::from_iter(
-            current.iter().filter(|it| is_about_standby(it.reason)).map(|it| host_of(&it.note)),
-        );
+        let states =
+            BTreeSet::from_iter(current.iter().filter(|event| is_about_standby(event.reason)).map(scope));
         cx.effects.may_repeat_events = reported.has_recovered || !old_states.is_empty() || !states.is_empty();
         let is_done = self.settled.is_some()
             && reported.settled != self.settled
@@ -68,44 +66,72 @@ impl Status {
         let new = Vec::from_iter(current.iter().filter(|it| !before.contains(it)));
         let subjects = BTreeSet::from_iter(new.iter().map(|it| subject(it)));
         let mut events = Vec::from_iter(new.into_iter().cloned());
+        let standing = LazyCell::new(|| annotations(&current));
         // Being in sync says nothing about the zone's name servers, so only an Event of its own ends that Warning.
         let activated = reported.ended.extract_if(.., |old| old.reason == Reason::ZoneNotActive);
-        events.splice(..0, activated.map(|old| resolved(&old.note)));
+        events.splice(..0, activated.map(|old| resolved(&old, &standing)));
         reported.ended.retain(|old| !is_done && !subjects.contains(&subject(old)));
         // Otherwise the Event for being in sync follows, and ends all Warnings at once.
         if is_blocked {
-            events.extend(reported.ended.drain(..).map(|warning| resolved(&warning.note)));
+            events.extend(reported.ended.drain(..).map(|warning| resolved(&warning, &standing)));
         }
         // Being in sync does not end the state of a standby either, but another state does.
-        let ended_states = old_states.iter().filter(|old| !states.contains(&host_of(&old.note)));
-        events.extend(ended_states.map(|old| resolved(&old.note)));
-        events.extend(reported.queued.drain(..).map(|notice| event(&notice)));
-        events.extend(is_done.then(|| event(&Notice::Synced)));
+        let ended_states = old_states.iter().filter(|old| !states.contains(&scope(old)));
+        events.extend(ended_states.map(|old| resolved(old, &standing)));
+        events.extend(reported.queued.drain(..).map(|notice| notice.event()));
+        events.extend(is_done.then(|| Notice::Synced.event()));
         reported.down = down(key, object, &own, &current);
+        drop(standing);
         (reported.notices, reported.settled) = (current, self.settled);
         cx.effects.events.extend(events.into_iter().map(|event| (regarding(object), event)));
     }
 }
 
+/// A Warning replaces an older one with the same subject, which then needs no Event to end it.
+fn subject(warning: &Event) -> Option<&Finding> {
+    warning.finding.as_deref()
+}
+
+fn scope(event: &Event) -> Option<&Scope> {
+    subject(event).map(|finding| &finding.scope)
+}
+
+/// Returns the findings of these Events as the commands see them.
+fn annotations(events: &[Event]) -> BTreeSet<String> {
+    events.iter().filter_map(subject).map(Finding::to_annotation).collect()
+}
+
+/// Returns the Event that ends a Warning. Its finding ends all equal ones, so it has none while one of those is `standing`.
+fn resolved(warning: &Event, standing: &BTreeSet<String>) -> Event {
+    let finding = warning.finding.clone().filter(|finding| !standing.contains(&finding.to_annotation()));
+    Event { normal: true, reason: Reason::WarningResolved, note: resolved_note(&warning.note), finding }
+}
+
 /// Returns the hosts of a route that these Events take down, each with the position of the first that does.
 fn down(key: &RouteKey, object: &Resource, own: &[&Exposed], events: &[Event]) -> Box<[(String, usize)]> {
+    if object.is_deleting() {
+        return Box::default();
+    }
     let was_served = was_served(key.kind, object, own.iter().copied());
-    let is_down = |event: &Event| {
-        !event.normal
-            && !object.is_deleting()
-            && Verdict::of_warning(event.reason, &event.note, was_served) == Verdict::Down
-    };
-    let refusals = events.iter().filter(|it| it.reason == Reason::HostNotAllowed);
-    let refused = BTreeSet::from_iter(refusals.filter_map(|it| host_of(&it.note)));
+    let refusals = events.iter().filter(|event| event.reason == Reason::HostNotAllowed).filter_map(scope);
+    let refused = BTreeSet::from_iter(refusals.flat_map(Scope::named).map(String::as_str));
     let mut down = BTreeMap::new();
-    let mut causes = Vec::from_iter(events.iter().enumerate().filter(|(_, it)| is_down(it)));
+    let mut causes = Vec::from_iter(
+        events.iter().enumerate().filter_map(|(position, event)| Some((position, subject(event)?))),
+    );
     // A cause that a whole zone or tunnel shares must not hide the route's own.
-    causes.sort_by_key(|(_, it)| [Reason::ConnectorUnavailable, Reason::ZoneNotActive].contains(&it.reason));
-    for (position, Event { note, .. }) in causes {
-        let mut hosts = Vec::from_iter(hosts_of(note));
-        if hosts.is_empty() {
-            let all = own.iter().flat_map(|it| it.named_hosts()).chain(declared_hosts(object));
-            hosts.extend(all.filter(|host| concerns(note, host)));
+    causes.sort_by_key(|(_, finding)| {
+        [Reason::ConnectorUnavailable, Reason::ZoneNotActive].contains(&finding.reason)
+    });
+    for (position, finding) in causes {
+        let mut hosts = Vec::from_iter(finding.unserved.iter().map(String::as_str));
+        if Verdict::of_warning(finding, was_served) == Verdict::Down {
+            if let Scope::Hosts(named) = &finding.scope {
+                hosts.extend(named.iter().map(String::as_str));
+            } else {
+                let all = own.iter().flat_map(|exposed| exposed.named_hosts()).chain(declared_hosts(object));
+                hosts.extend(all.filter(|host| finding.scope.includes(host)));
+            }
         }
         // The mistakes of a route do not affect a host that it may not use.
         hosts.retain(|host| !refused.contains(host));
@@ -117,11 +143,6 @@ fn down(key: &RouteKey, object: &Resource, own: &[&Exposed], events: &[Event]) -
 }
 
 impl Index {
-    /// The rules that were last known to be in Cloudflare.
-    fn written_rules(&self) -> impl Iterator<Item = &Rule> {
-        self.served.values().filter_map(|tunnel| tunnel.rules.synced.as_deref()).flatten()
-    }
-
     /// Returns the earlier Warnings whose cause is gone, while the rules that answer with an error are still in Cloudflare.
     fn unwritten_fixes(&self, key: &RouteKey, own: &[&Exposed], current: &[Event]) -> Vec<Event> {
         const CLOSING: [Reason; 2] = [Reason::AccessNotReady, Reason::BackendUnavailable];
@@ -140,26 +161,18 @@ impl Index {
         let wanted = BTreeSet::from_iter(wanted.map(|path| (&path.host, &path.expression)));
         let unwanted = written.filter(|rule| !wanted.contains(&(&rule.host, &rule.path)));
         let hosts = BTreeSet::from_iter(unwanted.filter_map(|rule| rule.host.as_deref()));
-        let remains =
-            |event: &&Event| host_of(&event.note).map_or(!hosts.is_empty(), |host| hosts.contains(host));
+        let remains = |event: &&Event| match scope(event) {
+            Some(Scope::Hosts(named)) => named.iter().any(|host| hosts.contains(host.as_str())),
+            _ => !hosts.is_empty(),
+        };
         gone.into_iter().filter(remains).cloned().collect()
     }
 
-    /// Adds to the failures of a new HTTPRoute that it has no rule. Its Gateway's address would suggest that it is served.
-    fn mark_unserved(&self, key: &RouteKey, own: &[&Exposed], events: &mut [Event]) {
-        let is_failure = |it: &Event| it.reason == Reason::CloudflareSyncFailed;
-        let is_unserved = key.kind != GATEWAY_KIND
-            && events.iter().any(is_failure)
-            && own.iter().any(|it| it.address.is_some())
-            && !self.is_unchanged_since_start(key)
-            && self.written_rules().next().is_some()
-            && self.written_rules().all(|rule| rule.route() != Some(key));
-        for event in events
-            .iter_mut()
-            .filter(|it| is_unserved && is_failure(it) && !it.note.contains(NO_REQUEST_ARRIVES))
-        {
-            event.note = one_line(&format!("{NO_REQUEST_ARRIVES} yet: {}", event.note), NOTE_BYTES_MAX);
-        }
+    /// Returns each route with its published Events that still apply, and whether it is in sync.
+    pub fn standing_events(&self) -> impl Iterator<Item = (&RouteKey, &[Event], bool)> {
+        self.reported
+            .iter()
+            .map(|(route, reported)| (route, reported.notices.as_slice(), reported.settled.is_some()))
     }
 
     /// Returns the published Warnings and states of standbys that still apply, each with the kind and the object that it is about.
@@ -179,12 +192,12 @@ impl Index {
     pub fn down_hosts(&self) -> impl Iterator<Item = DownHost> {
         self.reported.iter().flat_map(|(route, reported)| {
             reported.down.iter().filter_map(|(host, position)| {
-                let Event { reason, note, .. } = reported.notices.get(*position)?;
+                let event = reported.notices.get(*position)?;
                 Some(DownHost {
                     object: route.member(),
                     host: host.clone(),
-                    reason: *reason,
-                    message: note.clone(),
+                    reason: subject(event)?.reason,
+                    message: event.note.clone(),
                 })
             })
         })
@@ -201,12 +214,4 @@ pub(super) fn regarding(Resource { metadata, .. }: &Resource) -> Resource {
         ..Meta::default()
     };
     Resource { metadata, ..Resource::default() }
-}
-
-pub(super) fn event(notice: &Notice) -> Event {
-    Event {
-        normal: notice.is_normal(),
-        reason: notice.reason(),
-        note: one_line(&notice.to_string(), NOTE_BYTES_MAX),
-    }
 }

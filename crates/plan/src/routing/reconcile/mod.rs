@@ -36,6 +36,7 @@ mod step;
 mod takeover;
 mod tunnel;
 mod unit;
+mod unserved;
 mod zones;
 
 use std::time::Duration;

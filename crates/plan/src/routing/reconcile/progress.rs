@@ -7,6 +7,7 @@ use kinds::Reason;
 use kinds::hooks::domain_name::is_below;
 
 use crate::dns::zone::{Zone, zone_of};
+use crate::model::finding::Scope;
 use crate::routing::dns::host_notices;
 use crate::routing::index::last_sync::{AccountZones, Leaving};
 use crate::routing::index::tunnels::ManagedTunnel;
@@ -133,7 +134,10 @@ impl Index {
         let served = served.filter(|_| !one.is_held());
         let mut seen = served.map(|served| self.sync_notices(view, served, one, since)).unwrap_or_default();
         // A route that is being deleted gets only the sync errors that block its deletion.
-        seen.retain(|notice| one.standing != RouteState::Going || matches!(notice, Notice::NotWritten(_)));
+        seen.retain(|notice| {
+            one.standing != RouteState::Going
+                || matches!(notice, Notice::NotWritten(_) | Notice::SyncFailed { .. })
+        });
         one.notices.iter().cloned().chain(seen).collect()
     }
 
@@ -156,7 +160,10 @@ impl Index {
         let (key, mut notices) = (&one.route.key, Vec::new());
         notices.extend(served.connector.clone());
         let renamed = served.rename_warning.clone();
-        notices.extend(renamed.map(|text| Notice::OfSource(Severity::Advisory, Reason::TunnelRenamed, text)));
+        notices.extend(
+            renamed
+                .map(|text| Notice::of_source(Severity::Advisory, Reason::TunnelRenamed, Scope::All, text)),
+        );
         notices.extend(served.rules.notices.get(key).into_iter().flatten().cloned());
         notices.extend(served.rules.failure.clone().filter(|_| served.rules.at < Some(since)));
         let Some(account) = &served.account else { return notices };

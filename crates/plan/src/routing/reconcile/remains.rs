@@ -16,8 +16,8 @@ use crate::routing::dns::desired::TunnelName;
 use crate::routing::index::last_sync::{KeptBecause, TunnelOwnership};
 use crate::routing::index::tunnels::ManagedTunnel;
 use crate::routing::index::view::RoutingView;
+use crate::routing::model::Notice;
 use crate::routing::model::sources::key::disables_dns;
-use crate::routing::model::{Notice, RECORDS_OF_ZONE};
 use crate::routing::source::RouteSource;
 use crate::routing::tunnel::live::{LiveRule, namespace_of};
 use crate::routing::tunnel::rules::{live_rules, summary};
@@ -27,7 +27,7 @@ const ADVICE: &str = "delete it in Cloudflare, or set --adopt-tunnel-configurati
 
 /// Returns a tunnel that kflare has refused to take, with its account. Another cluster's tunnel has nothing of this cluster.
 fn refused(served: &ManagedTunnel) -> Option<(&TunnelName, &String)> {
-    let is_refused = matches!(&served.taken, TunnelOwnership::No(why) if !matches!(why, Notice::TunnelOfOwner { .. } | Notice::OfSource(_, Reason::Standby, _)));
+    let is_refused = matches!(&served.taken, TunnelOwnership::No(why) if !matches!(why, Notice::TunnelOfOwner { .. } | Notice::OfSource(_, Reason::Standby, ..)));
     served.tunnel.as_ref().zip(served.account.as_ref()).filter(|_| is_refused)
 }
 
@@ -92,7 +92,7 @@ pub(super) fn find(
         let listed = seen.list(
             source,
             Endpoint::Records(zone.id),
-            &format!("list the {RECORDS_OF_ZONE} {}", zone.name),
+            &format!("list the records of zone {}", zone.name),
         )?;
         if let Some(LiveRecord { name, .. }) = parse_records(listed, cx.resources).into_iter().find(is_its) {
             return Ok(Some(format!(

@@ -8,7 +8,7 @@ use cf_api::error::Class as ErrorClass;
 use kinds::Resource;
 
 use super::acts::{address, finalizer};
-use super::events::{event, regarding};
+use super::events::regarding;
 use super::step::{Flow, NextStep, end, send};
 use super::unit::{Unit, UnitContext};
 use super::{Answers, ClusterQuery, remains};
@@ -94,14 +94,14 @@ impl Unit for Status {
             // Without its finalizer, the route may be gone before the next reconcile.
             cx.effects
                 .events
-                .extend(reported.queued.drain(..).map(|notice| (regarding(&object), event(&notice))));
+                .extend(reported.queued.drain(..).map(|notice| (regarding(&object), notice.event())));
         }
-        cx.effects.events.extend(self.kept.take().map(|notice| (regarding(&object), event(&notice))));
+        cx.effects.events.extend(self.kept.take().map(|notice| (regarding(&object), notice.event())));
         if self.is_released {
             (reported.is_ours, reported.address) = (Some(false), None);
             // Later reconciles ignore a released Ingress.
             let notice = Notice::Released(from.route.kind, from.class_fields);
-            cx.effects.events.push((regarding(&object), event(&notice)));
+            cx.effects.events.push((regarding(&object), notice.event()));
         }
         cx.index.take(from.route, object, Source::Own(None), cx.wakes);
         end(NextCheck::Now(Class::User))

@@ -21,7 +21,6 @@ use crate::routing::dns::desired::TunnelName;
 use crate::routing::dns::proves_ownership;
 use crate::routing::index::TunnelSource;
 use crate::routing::index::last_sync::TunnelOwnership;
-use crate::routing::model::RECORDS_OF_ZONE;
 use crate::routing::model::recorded_tunnels::{RecordedDefault, rename_warning};
 use crate::routing::tunnel::audit::creation;
 use crate::{NextCheck, Outcome, Reply};
@@ -265,7 +264,7 @@ fn records_name_it(id: &str, name: &str, seen: &Answers, cx: &UnitContext<'_>) -
     };
     let zones = list(Endpoint::Zones, "list the zones of the account")?.map(ZoneInfo::parse);
     for ZoneInfo { zone, .. } in zones.unwrap_or_default() {
-        let doing = format!("list the {RECORDS_OF_ZONE} {}", zone.name);
+        let doing = format!("list the records of zone {}", zone.name);
         if let Some(listed) = list(Endpoint::Records(zone.id), &doing)?
             && proves_ownership(&parse_records(listed, cx.resources), &zone.name, &tunnel)
         {

@@ -133,7 +133,7 @@ impl Exposed {
         if !is_awaited && !self.is_paused() && self.standing != RouteState::Going {
             for (why, hosts) in &reasons {
                 let texts = self.about_hosts(format!("requests return 503, because {why}"), hosts);
-                self.notices.extend(texts.into_iter().map(warning));
+                self.notices.extend(texts.into_iter().map(|(scope, text)| warning(scope, text)));
             }
         }
         let (checks, namespace) =

@@ -10,6 +10,7 @@ use kinds::resource::Meta;
 use kinds::{Reason, Resource, duration};
 
 use super::{RouteSource, access};
+use crate::model::finding::Scope;
 use crate::protective::on_class;
 use crate::routing::model::{
     Exposed, ExposureContext, ExternalTargets, HoldReason, Notice, Options, OriginSettings, RecordAttributes,
@@ -104,7 +105,7 @@ pub(super) fn begin(
     }
     if let Some(problem) = value(metadata, key::HTTP_HOST_HEADER).and_then(host_header_problem) {
         let text = format!("annotation {} {problem}", written_key(metadata, key::HTTP_HOST_HEADER));
-        notices.push(Notice::OfSource(Severity::Blocking, Reason::AnnotationNotEnforced, text));
+        notices.push(Notice::of_source(Severity::Blocking, Reason::AnnotationNotEnforced, Scope::All, text));
     }
     let exposed = Exposed {
         hosts: Some(BTreeSet::new()),

@@ -7,6 +7,7 @@ use kinds::{Key, Reason};
 
 use super::Topology;
 use crate::dns::host::matches_pattern;
+use crate::model::finding::Scope;
 use crate::routing::model::{
     Application, Exposed, Exposure, Notice, Path, PathKind, Refusal, Severity, forwards, path, warning,
 };
@@ -31,7 +32,8 @@ impl Exposed {
                 let text = format!(
                     "host {host:?} returns 503 until {APPLICATION_KIND} {key} protects it; see its Ready condition"
                 );
-                withheld.push((Some(host.clone()), (!one.is_pending).then(|| warning(text))));
+                withheld
+                    .push((Some(host.clone()), (!one.is_pending).then(|| warning(Scope::host(host), text))));
             }
         }
         self.withheld.append(&mut withheld);
@@ -49,6 +51,7 @@ fn refused<'a>(
     mut all: impl Iterator<Item = &'a Application>,
 ) -> Vec<Refusal> {
     let is_required = |one: &Application| one.check.as_ref().ok() == exposure.origin.access.as_deref();
+    let scope = Scope::host(host);
     let refusal = |host: &str, path: Path, text: String| {
         let text = format!(
             "cloudflared answers 403 for {:?}, because {APPLICATION_KIND} {key} {text}",
@@ -57,7 +60,7 @@ fn refused<'a>(
         Refusal {
             host: host.to_owned(),
             path,
-            notice: Notice::OfSource(Severity::Advisory, Reason::AccessTokenRefused, text),
+            notice: Notice::of_source(Severity::Advisory, Reason::AccessTokenRefused, scope.clone(), text),
         }
     };
     if is_required(other) {

@@ -14,6 +14,8 @@ use super::retained::LastRule;
 use super::rules::{Assembled, Rule, Source};
 use crate::RouteKey;
 use crate::dns::host::covers;
+use crate::model::finding::Scope;
+use crate::routing::model::access::unprotected_warning;
 use crate::routing::model::{
     Exposed, ExternalTargets, FAILED, HoldReason, Notice, Path, Precedence, Refusal, RouteState, UNAVAILABLE,
     covering, forwards, matches_all, path, warning,
@@ -38,6 +40,10 @@ impl Candidate {
             rule.remove("originRequest");
             rule.insert("service".to_owned(), json!(UNAVAILABLE));
         }
+    }
+
+    fn scope(&self) -> Scope {
+        Scope::host(self.host.as_deref().unwrap_or_default())
     }
 
     fn subject(&self) -> String {
@@ -153,12 +159,12 @@ impl<'a> Protection<'a> {
                 };
                 let is_closed = is_open || own.is_some_and(|own| !forwards(&own.service));
                 let (subject, kind) = (rule.subject(), exposed.route.key.kind);
-                let text = match &exposed.standing {
-                    _ if exposed.is_paused() => is_open.then(|| format!("{subject} is not protected, because the {kind} is paused or observed; remove that annotation")),
+                let notice = match &exposed.standing {
+                    _ if exposed.is_paused() => is_open.then(|| unprotected_warning(rule.scope(), format!("{subject} is not protected, because the {kind} is paused or observed; remove that annotation"))),
                     RouteState::Held(HoldReason::MissingFinalizer) => None,
-                    _ => (is_closed && forwards(&path.service)).then(|| format!("{subject} returns 503 until the other Warnings of the {kind} are resolved")),
+                    _ => (is_closed && forwards(&path.service)).then(|| warning(rule.scope(), format!("{subject} returns 503 until the other Warnings of the {kind} are resolved"))),
                 };
-                notices.extend(text.map(|text| (exposed.route.key.clone(), warning(text))));
+                notices.extend(notice.map(|notice| (exposed.route.key.clone(), notice)));
                 added.extend((is_open && !exposed.is_paused()).then_some(rule));
             }
             for (host, paths) in exposed.access.iter().flat_map(|access| &access.paths) {
@@ -216,7 +222,8 @@ impl<'a> Protection<'a> {
                     protected.member(),
                     public.member()
                 );
-                self.notices.extend([protected, public].map(|to| (to.clone(), warning(text.clone()))));
+                self.notices
+                    .extend([protected, public].map(|to| (to.clone(), warning(by.scope(), text.clone()))));
             }
         }
     }
@@ -281,7 +288,7 @@ pub(super) fn close_last(
         "the default backend returns 503, because {} protects it without a host; give that one a host",
         key.member()
     );
-    Some((winner.clone(), warning(text)))
+    Some((winner.clone(), warning(Scope::All, text)))
 }
 
 /// The rules for a host that a published Gateway gets only through its `wildcard`: the same, with these paths closed.
@@ -349,8 +356,10 @@ pub(super) fn close_in_place(list: &mut Assembled, all: &[Arc<Exposed>]) {
                     path.path.text,
                     exposed.route.key.member()
                 );
-                list.notices
-                    .extend([public, exposed.route.key.clone()].map(|to| (to, warning(text.clone()))));
+                list.notices.extend(
+                    [public, exposed.route.key.clone()]
+                        .map(|to| (to, warning(Scope::host(host), text.clone()))),
+                );
             }
         }
     }

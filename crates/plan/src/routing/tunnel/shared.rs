@@ -17,6 +17,7 @@ use super::attribution::OF_OTHER_CLUSTERS;
 use super::live::LiveRule;
 use super::order::SortKey;
 use super::rules::{Rule, Source};
+use crate::model::finding::Scope;
 use crate::registry::Cluster;
 use crate::routing::model::{Notice, Severity, UNAVAILABLE, forwards};
 
@@ -55,9 +56,10 @@ pub(crate) fn resolve(
             own.path.as_deref().unwrap_or("/"),
             own.host.as_deref().unwrap_or_default()
         );
+        let scope = Scope::host(own.host.as_deref().unwrap_or_default());
         Some(Override {
             rule,
-            notice: Some(Notice::OfSource(severity, Reason::Standby, format!("{subject} {text}"))),
+            notice: Some(Notice::of_source(severity, Reason::Standby, scope, format!("{subject} {text}"))),
         })
     };
     let Some(live) = live.filter(|live| forwards(live.service)) else {

@@ -157,7 +157,8 @@ pub(super) fn take(member: &mut Member, part: &Part, result: &mut Value) -> Opti
         let (stored, outcome) = (Stored::of(member), diff.to.as_str().unwrap_or_default());
         let note = format!("the {} secret was {outcome}; restart the Pods that read it", stored.name());
         let normal = stored != Stored::Outdated;
-        member.progress.secret.event = Some(Box::new(Event { normal, reason: Reason::SecretRotated, note }));
+        member.progress.secret.event =
+            Some(Box::new(Event { normal, reason: Reason::SecretRotated, note, finding: None }));
     } else {
         version = version.or(Some(1));
     }

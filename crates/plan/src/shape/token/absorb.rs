@@ -91,7 +91,7 @@ fn created(member: &mut Member, part: &Part, mut token: Value, now: Timestamp) -
         let note =
             format!("the Secret has a new token, and the {state} one {fate}; restart the Pods that read it");
         member.progress.secret.event =
-            Some(Box::new(Event { normal: true, reason: Reason::SecretRotated, note }));
+            Some(Box::new(Event { normal: true, reason: Reason::SecretRotated, note, finding: None }));
     }
     set_current(member, token, now);
     Some(OneTimeSecret { id, value, version: None, request: Some(secret::requested_rotation(member)) })

@@ -9,6 +9,7 @@ use kinds::names::gateway::DNS_PUBLISHER;
 use super::{Answers, Flow, ReconcileError, Records, UnitContext};
 use crate::RouteKey;
 use crate::dns::ZoneRecords;
+use crate::model::finding::Scope;
 use crate::model::listed;
 use crate::registry::{Registry, RegistryRequest};
 use crate::routing::dns::desired::DesiredHost;
@@ -129,7 +130,7 @@ impl Records {
                 Blocked::Unknown(why) => format!("another cluster may have kept this Gateway's hosts out of DNS: {why}"),
             };
             let text = format!("no DNS record is added for {}, because {why}", listed(hosts));
-            (gateway.clone(), Notice::OfSource(Severity::Advisory, Reason::RouteNotPublished, text))
+            (gateway.clone(), Notice::of_source(Severity::Advisory, Reason::RouteNotPublished, Scope::All, text))
         })
     }
 }

@@ -37,7 +37,7 @@ use crate::routing::index::last_sync::{LastRecordsSync, TunnelOwnership};
 use crate::routing::index::tunnels::ManagedTunnel;
 use crate::routing::index::view::RoutingView;
 use crate::routing::index::{Index, Removal, Routed, TunnelSource};
-use crate::routing::model::{ANY_ROUTE, Moment, Notice, RECORDS_OF_ZONE};
+use crate::routing::model::{ANY_ROUTE, Moment, Notice};
 use crate::routing::tunnel::handover::{LeavingHost, departures};
 use crate::{MemberId, NextCheck, Outcome, RouteKey};
 
@@ -119,8 +119,8 @@ impl Unit for Records {
             cx.effects.changes.extend(audit::changes(&state, &plans, &outcome));
         }
         if !matches!(outcome, Outcome::Done(_)) {
-            let error = seen.failed(&outcome, &format!("write {RECORDS_OF_ZONE} {}", self.facts.zone.name));
-            self.batches.failed(&outcome, error);
+            let error = seen.failed(&outcome, &format!("write records of zone {}", self.facts.zone.name));
+            self.batches.failed(&outcome, error.about_records_of(&self.facts.zone.name));
             return Ok(());
         }
         cx.effects.freed_zone = plans.iter().any(|plan| deletes(plan)).then(|| self.facts.zone.id.clone());
@@ -267,7 +267,7 @@ impl Records {
     /// Lists the records, and uses them as evidence for the tunnels whose ownership is open.
     fn read(&self, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<Vec<LiveRecord>> {
         let zone = &self.facts.zone;
-        let doing = format!("list the {RECORDS_OF_ZONE} {}", zone.name);
+        let doing = format!("list the records of zone {}", zone.name);
         let live = match seen.list(&self.source, Endpoint::Records(zone.id.clone()), &doing) {
             // A token may see more zones than it can edit. Nothing is planned in this one, so nothing is written.
             Err(NextStep::Done(Err(error)))
@@ -275,6 +275,7 @@ impl Records {
             {
                 Vec::new()
             }
+            Err(NextStep::Done(Err(error))) => return Err(error.about_records_of(&zone.name).into()),
             listed => parse_records(listed?, cx.resources),
         };
         let written = &mut self.last(cx.index).written;
@@ -340,7 +341,7 @@ impl Records {
         cx.effects.warnings.extend(orphans.difference(&reported).map(|name| {
             format!("CNAME {name} points at the tunnel, but no {ANY_ROUTE} names it; it is kept because it has no ownership TXT record, so delete it in Cloudflare if it is unused")
         }));
-        self.last(cx.index).synced.planned(&plans, &self.desired);
+        self.last(cx.index).synced.planned(&plans, &self.desired, live);
         // Keep the ownership TXT record while the tunnel is unchecked. Without it, a CNAME to a deleted tunnel could
         // never be proven to be kflare's again.
         let unchecked = live.iter().filter(|record| record.tunnel().is_some_and(|id| unknown.contains(&id)));

@@ -8,13 +8,12 @@ use jiff::Timestamp;
 use kinds::Reason;
 use kinds::names::ADOPTION_POLICY;
 
-use crate::dns::{Standby, host_object};
+use crate::dns::{Served, Standby, host_object};
 use crate::registry::{Cluster, Registry, Relation};
 use crate::routing::dns::desired::{DesiredHost, TunnelName};
 use crate::routing::dns::failover::{Connection, HostRules, Move, Site, lack, reason_to_move};
 use crate::routing::dns::{LiveRecords, Placement, ZoneScope};
 use crate::routing::index::TunnelSource;
-use crate::routing::model::events::SERVED_BY;
 use crate::routing::model::{NOT_FOUND, forwards};
 use crate::routing::reconcile::step::Flow;
 use crate::routing::reconcile::{Answers, Endpoint, peer_tunnels};
@@ -128,14 +127,14 @@ impl<'a> Placer<'a> {
                     peer.name,
                     why.cause()
                 );
-                self.result.moves.insert(host.to_owned(), Standby { reason: Reason::HostMoved, text });
+                self.result.moves.insert(host.to_owned(), Standby::new(Reason::HostMoved, text));
                 let state = self.as_standby(&served_by(peer, &theirs), &standby, &serving);
                 self.result.hosts.insert(host.to_owned(), Placement::Give(theirs, state));
                 self.result.standbys.remove(host);
                 return Ok(());
             }
             let state = readiness(
-                &format!("{SERVED_BY} this cluster; its standby, cluster {},", peer.name),
+                &format!("is served by this cluster; its standby, cluster {},", peer.name),
                 &serving,
                 &standby,
             );
@@ -204,17 +203,24 @@ impl<'a> Placer<'a> {
 
     fn take(&mut self, host: &str, why: Move) {
         let text = format!("has moved to this cluster's tunnel, because {}", why.cause());
-        self.result.moves.insert(host.to_owned(), Standby { reason: Reason::HostMoved, text });
+        self.result.moves.insert(host.to_owned(), Standby::new(Reason::HostMoved, text));
         self.result.hosts.insert(host.to_owned(), Placement::Take);
     }
 
     fn as_standby(&self, served_by: &str, serving: &Site, standby: &Site) -> Standby {
         let is_down = if serving.connection < Connection::Up { ", which is down" } else { "" };
         let mut state = readiness(
-            &format!("{SERVED_BY} {served_by}{is_down}; this cluster, its standby,"),
+            &format!("is served by {served_by}{is_down}; this cluster, its standby,"),
             serving,
             standby,
         );
+        state.served = if serving.connection < Connection::Up {
+            Served::Nowhere(Reason::TunnelDown)
+        } else if serving.rules.served.is_empty() || !serving.rules.failing.is_empty() {
+            Served::Nowhere(Reason::BackendUnavailable)
+        } else {
+            Served::Elsewhere
+        };
         if serving.adopts && standby.adopts && serving.priority == standby.priority {
             state.text += &format!(
                 "; both routes have annotation {ADOPTION_POLICY}, so remove it there to move the host"
@@ -316,10 +322,9 @@ fn served_by(peer: &Cluster, tunnel: &TunnelName) -> String {
 
 fn readiness(subject: &str, serving: &Site, standby: &Site) -> Standby {
     match lack(serving, standby) {
-        None => Standby { reason: Reason::StandbyReady, text: format!("{subject} is ready") },
-        Some(lack) => Standby {
-            reason: Reason::StandbyNotReady,
-            text: format!("{subject} is not ready, because {lack}"),
-        },
+        None => Standby::new(Reason::StandbyReady, format!("{subject} is ready")),
+        Some(lack) => {
+            Standby::new(Reason::StandbyNotReady, format!("{subject} is not ready, because {lack}"))
+        }
     }
 }

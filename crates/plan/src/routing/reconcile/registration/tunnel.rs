@@ -9,6 +9,7 @@ use serde_json::Value;
 use super::entries;
 use crate::NextCheck;
 use crate::limits::POLL_INTERVAL_MAX;
+use crate::model::finding::Scope;
 use crate::registry::{Cluster, Entry, Expiry, Query, Registry, RegistryRequest, Situation};
 use crate::routing::index::TunnelSource;
 use crate::routing::index::last_sync::TunnelOwnership;
@@ -111,7 +112,7 @@ impl<'a> TunnelRegistry<'a> {
             "cannot configure the tunnel: with a {CONFIGURATION_KIND}, {}",
             writer.writes("its rules")
         );
-        let notice = Notice::OfSource(Severity::Blocking, Reason::Standby, text);
+        let notice = Notice::of_source(Severity::Blocking, Reason::Standby, Scope::All, text);
         cx.index.set_ownership(&self.source, TunnelOwnership::No(notice), cx.wakes);
         end(NextCheck::After(POLL_INTERVAL_MAX, Class::Drift))
     }

@@ -9,6 +9,7 @@ use kinds::names::KEPT_HOSTS;
 
 use super::Rules;
 use crate::limits::{KEPT_HOSTS_NOTED_MAX, NAMES_SHOWN, READS_MAY_LAG};
+use crate::model::finding::Scope;
 use crate::routing::index::LeftRules;
 use crate::routing::index::last_sync::{KeptBecause, Leaving, SharedRules};
 use crate::routing::model::{Notice, RouteState, Severity, forwards};
@@ -100,7 +101,7 @@ impl Rules {
             let text = format!("the tunnel still serves {urls}, which no route here asks for: {why}");
             notices.push((
                 exposed.route.key.clone(),
-                Notice::OfSource(Severity::Advisory, Reason::ObjectKept, text),
+                Notice::of_source(Severity::Advisory, Reason::ObjectKept, Scope::All, text),
             ));
         }
         notices

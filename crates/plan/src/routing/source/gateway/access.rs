@@ -14,6 +14,7 @@ use super::attach::{Listener, attachments};
 use super::objects::{GATEWAY_CLASS, text};
 use super::{ROUTES, publish, rules};
 use crate::dns::host::covering;
+use crate::model::finding::Scope;
 use crate::routing::model::access::{Access, Requirement, warning};
 use crate::routing::model::exposure::{Exposed, Exposure, RouteIdentity};
 use crate::routing::model::path::{Path, PathKind, covers};
@@ -140,9 +141,10 @@ pub(super) fn protect_published(
         let parts = split(&whole, &closed, &served, &exposed.claimant(host).key.namespace);
         exposed.exposures.extend(parts);
         for (route, text) in warnings.into_iter().filter(|_| !exposed.is_paused()) {
-            access
-                .notices
-                .extend([&route.identity, &exposed.route].map(|to| (to.key.clone(), warning(text.clone()))));
+            access.notices.extend(
+                [&route.identity, &exposed.route]
+                    .map(|to| (to.key.clone(), warning(Scope::host(host), text.clone()))),
+            );
         }
     }
     exposed.access = Some(Box::new(access));

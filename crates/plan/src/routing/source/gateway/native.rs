@@ -17,6 +17,7 @@ use super::objects::{GATEWAY, HTTP_ROUTE};
 use super::rules::{self, Rule, RulePath};
 use super::{GATEWAYS, ROUTES, access, grant};
 use crate::dns::host::covers;
+use crate::model::finding::Scope;
 use crate::routing::model::notice::Severity::{Advisory, Blocking};
 use crate::routing::model::sources::key::forms;
 use crate::routing::model::{
@@ -174,7 +175,7 @@ fn hosts(
         let text = format!(
             "host {host:?} is not served, because a listener with a more specific hostname gets its requests; attach the route to that listener"
         );
-        exposed.notice(Blocking, Reason::RuleSkipped, text);
+        exposed.notice_about(Scope::host(&host), Blocking, Reason::RuleSkipped, text);
     }
     hosts
 }

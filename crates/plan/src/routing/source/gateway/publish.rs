@@ -18,6 +18,7 @@ use super::publishers::PublishedHosts;
 use super::{GATEWAYS, ROUTES, access, filter, native, opt_out, rules};
 use crate::dns::host;
 use crate::dns::host::{covering, covers};
+use crate::model::finding::Scope;
 use crate::routing::model::key::DISABLE_DNS_MANAGEMENT;
 use crate::routing::model::notice::Severity::{Advisory, Blocking};
 use crate::routing::model::{
@@ -156,11 +157,13 @@ fn listeners<'g>(
             ),
             OptOut::Own => String::new(),
         };
+        let scope = Scope::host(&host);
         if route.namespace == *holder {
             exposed.without_dns.entry(host).and_modify(|other| *other = how.max(*other)).or_insert(how);
         }
         if !effect.is_empty() {
-            exposed.notice(
+            exposed.notice_about(
+                scope,
                 Advisory,
                 Reason::RouteNotPublished,
                 format!("annotation {key} of HTTPRoute {route} {effect}"),
@@ -343,7 +346,7 @@ pub(super) fn left_out(gateway: &Resource, Inputs { topology, children, .. }: &I
     all.map(notice)
         .chain(grpc_routes.iter().map(of_grpc))
         .chain(unmatched)
-        .map(|text| Notice::OfSource(Advisory, Reason::RouteNotPublished, text))
+        .map(|text| Notice::of_source(Advisory, Reason::RouteNotPublished, Scope::All, text))
         .collect()
 }
 
@@ -364,7 +367,7 @@ pub(super) fn leaks(gateway: &Resource, Inputs { topology, children, .. }: &Inpu
                 "HTTPRoute {} is public at host {host:?} although the Gateway's filter excludes it, because another route publishes that host; give it a host of its own",
                 route.key()
             );
-            notices.push(Notice::OfSource(Advisory, Reason::SharedAddress, text));
+            notices.push(Notice::of_source(Advisory, Reason::SharedAddress, Scope::host(&host), text));
         }
     }
     for other in topology
@@ -387,7 +390,7 @@ pub(super) fn leaks(gateway: &Resource, Inputs { topology, children, .. }: &Inpu
                     route.key(),
                     other.key()
                 );
-                notices.push(Notice::OfSource(Advisory, Reason::SharedAddress, text));
+                notices.push(Notice::of_source(Advisory, Reason::SharedAddress, Scope::host(host), text));
             }
         }
     }

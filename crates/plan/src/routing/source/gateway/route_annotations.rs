@@ -7,6 +7,7 @@ use kinds::names::{self, gateway};
 use kinds::{Reason, Resource};
 
 use super::{filter, publish};
+use crate::model::finding::Scope;
 use crate::model::listed;
 use crate::routing::model::notice::Severity::Advisory;
 use crate::routing::model::{Notice, key as keys, protection};
@@ -49,7 +50,7 @@ pub(super) fn without_effect(gateway: &Resource, inputs: &Inputs<'_>) -> Vec<Not
         }
     }
     let notice = |((text, reason), routes): ((String, Reason), Vec<String>)| {
-        Notice::OfSource(Advisory, reason, format!("HTTPRoute {}: {text}", listed(&routes)))
+        Notice::of_source(Advisory, reason, Scope::All, format!("HTTPRoute {}: {text}", listed(&routes)))
     };
     routes_by_warning.into_iter().map(notice).collect()
 }

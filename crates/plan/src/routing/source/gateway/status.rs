@@ -12,6 +12,7 @@ use super::class::{self, Mode};
 use super::conditions::{Conditions, Problem};
 use super::objects::{GATEWAY, HTTP_ROUTE};
 use super::{GATEWAYS, ROUTES, grant, native, publish, route_annotations, rules};
+use crate::model::finding::Scope;
 use crate::routing::model::notice::Severity::{Advisory, Blocking};
 use crate::routing::model::{Notice, is_frozen};
 use crate::routing::source::interface::{Progress, Report, Results};
@@ -30,7 +31,7 @@ const FEATURES: [&str; 6] = [
 const SECRET: &str = "Secret";
 
 fn warning(Problem(_, message): &Problem) -> Notice {
-    Notice::OfSource(Blocking, Reason::NotAccepted, message.clone())
+    Notice::of_source(Blocking, Reason::NotAccepted, Scope::All, message.clone())
 }
 
 pub(super) fn of_class(class: &Resource, results: &Results<'_>) -> Report {
@@ -98,7 +99,7 @@ pub(super) fn of_gateway(gateway: &Resource, results: &Results<'_>) -> Report {
     });
     own.notices.extend(held.iter().map(|route| {
         let text = format!("the deletion waits because HTTPRoute {} is paused, observed or has an invalid deletion policy, and its hosts stay public; correct its annotations, or take its namespace out of allowedRoutes", route.key());
-Notice::OfSource(Blocking, Reason::DeletionBlocked, text)
+Notice::of_source(Blocking, Reason::DeletionBlocked, Scope::All, text)
     }));
     let needs_finalizer = !gateway.is_deleting() || own.is_held() || held.is_some();
     let status = native_status(gateway, results, &mut own.notices);

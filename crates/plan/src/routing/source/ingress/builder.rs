@@ -11,6 +11,7 @@ use super::objects::{Backend, PathEntry, Rule, Spec};
 use super::paths::{self, PathError, PathNote, Syntax};
 use super::{SOURCE, foreign, status};
 use crate::dns::host;
+use crate::model::finding::Scope;
 use crate::routing::model::notice::Severity::{Advisory, Blocking, Normal};
 use crate::routing::model::{
     DefaultBackend, Exposed, Exposure, ExposureContext, ExternalTargets, HoldReason, Matching, Notice,
@@ -69,7 +70,7 @@ impl<'a> ExposureBuilder<'a> {
                 "requests return 503, because kflare cannot enforce annotation {key}; set annotation {ACCESS} to the name of \
                  an AccessApplication, or {PUBLIC} to \"true\" if anyone may reach the Service"
             );
-            self.exposed.withheld.push((None, Some(warning(text))));
+            self.exposed.withheld.push((None, Some(warning(Scope::All, text))));
         }
         if let Some(why) = self.unknown {
             self.exposed.outside = ExternalTargets::Unknown;
@@ -85,7 +86,8 @@ impl<'a> ExposureBuilder<'a> {
         let (written, host) = (&rule.host, host::read(&rule.host));
         if host.is_none() && !rule.host.is_empty() {
             let why = "the host must be a DNS name, optionally prefixed with \"*.\"";
-            self.exposed.notice(
+            self.exposed.notice_about(
+                Scope::host(written),
                 Blocking,
                 Reason::RuleSkipped,
                 format!("the rule for host {written:?} is skipped: {why}"),
@@ -97,7 +99,8 @@ impl<'a> ExposureBuilder<'a> {
             let has_paths = |other: &Rule| other.http.as_ref().is_some_and(|http| !http.paths.is_empty());
             if !self.spec.rules.iter().any(|other| other.host == rule.host && has_paths(other)) {
                 let text = "has no paths and is skipped; add http.paths or spec.defaultBackend";
-                self.exposed.notice(
+                self.exposed.notice_about(
+                    Scope::host(written),
                     Blocking,
                     Reason::RuleSkipped,
                     format!("the rule for host {written:?} {text}"),
@@ -129,17 +132,23 @@ impl<'a> ExposureBuilder<'a> {
                         "{text}; until it is corrected, requests below {start:?} return 503 unless a longer path matches"
                     );
                 }
-                self.exposed.notice(Blocking, Reason::PathRefused, text);
+                self.exposed.notice_about(Scope::host(written_host), Blocking, Reason::PathRefused, text);
                 PathOutcome::Refused(why.to_string())
             }
             Ok((path, note)) => {
                 if let Some(note) = note {
                     let severity = if note == PathNote::StarDropped { Normal } else { Blocking };
-                    self.exposed.notice(severity, Reason::PathNoted, format!("{subject} {note}"));
+                    self.exposed.notice_about(
+                        Scope::host(written_host),
+                        severity,
+                        Reason::PathNoted,
+                        format!("{subject} {note}"),
+                    );
                 }
                 let outcome = self.backend(&entry.backend);
                 if let PathOutcome::Unavailable(why) = &outcome {
-                    self.exposed.notice(
+                    self.exposed.notice_about(
+                        Scope::host(written_host),
                         Blocking,
                         Reason::BackendUnavailable,
                         format!("{subject} returns 503: {why}"),
@@ -208,8 +217,10 @@ impl<'a> ExposureBuilder<'a> {
             is_used
         };
         if let (PathOutcome::Unavailable(why), true) = (outcome, is_used) {
-            for text in self.exposed.about_hosts(format!("the default backend returns 503: {why}"), &hosts) {
-                self.exposed.notice(Blocking, Reason::BackendUnavailable, text);
+            for (scope, text) in
+                self.exposed.about_hosts(format!("the default backend returns 503: {why}"), &hosts)
+            {
+                self.exposed.notice_about(scope, Blocking, Reason::BackendUnavailable, text);
             }
         }
     }
