@@ -5,7 +5,8 @@ use std::borrow::Cow;
 use kinds::{Reason, names};
 use serde_json::Value;
 
-use crate::model::{Event, FieldDiff, Member, Snapshot, context, followed, policy, private_network};
+use crate::model::finding::Remark;
+use crate::model::{Event, FieldDiff, Hold, Member, Snapshot, context, followed, policy, private_network};
 use crate::ownership::{registration, stored_form};
 use crate::shape;
 
@@ -28,6 +29,28 @@ pub(crate) fn of(snapshot: &Snapshot, member: &Member, stored: &[FieldDiff]) -> 
         shared_record(member),
     ];
     all.into_iter().flatten().reduce(|one, other| format!("{one}; {other}"))
+}
+
+/// Returns what the warnings of a member that is in sync mean.
+pub(crate) fn of_warnings(member: &Member) -> Remark {
+    if waits_for(member).as_deref() == Some(names::ZONE_IS_PAUSED) {
+        Remark::ZonePaused
+    } else if registration::is_unwritable(member) {
+        Remark::RegistryUnwritable
+    } else {
+        Remark::Advice
+    }
+}
+
+/// Returns what a hold means, if its reason does not say that.
+pub(crate) fn of_hold(member: &Member, hold: &Hold) -> Option<Remark> {
+    let is_conflict =
+        [Reason::AlreadyExists, member.kind.identity.conflict].contains(&member.kind.reported(hold.reason));
+    if hold.is_rate_limited {
+        Some(Remark::RateLimited)
+    } else {
+        (is_conflict && hold.is_collision).then_some(Remark::Collision)
+    }
 }
 
 /// Returns what a person must do before the member's object works.

@@ -17,15 +17,17 @@ use serde_json::{Value, json};
 use crate::decide::lifecycle::step;
 use crate::decide::stage::steps;
 use crate::decide::{account, held_deletion};
+use crate::model::conditions::{finding_condition, set_condition, set_conditions, transition_time};
+use crate::model::finding::{self, Remark};
 use crate::model::{
     CreateIntent, Deletion, End, Event, Hold, Member, MemberId, MemberStep, Observed, Snapshot, Step,
-    at_seconds, followed, gitops, lag, next_poll_delay, policy, secret_content, shortened,
+    followed, gitops, lag, next_poll_delay, policy, secret_content, shortened,
 };
 use crate::ownership::synced::{SYNCED_HASH, synced_hash, was_in_sync};
 use crate::ownership::{claim, issued_secret, protection, registration, stored_form, successor};
 use crate::{limits, remarks, shape};
 
-/// Separates the message of a Ready resource from its warnings. A status field would not survive the released CRDs.
+/// Separates the message of a Ready resource from its warnings.
 const BEFORE_WARNING: &str = "; ";
 
 /// The result of a reconcile for one member.
@@ -176,7 +178,7 @@ fn final_report(snapshot: &Snapshot, member: &Member, hold: Option<Hold>, now: T
     let remark = hold.is_none().then(|| remarks::of(snapshot, member, &stored)).flatten().map(hide);
     let unreported = hold.filter(|hold| stays_ready(member, hold));
     let (reason, event) = match unreported {
-        Some(hold) => (hold.reason, record_wait(member, hold, &mut status)),
+        Some(hold) => (hold.reason, record_wait(member, hold, &mut status, now)),
         None => {
             record_conditions(member, hold, (remark.as_deref(), snapshot.deletion_default), &mut status, now)
         }
@@ -239,13 +241,17 @@ fn stays_ready(member: &Member, hold: &Hold) -> bool {
 }
 
 /// Says in the message of a condition that stays `True` that a change waits for the rate limit. Returns an Event if that is new.
-fn record_wait(member: &Member, hold: &Hold, status: &mut Value) -> Option<Event> {
+fn record_wait(member: &Member, hold: &Hold, status: &mut Value, now: Timestamp) -> Option<Event> {
     if member.class == Class::Drift || hold.retry_after.is_none_or(|it| it <= limits::SILENT_WAIT_MAX) {
         return None;
     }
     let message = one_line(&format!("changes wait{BEFORE_WARNING}{}", hold.message), limits::NOTE_BYTES_MAX);
-    let ready = status["conditions"].as_array_mut()?.iter_mut().find(|it| it["type"] == names::READY)?;
+    let conditions = status["conditions"].as_array_mut()?;
+    let ready = conditions.iter_mut().find(|condition| condition["type"] == names::READY)?;
     let is_new = std::mem::replace(&mut ready["message"], json!(message)) != message;
+    let remark = remarks::of_hold(member, hold).unwrap_or(Remark::Advice);
+    let finding = finding_condition(&member.object, remark, &hold.message, now);
+    set_condition(conditions, names::FINDING_CONDITION, Some(finding));
     is_new.then(|| Event::warning(hold.reason, &message))
 }
 
@@ -290,9 +296,11 @@ fn record_conditions(
             gitops::advise(&old.metadata, member.kind.reported(hold.reason), hold.message.clone()),
         ),
     };
+    let mut warnings = Vec::from_iter(remark.map(str::to_owned));
     for note in policy::attempts(member).map(|attempt| attempt.to_string()) {
         if !message.contains(&note) {
             message = format!("{message}{BEFORE_WARNING}{note}");
+            warnings.push(note);
         }
     }
     let last_observed = old.observed_generation().unwrap_or_default().max(0);
@@ -310,11 +318,8 @@ fn record_conditions(
             "lastTransitionTime": transition_time(old, name, state, now),
         })
     };
-    set_conditions(
-        status,
-        condition(names::READY, ready),
-        other_conditions(member, hold, now, |name| condition(name, "True")),
-    );
+    let others = other_conditions(member, hold, &warnings, now, |name| condition(name, "True"));
+    set_conditions(status, condition(names::READY, ready), others);
     let old_message = old.condition().and_then(|old| old["message"].as_str());
     let is_new_remark = remark
         .zip(old_message)
@@ -335,9 +340,10 @@ fn record_conditions(
 fn other_conditions(
     member: &Member,
     hold: Option<&Hold>,
+    warnings: &[String],
     now: Timestamp,
     like_ready: impl Fn(&str) -> Value,
-) -> [(&'static str, Option<Value>); 6] {
+) -> [(&'static str, Option<Value>); 7] {
     let is_stalled = hold.is_some_and(|hold| hold.reason.stalls() && !hold.may_clear);
     let awaits_prune =
         hold.is_some_and(|hold| hold.may_clear) && gitops::may_await_prune(&member.object, now);
@@ -356,6 +362,12 @@ fn other_conditions(
             "another cluster has the same owner ID; run `kflare clusters` to list them".into();
         condition
     });
+    let finding = match hold {
+        Some(hold) => remarks::of_hold(member, hold).map(|remark| (remark, hold.message.clone())),
+        None if warnings.is_empty() => None,
+        None => Some((remarks::of_warnings(member), warnings.join(BEFORE_WARNING))),
+    };
+    let finding = finding.map(|(remark, message)| finding_condition(&member.object, remark, &message, now));
     let when = |applies: bool, name| (name, applies.then(|| like_ready(name)));
     [
         when(is_stalled, names::STALLED),
@@ -364,6 +376,7 @@ fn other_conditions(
         when(hold.is_some_and(|hold| hold.awaits_peer), names::AWAITING_PEER),
         (names::RECORD_SHARED, shared),
         (names::HAS_PEERS, peers),
+        (names::FINDING_CONDITION, finding),
     ]
 }
 
@@ -387,8 +400,8 @@ fn synced(member: &Member, remark: Option<&str>, deletion: Deletion) -> String {
 #[must_use]
 pub fn warning(resource: &Resource) -> Option<&str> {
     let is_synced = resource.ready() == Some("True") && !resource.has_reason(Reason::Paused);
-    let message = resource.condition().filter(|_| is_synced)?["message"].as_str()?;
-    Some(message.split_once(BEFORE_WARNING)?.1)
+    let (_, message) = finding::of_resource(resource)?;
+    is_synced.then_some(message)
 }
 
 fn next(member: &Member, hold: Option<&Hold>, now: Timestamp) -> NextCheck {
@@ -432,31 +445,4 @@ fn next(member: &Member, hold: Option<&Hold>, now: Timestamp) -> NextCheck {
         (Retry::Rejected, None) => NextCheck::Resync,
         (Retry::Fault, after) => NextCheck::Fault(after),
     }
-}
-
-/// Returns the time since which a condition has had this state.
-fn transition_time(old: &Resource, name: &str, state: &str, now: Timestamp) -> Value {
-    let mut conditions = as_items(&old.status["conditions"]).iter();
-    let same = conditions.find(|condition| condition["type"] == name && condition["status"] == state);
-    same.and_then(|same| same.get("lastTransitionTime").cloned()).unwrap_or_else(|| json!(at_seconds(now)))
-}
-
-/// Sets `Ready`, and sets or removes kflare's other conditions. Those of other writers are left unchanged.
-fn set_conditions(status: &mut Value, ready: Value, others: [(&str, Option<Value>); 6]) {
-    let mut list = match status["conditions"].take() {
-        Value::Array(list) => list,
-        _ => Vec::new(),
-    };
-    match list.iter_mut().find(|other| other["type"] == names::READY) {
-        Some(old) => *old = ready,
-        None => list.insert(0, ready),
-    }
-    for (name, condition) in others {
-        match (list.iter().position(|other| other["type"] == name), condition) {
-            (Some(old), Some(condition)) => list[old] = condition,
-            (Some(old), None) => drop(list.remove(old)),
-            (None, condition) => list.extend(condition),
-        }
-    }
-    status["conditions"] = Value::Array(list);
 }

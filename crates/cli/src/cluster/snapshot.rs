@@ -27,7 +27,7 @@ use super::gateways::Gateways;
 use super::installation::Installation;
 use super::list::{self, list};
 use super::sources::Used;
-use super::{ClusterError, timed_request};
+use super::{ClusterError, legacy, timed_request};
 use crate::flags::controllers::Controller;
 
 pub(crate) const DEPLOYMENT: &str = "Deployment";
@@ -100,6 +100,7 @@ impl Snapshot {
             let found = list::resources(client, server, kind, watched).await;
             missing.extend(matches!(found, Ok(None)).then_some(kind));
             for resource in noted(&mut unread, kind.name, found)?.into_iter().flatten().map(Resource::from) {
+                let resource = legacy::with_finding(kind, resource);
                 match scope.includes(kind, &resource) {
                     true => drop(objects.insert((kind.name, resource.key()), resource)),
                     false => excluded.push((kind, resource)),

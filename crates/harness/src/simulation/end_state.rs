@@ -184,8 +184,10 @@ fn resource(object: &Value) -> String {
         let message = without_ids(&text("message"));
         format!("{}={} {}: {message}", text("type"), text("status"), text("reason"))
     };
-    let conditions: Vec<String> =
+    let mut conditions: Vec<String> =
         object["status"]["conditions"].as_array().into_iter().flatten().map(condition).collect();
+    // Their order is that in which they first applied, which a crash can change.
+    conditions.sort();
     let annotations = metadata["annotations"].as_object().into_iter().flatten();
     // The creating annotation may outlive a rejected create if an earlier process wrote it, because the current process
     // cannot know the outcome of that process's attempts. An expired annotation has no effect, so it is ignored here.

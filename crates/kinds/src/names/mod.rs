@@ -122,7 +122,7 @@ pub const ACCESS: &str = "kflare.dev/access";
 pub const PUBLIC: &str = "kflare.dev/public";
 /// Class annotation. If `true`, a route that no AccessApplication protects returns 503.
 pub const REQUIRE_ACCESS: &str = "kflare.dev/require-access";
-/// The part of a Zone's Ready message by which `kflare status` knows that Cloudflare proxies nothing.
+/// What a Zone waits for while Cloudflare proxies nothing of it.
 pub const ZONE_IS_PAUSED: &str =
     "the zone is paused, so requests skip Access, rules and tunnels: resume it in Cloudflare";
 /// Ingress annotation with the path, in the cloudflared container, of the CA certificates for an https origin.
@@ -157,6 +157,8 @@ pub const AWAITING_CONNECTOR: &str = "AwaitingConnector";
 pub const AWAITING_PEER: &str = "AwaitingPeer";
 /// The condition type of a CloudflareAccount whose ownership registry lists another living cluster of this owner.
 pub const HAS_PEERS: &str = "HasPeers";
+/// The condition type whose reason says what a resource's Ready message means, beyond the reason of Ready.
+pub const FINDING_CONDITION: &str = "Finding";
 /// The condition type of a DNSRecord whose record external-dns regards as its own.
 pub const RECORD_SHARED: &str = "RecordShared";
 /// Default name of the leader election Lease.

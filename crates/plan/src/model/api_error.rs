@@ -223,11 +223,12 @@ fn from_error(member: &Member, error: &ApiError, tried: &FailedCall<'_>) -> Hold
         };
         let advice = advice.map_or_else(String::new, |advice| format!("; {advice}"));
         let message = format!("cannot {}{advice}: {}", tried.doing, error.text());
-        return Hold { retry_after: rule.recheck, ..Hold::new(rule.reason, message) };
+        return Hold { retry_after: rule.recheck, is_collision: true, ..Hold::new(rule.reason, message) };
     }
     let class = error.class();
     let message = message(member, error, tried);
-    let hold = Hold::new(Reason::TerminalError, message);
+    let hold =
+        Hold { is_rate_limited: error.blocked_until.is_some(), ..Hold::new(Reason::TerminalError, message) };
     match class {
         _ if is_transient(member, error) => Hold { reason: Reason::APIError, ..hold },
         Class::Unauthorized | Class::Forbidden => {
@@ -235,7 +236,7 @@ fn from_error(member: &Member, error: &ApiError, tried: &FailedCall<'_>) -> Hold
         }
         Class::RateLimited => Hold { reason: Reason::RateLimited, retry_after: error.retry_after, ..hold },
         Class::Transient => Hold { reason: Reason::APIError, retry_after: error.retry_after, ..hold },
-        Class::AlreadyExists => Hold { reason: Reason::AlreadyExists, ..hold },
+        Class::AlreadyExists => Hold { reason: Reason::AlreadyExists, is_collision: true, ..hold },
         Class::NotFound | Class::Invalid => hold,
     }
 }

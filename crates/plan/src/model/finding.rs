@@ -1,7 +1,9 @@
-//! Defines [`Finding`], the typed meaning of a Warning, so that no verdict depends on the text of a message.
+//! Defines [`Finding`], the typed meaning of a Warning, and [`Remark`], that of a resource's message, so that no verdict
+//! depends on a text.
 
-use kinds::Reason;
 use kinds::hooks::domain_name::is_below;
+use kinds::json::as_text;
+use kinds::{Reason, Resource, names};
 use serde::{Deserialize, Serialize};
 
 use crate::limits::FINDING_HOSTS_MAX;
@@ -190,6 +192,52 @@ impl Finding {
     pub fn from_annotation(value: &str) -> Option<Self> {
         serde_json::from_str(value).ok()
     }
+}
+
+/// What the Ready message of one of kflare's resources means. It is the reason of its condition `Finding`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Remark {
+    /// The resource is Ready with a warning.
+    Advice,
+    /// It is Ready, but its zone is paused in Cloudflare.
+    ZonePaused,
+    /// It waits for Cloudflare's rate limit, whether it is Ready or not.
+    RateLimited,
+    /// A different object is in the way of its own, such as an address record of a CNAME.
+    Collision,
+    /// It is Ready, but this cluster cannot write the ownership registry of its account.
+    RegistryUnwritable,
+}
+
+impl Remark {
+    const ALL: [Self; 5] =
+        [Self::Advice, Self::ZonePaused, Self::RateLimited, Self::Collision, Self::RegistryUnwritable];
+
+    /// The reason of the condition.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Advice => "Advice",
+            Self::ZonePaused => "ZonePaused",
+            Self::RateLimited => "RateLimited",
+            Self::Collision => "Collision",
+            Self::RegistryUnwritable => "RegistryUnwritable",
+        }
+    }
+}
+
+/// Reads the condition `Finding`. Its message is only for output. A reason of a later release counts as advice.
+#[must_use]
+pub fn of_resource(resource: &Resource) -> Option<(Remark, &str)> {
+    let condition = resource.condition_of(names::FINDING_CONDITION)?;
+    let remark = Remark::ALL.into_iter().find(|remark| condition["reason"] == remark.name());
+    Some((remark.unwrap_or(Remark::Advice), as_text(&condition["message"])))
+}
+
+/// Whether the condition `Finding` has this reason.
+#[must_use]
+pub fn has_remark(resource: &Resource, remark: Remark) -> bool {
+    of_resource(resource).is_some_and(|(found, _)| found == remark)
 }
 
 mod reason_name {

@@ -29,6 +29,10 @@ pub struct Hold {
     pub awaits_connector: bool,
     /// Whether the resource gives a peer time to create and register its object.
     pub awaits_peer: bool,
+    /// Whether Cloudflare's rate limit blocks the token until a known time.
+    pub is_rate_limited: bool,
+    /// Whether a conflict is with a different object, rather than with the one that the resource asks for.
+    pub is_collision: bool,
 }
 
 impl Hold {
@@ -43,6 +47,8 @@ impl Hold {
             may_clear: false,
             awaits_connector: false,
             awaits_peer: false,
+            is_rate_limited: false,
+            is_collision: false,
         }
     }
 

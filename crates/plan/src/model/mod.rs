@@ -7,6 +7,7 @@ pub(crate) mod api_error;
 pub(crate) mod applied_list;
 pub mod awaited;
 pub(crate) mod batch;
+pub(crate) mod conditions;
 pub mod context;
 pub mod create_intent;
 pub mod desired;

@@ -3,11 +3,10 @@
 //! The metrics and the commands all ask here. The commands know only what the cluster stores, so a verdict depends on nothing
 //! but a condition or an Event, and on whether the host has been served before.
 
-use cf_api::error::RATE_LIMITED_UNTIL;
 use kinds::json::as_text;
 use kinds::{Kind, Reason, Resource};
 
-use super::finding::{Finding, Impact};
+use super::finding::{Finding, Impact, Remark, has_remark};
 use super::policy::is_paused;
 use super::unit::MemberId;
 
@@ -94,14 +93,14 @@ fn message(resource: &Resource) -> &str {
 /// Returns the message of a resource that waits for the rate limit. Its reason depends on the kind, and on whether it was Ready.
 #[must_use]
 pub fn rate_limit_of(resource: &Resource) -> Option<&str> {
-    Some(message(resource)).filter(|it| it.contains(RATE_LIMITED_UNTIL))
+    has_remark(resource, Remark::RateLimited).then(|| message(resource))
 }
 
 /// Whether the object that a resource asks for exists, but is another resource's or was made by hand.
 fn is_duplicate(kind: &Kind, resource: &Resource) -> bool {
     // A create that Cloudflare has refused collides with a different object, such as an address with a CNAME.
     (resource.has_reason(Reason::AlreadyExists) || resource.has_reason(kind.identity.conflict))
-        && !message(resource).starts_with("cannot ")
+        && !has_remark(resource, Remark::Collision)
 }
 
 /// Whether a resource has had an object in Cloudflare. A DNSPublisher has none, but counts the hosts that it has written.

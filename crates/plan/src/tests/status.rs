@@ -36,7 +36,20 @@ fn only_a_ready_resource_with_a_remark_has_a_warning() {
         let resource = serde_json::from_value(world.objects[0].clone()).unwrap();
         let warning = crate::report::warning(&resource);
         assert_eq!(warning.map(|it| it.starts_with("spec.name")), warns.then_some(true), "{warning:?}");
+        assert_eq!(condition_types(&world).contains(&&json!("Finding")), warns);
     }
+}
+
+#[test]
+fn a_finding_is_written_once_and_removed_with_its_cause() {
+    let mut world = world("192.0.2.1");
+    world.objects[0]["spec"]["name"] = json!("app.example.org");
+    assert!(reconcile(&mut world));
+    assert!(!reconcile(&mut world));
+    assert_eq!(world.objects[0]["status"]["conditions"][1]["reason"], "Advice");
+    world.objects[0]["metadata"]["annotations"][kinds::names::PAUSED] = json!("true");
+    assert!(reconcile(&mut world));
+    assert_eq!(condition_types(&world), ["Ready"]);
 }
 
 #[test]

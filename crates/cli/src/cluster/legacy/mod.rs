@@ -5,14 +5,17 @@
 #[cfg(test)]
 mod tests;
 
-use kinds::Reason;
+use kinds::json::as_text;
 use kinds::table::GrantedOn;
-use plan::model::finding::{Finding, Impact, Scope, Step};
+use kinds::{Kind, Reason, Resource, names};
+use plan::model::finding::{Finding, Impact, Remark, Scope, Step};
 use plan::model::message::NEEDS_PERMISSION;
 use plan::routing::model::events::{is_about_standby, resolved_note};
 
 const RATE_LIMITED: &str = "its rate limit blocks the token until";
 const SERVED_BY: &str = "\" is served by ";
+const ZONE_PAUSED: &str = "the zone is paused, so requests skip Access";
+const REGISTRY_UNWRITABLE: &str = "cannot write the ownership registry in zone";
 
 fn quoted<'n>(note: &'n str, start: &str) -> Option<&'n str> {
     note.split_once(start)?.1.split('"').next()
@@ -69,6 +72,44 @@ pub(super) fn note_that_ends(note: &str) -> String {
 /// Returns the host whose standby a `WarningResolved` with this note is about, if it is about one.
 pub(super) fn ended_standby(note: &str) -> Option<Scope> {
     note.contains(SERVED_BY).then(|| scope(note))
+}
+
+/// Adds the condition `Finding` to a copy of a stored resource that lacks it, if its Ready message calls for one.
+pub(crate) fn with_finding(kind: &Kind, mut resource: Resource) -> Resource {
+    if resource.condition_of(names::FINDING_CONDITION).is_none()
+        && let Some((remark, message)) = remark(kind, &resource)
+    {
+        let mut condition = resource.condition().cloned().unwrap_or_default();
+        condition["type"] = names::FINDING_CONDITION.into();
+        condition["status"] = "True".into();
+        condition["reason"] = remark.name().into();
+        condition["message"] = message.into();
+        if let Some(conditions) = resource.status["conditions"].as_array_mut() {
+            conditions.push(condition);
+        }
+    }
+    resource
+}
+
+fn remark<'r>(kind: &Kind, resource: &'r Resource) -> Option<(Remark, &'r str)> {
+    let message = as_text(&resource.condition()?["message"]);
+    if resource.ready() == Some("True") && !resource.has_reason(Reason::Paused) {
+        let (_, warning) = message.split_once("; ")?;
+        let phrases = [
+            (ZONE_PAUSED, Remark::ZonePaused),
+            (REGISTRY_UNWRITABLE, Remark::RegistryUnwritable),
+            (RATE_LIMITED, Remark::RateLimited),
+        ];
+        let found = phrases.into_iter().find(|(phrase, _)| warning.contains(phrase));
+        return Some((found.map_or(Remark::Advice, |(_, remark)| remark), warning));
+    }
+    let is_conflict =
+        resource.has_reason(Reason::AlreadyExists) || resource.has_reason(kind.identity.conflict);
+    if message.contains(RATE_LIMITED) {
+        Some((Remark::RateLimited, message))
+    } else {
+        (is_conflict && message.starts_with("cannot ")).then_some((Remark::Collision, message))
+    }
 }
 
 /// Returns the permission that a message names as missing, and where it is granted. It only shortens a command's output.

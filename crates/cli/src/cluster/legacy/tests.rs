@@ -113,6 +113,29 @@ fn the_state_of_a_standby_says_who_serves_the_host() {
 }
 
 #[test]
+fn the_ready_message_of_a_resource_gives_its_remark() {
+    let read = |status: &str, reason: &str, message: &str| {
+        let ready =
+            serde_json::json!({ "type": "Ready", "status": status, "reason": reason, "message": message });
+        let stored = Resource { status: serde_json::json!({ "conditions": [ready] }), ..Resource::default() };
+        let resource = with_finding(kinds::kind("DNSRecord").unwrap(), stored);
+        plan::model::finding::of_resource(&resource).map(|(remark, _)| remark)
+    };
+    let warned = |warning: &str| read("True", "Synced", &format!("it is in sync; {warning}"));
+    let limited = cf_api::error::RATE_LIMITED_UNTIL;
+    assert_eq!(read("True", "Synced", "it is in sync"), None);
+    assert_eq!(read("True", "Paused", "it is paused; resume it"), None);
+    assert_eq!(warned("add a policy"), Some(Remark::Advice));
+    assert_eq!(warned(names::ZONE_IS_PAUSED), Some(Remark::ZonePaused));
+    assert_eq!(warned(plan::registry::UNWRITTEN), Some(Remark::RegistryUnwritable));
+    assert_eq!(warned(limited), Some(Remark::RateLimited));
+    assert_eq!(read("False", "APIError", limited), Some(Remark::RateLimited));
+    assert_eq!(read("False", "AlreadyExists", "cannot create the record"), Some(Remark::Collision));
+    assert_eq!(read("False", "AlreadyExists", "the record exists; adopt it"), None);
+    assert_eq!(read("False", "APIError", "cannot create the record"), None);
+}
+
+#[test]
 fn the_permission_of_every_kind_is_read_back_from_its_message() {
     for permission in kinds::KINDS.iter().map(|kind| kind.permissions.read) {
         let message = format!("cannot read it{NEEDS_PERMISSION}{permission}: 403");

@@ -1,15 +1,17 @@
 //! Checks the ownership registry of each account, or recommends one.
 
 use kinds::Resource;
-use kinds::json::{as_items, as_text};
+use kinds::json::as_text;
 use operator::registry::Opened;
-use plan::registry::{UNWRITTEN, ignored_warning};
-use plan::routing::model::Selection;
+use plan::model::finding::{Remark, of_resource};
+use plan::registry::ignored_warning;
+use plan::routing::model::{Selection, account_kind};
 
 use super::report::{Report, Verdict};
 use super::token::{TokenCheck, not_checked};
 use super::{Check, ZONE, traffic};
 use crate::cloudflare::is_in_zone;
+use crate::cluster::legacy;
 
 const SUBJECT: &str = "Ownership registry";
 
@@ -38,6 +40,13 @@ impl TokenCheck {
     }
 }
 
+/// Only the operator knows whether its writes succeed, and it says so on the account.
+fn write_error(account: &Resource) -> Option<String> {
+    let account = legacy::with_finding(kinds::kind(account_kind())?, account.clone());
+    let (remark, message) = of_resource(&account)?;
+    (remark == Remark::RegistryUnwritable).then(|| message.to_owned())
+}
+
 impl Check {
     /// `has_objects` says whether the operator serves anything, and so must have records.
     pub(super) async fn registry(&self, report: &mut Report, has_objects: bool) {
@@ -50,12 +59,7 @@ impl Check {
         let writes = !config.settings.observes_only;
         let is_unwritten = writes && has_objects && all.iter().all(|it| it.registry.own().is_none());
         for Opened { registry, accounts, .. } in &all {
-            // Only the operator knows whether its writes succeed, and it says so on the account.
-            let mut messages = accounts
-                .iter()
-                .flat_map(|it| as_items(&it.status["conditions"]).iter())
-                .map(|it| as_text(&it["message"]));
-            let reported = messages.find_map(|message| Some(message[message.find(UNWRITTEN)?..].to_owned()));
+            let reported = accounts.iter().find_map(write_error);
             let (zone, own) = (&registry.zone, registry.own());
             let name = own.map_or(&registry.identity.name, |own| &own.name);
             let other_owner = own.filter(|own| own.owner != flags.owner);

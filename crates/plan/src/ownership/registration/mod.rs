@@ -33,6 +33,12 @@ pub(crate) fn remark(account: &Member) -> Option<String> {
     }
 }
 
+/// Returns true if an account can read its registry, but not write it.
+pub(crate) fn is_unwritable(account: &Member) -> bool {
+    let Some(registry) = account.registry.as_deref() else { return false };
+    account.kind.secret.is_some() && registry.read_error().is_none() && registry.failure().is_some()
+}
+
 /// Returns true if an account's status must say that this cluster has a peer. A process that cannot read the registry learns
 /// it from there.
 pub(crate) fn has_peers(account: &Member) -> bool {

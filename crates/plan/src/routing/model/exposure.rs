@@ -35,8 +35,7 @@ pub struct ExposureContext<'a> {
     pub connector: Option<&'a ConnectorConfig>,
 }
 
-/// Identifies a route. Sorts in the order in which routes win a conflict: oldest first, with
-/// canaries after all others.
+/// Identifies a route. Sorts in the order in which routes win a conflict: oldest first, and canaries last.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct RouteIdentity {
     /// Whether the route is annotated as a canary.

@@ -117,7 +117,7 @@ impl From<Hold> for ReconcileError {
     fn from(hold: Hold) -> Self {
         // A problem with the token's Secret is fixed by editing it, which triggers a watch event.
         if hold.reason.retry() == Retry::Fault {
-            Self::fault(hold.message)
+            Self { is_rate_limited: hold.is_rate_limited, ..Self::fault(hold.message) }
         } else {
             Self::waits(hold.message)
         }

@@ -126,6 +126,7 @@ fn mention_sharer(task: &ApplyTask<'_>, free: &[&Value], mut hold: Hold) -> Hold
     let ApplyTask { snapshot, id, member, .. } = *task;
     let holder = free.iter().find_map(|object| snapshot.other_holder(id, member.kind.id_of(object)?));
     if let (Reason::AlreadyExists, Some(other)) = (hold.reason, holder) {
+        hold.is_collision = false;
         hold.may_clear = other.key.namespace == id.key.namespace;
         let otherwise = match hold.may_clear {
             true => "deleting that resource hands the object over to this one".to_owned(),

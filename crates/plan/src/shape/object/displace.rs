@@ -94,7 +94,8 @@ pub(super) fn step(task: &ApplyTask<'_>) -> Result<Option<Step>, Hold> {
         Ok(permit) => permit,
         Err(refusal) => {
             let message = format!("cannot take over {host}: {}", refusal.message);
-            let hold = Hold::new(refusal.reason(Reason::HostnameConflict), message);
+            let hold =
+                Hold { is_collision: true, ..Hold::new(refusal.reason(Reason::HostnameConflict), message) };
             return take_back_create_intent(member).map(Some).ok_or(hold);
         }
     };

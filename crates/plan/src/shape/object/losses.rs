@@ -470,7 +470,11 @@ fn failed_reads(deleted: &Kind, losses: &Losses) -> impl Iterator<Item = Hold> {
                     Reason::APIError
                 };
                 let hold = Hold::new(reason, format!("cannot {doing}: {}", error.text()));
-                Some(Hold { retry_after: error.retry_after, ..hold })
+                Some(Hold {
+                    retry_after: error.retry_after,
+                    is_rate_limited: error.blocked_until.is_some(),
+                    ..hold
+                })
             }
             ReadFault::Cause(cause) => Some(Hold::from_cause(cause, &doing)),
         }

@@ -12,6 +12,7 @@ use super::difference::differences;
 use super::exception::ensure_default_stays;
 use super::lists::ensure_filled;
 use super::request::{Target, reading};
+use crate::model::finding::{Remark, has_remark};
 use crate::model::{
     ApplyTask, Context, CreateIntent, DeleteTask, Desired, Hold, Intent, Member, MemberId, Observed, Proof,
     Snapshot, Step, Write, applied_list, ensure_update_applied, hold_from_fault, policy, recently_written,
@@ -172,6 +173,7 @@ pub(super) fn ensure_due(member: &Member) -> Result<(), Hold> {
     match failures.find(|reason| condition["reason"] == reason.name()) {
         Some(reason) => Err(Hold {
             may_clear: reason.stalls() && object.condition_of(names::STALLED).is_none(),
+            is_rate_limited: has_remark(object, Remark::RateLimited),
             ..Hold::new(reason, text(condition, "message"))
         }),
         None => Ok(()),
