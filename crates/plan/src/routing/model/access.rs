@@ -53,6 +53,8 @@ pub(crate) struct Refusal {
     pub(crate) host: String,
     pub(crate) path: Path,
     pub(crate) notice: Notice,
+    /// Replaces `notice` if another route serves the path itself, but nothing below it.
+    pub(crate) notice_below: Option<Notice>,
 }
 
 /// What the assembly of rules needs to know about a route that is protected, or publishes a protected HTTPRoute.

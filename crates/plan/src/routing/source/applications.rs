@@ -51,17 +51,12 @@ fn refused<'a>(
     mut all: impl Iterator<Item = &'a Application>,
 ) -> Vec<Refusal> {
     let is_required = |one: &Application| one.check.as_ref().ok() == exposure.origin.access.as_deref();
-    let scope = Scope::host(host);
+    let notice =
+        |text| Notice::of_source(Severity::Advisory, Reason::AccessTokenRefused, Scope::host(host), text);
     let refusal = |host: &str, path: Path, text: String| {
-        let text = format!(
-            "cloudflared answers 403 for {:?}, because {APPLICATION_KIND} {key} {text}",
-            format!("{host}{}", path.text)
-        );
-        Refusal {
-            host: host.to_owned(),
-            path,
-            notice: Notice::of_source(Severity::Advisory, Reason::AccessTokenRefused, scope.clone(), text),
-        }
+        let url = format!("{host}{}", path.text);
+        let text = format!("cloudflared answers 403 for {url:?}, because {APPLICATION_KIND} {key} {text}");
+        Refusal { host: host.to_owned(), path, notice: notice(text), notice_below: None }
     };
     if is_required(other) {
         let text = other.bypass.map(|why| format!("admits some requests without a token, through {why}"));
@@ -102,7 +97,16 @@ fn refused<'a>(
              or, for a bypass, without it",
             key.name
         );
-        (!is_beaten).then(|| refusal(host, path, text))
+        let notice_below = (path.kind == PathKind::Prefix).then(|| notice(text_below(host, &path, key)));
+        (!is_beaten).then(|| Refusal { notice_below, ..refusal(host, path, text) })
     };
     addresses.filter_map(wins).collect()
+}
+
+fn text_below(host: &str, path: &Path, application: &Key) -> String {
+    format!(
+        "cloudflared answers 403 for the paths below {:?}, because {APPLICATION_KIND} {application} decides there too, but \
+         the route for that path matches only Exact; change it to Prefix, or to PathPrefix in an HTTPRoute",
+        format!("{host}{}", path.text)
+    )
 }

@@ -17,8 +17,8 @@ use crate::dns::host::covers;
 use crate::model::finding::Scope;
 use crate::routing::model::access::unprotected_warning;
 use crate::routing::model::{
-    Exposed, ExternalTargets, FAILED, HoldReason, Notice, Path, Precedence, Refusal, RouteState, UNAVAILABLE,
-    covering, forwards, matches_all, path, warning,
+    Exposed, ExternalTargets, FAILED, HoldReason, Notice, Path, PathKind, Precedence, Refusal, RouteState,
+    UNAVAILABLE, covering, forwards, matches_all, path, warning,
 };
 use crate::routing::source::gateway::objects::GATEWAY;
 
@@ -231,7 +231,9 @@ impl<'a> Protection<'a> {
     /// Warns of the requests that Access admits, but that reach a rule which refuses their token.
     pub(super) fn warn_of_refusals(&mut self, winners: &[Candidate]) {
         for exposed in self.routes.values().flatten() {
-            for Refusal { host, path, notice } in exposed.access.iter().flat_map(|access| &access.refusals) {
+            for Refusal { host, path, notice, notice_below } in
+                exposed.access.iter().flat_map(|access| &access.refusals)
+            {
                 let serves = |rule: &&Candidate| {
                     covers(rule.host.as_deref(), host)
                         && (rule.path == *path
@@ -241,6 +243,15 @@ impl<'a> Protection<'a> {
                     .iter()
                     .find(serves)
                     .filter(|rule| rule.route == exposed.route && rule.is_protected);
+                let serves_exactly = |rule: &Candidate| {
+                    rule.route != exposed.route
+                        && covers(rule.host.as_deref(), host)
+                        && (rule.path.kind, &rule.path.text) == (PathKind::Exact, &path.text)
+                };
+                let notice = match notice_below {
+                    Some(below) if winners.iter().any(serves_exactly) => below,
+                    _ => notice,
+                };
                 self.notices.extend(rule.map(|rule| (rule.route.key.clone(), notice.clone())));
             }
         }
