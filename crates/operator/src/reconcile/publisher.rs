@@ -9,7 +9,7 @@ use plan::decide::stage::class_of;
 use plan::model::published::Published;
 use plan::publisher::{CONFIG_MAP, Memory, Publication, ZoneSync, sources};
 use plan::routing::model::zone_kind;
-use plan::{Hold, Member, MemberId, Outcome, ReadResponse};
+use plan::{Event, Hold, Member, MemberId, Outcome, ReadResponse};
 
 use super::{Reconcile, token_verdict};
 use crate::cache::object::{api_resource, watched_resource};
@@ -68,7 +68,11 @@ impl Run<'_> {
         let account = publication.account().to_owned();
         if let Some(read) = publication.zones_read(member, memory) {
             let response = self.read((zone_kind(), &account), &read, &account).await;
-            publication.fold_zones(member, memory, &response)?;
+            if let Err(failure) = publication.fold_zones(member, memory, &response) {
+                let (published, events) = publication.finish_without_zones(memory, failure);
+                self.warn(events);
+                return Ok(published);
+            }
         }
         let mut failure = None;
         for (zone, read) in publication.due(member, memory) {
@@ -92,15 +96,19 @@ impl Run<'_> {
         {
             registrar.sync(context, &account, &request, time).await;
         }
-        let (published, mut events) = publication.finish(memory, failure);
+        let (published, events) = publication.finish(memory, failure);
+        self.warn(events);
+        Ok(published)
+    }
+
+    fn warn(&self, mut events: Vec<(MemberId, Event)>) {
         // An object can have thousands of hosts, so it is parsed only once.
         events.sort_by(|a, b| a.0.cmp(&b.0));
         for events in events.chunk_by(|a, b| a.0 == b.0) {
             if let Some((of, object)) = self.find(events[0].0.kind, &events[0].0.key) {
-                events.iter().for_each(|(_, event)| context.publish(&of, &object, event, false));
+                events.iter().for_each(|(_, event)| self.of.context.publish(&of, &object, event, false));
             }
         }
-        Ok(published)
     }
 
     async fn read(

@@ -17,6 +17,8 @@ pub struct Published {
     pub(crate) hosts: Option<usize>,
     /// Those that take a host down come first.
     pub(crate) problems: Vec<Problem>,
+    /// Whether the earlier problems must not be kept, because they name a host as down that may have been removed since.
+    pub(crate) replaces_problems: bool,
     /// Whether the status is only predicted, and so has room for every problem.
     pub(crate) is_preview: bool,
     /// The value for `status.publishedRecords`. `None` leaves it as it is.
@@ -42,7 +44,7 @@ pub(crate) enum FilterState {
 impl Published {
     /// Whether `problems` is worth reporting. A zone that fails keeps its earlier problems, and does not hide those of others.
     pub(crate) fn has_problems_listed(&self) -> bool {
-        self.hosts.is_some() || !self.problems.is_empty()
+        self.hosts.is_some() || self.replaces_problems || !self.problems.is_empty()
     }
 }
 

@@ -4,6 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::hash::{DefaultHasher, Hash, Hasher};
 
 use crate::dns::batches::Batches;
+use crate::dns::host::covering;
+use crate::dns::listed_addresses::ListedAddresses;
 use crate::dns::published::PublishedRecords;
 use crate::dns::zone::Zone;
 use crate::dns::{RecentWrites, ZoneInfo};
@@ -33,6 +35,8 @@ pub struct Memory {
     pub(super) recheck: Option<Moment>,
     /// The digests of the Warnings that have been published.
     pub(super) reported: BTreeSet<u64>,
+    /// Whether the last result named a host that a failure has left without a record.
+    pub(super) has_unserved: bool,
 }
 
 impl Memory {
@@ -60,6 +64,10 @@ pub(super) struct ZoneList {
 /// What is known of a zone from its last reconciles.
 #[derive(Debug, Default)]
 pub(super) struct ZoneMemory {
+    /// Its name, which is needed while the zones cannot be listed.
+    pub(super) name: String,
+    /// `None` until its records have been listed.
+    pub(super) listed: Option<ListedAddresses>,
     /// The digest of the inputs with which the zone is in sync.
     pub(super) digest: Option<u64>,
     /// When the zone must be read again, even if its inputs are the same.
@@ -90,6 +98,12 @@ pub(super) struct ZoneMemory {
 }
 
 impl ZoneMemory {
+    /// Whether a host is known not to resolve: no list has shown a record for it or a wildcard above it, and none was written.
+    pub(super) fn lacks_record(&self, host: &str) -> bool {
+        self.listed.as_ref().is_some_and(|listed| !listed.resolves(host))
+            && !covering(host).any(|name| self.held.contains_key(&name) || self.applied.contains_key(&name))
+    }
+
     /// Has the zone read again at this time, or earlier.
     pub(super) fn recheck_by(&mut self, time: Moment) {
         self.due = Some(self.due.map_or(time, |due| due.min(time)));

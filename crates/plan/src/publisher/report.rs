@@ -23,7 +23,12 @@ impl Publication {
     pub fn finish(self, memory: &mut Memory, failure: Option<Hold>) -> (Published, Vec<(MemberId, Event)>) {
         let (mut problems, mut events, mut reported) = (Vec::new(), Vec::new(), BTreeSet::new());
         let filters = self.filter_state(memory);
-        for problem in self.problems(memory, &filters) {
+        let mut found = self.problems(memory, &filters);
+        let unserved =
+            failure.as_ref().map(|failure| self.unserved(memory, failure, &found)).unwrap_or_default();
+        let replaces_problems = std::mem::replace(&mut memory.has_unserved, !unserved.is_empty());
+        found.extend(unserved);
+        for problem in found {
             let id = digest(&(problem.object.as_ref().map(ToString::to_string), &problem.message));
             if !reported.insert(id) {
                 continue;
@@ -48,6 +53,7 @@ impl Publication {
             recheck,
             filters,
             problems,
+            replaces_problems,
             is_preview: self.inputs.is_preview,
         };
         memory.reported = reported;
@@ -55,21 +61,61 @@ impl Publication {
         (published, events)
     }
 
+    /// Like [`Self::finish`], for a reconcile that could not list the zones. It goes by those of earlier reconciles.
+    pub fn finish_without_zones(
+        mut self,
+        memory: &mut Memory,
+        failure: Hold,
+    ) -> (Published, Vec<(MemberId, Event)>) {
+        let zones = memory.zones.iter().map(|(id, zone)| Zone { id: id.clone(), name: zone.name.clone() });
+        self.zones = zones.collect();
+        if !memory.has_unserved && self.unserved(memory, &failure, &[]).is_empty() {
+            return (failure.into(), Vec::new());
+        }
+        self.finish(memory, Some(failure))
+    }
+
+    /// Returns a problem for each host that a failure leaves without a record, unless it is among the `known` ones.
+    fn unserved(&self, memory: &Memory, failure: &Hold, known: &[Problem]) -> Vec<Problem> {
+        if failure.is_rate_limited || self.inputs.is_observed || self.inputs.is_preview {
+            return Vec::new();
+        }
+        let known = BTreeSet::from_iter(known.iter().map(|problem| &problem.host));
+        let lacks_record = |host: &String| {
+            let last = zone_of(host, &self.zones).and_then(|zone| memory.zones.get(&zone.id));
+            last.is_some_and(|last| last.lacks_record(host))
+        };
+        let text = "it has no record yet, because its zone cannot be read or written; see the Ready condition of the DNSPublisher";
+        let mut problems = Vec::new();
+        for source in self.inputs.sources.iter().filter(|source| !source.is_observed) {
+            for host in source.addresses().map(|set| &set.host) {
+                if !known.contains(host) && !self.inputs.route_hosts.contains_key(host) && lacks_record(host)
+                {
+                    problems.push(source.problem(host, Reason::CloudflareSyncFailed, text));
+                }
+            }
+        }
+        problems
+    }
+
     /// Marks the problems that take a host down, and moves them to the front.
     fn judge(&self, memory: &Memory, problems: &mut [Problem]) {
         if problems.is_empty() || self.inputs.is_observed {
             return;
         }
-        let mut asked = BTreeSet::new();
+        let (mut asked, mut invalid) = (BTreeSet::new(), BTreeSet::new());
         for source in self.inputs.sources.iter().filter(|source| !source.is_observed) {
             asked.extend(source.addresses().map(|set| (Some(source.key.member()), &set.host)));
+            invalid.extend(source.invalid_hosts.iter().map(|host| (Some(source.key.member()), host)));
         }
         for problem in problems.iter_mut() {
             let has_records = memory.zones.values().any(|zone| {
                 zone.held.contains_key(&problem.host) || zone.resolved_by_others.contains(&problem.host)
             });
-            problem.is_down = asked.contains(&(problem.object.clone(), &problem.host))
-                && Verdict::of_published(problem.reason, has_records) == Verdict::Down;
+            let subject = (problem.object.clone(), &problem.host);
+            problem.is_down = invalid.contains(&subject)
+                || asked.contains(&subject)
+                    && Verdict::of_published(problem.reason, has_records) == Verdict::Down;
         }
         problems.sort_by_key(|problem| !problem.is_down);
     }

@@ -40,6 +40,8 @@ pub struct Source {
     pub sets: Vec<RecordSet>,
     /// The hosts whose records stay as they are, each with the cause. That is empty if it needs no further warning.
     pub kept: BTreeMap<String, String>,
+    /// The names that should get requests, but are no hostnames, as they are written. Each counts as a host that is down.
+    pub invalid_hosts: Vec<String>,
     /// Why all records that were made for it stay, whichever hosts it names now. Empty if it is paused.
     pub(super) frozen: Option<String>,
     /// Whether it has a name that cannot be published. Its other hosts then keep the values that it no longer has.
@@ -51,6 +53,17 @@ pub struct Source {
     pub(super) problems: Vec<Problem>,
 }
 
+/// Names such as those of DKIM keys get none.
+fn gets_requests(host: &str) -> bool {
+    !host.split('.').any(|label| label.starts_with('_'))
+}
+
+/// Removes the scheme, port and path that were written with a hostname, which would hide its domain.
+fn host_in_url(text: &str) -> &str {
+    let rest = text.split_once("://").map_or(text, |(_, rest)| rest);
+    rest.split([':', '/']).next().unwrap_or(rest)
+}
+
 impl Source {
     /// Starts with no records.
     pub(super) fn new(kind: &'static str, object: &Resource) -> Self {
@@ -59,6 +72,7 @@ impl Source {
             key: RouteKey { namespace, name, kind },
             sets: Vec::new(),
             kept: BTreeMap::new(),
+            invalid_hosts: Vec::new(),
             frozen: None,
             has_unknown_name: false,
             created: object.metadata.creation_timestamp.unwrap_or(Timestamp::MAX),
@@ -77,8 +91,11 @@ impl Source {
         attributes: &Result<RecordSet, String>,
     ) {
         let is_valid = self.check_name(host);
-        if !settings.includes(host) {
+        if !settings.includes(host) && (is_valid || !settings.includes(host_in_url(host))) {
             return;
+        }
+        if !is_valid && gets_requests(host) && targets.iter().all(|target| is_address(target.kind)) {
+            self.invalid_hosts.push(host.to_owned());
         }
         if !is_valid || is_reserved_name(host) {
             let message = "it is invalid or reserved; use a name such as app.example.com";
@@ -170,10 +187,9 @@ impl Source {
         self.sets.iter().map(|set| &set.host).chain(self.kept.keys())
     }
 
-    /// The record sets that requests depend on. Names such as those of DKIM keys get none.
+    /// The record sets that requests depend on.
     pub fn addresses(&self) -> impl Iterator<Item = &RecordSet> {
-        let gets_requests = |set: &&RecordSet| !set.host.split('.').any(|label| label.starts_with('_'));
-        self.sets.iter().filter(|set| is_address(set.kind)).filter(gets_requests)
+        self.sets.iter().filter(|set| is_address(set.kind) && gets_requests(&set.host))
     }
 
     pub(super) fn sets_of<'s>(&'s self, host: &str) -> impl Iterator<Item = &'s RecordSet> {
@@ -206,6 +222,7 @@ impl Source {
     /// Leaves all records of the object as they are. The caller gives the warning, if one is needed.
     pub(super) fn freeze(&mut self) {
         self.kept.extend(self.sets.drain(..).map(|set| (set.host, String::new())));
+        self.invalid_hosts.clear();
         self.frozen = Some(String::new());
     }
 

@@ -18,6 +18,7 @@ use super::{own_records, removals};
 use crate::audit::records::describe;
 use crate::audit::{Cause, ChangeRecord};
 use crate::dns::batches::{ListedZone, deletes, full_zone_text, hash_of};
+use crate::dns::listed_addresses::ListedAddresses;
 use crate::dns::published::PublishedRecords;
 use crate::dns::zone::zone_of;
 use crate::dns::{
@@ -63,11 +64,16 @@ impl<'p> ZoneSync<'p> {
         let published = memory.published.get_or_insert_with(|| PublishedRecords::from_status(&member.object));
         let published = published.entry(zone_id.to_owned()).or_default();
         let (memory, now) = (memory.zones.entry(zone_id.to_owned()).or_default(), publication.inputs.now);
+        memory.name.clone_from(&zone.zone.name);
         let has_hosts =
             || publication.hosts().any(|host| zone_of(host, &publication.zones) == Some(&zone.zone));
         let live = match items(member, &response, &format!("list the DNS records of zone {}", zone.zone.name))
         {
-            Ok(items) => parse_records(items, resources),
+            Ok(items) => {
+                let live = parse_records(items, resources);
+                memory.listed = Some(ListedAddresses::of(&live));
+                live
+            }
             // A token may see more zones than it can edit.
             Err(hold) if hold.token_rejected && memory.held.is_empty() && !has_hosts() => Vec::new(),
             Err(hold) => {

@@ -31,6 +31,11 @@ impl SyncedHosts {
         !self.hosts.is_empty()
     }
 
+    /// Takes the records of the whole zone.
+    pub(crate) fn listed(&mut self, live: &[LiveRecord]) {
+        self.listed = Some(ListedAddresses::of(live));
+    }
+
     /// Whether a host is known not to resolve: no list has shown a record for it or a wildcard above it, and none was written.
     pub(crate) fn lacks_record(&self, host: &str) -> bool {
         self.listed.as_ref().is_some_and(|listed| !listed.resolves(host))
@@ -38,8 +43,7 @@ impl SyncedHosts {
     }
 
     /// Takes the plans of the whole zone. Records the hosts that need no write, and forgets those without a plan.
-    pub(crate) fn planned(&mut self, plans: &[HostPlan], desired: &DesiredHosts, live: &[LiveRecord]) {
-        self.listed = Some(ListedAddresses::of(live));
+    pub(crate) fn planned(&mut self, plans: &[HostPlan], desired: &DesiredHosts) {
         let planned: BTreeSet<&String> = plans.iter().map(|plan| &plan.host).collect();
         self.hosts.retain(|host, _| planned.contains(host));
         self.applied(plans.iter().filter(|plan| plan.writes.is_empty()), desired);

@@ -2,6 +2,7 @@
 
 mod aliases;
 mod balancers;
+mod findings;
 mod marks;
 mod renamed;
 mod unread;

@@ -276,7 +276,11 @@ impl Records {
                 Vec::new()
             }
             Err(NextStep::Done(Err(error))) => return Err(error.about_records_of(&zone.name).into()),
-            listed => parse_records(listed?, cx.resources),
+            listed => {
+                let live = parse_records(listed?, cx.resources);
+                self.last(cx.index).synced.listed(&live);
+                live
+            }
         };
         let written = &mut self.last(cx.index).written;
         written.expire(self.began);
@@ -341,7 +345,7 @@ impl Records {
         cx.effects.warnings.extend(orphans.difference(&reported).map(|name| {
             format!("CNAME {name} points at the tunnel, but no {ANY_ROUTE} names it; it is kept because it has no ownership TXT record, so delete it in Cloudflare if it is unused")
         }));
-        self.last(cx.index).synced.planned(&plans, &self.desired, live);
+        self.last(cx.index).synced.planned(&plans, &self.desired);
         // Keep the ownership TXT record while the tunnel is unchecked. Without it, a CNAME to a deleted tunnel could
         // never be proven to be kflare's again.
         let unchecked = live.iter().filter(|record| record.tunnel().is_some_and(|id| unknown.contains(&id)));
