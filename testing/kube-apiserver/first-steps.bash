@@ -98,6 +98,8 @@ edge_answers() { # STATUS PATH
     curl --silent --noproxy '*' --header 'Host: blog.example.com' --write-out '\nstatus %{http_code}\n' "$edge_url$2" >"$scratch/edge.log"
     grep -qx "status $1" "$scratch/edge.log"
 }
+# Access answers 403 whatever lies behind it.
+is_behind_login() { edge_answers 403 "$1" && grep -q 'behind  *200' "$scratch/edge.log"; }
 finds_the_operator() { kflare "$@" >"$scratch/$1.log" 2>&1 && grep -q 'kflare-system/kflare\b' "$scratch/$1.log"; }
 
 quick_start_is_short() {
@@ -116,7 +118,7 @@ quick_start_ends_at_a_login() {
     quietly create service clusterip blog --tcp 80
     with_kubelet follow "$QUICK_START" '^# ' '^## Next steps'
     start_workloads
-    eventually "the host refuses a request without a token" edge_answers 403 /
+    eventually "the host refuses a request without a token" is_behind_login /
     product_has access-identity-provider '{"type": "onetimepin"}' >/dev/null || fail "the account has no login method"
     holds "after the quick start, the host refuses a request without an Access token"
     eventually "kflare plan --all finds the operator and no change" finds_the_operator plan --all
@@ -155,7 +157,7 @@ guides_work_in_order() {
     follow docs/ingress.md '^## Set annotations' '^### '
     eventually "cloudflared uses HTTPS" cloudflare_has https://blog.default
     follow docs/access.md '^## Require a login' '^## '
-    eventually "the host refuses a request without a token" edge_answers 403 /
+    eventually "the host refuses a request without a token" is_behind_login /
     follow docs/access.md '^## Keep a webhook public' '^## '
     eventually "the webhook is public" edge_answers 200 /webhook
     follow docs/ingress.md '^## Add a tunnel' '^## '

@@ -5,6 +5,7 @@
 
 pub mod bench;
 pub mod e2e;
+pub mod edge;
 pub mod random;
 pub mod scenario;
 pub mod simulation;

@@ -155,6 +155,21 @@ fn no_command_imports_another_except_the_sandbox() {
     }
 }
 
+/// A judge that shared code with kflare would share its mistakes.
+#[test]
+fn the_simulated_edge_imports_neither_plan_nor_operator() {
+    let mut files = code_of("harness");
+    files.retain(|(path, _)| path.contains("/src/edge/"));
+    assert!(!files.is_empty());
+    for (file, code) in files {
+        // The rest of the harness imports both.
+        let forbidden = ["plan::", "operator::", "crate::", "super::super::"];
+        let found =
+            paths(&code).into_iter().find(|(path, _)| forbidden.iter().any(|start| path.starts_with(start)));
+        assert_eq!(found, None, "in {file}");
+    }
+}
+
 #[test]
 fn import_cycles_are_small() {
     for name in ["kinds", "cf-api", "plan", "operator", "cli"] {

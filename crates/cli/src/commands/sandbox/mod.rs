@@ -6,7 +6,6 @@
 mod arguments;
 mod connectors;
 mod copied;
-pub(crate) mod edge;
 mod inventory;
 mod kubeconfig;
 mod load;
@@ -49,7 +48,7 @@ pub fn objects_of(file: &str, text: &str) -> Result<Vec<Value>, String> {
 /// Returns the host that the simulated edge takes from a Host header, if it is valid.
 #[must_use]
 pub fn edge_host(header: &str) -> Option<String> {
-    edge::host_of(header).ok()
+    harness::edge::host_of(header).ok()
 }
 
 /// Runs the subcommand, or serves the sandbox if there is none.

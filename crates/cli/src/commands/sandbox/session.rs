@@ -5,6 +5,7 @@ use std::process::ExitCode;
 use std::time::Duration;
 
 use anyhow::{Context, bail};
+use harness::edge::Edge;
 use harness::world::{
     ClusterSpec, DefaultTunnelFlags, GatewayApi, Options, SECRET_NAMESPACE, World, gateway,
 };
@@ -16,7 +17,6 @@ use tokio::time::{Instant, MissedTickBehavior};
 
 use super::arguments::ServeArguments;
 use super::connectors::Connectors;
-use super::edge::Edge;
 use super::inventory::Calls;
 use super::kubeconfig::KubeconfigFile;
 use super::reporter::{Outcome, Reporter};

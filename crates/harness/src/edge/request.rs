@@ -10,7 +10,7 @@ const HOST_MAX: usize = 253;
 
 /// The host and path of a request.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) struct EdgeRequest {
+pub(crate) struct EdgeRequest {
     /// The host in lower case, without a port or trailing dot.
     pub(super) host: String,
     /// Whether the original host contained upper-case letters.
@@ -21,23 +21,29 @@ pub(super) struct EdgeRequest {
 
 /// The reason a request cannot be routed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-pub(in crate::commands::sandbox) enum BadRequest {
+pub enum BadRequest {
+    /// The Host header is missing.
     #[error("the request has no Host header")]
     NoHost,
+    /// The Host header is repeated.
     #[error("the request has more than one Host header")]
     ManyHosts,
+    /// The Host header is invalid.
     #[error(
         "the Host header is not a valid hostname: use at most 253 letters, digits, `-`, `_` and dots, and an \
          optional port"
     )]
     NotAHost,
+    /// The Host header names the sandbox.
     #[error(
         "this is the sandbox's edge; set the Host header to the host to test, for example \
          curl -H 'Host: app.example.com'"
     )]
     Itself,
+    /// The method is CONNECT.
     #[error("CONNECT is not supported, because the edge is not a forward proxy; request an http URL")]
     Connect,
+    /// The request target is not a path.
     #[error("the path does not begin with a slash")]
     NotAPath,
 }
@@ -53,6 +59,11 @@ impl BadRequest {
 }
 
 impl EdgeRequest {
+    /// A request for a host that is in lower case already.
+    pub(crate) fn new(host: &str, path: &str) -> Self {
+        Self { host: host.to_owned(), had_capitals: false, path: path.to_owned() }
+    }
+
     pub(super) fn read<B>(request: &Request<B>) -> Result<Self, BadRequest> {
         if request.method() == Method::CONNECT {
             return Err(BadRequest::Connect);
@@ -81,7 +92,8 @@ fn host_header(headers: &HeaderMap) -> Result<&str, BadRequest> {
     host.to_str().map_err(|_| BadRequest::NotAHost)
 }
 
-pub(in crate::commands::sandbox) fn host_of(written: &str) -> Result<String, BadRequest> {
+/// Returns the host of a Host header in lower case, without a port or trailing dot.
+pub fn host_of(written: &str) -> Result<String, BadRequest> {
     let host = match written.rsplit_once(':') {
         Some((host, port)) if port.bytes().all(|byte| byte.is_ascii_digit()) => host,
         _ => written,

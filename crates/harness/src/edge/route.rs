@@ -1,19 +1,21 @@
-//! Traces a request through the simulated edge: from hostname to zone, DNS record, tunnel, rule and Service.
+//! Traces a request through the simulated edge: from hostname to zone, DNS record, login, tunnel, rule and Service.
 //!
 //! The `response` module formats the result.
 
 use kinds::cloudflared::{AddressError, Configuration, ValidationError};
 use kinds::hooks::domain_name::canonical;
-use kinds::json::text;
+use kinds::json::{as_items, text};
 use kinds::listing::abridged;
 use kinds::names::ingress::TUNNEL_DOMAIN;
 use sandbox::cloudflare::Cloudflare;
 use sandbox::kubernetes::ApiServer;
 use serde_json::{Map, Value};
 
+use super::access::{Entry, Login};
+use super::balancer::Choice;
 use super::origin::{Missing, ServicePort, Target};
 use super::request::{BadRequest, EdgeRequest};
-use super::{balancer, dns};
+use super::{balancer, dns, product};
 
 /// The record types that resolve a hostname to an address.
 const ADDRESSES: [&str; 3] = ["CNAME", "A", "AAAA"];
@@ -26,34 +28,41 @@ const HOSTS_SHOWN: usize = 20;
 
 /// The objects that a request matched, up to the step at which routing ended.
 #[derive(Debug)]
-pub(super) struct Route {
+pub(crate) struct Route {
     pub(super) asked: EdgeRequest,
-    pub(super) zone: Option<Value>,
-    pub(super) record: Option<Value>,
-    pub(super) tunnel: Option<Value>,
-    pub(super) rule: Option<MatchedRule>,
-    pub(super) service: Option<ServicePort>,
+    pub(crate) zone: Option<Value>,
+    pub(crate) record: Option<Value>,
+    /// The choice of the load balancer that answers in place of DNS.
+    pub(crate) balancer: Option<Choice>,
+    /// The Access application that decides the request.
+    pub(crate) login: Option<Login>,
+    pub(crate) tunnel: Option<Value>,
+    pub(crate) rule: Option<MatchedRule>,
+    pub(crate) service: Option<ServicePort>,
     /// Additional remarks for the user.
     pub(super) notes: Vec<String>,
+    /// What an anonymous visitor gets.
     pub(super) end: End,
+    /// If that is [`End::Protected`], what a visitor gets who may log in.
+    pub(super) behind: Option<End>,
 }
 
 /// The tunnel rule that matches a request.
 #[derive(Debug)]
-pub(super) struct MatchedRule {
+pub(crate) struct MatchedRule {
     /// The 0-based index in the configuration.
-    pub(super) index: usize,
-    pub(super) of: usize,
+    pub(crate) index: usize,
+    pub(crate) of: usize,
     /// The rule as written in the configuration.
     pub(super) rule: Value,
-    pub(super) service: String,
+    pub(crate) service: String,
     /// The tunnel's `originRequest` settings, overridden by those of the rule.
     pub(super) origin: Map<String, Value>,
 }
 
 /// The outcome of routing a request.
 #[derive(Debug)]
-pub(super) enum End {
+pub(crate) enum End {
     /// The request has no usable host or path.
     Unasked(BadRequest),
     /// No zone contains the host.
@@ -66,6 +75,14 @@ pub(super) enum End {
     DnsOnly,
     /// The record is proxied to an origin that is not a tunnel.
     Elsewhere,
+    /// The request leaves for the Worker, Pages project or R2 bucket that the text names.
+    Product(String),
+    /// The load balancer has no enabled pool with an enabled origin.
+    NoPool,
+    /// The load balancer has only an unhealthy origin left.
+    Unhealthy,
+    /// The load balancer's origin is itself a proxied hostname, which the sandbox does not follow.
+    Unsupported,
     /// The record points to a tunnel that never existed.
     NoTunnel(String),
     /// The tunnel was deleted.
@@ -84,12 +101,18 @@ pub(super) enum End {
     Status(u16),
     /// The rule's Service or port does not exist.
     Missing(Missing),
+    /// The rule's Service has EndpointSlices, but no ready endpoint.
+    NoEndpoints,
     /// The rule points to a host outside the cluster.
     Outside,
     /// cloudflared handles the request itself.
     Cloudflared,
-    /// The request would reach its origin only with an Access token.
+    /// Access, or the rule's token check, stops an anonymous visitor.
     Protected,
+    /// The application has no policy that could admit anyone.
+    Denied,
+    /// cloudflared refuses the request, because Access gives it no token that the rule accepts.
+    TokenRefused,
     /// The request reaches a Service.
     Reached,
 }
@@ -101,15 +124,18 @@ impl Route {
             asked,
             zone: None,
             record: None,
+            balancer: None,
+            login: None,
             tunnel: None,
             rule: None,
             service: None,
             notes: Vec::new(),
             end,
+            behind: None,
         }
     }
 
-    pub(super) fn walk(kubernetes: &ApiServer, cloudflare: &Cloudflare, asked: EdgeRequest) -> Self {
+    pub(crate) fn walk(kubernetes: &ApiServer, cloudflare: &Cloudflare, asked: EdgeRequest) -> Self {
         let mut way = Self { asked, ..Self::empty_route(End::Reached) };
         if way.asked.had_capitals {
             way.notes.push(
@@ -117,24 +143,76 @@ impl Route {
                     .to_owned(),
             );
         }
-        let steps = way.find_record(cloudflare).and_then(|()| way.find_tunnel(cloudflare));
-        let steps =
-            steps.and_then(|()| way.find_rule(cloudflare)).and_then(|hit| way.find_origin(kubernetes, hit));
-        match steps {
-            Ok(()) => {}
-            Err(end) => {
-                if matches!(end, End::NoZone | End::NoRecord) {
-                    way.suggest_hosts(cloudflare);
-                }
-                way.end = end;
-            }
+        let end = way.follow(kubernetes, cloudflare).err().unwrap_or(End::Reached);
+        if matches!(end, End::NoZone | End::NoRecord) {
+            way.suggest_hosts(cloudflare);
         }
-        // cloudflared ignores `access` in the settings of the whole tunnel.
-        let access = way.rule.as_ref().map(|hit| member(member(&hit.rule, "originRequest"), "access"));
-        if way.end.status() == 200 && access.is_some_and(|access| *member(access, "required") == true) {
-            way.end = End::Protected;
-        }
+        let end = way.with_health(end);
+        (way.end, way.behind) = way.with_login(end);
         way
+    }
+
+    /// Who may enter.
+    pub(crate) fn entry(&self) -> Entry {
+        self.login.as_ref().map_or(Entry::Public, |login| login.entry)
+    }
+
+    /// What a visitor gets who may log in.
+    pub(crate) fn outcome(&self) -> &End {
+        self.behind.as_ref().unwrap_or(&self.end)
+    }
+
+    /// The host that the tunnel's rules see, which the origin of a load balancer can replace.
+    pub(crate) fn origin_host(&self) -> &str {
+        self.balancer.as_ref().and_then(Choice::host_header).unwrap_or(&self.asked.host)
+    }
+
+    /// Follows the request as if neither Access nor a health check could stop it.
+    fn follow(&mut self, kubernetes: &ApiServer, cloudflare: &Cloudflare) -> Result<(), End> {
+        self.find_record(cloudflare)?;
+        let account = self.zone.as_ref().map_or("", |zone| text(&zone["account"], "id"));
+        self.login = Login::deciding(cloudflare, account, &self.asked);
+        self.find_product(cloudflare)?;
+        self.find_tunnel(cloudflare)?;
+        let hit = self.find_rule(cloudflare)?;
+        self.find_origin(kubernetes, hit)
+    }
+
+    /// Applies the state of the load balancer's origin. An error further on stays, because it is the more precise cause.
+    fn with_health(&self, end: End) -> End {
+        let Some(choice) = &self.balancer else { return end };
+        let Some(origin) = &choice.origin else {
+            return if matches!(end, End::Product(_)) { end } else { End::NoPool };
+        };
+        match end {
+            End::Reached | End::Outside | End::Cloudflared | End::Elsewhere if origin["healthy"] == false => {
+                End::Unhealthy
+            }
+            end => end,
+        }
+    }
+
+    /// Returns what an anonymous visitor gets, and what lies behind that if it is a refusal.
+    fn with_login(&self, end: End) -> (End, Option<End>) {
+        let is_refused = self.is_token_refused();
+        match self.entry() {
+            Entry::Nobody => (End::Protected, Some(End::Denied)),
+            Entry::Anybody | Entry::Login | Entry::Public if is_refused => {
+                (End::Protected, Some(End::TokenRefused))
+            }
+            Entry::Anybody | Entry::Login => (End::Protected, Some(end)),
+            Entry::Public => (end, None),
+        }
+    }
+
+    /// Returns true if the rule requires a token that the deciding application does not issue.
+    fn is_token_refused(&self) -> bool {
+        let Some(hit) = &self.rule else { return false };
+        // cloudflared ignores `access` in the settings of the whole tunnel.
+        let access = member(member(&hit.rule, "originRequest"), "access");
+        let issued = self.login.as_ref().and_then(|login| login.audience.as_deref());
+        let is_accepted = |issued: &str| as_items(member(access, "audTag")).iter().any(|tag| tag == issued);
+        *member(access, "required") == true && !issued.is_some_and(is_accepted)
     }
 
     fn find_record(&mut self, cloudflare: &Cloudflare) -> Result<(), End> {
@@ -151,11 +229,11 @@ impl Route {
         self.zone = Some(zone);
         let mut answering = dns::answering(cloudflare.records(&id), &name, &host);
         let address = answering.iter().find(|record| ADDRESSES.contains(&text(record, "type")));
-        if let Some((record, note)) =
-            balancer::answering(cloudflare, &id, &host, address.map_or("", |it| text(it, "name")))
-        {
-            answering = vec![record];
-            self.notes.push(note);
+        let record_name = address.map_or("", |record| text(record, "name"));
+        self.balancer = balancer::choose(cloudflare, &id, &host, record_name);
+        if let Some(choice) = &self.balancer {
+            answering = vec![choice.record()];
+            self.notes.push(choice.note());
         }
         let kinds: Vec<String> = answering.iter().map(|record| text(record, "type").to_owned()).collect();
         let Some(record) = answering.into_iter().find(|record| ADDRESSES.contains(&text(record, "type")))
@@ -170,6 +248,18 @@ impl Route {
         }
         self.record = Some(record);
         if is_proxied { Ok(()) } else { Err(End::DnsOnly) }
+    }
+
+    /// Ends the request if something in Cloudflare takes it before the record's target does.
+    fn find_product(&self, cloudflare: &Cloudflare) -> Result<(), End> {
+        let (Some(zone), Some(record)) = (&self.zone, &self.record) else { return Ok(()) };
+        if let Some(product) = product::answering(cloudflare, text(zone, "id"), record, &self.asked) {
+            return Err(End::Product(product));
+        }
+        if self.balancer.is_some() && balancer::is_proxied(cloudflare, text(record, "content")) {
+            return Err(End::Unsupported);
+        }
+        Ok(())
     }
 
     /// Returns the ID of the tunnel that the record points at, directly or through other CNAMEs of the zone's account.
@@ -224,7 +314,7 @@ impl Route {
         let config = config.ok_or(End::NoConfiguration)?;
         let config = &config["config"];
         let configuration = Configuration::read(config).map_err(End::Refused)?;
-        let url = format!("https://{}{}", self.asked.host, self.asked.path);
+        let url = format!("https://{}{}", self.origin_host(), self.asked.path);
         let index = configuration.rule_for_url(&url).map_err(End::Path)?;
         let rules = member(config, "ingress").as_array().map(Vec::as_slice).unwrap_or_default();
         let rule = rules.get(index).cloned().unwrap_or_default();
@@ -249,9 +339,10 @@ impl Route {
             Target::Outside => Err(End::Outside),
             Target::Service(service) => {
                 let looked = service.look(kubernetes);
+                let lacks_endpoints = service.lacks_endpoints(kubernetes);
                 self.service = Some(service);
                 self.notes.extend(looked.map_err(End::Missing)?);
-                Ok(())
+                if lacks_endpoints { Err(End::NoEndpoints) } else { Ok(()) }
             }
         }
     }

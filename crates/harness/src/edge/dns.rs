@@ -3,11 +3,15 @@
 use kinds::hooks::domain_name::is_below;
 use serde_json::Value;
 
-/// Returns the zone with the longest name that contains `host`. If two accounts have that zone, the active one wins.
+/// Returns the zone with the longest name that contains `host`. If two accounts have that zone, the active one wins,
+/// and one that has moved loses.
 pub(super) fn zone_of(zones: Vec<Value>, host: &str) -> Option<Value> {
     let name = |zone: &Value| zone["name"].as_str().unwrap_or_default().len();
     let holds = |zone: &Value| zone["name"].as_str().is_some_and(|name| is_below(host, name));
-    zones.into_iter().filter(holds).max_by_key(|zone| (name(zone), zone["status"] == "active"))
+    zones
+        .into_iter()
+        .filter(holds)
+        .max_by_key(|zone| (name(zone), zone["status"] == "active", zone["status"] != "moved"))
 }
 
 /// Returns the records named `host`, or else those of the closest wildcard.

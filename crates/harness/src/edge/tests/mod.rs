@@ -1,5 +1,7 @@
 //! Tests the simulated edge's response to each kind of host and path, using a small fixture of zones and tunnels.
 
+mod login;
+mod origins;
 mod served;
 
 use expect_test::expect;

@@ -3,10 +3,14 @@
 //!
 //! The status code is the one that Cloudflare or cloudflared would return. The request is never forwarded to a Service,
 //! and no state is changed. Rules are matched by the model of cloudflared in the `kinds` crate.
+//!
+//! The simulation compares kflare's verdicts with these responses, so this module uses neither `plan` nor `operator`.
 
+mod access;
 mod balancer;
 mod dns;
 mod origin;
+mod product;
 mod request;
 mod response;
 mod route;
@@ -27,19 +31,23 @@ use sandbox::kubernetes::ApiServer;
 use sandbox::serve::ResponseBody;
 use tower::Service;
 
-use self::request::EdgeRequest;
-pub(super) use self::request::host_of;
-use self::route::{End, Route};
+pub use self::access::Entry;
+pub(crate) use self::access::covers_host;
+pub(crate) use self::request::EdgeRequest;
+pub use self::request::{BadRequest, host_of};
+pub(crate) use self::route::{End, Route};
 
 /// The simulated edge, as a tower service that `sandbox::serve` can bind to a port.
 #[derive(Clone, Debug)]
-pub(crate) struct Edge {
+pub struct Edge {
     kubernetes: ApiServer,
     cloudflare: Cloudflare,
 }
 
 impl Edge {
-    pub(crate) fn new(kubernetes: &ApiServer, cloudflare: &Cloudflare) -> Self {
+    /// Creates an edge that reads the current state of these APIs for each request.
+    #[must_use]
+    pub fn new(kubernetes: &ApiServer, cloudflare: &Cloudflare) -> Self {
         Self { kubernetes: kubernetes.clone(), cloudflare: cloudflare.clone() }
     }
 

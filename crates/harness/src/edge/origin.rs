@@ -1,21 +1,25 @@
 //! Resolves the `service` of a tunnel rule to a Kubernetes Service, an external host or cloudflared itself.
 //!
-//! It checks that the Service exists and has the port. It cannot check that anything listens there, because the sandbox
-//! runs no Pods.
+//! It checks that the Service exists and has the port. The sandbox runs no Pods, so endpoints count only if someone has
+//! created an EndpointSlice.
 
 use std::fmt;
 
+use kinds::json::{items, text};
 use sandbox::kubernetes::ApiServer;
 use serde_json::{Value, json};
 
 /// The third label of a Service's DNS name in any cluster domain, as in `web.app.svc.cluster.local`.
 const SERVICE_LABEL: &str = "svc";
 
+/// The label that ties an EndpointSlice to its Service.
+const SLICE_LABEL: &str = "kubernetes.io/service-name";
+
 /// A Service and its port.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct ServicePort {
-    pub(super) namespace: String,
-    pub(super) name: String,
+pub(crate) struct ServicePort {
+    pub(crate) namespace: String,
+    pub(crate) name: String,
     /// `None` if the URL has no port and its scheme has no default.
     pub(super) port: Option<u16>,
 }
@@ -33,7 +37,7 @@ pub(super) enum Target {
 
 /// The reason a request cannot reach its Service.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Missing {
+pub(crate) enum Missing {
     /// There is no such Service.
     Service(ServicePort),
     /// The Service lacks the port. Holds the TCP ports that it does have.
@@ -106,6 +110,25 @@ impl ServicePort {
             Some(port) if !ports.contains(&u64::from(port)) => Err(Missing::Port(self.clone(), ports)),
             _ => Ok(None),
         }
+    }
+
+    /// Returns true if the Service has EndpointSlices, but none of them has a ready endpoint for this port.
+    pub(super) fn lacks_endpoints(&self, kubernetes: &ApiServer) -> bool {
+        let mut slices = kubernetes.list("EndpointSlice");
+        slices.retain(|slice| {
+            slice["metadata"]["namespace"] == *self.namespace
+                && slice["metadata"]["labels"][SLICE_LABEL] == *self.name
+        });
+        let service = kubernetes.get("Service", Some(&self.namespace), &self.name).unwrap_or_default();
+        let ports = items(&service["spec"], "ports");
+        // A slice names the port as its Service does. A headless Service need not list the port.
+        let own = ports.iter().find(|port| port["port"].as_u64() == self.port.map(u64::from));
+        let serves = |slice: &Value| {
+            let is_own = |port: &Value| own.is_some_and(|own| text(own, "name") == text(port, "name"));
+            (own.is_none() || items(slice, "ports").iter().any(is_own))
+                && items(slice, "endpoints").iter().any(|endpoint| endpoint["conditions"]["ready"] != false)
+        };
+        !slices.is_empty() && !slices.iter().any(serves)
     }
 
     pub(super) fn facts(&self) -> Value {

@@ -7,40 +7,53 @@ use kinds::names::ingress::TUNNEL_DOMAIN;
 use serde_json::{Value, json};
 
 use super::route::{End, MatchedRule, Route, member};
-use crate::output::terminal::harmless;
 
 /// Cloudflare's error code and HTTP status for a tunnel that cannot be reached.
 const TUNNEL_ERROR: u16 = 1033;
 const TUNNEL_STATUS: u16 = 530;
+
+/// Cloudflare's error code for a load balancer without an origin. The HTTP status is the same.
+const ORIGIN_ERROR: u16 = 1016;
 
 /// The width of the label column in the text body.
 const NAMES: usize = 8;
 
 impl End {
     /// The HTTP status code of the response.
-    pub(super) fn status(&self) -> u16 {
+    pub(crate) fn status(&self) -> u16 {
         match self {
             Self::Unasked(unasked) => unasked.status(),
             Self::Path(_) => 400,
-            Self::Protected => 403,
-            Self::NoZone | Self::NoRecord | Self::NoAddress(_) | Self::DnsOnly | Self::Elsewhere => 404,
-            Self::NoTunnel(_) | Self::Deleted | Self::Foreign | Self::NoConnection => TUNNEL_STATUS,
-            Self::NoConfiguration | Self::Refused(_) => 503,
+            Self::Protected | Self::Denied | Self::TokenRefused => 403,
+            Self::NoZone
+            | Self::NoRecord
+            | Self::NoAddress(_)
+            | Self::DnsOnly
+            | Self::Elsewhere
+            | Self::Unsupported => 404,
+            Self::NoTunnel(_) | Self::Deleted | Self::Foreign | Self::NoConnection | Self::NoPool => {
+                TUNNEL_STATUS
+            }
+            Self::NoConfiguration | Self::Refused(_) | Self::Unhealthy => 503,
             // A 1xx status is not a final response, so the request eventually fails.
             Self::Status(..200) => 502,
             Self::Status(status) => *status,
-            Self::Missing(_) => 502,
-            Self::Outside | Self::Cloudflared | Self::Reached => 200,
+            Self::Missing(_) | Self::NoEndpoints => 502,
+            Self::Outside | Self::Cloudflared | Self::Reached | Self::Product(_) => 200,
         }
     }
 
     /// The error code that Cloudflare's error page would show.
     fn error(&self) -> Option<u16> {
-        (self.status() == TUNNEL_STATUS && !matches!(self, Self::Status(_))).then_some(TUNNEL_ERROR)
+        match self {
+            Self::Status(_) => None,
+            Self::NoPool => Some(ORIGIN_ERROR),
+            _ => (self.status() == TUNNEL_STATUS).then_some(TUNNEL_ERROR),
+        }
     }
 
     /// The value of `end` in the JSON body.
-    pub(super) const fn word(&self) -> &'static str {
+    pub(crate) const fn word(&self) -> &'static str {
         match self {
             Self::Unasked(_) => "unasked",
             Self::NoZone => "no-zone",
@@ -48,6 +61,10 @@ impl End {
             Self::NoAddress(_) => "no-address",
             Self::DnsOnly => "dns-only",
             Self::Elsewhere => "elsewhere",
+            Self::Product(_) => "product",
+            Self::NoPool => "no-pool",
+            Self::Unhealthy => "unhealthy",
+            Self::Unsupported => "unsupported",
             Self::NoTunnel(_) => "no-tunnel",
             Self::Deleted => "deleted-tunnel",
             Self::Foreign => "foreign-tunnel",
@@ -57,9 +74,12 @@ impl End {
             Self::Path(_) => "bad-path",
             Self::Status(_) => "status",
             Self::Missing(_) => "no-service",
+            Self::NoEndpoints => "no-endpoints",
             Self::Outside => "outside",
             Self::Cloudflared => "cloudflared",
             Self::Protected => "protected",
+            Self::Denied => "denied",
+            Self::TokenRefused => "token-refused",
             Self::Reached => "reached",
         }
     }
@@ -67,7 +87,7 @@ impl End {
 
 impl Route {
     /// Describes the outcome of the request and, where known, the fix.
-    fn sentence(&self) -> String {
+    pub(crate) fn sentence(&self, end: &End) -> String {
         let host = &self.asked.host;
         let field = |value: &Option<Value>, name: &str| {
             value.as_ref().and_then(|value| value[name].as_str()).unwrap_or_default().to_owned()
@@ -75,7 +95,8 @@ impl Route {
         let zone = field(&self.zone, "name");
         let content = field(&self.record, "content");
         let status = field(&self.tunnel, "status");
-        match &self.end {
+        let service = self.service.as_ref().map(ToString::to_string).unwrap_or_default();
+        match end {
             End::Unasked(unasked) => unasked.to_string(),
             End::NoZone => format!("no zone in the simulated Cloudflare contains {host}"),
             End::NoRecord => format!("zone {zone} has no record or wildcard for {host}, so the name does not resolve"),
@@ -91,6 +112,12 @@ impl Route {
             ),
             End::Elsewhere => {
                 format!("the record is proxied to {content}, which is not a tunnel: the sandbox cannot simulate that origin")
+            }
+            End::Product(product) => format!("a request would go to {product}, which the sandbox does not run"),
+            End::NoPool => "the load balancer has no enabled pool with an enabled origin".to_owned(),
+            End::Unhealthy => format!("the load balancer has no healthy origin, and {content} fails its health check"),
+            End::Unsupported => {
+                format!("the load balancer's origin {content} is a proxied hostname: the sandbox cannot simulate that")
             }
             End::NoTunnel(id) => format!("the record points at tunnel {id}, which does not exist"),
             End::Deleted => "the record points at a tunnel that was deleted".to_owned(),
@@ -110,13 +137,15 @@ impl Route {
             End::Path(error) => format!("the path is invalid: {error}"),
             End::Status(status) => format!("the rule returns the fixed status {status}"),
             End::Missing(missing) => format!("{missing}: cloudflared cannot connect"),
+            End::NoEndpoints => format!("Service {service} has no ready endpoint: cloudflared cannot connect"),
             End::Outside => "a request would go to a host outside the cluster, which the sandbox does not check".to_owned(),
             End::Cloudflared => "cloudflared handles this service itself, or picks the destination for each request".to_owned(),
-            End::Protected => "the rule requires an Access token, and the sandbox simulates no login".to_owned(),
-            End::Reached => match &self.service {
-                Some(service) => format!("a request would reach Service {service}"),
-                None => String::new(),
-            },
+            End::Protected => self.entry().refusal().to_owned(),
+            End::Denied => "every login is denied: add a policy that allows someone".to_owned(),
+            End::TokenRefused => {
+                "cloudflared refuses the request, because Access gives it no token of the rule's application".to_owned()
+            }
+            End::Reached => format!("a request would reach Service {service}"),
         }
     }
 
@@ -127,7 +156,7 @@ impl Route {
             "status": self.end.status(),
             "end": self.end.word(),
             "error": self.end.error(),
-            "message": self.sentence(),
+            "message": self.sentence(&self.end),
             "host": self.asked.host,
             "path": self.asked.path,
             "zone": self.zone.as_ref().map(id),
@@ -137,12 +166,17 @@ impl Route {
             "service": rule.map(|hit| &hit.service),
             "origin": rule.map(|hit| &hit.origin),
             "kubernetes": self.service.as_ref().map(|service| service.facts()),
+            "entry": self.entry().word(),
+            "application": self.login.as_ref().map(|login| json!({ "id": login.id, "name": login.name })),
+            "behind": self.behind.as_ref().map(|end| {
+                json!({ "status": end.status(), "end": end.word(), "error": end.error(), "message": self.sentence(end) })
+            }),
             "notes": self.notes,
         })
     }
 
     fn text(&self) -> String {
-        let mut lines = vec![self.headline(), String::new()];
+        let mut lines = vec![self.headline(&self.end), String::new()];
         let mut line = |name: &str, value: String| lines.push(format!("  {name:NAMES$}  {value}"));
         if !self.asked.host.is_empty() {
             line("request", format!("{}{}", self.asked.host, self.asked.path));
@@ -155,6 +189,9 @@ impl Route {
             let proxied = if record["proxied"] == true { "proxied" } else { "DNS only" };
             line("record", format!("{name} {kind} {content}, {proxied}"));
         }
+        if let Some(login) = &self.login {
+            line("access", format!("{}, {}", login.name, login.entry.word()));
+        }
         if let Some(tunnel) = &self.tunnel {
             let [name, id, status] = ["name", "id", "status"].map(|field| said(&tunnel[field]));
             line("tunnel", format!("{name} ({id}), {status}"));
@@ -166,6 +203,9 @@ impl Route {
                 line("origin", Value::Object(hit.origin.clone()).to_string());
             }
         }
+        if let Some(end) = &self.behind {
+            line("behind", self.headline(end));
+        }
         for note in &self.notes {
             line("note", note.clone());
         }
@@ -173,9 +213,9 @@ impl Route {
         format!("{text}\n")
     }
 
-    fn headline(&self) -> String {
-        let error = self.end.error().map(|error| format!(" (error {error})")).unwrap_or_default();
-        format!("{}{error}: {}", self.end.status(), self.sentence())
+    fn headline(&self, end: &End) -> String {
+        let error = end.error().map(|error| format!(" (error {error})")).unwrap_or_default();
+        format!("{}{error}: {}", end.status(), self.sentence(end))
     }
 }
 
@@ -188,6 +228,19 @@ impl MatchedRule {
         let what = if parts.is_empty() { "everything else".to_owned() } else { parts.join(", ") };
         format!("{} of {} (index {}): {what}", self.index + 1, self.of, self.index)
     }
+}
+
+/// Escapes the characters that a terminal would interpret, because names and rules come from manifests.
+fn harmless(line: &str) -> String {
+    let mut shown = String::with_capacity(line.len());
+    for character in line.chars() {
+        if character.is_ascii_graphic() {
+            shown.push(character);
+        } else {
+            shown.extend(character.escape_debug());
+        }
+    }
+    shown
 }
 
 fn said(value: &Value) -> &str {

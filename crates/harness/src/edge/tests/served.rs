@@ -1,37 +1,29 @@
 //! Tests that the simulated edge routes a request through the record and tunnel that the operator created for an
 //! Ingress.
 
-use harness::scenario::simulate;
-use harness::world::{ACCOUNT_ID, Options, World};
-use sandbox::cloudflare::Plan;
+use std::path::Path;
 
 use super::super::Edge;
 use super::facts;
-use crate::commands::sandbox::objects_of;
+use crate::scenario::{Mode, Runner, Script, simulate};
 
 /// An IngressClass, and an Ingress with one host and one path to a Service.
-const WEB: [(&str, &str); 2] = [
-    ("class.yaml", include_str!("../../../../../../../scenarios/ingress/class.yaml")),
-    ("web.yaml", include_str!("../../../../../../../scenarios/ingress/web.yaml")),
-];
+const WEB: &str =
+    "world empty ingress=on\ncf create zone example.com status=active\napply class.yaml\napply web.yaml";
 
 #[test]
 fn an_ingress_leads_from_its_host_to_its_service_and_503_while_that_is_gone() {
     let told = simulate(async {
-        let options = Options { empty: true, ingress: Some(String::new()), ..Options::default() };
-        let mut world = World::new(options).unwrap();
-        let zone = world.cloudflare.add_zone(ACCOUNT_ID, "example.com", Plan::Free);
-        world.cloudflare.activate_zone(&zone);
-        for object in WEB.iter().flat_map(|(file, text)| objects_of(file, text).unwrap()) {
-            world.kubernetes.apply(object).unwrap();
-        }
+        let script = Script::parse("test", Path::new("../../scenarios/ingress"), WEB).unwrap();
+        let mut runner = Runner::new(script, Mode::default()).unwrap();
+        runner.run().await.unwrap();
+        let world = &mut runner.world;
         let edge = Edge::new(&world.kubernetes, &world.cloudflare);
         let look = || {
             let facts = facts(&edge, "/x", "web.example.com");
             format!("{} {}", facts["status"], facts["message"].as_str().unwrap())
         };
         let mut told = vec![look()];
-        world.start();
         world.settle().await;
         told.push(look());
         let tunnel = world.cloudflare.tunnels()[0]["id"].as_str().unwrap().to_owned();

@@ -1,0 +1,168 @@
+//! Simulates Cloudflare Access: finds the application that decides a request, and who its policies admit.
+//!
+//! The policies are evaluated for two visitors. One is anonymous. The other is a stranger who has only a mail
+//! address that no rule names, and logs in with a one-time PIN.
+
+use kinds::json::{items, text};
+use sandbox::cloudflare::{CloudObject, Cloudflare};
+use serde_json::Value;
+
+use super::request::EdgeRequest;
+
+/// Groups are followed this deep, so that a cycle ends.
+const GROUP_DEPTH_MAX: usize = 8;
+
+/// Who may enter.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Entry {
+    /// No login is needed.
+    Public,
+    /// A login is needed, but anyone with a mail address can log in.
+    Anybody,
+    /// Only the users and services that a policy names get in.
+    Login,
+    /// The application has no policy, or only policies that deny.
+    Nobody,
+}
+
+impl Entry {
+    /// The value of `entry` in the JSON body.
+    #[must_use]
+    pub const fn word(self) -> &'static str {
+        match self {
+            Self::Public => "public",
+            Self::Anybody => "anybody",
+            Self::Login => "login",
+            Self::Nobody => "nobody",
+        }
+    }
+
+    /// Says why an anonymous visitor is refused.
+    pub(super) const fn refusal(self) -> &'static str {
+        match self {
+            Self::Public => "the rule requires an Access token, but no application asks for a login",
+            Self::Anybody => "Access asks for a login, and admits anyone with a mail address",
+            Self::Login => "Access asks for a login, and admits only those that its policies name",
+            Self::Nobody => "Access asks for a login, and admits nobody",
+        }
+    }
+}
+
+/// The decision of the application that covers a request.
+#[derive(Debug)]
+pub(crate) struct Login {
+    pub(super) id: String,
+    pub(super) name: String,
+    pub(super) entry: Entry,
+    pub(crate) has_policies: bool,
+    /// The audience of the token that an admitted request carries. A bypass issues none.
+    pub(super) audience: Option<String>,
+}
+
+impl Login {
+    /// Evaluates the most specific application. It inherits nothing from the others.
+    pub(super) fn deciding(cloudflare: &Cloudflare, account: &str, asked: &EdgeRequest) -> Option<Self> {
+        let applications = cloudflare.objects_of("access-application");
+        let covering = applications.iter().filter(|application| application.scope == account).filter_map(
+            |application| {
+                let destinations = items(&application.json, "destinations").iter();
+                let closest =
+                    destinations.filter_map(|destination| specificity(text(destination, "uri"), asked));
+                Some((closest.max()?, application))
+            },
+        );
+        let (_, application) = covering.max_by_key(|(specificity, _)| *specificity)?;
+        let (entry, has_token) = evaluate(cloudflare, &application.json);
+        Some(Self {
+            id: application.id.clone(),
+            name: text(&application.json, "name").to_owned(),
+            entry,
+            has_policies: !items(&application.json, "policies").is_empty(),
+            audience: has_token.then(|| text(&application.json, "aud").to_owned()),
+        })
+    }
+}
+
+/// Returns who may enter, and whether they get a token.
+fn evaluate(cloudflare: &Cloudflare, application: &Value) -> (Entry, bool) {
+    // The application lists its policies by precedence, the reusable ones with their content.
+    let policies = items(application, "policies");
+    let groups = cloudflare.objects_of("access-group");
+    let mut pins = cloudflare.objects_of("access-identity-provider");
+    pins.retain(|provider| provider.json["type"] == "onetimepin");
+    let decision = |visitor: &Visitor<'_>, decisions: [&str; 2]| {
+        let mut all = policies.iter().filter(|policy| decisions.contains(&text(policy, "decision")));
+        all.find(|policy| visitor.matches(policy, 0)).map(|policy| text(policy, "decision"))
+    };
+    let anonymous = Visitor { groups: &groups, providers: &[] };
+    if let Some(decision) = decision(&anonymous, ["bypass", "non_identity"]) {
+        return (Entry::Public, decision != "bypass");
+    }
+    // Access offers the PIN by default, and an administrator can add it to the account at any time.
+    let allowed = items(application, "allowed_idps");
+    let offers_pin = allowed.is_empty() || pins.iter().any(|pin| allowed.iter().any(|id| *id == pin.id));
+    let stranger = Visitor { groups: &groups, providers: &pins };
+    let entry = if offers_pin && decision(&stranger, ["allow", "deny"]) == Some("allow") {
+        Entry::Anybody
+    } else if policies.iter().all(|policy| policy["decision"] == "deny") {
+        Entry::Nobody
+    } else {
+        Entry::Login
+    };
+    (entry, true)
+}
+
+/// A visitor whose address, network, country and device no rule names.
+struct Visitor<'a> {
+    groups: &'a [CloudObject],
+    /// The identity providers that the visitor can log in with.
+    providers: &'a [CloudObject],
+}
+
+impl Visitor<'_> {
+    /// Whether a policy or group applies: one `include` rule, every `require` rule and no `exclude` rule must
+    /// match.
+    fn matches(&self, rules: &Value, depth: usize) -> bool {
+        let meets = |rule: &Value| self.meets(rule, depth);
+        items(rules, "include").iter().any(meets)
+            && items(rules, "require").iter().all(meets)
+            && !items(rules, "exclude").iter().any(meets)
+    }
+
+    fn meets(&self, rule: &Value, depth: usize) -> bool {
+        if let Some(group) = self.groups.iter().find(|group| rule["group"]["id"] == group.id) {
+            return depth < GROUP_DEPTH_MAX && self.matches(&group.json, depth + 1);
+        }
+        rule["everyone"].is_object()
+            || self.providers.iter().any(|provider| rule["login_method"]["id"] == provider.id)
+    }
+}
+
+/// How closely a destination matches the request, if it does. The host counts before the path.
+fn specificity(uri: &str, asked: &EdgeRequest) -> Option<(bool, usize, usize)> {
+    if !covers_host(uri, &asked.host) {
+        return None;
+    }
+    let (host, path) = uri.find('/').map_or((uri, ""), |at| uri.split_at(at));
+    let (path, wanted) = (path.trim_end_matches('/').to_lowercase(), asked.path.to_lowercase());
+    let literal = |pattern: &str| pattern.bytes().filter(|byte| *byte != b'*').count();
+    // An application also covers the paths below its own.
+    let covers = glob(&path, &wanted) || glob(&format!("{path}/*"), &wanted);
+    covers.then(|| (!host.contains('*'), literal(host), literal(&path)))
+}
+
+/// Whether the URI of a destination includes a host. A wildcard stays within one label.
+pub(crate) fn covers_host(uri: &str, host: &str) -> bool {
+    let pattern = uri.split('/').next().unwrap_or_default().to_ascii_lowercase();
+    pattern.split('.').count() == host.split('.').count()
+        && pattern.split('.').zip(host.split('.')).all(|(pattern, label)| glob(pattern, label))
+}
+
+/// Whether a text matches a pattern in which `*` stands for any characters.
+fn glob(pattern: &str, text: &str) -> bool {
+    let Some((front, last)) = pattern.rsplit_once('*') else { return pattern == text };
+    let mut parts = front.split('*');
+    let rest = text.strip_prefix(parts.next().unwrap_or_default());
+    let rest = parts.fold(rest, |rest, part| Some(rest?.split_once(part)?.1));
+    rest.is_some_and(|rest| rest.ends_with(last))
+}
