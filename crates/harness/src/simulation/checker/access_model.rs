@@ -252,7 +252,7 @@ impl<'f> Cluster<'f> {
 }
 
 /// The hosts that a route has on a Gateway.
-fn hosts<'f>(route: &'f Value, parent: &'f Value) -> Vec<&'f str> {
+pub(super) fn hosts<'f>(route: &'f Value, parent: &'f Value) -> Vec<&'f str> {
     let mut hosts = Vec::new();
     for listener in items(parent, "/spec/listeners") {
         let is_shared = ["All", "Selector"].contains(&text(listener, "/allowedRoutes/namespaces/from"));
@@ -267,7 +267,7 @@ fn hosts<'f>(route: &'f Value, parent: &'f Value) -> Vec<&'f str> {
 }
 
 /// The items, or the default if there are none.
-fn or_else<T>(items: impl Iterator<Item = T>, default: T) -> Vec<T> {
+pub(super) fn or_else<T>(items: impl Iterator<Item = T>, default: T) -> Vec<T> {
     let items: Vec<T> = items.collect();
     if items.is_empty() { vec![default] } else { items }
 }

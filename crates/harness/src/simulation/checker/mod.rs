@@ -28,6 +28,7 @@ mod status;
 mod tenants;
 mod traffic;
 mod transforms;
+pub mod visitors;
 
 #[cfg(test)]
 mod deletion_tests;

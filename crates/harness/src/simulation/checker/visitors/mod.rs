@@ -1,0 +1,143 @@
+//! Compares kflare's verdict on each host with what a visitor gets from the simulated edge:
+//!
+//! 1. If the edge fails a path that a manifest asks for, the host is down.
+//! 2. If the host is down, some path does not reach its backend.
+//! 3. Both agree on who may enter, unless kflare does not know.
+
+mod requests;
+mod unseen;
+mod verdicts;
+mod visit;
+
+#[cfg(test)]
+mod tests;
+
+use std::time::Duration;
+
+use self::requests::{Host, hosts};
+pub use self::verdicts::{Reporter, Verdicts};
+use self::visit::{Outcome, Visit};
+use crate::simulation::object::text;
+use crate::world::World;
+
+/// The hosts that are compared in each cluster. More would repeat the same cases, and each visit copies its
+/// zone.
+const HOSTS_MAX: usize = 50;
+
+/// The operator reads a tunnel without connections again within ten minutes.
+const NOTICED_WITHIN: Duration = Duration::from_secs(11 * 60);
+
+/// A tunnel that is created once the faults have ended needs a second round to be connected.
+const ROUNDS_MAX: usize = 2;
+
+/// cloudflared opens this many connections.
+const CONNECTIONS: usize = 4;
+
+/// Ends the faults, connects each tunnel that never had a connection, and returns where the edge disagrees
+/// with the operator or with another reporter. It lets time pass, and disconnects those tunnels again.
+pub async fn disagreements(world: &mut World, other: Option<Reporter>) -> Vec<String> {
+    if judged(world).all(|cluster| hosts(cluster).is_empty()) {
+        return Vec::new();
+    }
+    let connected = prepare(world).await;
+    let mut found = Vec::new();
+    for cluster in judged(world) {
+        found.extend(compare(world, cluster, &Verdicts::of_operator(cluster)));
+        let Some(other) = other else { continue };
+        match other(cluster).await {
+            Ok(verdicts) => found.extend(compare(world, cluster, &verdicts)),
+            Err(error) => found.push(format!("in cluster {}: no verdicts: {error:#}", cluster.name)),
+        }
+    }
+    for tunnel in connected {
+        // A tunnel that was deleted meanwhile has no connections left.
+        let _ = world.cloudflare.set_tunnel_connections(&tunnel, None, 0);
+    }
+    found
+}
+
+/// The clusters that have a verdict. An observer serves nothing.
+fn judged(world: &World) -> impl Iterator<Item = &World> {
+    world
+        .clusters()
+        .filter(|cluster| cluster.is_running() && !cluster.options().operator.settings.observes_only)
+}
+
+/// Brings the world to rest without faults, and returns the IDs of the tunnels that it has connected.
+async fn prepare(world: &mut World) -> Vec<String> {
+    world.cloudflare.faults().clear();
+    for cluster in world.clusters() {
+        cluster.disarm();
+        cluster.kubernetes.faults().clear();
+    }
+    let mut connected = Vec::new();
+    for round in 0..ROUNDS_MAX {
+        let new = connect(world);
+        if new.is_empty() && round > 0 {
+            break;
+        }
+        connected.extend(new);
+        world.advance(NOTICED_WITHIN).await;
+    }
+    connected
+}
+
+fn connect(world: &World) -> Vec<String> {
+    // Such a world says that cloudflared cannot start, and the sandbox cannot make its Pods available.
+    if world.options().pending {
+        return Vec::new();
+    }
+    let tunnels = world.cloudflare.tunnels();
+    let inactive =
+        tunnels.iter().filter(|tunnel| tunnel["status"] == "inactive").map(|tunnel| text(tunnel, "/id"));
+    inactive
+        .filter(|id| world.cloudflare.connect_tunnel(id, CONNECTIONS).is_ok())
+        .map(str::to_owned)
+        .collect()
+}
+
+/// Returns where the edge disagrees with these verdicts of one of the world's clusters, as the world is now.
+#[must_use]
+pub fn compare(world: &World, cluster: &World, verdicts: &Verdicts) -> Vec<String> {
+    let mut hosts = hosts(cluster);
+    // A private network is no host of the edge.
+    for name in verdicts.down.keys().filter(|name| !name.contains(['/', ':'])) {
+        hosts.entry(name.clone()).or_insert_with(Host::unrequested);
+    }
+    let mut found = Vec::new();
+    for (name, host) in hosts.iter().take(HOSTS_MAX) {
+        let visits =
+            Vec::from_iter(host.requests().map(|request| Visit::new(world, cluster, name, host, request)));
+        found.extend(match verdicts.down.get(name) {
+            Some(verdict) => wrongly_down(&visits, verdict),
+            None => wrongly_up(&visits),
+        });
+        found.extend(visits.iter().find_map(|visit| wrong_entry(visit, verdicts)));
+    }
+    found.iter().map(|problem| format!("in cluster {}: {problem}", cluster.name)).collect()
+}
+
+fn wrongly_up(visits: &[Visit<'_>]) -> Option<String> {
+    // A login without any policy may be meant to close a part of the host.
+    let is_closed = visits.iter().all(|visit| visit.outcome() == Outcome::NoPolicy);
+    let fails =
+        |visit: &&Visit<'_>| visit.request.is_required && (is_closed || visit.outcome() == Outcome::Fails);
+    let visit = visits.iter().filter(fails).find(|visit| !unseen::excuses_failure(visit))?;
+    Some(format!("{visit}, but kflare does not call the host down"))
+}
+
+fn wrongly_down(visits: &[Visit<'_>], verdict: &str) -> Option<String> {
+    let is_served = visits.iter().all(|visit| visit.outcome() == Outcome::Reaches);
+    if !is_served || visits.iter().any(unseen::excuses_recovery) {
+        return None;
+    }
+    Some(format!("{}, and no other path fails, but kflare calls the host down: {verdict}", visits.first()?))
+}
+
+fn wrong_entry(visit: &Visit<'_>, verdicts: &Verdicts) -> Option<String> {
+    let (actual, said) = (visit.entry()?, (verdicts.entry)(visit.name, &visit.request.path)?);
+    if actual == said || unseen::excuses_entry(visit) {
+        return None;
+    }
+    Some(format!("{visit}; its entry is {}, but kflare says {}", actual.word(), said.word()))
+}

@@ -1,0 +1,456 @@
+//! Derives from a cluster's manifests which hosts and paths should be served, and by what.
+//!
+//! It follows the manual and does not use the planner. Where the manual leaves room, a request is not
+//! required: its failure then allows the verdict that the host is down, but does not demand it.
+
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+use kinds::hooks::domain_name::{self, is_below};
+use kinds::names::{self, gateway, ingress, routing};
+use serde_json::Value;
+
+use super::super::access_model::{self, or_else};
+use super::super::gateway_model::refers_to;
+use crate::simulation::history::{full_name, named_ids};
+use crate::simulation::object::{annotation, is_going, is_ready, items, key, label, text};
+use crate::world::{GatewayApi, World};
+
+/// The class that kflare serves even without an IngressClass.
+const CLASS: &str = "cloudflare-tunnel";
+
+/// A path that no manifest names.
+const UNNAMED_PATH: &str = "/elsewhere";
+
+/// The kinds that ask for a whole host, with the field that names it.
+const WHOLE_HOSTS: [(&str, &str); 5] = [
+    (routing::RECORD_KIND, "/spec/name"),
+    (routing::BALANCER_KIND, "/spec/name"),
+    ("WorkerCustomDomain", "/spec/hostname"),
+    ("R2CustomDomain", "/spec/domain"),
+    ("PagesDomain", "/spec/name"),
+];
+
+/// What should answer a request.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum Backend {
+    /// One of these Services, by namespace and name.
+    Services(Vec<(String, String)>),
+    /// The address of a published Gateway.
+    Address(String),
+    /// Whatever the rule for the path names.
+    Rule,
+    /// Whatever the host leads to, because the object that asks for it exists in Cloudflare.
+    Host,
+    /// A Worker.
+    Worker,
+    /// Something that does not exist in Cloudflare, or that a plain request cannot select.
+    Unreachable,
+}
+
+/// A path that a manifest asks for.
+#[derive(Clone, Debug)]
+pub(super) struct Request {
+    pub(super) path: String,
+    pub(super) backend: Backend,
+    /// The manifest.
+    pub(super) object: Rc<Value>,
+    /// Whether a failure of this request must count as an outage.
+    pub(super) is_required: bool,
+}
+
+/// What the manifests ask of one host.
+#[derive(Debug, Default)]
+pub(super) struct Host {
+    /// The paths of routes and tunnel configurations.
+    paths: Vec<Request>,
+    /// The records, load balancers and custom domains, which ask for no particular path.
+    wholes: Vec<Request>,
+    /// Whether any manifest asks kflare to make the name resolve.
+    pub(super) asks_for_record: bool,
+    /// Whether a manifest has a rule for the host, even one with a fixed status.
+    pub(super) has_rules: bool,
+}
+
+impl Host {
+    /// A host that kflare knows from a source that this module does not read.
+    pub(super) fn unrequested() -> Self {
+        let request = Request {
+            path: "/".to_owned(),
+            backend: Backend::Rule,
+            object: Rc::default(),
+            is_required: false,
+        };
+        Self { paths: vec![request], ..Self::default() }
+    }
+
+    pub(super) fn requests(&self) -> impl Iterator<Item = &Request> {
+        // A host is served if one of its records is. The paths then show the rest of the way.
+        let is_present = self.wholes.iter().any(|request| request.backend == Backend::Host);
+        let wholes = self.wholes.iter().filter(move |request| match request.backend {
+            Backend::Host => self.paths.is_empty(),
+            _ => !is_present || request.object["kind"] != routing::RECORD_KIND,
+        });
+        self.paths.iter().chain(wholes)
+    }
+}
+
+/// The hosts that a cluster's manifests ask for, by name.
+pub(super) fn hosts(cluster: &World) -> BTreeMap<String, Host> {
+    let mut reader = Reader { cluster, hosts: BTreeMap::new() };
+    let options = cluster.options();
+    if options.ingress.is_some() {
+        reader.watched("Ingress").iter().for_each(|object| reader.ingress(object));
+    }
+    if options.gateway != GatewayApi::Off {
+        reader.watched("HTTPRoute").iter().for_each(|object| reader.route(object));
+    }
+    if options.own_hosts {
+        reader.hosts.values_mut().for_each(keep_first_namespace);
+    }
+    if options.resources {
+        reader.watched(routing::CONFIGURATION_KIND).iter().for_each(|object| reader.configuration(object));
+        for (kind, field) in WHOLE_HOSTS {
+            reader.watched(kind).iter().for_each(|object| reader.whole_host(object, field));
+        }
+        reader.watched(routing::PUBLISHER_KIND).iter().for_each(|object| reader.publisher(object));
+        reader.watched("WorkerRoute").iter().for_each(|object| reader.worker_route(object));
+        reader.watched("TunnelHostnameRoute").iter().for_each(|object| reader.private_route(object));
+    }
+    reader.hosts
+}
+
+/// With host ownership, a younger route of another namespace may be refused, and then asks for nothing.
+fn keep_first_namespace(host: &mut Host) {
+    let age = |request: &Request| {
+        (text(&request.object, "/metadata/creationTimestamp").to_owned(), key(&request.object))
+    };
+    let Some((_, (first, _))) = host.paths.iter().map(age).min() else { return };
+    for request in &mut host.paths {
+        request.is_required &= key(&request.object).0 == first;
+    }
+}
+
+/// Whether kflare is meant to make an object work. One that is deleted or observed promises nothing.
+fn is_wanted(object: &Value) -> bool {
+    !is_going(object) && annotation(object, names::MANAGEMENT_POLICY) != "observe"
+}
+
+/// The paths to request for a path of a manifest. There are none for an expression that is more than plain
+/// text.
+fn samples(path: &str, path_type: &str) -> Vec<String> {
+    let is_plain =
+        |path: &str| path.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"/-_.".contains(&byte));
+    let path = match path_type {
+        "Exact" | "Prefix" | "PathPrefix" => path,
+        _ => path
+            .trim_start_matches('^')
+            .trim_end_matches("(/|$)")
+            .trim_end_matches(".*")
+            .trim_end_matches('$'),
+    };
+    let path = if path.is_empty() { "/" } else { path };
+    if !path.starts_with('/') || !is_plain(path) || path.contains("//") || path.contains("/.") {
+        Vec::new()
+    } else if path_type.ends_with("Prefix") {
+        vec![path.to_owned(), format!("{}{UNNAMED_PATH}", path.trim_end_matches('/'))]
+    } else {
+        vec![path.to_owned()]
+    }
+}
+
+struct Reader<'w> {
+    cluster: &'w World,
+    hosts: BTreeMap<String, Host>,
+}
+
+impl Reader<'_> {
+    /// The objects of a kind that the operator watches.
+    fn watched(&self, kind: &str) -> Vec<Rc<Value>> {
+        let flags = &self.cluster.options().operator;
+        let is_watched = |object: &Value| {
+            let (namespace, _) = key(object);
+            (flags.watched.is_empty() || flags.watched.contains(&namespace))
+                && flags.label.as_ref().is_none_or(|(name, value)| label(object, name) == value)
+        };
+        self.cluster.kubernetes.list(kind).into_iter().filter(is_watched).map(Rc::new).collect()
+    }
+
+    fn host(&mut self, name: &str) -> Option<&mut Host> {
+        Some(self.hosts.entry(domain_name::parse(name).ok()?).or_default())
+    }
+
+    /// Adds a request for each of `paths`. Without any, it adds one that stands for the path that cannot be
+    /// requested.
+    fn add_paths(&mut self, name: &str, paths: Vec<String>, request: &Request) {
+        let Some(host) = self.host(name) else { return };
+        host.has_rules = true;
+        if paths.is_empty() {
+            host.paths.push(Request { backend: Backend::Unreachable, is_required: false, ..request.clone() });
+        }
+        host.paths.extend(paths.into_iter().map(|path| Request { path, ..request.clone() }));
+    }
+
+    fn add_route_paths(&mut self, name: &str, paths: Vec<String>, mut request: Request, manages_dns: bool) {
+        let domains = &self.cluster.options().domains;
+        request.is_required &= domains.is_empty() || domains.split(',').any(|domain| is_below(name, domain));
+        self.add_paths(name, paths, &request);
+        if let Some(host) = self.host(name) {
+            host.asks_for_record |= manages_dns && request.is_required;
+        }
+    }
+
+    fn ingress(&mut self, object: &Rc<Value>) {
+        let classes = self.cluster.kubernetes.list("IngressClass");
+        let is_own = |class: &&Value| {
+            [routing::CONTROLLER, ingress::CONTROLLER_ALIAS].contains(&text(class, "/spec/controller"))
+        };
+        let own = Vec::from_iter(classes.iter().filter(is_own).map(|class| text(class, "/metadata/name")));
+        let legacy = annotation(object, ingress::LEGACY_CLASS);
+        let name = object["spec"]["ingressClassName"].as_str().unwrap_or(legacy);
+        let is_meant = match classes.iter().find(|class| class["metadata"]["name"] == name) {
+            Some(class) => is_own(&class) || legacy == CLASS,
+            None => {
+                legacy == CLASS || kinds::spelling::nearest(name, own.into_iter().chain([CLASS])).is_some()
+            }
+        };
+        if !is_meant {
+            return;
+        }
+        let request = |backend: &Value| Request {
+            path: "/".to_owned(),
+            backend: Backend::Services(vec![(key(object).0, text(backend, "/service/name").to_owned())]),
+            object: Rc::clone(object),
+            is_required: is_wanted(object),
+        };
+        for rule in items(object, "/spec/rules") {
+            let host = text(rule, "/host");
+            for entry in items(rule, "/http/paths") {
+                let paths = samples(text(entry, "/path"), text(entry, "/pathType"));
+                self.add_route_paths(host, paths, request(&entry["backend"]), manages_dns(object));
+            }
+            if let Some(default) = object["spec"].get("defaultBackend") {
+                self.add_route_paths(
+                    host,
+                    vec![UNNAMED_PATH.to_owned()],
+                    request(default),
+                    manages_dns(object),
+                );
+            }
+        }
+    }
+
+    fn route(&mut self, object: &Rc<Value>) {
+        let kubernetes = &self.cluster.kubernetes;
+        let is_own = |class: &str| {
+            let class = kubernetes.get("GatewayClass", None, class).unwrap_or_default();
+            text(&class, "/spec/controllerName").starts_with(gateway::CONTROLLER_PREFIX)
+        };
+        for parent in kubernetes.list("Gateway").iter().filter(|parent| refers_to(object, parent)) {
+            let is_published = is_own(annotation(parent, gateway::PUBLISH_THROUGH));
+            if !is_published && !is_own(text(parent, "/spec/gatewayClassName")) {
+                continue;
+            }
+            // A published Gateway leaves out the hosts that the filters of a DNSPublisher exclude.
+            let may_be_filtered = is_published && !kubernetes.list(routing::PUBLISHER_KIND).is_empty();
+            let is_required = is_wanted(object)
+                && is_wanted(parent)
+                && !may_be_filtered
+                && is_attached(object, parent, is_published);
+            let request = Request {
+                path: "/".to_owned(),
+                backend: Backend::Rule,
+                object: Rc::clone(object),
+                is_required,
+            };
+            let mut requests = of_rules(object, &request);
+            if is_published {
+                // The Gateway gets every path of its hosts, and chooses the Service itself.
+                requests.push((vec!["/".to_owned()], request));
+                let backend = match annotation(parent, gateway::ORIGIN_SERVICE) {
+                    "" => Backend::Address(text(parent, "/status/addresses/0/value").to_owned()),
+                    _ => Backend::Rule,
+                };
+                requests.iter_mut().for_each(|(_, request)| request.backend = backend.clone());
+            }
+            for host in access_model::hosts(object, parent) {
+                for (paths, request) in requests.clone() {
+                    self.add_route_paths(host, paths, request, manages_dns(object) && manages_dns(parent));
+                }
+            }
+        }
+    }
+
+    fn configuration(&mut self, object: &Rc<Value>) {
+        let request = Request {
+            path: "/".to_owned(),
+            backend: Backend::Rule,
+            object: Rc::clone(object),
+            is_required: is_wanted(object),
+        };
+        for rule in items(object, "/spec/ingress") {
+            let name = text(rule, "/hostname");
+            if !text(rule, "/service").starts_with("http_status:") {
+                self.add_paths(name, samples(text(rule, "/path"), "RegularExpression"), &request);
+            } else if let Some(host) = self.host(name) {
+                host.has_rules = true;
+            }
+        }
+    }
+
+    fn whole_host(&mut self, object: &Rc<Value>, field: &str) {
+        let (kind, (namespace, _)) = (text(object, "/kind"), key(object));
+        let is_record = kind == routing::RECORD_KIND;
+        if is_record && !["A", "AAAA", "CNAME"].contains(&text(object, "/spec/type")) {
+            return;
+        }
+        let zone = self.cluster.kubernetes.get("Zone", Some(&namespace), text(object, "/spec/zoneRef/name"));
+        let name = match (is_record, zone) {
+            (false, _) => text(object, field).to_lowercase(),
+            (true, Some(zone)) => full_name(text(object, field), &text(&zone, "/spec/name").to_lowercase()),
+            // The name of a record means nothing without its zone.
+            (true, None) => return,
+        };
+        // A name such as `_acme-challenge` has no visitors.
+        if name.split('.').any(|label| label.starts_with('_')) {
+            return;
+        }
+        let ids = named_ids(kind, object);
+        let is_present = if is_record {
+            self.has_record(&name, |record| ids.contains(&text(record, "/id")))
+        } else {
+            !ids.is_empty()
+        };
+        let is_required = is_wanted(object) && object["spec"]["enabled"] != false;
+        self.add_whole(&name, object, is_present, is_required);
+        // A Pages domain does not come with its record.
+        if let Some(host) = self.host(&name) {
+            host.asks_for_record |= is_required && kind != "PagesDomain";
+        }
+    }
+
+    /// A Worker route may take down a host that other manifests ask for.
+    fn worker_route(&mut self, object: &Rc<Value>) {
+        let pattern = text(object, "/spec/pattern");
+        let pattern = pattern.split_once("://").map_or(pattern, |(_, rest)| rest);
+        let (name, path) = pattern.split_once('/').unwrap_or((pattern, ""));
+        let backend = if is_ready(object) { Backend::Worker } else { Backend::Unreachable };
+        if let Some(host) = self.hosts.get_mut(&name.to_lowercase()) {
+            let path = format!("/{}", path.trim_end_matches('*'));
+            host.wholes.push(Request { path, backend, object: Rc::clone(object), is_required: false });
+        }
+    }
+
+    /// So may a private route of the same name, whose requests do not pass the edge.
+    fn private_route(&mut self, object: &Rc<Value>) {
+        let name = text(object, "/spec/hostname").to_lowercase();
+        if !is_ready(object) && self.hosts.contains_key(&name) {
+            self.add_whole(&name, object, false, false);
+        }
+    }
+
+    fn add_whole(&mut self, name: &str, object: &Rc<Value>, is_present: bool, is_required: bool) {
+        let backend = if is_present { Backend::Host } else { Backend::Unreachable };
+        if let Some(host) = self.host(name) {
+            host.wholes.push(Request {
+                path: "/".to_owned(),
+                backend,
+                object: Rc::clone(object),
+                is_required,
+            });
+        }
+    }
+
+    fn has_record(&self, name: &str, is_meant: impl Fn(&Value) -> bool) -> bool {
+        let records = self.cluster.cloudflare.records_anywhere();
+        records.iter().any(|(_, record)| record["name"] == name && is_meant(record))
+    }
+
+    /// Adds the hosts of Services and Ingresses. With a filter, a publisher may rightly leave out any of
+    /// them.
+    fn publisher(&mut self, publisher: &Value) {
+        let listed = |field: &str, name: &str| {
+            items(publisher, field).iter().filter_map(Value::as_str).any(|domain| is_below(name, domain))
+        };
+        for (kind, source) in [("Service", "services"), ("Ingress", "ingresses")] {
+            let Some(filters) = publisher["spec"]["sources"][source].as_object() else { continue };
+            for object in self.watched(kind) {
+                let addresses = items(&object, "/status/loadBalancer/ingress").iter();
+                let addresses = addresses.flat_map(|entry| [text(entry, "/ip"), text(entry, "/hostname")]);
+                let mut targets = external_dns(&object, "target");
+                targets.extend(addresses.filter(|address| !address.is_empty()));
+                let mut names = external_dns(&object, "hostname");
+                names.extend(items(&object, "/spec/rules").iter().map(|rule| text(rule, "/host")));
+                for name in names {
+                    let is_required = filters.is_empty()
+                        && is_wanted(publisher)
+                        && is_wanted(&object)
+                        && !targets.is_empty()
+                        && listed("/spec/domains", name)
+                        && !listed("/spec/excludeDomains", name);
+                    let is_present =
+                        self.has_record(name, |record| targets.contains(&text(record, "/content")));
+                    self.add_whole(name, &object, is_present, is_required);
+                    if let Some(host) = self.host(name) {
+                        host.asks_for_record |= is_required;
+                    }
+                }
+            }
+        }
+    }
+}
+
+fn manages_dns(object: &Value) -> bool {
+    let mut annotations = object["metadata"]["annotations"].as_object().into_iter().flatten();
+    // The annotation has two prefixes.
+    !annotations.any(|(name, value)| name.ends_with("/disable-dns-management") && value == "true")
+}
+
+/// The values of an annotation of external-dns, under either of its prefixes.
+fn external_dns<'o>(object: &'o Value, name: &str) -> Vec<&'o str> {
+    let prefixes = ["external-dns.kubernetes.io", "external-dns.alpha.kubernetes.io"];
+    let values =
+        prefixes.into_iter().flat_map(|prefix| annotation(object, &format!("{prefix}/{name}")).split(','));
+    values.map(str::trim).filter(|value| !value.is_empty()).collect()
+}
+
+/// Whether a Gateway certainly serves a route. A published one does so only once its own controller has
+/// accepted the route.
+fn is_attached(route: &Value, parent: &Value, is_published: bool) -> bool {
+    if is_published {
+        let filters = [gateway::ROUTE_LABEL_FILTER, gateway::ROUTE_ANNOTATION_FILTER, gateway::DNS_PUBLISHER];
+        let accepts = |entry: &Value| {
+            entry["parentRef"]["name"] == parent["metadata"]["name"]
+                && entry["conditions"][0]["status"] == "True"
+        };
+        return filters.iter().all(|filter| annotation(parent, filter).is_empty())
+            && items(route, "/status/parents").iter().any(accepts);
+    }
+    let has_section = items(route, "/spec/parentRefs").iter().any(|entry| entry["sectionName"].is_string());
+    let selects = |listener: &Value| text(listener, "/allowedRoutes/namespaces/from") == "Selector";
+    !has_section && !items(parent, "/spec/listeners").iter().any(selects)
+}
+
+/// The paths and the request for each match of an HTTPRoute.
+fn of_rules(route: &Value, base: &Request) -> Vec<(Vec<String>, Request)> {
+    let mut requests = Vec::new();
+    for rule in items(route, "/spec/rules") {
+        let backends = items(rule, "/backendRefs").iter().filter(|backend| backend["weight"] != 0);
+        let services = Vec::from_iter(backends.map(|backend| {
+            let namespace = backend["namespace"].as_str().map_or_else(|| key(route).0, str::to_owned);
+            (namespace, text(backend, "/name").to_owned())
+        }));
+        // A rule without a backend asks for an error.
+        let is_required = base.is_required && !services.is_empty();
+        for matched in or_else(items(rule, "/matches").iter(), &Value::Null) {
+            let is_plain = ["headers", "queryParams", "method"].iter().all(|field| matched[field].is_null());
+            let path_type = matched["path"]["type"].as_str().unwrap_or("PathPrefix");
+            let paths = if is_plain { samples(text(matched, "/path/value"), path_type) } else { Vec::new() };
+            requests.push((
+                paths,
+                Request { backend: Backend::Services(services.clone()), is_required, ..base.clone() },
+            ));
+        }
+    }
+    requests
+}

@@ -1,0 +1,214 @@
+//! Sends one request to the simulated edge, and decides whether it has failed or has reached its backend.
+
+use std::fmt;
+
+use kinds::names::routing::{PARAMETERS_KIND, RECORD_KIND, TUNNEL_DOMAIN};
+use serde_json::Value;
+
+use super::super::access_model::includes;
+use super::requests::{Backend, Host, Request};
+use crate::edge::{EdgeRequest, End, Entry, Route};
+use crate::simulation::history::named_ids;
+use crate::simulation::object::{items, key, ready, text};
+use crate::world::World;
+
+/// The label that stands for the `*` of a wildcard host.
+const ANY_LABEL: &str = "any-name";
+
+/// What a request means for the verdict on its host.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Outcome {
+    /// It reaches what its manifest names.
+    Reaches,
+    /// It ends in an error that no manifest asks for.
+    Fails,
+    /// An application without any policy denies it.
+    NoPolicy,
+    /// It reaches something else, gets an error that was asked for, or goes where the sandbox cannot follow.
+    Other,
+}
+
+/// A request and its way through the edge.
+pub(super) struct Visit<'a> {
+    /// The cluster whose verdict is judged.
+    pub(super) cluster: &'a World,
+    /// The cluster that runs the tunnel's cloudflared, if the request gets that far and any does.
+    pub(super) serving: Option<&'a World>,
+    /// The host as manifests name it.
+    pub(super) name: &'a str,
+    pub(super) host: &'a Host,
+    pub(super) request: &'a Request,
+    pub(super) route: Route,
+}
+
+impl<'a> Visit<'a> {
+    pub(super) fn new(
+        world: &'a World,
+        cluster: &'a World,
+        name: &'a str,
+        host: &'a Host,
+        request: &'a Request,
+    ) -> Self {
+        let asked = EdgeRequest::new(&name.replace('*', ANY_LABEL), &request.path);
+        let mut route = Route::walk(&cluster.kubernetes, &world.cloudflare, asked.clone());
+        let mut clusters = std::iter::once(cluster).chain(world.clusters());
+        let serving =
+            clusters.find(|other| route.tunnel.as_ref().is_some_and(|tunnel| has_tunnel(other, tunnel)));
+        if let Some(other) = serving
+            && other.name != cluster.name
+        {
+            route = Route::walk(&other.kubernetes, &world.cloudflare, asked);
+        }
+        Self { cluster, serving, name, host, request, route }
+    }
+
+    /// Whether the request goes through a tunnel of the cluster that is judged.
+    pub(super) fn is_local(&self) -> bool {
+        self.serving.is_some_and(|serving| serving.name == self.cluster.name)
+    }
+
+    /// Who may enter, if the request gets as far as Access or leaves for an address.
+    pub(super) fn entry(&self) -> Option<Entry> {
+        let is_lost = self.route.record.is_none() || self.is_unproxied_in_vain();
+        (!is_lost && self.request.backend != Backend::Unreachable).then(|| self.route.entry())
+    }
+
+    pub(super) fn outcome(&self) -> Outcome {
+        // The edge serves every zone, but the name servers of this one are no longer Cloudflare's.
+        if self.route.zone.as_ref().is_some_and(|zone| zone["status"] == "moved") {
+            return Outcome::Fails;
+        }
+        match self.route.outcome() {
+            End::Product(_) if self.request.backend == Backend::Worker => Outcome::Reaches,
+            End::DnsOnly if self.is_unproxied_in_vain() => Outcome::Fails,
+            End::DnsOnly | End::Elsewhere | End::Product(_) => reaches(self.request.backend == Backend::Host),
+            // Nothing says where the cloudflared of a tunnel runs that no cluster has.
+            End::Reached | End::Outside | End::Cloudflared => {
+                reaches(self.serving.is_some() && self.is_at_backend())
+            }
+            End::Denied if self.route.login.as_ref().is_some_and(|login| !login.has_policies) => {
+                Outcome::NoPolicy
+            }
+            End::Status(400..) if self.lacks_rule() => Outcome::Fails,
+            End::Missing(_) | End::NoEndpoints if !self.is_local() => Outcome::Other,
+            // The rules are in a file that the sandbox does not have.
+            End::NoConfiguration if self.tunnel()["config_src"] == "local" && !self.host.has_rules => {
+                Outcome::Other
+            }
+            End::NoConfiguration if !self.needs_rule() => Outcome::Other,
+            End::Status(_)
+            | End::Denied
+            | End::Unsupported
+            | End::Protected
+            | End::Unasked(_)
+            | End::Path(_) => Outcome::Other,
+            End::NoZone
+            | End::NoRecord
+            | End::NoAddress(_)
+            | End::NoPool
+            | End::Unhealthy
+            | End::NoTunnel(_)
+            | End::Deleted
+            | End::Foreign
+            | End::NoConnection
+            | End::NoConfiguration
+            | End::Refused(_)
+            | End::TokenRefused
+            | End::Missing(_)
+            | End::NoEndpoints => Outcome::Fails,
+        }
+    }
+
+    pub(super) fn tunnel(&self) -> &Value {
+        self.route.tunnel.as_ref().unwrap_or(&Value::Null)
+    }
+
+    pub(super) fn record(&self) -> &Value {
+        self.route.record.as_ref().unwrap_or(&Value::Null)
+    }
+
+    /// Whether the request bypasses the proxy, although only the proxy can reach the record's target.
+    fn is_unproxied_in_vain(&self) -> bool {
+        let record = self.record();
+        matches!(self.route.outcome(), End::DnsOnly)
+            && (text(record, "/content").ends_with(TUNNEL_DOMAIN) || record["meta"]["read_only"] == true)
+    }
+
+    fn is_at_backend(&self) -> bool {
+        match (&self.request.backend, &self.route.service) {
+            (Backend::Services(named), Some(reached)) => {
+                named.iter().any(|(namespace, name)| *namespace == reached.namespace && *name == reached.name)
+            }
+            (Backend::Services(named), None) => named.iter().any(|(namespace, name)| {
+                let service = self.cluster.kubernetes.get("Service", Some(namespace), name);
+                service.is_some_and(|service| service["spec"]["type"] == "ExternalName")
+            }),
+            (Backend::Address(address), _) => {
+                self.route.rule.as_ref().is_some_and(|rule| rule.service.contains(address.as_str()))
+            }
+            (Backend::Rule | Backend::Host, _) => true,
+            (Backend::Worker | Backend::Unreachable, _) => false,
+        }
+    }
+
+    /// Aliases and wildcards lead many names to a tunnel, and not each of them is meant to be served.
+    fn needs_rule(&self) -> bool {
+        let is_alias = self.request.object["kind"] == RECORD_KIND
+            && !text(self.record(), "/content").ends_with(TUNNEL_DOMAIN);
+        matches!(self.request.backend, Backend::Services(_) | Backend::Address(_) | Backend::Rule)
+            || !(is_alias || self.name.starts_with('*'))
+    }
+
+    /// Whether the fixed status of the rule that matched is one that no manifest has asked for.
+    fn lacks_rule(&self) -> bool {
+        let is_last = self.route.rule.as_ref().is_some_and(|rule| rule.index + 1 == rule.of);
+        match self.request.backend {
+            Backend::Services(_) | Backend::Address(_) => true,
+            // An earlier rule of a TunnelConfiguration may close the path on purpose.
+            Backend::Rule => is_last || self.request.object["kind"] == "HTTPRoute",
+            Backend::Host | Backend::Worker | Backend::Unreachable => {
+                let stored = self.cluster.cloudflare.tunnel_configuration(text(self.tunnel(), "/id"));
+                let stored = stored.unwrap_or_default();
+                let mut hosts = items(&stored, "/config/ingress").iter().map(|rule| text(rule, "/hostname"));
+                let is_named = hosts.any(|host| !host.is_empty() && includes(host, self.route.origin_host()));
+                is_last && !is_named && self.needs_rule()
+            }
+        }
+    }
+}
+
+const fn reaches(is_at_backend: bool) -> Outcome {
+    if is_at_backend { Outcome::Reaches } else { Outcome::Other }
+}
+
+/// Whether a tunnel is a cluster's default tunnel, or that of one of its resources.
+fn has_tunnel(cluster: &World, tunnel: &Value) -> bool {
+    let options = cluster.options();
+    let is_named = |resource: &Value| named_ids(PARAMETERS_KIND, resource).contains(&text(tunnel, "/id"));
+    options.ingress.is_some() && tunnel["name"] == options.operator.tunnel()
+        || cluster.kubernetes.list(PARAMETERS_KIND).iter().any(is_named)
+}
+
+impl fmt::Display for Visit<'_> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let (end, object) = (self.route.outcome(), &self.request.object);
+        write!(f, "https://{}{}", self.name, self.request.path)?;
+        if !object.is_null() {
+            let (namespace, name) = key(object);
+            write!(f, " of {} {namespace}/{name}", text(object, "/kind"))?;
+            if let ("False", reason, message) = ready(object) {
+                write!(f, " ({reason}: {message})")?;
+            }
+        }
+        write!(f, " ends as {} {} ({})", end.status(), end.word(), self.route.sentence(end))?;
+        match &self.route.zone {
+            Some(zone) if zone["paused"] == true => write!(f, " in a paused zone")?,
+            Some(zone) if zone["status"] != "active" => write!(f, " in a {} zone", text(zone, "/status"))?,
+            _ => {}
+        }
+        match self.serving {
+            Some(other) if !self.is_local() => write!(f, " in cluster {}", other.name),
+            _ => Ok(()),
+        }
+    }
+}
