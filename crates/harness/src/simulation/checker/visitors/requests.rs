@@ -417,6 +417,10 @@ fn external_dns<'o>(object: &'o Value, name: &str) -> Vec<&'o str> {
 /// Whether a Gateway certainly serves a route. A published one does so only once its own controller has
 /// accepted the route.
 fn is_attached(route: &Value, parent: &Value, is_published: bool) -> bool {
+    // The hosts of all listeners are requested, but such a route has only those of one.
+    if items(route, "/spec/parentRefs").iter().any(|entry| entry["sectionName"].is_string()) {
+        return false;
+    }
     if is_published {
         let filters = [gateway::ROUTE_LABEL_FILTER, gateway::ROUTE_ANNOTATION_FILTER, gateway::DNS_PUBLISHER];
         let accepts = |entry: &Value| {
@@ -426,9 +430,8 @@ fn is_attached(route: &Value, parent: &Value, is_published: bool) -> bool {
         return filters.iter().all(|filter| annotation(parent, filter).is_empty())
             && items(route, "/status/parents").iter().any(accepts);
     }
-    let has_section = items(route, "/spec/parentRefs").iter().any(|entry| entry["sectionName"].is_string());
     let selects = |listener: &Value| text(listener, "/allowedRoutes/namespaces/from") == "Selector";
-    !has_section && !items(parent, "/spec/listeners").iter().any(selects)
+    !items(parent, "/spec/listeners").iter().any(selects)
 }
 
 /// The paths and the request for each match of an HTTPRoute.
