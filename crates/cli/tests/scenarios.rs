@@ -35,7 +35,10 @@ fn trial(path: PathBuf) -> Trial {
 }
 
 fn check(path: &Path) -> Result<(), String> {
-    let mode = Mode { planner: Some(cli::commands::plan::for_scenario), ..Mode::default() };
+    let is_full = std::env::var("FULL").is_ok_and(|value| value == "1");
+    // The operator's verdicts are always compared with the edge. Those of `kflare status` take as long again.
+    let reporter = is_full.then_some(cli::commands::status::verdicts as _);
+    let mode = Mode { planner: Some(cli::commands::plan::for_scenario), reporter, ..Mode::default() };
     let transcript = run(path, mode)?;
     let lines = transcript.lines().count();
     if lines > GOLDEN_LINES_MAX {
@@ -50,7 +53,7 @@ fn check(path: &Path) -> Result<(), String> {
     let expected = fs::read_to_string(&golden)
         .map_err(|_| format!("there is no golden file; run with {UPDATE}=1 and read what it writes"))?;
     compare(&expected, &transcript)?;
-    if has_batch(path) && std::env::var("FULL").is_ok_and(|value| value == "1") {
+    if has_batch(path) && is_full {
         // A large zone is reconciled in portions, which must not change the result. A plain `cargo test` omits this run.
         let mode = Mode { portions: Portions { size: 1, ..Portions::default() }, ..mode };
         let in_portions = run(path, mode).and_then(|transcript| compare(&expected, &transcript));

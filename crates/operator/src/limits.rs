@@ -103,6 +103,10 @@ pub const BODY_MAX: usize = 32 * 1024 * 1024;
 /// Maximum number of series of `kflare_host_down`. Each can become an alert, and one cause can take thousands of hosts down.
 pub const HOST_SERIES_MAX: usize = 500;
 
+/// How many times as long as it took to follow all hosts the result is used, even if a fact changes. However often the
+/// metrics are scraped, that then takes at most a twentieth of a core.
+pub(crate) const TRACE_PAUSE_FACTOR: u32 = 20;
+
 /// The time between two reads of `--token-reload-file`. The kubelet itself takes up to a minute to update it.
 pub const TOKEN_FILE_INTERVAL: Duration = Duration::from_secs(10);
 

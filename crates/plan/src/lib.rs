@@ -35,7 +35,7 @@
 //! outcome from [`predict()`] instead of sending the act.
 //!
 //! Start in [`decide`](mod@decide) to follow a DNSRecord edit. ARCHITECTURE.md lists the modules in their order.
-//! [`routing`], [`publisher`] and [`connector`] have their own entry points and do not use the loop above.
+//! [`routing`], [`publisher`], [`connector`] and [`trace`] have their own entry points and do not use the loop above.
 
 pub mod audit;
 pub mod connector;
@@ -53,6 +53,7 @@ mod remarks;
 pub mod report;
 pub mod routing;
 pub mod shape;
+pub mod trace;
 pub mod unknown_annotation;
 
 #[cfg(test)]

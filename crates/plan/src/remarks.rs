@@ -18,6 +18,7 @@ pub(crate) fn of(snapshot: &Snapshot, member: &Member, stored: &[FieldDiff]) -> 
         .or_else(|| (shape::of(member.kind).remark)(snapshot, member))
         .or_else(|| registration::remark(member));
     let all = [
+        member.login_warning.clone(),
         remark,
         waits_for(member),
         missing_cloudflared(member),

@@ -40,6 +40,8 @@ pub(crate) struct Events {
     pub(crate) is_leader_new: bool,
     /// The value of `kflare.dev/kept-hosts` on the Lease, which is read for the leader anyway.
     pub(crate) kept_hosts: String,
+    /// The ID of the default tunnel, which the Lease records.
+    pub(crate) default_tunnel: Option<String>,
     /// The hosts of published Gateways that the Lease lists as kept out of DNS.
     pub(crate) blocked_hosts: BTreeSet<String>,
 }
@@ -65,6 +67,8 @@ impl Events {
             .and_then(|it| it.annotations().get(names::KEPT_HOSTS))
             .cloned()
             .unwrap_or_default();
+        let default_tunnel =
+            lease.as_ref().and_then(|lease| lease.annotations().get(names::TUNNEL_TAKEN)).cloned();
         let marks = lease.as_ref().and_then(|lease| lease.annotations().get(names::gateway::GATEWAY_MARKS));
         let blocked_hosts = marks.map(|marks| blocked_hosts(marks)).unwrap_or_default();
         let held =
@@ -79,7 +83,7 @@ impl Events {
             it.reporting_controller.as_deref() == Some(names::EVENT_CONTROLLER) && it.event_time >= since
         });
         found.sort_by_key(|it| (it.event_time.clone(), it.resource_version().map(|it| (it.len(), it))));
-        Ok(Self { by_object: by_object(found), is_leader_new, kept_hosts, blocked_hosts })
+        Ok(Self { by_object: by_object(found), is_leader_new, kept_hosts, default_tunnel, blocked_hosts })
     }
 
     /// Leaves out the Events in other namespaces, because anyone who may create Events there could have written them.

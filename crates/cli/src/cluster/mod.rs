@@ -32,7 +32,7 @@ pub(crate) use self::events::{Events, JUST_STARTED};
 pub(crate) use self::gateways::{Gateways, RIGHTS};
 pub(crate) use self::installation::{Installation, OperatorSettings, Search, Secrets};
 pub(super) use self::preflight::{Installed, check, check_ingresses, check_namespace, timed_request};
-pub(crate) use self::snapshot::{DEPLOYMENT, EVENT, Snapshot, is_in_sync, targets};
+pub(crate) use self::snapshot::{DEPLOYMENT, EVENT, Snapshot, is_in_sync};
 use crate::flags::cluster::ClusterArguments;
 
 /// Creates a client and returns it with the server's address in a form that is safe to print.

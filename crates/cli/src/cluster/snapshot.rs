@@ -5,9 +5,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use k8s_openapi::api::apps::v1::Deployment;
 use k8s_openapi::api::core::v1::Namespace;
 use k8s_openapi::api::discovery::v1::EndpointSlice;
-use kinds::json::{as_items, as_text};
+use kinds::json::as_text;
 use kinds::names::routing::{PARAMETERS_KIND, PUBLISHER_KIND};
-use kinds::{Key, Kind, Reason, Resource, names};
+use kinds::{Key, Kind, Resource, names};
 use kube::core::NamespaceResourceScope;
 use kube::{Api, Client, ResourceExt};
 use operator::cache::object::namespace_labels;
@@ -18,8 +18,11 @@ use plan::publisher::Sources;
 use plan::routing::index::view::RoutingView;
 use plan::routing::model::{DefaultTunnel, DefaultTunnelAccess, Objects, RoutingConfig, Selection, Watched};
 use plan::routing::source::gateway::objects::{GATEWAY, HTTP_ROUTE};
+use plan::routing::source::gateway::unserved::current_conditions;
 use plan::routing::source::ingress::INGRESS;
 use plan::routing::source::{RouteSource, Topology};
+pub(crate) use plan::trace::{DEPLOYMENT, EVENT, is_in_sync};
+use plan::trace::{ENDPOINT_SLICE, NAMESPACE, awaited};
 use serde_json::{Value, json};
 
 use super::events::Events;
@@ -29,11 +32,6 @@ use super::list::{self, list};
 use super::sources::Used;
 use super::{ClusterError, legacy, timed_request};
 use crate::flags::controllers::Controller;
-
-pub(crate) const DEPLOYMENT: &str = "Deployment";
-pub(crate) const ENDPOINT_SLICE: &str = "EndpointSlice";
-pub(crate) const EVENT: &str = "Event";
-pub(crate) const NAMESPACE: &str = "Namespace";
 
 /// The number of references that are followed to the cause of a failure. Access groups can form a cycle.
 const CAUSES_MAX: usize = 8;
@@ -172,14 +170,29 @@ impl Snapshot {
         self.all(INGRESS.kind).map(|it| (selection(it, &topology), it)).collect()
     }
 
-    /// Resolves the Ingresses and routes as the operator does. One that runs outside the cluster may have a default tunnel.
-    pub(crate) fn view(&self) -> RoutingView {
-        let mut config = self.installation.config.clone();
-        if let Some(routing) = config.routing.as_mut().filter(|_| self.installation.deployment.is_none()) {
+    /// Returns the operator's routing. One that runs outside the cluster may have a default tunnel.
+    pub(crate) fn assumed_routing(&self) -> Option<RoutingConfig> {
+        let mut routing = self.routing()?.clone();
+        if self.installation.deployment.is_none() {
             routing
                 .flags
                 .get_or_insert(DefaultTunnel { name: String::new(), access: DefaultTunnelAccess::Unsaid });
         }
+        Some(routing)
+    }
+
+    /// Returns the name of the operator's Deployment, if that has no available Pod.
+    pub(crate) fn stopped_operator(&self) -> Option<String> {
+        let deployment = self.installation.deployment.as_ref()?;
+        let available =
+            deployment.status.as_ref().and_then(|status| status.available_replicas).unwrap_or_default();
+        (available == 0 && !self.is_sandbox).then(|| deployment.name_any())
+    }
+
+    /// Resolves the Ingresses and routes as the operator does.
+    pub(crate) fn view(&self) -> RoutingView {
+        let mut config = self.installation.config.clone();
+        config.routing = self.assumed_routing();
         let watched = self.objects.iter().filter(|((kind, _), _)| Watched::of(kind).is_some());
         let objects = Some(watched.map(|(id, it)| (id.clone(), it.clone())).collect());
         let world = World {
@@ -213,15 +226,14 @@ impl Snapshot {
 
     /// Returns the resource at the end of the chain that this one waits for, if it waits for any.
     pub(crate) fn root_cause(&self, kind: &str, resource: &Resource) -> Option<(&'static str, &Resource)> {
-        let awaited = |kind: &str, resource: &Resource| {
-            let references = kinds::kind(kind)?.references.iter().filter(|it| {
-                resource.has_reason(it.not_ready) || it.parent && resource.has_reason(Reason::AccountNotReady)
-            });
-            let targets = references.flat_map(|it| it.targets(resource).map(|(_, key)| (it.kind, key)));
-            let mut found = targets.filter_map(|(kind, key)| Some((kind, self.get(kind, &key)?)));
-            found.find(|(_, it)| !is_in_sync(it))
+        let cause = |kind: &str, resource: &Resource| {
+            let all = awaited(kinds::kind(kind)?, resource).into_iter();
+            all.filter_map(|id| Some((id.kind, self.get(id.kind, &id.key)?)))
+                .find(|(_, other)| !is_in_sync(other))
         };
-        std::iter::successors(awaited(kind, resource), |(kind, it)| awaited(kind, it)).take(CAUSES_MAX).last()
+        std::iter::successors(cause(kind, resource), |(kind, other)| cause(kind, other))
+            .take(CAUSES_MAX)
+            .last()
     }
 
     /// Returns the warnings that a cloudflared Deployment does not serve the tunnel's rules as they are meant.
@@ -245,12 +257,7 @@ impl Snapshot {
     /// kflare's current conditions on an HTTPRoute.
     pub(crate) fn conditions<'r>(&self, route: &'r Resource) -> Vec<&'r Value> {
         let controller = self.routing().and_then(|it| it.sources.gateway_controller.as_deref());
-        let ours = as_items(&route.status["parents"])
-            .iter()
-            .filter(|it| it["controllerName"].as_str() == controller);
-        ours.flat_map(|it| as_items(&it["conditions"]).iter())
-            .filter(|it| it["observedGeneration"] == route.metadata.generation)
-            .collect()
+        current_conditions(route, controller)
     }
 }
 
@@ -259,11 +266,6 @@ pub(crate) fn selection(ingress: &Resource, topology: &Topology) -> Selection {
     let assignment =
         RouteSource::of(INGRESS.kind).and_then(|source| (source.select)(ingress, topology).pop());
     assignment.map_or(Selection::Foreign, |it| it.selection)
-}
-
-/// Whether a resource is Ready with its current spec.
-pub(crate) fn is_in_sync(resource: &Resource) -> bool {
-    resource.ready() == Some("True") && resource.observed_generation() == Some(resource.metadata.generation)
 }
 
 /// The resources of the kind `wanted` that a resource references.

@@ -239,6 +239,13 @@ async fn resources(cluster: Cluster<'_>, config: &Config) -> Result<World, Clust
 /// Renders the rules and records as `kflare plan` does.
 pub(crate) fn shown(routes: Routes, columns: Option<usize>) -> String {
     let (named, urls) = (Default::default(), Vec::new());
-    let served = RoutingPlan { routes, named, all: true, urls, has_cluster: true };
+    let served = RoutingPlan {
+        routes,
+        logins: plan::trace::Facts::default(),
+        named,
+        all: true,
+        urls,
+        has_cluster: true,
+    };
     routes::text::render(&served, Style { columns, ..Style::default() })
 }

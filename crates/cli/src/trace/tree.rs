@@ -4,21 +4,18 @@ use std::collections::BTreeMap;
 
 use kinds::names::routing::PARAMETERS_KIND;
 use kinds::{Key, Resource};
-use kube::ResourceExt;
 use plan::model::resources::{account_kind, zone_kind};
 use plan::routing::index::TunnelSource;
+use plan::trace::{Facts, Health, State, connector_link, own_health, tunnel_link, zone_health};
 
-use super::health::own_health;
-use super::hosts::{Hosts, Rule};
-use super::report::{Health, Node, State};
-use super::{edge, origin};
+use super::report::Node;
 use crate::cluster::snapshot::Snapshot;
 
 /// The resources by parent. Those whose parent is missing are roots.
 type Children<'s> = BTreeMap<Option<(&'static str, Key)>, Vec<(&'static str, &'s Resource)>>;
 
-pub(crate) fn of(hosts: &Hosts<'_>) -> Vec<Node> {
-    let (snapshot, mut children) = (hosts.snapshot, Children::new());
+pub(crate) fn of(snapshot: &Snapshot, facts: &Facts) -> Vec<Node> {
+    let mut children = Children::new();
     for kind in kinds::KINDS {
         for resource in snapshot.all(kind.name) {
             let parent = kind.parent().and_then(|it| Some((it.kind, it.targets(resource).next()?.1)));
@@ -26,20 +23,15 @@ pub(crate) fn of(hosts: &Hosts<'_>) -> Vec<Node> {
             children.entry(parent).or_default().push((kind.name, resource));
         }
     }
-    let mut roots = Vec::from_iter(stopped_operator(snapshot));
-    roots.extend(grouped(nodes(hosts, &children, None)));
-    let name = origin::tunnel(snapshot, &TunnelSource::Default).name;
+    let why = "it has no available Pod, so every status may be outdated; run `kflare check`";
+    let stopped = snapshot.stopped_operator().map(|name| leaf("Operator", name, State::Broken.because(why)));
+    let mut roots = Vec::from_iter(stopped);
+    roots.extend(grouped(nodes(snapshot, facts, &children, None)));
+    let name = tunnel_link(facts, &TunnelSource::Default).name;
     let mut default = leaf(PARAMETERS_KIND, name, State::Unchecked.because(""));
-    let is_used = add_connector(hosts, &mut default, &TunnelSource::Default);
+    let is_used = add_connector(facts, &mut default, &TunnelSource::Default);
     roots.extend((is_used || snapshot.routing().is_some_and(|it| it.flags.is_some())).then_some(default));
     roots
-}
-
-pub(super) fn stopped_operator(snapshot: &Snapshot) -> Option<Node> {
-    let deployment = snapshot.installation.deployment.as_ref().filter(|_| !snapshot.is_sandbox)?;
-    let available = deployment.status.as_ref().and_then(|it| it.available_replicas).unwrap_or_default();
-    let why = "it has no available Pod, so every status may be outdated; run `kflare check`";
-    (available == 0).then(|| leaf("Operator", deployment.name_any(), State::Broken.because(why)))
 }
 
 fn leaf(kind: &'static str, name: String, health: Health) -> Node {
@@ -50,11 +42,20 @@ fn is_always_shown(kind: &str) -> bool {
     [account_kind(), zone_kind(), PARAMETERS_KIND].contains(&kind)
 }
 
-fn nodes(hosts: &Hosts<'_>, children: &Children<'_>, parent: Option<(&'static str, Key)>) -> Vec<Node> {
+fn nodes(
+    snapshot: &Snapshot,
+    facts: &Facts,
+    children: &Children<'_>,
+    parent: Option<(&'static str, Key)>,
+) -> Vec<Node> {
     let node = |&(kind, resource): &(&'static str, &Resource)| {
-        let pending = (kind == zone_kind()).then(|| edge::pending(hosts.snapshot, resource)).flatten();
-        let mut node = leaf(kind, resource.key().to_string(), own_health(resource).or_worse(pending));
-        for child in nodes(hosts, children, Some((kind, resource.key()))) {
+        let health = if kind == zone_kind() {
+            zone_health(resource, snapshot.is_sandbox)
+        } else {
+            own_health(resource)
+        };
+        let mut node = leaf(kind, resource.key().to_string(), health);
+        for child in nodes(snapshot, facts, children, Some((kind, resource.key()))) {
             if child.health.state == State::Ok && child.children.is_empty() && !is_always_shown(child.kind) {
                 for (kind, count) in child.healthy.into_iter().chain([(child.kind, 1)]) {
                     *node.healthy.entry(kind).or_default() += count;
@@ -65,7 +66,7 @@ fn nodes(hosts: &Hosts<'_>, children: &Children<'_>, parent: Option<(&'static st
         }
         node.children = grouped(node.children);
         if kind == PARAMETERS_KIND {
-            add_connector(hosts, &mut node, &TunnelSource::Tunnel(resource.key()));
+            add_connector(facts, &mut node, &TunnelSource::Tunnel(resource.key()));
         }
         node
     };
@@ -88,16 +89,13 @@ fn grouped(mut nodes: Vec<Node>) -> Vec<Node> {
 }
 
 /// Returns whether the tunnel has hosts. Without any, a missing connector breaks nothing.
-fn add_connector(hosts: &Hosts<'_>, tunnel: &mut Node, source: &TunnelSource) -> bool {
-    let uses = |it: &Rule| it.tunnel == *source && it.json["hostname"].is_string();
-    let count = hosts.entries.values().filter(|it| it.rules.iter().any(uses)).count();
+fn add_connector(facts: &Facts, tunnel: &mut Node, source: &TunnelSource) -> bool {
+    let count = facts.hosts_through(source);
     if tunnel.health.message.is_empty() {
         tunnel.health.message = format!("{count} host{}", if count == 1 { "" } else { "s" });
     }
-    let mut link = origin::connector(hosts.snapshot, source);
-    if count == 0 && link.health.state == State::Broken {
-        link.health.state = State::Warning;
-    }
-    tunnel.children.push(leaf("Connector", link.name, link.health));
+    let link = connector_link(facts, source);
+    let health = if count == 0 { link.health.at_most_warning("") } else { link.health };
+    tunnel.children.push(leaf("Connector", link.name, health));
     count > 0
 }

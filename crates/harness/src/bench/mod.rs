@@ -19,6 +19,7 @@ mod routes;
 mod rows;
 mod rules;
 mod scale;
+mod scrape;
 mod settings;
 mod table;
 mod workload;
@@ -202,6 +203,10 @@ async fn measured(
         tell("serving one Ingress with many hosts".to_owned());
         table.rows.push(large_ingress::one_ingress(Plan::Enterprise, "an Enterprise zone").await?);
         table.rows.push(large_ingress::one_ingress(Plan::Free, "a zone that fills up").await?);
+    }
+    if is_sandbox && order.wants(&[scrape::NAME]) {
+        tell("scraping the metrics of many hosts".to_owned());
+        table.rows.push(scrape::measure().await?);
     }
     if is_sandbox && order.wants(&["zone-file"]) {
         tell("converting a large zone file".to_owned());

@@ -93,6 +93,14 @@ impl Running {
         Ok(self.usage()?.map(|usage| usage.cpu).unwrap_or_default())
     }
 
+    /// Returns its metrics.
+    pub(super) async fn scrape(&self) -> Result<String, BenchError> {
+        self.process
+            .metrics()
+            .await
+            .map_err(|error| BenchError::Process(format!("cannot scrape it: {error}")))
+    }
+
     /// From now on, its peak is that of what follows.
     pub(super) fn reset_peak(&self) {
         usage::reset_peak(self.process.id());

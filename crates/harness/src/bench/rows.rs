@@ -28,6 +28,7 @@ pub const ROWS: &[&str] = &[
     "ingress-edit",
     "large-ingress",
     "full-zone",
+    "scrape",
     "routes",
     "route-new",
     "route-status",

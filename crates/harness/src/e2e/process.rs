@@ -185,6 +185,11 @@ impl Process {
         self.child.id()
     }
 
+    /// Returns its metrics, however long that takes.
+    pub(crate) async fn metrics(&self) -> std::io::Result<String> {
+        metrics(self.metrics).await
+    }
+
     /// What it says of itself; `None` when it does not answer.
     pub(crate) async fn activity(&self) -> Option<Activity> {
         let text = timeout(ANSWER_MAX, metrics(self.metrics)).await.ok()?.ok()?;

@@ -83,6 +83,7 @@ pub const ANNOTATIONS: &[&str] = &[
     EXPORTED_HASH,
     DELETION_POLICY,
     CONFIRM_EXPIRY,
+    OPEN_LOGIN,
     RECONCILE_AT,
     CREATING,
     DELETING,
@@ -120,6 +121,8 @@ pub const ALLOW_DOT_SEGMENTS: &str = "kflare.dev/allow-dot-segments";
 pub const ACCESS: &str = "kflare.dev/access";
 /// Ingress annotation. If `true`, it is served although it asks another controller to restrict access.
 pub const PUBLIC: &str = "kflare.dev/public";
+/// AccessApplication annotation. If `true`, it gets no warning although anybody can log in.
+pub const OPEN_LOGIN: &str = "kflare.dev/open-login";
 /// Class annotation. If `true`, a route that no AccessApplication protects returns 503.
 pub const REQUIRE_ACCESS: &str = "kflare.dev/require-access";
 /// What a Zone waits for while Cloudflare proxies nothing of it.

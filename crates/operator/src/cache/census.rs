@@ -5,11 +5,8 @@ use std::collections::BTreeMap;
 use kinds::{Kind, Reason, Resource};
 use plan::CredId;
 use plan::MemberId;
-use plan::model::resources::zone_kind;
-use plan::model::{DownHost, verdict};
 use serde_json::Value;
 
-use super::row::Row;
 use super::{Cache, object};
 
 /// The status and reason of a `Ready` condition. Any client can write a status, so both are reduced to known values.
@@ -72,27 +69,6 @@ impl Cache {
             }
         }
         census
-    }
-
-    /// Returns the hosts that are down because a resource has no object in Cloudflare.
-    pub(crate) fn down_hosts(&self) -> Vec<DownHost> {
-        let mut down = Vec::new();
-        for store in self.stores.values().filter(|store| store.synced) {
-            // An expired token makes every resource unready, so those with an object are ruled out before they are parsed.
-            let may_be_down = |row: &Row| {
-                row.readiness.ready == Some(false)
-                    && (row.seen.claim.is_none()
-                        || row.readiness.reason == KnownReason::Known(Reason::NotFound))
-            };
-            for row in store.rows.values().filter(|row| may_be_down(row)) {
-                let Ok(resource) = row.object(store.example.as_deref()) else { continue };
-                let reference = store.kind.references.iter().find(|it| it.kind == zone_kind());
-                let zone = reference.and_then(|it| it.targets(&resource).next());
-                let zone = zone.and_then(|(_, key)| self.get(zone_kind(), &key).found().cloned());
-                down.extend(verdict::down_hosts(store.kind, &resource, &zone.unwrap_or_default()));
-            }
-        }
-        down
     }
 
     /// Returns what Cloudflare's probes have found, for each resource whose status has that.

@@ -4,6 +4,7 @@
 pub mod census;
 mod chain;
 mod claims;
+mod facts;
 mod holdings;
 mod hosts;
 mod inputs;
@@ -65,6 +66,8 @@ pub struct Change {
     pub before: Option<ObjectSummary>,
     /// The summary after the change, or `None` for a deleted object.
     pub after: Option<ObjectSummary>,
+    /// What a trace knew of the object before the change.
+    pub former_facts: Option<Arc<plan::trace::ResourceFacts>>,
 }
 
 #[derive(Debug)]
@@ -162,7 +165,7 @@ impl Cache {
             }
             return None;
         }
-        let mut row = Box::new(Row::of(kind, resource, &mut store.example)?);
+        let mut row = Box::new(Row::of(kind, &key, resource, &mut store.example)?);
         let foreign = match (source, store.rows.get(&key)) {
             (Source::Own(expected), Some(old)) if old.uid == row.uid => {
                 row.fingerprint != expected.unwrap_or(old.fingerprint)
@@ -190,7 +193,8 @@ impl Cache {
         let left =
             before.iter().flat_map(|before| &before.config_maps).filter(|key| !config_maps.contains(*key));
         left.for_each(|key| self.config_maps.unused(key, &member));
-        Some(Change { member, foreign, before: before.map(|row| row.seen), after })
+        let former_facts = before.as_ref().and_then(|row| row.facts.clone());
+        Some(Change { member, foreign, before: before.map(|row| row.seen), after, former_facts })
     }
 
     /// Records the fingerprint that a pending write by kflare should produce, so that its watch event does not count as
@@ -213,7 +217,13 @@ impl Cache {
         self.sources.set_uses(&member, Vec::new());
         before.secrets.iter().for_each(|secret| self.secrets.unused(secret, &member));
         before.config_maps.iter().for_each(|key| self.config_maps.unused(key, &member));
-        Some(Change { member, foreign: true, before: Some(before.seen), after: None })
+        Some(Change {
+            member,
+            foreign: true,
+            before: Some(before.seen),
+            after: None,
+            former_facts: before.facts,
+        })
     }
 
     /// Records the start of a list. Its pages may be older than any version that arrives from now on.

@@ -8,6 +8,7 @@ use kinds::{Key, Kind, Resource, names, table};
 use lz4_flex::block::{compress_prepend_size_with_dict, decompress_size_prepended_with_dict};
 use plan::model::{CreateIntent, policy};
 use plan::registry::Role;
+use plan::trace::ResourceFacts;
 
 use super::ObjectSummary;
 use super::census::Readiness;
@@ -46,6 +47,8 @@ pub(super) struct Row {
     /// Whether the object is being deleted.
     pub(super) going: bool,
     pub(super) blocked_by_cloudflare: bool,
+    /// What a trace needs of it.
+    pub(super) facts: Option<Arc<ResourceFacts>>,
     /// The creating annotation, as long as the object has no external ID label.
     pub(super) unanswered: Option<Box<CreateIntent>>,
 }
@@ -68,6 +71,7 @@ impl Row {
     /// The first Ready object of a kind becomes its `example`. Most of the text of the others repeats it.
     pub(super) fn of(
         kind: &'static Kind,
+        key: &Key,
         resource: &Resource,
         example: &mut Option<Box<[u8]>>,
     ) -> Option<Self> {
@@ -139,6 +143,7 @@ impl Row {
             readiness: Readiness::of(resource),
             going: resource.is_deleting(),
             blocked_by_cloudflare: object::is_blocked_by_cloudflare(kind, resource),
+            facts: ResourceFacts::of(kind, key, resource).map(Arc::new),
             unanswered: CreateIntent::of(resource).filter(|_| is_unlabelled).map(Box::new),
         })
     }

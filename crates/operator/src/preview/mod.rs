@@ -101,6 +101,8 @@ pub struct Preview {
     pub assumptions: BTreeSet<String>,
     /// The predicted tunnel rules and DNS records for routes, if the preview included them.
     pub routes: Option<Routes>,
+    /// What a trace needs of all resources, as they are predicted. Empty without `routes`.
+    pub facts: Vec<Arc<plan::trace::ResourceFacts>>,
     /// The order of the rules in each phase that has a planned write.
     pub phases: Vec<PhaseOrder>,
     /// The rules that Cloudflare was to validate, but could not.
@@ -175,7 +177,8 @@ pub async fn preview(
     let mut acts = overlay.acts();
     acts.retain(|act| !routes.as_ref().is_some_and(|routes| routes.is_unsaid(act)));
     let (reads, restless) = (count.get(), reconciles.restless);
-    Preview { objects, acts, tokens, reads, restless, routes, ..details(&overlay) }
+    let facts = if routes.is_some() { state.cache.facts() } else { Vec::new() };
+    Preview { objects, acts, tokens, reads, restless, routes, facts, ..details(&overlay) }
 }
 
 /// Returns what the reconciles have recorded besides their writes.

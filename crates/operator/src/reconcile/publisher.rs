@@ -41,10 +41,10 @@ impl Reconcile<'_> {
         let (id, shared) = (id.clone(), &self.context.shared);
         let mut memory = shared.lock().publishers.remove(&id).unwrap_or_default();
         let mut run = Run { of: self, member, changes: 0, is_answered: false, has_written: false };
-        let published = run.all(&mut memory).await.unwrap_or_else(Published::from);
+        let mut published = run.all(&mut memory).await.unwrap_or_else(Published::from);
         let Run { is_answered, has_written, .. } = run;
         self.moved |= has_written;
-        let down = published.down_hosts();
+        let asked = published.asked.take();
         if let Some(member) = self.snapshot.members.get_mut(&id) {
             (member.published, member.progress.answered) = (Some(Box::new(published)), is_answered);
         }
@@ -52,7 +52,7 @@ impl Reconcile<'_> {
         if state.cache.settings.has_tenants {
             state.holders.insert(id.clone(), memory.holders());
         }
-        state.unpublished.extend(down.map(|hosts| (id.clone(), hosts)));
+        state.published.extend(asked.map(|hosts| (id.key.clone(), hosts)));
         state.publishers.insert(id, memory);
     }
 }

@@ -1,25 +1,125 @@
-//! Collects the hosts that are down, from routes, publishers and resources.
+//! Gives `plan::trace` what the operator knows, and keeps the result until a fact changes.
 
-use plan::model::DownHost;
+use std::collections::BTreeMap;
+use std::hash::{DefaultHasher, Hash, Hasher};
+use std::sync::{Arc, PoisonError};
 
-use super::State;
+use kinds::Key;
+use kinds::names::routing::{PARAMETERS_KIND, PUBLISHER_KIND};
+use plan::model::published::PublishedHost;
+use plan::publisher::{hosts_of, sources_of};
+use plan::routing::index::{Index, TunnelSource};
+use plan::trace::declared::{Declared, Routes, Services};
+use plan::trace::{Connector, Facts, Summary, Surroundings};
+use tokio::time::Instant;
+
+use super::{Shared, State};
+use crate::limits::TRACE_PAUSE_FACTOR;
+
+/// The result of following all hosts.
+#[derive(Debug)]
+pub(super) struct LastTrace {
+    /// The digest of its facts.
+    digest: u64,
+    /// Until then, it is used whatever changes.
+    fresh_until: Instant,
+    summary: Arc<Summary>,
+}
+
+impl Shared {
+    /// Returns the facts about all hosts. With `is_sandbox`, pending zones are served.
+    #[must_use]
+    pub fn facts(&self, is_sandbox: bool) -> Facts {
+        let mut declared = self.lock().declared();
+        declared.surroundings.is_sandbox = is_sandbox;
+        declared.into_facts()
+    }
+
+    /// Returns the problems of all hosts. They are followed again only if a fact has changed, and without the state's lock.
+    pub(super) fn host_problems(&self) -> Arc<Summary> {
+        // Holding this lock meanwhile makes concurrent scrapes share one result.
+        let mut last = self.host_problems.lock().unwrap_or_else(PoisonError::into_inner);
+        if let Some(last) = last.as_ref().filter(|last| Instant::now() < last.fresh_until) {
+            return Arc::clone(&last.summary);
+        }
+        let (started, state) = (Instant::now(), self.lock());
+        let digest = state.facts_digest();
+        if let Some(last) = last.as_ref().filter(|last| last.digest == digest) {
+            return Arc::clone(&last.summary);
+        }
+        let declared = state.declared();
+        drop(state);
+        let summary = Arc::new(Summary::of(&declared.into_facts()));
+        let fresh_until = started + started.elapsed() * TRACE_PAUSE_FACTOR;
+        *last = Some(LastTrace { digest, fresh_until, summary: Arc::clone(&summary) });
+        summary
+    }
+}
 
 impl State {
-    /// Returns the hosts that are down, sorted by their object.
+    fn facts_digest(&self) -> u64 {
+        let mut hasher = DefaultHasher::new();
+        let routes = self.routing.as_ref().map(Index::routes_digest);
+        (self.is_synced(), self.cache.revision(), self.cache.sources.changes, routes).hash(&mut hasher);
+        (&self.published, self.connector_facts()).hash(&mut hasher);
+        hasher.finish()
+    }
+
+    /// Returns what the operator knows about the way of each host.
     #[must_use]
-    pub fn down_hosts(&self) -> Vec<DownHost> {
+    pub fn declared(&self) -> Declared {
         // An observer serves nothing, so it cannot tell what visitors get.
-        if self.cache.settings.observes_only {
-            return Vec::new();
+        if self.cache.settings.observes_only || !self.is_synced() {
+            return Declared::default();
         }
-        let mut all = self.cache.down_hosts();
-        all.extend(self.routing.iter().flat_map(|index| index.down_hosts()));
-        let published = self.unpublished.iter().filter(|(publisher, _)| self.cache.contains(publisher));
+        let unread = self.cache.unlisted.iter().map(|kind| kind.name).collect();
+        Declared {
+            surroundings: Surroundings { unread, ..Surroundings::default() },
+            resources: self.cache.facts(),
+            routes: self.routing.as_ref().and_then(Routes::of_index),
+            services: self.routing.as_ref().map(Services::of_index),
+            published: self
+                .cache
+                .all(PUBLISHER_KIND)
+                .map(|id| (id.key.clone(), self.hosts_of(&id.key)))
+                .collect(),
+            connectors: self.connector_facts().into_iter().collect(),
+            connections: BTreeMap::new(),
+        }
+    }
+
+    fn hosts_of(&self, publisher: &Key) -> Arc<[PublishedHost]> {
+        let sources = &self.cache.sources;
+        let Some(known) = self.published.get(publisher) else {
+            let found = self.cache.get(PUBLISHER_KIND, publisher);
+            let all = found.found().map(|publisher| sources_of(publisher, sources, self.cache.namespaces()));
+            return hosts_of(&all.unwrap_or_default()).into();
+        };
         // A publisher that is paused or fails does not update its list.
-        let exists = |host: &&DownHost| self.cache.sources.has_seen(host.object.kind, &host.object.key, "");
-        all.extend(published.flat_map(|(_, hosts)| hosts).filter(exists).cloned());
-        all.sort();
-        all.dedup_by(|next, first| (&next.object, &next.host) == (&first.object, &first.host));
+        let exists = |host: &PublishedHost| sources.has_seen(host.object.kind, &host.object.key, "");
+        if known.iter().all(exists) {
+            Arc::clone(known)
+        } else {
+            known.iter().filter(|host| exists(host)).cloned().collect()
+        }
+    }
+
+    /// Returns the connectors that kflare runs. One counts as unavailable only once that has lasted for its Warning.
+    fn connector_facts(&self) -> Vec<(TunnelSource, Connector)> {
+        let mut all = Vec::new();
+        for (id, health) in &self.connectors.health {
+            let name = health.exported.clone().unwrap_or_default();
+            let connector = match (health.availability.is_available(), &health.notice) {
+                (Some(true), _) => Connector::Available { name, pods: String::new(), warnings: Vec::new() },
+                (_, Some(notice)) => Connector::Unavailable { name, why: notice.to_string() },
+                (_, None) => continue,
+            };
+            let claims = self.cache.claims(PARAMETERS_KIND, [id.as_str()]).into_values().flatten();
+            let of_resources = claims.map(|claim| TunnelSource::Tunnel(claim.member.key));
+            let is_default = self.routing.as_ref().and_then(Index::default_tunnel_id) == Some(id);
+            let sources = of_resources.chain(is_default.then_some(TunnelSource::Default));
+            all.extend(sources.map(|source| (source, connector.clone())));
+        }
         all
     }
 }

@@ -19,8 +19,9 @@ use cf_api::budget::Class;
 use jiff::Timestamp;
 use kinds::{Key, Kind, Resource};
 use memory::Memories;
+use plan::model::published::PublishedHost;
 use plan::model::resources::account_kind;
-use plan::model::{CredId, DownHost, MemberId, Memory, Projection, UnitKey};
+use plan::model::{CredId, MemberId, Memory, Projection, UnitKey};
 use tokio::sync::Notify;
 use tokio::time::Instant;
 
@@ -46,8 +47,8 @@ pub struct State {
     pub(crate) publishers: BTreeMap<MemberId, plan::publisher::Memory>,
     /// With `--host-ownership=namespace`: the object that each host of each publisher was last published for.
     pub(crate) holders: BTreeMap<MemberId, BTreeMap<String, plan::RouteKey>>,
-    /// The hosts of each publisher that were down when it last read its zones.
-    pub(crate) unpublished: BTreeMap<MemberId, Vec<DownHost>>,
+    /// The hosts of each publisher, with their problems when it last read its zones.
+    pub(crate) published: BTreeMap<Key, Arc<[PublishedHost]>>,
     /// Without an owner ID: the warning about each list of records that shows a registry, by account ID and URI.
     pub(crate) ignored_registries: BTreeMap<(String, String), String>,
     /// Counts the events other than their sources that may affect the hosts of publishers.
@@ -88,6 +89,7 @@ pub struct Shared {
     alive: AtomicBool,
     /// What the last probe that got the lock has found.
     was_ready: AtomicBool,
+    host_problems: Mutex<Option<hosts::LastTrace>>,
     /// The operator's metrics.
     pub metrics: Arc<Metrics>,
 }
@@ -108,7 +110,7 @@ impl Shared {
             connectors: Fingerprints::default(),
             publishers: BTreeMap::new(),
             holders: BTreeMap::new(),
-            unpublished: BTreeMap::new(),
+            published: BTreeMap::new(),
             ignored_registries: BTreeMap::new(),
             external_changes: 0,
             budgets: Arc::default(),
@@ -131,6 +133,7 @@ impl Shared {
             source_used: Notify::new(),
             alive: AtomicBool::new(true),
             was_ready: AtomicBool::new(false),
+            host_problems: Mutex::default(),
             metrics,
         }
     }
@@ -147,8 +150,9 @@ impl Shared {
         self.metrics.due(&state.queue.depth(), state.is_synced());
         // Every replica has the same cache. Only the leader reports it, so that sums over all Pods are correct.
         let leads = state.since.is_some() && self.is_alive();
-        let scrape = leads.then(|| Scrape { down: state.down_hosts(), ..Scrape::of(&state.cache) });
+        let scrape = leads.then(|| Scrape::of(&state.cache));
         drop(state);
+        let scrape = scrape.map(|scrape| Scrape { hosts: self.host_problems(), ..scrape });
         self.metrics.scrape(&scrape.unwrap_or_default())
     }
 

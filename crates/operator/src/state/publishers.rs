@@ -78,7 +78,9 @@ impl State {
             PUBLISHER_KIND if change.foreign => {
                 self.publishers.retain(|id, _| self.cache.contains(id));
                 self.holders.retain(|id, _| self.cache.contains(id));
-                self.unpublished.retain(|id, _| self.cache.contains(id));
+                self.published.retain(|key, _| {
+                    self.cache.contains(&MemberId { kind: PUBLISHER_KIND, key: key.clone() })
+                });
                 if change.after.is_none() {
                     self.cache.sources.config_maps.remove(&change.member.key);
                 }

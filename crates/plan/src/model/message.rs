@@ -9,7 +9,7 @@ use super::finding::Finding;
 use crate::limits;
 
 /// A Kubernetes Event.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Event {
     /// True for a `Normal` Event, false for a `Warning`.
     pub normal: bool,

@@ -46,7 +46,6 @@ pub mod snapshot;
 pub mod step;
 pub(crate) mod tunnel_names;
 pub mod unit;
-pub mod verdict;
 pub mod version;
 pub mod yaml;
 
@@ -89,5 +88,4 @@ pub use self::snapshot::{
 };
 pub(crate) use self::step::{ApplyTask, DeleteTask, MemberCall, MemberStep, Planned, Step};
 pub use self::unit::{MemberId, Projection, UnitKey};
-pub use self::verdict::{DownHost, Verdict};
 pub(crate) use self::version::Source;

@@ -26,6 +26,8 @@ pub struct Published {
     /// The delay until a zone must be read again.
     pub(crate) recheck: Option<Duration>,
     pub(crate) filters: FilterState,
+    /// What the objects ask for, unless the reconcile has failed before it knew their problems.
+    pub asked: Option<std::sync::Arc<[PublishedHost]>>,
 }
 
 /// Whether the filters of a DNSPublisher's generation have had their effect, for the condition `FiltersApplied`.
@@ -46,6 +48,51 @@ impl Published {
     pub(crate) fn has_problems_listed(&self) -> bool {
         self.hosts.is_some() || self.replaces_problems || !self.problems.is_empty()
     }
+}
+
+/// Whether a problem with this reason takes down a host that has no records.
+#[must_use]
+pub const fn takes_host_down(reason: Reason) -> bool {
+    // With these, the host works, or kflare does not know what it should resolve to, or leaves that to another writer.
+    !matches!(
+        reason,
+        Reason::AnnotationNotEnforced
+            | Reason::DriftDetected
+            | Reason::HostNotAllowed
+            | Reason::ObjectKept
+            | Reason::RecordShared
+            | Reason::SourceUnavailable
+            | Reason::Standby
+            | Reason::TransformFailed
+    )
+}
+
+/// What one object asks a DNSPublisher for at one host.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct PublishedHost {
+    /// The object.
+    pub object: MemberId,
+    /// The host.
+    pub host: String,
+    /// Its addresses, or the name that it points at. Empty if its records are left as they are.
+    pub(crate) targets: Vec<String>,
+    pub(crate) is_alias: bool,
+    pub(crate) is_proxied: bool,
+    /// Why its records are left as they are.
+    pub(crate) kept: Option<String>,
+    /// What the publisher has against it.
+    pub problem: Option<Box<HostProblem>>,
+}
+
+/// What a DNSPublisher has against a host.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub enum HostProblem {
+    /// Visitors are affected, for this reason and with this message.
+    Down(Reason, String),
+    /// They are not.
+    Warning(String),
+    /// The status has no room to say.
+    Unknown,
 }
 
 /// A warning about a host or an object. It does not keep the DNSPublisher from being Ready.

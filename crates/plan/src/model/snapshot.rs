@@ -214,6 +214,8 @@ pub struct Member {
     pub followed: Lookup<String>,
     /// A warning about the choice of that address.
     pub(crate) followed_remark: Option<String>,
+    /// For an application: why it does not keep strangers out, which other resources decide.
+    pub login_warning: Option<String>,
     /// For a DNSPublisher: the result of publishing its records.
     pub published: Option<Box<Published>>,
     /// The CloudflareAccount at the end of the chain of parents. For a CloudflareAccount, the resource itself.
@@ -307,6 +309,7 @@ impl Member {
             inputs: BTreeMap::new(),
             followed: Lookup::Unread,
             followed_remark: None,
+            login_warning: None,
             ignored_registry: None,
             published: None,
             account: Lookup::Unread,

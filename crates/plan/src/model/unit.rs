@@ -12,7 +12,7 @@ use serde::Serialize;
 use crate::limits;
 
 /// Identifies a member: one Kubernetes resource within a unit.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub struct MemberId {
     /// The kind's name.
     pub kind: &'static str,

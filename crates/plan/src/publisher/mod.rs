@@ -23,6 +23,7 @@ mod endpoints;
 mod gateways;
 mod hidden;
 mod host;
+mod hosts;
 mod inputs;
 mod listed;
 mod live;
@@ -45,6 +46,7 @@ mod zone;
 
 pub use self::config_maps::{CONFIG_MAP, ConfigMaps};
 pub use self::endpoints::sources_of;
+pub use self::hosts::hosts_of;
 pub use self::inputs::{BlockedRecord, ClusterState};
 pub use self::memory::Memory;
 pub use self::public_address::public_address;

@@ -10,13 +10,13 @@ use super::config_maps::CONFIG_MAP;
 use super::memory::{Memory, digest};
 use super::publication::Publication;
 use super::source::Source;
-use super::unmatched;
+use super::{hosts, unmatched};
 use crate::dns::published::PublishedRecords;
 use crate::dns::zone::{Zone, zone_of};
 use crate::limits::{POLL_INTERVAL_MAX, UNSTORED_WRITES_MAX};
 use crate::model::finding::{Finding, Scope};
-use crate::model::published::{FilterState, Problem, Published};
-use crate::model::{DownHost, Event, Hold, MemberId, Verdict, listed};
+use crate::model::published::{FilterState, Problem, Published, takes_host_down};
+use crate::model::{Event, Hold, MemberId, listed};
 
 impl Publication {
     /// Returns the result, and the Warnings that are new. `failure` is the first error of a zone.
@@ -46,7 +46,7 @@ impl Publication {
         }
         self.judge(memory, &mut problems);
         let recheck = self.recheck(memory, &problems);
-        let published = Published {
+        let mut published = Published {
             hosts: failure.is_none().then(|| memory.zones.values().map(|zone| zone.published).sum()),
             hold: failure.or_else(|| self.hold(memory, &problems)),
             records: self.records_for_status(memory),
@@ -55,7 +55,11 @@ impl Publication {
             problems,
             replaces_problems,
             is_preview: self.inputs.is_preview,
+            asked: None,
         };
+        if published.has_problems_listed() && !self.inputs.is_preview {
+            published.asked = Some(hosts::with_problems(&self.inputs.sources, &published.problems).into());
+        }
         memory.reported = reported;
         memory.recheck = recheck.map(|delay| self.inputs.now + delay);
         (published, events)
@@ -114,8 +118,7 @@ impl Publication {
             });
             let subject = (problem.object.clone(), &problem.host);
             problem.is_down = invalid.contains(&subject)
-                || asked.contains(&subject)
-                    && Verdict::of_published(problem.reason, has_records) == Verdict::Down;
+                || asked.contains(&subject) && !has_records && takes_host_down(problem.reason);
         }
         problems.sort_by_key(|problem| !problem.is_down);
     }
@@ -231,18 +234,6 @@ impl Publication {
             delays.push(POLL_INTERVAL_MAX);
         }
         delays.into_iter().min()
-    }
-}
-
-impl Published {
-    /// Returns the hosts that are down, unless the reconcile has failed before it knew that.
-    #[must_use]
-    pub fn down_hosts(&self) -> Option<Vec<DownHost>> {
-        let down = self.problems.iter().filter(|problem| problem.is_down).cloned();
-        let down = down.filter_map(|Problem { object, host, reason, message, .. }| {
-            Some(DownHost { object: object?, host, reason, message })
-        });
-        self.has_problems_listed().then(|| down.collect())
     }
 }
 

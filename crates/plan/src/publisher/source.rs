@@ -54,7 +54,7 @@ pub struct Source {
 }
 
 /// Names such as those of DKIM keys get none.
-fn gets_requests(host: &str) -> bool {
+pub(super) fn gets_requests(host: &str) -> bool {
     !host.split('.').any(|label| label.starts_with('_'))
 }
 

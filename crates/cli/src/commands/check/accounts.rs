@@ -9,6 +9,7 @@ use kinds::{Key, Resource};
 use operator::cache::object::token_place;
 use operator::credentials::{Credentials, SecretRead};
 use operator::reader::is_temporary;
+use plan::routing::index::TunnelSource;
 use plan::routing::model::recorded_tunnels::{RecordedDefault, rename_warning};
 use plan::routing::model::{DefaultTunnelAccess, Selection};
 use plan::shape::inventory::children;
@@ -54,7 +55,7 @@ impl DefaultTunnel<'_> {
             }
             _ => {}
         }
-        traffic::tunnel(report, DEFAULT_TUNNEL, tunnel, has_routes);
+        traffic::tunnel(report, TunnelSource::Default, DEFAULT_TUNNEL, tunnel, has_routes);
     }
 }
 
@@ -78,7 +79,7 @@ impl Check {
         routes: &[(Selection, Resource)],
         is_sandbox: bool,
     ) {
-        let (config, before) = (&self.operator().config, report.0.len());
+        let (config, before) = (&self.operator().config, report.lines.len());
         let default = config.routing.as_ref().and_then(|it| it.flags.as_ref());
         let lease = match default {
             Some(_) => leader::annotations(&self.client, &self.server, &self.operator().lease).await.ok(),
@@ -126,7 +127,7 @@ impl Check {
                 format!("CloudflareAccount {name} is not found; create it, or correct cloudflare.accountRef");
             report.add(Verdict::Failed, DEFAULT_TUNNEL, problem);
         }
-        if report.0.len() == before {
+        if report.lines.len() == before {
             report.add(
                 Verdict::Warning,
                 "Tokens",
@@ -210,7 +211,13 @@ impl Served<'_> {
         for (key, id) in tunnels {
             let (subject, tunnel) =
                 (format!("{PARAMETERS_KIND} {key}"), live.iter().find(|tunnel| tunnel["id"] == id));
-            traffic::tunnel(report, &subject, tunnel, has_routes(Selection::Tunnel(key)));
+            traffic::tunnel(
+                report,
+                TunnelSource::Tunnel(key.clone()),
+                &subject,
+                tunnel,
+                has_routes(Selection::Tunnel(key)),
+            );
         }
     }
 }

@@ -1,15 +1,16 @@
 //! Reduces the resources, Ingresses and hosts that do not work to their root causes.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
-use kinds::names::routing::PARAMETERS_KIND;
 use kinds::table::GrantedOn;
 use kinds::{Key, Kind, Reason, Resource, names};
+use plan::model::finding::{self, Impact, Remark};
 use plan::model::message::listed;
 use plan::model::policy::is_paused;
-use plan::model::verdict::rate_limit_of;
 use plan::routing::model::events::is_about_standby;
 use plan::routing::model::watched::Watched;
+use plan::trace::declared::Declared;
+use plan::trace::{Host, follow};
 
 use super::groups::Groups;
 use super::report::{Report, Verdict};
@@ -17,20 +18,6 @@ use super::{Resources, ancestors, traffic, zone_of};
 use crate::cluster::legacy::missing_permission;
 use crate::cluster::{Events, Snapshot, is_in_sync};
 use crate::trace;
-
-/// The Warnings that mean that a host is down, or that its changes are not applied.
-const FAILURES: [Reason; 10] = [
-    Reason::AccessNotReady,
-    Reason::BackendUnavailable,
-    Reason::CloudflareSyncFailed,
-    Reason::DNSRecordConflict,
-    Reason::DeletionBlocked,
-    Reason::HostNotAllowed,
-    Reason::TransformFailed,
-    Reason::TunnelAlreadyConfigured,
-    Reason::TunnelConfigurationConflict,
-    Reason::ZoneNotFound,
-];
 
 /// The Warnings about what this command reads itself, and so knows better.
 const CHECKED: [Reason; 3] =
@@ -82,7 +69,9 @@ fn problem(resource: &Resource) -> Option<String> {
     let text = |member| resource.condition().and_then(|it| it.get(member)?.as_str()).unwrap_or_default();
     match resource.ready() {
         _ if is_in_sync(resource) => None,
-        Some("True") if let Some(why) = rate_limit_of(resource) => Some(why.to_owned()),
+        Some("True") if let Some((Remark::RateLimited, why)) = finding::of_resource(resource) => {
+            Some(why.to_owned())
+        }
         Some("True") | None => {
             Some("the last change is not reconciled yet; check that an operator watches it".to_owned())
         }
@@ -91,14 +80,21 @@ fn problem(resource: &Resource) -> Option<String> {
 }
 
 /// Reports the Ingresses or published Gateways that are not served, or that have Warnings since their last sync.
-pub(super) fn of_routes(report: &mut Report, of: Watched, routes: &[Resource], events: &Events) {
+pub(super) fn of_routes(
+    report: &mut Report,
+    of: Watched,
+    routes: &[Resource],
+    events: &Events,
+    hosts: &[Host],
+) {
+    let standbys =
+        BTreeSet::from_iter(hosts.iter().filter(|host| host.is_standby).map(|host| host.name.as_str()));
     let (mut failing, mut doubtful) = (Groups::default(), Groups::default());
     for route in routes {
         let mut warnings = BTreeMap::new();
         for event in events.standing(route, &[]).0 {
             if !is_about_standby(event.reason) && !CHECKED.contains(&event.reason) {
-                let scope = event.finding.map(|finding| finding.scope);
-                warnings.entry((event.reason.name(), scope)).or_insert(event.note);
+                warnings.entry((event.reason.name(), event.finding)).or_insert(event.note);
             }
         }
         let (is_served, sign) = match of.is_optional {
@@ -111,9 +107,18 @@ pub(super) fn of_routes(report: &mut Report, of: Watched, routes: &[Resource], e
         if !is_served && warnings.is_empty() {
             doubtful.add(of.kind, route.key(), format!("it has no {sign}; run `kflare status HOST`"), 0);
         }
-        for ((reason, _), note) in warnings {
-            let groups =
-                if FAILURES.iter().any(|it| it.name() == reason) { &mut failing } else { &mut doubtful };
+        for ((reason, finding), note) in warnings {
+            let is_failure = finding.is_some_and(|finding| match finding.impact {
+                Impact::Advice | Impact::Elsewhere | Impact::ZonePending => false,
+                Impact::Waits | Impact::Unapplied => true,
+                // The error of a standby reaches no visitor.
+                Impact::Error => {
+                    let mut hosts =
+                        traffic::hosts(route).filter(|host| finding.scope.includes(host)).peekable();
+                    hosts.peek().is_none() || hosts.any(|host| !standbys.contains(host))
+                }
+            });
+            let groups = if is_failure { &mut failing } else { &mut doubtful };
             groups.add(of.kind, route.key(), format!("{reason}: {note}"), 0);
         }
     }
@@ -121,14 +126,26 @@ pub(super) fn of_routes(report: &mut Report, of: Watched, routes: &[Resource], e
     failing.report(report, Verdict::Failed);
 }
 
-/// Reports the hosts that are down. It runs last, and names a cause only if no other check has failed.
-pub(super) fn of_hosts(report: &mut Report, snapshot: &Snapshot) {
-    // The status of a Tunnel can be minutes old, and this command has just asked Cloudflare.
-    let is_connected = |tunnel: &str| {
-        let subject = format!("{PARAMETERS_KIND} {tunnel}");
-        report.0.iter().any(|it| it.subject == subject && it.message == traffic::CONNECTED)
-    };
-    let (count, down) = trace::down_hosts(snapshot, is_connected);
+/// Follows every host. The status of a Tunnel can be minutes old, and this command has just asked Cloudflare.
+pub(super) fn follow_hosts(report: &Report, snapshot: &Snapshot) -> Vec<Host> {
+    let connections = report.connections.clone();
+    let facts = Declared { connections, ..trace::declared(snapshot) }.into_facts();
+    facts.names().map(|name| follow(&facts, name, None)).collect()
+}
+
+/// Reports the hosts that are down, and advice on the others. It runs last, and names a cause only if no other check has failed.
+pub(super) fn of_hosts(report: &mut Report, snapshot: &Snapshot, hosts: &[Host]) {
+    let mut doubtful = Groups::default();
+    let advice = BTreeSet::from_iter(
+        hosts.iter().flat_map(|host| &host.advice).map(|advice| (&advice.object, &advice.message)),
+    );
+    for (object, message) in advice {
+        doubtful.add(object.kind, object.key.clone(), message.clone(), 0);
+    }
+    doubtful.report(report, Verdict::Warning);
+    let down = hosts.iter().filter(|host| !host.down.is_empty());
+    let down = Vec::from_iter(down.map(|host| (host.name.clone(), host.cause().unwrap_or_default())));
+    let count = hosts.len();
     if count > 0
         && let Some(error) = snapshot.unread.values().next()
     {

@@ -39,9 +39,9 @@ impl Groups {
             if groups.len() > MESSAGES_SHOWN {
                 let mut line = line(result, kind, &all);
                 line.message.push_str(OTHERS_IN_JSON);
-                report.0.push(line);
+                report.lines.push(line);
             } else {
-                report.0.extend(groups.into_iter().map(|group| line(result, kind, group)));
+                report.lines.extend(groups.into_iter().map(|group| line(result, kind, group)));
             }
         }
     }

@@ -15,7 +15,7 @@ mod report;
 mod roles;
 mod setup;
 #[cfg(test)]
-mod tests;
+pub(crate) mod tests;
 mod token;
 mod traffic;
 mod workloads;
@@ -188,10 +188,11 @@ impl Check {
         {
             report.add(Verdict::Warning, "Events", JUST_STARTED);
         }
+        let hosts = causes::follow_hosts(report, snapshot);
         for (of, routes) in [(INGRESS, ingresses), (GATEWAY, served.published)] {
-            causes::of_routes(report, of, &routes, &snapshot.events);
+            causes::of_routes(report, of, &routes, &snapshot.events, &hosts);
         }
-        causes::of_hosts(report, snapshot);
+        causes::of_hosts(report, snapshot, &hosts);
     }
 
     /// Recommends `--protect-data` if a prune would destroy something for good.

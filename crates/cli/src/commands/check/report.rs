@@ -1,8 +1,10 @@
 //! The results of `kflare check`, as text and as JSON.
 
+use std::collections::BTreeMap;
 use std::fmt::Display;
 
 use plan::model::message::listed;
+use plan::routing::index::TunnelSource;
 use serde::Serialize;
 use serde_json::{Value, json};
 
@@ -30,13 +32,17 @@ pub(super) struct Line {
     pub(super) objects: Vec<Value>,
 }
 
-/// One line for each check.
 #[derive(Debug, Default)]
-pub(super) struct Report(pub(super) Vec<Line>);
+pub(super) struct Report {
+    /// One for each check.
+    pub(super) lines: Vec<Line>,
+    /// Whether each tunnel that Cloudflare was asked about has a connection.
+    pub(super) connections: BTreeMap<TunnelSource, bool>,
+}
 
 impl Report {
     pub(super) fn add(&mut self, result: Verdict, subject: &str, text: impl Display) {
-        self.0.push(Line {
+        self.lines.push(Line {
             result,
             subject: subject.to_owned(),
             message: text.to_string(),
@@ -50,15 +56,15 @@ impl Report {
     }
 
     pub(super) fn failures(&self) -> usize {
-        self.0.iter().filter(|it| it.result == Verdict::Failed).count()
+        self.lines.iter().filter(|it| it.result == Verdict::Failed).count()
     }
 
     pub(super) fn json(&self) -> Value {
-        json!({ "version": FORMAT_VERSION, "failed": self.failures(), "checks": self.0 })
+        json!({ "version": FORMAT_VERSION, "failed": self.failures(), "checks": self.lines })
     }
 
     pub(super) fn render(&self, mut page: Page) -> String {
-        let groups = self.0.chunk_by(|a, b| (a.result, &a.message) == (b.result, &b.message));
+        let groups = self.lines.chunk_by(|a, b| (a.result, &a.message) == (b.result, &b.message));
         for group in groups.flat_map(counted) {
             let Line { result, message, .. } = &group[0];
             let subject = listed(&Vec::from_iter(group.iter().map(|it| it.subject.clone())));
@@ -70,6 +76,6 @@ impl Report {
             };
             page.line(mark, "", &format!("{subject}: {message}"));
         }
-        format!("{}\n{} of {} checks failed.\n", page.text, self.failures(), self.0.len())
+        format!("{}\n{} of {} checks failed.\n", page.text, self.failures(), self.lines.len())
     }
 }

@@ -2,11 +2,10 @@
 
 use kinds::Resource;
 use kinds::json::{as_items, as_text};
+use plan::routing::index::TunnelSource;
 use serde_json::Value;
 
 use super::report::{Report, Verdict};
-
-pub(super) const CONNECTED: &str = "cloudflared is connected";
 
 /// Returns the hosts that an Ingress, an HTTPRoute or a Gateway names.
 pub(super) fn hosts(route: &Resource) -> impl Iterator<Item = &str> {
@@ -47,16 +46,24 @@ pub(super) fn zones(report: &mut Report, subject: &str, zones: &[(Value, bool)])
 }
 
 /// A tunnel that has neither routes nor ever had a connection may just not be in use yet.
-pub(super) fn tunnel(report: &mut Report, subject: &str, tunnel: Option<&Value>, has_routes: bool) {
+pub(super) fn tunnel(
+    report: &mut Report,
+    source: TunnelSource,
+    subject: &str,
+    tunnel: Option<&Value>,
+    has_routes: bool,
+) {
     const FIX: &str = "check that cloudflared runs, and may connect to Cloudflare on port 7844";
     let unless_unused = if has_routes { Verdict::Failed } else { Verdict::Warning };
-    let (verdict, said) = match tunnel.map(|it| as_text(&it["status"])) {
+    let status = tunnel.map(|it| as_text(&it["status"]));
+    report.connections.extend(status.map(|status| (source, ["healthy", "degraded"].contains(&status))));
+    let (verdict, said) = match status {
         None => (
             unless_unused,
             "it does not exist in Cloudflare; the operator needs Cloudflare Tunnel: Edit, or Argo Tunnel (Legacy): Edit, to create it"
                 .to_owned(),
         ),
-        Some("healthy") => (Verdict::Passed, CONNECTED.to_owned()),
+        Some("healthy") => (Verdict::Passed, "cloudflared is connected".to_owned()),
         Some("degraded") => (Verdict::Warning, format!("some of its connections are down; {FIX}")),
         Some("inactive") => (unless_unused, format!("no cloudflared has connected yet; {FIX}")),
         Some(status) => (Verdict::Failed, format!("it is {status}, so no request gets through; {FIX}")),

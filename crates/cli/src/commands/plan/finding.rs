@@ -335,6 +335,12 @@ fn newly_observed(member: &MemberId, preview: &Preview, overlay: &Overlay) -> Op
 /// The kind's advisory note about a resource's spec, if any. It does not block the resource.
 fn remark(member: &MemberId, after: &kinds::Resource, titles: Titles<'_>) -> Option<String> {
     let kind = kinds::kind(member.kind)?;
+    // Other resources have a say in whether an application keeps strangers out.
+    if kind.hooks.exposure.opens.is_some()
+        && let Some(warning) = plan::report::warning(after)
+    {
+        return Some(format!("{member}: {warning}"));
+    }
     let targets = titles.targets(kind, after);
     let parents = targets.iter().map(|(at, target)| (at.as_ref(), *target)).collect();
     // A dry run shows a write that would wait for a tunnel or its rules, because the same manifests may bring them.

@@ -42,6 +42,7 @@ use operator::telemetry::log;
 use operator::{Config, Transport};
 use plan::MemberId;
 use plan::routing::source::gateway::objects::GATEWAY;
+use plan::trace::declared::Declared;
 use serde_json::Value;
 
 pub use self::arguments::{Output, PlanArguments};
@@ -272,7 +273,7 @@ async fn find(
     let world = World { validates_rules: question.validates_rules, ..std::mem::take(&mut overlay.world) };
     let client = inventory.map(|inventory| inventory.client.clone());
     let mut found = preview(client.clone(), cloudflare.clone(), world, &scope, config).await;
-    let routes = found.routes.take();
+    let (routes, resources) = (found.routes.take(), std::mem::take(&mut found.facts));
     let mut findings = Findings { lacks_routes: is_lacking, ..Findings::of(found, &overlay) };
     if let Some((laid, ingress)) =
         laid.as_ref().zip(config.routing.as_ref()).filter(|_| !question.has_deployment)
@@ -292,7 +293,15 @@ async fn find(
     findings.note_doubts();
     if let (Some(routes), Some(laid)) = (routes, laid) {
         let (all, urls, named) = (question.all, question.urls.to_vec(), laid.named);
-        findings.add_routing_plan(RoutingPlan { routes, named, all, urls, has_cluster: inventory.is_some() });
+        let logins = Declared { resources, ..Declared::default() }.into_facts();
+        findings.add_routing_plan(RoutingPlan {
+            routes,
+            logins,
+            named,
+            all,
+            urls,
+            has_cluster: inventory.is_some(),
+        });
     }
     Ok(findings)
 }

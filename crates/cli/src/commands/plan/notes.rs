@@ -98,9 +98,12 @@ pub(super) fn forbidden(unlisted: &[Unlisted]) -> Option<String> {
     })
 }
 
-/// The warning that a load balancer outside the manifests would get, such as that its tunnels could not be checked.
+/// The warning that a load balancer or an application outside the manifests would get, such as that anybody can log in.
 pub(super) fn new_warning(member: &MemberId, after: &Resource, overlay: &Overlay) -> Option<String> {
-    kinds::kind(member.kind)?.hooks.exposure.misroutes?;
+    let exposure = &kinds::kind(member.kind)?.hooks.exposure;
+    if exposure.misroutes.is_none() && exposure.opens.is_none() {
+        return None;
+    }
     let warning = plan::report::warning(after)?;
     let before = overlay.before.get(member).and_then(plan::report::warning);
     (before != Some(warning)).then(|| format!("{member}: {warning}"))

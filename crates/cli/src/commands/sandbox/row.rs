@@ -10,7 +10,8 @@ use harness::world::{World, gateway};
 use kinds::names::gateway::CONTROLLER;
 use kinds::names::ingress::FINALIZER;
 use kinds::{Key, Reason, Resource};
-use plan::model::{DownHost, MemberId};
+use plan::MemberId;
+use plan::trace::{Affected, Summary};
 use serde_json::Value;
 
 use crate::output::table::{Cell, TableStyle, least, lines};
@@ -209,13 +210,16 @@ pub(crate) fn all(world: &World) -> Vec<Row> {
 
 /// Makes each object with a host that is down not Ready, and adds it if only a DNSPublisher serves it.
 fn mark_down(rows: &mut Vec<Row>, world: &World) {
-    let mut down = world.operator().map(|it| it.shared().lock().down_hosts()).unwrap_or_default();
-    // The sandbox runs no Pods, and its zones stay pending.
-    down.retain(|it| ![Reason::ConnectorUnavailable, Reason::ZoneNotActive].contains(&it.reason));
+    const WITHOUT_PODS: [Reason; 3] =
+        [Reason::ConnectorUnavailable, Reason::NoHealthyPool, Reason::TunnelDown];
+    let Some(operator) = world.operator() else { return };
+    let mut down = Summary::of(&operator.shared().facts(true)).down;
+    // The sandbox runs no Pods, so it cannot tell whether a tunnel would be connected.
+    down.retain(|host| !WITHOUT_PODS.contains(&host.reason));
     let id = |row: &Row| MemberId { kind: row.kind, key: Key::new(&row.namespace, &row.name) };
     let positions = BTreeMap::from_iter(rows.iter().map(id).zip(0..));
     for hosts in down.chunk_by(|a, b| a.object == b.object) {
-        let DownHost { object, reason, message, .. } = &hosts[0];
+        let Affected { object, reason, message, .. } = &hosts[0];
         let more = (hosts.len() > 1).then(|| format!(" ({} of its hosts are down)", hosts.len()));
         let row = Row {
             kind: object.kind,
@@ -229,6 +233,8 @@ fn mark_down(rows: &mut Vec<Row>, world: &World) {
         match positions.get(object).map(|at: &usize| &mut rows[*at]) {
             Some(old) if old.is_ready() => *old = row,
             Some(_) => {}
+            // The sandbox lacks the classes and Gateways of the real cluster's other controllers.
+            None if *reason == Reason::NotAccepted => {}
             None => rows.push(row),
         }
     }

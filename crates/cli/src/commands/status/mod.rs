@@ -1,6 +1,6 @@
 //! The `kflare status` command: shows the resources and the way of each request, from the cluster alone.
 //!
-//! `cluster::snapshot` reads the cluster, and `trace` judges it. `text` and `html` print the report.
+//! `cluster::snapshot` reads the cluster, and `plan::trace` judges it. `text` and `html` print the report.
 
 mod arguments;
 mod html;
@@ -12,14 +12,19 @@ use std::io::{self, Write};
 use std::process::ExitCode;
 
 use anyhow::Context;
+use futures::future::LocalBoxFuture;
+use harness::simulation::checker::visitors::Verdicts;
+use harness::world::{SECRET_NAMESPACE, World};
+use kinds::{Key, names};
 use operator::telemetry::log;
+use plan::trace::{State, follow};
 
 pub use self::arguments::StatusArguments;
 use self::arguments::{Format, Request};
 use crate::cluster::{Installation, JUST_STARTED, Secrets, Snapshot};
 use crate::output::{Page, Progress, format};
-use crate::trace::report::{Report, State};
-use crate::trace::{self, Hosts, tree};
+use crate::trace::report::Report;
+use crate::trace::{self, tree};
 
 /// Reads the cluster and prints its status.
 /// Fails if the cluster cannot be reached, or if nothing in it names the requested host.
@@ -50,18 +55,29 @@ pub fn execute(arguments: &StatusArguments) -> anyhow::Result<ExitCode> {
     Ok(report.exit_code().into())
 }
 
+/// Returns what `kflare status` says about the hosts of a scenario's cluster.
+#[must_use]
+pub fn verdicts(cluster: &World) -> LocalBoxFuture<'_, anyhow::Result<Verdicts>> {
+    Box::pin(async move {
+        let (client, _, config) = cluster.ways();
+        let installation = Installation::new(Key::new(SECRET_NAMESPACE, names::LEASE), config);
+        let snapshot = Snapshot::read(&client, "", installation).await?.with_health(&client, "").await?;
+        Ok(Verdicts::of_facts(trace::declared(&snapshot).into_facts()))
+    })
+}
+
 fn report(snapshot: &Snapshot, request: Option<&Request>) -> anyhow::Result<Report> {
-    let index = Hosts::of(snapshot);
+    let facts = trace::declared(snapshot).into_facts();
     let (tree, hosts) = match request {
-        Some(Request { host, .. }) if !index.knows(host) && snapshot.unread.is_empty() => {
-            let advice = kinds::spelling::nearest(host, index.names())
+        Some(Request { host, .. }) if !facts.knows(host) && snapshot.unread.is_empty() => {
+            let advice = kinds::spelling::nearest(host, facts.names())
                 .map_or("`kflare status` lists all hosts".to_owned(), |it| format!("did you mean {it}?"));
             anyhow::bail!(
                 "no Ingress, route, address record, load balancer, custom domain or private route names {host}; {advice}"
             );
         }
-        Some(Request { host, path }) => (Vec::new(), vec![trace::host(&index, host, path.as_deref())]),
-        None => (tree::of(&index), index.names().map(|host| trace::host(&index, host, None)).collect()),
+        Some(Request { host, path }) => (Vec::new(), vec![follow(&facts, host, path.as_deref())]),
+        None => (tree::of(snapshot, &facts), facts.names().map(|host| follow(&facts, host, None)).collect()),
     };
     let time = (snapshot.installation.config.clock)().strftime("%FT%TZ").to_string();
     let unread = snapshot.unread.iter().map(|(kind, error)| (*kind, error.to_string())).collect();

@@ -27,9 +27,9 @@ function icon(state) {
 // Messages quote commands in backticks.
 const prose = (text) => text.split(/`([^`]+)`/).map((part, at) => (at % 2 ? element("code", "", part) : part));
 
-const badge = (access) => element("span", `badge ${access}`, ACCESS[access]);
+const badge = (access, entry) => element("span", `badge ${access}`, entry === "anybody" ? "Anybody can log in" : ACCESS[access]);
 
-function drawPath({ path, access, links }, _, all) {
+function drawPath({ path, access, entry, links }, _, all) {
   const first = links.find((link) => link.state === "broken");
   const box = (link) =>
     element("li", link === first ? "broken first" : link.state,
@@ -41,13 +41,13 @@ function drawPath({ path, access, links }, _, all) {
     element("p", `problem ${link.state}`,
       element("b", "", link === first ? `First broken link: ${link.step}` : link.step), " ", ...prose(link.message));
   return element("section", "",
-    (all.length > 1 || path !== "/") && element("h3", "", element("code", "", path), badge(access)),
+    (all.length > 1 || path !== "/") && element("h3", "", element("code", "", path), badge(access, entry)),
     element("ol", "", ...links.map(box)),
     ...links.filter(hasProblem).map(problem));
 }
 
-function drawHost({ name, state, access, paths }) {
-  return element("article", "", element("header", "", icon(state), element("h2", "", name), badge(access)), ...paths.map(drawPath));
+function drawHost({ name, state, access, entry, paths }) {
+  return element("article", "", element("header", "", icon(state), element("h2", "", name), badge(access, entry)), ...paths.map(drawPath));
 }
 
 function drawNode({ kind, names, state, message, healthy, children }) {

@@ -4,9 +4,10 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use plan::model::message::listed;
+use plan::trace::{Access, Entry, Health, Host, Link, State, Trace};
 
 use crate::output::{OTHERS_IN_JSON, Page, Tone, counted, reason};
-use crate::trace::report::{Access, Health, Host, Link, Node, Report, State, Trace};
+use crate::trace::report::{Node, Report};
 
 /// The width up to which hostnames are padded. One long name would otherwise push every cause off the screen.
 const NAME_COLUMNS_MAX: usize = 36;
@@ -41,8 +42,9 @@ pub(super) fn render(report: &Report, is_trace: bool, page: Page) -> String {
 
 struct Text(Page);
 
-const fn words(access: Access) -> &'static str {
+const fn words(access: Access, entry: Entry) -> &'static str {
     match access {
+        Access::Partial if matches!(entry, Entry::Anybody) => "anybody can log in",
         Access::Public => "public",
         Access::Partial => "partly public",
         Access::Protected => "behind Access",
@@ -52,7 +54,7 @@ const fn words(access: Access) -> &'static str {
 }
 
 impl Text {
-    fn line(&mut self, branch: &str, subject: &str, Health { state, message }: &Health) {
+    fn line(&mut self, branch: &str, subject: &str, Health { state, message, .. }: &Health) {
         let (tone, word) = match state {
             State::Unchecked => (Tone::Faint, "-   "),
             State::Ok => (Tone::Good, "ok  "),
@@ -111,14 +113,19 @@ impl Text {
                 if *first != host.name && host.state > State::Ok { format!("as for {first}") } else { cause }
             });
             let health = host.state.because(cause.unwrap_or_default());
-            self.line(&format!("{:<width$}  ", host.name), words(host.access), &health);
+            self.line(&format!("{:<width$}  ", host.name), words(host.access, host.entry), &health);
         }
     }
 
     fn host(&mut self, host: &Host) {
         for trace in &host.paths {
             let space = if trace.path.starts_with('/') { "" } else { " " };
-            self.0.heading(&format!("{}{space}{} ({})", host.name, trace.path, words(trace.access)));
+            self.0.heading(&format!(
+                "{}{space}{} ({})",
+                host.name,
+                trace.path,
+                words(trace.access, trace.entry)
+            ));
             for link in &trace.links {
                 self.line(&format!("{:<10} ", format!("{:?}", link.step)), &link.name, &link.health);
                 if first_broken(trace).is_some_and(|it| std::ptr::eq(it, link)) {

@@ -94,8 +94,11 @@ fn host(zone: &str, plan: &HostPlan) -> Value {
 
 fn reached(reached: &UrlMatch) -> Value {
     match &reached.rule {
-        Ok(MatchedRule { tunnel: (id, _), number, service, is_protected, is_refused }) => {
+        Ok(MatchedRule { tunnel: (id, _), number, service, is_protected, is_refused, login }) => {
             let mut json = json!({ "url": reached.url, "tunnel": shown(id), "rule": number, "service": service, "protected": is_protected });
+            if let Some(login) = login {
+                json["entry"] = json!(login.entry);
+            }
             if *is_refused {
                 json["refused"] = true.into();
             }

@@ -6,12 +6,15 @@ pub(crate) mod text;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use kinds::cloudflared::Configuration;
+use kinds::hooks::access_application::split;
 use plan::model::{Act, RouteKey, Write, is_placeholder_id};
 use plan::routing::index::preview::{LiveState, Routes, TunnelRoutes};
 use plan::routing::model::{Exposed, Notice, PathOutcome, UNAVAILABLE};
 use plan::routing::source::ingress::INGRESS;
 use plan::routing::tunnel::migration::{RoutingChange, routing_changes};
 use plan::routing::tunnel::rules::Rule;
+use plan::trace::{Facts, LoginAt, login_at};
 use serde_json::{Value, json};
 
 use super::counts::Counts;
@@ -27,6 +30,8 @@ const ANY_LABEL: &str = "any";
 #[derive(Debug)]
 pub(crate) struct RoutingPlan {
     pub(crate) routes: Routes,
+    /// The applications and their policies, as they would be.
+    pub(crate) logins: Facts,
     /// The routes that the manifests affect, each with the location of the manifest.
     pub(crate) named: BTreeMap<RouteKey, Location>,
     /// Whether to show all routes.
@@ -67,6 +72,8 @@ pub(crate) struct MatchedRule {
     pub(crate) is_protected: bool,
     /// Whether cloudflared answers 403, because the route's Access application does not cover the URL.
     pub(crate) is_refused: bool,
+    /// The application that decides who may enter, if one covers the URL.
+    pub(crate) login: Option<LoginAt>,
 }
 
 impl RoutingPlan {
@@ -204,7 +211,10 @@ impl RoutingPlan {
     fn reach(&self, url: &str) -> Result<MatchedRule, String> {
         let found = self.routes.reached(url)?;
         let tunnel = (found.tunnel.tunnel.id.clone(), called(found.tunnel));
+        let host = Configuration::host_of_url(url).map_err(|error| error.to_string())?;
+        let (_, path) = split(url.split_once("//").map_or(url, |(_, rest)| rest));
         Ok(MatchedRule {
+            login: login_at(&self.logins, &host, path.split(['?', '#']).next().unwrap_or(path)),
             tunnel,
             number: found.number,
             service: found.rule.service.clone(),

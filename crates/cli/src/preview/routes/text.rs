@@ -10,6 +10,7 @@ use plan::routing::index::preview::{LiveState, TunnelRoutes};
 use plan::routing::tunnel::attribution::OF_OTHER_CLUSTERS;
 use plan::routing::tunnel::opened::Opened;
 use plan::routing::tunnel::rules::Source;
+use plan::trace::{Entry, LoginAt};
 use serde_json::Value;
 
 use super::{
@@ -237,15 +238,13 @@ fn urls(out: &mut String, served: &RoutingPlan, has_examples: bool, style: Style
         return;
     }
     let row = |reached: &super::UrlMatch| match &reached.rule {
-        Ok(MatchedRule { tunnel: (_, tunnel), number, service, is_protected, is_refused }) => {
+        Ok(MatchedRule { tunnel: (_, tunnel), number, service, is_protected, is_refused, login }) => {
             let to = service_in(service).unwrap_or_else(|| service.clone());
             let to = if *is_refused {
                 "cloudflared answers 403, because the route's Access application does not cover the URL"
                     .to_owned()
-            } else if *is_protected {
-                format!("{to}, behind Access")
             } else {
-                to
+                to + &login_words(login.as_ref(), *is_protected)
             };
             [reached.url.clone().into(), tunnel.clone().into(), number.to_string().into(), to.into()]
         }
@@ -253,6 +252,16 @@ fn urls(out: &mut String, served: &RoutingPlan, has_examples: bool, style: Style
     };
     title(out, "Request routing", style);
     table(out, ["URL", "TUNNEL", "RULE", "BACKEND"], &reached.iter().map(row).collect::<Vec<_>>(), style);
+}
+
+/// Follows the backend of a URL. `is_protected` says that its route names an application.
+fn login_words(login: Option<&LoginAt>, is_protected: bool) -> String {
+    match login {
+        Some(LoginAt { entry: Entry::Anybody, .. }) => ", but anybody can log in".to_owned(),
+        _ if is_protected => ", behind Access".to_owned(),
+        None | Some(LoginAt { entry: Entry::Public, .. }) => String::new(),
+        Some(LoginAt { application, .. }) => format!(", behind the login of AccessApplication {application}"),
+    }
 }
 
 fn told(out: &mut String, served: &RoutingPlan, style: Style) {

@@ -131,11 +131,22 @@ pub fn from_caches<'d>(
     // Inserting one by one, instead of collecting, would leave the B-tree's nodes half empty.
     snapshot.members = members.collect();
     known.fill_successors(&mut snapshot.members);
+    add_login_warnings(cache, snapshot);
     if let Some(kind) = claiming {
         let claims = cache.claims(kind, snapshot.members.values().flat_map(named_ids));
         add_claims(cache, snapshot, claims);
     }
     unknown
+}
+
+/// Tells each application why it does not keep strangers out, if it does not.
+fn add_login_warnings(cache: &Cache, snapshot: &mut Snapshot) {
+    if snapshot.members.keys().next().is_some_and(|id| id.kind == names::routing::APPLICATION_KIND) {
+        let mut warnings = plan::trace::declared::login_warnings(&cache.facts(), snapshot.members.keys());
+        for (id, member) in &mut snapshot.members {
+            member.login_warning = warnings.remove(id);
+        }
+    }
 }
 
 /// Renews the resources that each member may have to wait for.

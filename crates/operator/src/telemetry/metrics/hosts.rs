@@ -1,8 +1,9 @@
-//! The metrics of the hosts that are down, and of the health of origins.
+//! The metrics of the hosts that are down, open or without a ready standby, and of the health of origins.
 
 use std::collections::BTreeMap;
 
-use plan::model::{DownHost, MemberId};
+use plan::model::MemberId;
+use plan::trace::{Affected, Summary};
 use prometheus_client::encoding::EncodeLabelSet;
 use prometheus_client::metrics::family::Family;
 use prometheus_client::metrics::gauge::{ConstGauge, Gauge};
@@ -24,9 +25,33 @@ struct Labels {
     reason: &'static str,
 }
 
-pub(super) fn register(registry: &mut Registry, down: &[DownHost]) {
+pub(super) fn register(registry: &mut Registry, hosts: &Summary) {
+    let each =
+        ("kflare_host_down", "1 for a host whose visitors are affected, with the object and the cause");
+    let total = ("kflare_hosts_down", "Hosts that are down, including those past the limit on series");
+    register_hosts(registry, &hosts.down, each, total);
+    let each = (
+        "kflare_host_open",
+        "1 for a host whose visitors do not pass its login, with the object that asks for one",
+    );
+    let total =
+        ("kflare_hosts_open", "Hosts whose login is bypassed, including those past the limit on series");
+    register_hosts(registry, &hosts.open, each, total);
+    let each = (
+        "kflare_standby_not_ready",
+        "1 for a host whose standby could not take over, with the object that asks for it",
+    );
+    let total = (
+        "kflare_standbys_not_ready",
+        "Hosts whose standby is not ready, including those past the limit on series",
+    );
+    register_hosts(registry, &hosts.standbys, each, total);
+}
+
+/// Registers a series for `each` host, and their `total`. Both are a name and a help text.
+fn register_hosts(registry: &mut Registry, hosts: &[Affected], each: (&str, &str), total: (&str, &str)) {
     let series = Family::<Labels, Gauge>::default();
-    for DownHost { object, host, reason, .. } in shown(down) {
+    for Affected { object, host, reason, .. } in shown(hosts) {
         // A host that is down because it is invalid can contain anything, and the encoder escapes nothing.
         let is_plain = |c: char| c.is_alphanumeric() || "-_.*:/".contains(c);
         let host = host.chars().take(HOST_CHARACTERS_MAX).map(|c| if is_plain(c) { c } else { '?' });
@@ -39,17 +64,8 @@ pub(super) fn register(registry: &mut Registry, down: &[DownHost]) {
         };
         series.get_or_create(&labels).set(1);
     }
-    registry.register(
-        "kflare_host_down",
-        "1 for a host whose visitors are affected, with the object and the cause",
-        series,
-    );
-    let count = ConstGauge::new(gauge_value(down.len()));
-    registry.register(
-        "kflare_hosts_down",
-        "Hosts that are down, including those past the limit on series",
-        count,
-    );
+    registry.register(each.0, each.1, series);
+    registry.register(total.0, total.1, ConstGauge::new(gauge_value(hosts.len())));
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, EncodeLabelSet)]
@@ -75,7 +91,7 @@ pub(super) fn register_health(registry: &mut Registry, health: &[(MemberId, bool
 }
 
 /// Chooses the hosts that get a series. Namespaces take turns, and so do the objects in each, so that none hides another.
-fn shown(down: &[DownHost]) -> Vec<&DownHost> {
+fn shown(down: &[Affected]) -> Vec<&Affected> {
     let by_object = in_turns(down.iter(), |it| &it.object);
     let mut all = in_turns(by_object.into_iter(), |it| &it.object.key.namespace);
     all.truncate(HOST_SERIES_MAX);
@@ -84,9 +100,9 @@ fn shown(down: &[DownHost]) -> Vec<&DownHost> {
 
 /// Returns the first host of each group, then the second of each, and so on.
 fn in_turns<'h, G: Ord>(
-    hosts: impl Iterator<Item = &'h DownHost>,
-    group: impl Fn(&'h DownHost) -> G,
-) -> Vec<&'h DownHost> {
+    hosts: impl Iterator<Item = &'h Affected>,
+    group: impl Fn(&'h Affected) -> G,
+) -> Vec<&'h Affected> {
     let (mut counts, mut ranked) = (BTreeMap::<G, usize>::new(), Vec::new());
     for host in hosts {
         let count = counts.entry(group(host)).or_default();
@@ -103,9 +119,9 @@ mod tests {
 
     use super::*;
 
-    fn down(namespace: &str, name: &str, host: &str) -> DownHost {
+    fn down(namespace: &str, name: &str, host: &str) -> Affected {
         let object = MemberId { kind: "Ingress", key: Key::new(namespace, name) };
-        DownHost { object, host: host.to_owned(), reason: Reason::BackendUnavailable, message: String::new() }
+        Affected { object, host: host.to_owned(), reason: Reason::BackendUnavailable, message: String::new() }
     }
 
     #[test]
@@ -113,7 +129,7 @@ mod tests {
         let many = (0..2 * HOST_SERIES_MAX).map(|n| down("a", &format!("i{n}"), "a.example.com"));
         let all = Vec::from_iter(many.chain([down("z", "shop", "x\"} 1\nevil{a=\"")]));
         let (mut registry, mut text) = (Registry::default(), String::new());
-        register(&mut registry, &all);
+        register(&mut registry, &Summary { down: all.clone(), ..Summary::default() });
         super::super::encode(&mut text, &registry);
         assert_eq!(text.lines().filter(|it| it.contains("{host=")).count(), HOST_SERIES_MAX);
         assert!(

@@ -4,11 +4,12 @@
 //! Each scrape builds its own registry, so a series that no longer applies is simply not exported again.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use jiff::Timestamp;
 use plan::CredId;
 use plan::decide::account::TOKEN_EXPIRES_AT;
-use plan::model::DownHost;
+use plan::trace::Summary;
 use prometheus_client::encoding::EncodeLabelSet;
 use prometheus_client::metrics::counter::ConstCounter;
 use prometheus_client::metrics::family::Family;
@@ -30,8 +31,8 @@ pub struct Scrape {
     pub accounts: Vec<(String, CredId)>,
     /// The name of each CloudflareAccount whose token expires, and the Unix time at which it does.
     pub expiries: Vec<(String, i64)>,
-    /// The hosts that are down, sorted by their object.
-    pub down: Vec<DownHost>,
+    /// The problems of hosts.
+    pub hosts: Arc<Summary>,
     /// The pools and health checks that have a result, with that result.
     pub health: Vec<(plan::MemberId, bool)>,
 }
@@ -46,7 +47,7 @@ impl Scrape {
             expiries.extend(expiry.map(|time| (account.metadata.name.clone(), time.as_second())));
             accounts.push((account.metadata.name, cred));
         }
-        Self { resources: cache.census(), accounts, expiries, down: Vec::new(), health: cache.health() }
+        Self { resources: cache.census(), accounts, expiries, hosts: Arc::default(), health: cache.health() }
     }
 }
 
@@ -72,7 +73,7 @@ impl Metrics {
             "Resources by status and reason of the Ready condition",
             resources,
         );
-        super::hosts::register(&mut registry, &scrape.down);
+        super::hosts::register(&mut registry, &scrape.hosts);
         super::hosts::register_health(&mut registry, &scrape.health);
         self.rate_limit.register(&mut registry, &scrape.accounts);
         let expiries = Family::<Account, Gauge>::default();

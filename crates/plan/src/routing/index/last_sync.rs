@@ -289,8 +289,6 @@ pub(crate) struct Reported {
     pub(crate) grace: super::grace::Grace,
     /// The published Events that still apply.
     pub(crate) notices: Vec<crate::Event>,
-    /// The hosts that are down, each with the position in `notices` of its first cause.
-    pub(crate) down: Box<[(String, usize)]>,
     /// Whether a published Warning has ceased to apply.
     pub(crate) has_recovered: bool,
     /// The Warnings that have ceased to apply, until an Event says so.

@@ -91,6 +91,29 @@ impl Index {
         hasher
     }
 
+    /// The ID of the default tunnel, once it is known.
+    #[must_use]
+    pub fn default_tunnel_id(&self) -> Option<&str> {
+        Some(&self.of(&super::TunnelSource::Default)?.tunnel.as_ref()?.id)
+    }
+
+    /// Returns a hash that changes with the routes, their Services, their Warnings and their tunnels.
+    #[must_use]
+    pub fn routes_digest(&self) -> u64 {
+        let mut hasher = self.shared_inputs();
+        (self.changes, self.marks.blocked_hosts()).hash(&mut hasher);
+        for row in self.stores.values().flat_map(|store| store.rows.values()) {
+            row.version.hash(&mut hasher);
+        }
+        for tunnel in self.served.values() {
+            tunnel.rules.noted_hosts.hash(&mut hasher);
+        }
+        for (route, events, is_synced) in self.standing_events() {
+            (route, events, is_synced).hash(&mut hasher);
+        }
+        hasher.finish()
+    }
+
     fn collect<'s, 'r>(
         &self,
         rows: impl Iterator<Item = (&'s RouteSource, &'r Key, &'r Row)>,

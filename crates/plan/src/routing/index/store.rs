@@ -6,6 +6,7 @@
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::hash::{DefaultHasher, Hash, Hasher};
+use std::sync::Arc;
 
 use kinds::{Key, Resource};
 
@@ -19,8 +20,8 @@ use crate::routing::source::gateway::objects::GATEWAY;
 /// A cached object.
 #[derive(Clone, Debug)]
 pub(crate) struct Row {
-    /// The pruned object, as JSON.
-    pub(crate) bytes: Box<[u8]>,
+    /// The pruned object, as JSON. A trace shares it, so that it can parse it without the lock.
+    pub(crate) bytes: Arc<[u8]>,
     pub(crate) version: Box<str>,
     pub(crate) uid: Box<str>,
     /// The change counter at the last change to the content hash. Status updates do not count.

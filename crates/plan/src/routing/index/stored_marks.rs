@@ -62,6 +62,11 @@ impl GatewayMarks {
         Ok(())
     }
 
+    /// The hosts that have no record because of a mark.
+    pub(crate) fn blocked_hosts(&self) -> BTreeSet<String> {
+        self.marked.iter().flatten().flat_map(|(_, marked)| marked.blocked.iter().cloned()).collect()
+    }
+
     /// The value for the Lease.
     pub(crate) fn annotation(&self) -> Option<String> {
         if self.is_empty() { None } else { serde_json::to_string(self.marked.as_ref()?).ok() }

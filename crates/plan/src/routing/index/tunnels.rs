@@ -21,7 +21,7 @@ use crate::routing::model::{
 };
 
 /// Identifies a tunnel by how it is configured.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum TunnelSource {
     /// The default tunnel, named by `--cloudflare-tunnel-name`.
     Default,

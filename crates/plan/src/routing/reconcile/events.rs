@@ -1,7 +1,7 @@
-//! Turns the notices of a route into Events, and remembers which of them apply and which hosts they take down.
+//! Turns the notices of a route into Events, and remembers which of them apply.
 
 use std::cell::LazyCell;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use cf_api::sanitize::one_line;
 use kinds::resource::Meta;
@@ -11,13 +11,12 @@ use super::status::Status;
 use super::unit::UnitContext;
 use crate::limits::NOTE_BYTES_MAX;
 use crate::model::finding::{Finding, Scope};
-use crate::model::{DownHost, Event, RouteKey, Verdict, gitops};
+use crate::model::{Event, RouteKey, gitops};
 use crate::routing::index::Index;
 use crate::routing::index::view::RoutingView;
 use crate::routing::model::backend::{FAILED, UNAVAILABLE};
 use crate::routing::model::events::{is_about_standby, resolved_note};
 use crate::routing::model::{Exposed, Notice, RouteState};
-use crate::routing::source::{declared_hosts, was_served};
 
 impl Status {
     /// Publishes the notices that are new. An Ingress unchanged since startup gets no Event for being in sync.
@@ -80,7 +79,6 @@ impl Status {
         events.extend(ended_states.map(|old| resolved(old, &standing)));
         events.extend(reported.queued.drain(..).map(|notice| notice.event()));
         events.extend(is_done.then(|| Notice::Synced.event()));
-        reported.down = down(key, object, &own, &current);
         drop(standing);
         (reported.notices, reported.settled) = (current, self.settled);
         cx.effects.events.extend(events.into_iter().map(|event| (regarding(object), event)));
@@ -105,41 +103,6 @@ fn annotations(events: &[Event]) -> BTreeSet<String> {
 fn resolved(warning: &Event, standing: &BTreeSet<String>) -> Event {
     let finding = warning.finding.clone().filter(|finding| !standing.contains(&finding.to_annotation()));
     Event { normal: true, reason: Reason::WarningResolved, note: resolved_note(&warning.note), finding }
-}
-
-/// Returns the hosts of a route that these Events take down, each with the position of the first that does.
-fn down(key: &RouteKey, object: &Resource, own: &[&Exposed], events: &[Event]) -> Box<[(String, usize)]> {
-    if object.is_deleting() {
-        return Box::default();
-    }
-    let was_served = was_served(key.kind, object, own.iter().copied());
-    let refusals = events.iter().filter(|event| event.reason == Reason::HostNotAllowed).filter_map(scope);
-    let refused = BTreeSet::from_iter(refusals.flat_map(Scope::named).map(String::as_str));
-    let mut down = BTreeMap::new();
-    let mut causes = Vec::from_iter(
-        events.iter().enumerate().filter_map(|(position, event)| Some((position, subject(event)?))),
-    );
-    // A cause that a whole zone or tunnel shares must not hide the route's own.
-    causes.sort_by_key(|(_, finding)| {
-        [Reason::ConnectorUnavailable, Reason::ZoneNotActive].contains(&finding.reason)
-    });
-    for (position, finding) in causes {
-        let mut hosts = Vec::from_iter(finding.unserved.iter().map(String::as_str));
-        if Verdict::of_warning(finding, was_served) == Verdict::Down {
-            if let Scope::Hosts(named) = &finding.scope {
-                hosts.extend(named.iter().map(String::as_str));
-            } else {
-                let all = own.iter().flat_map(|exposed| exposed.named_hosts()).chain(declared_hosts(object));
-                hosts.extend(all.filter(|host| finding.scope.includes(host)));
-            }
-        }
-        // The mistakes of a route do not affect a host that it may not use.
-        hosts.retain(|host| !refused.contains(host));
-        for host in hosts {
-            down.entry(host).or_insert(position);
-        }
-    }
-    down.into_iter().map(|(host, position)| (host.to_owned(), position)).collect()
 }
 
 impl Index {
@@ -185,21 +148,6 @@ impl Index {
             warnings
                 .into_iter()
                 .filter_map(move |event| Some((route.kind, regarding(object.as_ref()?), event)))
-        })
-    }
-
-    /// Returns the hosts of routes that are down.
-    pub fn down_hosts(&self) -> impl Iterator<Item = DownHost> {
-        self.reported.iter().flat_map(|(route, reported)| {
-            reported.down.iter().filter_map(|(host, position)| {
-                let event = reported.notices.get(*position)?;
-                Some(DownHost {
-                    object: route.member(),
-                    host: host.clone(),
-                    reason: subject(event)?.reason,
-                    message: event.note.clone(),
-                })
-            })
         })
     }
 }

@@ -46,6 +46,8 @@ pub struct RouteSource {
     pub(crate) expose: fn(&Resource, &Assignment, &Inputs<'_>) -> Exposed,
     /// Returns the address in a route's status, whichever controller wrote it.
     pub address: fn(&Resource) -> Option<&str>,
+    /// Says why kflare does not serve a route, and whether the route seems meant for kflare.
+    pub(crate) explain_unserved: fn(&Resource, &Topology) -> (String, bool),
     pub(crate) status: StatusForm,
 }
 

@@ -47,6 +47,14 @@ async fn now_fails_with(world: &World, expected: &[&str]) -> String {
     text
 }
 
+/// Returns the number of failures, and the output.
+pub(crate) async fn checked(world: &World) -> (usize, String) {
+    let (client, cloudflare, config) = world.ways();
+    let operator = Installation::new(Key::new(SECRET_NAMESPACE, names::LEASE), config);
+    let report = Check::run(client, "http://sandbox".to_owned(), (cloudflare, true), operator).await.unwrap();
+    (report.failures(), report.render(UNWRAPPED))
+}
+
 fn connect(world: &World) {
     for tunnel in world.cloudflare.tunnels() {
         world.cloudflare.connect_tunnel(tunnel["id"].as_str().unwrap(), 4).unwrap();

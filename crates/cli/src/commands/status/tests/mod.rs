@@ -5,12 +5,14 @@ mod balancers;
 mod findings;
 mod marks;
 mod renamed;
+mod stories;
 mod unread;
 mod verdicts;
+mod visitors;
 
 use expect_test::expect;
-use harness::world::{Options, SECRET_NAMESPACE, World};
-use kinds::{Key, names};
+use harness::world::Options;
+use plan::trace::{Access, Host};
 use serde_json::json;
 
 use super::*;
@@ -19,7 +21,6 @@ use crate::commands::plan::tests::access_routes::traced_by_plan;
 use crate::commands::plan::tests::clusters::{STANDBY, beside_serving_cluster};
 use crate::commands::plan::tests::gateways::{options, route, serve_both};
 use crate::commands::plan::tests::{apply, in_world, run};
-use crate::trace::report::{Access, State};
 
 async fn read(world: &World, client: kube::Client) -> Snapshot {
     let installation = Installation::new(Key::new(SECRET_NAMESPACE, names::LEASE), world.ways().2);
@@ -29,6 +30,10 @@ async fn read(world: &World, client: kube::Client) -> Snapshot {
         .with_health(&client, "")
         .await
         .unwrap()
+}
+
+fn followed(snapshot: &Snapshot, host: &str, path: Option<&str>) -> Host {
+    follow(&trace::declared(snapshot).into_facts(), host, path)
 }
 
 fn traced(snapshot: &Snapshot, url: &str) -> anyhow::Result<String> {
@@ -223,7 +228,7 @@ fn a_custom_domain_that_is_not_attached_does_not_break_the_host() {
         apply(world, &resource("WorkerCustomDomain", "web", spec));
         run(world).await;
         let snapshot = read(world, world.ways().0).await;
-        assert_eq!(trace::host(&Hosts::of(&snapshot), "web.example.com", None).state, State::Warning);
+        assert_eq!(followed(&snapshot, "web.example.com", None).state, State::Warning);
     });
 }
 
@@ -277,11 +282,7 @@ fn a_host_is_behind_access_only_if_every_request_needs_a_login() {
         run(world).await;
         let mut snapshot = read(world, world.ways().0).await;
         for (host, _, access) in CASES {
-            assert_eq!(
-                trace::host(&Hosts::of(&snapshot), &format!("{host}.example.com"), None).access,
-                access,
-                "{host}"
-            );
+            assert_eq!(followed(&snapshot, &format!("{host}.example.com"), None).access, access, "{host}");
         }
         expect![[r#"
             Hosts
@@ -317,7 +318,7 @@ fn a_host_is_behind_access_only_if_every_request_needs_a_login() {
             2 of 8 hosts broken. Trace one with `kflare status HOST`.
         "#]]
         .assert_eq(&text::render(&report(&snapshot, None).unwrap(), false, Page::plain(100)));
-        let admin = trace::host(&Hosts::of(&snapshot), "admin.example.com", Some("/admin"));
+        let admin = followed(&snapshot, "admin.example.com", Some("/admin"));
         assert_eq!((admin.access, admin.paths[0].access), (Access::Partial, Access::Protected));
         // The zone is still pending, which only the sandbox ignores.
         snapshot.is_sandbox = false;
@@ -344,7 +345,7 @@ async fn expressions_are_partly_public(world: &mut World) {
     run(world).await;
     let snapshot = read(world, world.ways().0).await;
     for host in ["admin.example.com", "hook.example.com"] {
-        assert_eq!(trace::host(&Hosts::of(&snapshot), host, None).access, Access::Partial, "{host}");
+        assert_eq!(followed(&snapshot, host, None).access, Access::Partial, "{host}");
     }
 }
 
@@ -420,8 +421,8 @@ fn plan_status_and_the_operator_agree_on_what_an_application_covers() {
 #[test]
 fn a_host_shows_where_it_is_served_and_what_stays_public() {
     for (steps, expected) in [
-        (STANDBY.to_owned(), "through tunnel \"edge\": this cluster, its standby, is ready"),
-        (format!("{STANDBY}\ncluster main"), "served by this cluster: its standby, cluster green-"),
+        (STANDBY.to_owned(), "through tunnel \"edge\"; this cluster, its standby, is ready"),
+        (format!("{STANDBY}\ncluster main"), "served by this cluster; its standby, cluster green-"),
         (
             format!("{STANDBY}\ncf disconnect tunnel green\nadvance 3m"),
             "is not ready, because its tunnel has no connected",

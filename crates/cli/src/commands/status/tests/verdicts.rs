@@ -9,6 +9,7 @@ use sandbox::cloudflare::{Plan, Token, TokenStatus};
 use sandbox::fault::{Fault, Target};
 use serde_json::json;
 
+use super::visitors::nonsense_changes_no_verdict;
 use super::*;
 use crate::commands::plan::tests::gateways::{options, route, serve_both};
 use crate::commands::plan::tests::publishers::{PUBLISHER, service};
@@ -38,7 +39,7 @@ fn touch_all(world: &World, mark: &str) {
 }
 
 #[test]
-fn every_mistake_that_the_operator_can_see_has_a_series() {
+fn every_mistake_has_a_series() {
     in_world(Options { connector: true, ..options() }, async |world| {
         serve_with_mistakes(world).await;
         let skipped = ingress("skipped", "origin", 80).replace("\"/\"", "\"/(\"");
@@ -55,12 +56,8 @@ fn every_mistake_that_the_operator_can_see_has_a_series() {
         world.start();
         world.settle().await;
         let (metrics, status) = (in_metrics(world), in_status(world, State::Broken).await);
-        // The operator takes these for another controller's, or was told to leave them alone.
-        assert_eq!(
-            Vec::from_iter(&status - &metrics),
-            ["parent.example.com", "paused.example.com", "typo.example.com"]
-        );
-        assert!(metrics.is_subset(&status) && metrics.len() == 9, "{metrics:?}");
+        assert_eq!((&metrics, metrics.len()), (&status, 12));
+        nonsense_changes_no_verdict(world, "mistakes").await;
     });
 }
 

@@ -4,11 +4,9 @@
 use std::collections::BTreeMap;
 
 use futures::future::LocalBoxFuture;
-use kinds::Reason;
-use kinds::hooks::domain_name::is_below;
+use plan::trace::{self, Facts, Summary, follow};
 
 use crate::edge::Entry;
-use crate::simulation::object::text;
 use crate::world::World;
 
 /// Gets a cluster's verdicts from another source than its operator, such as `kflare status`.
@@ -29,24 +27,33 @@ impl Verdicts {
     /// The verdicts behind the metrics of a cluster's operator.
     #[must_use]
     pub fn of_operator(cluster: &World) -> Self {
-        let hosts = cluster.operator().map(|operator| operator.shared().lock().down_hosts());
-        let mut down = BTreeMap::new();
-        for host in hosts.unwrap_or_default() {
-            if host.reason != Reason::ZoneNotActive || !Self::is_pending(cluster, &host.host) {
-                down.entry(host.host).or_insert(format!("{:?}: {}", host.reason, host.message));
-            }
-        }
-        Self { down, entry: Box::new(|_, _| None) }
+        Self::of_facts(cluster.operator().map(|operator| operator.shared().facts(true)).unwrap_or_default())
     }
 
-    /// Returns true if the host's zone waits for its name servers. The sandbox serves it anyway, so leave out
-    /// that verdict.
+    /// The verdicts of a trace with these facts.
     #[must_use]
-    pub fn is_pending(cluster: &World, host: &str) -> bool {
-        cluster.cloudflare.zones().iter().any(|zone| {
-            is_below(host, text(zone, "/name"))
-                && ["initializing", "pending"].contains(&text(zone, "/status"))
-        })
+    pub fn of_facts(facts: Facts) -> Self {
+        let mut down = BTreeMap::new();
+        for host in Summary::of(&facts).down {
+            down.entry(host.host).or_insert(format!("{:?}: {}", host.reason, host.message));
+        }
+        let entry = move |host: &str, path: &str| {
+            let traced = facts.knows(host).then(|| follow(&facts, host, Some(path)))?;
+            Self::entry_at_edge(traced.paths.first()?.entry)
+        };
+        Self { down, entry: Box::new(entry) }
+    }
+
+    /// Translates who may enter into the edge's words.
+    #[must_use]
+    pub const fn entry_at_edge(entry: trace::Entry) -> Option<Entry> {
+        match entry {
+            trace::Entry::Public => Some(Entry::Public),
+            trace::Entry::Anybody => Some(Entry::Anybody),
+            trace::Entry::Login => Some(Entry::Login),
+            trace::Entry::Nobody => Some(Entry::Nobody),
+            trace::Entry::Unknown => None,
+        }
     }
 }
 

@@ -30,6 +30,7 @@ pub(crate) mod publishers;
 mod route_annotations;
 mod rules;
 mod status;
+pub mod unserved;
 
 use kinds::names::gateway::CONTROLLER;
 
@@ -51,6 +52,7 @@ pub(crate) const ROUTES: RouteSource = RouteSource {
     class_fields: "spec.parentRefs, the Gateway's listeners and its GatewayClass",
     class_flags: "--gateway-controller-name",
     scheme: "",
+    explain_unserved: unserved::explain,
     correct: misspelled::correct,
     references: native::references,
     select: native::select,

@@ -6,6 +6,7 @@ mod foreign;
 mod objects;
 mod paths;
 mod status;
+mod unserved;
 
 use kinds::Resource;
 use kinds::names::ingress::{FINALIZER, LEGACY_CLASS};
@@ -61,6 +62,7 @@ pub(crate) const SOURCE: RouteSource = RouteSource {
         expose(ingress, inputs.around).protected(class::requirement(ingress, inputs.topology), inputs)
     },
     address: status::address,
+    explain_unserved: unserved::explain,
     status: StatusForm::Address(status::with_address),
 };
 

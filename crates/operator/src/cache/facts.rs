@@ -1,0 +1,40 @@
+//! Hands the cached resources to `plan::trace`.
+
+use std::sync::Arc;
+
+use kinds::names::routing::APPLICATION_KIND;
+use plan::MemberId;
+use plan::trace::ResourceFacts;
+
+use super::{Cache, Change};
+
+impl Cache {
+    /// Returns the facts of all resources that are on a host's way.
+    pub(crate) fn facts(&self) -> Vec<Arc<ResourceFacts>> {
+        self.stores
+            .values()
+            .flat_map(|store| store.rows.values())
+            .filter_map(|row| row.facts.clone())
+            .collect()
+    }
+
+    /// Returns a value that changes whenever a resource does.
+    pub(crate) const fn revision(&self) -> (u64, usize) {
+        (self.changes, self.objects)
+    }
+
+    fn facts_of(&self, member: &MemberId) -> Option<&ResourceFacts> {
+        self.stores.get(member.kind)?.rows.get(&member.key)?.facts.as_deref()
+    }
+
+    /// Returns the applications that a change may open to strangers, or close to them.
+    pub(crate) fn affected_logins(&self, change: &Change) -> Vec<MemberId> {
+        let (before, after) = (change.former_facts.as_deref(), self.facts_of(&change.member));
+        if !ResourceFacts::may_affect_logins(before, after) {
+            return Vec::new();
+        }
+        let is_affected =
+            |id: &MemberId| self.facts_of(id).is_some_and(|facts| facts.is_login_affected(before, after));
+        self.all(APPLICATION_KIND).filter(is_affected).collect()
+    }
+}

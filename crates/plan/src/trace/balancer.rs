@@ -1,0 +1,98 @@
+//! The links of a load balancer: its pools with their health, and which of them get requests.
+
+use kinds::Reason;
+
+use super::facts::{Balancer, Facts, Pool};
+use super::result::{Health, Link, State};
+use super::way::{Instead, Through, Way};
+use crate::model::finding::Step;
+
+fn link(balancer: &Balancer, health: Health) -> Link {
+    Link { name: balancer.id.key.to_string(), ..Step::Balancer.link_of(&balancer.id, health) }
+}
+
+/// Returns the link of a load balancer that leaves the host to its records, if it has any.
+pub(super) fn idle(balancer: &Balancer, has_record: bool) -> Link {
+    let mut health = balancer.health.clone();
+    if health.state == State::Ok {
+        health = State::Warning.because("it is disabled");
+    }
+    if has_record {
+        health = State::Warning.because(format!("the DNS records answer instead: {}", health.message));
+    }
+    link(balancer, health)
+}
+
+/// Returns the positions of the pools that get requests.
+fn active(balancer: &Balancer) -> Vec<usize> {
+    let usable = |is_fallback: bool| {
+        let pools = balancer.pools.iter().enumerate();
+        let usable = pools.filter(|(_, pool)| pool.takes_requests && pool.is_fallback == is_fallback);
+        Vec::from_iter(usable.map(|(position, _)| position))
+    };
+    let mut active = usable(false);
+    if active.is_empty() {
+        active = usable(true);
+    }
+    if balancer.takes_first {
+        active.truncate(1);
+    }
+    active
+}
+
+/// Follows a load balancer that serves. `leads_to_tunnel` says whether a hostname is one that kflare sends to a tunnel.
+pub(super) fn way(
+    facts: &Facts,
+    host: &str,
+    balancer: &Balancer,
+    leads_to_tunnel: impl Fn(&str) -> bool,
+) -> Way {
+    let active = active(balancer);
+    let outage = active.is_empty().then(|| {
+        Health::down(Reason::NoHealthyPool, "every pool is drained or unhealthy; run `kflare check`")
+    });
+    let mut way = Way {
+        links: vec![link(balancer, balancer.health.clone().or_worse(outage))],
+        is_proxied: balancer.is_proxied,
+        asked_by: Some(balancer.id.clone()),
+        is_balanced: true,
+        ..Way::default()
+    };
+    for (position, pool) in balancer.pools.iter().enumerate() {
+        let is_spare = !active.is_empty() && !active.contains(&position);
+        way.tunnels.extend(pool.tunnels.iter().map(|(tunnel, host)| Through {
+            tunnel: tunnel.clone(),
+            host: host.clone(),
+            instead: is_spare.then_some(Instead::Pool),
+        }));
+        let advice = unsupported(pool, &leads_to_tunnel);
+        let mut link = pool.link.clone();
+        link.health = link.health.or_worse(advice.iter().map(|advice| State::Warning.because(advice)));
+        if !pool.tunnels.is_empty() {
+            link.name += " (this cluster)";
+        }
+        way.advice.extend(link.object.clone().zip(advice));
+        way.links.push(link);
+    }
+    // The first tunnel is the one whose paths are shown.
+    let has_rules = |through: &Through| {
+        let mut rules =
+            facts.covering(through.host.as_deref().unwrap_or(host)).flat_map(|(_, named)| &named.rules);
+        rules.any(|rule| rule.tunnel == through.tunnel)
+    };
+    way.tunnels.sort_by_key(|through| (through.instead.is_some(), !has_rules(through)));
+    if way.tunnels.is_empty() {
+        let name = if way.advice.is_empty() { "outside this cluster" } else { "unknown" };
+        way.origin = Some(Step::Origin.link(name, Health::UNCHECKED));
+    }
+    way
+}
+
+/// Returns the fix for a pool whose origin is the public hostname of a tunnel, and not the tunnel itself.
+fn unsupported(pool: &Pool, leads_to_tunnel: impl Fn(&str) -> bool) -> Option<String> {
+    let host = pool.addresses.iter().find(|address| leads_to_tunnel(address))?;
+    Some(format!(
+        "its origin {host} is a host that a tunnel serves, which Cloudflare does not support as an origin; set tunnelName or \
+         tunnelRef in place of address"
+    ))
+}

@@ -1,0 +1,100 @@
+//! Finds the facts of kflare's resources by their name, or by the ID of their object.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use kinds::Key;
+
+use crate::model::MemberId;
+use crate::trace::health::{Problem, Standing};
+use crate::trace::policies::{Directory, GROUP_KIND, POLICY_KIND, PROVIDER_KIND, Policy, Reference, Rules};
+use crate::trace::resource::{Details, Provider, ResourceFacts};
+use crate::trace::result::Health;
+
+/// The number of references that are followed to the cause of a failure. Access groups can form a cycle.
+const CAUSES_MAX: usize = 8;
+
+pub(super) struct Resources<'r> {
+    all: &'r [Arc<ResourceFacts>],
+    /// Leaves out records, which nothing refers to, and of which there can be thousands.
+    by_name: BTreeMap<&'r MemberId, &'r ResourceFacts>,
+    by_id: BTreeMap<&'r str, &'r ResourceFacts>,
+}
+
+impl<'r> Resources<'r> {
+    pub(super) fn new(all: &'r [Arc<ResourceFacts>]) -> Self {
+        let (mut by_name, mut by_id) = (BTreeMap::new(), BTreeMap::new());
+        for facts in all {
+            let id = match &facts.details {
+                Details::Record(_) => continue,
+                Details::Policy(id, _) | Details::Group(id, _) | Details::Provider(id, _) => id.as_deref(),
+                Details::Pool(pool) => pool.id.as_deref(),
+                _ => None,
+            };
+            by_name.insert(&facts.id, &**facts);
+            by_id.extend(id.map(|id| (id, &**facts)));
+        }
+        Self { all, by_name, by_id }
+    }
+
+    pub(super) fn iter(&self) -> impl Iterator<Item = &'r ResourceFacts> + use<'r> {
+        self.all.iter().map(Arc::as_ref)
+    }
+
+    pub(super) fn get(&self, id: &MemberId) -> Option<&'r ResourceFacts> {
+        self.by_name.get(id).copied()
+    }
+
+    pub(super) fn named(&self, kind: &'static str, key: &Key) -> Option<&'r ResourceFacts> {
+        self.get(&MemberId { kind, key: key.clone() })
+    }
+
+    pub(super) fn find(&self, kind: &'static str, reference: &Reference) -> Option<&'r ResourceFacts> {
+        match reference {
+            Reference::Resource(key) => self.named(kind, key),
+            Reference::Id(id) => self.by_id.get(id.as_str()).copied().filter(|facts| facts.id.kind == kind),
+        }
+    }
+
+    pub(super) fn has_proxied_balancer(&self, host: &str) -> bool {
+        self.by_name.values().any(|facts| {
+            matches!(&facts.details, Details::Balancer(balancer)
+                if balancer.host == host && balancer.is_serving && balancer.is_proxied == Some(true))
+        })
+    }
+
+    /// What a resource means for the hosts that need it. If it waits for another, the message is that of the root cause.
+    pub(super) fn health(&self, facts: &ResourceFacts) -> Health {
+        let Some(problem) = facts.problem.as_deref() else { return Health::OK };
+        let awaited = |problem: &Problem| {
+            let found = problem.awaits.iter().filter_map(|id| self.get(id));
+            let mut failing = found.filter_map(|other| Some((&other.id, other.problem.as_deref()?)));
+            failing.find(|(_, problem)| problem.standing != Standing::InSync)
+        };
+        let chain = std::iter::successors(awaited(problem), |(_, problem)| awaited(problem));
+        problem.health(chain.take(CAUSES_MAX).last())
+    }
+}
+
+impl Directory for Resources<'_> {
+    fn policy(&self, reference: &Reference) -> Option<&Policy> {
+        match &self.find(POLICY_KIND, reference)?.details {
+            Details::Policy(_, policy) => Some(policy),
+            _ => None,
+        }
+    }
+
+    fn group(&self, reference: &Reference) -> Option<&Rules> {
+        match &self.find(GROUP_KIND, reference)?.details {
+            Details::Group(_, rules) => Some(rules),
+            _ => None,
+        }
+    }
+
+    fn is_pin(&self, reference: &Reference) -> Option<bool> {
+        match &self.find(PROVIDER_KIND, reference)?.details {
+            Details::Provider(_, provider) => Some(*provider == Provider::OneTimePin),
+            _ => None,
+        }
+    }
+}

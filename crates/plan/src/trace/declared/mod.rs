@@ -1,0 +1,119 @@
+//! Builds [`Facts`] from what the cluster declares: manifests, statuses and the operator's findings.
+
+mod directory;
+mod published;
+mod resources;
+mod routes;
+mod services;
+mod unserved;
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use kinds::Key;
+
+use self::directory::Resources;
+pub use self::routes::Routes;
+pub use self::services::Services;
+use super::facts::{ANY, Connector, Facts, HostFacts, Surroundings};
+use super::login::{open_warning, unproxied_warning};
+use super::policies;
+use super::resource::{Details, ResourceFacts};
+use crate::dns::host::matches_pattern;
+use crate::model::MemberId;
+use crate::model::finding::Entry;
+use crate::model::published::PublishedHost;
+use crate::routing::index::TunnelSource;
+
+/// What a cluster declares. The operator and the commands fill it from their own copies of the cluster.
+#[derive(Default)]
+pub struct Declared {
+    /// What applies to all hosts.
+    pub surroundings: Surroundings,
+    /// kflare's resources.
+    pub resources: Vec<Arc<ResourceFacts>>,
+    /// The Ingresses and Gateway API routes, unless routing is off.
+    pub routes: Option<Routes>,
+    /// The Services, unless they are not watched.
+    pub services: Option<Services>,
+    /// The hosts of each DNSPublisher.
+    pub published: Vec<(Key, Arc<[PublishedHost]>)>,
+    /// The cloudflared of each tunnel, as far as it is known.
+    pub connectors: BTreeMap<TunnelSource, Connector>,
+    /// Whether a tunnel has a connection, if Cloudflare has just been asked.
+    pub connections: BTreeMap<TunnelSource, bool>,
+}
+
+impl Declared {
+    /// Indexes it by hostname.
+    #[must_use]
+    pub fn into_facts(self) -> Facts {
+        let mut facts = Facts { surroundings: self.surroundings, ..Facts::default() };
+        let all = Resources::new(&self.resources);
+        let cluster_domain = self.routes.as_ref().map_or("", Routes::cluster_domain).to_owned();
+        let backends =
+            services::Backends { services: self.services.as_ref(), cluster_domain: &cluster_domain };
+        resources::add_tunnels(&mut facts, &all);
+        if let Some(routes) = self.routes {
+            routes::add(&mut facts, routes, &all, &backends);
+        }
+        for (publisher, hosts) in &self.published {
+            published::add(&mut facts, &all, publisher, hosts);
+        }
+        resources::add(&mut facts, &all, &backends);
+        facts.aliases = facts.cnames.values().cloned().collect();
+        for (source, tunnel) in &mut facts.tunnels {
+            if let Some(connector) = self.connectors.get(source) {
+                tunnel.connector = connector.clone();
+            }
+            tunnel.is_connected = self.connections.get(source).copied();
+        }
+        facts
+    }
+}
+
+impl Facts {
+    /// Returns the facts of a host that kflare is meant to serve. Without a name, those of the rules without a host.
+    fn host_mut(&mut self, host: &str) -> &mut HostFacts {
+        let named =
+            self.hosts.entry(if host.is_empty() { ANY } else { host }.to_ascii_lowercase()).or_default();
+        named.is_listed = true;
+        named
+    }
+
+    fn keep_hosts(&mut self, list: &str) {
+        for host in list.split(',').filter(|host| !host.is_empty()) {
+            self.host_mut(host).is_kept = true;
+        }
+    }
+}
+
+/// Returns the warning for each of these applications that lets strangers in, as far as the `resources` show.
+#[must_use]
+pub fn login_warnings<'m>(
+    resources: &[Arc<ResourceFacts>],
+    applications: impl Iterator<Item = &'m MemberId>,
+) -> BTreeMap<MemberId, String> {
+    let all = Resources::new(resources);
+    let unproxied = Vec::from_iter(resources.iter().filter_map(|facts| facts.unproxied_host()));
+    let warning = |id: &MemberId| {
+        let Details::Application(application) = &all.get(id)?.details else { return None };
+        let admission = policies::admission(&application.login, &all);
+        let is_covered = |host: &&&str| {
+            let mut patterns = application
+                .addresses
+                .iter()
+                .map(|address| kinds::hooks::access_application::split(address).0);
+            patterns.any(|pattern| matches_pattern(pattern, host, '.'))
+        };
+        // A load balancer that is proxied answers in place of the records.
+        let is_bypassed = |host: &&&str| !all.has_proxied_balancer(host);
+        match (admission.entry, unproxied.iter().filter(is_covered).find(is_bypassed)) {
+            (Entry::Public, _) => None,
+            (_, Some(host)) => Some(unproxied_warning(host)),
+            (Entry::Anybody, None) if !application.is_open_on_purpose => Some(open_warning(&admission)),
+            _ => None,
+        }
+    };
+    applications.filter_map(|id| Some((id.clone(), warning(id)?))).collect()
+}

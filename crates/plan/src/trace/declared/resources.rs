@@ -1,0 +1,356 @@
+//! Adds kflare's own resources to the hosts that they name.
+
+use std::sync::Arc;
+
+use kinds::Key;
+use kinds::hooks::access_application::split;
+use kinds::hooks::domain_name::{in_zone, is_below};
+use kinds::names::routing::{PARAMETERS_KIND, POOL_KIND};
+
+use super::directory::Resources;
+use super::services::Backends;
+use crate::dns::tunnel_target;
+use crate::model::finding::Step;
+use crate::model::resources::zone_kind;
+use crate::routing::index::TunnelSource;
+use crate::trace::facts::{
+    self, ANY, Connector, Domain, Facts, HostFacts, PrivateRoute, Route, Rule, WorkerRoute, push,
+};
+use crate::trace::health::Standing;
+use crate::trace::policies::{self, GROUP_KIND, Listed, POLICY_KIND, PROVIDER_KIND, Reference};
+use crate::trace::resource::{self, Details, PoolOrigin, ResourceFacts, Site, Target};
+use crate::trace::result::{Health, Link, State};
+
+pub(super) fn add_tunnels(facts: &mut Facts, all: &Resources<'_>) {
+    for resource in all.iter() {
+        let Details::Tunnel(tunnel) = &resource.details else { continue };
+        let source = TunnelSource::Tunnel(resource.id.key.clone());
+        facts.tunnel_targets.extend(tunnel.id.as_deref().map(|id| (tunnel_target(id), source.clone())));
+        facts.keep_hosts(&tunnel.kept_hosts);
+        let known = facts::Tunnel {
+            link: Step::Tunnel.link(&resource.id.key, all.health(resource)),
+            name: tunnel.name.clone(),
+            status: tunnel.status.clone(),
+            asks_for_cloudflared: tunnel.asks_for_cloudflared,
+            has_known_rules: tunnel.is_taken,
+            connector: Connector::Unknown(String::new()),
+            is_connected: None,
+        };
+        facts.tunnels.insert(source, known);
+    }
+}
+
+/// Adds all others. The routes and the published hosts must be there already.
+pub(super) fn add(facts: &mut Facts, all: &Resources<'_>, backends: &Backends<'_>) {
+    let is_refused =
+        |resource: &&ResourceFacts| resource.problem.as_ref().is_some_and(|problem| problem.is_refusal());
+    for resource in all.iter().filter(|resource| !is_refused(resource)) {
+        add_one(facts, all, backends, resource);
+    }
+    for resource in all.iter().filter(is_refused) {
+        let hosts = hosts_of(all, resource);
+        if hosts.iter().any(|host| is_held_by_others(facts, host, &resource.id.key)) {
+            let link = Step::Route.link_of(&resource.id, all.health(resource).at_most_warning(""));
+            for host in hosts.iter().filter(|host| !host.contains('*')) {
+                facts.hosts.entry(host.clone()).or_default().unserved.push((link.clone(), true));
+            }
+        } else {
+            add_one(facts, all, backends, resource);
+        }
+    }
+}
+
+fn hosts_of(all: &Resources<'_>, resource: &ResourceFacts) -> Vec<String> {
+    match &resource.details {
+        Details::Record(record) => vec![host_of(all, record)],
+        Details::Balancer(balancer) => vec![balancer.host.clone()],
+        Details::Attachment(attachment) => vec![attachment.host.clone()],
+        Details::Application(application) => {
+            application.addresses.iter().map(|address| split(address).0.to_owned()).collect()
+        }
+        _ => Vec::new(),
+    }
+}
+
+/// Whether only other namespaces serve a host, or a host that matches this pattern.
+fn is_held_by_others(facts: &Facts, pattern: &str, refused: &Key) -> bool {
+    let holders = |named: &HostFacts| {
+        let of_links = named.publications.iter().map(|publication| &publication.link);
+        let of_links = of_links.chain(named.domains.iter().map(|domain| &domain.link));
+        let ids =
+            named.routes.iter().map(|route| &route.id).chain(named.records.iter().map(|record| &record.id));
+        let ids = ids.chain(named.balancers.iter().map(|balancer| &balancer.id));
+        Vec::from_iter(
+            ids.chain(of_links.filter_map(|link| link.object.as_ref())).map(|id| id.key.namespace.clone()),
+        )
+    };
+    let namespaces = Vec::from_iter(facts.covering(pattern).flat_map(|(_, named)| holders(named)));
+    pattern.contains('*') || !namespaces.is_empty() && !namespaces.contains(&refused.namespace)
+}
+
+fn add_one(facts: &mut Facts, all: &Resources<'_>, backends: &Backends<'_>, resource: &ResourceFacts) {
+    let id = &resource.id;
+    if resource.problem.as_ref().is_some_and(|problem| problem.is_deleting) {
+        facts.deleted.insert(id.clone());
+    }
+    match &resource.details {
+        Details::Zone(name, zone) => {
+            // Of two Zones for one domain, only one has its ID.
+            if zone.has_id || !facts.zones.contains_key(name) {
+                facts.zones.insert(name.clone(), (facts::Zone::clone(zone), all.health(resource)));
+            }
+        }
+        Details::Record(record) => add_record(facts, all, resource, record),
+        Details::Configuration(configuration) => {
+            add_configuration(facts, all, backends, resource, configuration)
+        }
+        Details::Balancer(balancer) => {
+            let known = self::balancer(facts, all, resource, balancer);
+            push(&mut facts.host_mut(&balancer.host).balancers, known);
+        }
+        Details::Application(application) => {
+            let known = Arc::new(self::application(facts, all, resource, application));
+            for address in &application.addresses {
+                push(
+                    &mut pattern_mut(facts, split(address).0).applications,
+                    (address.clone(), Arc::clone(&known)),
+                );
+            }
+        }
+        Details::Attachment(attachment) => add_attachment(facts, all, resource, attachment),
+        Details::Private(route) => facts.private.push(PrivateRoute {
+            id: id.clone(),
+            health: all.health(resource),
+            address: route.address.clone(),
+            tunnel: route.tunnel.clone().map(TunnelSource::Tunnel),
+            virtual_network: route.virtual_network.clone(),
+        }),
+        Details::Other
+        | Details::Tunnel(_)
+        | Details::Pool(_)
+        | Details::Policy(..)
+        | Details::Group(..)
+        | Details::Provider(..)
+        | Details::Site(_) => {}
+    }
+}
+
+fn pattern_mut<'f>(facts: &'f mut Facts, pattern: &str) -> &'f mut HostFacts {
+    facts.host_mut(if pattern.contains('*') { ANY } else { pattern })
+}
+
+fn host_of(all: &Resources<'_>, record: &resource::Record) -> String {
+    let zone = record.zone.as_ref().and_then(|key| all.named(zone_kind(), key));
+    match zone.map(|zone| &zone.details) {
+        Some(Details::Zone(zone, _)) if !is_below(&record.name, zone) => {
+            in_zone(&record.name, zone).unwrap_or_else(|_| record.name.to_string())
+        }
+        _ => record.name.to_string(),
+    }
+}
+
+/// Returns the target of the CNAME records for a Tunnel, once it has an ID.
+fn target_of(all: &Resources<'_>, tunnel: &Key) -> Option<String> {
+    match &all.named(PARAMETERS_KIND, tunnel)?.details {
+        Details::Tunnel(tunnel) => tunnel.id.as_deref().map(tunnel_target),
+        _ => None,
+    }
+}
+
+fn add_record(facts: &mut Facts, all: &Resources<'_>, resource: &ResourceFacts, record: &resource::Record) {
+    let (host, health) = (host_of(all, record), all.health(resource));
+    let (tunnel, content) = match &record.target {
+        Target::Tunnel(key) => (Some(key.clone()), target_of(all, key).unwrap_or_default()),
+        Target::Name(content) | Target::Address(content) => (None, content.to_string()),
+    };
+    // A DNSRecord takes precedence over a publisher's record.
+    if matches!(record.target, Target::Address(_)) {
+        if health.outage.is_none() {
+            facts.cnames.remove(&host);
+        }
+    } else if !content.is_empty() && (health.outage.is_none() || !facts.cnames.contains_key(&host)) {
+        facts.cnames.insert(host.clone(), content.clone());
+    }
+    let known =
+        facts::Record { id: resource.id.clone(), health, is_proxied: record.is_proxied, tunnel, content };
+    push(&mut facts.host_mut(&host).records, known);
+}
+
+fn add_configuration(
+    facts: &mut Facts,
+    all: &Resources<'_>,
+    backends: &Backends<'_>,
+    resource: &ResourceFacts,
+    configuration: &resource::Configuration,
+) {
+    let (id, health) = (&resource.id, all.health(resource));
+    let own = TunnelSource::Tunnel(configuration.tunnel.clone());
+    // A Tunnel may stand for the default tunnel.
+    let tunnel =
+        target_of(all, &configuration.tunnel).and_then(|target| facts.tunnel_targets.get(&target).cloned());
+    let tunnel = tunnel.unwrap_or(own);
+    for (position, rule) in configuration.rules.iter().enumerate() {
+        if configuration.is_beaten {
+            facts.host_mut(&rule.host).unserved.push((Step::Route.link_of(id, health.clone()), true));
+            continue;
+        }
+        let known = Rule {
+            tunnel: tunnel.clone(),
+            position,
+            route: Some(id.clone()),
+            host: rule.host.to_ascii_lowercase(),
+            path: rule.path.clone(),
+            backend: backends.resolve(facts, &rule.service, &tunnel),
+            audiences: rule.audiences.clone(),
+            is_protected: false,
+        };
+        push(&mut facts.host_mut(&rule.host).rules, known);
+    }
+    if !configuration.is_beaten
+        && let Some(tunnel) = facts.tunnels.get_mut(&tunnel)
+    {
+        tunnel.has_known_rules = true;
+    }
+    facts.routes.insert(id.clone(), Box::new(Route { held: Some(health), ..Route::default() }));
+}
+
+fn balancer(
+    facts: &Facts,
+    all: &Resources<'_>,
+    resource: &ResourceFacts,
+    balancer: &resource::Balancer,
+) -> facts::Balancer {
+    let mut pools: Vec<facts::Pool> = Vec::new();
+    let listed = balancer.pools.iter().map(|reference| (reference, false));
+    for (reference, is_fallback) in listed.chain([(&balancer.fallback, true)]) {
+        let next = facts::Pool { is_fallback, ..pool(facts, all, reference) };
+        if pools.iter().all(|known| known.link.name != next.link.name) {
+            pools.push(next);
+        }
+    }
+    facts::Balancer {
+        id: resource.id.clone(),
+        health: all.health(resource),
+        is_serving: balancer.is_serving,
+        is_proxied: balancer.is_proxied,
+        takes_first: balancer.takes_first,
+        pools,
+    }
+}
+
+fn pool(facts: &Facts, all: &Resources<'_>, reference: &Reference) -> facts::Pool {
+    let unknown = |link: Link| facts::Pool {
+        link,
+        takes_requests: true,
+        is_fallback: false,
+        tunnels: Vec::new(),
+        addresses: Vec::new(),
+    };
+    let (resource, pool) = match (all.find(POOL_KIND, reference), reference) {
+        (Some(resource @ ResourceFacts { details: Details::Pool(pool), .. }), _) => (resource, pool),
+        (_, Reference::Id(id)) => {
+            return unknown(Step::Pool.link(id, State::Unchecked.because("not in this cluster")));
+        }
+        (_, Reference::Resource(key)) => {
+            let missing = facts.unknown(&[POOL_KIND]).unwrap_or(State::Warning.because("it does not exist"));
+            return unknown(Step::Pool.link(key, missing));
+        }
+    };
+    let probed = match pool.is_healthy {
+        _ if pool.is_drained => State::Warning.because("drained"),
+        Some(true) => State::Ok.because("healthy"),
+        Some(false) => State::Warning.because("unhealthy; `kflare check` traces the probe"),
+        None if pool.has_monitor => State::Unchecked.because("no result of a probe yet"),
+        None => State::Unchecked.because("without a monitor, nothing fails over"),
+    };
+    // One pool takes no host down, so its worst state is a warning.
+    let own = all.health(resource).at_most_warning("");
+    let link = Step::Pool.link_of(&resource.id, if own.state > State::Ok { own } else { probed });
+    let mut known = facts::Pool {
+        takes_requests: !pool.is_drained && pool.is_healthy != Some(false),
+        ..unknown(Link { name: resource.id.key.to_string(), ..link })
+    };
+    for (origin, host) in &pool.origins {
+        let tunnel = match origin {
+            PoolOrigin::Tunnel(key) => {
+                let known = target_of(all, key).and_then(|target| facts.tunnel_targets.get(&target).cloned());
+                known.or(Some(TunnelSource::Tunnel(key.clone())))
+            }
+            PoolOrigin::TunnelNamed(name) => facts
+                .tunnels
+                .iter()
+                .find(|(_, tunnel)| tunnel.name == *name)
+                .map(|(source, _)| source.clone()),
+            PoolOrigin::Address(address) => facts.tunnel_targets.get(address).cloned(),
+        };
+        match (tunnel, origin) {
+            (Some(tunnel), _) => known.tunnels.push((tunnel, host.clone())),
+            (None, PoolOrigin::Address(address)) => known.addresses.push(address.clone()),
+            (None, _) => {}
+        }
+    }
+    known
+}
+
+fn application(
+    facts: &Facts,
+    all: &Resources<'_>,
+    resource: &ResourceFacts,
+    application: &resource::Application,
+) -> facts::Application {
+    let is_in_sync = |resource: &ResourceFacts| {
+        resource.problem.as_ref().is_none_or(|problem| problem.standing == Standing::InSync)
+    };
+    let reusable = application.login.policies.iter().filter_map(|listed| match listed {
+        Listed::Reusable(reference) => all.find(POLICY_KIND, reference),
+        Listed::Own(_) => None,
+    });
+    let reusable = Vec::from_iter(reusable);
+    let of_policies = reusable.iter().filter(|policy| policy.problem.is_some()).map(|policy| {
+        let health = all.health(policy);
+        Health { message: format!("{}: {}", policy.id, health.message), ..health }
+    });
+    let unread = facts.unknown(&[POLICY_KIND, GROUP_KIND, PROVIDER_KIND]);
+    let is_known =
+        unread.is_none() && is_in_sync(resource) && reusable.iter().all(|policy| is_in_sync(policy));
+    let mut health = all.health(resource).or_worse(unread);
+    if is_in_sync(resource) {
+        health = health.or_worse(of_policies);
+    }
+    facts::Application {
+        id: resource.id.clone(),
+        // Without its application, a host is open, unless its route closes it.
+        health: Health { outage: None, ..health },
+        audience: application.audience.clone(),
+        admission: is_known.then(|| policies::admission(&application.login, all)),
+        has_policy: !application.login.policies.is_empty(),
+        is_open_on_purpose: application.is_open_on_purpose,
+    }
+}
+
+fn add_attachment(
+    facts: &mut Facts,
+    all: &Resources<'_>,
+    resource: &ResourceFacts,
+    attachment: &resource::Attachment,
+) {
+    let site = match &attachment.site {
+        None => "runs no Worker".to_owned(),
+        Some(Site::Named(name)) => format!("to {name}"),
+        Some(Site::Resource(id)) => match all.get(id).map(|site| &site.details) {
+            Some(Details::Site(address)) => format!("to {id}, which is also reachable at {address}"),
+            _ => format!("to {id}"),
+        },
+    };
+    let health = State::Ok.because(site).or_worse([all.health(resource)]);
+    if let Some(path) = &attachment.path {
+        let link = Step::Worker.link_of(&resource.id, health);
+        let route = WorkerRoute { link, host: attachment.host.clone(), path: path.clone() };
+        push(&mut pattern_mut(facts, &attachment.host).workers, route);
+    } else {
+        let disabled = attachment.is_disabled.then(|| State::Warning.because("its spec disables it"));
+        let link = Step::Origin.link_of(&resource.id, health.or_worse(disabled));
+        let domain = Domain { link, has_record: attachment.has_record, is_attached: attachment.is_attached };
+        push(&mut facts.host_mut(&attachment.host).domains, domain);
+    }
+}

@@ -1,0 +1,110 @@
+//! Adds the hosts that a route names, but that kflare does not serve for it.
+
+use std::sync::Arc;
+
+use kinds::json::{as_items, as_text};
+use kinds::names::routing::{GATEWAY_KIND, PARAMETERS_KIND};
+use kinds::{Reason, Resource};
+
+use super::services::Backends;
+use crate::model::MemberId;
+use crate::model::finding::Step;
+use crate::routing::model::SERVICE;
+use crate::routing::source::gateway::objects::GATEWAY;
+use crate::routing::source::{RouteSource, Topology, declared_hosts, was_served};
+use crate::trace::facts::{Facts, NAMESPACE, PublishedRoute, push};
+use crate::trace::health::worded;
+use crate::trace::result::{Health, State};
+
+pub(super) fn add(
+    facts: &mut Facts,
+    source: &RouteSource,
+    object: &Resource,
+    topology: &Topology,
+    backends: &Backends<'_>,
+) {
+    let (id, parents) = (source.key(object.key()).member(), (source.references)(object, GATEWAY));
+    if object.is_deleting() {
+        facts.deleted.insert(id.clone());
+    }
+    let mut published = None;
+    for host in declared_hosts(object) {
+        let routes = facts.hosts.get(host).map_or(&[][..], |named| &named.routes);
+        if routes.iter().any(|route| route.id.kind == GATEWAY_KIND && parents.contains(&route.id.key)) {
+            let route =
+                published.get_or_insert_with(|| Arc::new(behind_gateway(facts, source, object, backends)));
+            push(&mut facts.host_mut(host).published, Arc::clone(route));
+            continue;
+        }
+        if routes.iter().any(|route| route.id == id) {
+            continue;
+        }
+        let Some((health, is_meant)) = explain(facts, source, object, topology, host) else { continue };
+        let unread = facts.unknown(&[
+            PARAMETERS_KIND,
+            if source.route.is_optional { NAMESPACE } else { source.class.kind },
+        ]);
+        let link = Step::Route.link_of(&id, unread.unwrap_or(health));
+        let named = facts.hosts.entry(host.to_owned()).or_default();
+        named.is_listed |= is_meant;
+        push(&mut named.unserved, (link, is_meant));
+        named.unserved.dedup();
+    }
+}
+
+/// Also returns whether the route seems meant for kflare. Returns `None` if it asks for nothing at this host.
+fn explain(
+    facts: &Facts,
+    source: &RouteSource,
+    object: &Resource,
+    topology: &Topology,
+    host: &str,
+) -> Option<(Health, bool)> {
+    let id = source.key(object.key()).member();
+    let was_served = facts.was_served(&id) || was_served(id.kind, object, std::iter::empty());
+    let notices = facts.notices(&id, host);
+    // The mistakes of a route do not affect a host that it may not use.
+    if let Some(refusal) = notices.iter().find(|notice| notice.reason == Reason::HostNotAllowed) {
+        return Some((State::Warning.because(&refusal.message), true));
+    }
+    let judged = notices.iter().rev().map(|notice| notice.judge(host, was_served, &notice.message));
+    if let Some(health) = judged.reduce(|worst, next| worst.or_worse([next])) {
+        return Some((health, true));
+    }
+    if facts.was_served(&id) && !source.route.is_optional {
+        return None;
+    }
+    let (why, is_meant) = (source.explain_unserved)(object, topology);
+    Some((Health::down(Reason::NotAccepted, why), is_meant))
+}
+
+fn behind_gateway(
+    facts: &mut Facts,
+    source: &RouteSource,
+    object: &Resource,
+    backends: &Backends<'_>,
+) -> PublishedRoute {
+    let id: MemberId = source.key(object.key()).member();
+    facts.routes.entry(id.clone()).or_default().was_served = true;
+    let mut failures = Vec::new();
+    for parent in as_items(&object.status["parents"]) {
+        for condition in
+            as_items(&parent["conditions"]).iter().filter(|condition| condition["status"] == "False")
+        {
+            let reason = match as_text(&condition["type"]) {
+                "Accepted" => Reason::NotAccepted,
+                "ResolvedRefs" => Reason::BackendUnavailable,
+                _ => continue,
+            };
+            failures.push((
+                as_text(&parent["parentRef"]["name"]).to_owned(),
+                Health::down(reason, worded(condition)),
+            ));
+        }
+    }
+    let services = Vec::from_iter((source.references)(object, SERVICE));
+    for key in &services {
+        backends.add(facts, key);
+    }
+    PublishedRoute { id, failures, services }
+}

@@ -1,0 +1,261 @@
+//! Finds where the requests for a host go: through its load balancer, or else its records and their aliases.
+
+use std::collections::BTreeSet;
+
+use kinds::Reason;
+use kinds::names::routing::{BALANCER_KIND, PARAMETERS_KIND, RECORD_KIND, TUNNEL_DOMAIN};
+
+use super::facts::{EVENT, Facts, HostFacts, Record, is_custom_domain};
+use super::result::{Health, Link, State};
+use super::way::{Instead, Reported, Through, Way};
+use super::{balancer, zone};
+use crate::model::finding::{Impact, Step};
+use crate::routing::index::TunnelSource;
+
+/// Returns the links from the zone to the tunnel or the origin.
+pub(super) fn resolve(facts: &Facts, host: &str) -> Way {
+    let none = HostFacts::default();
+    let with_record = facts.covering(host).find(|(_, named)| {
+        !named.records.is_empty()
+            || named.balancers.iter().any(|balancer| balancer.is_serving)
+            || !named.publications.is_empty()
+            || !named.domains.is_empty()
+            || named.routes.iter().any(|route| route.manages_dns)
+    });
+    let (name, named) = with_record.or_else(|| facts.covering(host).next()).unwrap_or((host, &none));
+    let reported = Reported::of(facts, name, named);
+    let mut way = match named.balancers.iter().find(|balancer| balancer.is_serving) {
+        Some(serving) => balancer::way(facts, host, serving, |origin| leads_to_tunnel(facts, origin)),
+        None => through_records(facts, host, named, &reported),
+    };
+    if name != host
+        && let Some(link) = way.links.first_mut()
+    {
+        link.name = format!("{name}, {}", link.name);
+    }
+    if !facts.surroundings.unread.is_empty() {
+        let domains = kinds::KINDS.iter().filter(|kind| is_custom_domain(kind)).map(|kind| kind.name);
+        let unknown = facts.unknown(&Vec::from_iter(domains.chain([RECORD_KIND, BALANCER_KIND])));
+        way.links.extend(unknown.map(|health| Step::DNS.link("other records", health)));
+    }
+    let (zone, is_active) = zone::link(facts, host, &reported, &way);
+    let is_in_doubt = way.links.iter().any(|link| link.step != Step::Pool && link.health.state > State::Ok);
+    // A remark on an unproxied load balancer is often that very fact.
+    if way.is_proxied == Some(true) && (!is_active || is_in_doubt) {
+        way.is_proxied = None;
+    }
+    let idle = named.balancers.iter().filter(|balancer| !balancer.is_serving);
+    way.links.extend(idle.map(|balancer| balancer::idle(balancer, with_record.is_some())));
+    let certificate = reported.with(Reason::CertificateNotCovering);
+    way.links.insert(0, Link { health: zone.health.clone().or_worse(certificate), ..zone });
+    way.sync = reported.at(Step::Tunnel);
+    // Behind a load balancer, neither the record nor the cluster that holds it decides where requests go.
+    if !way.is_balanced {
+        if let (Some(record), Some(failure)) = (way.links.get_mut(1), reported.failed_records()) {
+            (record.health, way.is_proxied) = (record.health.clone().or_worse([failure]), None);
+        }
+        add_clusters(&mut way, &reported);
+    }
+    way
+}
+
+/// Adds where the host is served if other clusters hold it too, and the changes that this cluster leaves to them.
+fn add_clusters(way: &mut Way, reported: &Reported<'_>) {
+    let states = [Reason::StandbyReady, Reason::StandbyNotReady];
+    if let Some(state) = reported.warnings.iter().find(|warning| states.contains(&warning.reason)) {
+        let is_ready = state.reason == Reason::StandbyReady;
+        let health = match state.finding.impact {
+            Impact::Error => Health::down(state.finding.reason, &state.message),
+            _ if is_ready => State::Ok.because(&state.message),
+            _ => State::Warning.because(&state.message),
+        };
+        let is_elsewhere = matches!(state.finding.impact, Impact::Elsewhere | Impact::Error);
+        way.links
+            .push(Step::Cluster.link(if is_elsewhere { "another cluster" } else { "this cluster" }, health));
+        way.standby_problem = (!is_ready).then(|| state.message.clone());
+        for through in &mut way.tunnels {
+            through.instead = is_elsewhere.then_some(Instead::Cluster);
+        }
+    }
+    if let Some(waiting) = reported.warnings.iter().find(|warning| warning.reason == Reason::Standby) {
+        way.links.push(Step::Cluster.link("standby", State::Warning.because(&waiting.message)));
+    }
+}
+
+fn leads_to_tunnel(facts: &Facts, host: &str) -> bool {
+    facts.tunnel_targets.contains_key(facts.last_alias(host)) && !host.ends_with(TUNNEL_DOMAIN)
+        || route_tunnel(facts, facts.last_alias(host)).is_some()
+}
+
+/// Returns the tunnel that a route points a host at.
+fn route_tunnel<'f>(facts: &'f Facts, host: &str) -> Option<&'f TunnelSource> {
+    let named = facts.hosts.get(host).filter(|named| named.records.is_empty())?;
+    Some(&named.routes.iter().find(|route| route.manages_dns)?.tunnel)
+}
+
+fn through_records(facts: &Facts, host: &str, named: &HostFacts, reported: &Reported<'_>) -> Way {
+    let route = named.routes.iter().find(|route| route.manages_dns);
+    let (absent, written): (Vec<&Record>, Vec<&Record>) =
+        named.records.iter().partition(|record| record.health.outage.is_some());
+    let has_other = route.is_some()
+        || named.publications.iter().any(|publication| publication.link.health.state < State::Broken)
+        || named.domains.iter().any(|domain| domain.is_attached);
+    // A record that does not exist takes no requests from one that does.
+    let (records, beside) =
+        if written.is_empty() && !has_other { (absent, Vec::new()) } else { (written, absent) };
+    let mut way = Way::default();
+    if !records.is_empty() {
+        way = of_records(facts, host, named, &records);
+    } else if let Some(route) = route {
+        let unconfirmed = "no recent Event confirms it; `kflare plan --all` asks Cloudflare";
+        let confirmed = if reported.is_synced { Health::OK } else { State::Unchecked.because(unconfirmed) };
+        let health =
+            reported.with(Reason::DNSRecordConflict).or(facts.unknown(&[EVENT])).unwrap_or(confirmed);
+        way.links.push(Step::DNS.link("CNAME to the tunnel", health));
+        way.is_proxied = facts.held(&route.id).is_none().then_some(true);
+        way.tunnels.push(Through::only(route.tunnel.clone()));
+        way.asked_by = Some(route.id.clone());
+    }
+    add_publications(facts, host, named, &mut way);
+    add_domains(named, &mut way);
+    for record in beside {
+        way.links
+            .push(Step::DNS.link(&record.id, record.health.clone().at_most_warning("it is not written; ")));
+    }
+    if way.links.is_empty() {
+        way.links.push(Step::DNS.link("no record in this cluster", without_record(facts, host, named)));
+        let rule = facts.covering(host).find_map(|(_, named)| named.rules.first());
+        way.tunnels.extend(rule.map(|rule| Through::only(rule.tunnel.clone())));
+    }
+    way
+}
+
+fn of_records(facts: &Facts, host: &str, named: &HostFacts, records: &[&Record]) -> Way {
+    let mut way = Way { is_proxied: Some(true), ..Way::default() };
+    let mut origin = Health::UNCHECKED;
+    for record in records {
+        let referenced = record.tunnel.clone().map(TunnelSource::Tunnel);
+        let tunnel = tunnel_at(facts, host, &record.content, record.is_proxied).or(referenced);
+        // A published Gateway does not show the default tunnel's address.
+        let may_be_default = record.content.ends_with(TUNNEL_DOMAIN)
+            && facts.tunnel_targets.values().all(|known| *known != TunnelSource::Default)
+            && named.routes.iter().any(|route| route.tunnel == TunnelSource::Default);
+        let tunnel = tunnel.or(may_be_default.then_some(TunnelSource::Default));
+        let is_served = named.rules.iter().any(|rule| Some(&rule.tunnel) == tunnel.as_ref());
+        let health = match named.rules.iter().find_map(|rule| rule.route.as_ref()) {
+            Some(route) if !is_served => facts.unknown(&[PARAMETERS_KIND]).unwrap_or_else(|| {
+                let why = format!(
+                    "it does not point at the tunnel of {route}; point it there, or delete one of the two"
+                );
+                Health::down(Reason::DNSRecordConflict, why)
+            }),
+            _ if record.is_proxied => State::Ok.because("proxied"),
+            _ if tunnel.is_some() => Health::down(
+                Reason::HostNotServed,
+                "a tunnel needs Cloudflare's proxy; set spec.proxied to true",
+            ),
+            _ => State::Ok.because("not proxied"),
+        };
+        // The object that asks for the host is the record only if the problem is its own.
+        let object = record.health.outage.map(|_| record.id.clone());
+        let health =
+            if object.is_some() { record.health.clone() } else { health.or_worse([record.health.clone()]) };
+        way.links.push(Link { object, ..Step::DNS.link(&record.id, health) });
+        way.is_proxied = way.is_proxied.map(|all| all && record.is_proxied);
+        if tunnel.is_none()
+            && record.is_proxied
+            && route_tunnel(facts, facts.last_alias(&record.content)).is_some()
+        {
+            origin = State::Unchecked
+                .because("its tunnel has no rule for this host, so only a redirect can answer");
+        }
+        if way.tunnels.is_empty() {
+            way.tunnels.extend(tunnel.map(Through::only));
+        }
+    }
+    let contents = Vec::from_iter(records.iter().map(|record| record.content.as_str()));
+    way.origin = Some(Step::Origin.link(contents.join(", "), origin));
+    way.asked_by = records.first().map(|record| record.id.clone());
+    way
+}
+
+/// Returns the tunnel that the target of a host's record stands for. The proxy follows aliases itself.
+fn tunnel_at(facts: &Facts, host: &str, target: &str, is_proxied: bool) -> Option<TunnelSource> {
+    if !is_proxied {
+        return facts.tunnel_targets.get(target).cloned();
+    }
+    let last = facts.last_alias(target);
+    // A CNAME to a route's host is often there for a redirect, which is not traced. A rule shows that it is not.
+    let has_rule = |tunnel: &&TunnelSource| {
+        facts.covering(host).flat_map(|(_, named)| &named.rules).any(|rule| rule.tunnel == **tunnel)
+    };
+    facts.tunnel_targets.get(last).or_else(|| route_tunnel(facts, last).filter(has_rule)).cloned()
+}
+
+/// Adds the records of DNSPublishers. Beside a record that takes precedence, they only show their problems.
+fn add_publications(facts: &Facts, host: &str, named: &HostFacts, way: &mut Way) {
+    let is_beside = !way.links.is_empty();
+    let (failed, working): (Vec<_>, Vec<_>) =
+        named.publications.iter().partition(|publication| publication.link.health.state == State::Broken);
+    if is_beside {
+        let warned = |link: &Link| Link { health: link.health.clone().at_most_warning(""), ..link.clone() };
+        way.links.extend(failed.iter().map(|publication| warned(&publication.link)));
+        return;
+    }
+    way.links.extend(named.publications.iter().map(|publication| publication.link.clone()));
+    way.asked_by = working.first().and_then(|publication| publication.link.object.clone());
+    let with_records = working.iter().filter(|publication| !publication.targets.is_empty());
+    way.is_proxied = with_records.map(|publication| publication.is_proxied).reduce(|all, next| all && next);
+    let targets = working.iter().flat_map(|publication| &publication.targets);
+    let targets = BTreeSet::from_iter(targets.map(String::as_str));
+    let is_proxied = way.is_proxied == Some(true);
+    way.tunnels.extend(
+        targets.iter().find_map(|target| tunnel_at(facts, host, target, is_proxied)).map(Through::only),
+    );
+    if !way.links.is_empty() {
+        let name = if targets.is_empty() { "unknown".to_owned() } else { Vec::from_iter(targets).join(", ") };
+        way.origin = Some(Step::Origin.link(name, Health::UNCHECKED));
+    }
+}
+
+fn add_domains(named: &HostFacts, way: &mut Way) {
+    // One that is attached gets the requests, whatever the others say.
+    let (attached, others): (Vec<_>, Vec<_>) = named.domains.iter().partition(|domain| domain.is_attached);
+    for domain in attached.into_iter().chain(others) {
+        let (mut link, is_ok) = (domain.link.clone(), domain.link.health.state == State::Ok);
+        if way.links.is_empty() && domain.has_record {
+            let health = if is_ok { Health::OK } else { Health::UNCHECKED };
+            way.links.push(Step::DNS.link("record of the custom domain", health));
+            way.is_proxied = is_ok.then_some(true);
+        } else if !way.links.is_empty() && !is_ok && (domain.has_record || !way.tunnels.is_empty()) {
+            link.step = Step::DNS;
+            // A domain that is not attached takes no requests from the host's record.
+            if !domain.is_attached {
+                link.health = State::Warning.because(format!("it is not attached; {}", link.health.message));
+            }
+            way.links.push(link);
+            continue;
+        }
+        way.tunnels.clear();
+        way.asked_by.clone_from(&link.object);
+        way.origin = Some(link);
+    }
+}
+
+/// Judges a host that has no record. It may be internal on purpose.
+fn without_record(facts: &Facts, host: &str, named: &HostFacts) -> Health {
+    let has_record = |named: &HostFacts| !named.records.is_empty() || !named.publications.is_empty();
+    let has_hosts_with_records =
+        |domain: &str| facts.hosts.iter().any(|(name, named)| name.ends_with(domain) && has_record(named));
+    match host.strip_prefix('*') {
+        _ if !named.unserved.is_empty() => Health::UNCHECKED,
+        Some(domain) if has_hosts_with_records(domain) => {
+            State::Unchecked.because("only the hosts with a record of their own are public")
+        }
+        Some(_) => State::Warning
+            .because("give each public host a record; a wildcard record would publish all of them"),
+        None => State::Warning.because(
+            "if the host should be public, create a DNSRecord, unless the record is managed elsewhere",
+        ),
+    }
+}

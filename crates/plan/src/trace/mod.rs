@@ -1,0 +1,44 @@
+//! Follows a request from the zone to the Service, and says what a visitor gets and who may enter.
+//!
+//! The metrics, `kflare status`, `kflare check` and `kflare sandbox --once` all ask [`follow`]. It never decides a write.
+//!
+//! # Flow
+//!
+//! 1. [`ResourceFacts`] reduces one resource to what the trace needs. The operator keeps these in its cache.
+//! 2. [`declared`] combines them with the routes and their findings into [`Facts`], indexed by hostname.
+//! 3. [`follow`] passes the `zone`, the `balancer` or the `dns` records, the `login`, the `worker` routes, and the tunnel with
+//!    its connector, rule and Service in `origin`.
+//!
+//! # Guarantees
+//!
+//! No result depends on the text of a message. What is unknown is neither down nor protected.
+
+mod balancer;
+pub mod declared;
+mod dns;
+mod facts;
+mod follow;
+mod health;
+mod login;
+mod origin;
+mod policies;
+mod private;
+mod probe;
+mod resource;
+mod result;
+mod summary;
+mod warnings;
+mod way;
+mod worker;
+mod zone;
+
+pub use self::facts::{Connector, DEPLOYMENT, ENDPOINT_SLICE, EVENT, Facts, NAMESPACE, Slice, Surroundings};
+pub use self::follow::follow;
+pub use self::health::{awaited, is_in_sync, own_health};
+pub use self::login::{LoginAt, login_at};
+pub use self::origin::{connector_link, tunnel_link};
+pub use self::resource::ResourceFacts;
+pub use self::result::{Access, Affected, Health, Host, Link, Outcome, State, Trace};
+pub use self::summary::Summary;
+pub use self::zone::zone_health;
+pub use crate::model::finding::{Entry, Step};

@@ -1,0 +1,218 @@
+//! The links from a tunnel to a Pod: the tunnel, its connector, the route and the Service.
+
+use std::collections::BTreeMap;
+
+use kinds::names::routing::{CONFIGURATION_KIND, GATEWAY_KIND, PARAMETERS_KIND};
+use kinds::{Key, Reason};
+
+use super::facts::{Backend, Connector, DEPLOYMENT, ENDPOINT_SLICE, Facts, Rule, Service, Slice, Tunnel};
+use super::result::{Health, Link, State};
+use crate::model::MemberId;
+use crate::model::finding::Step;
+use crate::routing::index::TunnelSource;
+use crate::routing::model::SERVICE;
+
+/// Returns the link of a tunnel.
+#[must_use]
+pub fn tunnel_link(facts: &Facts, source: &TunnelSource) -> Link {
+    match (facts.tunnels.get(source), source) {
+        (Some(tunnel), _) => tunnel.link.clone(),
+        (None, TunnelSource::Default) => Step::Tunnel.link("(default tunnel)", Health::UNCHECKED),
+        (None, TunnelSource::Tunnel(key)) => {
+            let missing = "it does not exist; create it, or correct the reference";
+            let health =
+                facts.unknown(&[PARAMETERS_KIND]).unwrap_or(Health::down(Reason::TunnelNotFound, missing));
+            Step::Tunnel.link(key, health)
+        }
+    }
+}
+
+/// Returns the link of a tunnel's cloudflared. If the Deployment and Cloudflare disagree, the newer fact wins.
+#[must_use]
+pub fn connector_link(facts: &Facts, source: &TunnelSource) -> Link {
+    let Some(tunnel) = facts.tunnels.get(source) else {
+        return Step::Connector.link("cloudflared", Health::UNCHECKED);
+    };
+    let (name, health) = match &tunnel.connector {
+        // The Deployment is watched, and so is newer than the tunnel's status.
+        Connector::Unavailable { name, why } => {
+            (name.as_str(), Health::down(Reason::ConnectorUnavailable, why))
+        }
+        Connector::Available { name, pods, warnings } => {
+            let health = if tunnel.status.as_deref() == Some("down") {
+                State::Warning.because(
+                    "its Pods run, but the tunnel was down at its last check; `kflare check` asks Cloudflare",
+                )
+            } else if warnings.is_empty() {
+                State::Ok.because(pods)
+            } else {
+                State::Warning.because(warnings.join(". Also, "))
+            };
+            (name.as_str(), health)
+        }
+        Connector::Unknown(_) | Connector::Missing(_) => {
+            ("cloudflared", facts.unknown(&[DEPLOYMENT]).unwrap_or_else(|| without_deployment(tunnel)))
+        }
+    };
+    let health = match tunnel.is_connected {
+        Some(true) if health.state == State::Broken => State::Ok.because("the tunnel is connected"),
+        Some(false) => health.or_worse([Health::down(Reason::TunnelDown, "the tunnel has no connection")]),
+        _ => health,
+    };
+    Step::Connector.link(name, health)
+}
+
+fn without_deployment(tunnel: &Tunnel) -> Health {
+    match (tunnel.status.as_deref(), &tunnel.connector) {
+        (Some(status @ ("inactive" | "down")), _) => {
+            let fix = if tunnel.asks_for_cloudflared {
+                "kflare starts cloudflared once the Tunnel is Ready"
+            } else {
+                "set the Tunnel's spec.cloudflared.managed, or run cloudflared with the token in its Secret"
+            };
+            Health::down(Reason::TunnelDown, format!("the tunnel was {status} at its last check; {fix}"))
+        }
+        (Some(status), _) => {
+            let state = if status == "healthy" { State::Ok } else { State::Warning };
+            state.because(format!("the tunnel was {status} at its last check"))
+        }
+        (None, Connector::Missing(key)) => Health::down(
+            Reason::ConnectorUnavailable,
+            format!("{DEPLOYMENT} {key} does not exist; run `kflare check`"),
+        ),
+        (None, Connector::Unknown(why)) => State::Unchecked.because(why),
+        (None, _) => Health::UNCHECKED,
+    }
+}
+
+/// The links for the route of a rule and for its backend.
+pub(super) fn route_links(facts: &Facts, rule: &Rule, route: &MemberId) -> Vec<Link> {
+    let named = facts.hosts.get(&rule.host);
+    let mut health = facts.held(route).cloned().unwrap_or(Health::OK);
+    if facts.surroundings.is_operator_stopped {
+        let why = "the operator has no available Pod, so changes are not applied; run `kflare check`";
+        health = health.or_worse([State::Warning.because(why)]);
+    }
+    // A route that lost the path or the host has no link of its own.
+    for other in named.iter().flat_map(|named| &named.routes) {
+        let notices = facts.notices(&other.id, &rule.host).into_iter();
+        let notices = notices.filter(|notice| ![Step::Service, Step::Access].contains(&notice.finding.step));
+        let elsewhere = (other.tunnel != rule.tunnel && other.id != *route)
+            .then_some("it gets no requests, because DNS points at this tunnel; use one class for the host");
+        let messages = notices.map(|notice| notice.message.as_str()).chain(elsewhere);
+        health = health.or_worse(messages.map(|why| State::Warning.because(format!("{}: {why}", other.id))));
+    }
+    let mut links = vec![Step::Route.link_of(route, health), backend_link(facts, &rule.backend)];
+    if route.kind != GATEWAY_KIND {
+        return links;
+    }
+    for published in named.iter().flat_map(|named| &named.published) {
+        let failures = published.failures.iter().filter(|(gateway, _)| *gateway == *route.key.name);
+        let health = Health::OK.or_worse(failures.map(|(_, failure)| failure.clone()));
+        links.push(Step::Route.link_of(&published.id, health));
+        links.extend(published.services.iter().map(|key| Link {
+            object: Some(published.id.clone()),
+            ..Step::Service.link(key, service_health(facts, key, None))
+        }));
+    }
+    links
+}
+
+fn backend_link(facts: &Facts, backend: &Backend) -> Link {
+    match backend {
+        Backend::NotFound => Step::Origin.link("HTTP 404", Health::UNCHECKED),
+        Backend::Status(status) => Step::Origin.link(format!("HTTP {status}"), Health::UNCHECKED),
+        Backend::Failing(status, health) => match facts.unknown(&[SERVICE.kind]) {
+            Some(unknown) => Step::Service.link("backend", unknown),
+            None => Step::Service.link(format!("HTTP {status}"), Health::clone(health)),
+        },
+        Backend::Service(key, Some(port)) => {
+            Step::Service.link(format!("{key}:{port}"), service_health(facts, key, Some(*port)))
+        }
+        Backend::Service(key, None) => Step::Service.link(key, service_health(facts, key, None)),
+        Backend::Outside(address) => Step::Origin.link(address, Health::UNCHECKED),
+    }
+}
+
+fn service_health(facts: &Facts, key: &Key, port: Option<u16>) -> Health {
+    let down = |why: &str| Health::down(Reason::BackendUnavailable, why);
+    let (ports, slices) = match facts.services.get(key) {
+        None | Some(Service::Unwatched) => return State::Unchecked.because("its namespace is not watched"),
+        Some(Service::Missing) => {
+            return facts
+                .unknown(&[SERVICE.kind])
+                .unwrap_or(down("it does not exist; create it, or correct the route"));
+        }
+        Some(Service::ExternalName(name)) => return State::Unchecked.because(format!("an alias of {name}")),
+        Some(Service::Found(ports, slices)) => (ports, slices),
+    };
+    // The name of a headless Service resolves to its Pods, which can be reached on any port.
+    let port_name = match ports.as_ref().zip(port) {
+        Some((ports, port)) => match ports.iter().find(|(number, _)| *number == port) {
+            Some((_, name)) => Some(name),
+            None => return down(&format!("it has no port {port}; correct the route or the Service")),
+        },
+        None => None,
+    };
+    match (facts.unknown(&[ENDPOINT_SLICE]), slices) {
+        (Some(unknown), _) => unknown,
+        (None, None) => Health::UNCHECKED,
+        (None, Some(slices)) if slices.is_empty() && facts.surroundings.is_sandbox => {
+            State::Unchecked.because("the sandbox runs no Pods")
+        }
+        (None, Some(slices)) => endpoints_health(slices, port_name),
+    }
+}
+
+fn endpoints_health(slices: &[Slice], port: Option<&String>) -> Health {
+    let with_port = slices.iter().filter(|slice| port.is_none_or(|name| slice.ports.contains(name)));
+    // A dual-stack Pod is in two slices.
+    let pods = BTreeMap::from_iter(
+        with_port.flat_map(|slice| &slice.endpoints).map(|(pod, is_ready)| (pod, *is_ready)),
+    );
+    let fix = match (pods.values().filter(|is_ready| **is_ready).count(), pods.len()) {
+        (_, 0) if slices.iter().any(|slice| !slice.endpoints.is_empty()) => {
+            "its Pods have no port with the name in targetPort; correct it"
+        }
+        (_, 0) => "start its Pods, or correct its spec.selector",
+        (0, _) => "check the readiness probes and Events of its Pods",
+        (ready, all) => return State::Ok.because(format!("{ready} of {all} endpoints ready")),
+    };
+    Health::down(Reason::BackendUnavailable, format!("no ready endpoints; {fix}"))
+}
+
+/// Explains why no rule of a tunnel serves a request. `rules` are those that the host can reach.
+pub(super) fn no_route(facts: &Facts, host: &str, tunnel: &TunnelSource, rules: &[&Rule]) -> Link {
+    let named = facts.hosts.get(host);
+    let routes = named.map_or(&[][..], |named| &named.routes);
+    for route in routes.iter().filter(|route| route.tunnel == *tunnel) {
+        let notices = facts.notices(&route.id, host);
+        if let Some(notice) = notices.iter().find(|notice| notice.finding.step != Step::Service) {
+            let health = Health::down(notice.reason, format!("{}: {}", route.id, notice.message));
+            return Link { object: Some(route.id.clone()), ..Step::Route.link("none", health) };
+        }
+    }
+    let is_asked_for = |rule: &&Rule| {
+        rule.host == host && rule.route.as_ref().is_some_and(|route| route.kind == CONFIGURATION_KIND)
+    };
+    let has_rule = rules.iter().any(|rule| rule.host == host);
+    let health = if facts.aliases.contains(host) && !has_rule {
+        State::Unchecked.because("an alias for other hosts needs none")
+    } else if host.starts_with('*') && !has_rule && routes.is_empty() {
+        State::Unchecked.because("a wildcard record needs none; the hosts below it have their own")
+    } else if rules.last().is_some_and(is_asked_for) {
+        State::Unchecked.because("the TunnelConfiguration asks for HTTP 404")
+    } else if !facts.tunnels.get(tunnel).is_some_and(|tunnel| tunnel.has_known_rules) {
+        State::Warning
+            .because("create a TunnelConfiguration, unless the tunnel's rules are managed elsewhere")
+    } else if let Some(route) = routes.iter().find(|route| route.tunnel != *tunnel) {
+        let why = format!(
+            "the tunnel answers 404, because {} uses another tunnel; send the host there, or change the class back",
+            route.id
+        );
+        Health::down(Reason::HostNotServed, why)
+    } else {
+        Health::down(Reason::HostNotServed, "no route of the tunnel matches this host and path; add one")
+    };
+    Step::Route.link("none", health)
+}

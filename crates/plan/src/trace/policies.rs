@@ -1,0 +1,270 @@
+//! Decides whom the policies of an application admit, by trying them on visitors whom no policy names.
+
+use kinds::json::{as_items, as_text};
+use kinds::{Key, Resource};
+use serde_json::Value;
+
+use super::result::Access;
+use crate::model::finding::Entry;
+
+pub(super) const POLICY_KIND: &str = "AccessPolicy";
+pub(super) const GROUP_KIND: &str = "AccessGroup";
+pub(super) const PROVIDER_KIND: &str = "AccessIdentityProvider";
+
+/// Ends a cycle of groups. Real groups are nested once or twice.
+const NESTING_MAX: usize = 8;
+
+/// Names a resource, or an object in Cloudflare that a resource may stand for.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Reference {
+    Resource(Key),
+    Id(String),
+}
+
+impl Reference {
+    /// Reads an object that has either an `id` or the reference `field`.
+    pub(super) fn read(holder: &Value, field: &str, namespace: &str) -> Self {
+        match holder[field]["name"].as_str() {
+            Some(name) => {
+                Self::Resource(Key::new(holder[field]["namespace"].as_str().unwrap_or(namespace), name))
+            }
+            None => Self::Id(as_text(&holder["id"]).to_owned()),
+        }
+    }
+}
+
+/// A rule of a policy or a group.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Selector {
+    Everyone,
+    LoginMethod(Reference),
+    Group(Reference),
+    /// It names people, devices or places, and so matches no stranger.
+    Named,
+}
+
+/// The rules of a policy or a group.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Rules {
+    include: Vec<Selector>,
+    require: Vec<Selector>,
+    exclude: Vec<Selector>,
+}
+
+impl Rules {
+    pub(super) fn read(spec: &Value, namespace: &str) -> Self {
+        let selector = |rule: &Value| {
+            if rule.get("everyone").is_some() {
+                Selector::Everyone
+            } else if let Some(method) = rule.get("loginMethod") {
+                Selector::LoginMethod(Reference::read(method, "identityProviderRef", namespace))
+            } else if let Some(group) = rule.get("group") {
+                Selector::Group(Reference::read(group, "groupRef", namespace))
+            } else {
+                Selector::Named
+            }
+        };
+        let [include, require, exclude] = ["include", "require", "exclude"].map(|list| {
+            let mut selectors = Vec::from_iter(as_items(&spec[list]).iter().map(selector));
+            selectors.sort();
+            selectors.dedup();
+            selectors.shrink_to_fit();
+            selectors
+        });
+        Self { include, require, exclude }
+    }
+
+    /// Whether it may match a stranger.
+    pub(super) fn may_be_open(&self) -> bool {
+        self.include.iter().any(|selector| *selector != Selector::Named)
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Decision {
+    Allow,
+    Deny,
+    Bypass,
+    ServiceAuth,
+}
+
+/// A reusable policy, or one that belongs to an application.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Policy {
+    /// How a message calls it.
+    title: String,
+    decision: Decision,
+    pub(super) rules: Rules,
+}
+
+impl Policy {
+    pub(super) fn read(title: String, spec: &Value, namespace: &str) -> Self {
+        let decision = match as_text(&spec["decision"]) {
+            "deny" => Decision::Deny,
+            "bypass" => Decision::Bypass,
+            "non_identity" => Decision::ServiceAuth,
+            _ => Decision::Allow,
+        };
+        Self { title, decision, rules: Rules::read(spec, namespace) }
+    }
+}
+
+/// An entry of an application's list of policies.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum Listed {
+    Own(Policy),
+    Reusable(Reference),
+}
+
+/// What an application says about who may enter.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Login {
+    pub(super) policies: Vec<Listed>,
+    /// The providers that it offers. Empty means all.
+    providers: Vec<Reference>,
+}
+
+impl Login {
+    pub(super) fn of(application: &Resource) -> Self {
+        let namespace = &application.metadata.namespace;
+        let listed = |entry: &Value| match entry["name"].as_str() {
+            Some(name) if entry.get("decision").is_some() => {
+                Listed::Own(Policy::read(format!("its policy {name:?}"), entry, namespace))
+            }
+            _ => Listed::Reusable(Reference::read(entry, "policyRef", namespace)),
+        };
+        let providers = as_items(&application.spec["allowedIdps"]).iter();
+        Self {
+            policies: as_items(&application.spec["policies"]).iter().map(listed).collect(),
+            providers: providers
+                .map(|entry| Reference::read(entry, "identityProviderRef", namespace))
+                .collect(),
+        }
+    }
+}
+
+/// Finds what policies refer to. `None` means that the cluster does not have it.
+pub(super) trait Directory {
+    fn policy(&self, reference: &Reference) -> Option<&Policy>;
+    fn group(&self, reference: &Reference) -> Option<&Rules>;
+    /// Whether a provider lets anybody log in with a PIN that it mails.
+    fn is_pin(&self, reference: &Reference) -> Option<bool>;
+}
+
+/// Whom an application admits.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Admission {
+    pub(super) entry: Entry,
+    pub(super) access: Access,
+    /// Names the policy that decides. Empty if there is nothing to say.
+    pub(super) why: String,
+}
+
+/// Whether a rule matches a visitor, from no to yes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Match {
+    No,
+    /// It refers to a group or a provider that the cluster does not have.
+    Maybe,
+    Yes,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Visitor {
+    /// Has not logged in.
+    Anonymous,
+    /// Has logged in with a one-time PIN, for a mail address that no policy names.
+    Stranger,
+}
+
+fn is_pin(provider: &Reference, directory: &dyn Directory) -> Match {
+    match directory.is_pin(provider) {
+        Some(true) => Match::Yes,
+        Some(false) => Match::No,
+        None => Match::Maybe,
+    }
+}
+
+fn matches(rules: &Rules, visitor: Visitor, directory: &dyn Directory, depth: usize) -> Match {
+    let of_selector = |selector: &Selector| match selector {
+        Selector::Everyone => Match::Yes,
+        Selector::LoginMethod(provider) if visitor == Visitor::Stranger => is_pin(provider, directory),
+        Selector::Group(group) => match directory.group(group) {
+            Some(rules) if depth < NESTING_MAX => matches(rules, visitor, directory, depth + 1),
+            Some(_) => Match::No,
+            None => Match::Maybe,
+        },
+        Selector::LoginMethod(_) | Selector::Named => Match::No,
+    };
+    if rules.exclude.iter().any(|selector| of_selector(selector) == Match::Yes) {
+        return Match::No;
+    }
+    // One rule of `include` is enough, but all of `require` must match.
+    let included = rules.include.iter().map(of_selector).max().unwrap_or(Match::No);
+    rules.require.iter().map(of_selector).fold(included, Match::min)
+}
+
+/// Returns whom one policy admits. `can_log_in` says whether a stranger gets as far as this policy.
+fn admitted(policy: &Policy, can_log_in: Match, directory: &dyn Directory) -> Admission {
+    let matched = match policy.decision {
+        Decision::Allow => matches(&policy.rules, Visitor::Stranger, directory, 0).min(can_log_in),
+        _ => matches(&policy.rules, Visitor::Anonymous, directory, 0),
+    };
+    let (entry, access, effect) = match (policy.decision, matched) {
+        (Decision::Deny, _) => (Entry::Nobody, Access::Protected, ""),
+        (_, Match::Maybe) => (
+            Entry::Unknown,
+            Access::Unknown,
+            "depends on a group or a login method that is not in this cluster, and may admit anybody",
+        ),
+        (Decision::Bypass, Match::Yes) if policy.rules.exclude.is_empty() => {
+            (Entry::Public, Access::Public, "lets everyone bypass Access")
+        }
+        (Decision::Bypass, Match::Yes) => {
+            (Entry::Public, Access::Partial, "lets most visitors bypass Access")
+        }
+        (Decision::Bypass, Match::No) => (Entry::Login, Access::Partial, "lets some visitors bypass Access"),
+        (Decision::ServiceAuth, Match::Yes) => {
+            (Entry::Public, Access::Partial, "admits everyone without a login")
+        }
+        (Decision::Allow, Match::Yes) => {
+            (Entry::Anybody, Access::Partial, "admits anybody with a mail address")
+        }
+        (Decision::Allow | Decision::ServiceAuth, Match::No) => (Entry::Login, Access::Protected, ""),
+    };
+    let why = if effect.is_empty() { String::new() } else { format!("{} {effect}", policy.title) };
+    Admission { entry, access, why }
+}
+
+/// Returns whom the most open policy of an application admits.
+pub(super) fn admission(login: &Login, directory: &dyn Directory) -> Admission {
+    let offers_pin = login.providers.iter().map(|provider| is_pin(provider, directory)).max();
+    let mut can_log_in = offers_pin.unwrap_or(Match::Yes);
+    let mut most_open = Admission { entry: Entry::Nobody, access: Access::Protected, why: String::new() };
+    for listed in &login.policies {
+        let policy = match listed {
+            Listed::Own(policy) => Some(policy),
+            Listed::Reusable(reference) => directory.policy(reference),
+        };
+        let next = match policy {
+            Some(policy) => admitted(policy, can_log_in, directory),
+            None => Admission {
+                entry: Entry::Unknown,
+                access: Access::Unknown,
+                why: "one of its policies is not in this cluster, and may be a bypass".to_owned(),
+            },
+        };
+        if (next.entry, next.access) < (most_open.entry, most_open.access) {
+            most_open = next;
+        }
+        // The first policy that matches a user decides.
+        let denies_strangers = |policy: &Policy| {
+            policy.decision == Decision::Deny
+                && matches(&policy.rules, Visitor::Stranger, directory, 0) == Match::Yes
+        };
+        if policy.is_some_and(denies_strangers) {
+            can_log_in = Match::No;
+        }
+    }
+    most_open
+}

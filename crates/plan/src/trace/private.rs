@@ -1,0 +1,60 @@
+//! Traces the networks and hostnames that enrolled devices reach through a tunnel.
+
+use std::net::IpAddr;
+
+use ipnet::IpNet;
+use kinds::hooks::domain_name::is_below;
+
+use super::facts::{Facts, PrivateRoute};
+use super::origin::{connector_link, tunnel_link};
+use super::result::{Access, Link, Outcome, Trace};
+use crate::model::finding::{Entry, Step};
+
+impl PrivateRoute {
+    fn covers(&self, name: &str) -> bool {
+        let wanted = name.parse::<IpNet>().or_else(|_| name.parse::<IpAddr>().map(IpNet::from));
+        match (self.address.parse::<IpNet>(), wanted) {
+            (Ok(network), Ok(wanted)) => network.contains(&wanted),
+            (Err(_), Err(_)) => is_below(name, &self.address),
+            _ => false,
+        }
+    }
+
+    /// Of the routes that cover a name, the one with the highest value takes its requests.
+    fn specificity(&self) -> usize {
+        self.address.parse::<IpNet>().map_or(self.address.len(), |network| network.prefix_len().into())
+    }
+}
+
+impl Facts {
+    /// Whether anything names or covers a host.
+    #[must_use]
+    pub fn knows(&self, host: &str) -> bool {
+        self.covering(host).next().is_some() || self.private.iter().any(|route| route.covers(host))
+    }
+}
+
+/// Returns the way to an address, a network or a hostname in each virtual network that has one.
+pub(super) fn traces(facts: &Facts, name: &str) -> Vec<Trace> {
+    let all = Vec::from_iter(facts.private.iter().filter(|route| route.covers(name)));
+    let is_hidden = |route: &PrivateRoute| {
+        all.iter().any(|other| {
+            other.virtual_network == route.virtual_network && other.specificity() > route.specificity()
+        })
+    };
+    all.iter().filter(|route| !is_hidden(route)).map(|route| trace(facts, route)).collect()
+}
+
+fn trace(facts: &Facts, route: &PrivateRoute) -> Trace {
+    let name = format!("{} for {}", route.id, route.address);
+    let mut links = vec![Link { name, ..Step::Route.link_of(&route.id, route.health.clone()) }];
+    if let Some(tunnel) = &route.tunnel {
+        links.extend([tunnel_link(facts, tunnel), connector_link(facts, tunnel)]);
+    }
+    let path = match &route.virtual_network {
+        Some(network) => format!("in virtual network {network}"),
+        None => "for enrolled devices".to_owned(),
+    };
+    let (access, entry, asked_by) = (Access::Private, Entry::Login, Some(route.id.clone()));
+    Trace { path, access, entry, outcome: Outcome::Leaves, links, asked_by }
+}

@@ -1,0 +1,229 @@
+//! Defines the result of a trace. Its serialized form is part of the output of `kflare status -o json`.
+
+use std::fmt::Display;
+
+use kinds::Reason;
+use serde::Serialize;
+
+use crate::model::MemberId;
+use crate::model::finding::{Entry, Step};
+
+/// The mark of a link or a host, in ascending order of severity.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub enum State {
+    /// The cluster has no information, as about a server outside it.
+    Unchecked,
+    /// It works.
+    Ok,
+    /// It works, but changes wait or there is advice.
+    Warning,
+    /// A read failed.
+    Unknown,
+    /// Visitors get an error, or a resource has failed.
+    Broken,
+}
+
+impl State {
+    /// Adds the cause and its fix.
+    pub fn because(self, message: impl Display) -> Health {
+        Health { state: self, message: message.to_string(), outage: None }
+    }
+}
+
+/// A state, with its cause and fix.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+pub struct Health {
+    /// The mark.
+    pub state: State,
+    /// The cause and its fix, for people.
+    pub message: String,
+    /// The reason, if visitors get an error. An application that was never created is broken, but stops no visitor.
+    #[serde(skip)]
+    pub(super) outage: Option<Reason>,
+}
+
+impl Health {
+    /// It works, and there is nothing to say.
+    pub const OK: Self = Self { state: State::Ok, message: String::new(), outage: None };
+
+    pub(super) const UNCHECKED: Self = Self { state: State::Unchecked, message: String::new(), outage: None };
+
+    /// Visitors get an error.
+    pub(super) fn down(reason: Reason, message: impl Display) -> Self {
+        Self { outage: Some(reason), ..State::Broken.because(message) }
+    }
+
+    /// Returns the first of the most severe.
+    #[must_use]
+    pub fn or_worse(self, others: impl IntoIterator<Item = Self>) -> Self {
+        let severity = |health: &Self| (health.state, health.outage.is_some());
+        others
+            .into_iter()
+            .fold(self, |worst, next| if severity(&next) > severity(&worst) { next } else { worst })
+    }
+
+    /// Turns a failure that reaches no visitor into a warning, after `prefix`.
+    #[must_use]
+    pub fn at_most_warning(self, prefix: &str) -> Self {
+        if self.state == State::Broken {
+            State::Warning.because(format!("{prefix}{}", self.message))
+        } else {
+            self
+        }
+    }
+}
+
+/// One step on the way of a request.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct Link {
+    /// Which step it is.
+    pub step: Step,
+    /// The object, such as a zone or a Service.
+    pub name: String,
+    /// Whether it works.
+    #[serde(flatten)]
+    pub health: Health,
+    /// The object that asks for the host through this link, if the link is its own.
+    #[serde(skip)]
+    pub(super) object: Option<MemberId>,
+}
+
+impl Step {
+    pub(super) fn link(self, name: impl Display, health: Health) -> Link {
+        Link { step: self, name: name.to_string(), health, object: None }
+    }
+
+    /// The link of an object that asks for the host.
+    pub(super) fn link_of(self, object: &MemberId, health: Health) -> Link {
+        Link { object: Some(object.clone()), ..self.link(object, health) }
+    }
+}
+
+/// Whether a request must pass Access.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub enum Access {
+    /// None must.
+    Public,
+    /// Some paths, hostnames or visitors need no login, or anybody can log in.
+    Partial,
+    /// Strangers are kept out.
+    Protected,
+    /// Only enrolled devices reach it.
+    Private,
+    /// A fact is missing.
+    Unknown,
+}
+
+/// What a visitor who may enter gets.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub enum Outcome {
+    /// The request reaches the backend of a tunnel's rule.
+    Reaches,
+    /// It leaves for an address, a Worker or another cluster.
+    Leaves,
+    /// It ends in an error.
+    Error,
+    /// A fact is missing.
+    Unknown,
+}
+
+/// The links that the requests for one path pass, in order.
+#[derive(Debug, Serialize)]
+pub struct Trace {
+    /// The path, or a description of the requests.
+    pub path: String,
+    /// Whether they must pass Access.
+    pub access: Access,
+    /// Who may enter.
+    pub entry: Entry,
+    /// What they get.
+    pub outcome: Outcome,
+    /// Their way.
+    pub links: Vec<Link>,
+    /// The object that asks for the path.
+    #[serde(skip)]
+    pub(super) asked_by: Option<MemberId>,
+}
+
+impl Trace {
+    /// Describes requests that no rule stands for.
+    pub(super) fn apart(path: &str, link: Link) -> Self {
+        let outcome = if link.health.outage.is_some() { Outcome::Error } else { Outcome::Unknown };
+        let (access, entry, asked_by) = (Access::Unknown, Entry::Unknown, link.object.clone());
+        Self { path: path.to_owned(), access, entry, outcome, links: vec![link], asked_by }
+    }
+}
+
+/// What visitors get at one host.
+#[derive(Debug, Serialize)]
+pub struct Host {
+    /// The hostname, or the network of a private route.
+    pub name: String,
+    /// The worst mark of its links.
+    pub state: State,
+    /// Whether its requests must pass Access.
+    pub access: Access,
+    /// Who may enter its most open path.
+    pub entry: Entry,
+    /// Its paths.
+    pub paths: Vec<Trace>,
+    /// The objects that ask for a path which ends in an error. The host is down if there is one.
+    #[serde(skip)]
+    pub down: Vec<Affected>,
+    /// The objects that ask for a login which visitors do not pass.
+    #[serde(skip)]
+    pub open: Vec<Affected>,
+    /// The objects whose standby could not take the host over.
+    #[serde(skip)]
+    pub standbys: Vec<Affected>,
+    /// The mistakes that show only on the whole way, and so in no object's status.
+    #[serde(skip)]
+    pub advice: Vec<Affected>,
+    /// Whether another cluster or pool gets the requests, so that this cluster's faults reach no visitor.
+    #[serde(skip)]
+    pub is_standby: bool,
+}
+
+impl Host {
+    /// Describes the first link that is as bad as the host. Of a healthy host, only where it is served is worth saying.
+    #[must_use]
+    pub fn cause(&self) -> Option<String> {
+        let is_shown = |link: &&Link| match self.state {
+            State::Unchecked | State::Ok => link.step == Step::Cluster,
+            state => link.health.state == state,
+        };
+        let links = self.paths.iter().flat_map(|trace| &trace.links).filter(is_shown);
+        // A pending zone or a rate limit says less than a remark on who may enter.
+        let Link { step, name, health, .. } =
+            links.min_by_key(|link| self.state != State::Warning || link.step != Step::Access)?;
+        Some(format!("{step:?} ({name}): {}", health.message))
+    }
+}
+
+/// A host that has a problem, with the object that asks for it.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Affected {
+    /// The object.
+    pub object: MemberId,
+    /// The hostname, or the network of a private route.
+    pub host: String,
+    /// The cause.
+    pub reason: Reason,
+    /// The cause and its fix, for people.
+    pub message: String,
+}
+
+/// Adds a problem, unless its object already has one.
+pub(super) fn note(all: &mut Vec<Affected>, host: &str, object: &MemberId, reason: Reason, message: &str) {
+    if all.iter().all(|known| known.object != *object) {
+        all.push(Affected {
+            object: object.clone(),
+            host: host.to_owned(),
+            reason,
+            message: message.to_owned(),
+        });
+    }
+}

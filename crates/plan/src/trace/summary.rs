@@ -1,0 +1,33 @@
+//! Follows every host, and keeps only the problems.
+
+use super::facts::Facts;
+use super::follow::follow;
+use super::result::Affected;
+
+/// The problems of all hosts, each sorted by their object.
+#[derive(Clone, Debug, Default)]
+pub struct Summary {
+    /// The hosts that are down.
+    pub down: Vec<Affected>,
+    /// The hosts whose visitors do not pass a login that is declared for them.
+    pub open: Vec<Affected>,
+    /// The hosts whose standby could not take over.
+    pub standbys: Vec<Affected>,
+}
+
+impl Summary {
+    /// Follows every host that kflare is meant to serve.
+    #[must_use]
+    pub fn of(facts: &Facts) -> Self {
+        let mut summary = Self::default();
+        for mut host in facts.names().map(|name| follow(facts, name, None)) {
+            summary.down.append(&mut host.down);
+            summary.open.append(&mut host.open);
+            summary.standbys.append(&mut host.standbys);
+        }
+        for list in [&mut summary.down, &mut summary.open, &mut summary.standbys] {
+            list.sort();
+        }
+        summary
+    }
+}

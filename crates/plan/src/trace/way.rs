@@ -1,0 +1,120 @@
+//! Defines [`Way`], the part of a host's way that all its paths share, and reads the findings that apply to it.
+
+use kinds::Reason;
+
+use super::facts::{Facts, HostFacts};
+use super::result::{Health, Link, State};
+use super::warnings::Warning;
+use crate::model::MemberId;
+use crate::model::finding::Step;
+use crate::routing::index::TunnelSource;
+
+/// Where the requests for a host go.
+#[derive(Default)]
+pub(super) struct Way {
+    pub(super) links: Vec<Link>,
+    /// Whether they pass through Cloudflare, if that is certain.
+    pub(super) is_proxied: Option<bool>,
+    /// This cluster's tunnels that get them, or would. Only a load balancer has several.
+    pub(super) tunnels: Vec<Through>,
+    /// The last link, unless there is a tunnel.
+    pub(super) origin: Option<Link>,
+    /// The operator's failure to configure the tunnel.
+    pub(super) sync: Option<Health>,
+    /// The record, load balancer or route that sends them there.
+    pub(super) asked_by: Option<MemberId>,
+    pub(super) is_balanced: bool,
+    /// The state of the standby, if it could not take the host over.
+    pub(super) standby_problem: Option<String>,
+    /// The pools that Cloudflare does not support, each with the fix.
+    pub(super) advice: Vec<(MemberId, String)>,
+}
+
+/// A tunnel on the way of a host.
+#[derive(Clone)]
+pub(super) struct Through {
+    pub(super) tunnel: TunnelSource,
+    /// The Host header that cloudflared gets, if it is not the visitor's.
+    pub(super) host: Option<String>,
+    /// Set if the requests go elsewhere for now.
+    pub(super) instead: Option<Instead>,
+}
+
+/// What gets the requests in place of a tunnel.
+#[derive(Clone, Copy)]
+pub(super) enum Instead {
+    Cluster,
+    Pool,
+}
+
+impl Instead {
+    /// A fault on a way that no request takes is only a warning.
+    pub(super) fn excuse(self, health: Health) -> Health {
+        health.at_most_warning(match self {
+            Self::Cluster => "this standby is not ready, but another cluster serves the host: ",
+            Self::Pool => "another pool serves instead: ",
+        })
+    }
+}
+
+impl Through {
+    pub(super) const fn only(tunnel: TunnelSource) -> Self {
+        Self { tunnel, host: None, instead: None }
+    }
+}
+
+impl Way {
+    /// The warning for an application or Worker route that requests do not pass.
+    pub(super) fn without_proxy(&self) -> Option<Health> {
+        let why = "it has no effect, because the record is not proxied; set spec.proxied or the annotation cloudflare-proxied to true";
+        (self.is_proxied == Some(false)).then(|| State::Warning.because(why))
+    }
+}
+
+/// What the operator has reported about the oldest route of a host.
+#[derive(Default)]
+pub(super) struct Reported<'f> {
+    host: &'f str,
+    pub(super) warnings: Vec<&'f Warning>,
+    pub(super) is_synced: bool,
+    was_served: bool,
+}
+
+impl<'f> Reported<'f> {
+    pub(super) fn of(facts: &'f Facts, host: &'f str, named: &HostFacts) -> Self {
+        let Some(route) = named.routes.first().and_then(|route| facts.routes.get(&route.id)) else {
+            return Self::default();
+        };
+        Self {
+            host,
+            warnings: route.reports.of(host),
+            is_synced: route.is_synced,
+            was_served: route.was_served,
+        }
+    }
+
+    pub(super) fn health(&self, warning: &Warning) -> Health {
+        warning.health(self.host, self.was_served)
+    }
+
+    /// Judges the worst of the Warnings that `applies` selects.
+    fn worst(&self, applies: impl Fn(&Warning) -> bool) -> Option<Health> {
+        let all = self.warnings.iter().filter(|warning| applies(warning));
+        all.map(|warning| self.health(warning)).reduce(|worst, next| worst.or_worse([next]))
+    }
+
+    pub(super) fn at(&self, step: Step) -> Option<Health> {
+        self.worst(|warning| warning.finding.step == step)
+    }
+
+    pub(super) fn with(&self, reason: Reason) -> Option<Health> {
+        self.worst(|warning| warning.reason == reason)
+    }
+
+    /// Judges the failure to read or write the records of the host's zone.
+    pub(super) fn failed_records(&self) -> Option<Health> {
+        self.worst(|warning| {
+            warning.finding.step == Step::DNS && warning.reason == Reason::CloudflareSyncFailed
+        })
+    }
+}

@@ -1,0 +1,32 @@
+//! The link of the Worker route that takes a request.
+
+use super::facts::{Facts, WORKER_ROUTE, WorkerRoute};
+use super::probe::Probe;
+use super::result::Link;
+use super::way::Way;
+use crate::model::finding::Step;
+
+/// The Worker routes of a host, most specific last.
+pub(super) fn routes<'f>(facts: &'f Facts, host: &str) -> Vec<&'f WorkerRoute> {
+    let is_for_host = |route: &&WorkerRoute| match route.host.strip_prefix('*') {
+        Some(end) => host.ends_with(end),
+        None => route.host == host,
+    };
+    let mut routes =
+        Vec::from_iter(facts.matching(host).flat_map(|named| &named.workers).filter(is_for_host));
+    routes.sort_by_key(|route| {
+        (route.host == host, route.host.len(), !route.path.ends_with('*'), route.path.len())
+    });
+    routes
+}
+
+pub(super) fn link(facts: &Facts, routes: &[&WorkerRoute], probe: &Probe<'_>, way: &Way) -> Option<Link> {
+    if let Some(unknown) = facts.unknown(&[WORKER_ROUTE]) {
+        return Some(Step::Worker.link("routes", unknown));
+    }
+    let route = routes.iter().rfind(|route| match route.path.strip_suffix('*') {
+        Some(start) => probe.start.starts_with(start),
+        None => probe.is_exact && probe.start == route.path,
+    })?;
+    Some(Link { health: route.link.health.clone().or_worse(way.without_proxy()), ..route.link.clone() })
+}

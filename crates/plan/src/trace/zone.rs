@@ -1,0 +1,76 @@
+//! The link of a host's zone.
+
+use kinds::{Reason, Resource, names};
+
+use super::facts::{Facts, Zone, ZoneState};
+use super::health::own_health;
+use super::resource;
+use super::result::{Health, Link, State};
+use super::way::{Reported, Way};
+use crate::model::finding::{Impact, Step};
+use crate::model::resources::zone_kind;
+
+/// Returns the state of a Zone itself. It is Ready while Cloudflare waits for its name servers, and while it is paused there.
+#[must_use]
+pub fn zone_health(zone: &Resource, is_sandbox: bool) -> Health {
+    own_health(zone).or_worse(inactive(&resource::zone(zone), is_sandbox))
+}
+
+fn inactive(zone: &Zone, is_sandbox: bool) -> Option<Health> {
+    let (status, servers) = match &zone.state {
+        ZoneState::Active => return None,
+        ZoneState::Paused => return Some(Health::down(Reason::ZoneNotActive, names::ZONE_IS_PAUSED)),
+        ZoneState::Pending { status, name_servers } => (status, name_servers),
+    };
+    let fix = if servers.is_empty() || zone.is_partial {
+        "finish its setup in Cloudflare".to_owned()
+    } else {
+        format!("set its name servers at the registrar to {}", servers.join(", "))
+    };
+    Some(if is_sandbox {
+        State::Warning.because(format!("{status}, which the sandbox ignores; for a real zone, {fix}"))
+    } else {
+        Health::down(Reason::ZoneNotActive, format!("{status}, so visitors do not reach Cloudflare; {fix}"))
+    })
+}
+
+/// Also returns false if visitors may get past Cloudflare, or get another provider's records.
+pub(super) fn link(facts: &Facts, host: &str, reported: &Reported<'_>, way: &Way) -> (Link, bool) {
+    let is_sandbox = facts.surroundings.is_sandbox;
+    let missing = reported.with(Reason::ZoneNotFound).map(|health| Health {
+        message: format!(
+            "{}; correct the host, or add the zone to the account and the token",
+            health.message
+        ),
+        ..health
+    });
+    // Routing reads the zones by itself, and may know of a pause before the Zone's next drift check does.
+    let warning = reported.warnings.iter().find(|warning| warning.reason == Reason::ZoneNotActive);
+    let reported_inactive = warning.map(|warning| match reported.health(warning) {
+        health if is_sandbox && warning.finding.impact == Impact::ZonePending => health.at_most_warning(""),
+        health => health,
+    });
+    let mut domains = std::iter::successors(Some(host), |name| Some(name.split_once('.')?.1));
+    let Some((name, (zone, own))) = domains.find_map(|name| facts.zones.get_key_value(name)) else {
+        let unknown = facts.unknown(&[zone_kind()]);
+        let name = if unknown.is_some() { "zones" } else { "no Zone resource" };
+        let problem = missing.or(reported_inactive).or(unknown);
+        let is_active = problem.is_none();
+        return (Step::Zone.link(name, problem.unwrap_or(Health::UNCHECKED)), is_active);
+    };
+    let is_known = own.state < State::Broken;
+    // Routes and publishers need no Zone, so their hosts can work without one.
+    let needs_none =
+        facts.covering(host).any(|(_, named)| named.records.is_empty() && named.domains.is_empty());
+    let own = if needs_none { own.clone().at_most_warning("") } else { own.clone() };
+    let inactive = match inactive(zone, is_sandbox) {
+        // A paused zone still answers with its records.
+        Some(paused) if zone.state == ZoneState::Paused && way.is_proxied == Some(false) => {
+            Some(paused.at_most_warning(""))
+        }
+        inactive => inactive,
+    };
+    let health = own.or_worse(inactive).or_worse(missing).or_worse(reported_inactive);
+    let is_active = is_known && health.state < State::Broken && !zone.is_partial;
+    (Step::Zone.link(name, health), is_active)
+}
