@@ -15,6 +15,7 @@ use super::error::{Failure, ScriptError};
 use super::script::{Command, ObjectName, Script, Step};
 use super::transcript::{self, Transcript};
 use super::{expect, perform, switches};
+use crate::simulation::checker::visitors::{self, Reporter};
 use crate::simulation::{EndState, checker};
 use crate::world::{CrashPoint, Options, Settled, World, Writes, violations};
 
@@ -41,6 +42,8 @@ pub struct Mode {
     pub portions: Portions,
     /// Runs `plan` steps. Without one they fail, unless the run is lenient.
     pub planner: Option<Planner>,
+    /// A second source of verdicts on hosts, which [`run_file`] compares with the edge as it does the operator's.
+    pub reporter: Option<Reporter>,
 }
 
 impl Default for Mode {
@@ -52,6 +55,7 @@ impl Default for Mode {
             history: false,
             portions: Portions::default(),
             planner: None,
+            reporter: None,
         }
     }
 }
@@ -103,7 +107,16 @@ pub fn run_file(path: &Path, mode: Mode) -> Result<Finished, RunError> {
         let mut runner = Runner::new(script, Mode { history: mode.history || is_checked, ..mode })?;
         runner.run().await?;
         let open = if is_checked { checker::left_open(&runner.world) } else { Vec::new() };
-        if open.is_empty() { Ok(runner.finish()) } else { Err(RunError::Open(open.join("\n"))) }
+        if !open.is_empty() {
+            return Err(RunError::Open(open.join("\n")));
+        }
+        // The comparison lets time pass, which is no part of the scenario.
+        let writes = runner.world.writes();
+        let wrong = Box::pin(visitors::disagreements(&mut runner.world, mode.reporter)).await;
+        if !wrong.is_empty() {
+            return Err(RunError::Verdict(wrong.join("\n")));
+        }
+        Ok(Finished { writes, ..runner.finish() })
     })
     .map_err(RunError::Runtime)?
 }
@@ -156,6 +169,9 @@ pub enum RunError {
     /// A write left a protected route open, or harmed another cluster.
     #[error("{0}")]
     Open(String),
+    /// kflare's verdict on a host is not what a visitor gets.
+    #[error("{0}")]
+    Verdict(String),
     /// No runtime.
     #[error("cannot start the async runtime")]
     Runtime(#[source] std::io::Error),

@@ -22,6 +22,7 @@ pub(super) async fn run(world: &mut World, seed: u64) -> Result<Problems, Status
         world.enter(cluster)?;
         problems.other.extend(checker::lies(world));
     }
+    problems.other.extend(Box::pin(checker::visitors::disagreements(world, None)).await);
 
     patch_all(world, |_| {
         Some(json!({ "metadata": { "annotations": { names::DELETION_POLICY: "delete" } } }))

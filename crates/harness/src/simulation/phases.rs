@@ -27,6 +27,7 @@ pub(super) async fn quiet_phase(world: &mut World, is_repaired: bool) -> Problem
     problems.append(checker::unserved(world));
     problems.append(checker::duplicate_products(world));
     problems.other.extend(at_rest(world).await);
+    problems.other.extend(Box::pin(checker::visitors::disagreements(world, None)).await);
     problems
 }
 
@@ -54,6 +55,7 @@ pub(super) async fn published_phase(world: &mut World) -> Problems {
     if writes.total() > 0 {
         problems.other.push(format!("at rest {writes:?} were made"));
     }
+    problems.other.extend(Box::pin(checker::visitors::disagreements(world, None)).await);
     problems.append(checker::broken_promises(world));
     problems
 }
@@ -69,6 +71,7 @@ pub(super) async fn granted_phase(world: &mut World) -> Problems {
     problems.other.extend(checker::lies(world));
     problems.append(checker::unsettled(world));
     problems.other.extend(at_rest(world).await);
+    problems.other.extend(Box::pin(checker::visitors::disagreements(world, None)).await);
     let held = json!({ names::PAUSED: null, names::DELETION_POLICY: "delete" });
     patch_all(world, |_| Some(json!({ "metadata": { "annotations": held } })));
     delete_all(world);

@@ -29,6 +29,7 @@ pub(super) async fn run(world: &mut World, seed: u64) -> Result<Problems, Status
     converge(world, &both).await?;
     let mut problems = Problems::default();
     problems.other.extend(written_at_rest(world).await);
+    problems.other.extend(Box::pin(checker::visitors::disagreements(world, None)).await);
     // While it is stopped, it cannot repair what the other one breaks.
     world.crash();
     let before = faults(world);
