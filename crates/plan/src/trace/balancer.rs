@@ -53,9 +53,10 @@ pub(super) fn way(
     });
     let mut way = Way {
         links: vec![link(balancer, balancer.health.clone().or_worse(outage))],
-        is_proxied: balancer.is_proxied,
+        is_proxied: balancer.is_proxied.filter(|_| !balancer.is_outdated),
         asked_by: Some(balancer.id.clone()),
         is_balanced: true,
+        is_outdated: balancer.is_outdated || balancer.pools.iter().any(|pool| pool.is_outdated),
         ..Way::default()
     };
     for (position, pool) in balancer.pools.iter().enumerate() {

@@ -150,7 +150,7 @@ fn of_records(facts: &Facts, host: &str, named: &HostFacts, records: &[&Record])
                 Health::down(Reason::DNSRecordConflict, why)
             }),
             _ if record.is_proxied => State::Ok.because("proxied"),
-            _ if tunnel.is_some() => Health::down(
+            _ if tunnel.is_some() || record.content.ends_with(TUNNEL_DOMAIN) => Health::down(
                 Reason::HostNotServed,
                 "a tunnel needs Cloudflare's proxy; set spec.proxied to true",
             ),
@@ -158,10 +158,11 @@ fn of_records(facts: &Facts, host: &str, named: &HostFacts, records: &[&Record])
         };
         // The object that asks for the host is the record only if the problem is its own.
         let object = record.health.outage.map(|_| record.id.clone());
-        let health =
-            if object.is_some() { record.health.clone() } else { health.or_worse([record.health.clone()]) };
+        let is_own = object.is_some() || record.is_outdated;
+        let health = if is_own { record.health.clone() } else { health.or_worse([record.health.clone()]) };
         way.links.push(Link { object, ..Step::DNS.link(&record.id, health) });
-        way.is_proxied = way.is_proxied.map(|all| all && record.is_proxied);
+        way.is_outdated |= record.is_outdated;
+        way.is_proxied = way.is_proxied.filter(|_| !record.is_outdated).map(|all| all && record.is_proxied);
         if tunnel.is_none()
             && record.is_proxied
             && route_tunnel(facts, facts.last_alias(&record.content)).is_some()

@@ -116,6 +116,8 @@ pub(super) enum ZoneState {
 pub(super) struct Record {
     pub(super) id: MemberId,
     pub(super) health: Health,
+    /// Whether the record in Cloudflare may differ from the rest of these facts.
+    pub(super) is_outdated: bool,
     pub(super) is_proxied: bool,
     /// The tunnel that it references.
     pub(super) tunnel: Option<Key>,
@@ -152,6 +154,8 @@ pub(super) struct WorkerRoute {
 pub(super) struct Balancer {
     pub(super) id: MemberId,
     pub(super) health: Health,
+    /// Whether it may differ in Cloudflare from the rest of these facts.
+    pub(super) is_outdated: bool,
     pub(super) is_serving: bool,
     pub(super) is_proxied: Option<bool>,
     /// Whether the first healthy pool gets all requests.
@@ -163,6 +167,8 @@ pub(super) struct Balancer {
 #[derive(Debug)]
 pub(super) struct Pool {
     pub(super) link: Link,
+    /// Whether its origins in Cloudflare may differ from these.
+    pub(super) is_outdated: bool,
     /// False only if it is known to be drained or unhealthy.
     pub(super) takes_requests: bool,
     /// Whether it gets requests only while no other pool does.
@@ -192,6 +198,8 @@ pub(super) struct Tunnel {
     pub(super) name: String,
     /// As Cloudflare last reported it.
     pub(super) status: Option<String>,
+    /// Whether kflare has stopped reading that status.
+    pub(super) is_status_stale: bool,
     pub(super) asks_for_cloudflared: bool,
     /// Whether this cluster writes all of its rules, so that a missing one is an error.
     pub(super) has_known_rules: bool,

@@ -228,6 +228,11 @@ impl<'f> Visit<'f> {
             None if self.unread_routes.is_some() || is_kept => {}
             None => links.push(origin::no_route(facts, host, &through.tunnel, rules)),
         }
+        if way.is_outdated && rules.is_empty() {
+            for link in &mut links {
+                link.health = link.health.clone().at_most_warning("once the last change is applied: ");
+            }
+        }
         links
     }
 

@@ -57,11 +57,6 @@ impl Problem {
         Some(Self { own, standing, is_deleting: resource.is_deleting(), awaits })
     }
 
-    /// Whether the resource has an object in Cloudflare.
-    pub(super) const fn has_object(&self) -> bool {
-        matches!(self.standing, Standing::InSync | Standing::Outdated)
-    }
-
     pub(super) fn is_refusal(&self) -> bool {
         matches!(self.standing, Standing::Absent(reason) if REFUSALS.contains(&reason))
     }

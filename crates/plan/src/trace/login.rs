@@ -178,7 +178,11 @@ fn of_admission(
     match (request.way.is_proxied, admission.entry) {
         (Some(false), entry) => {
             (login.access, login.entry) = (Access::Public, Entry::Public);
-            if entry != Entry::Public {
+            // A wildcard may cover hosts that are unproxied on purpose, such as a mail server.
+            let is_named = |address: &Address<'_>| {
+                address.host == request.host && address.application.id == application.id
+            };
+            if entry != Entry::Public && request.addresses.iter().any(is_named) {
                 login.bypassed = Some((application.id.clone(), unproxied_warning(request.host)));
                 login.advice = own_advice(unproxied_warning(request.host));
             }

@@ -8,7 +8,7 @@ use kinds::{Key, Reason};
 use super::facts::{Backend, Connector, DEPLOYMENT, ENDPOINT_SLICE, Facts, Rule, Service, Slice, Tunnel};
 use super::result::{Health, Link, State};
 use crate::model::MemberId;
-use crate::model::finding::Step;
+use crate::model::finding::{Impact, Step};
 use crate::routing::index::TunnelSource;
 use crate::routing::model::SERVICE;
 
@@ -64,7 +64,7 @@ pub fn connector_link(facts: &Facts, source: &TunnelSource) -> Link {
 
 fn without_deployment(tunnel: &Tunnel) -> Health {
     match (tunnel.status.as_deref(), &tunnel.connector) {
-        (Some(status @ ("inactive" | "down")), _) => {
+        (Some(status @ ("inactive" | "down")), _) if !tunnel.is_status_stale => {
             let fix = if tunnel.asks_for_cloudflared {
                 "kflare starts cloudflared once the Tunnel is Ready"
             } else {
@@ -188,7 +188,11 @@ pub(super) fn no_route(facts: &Facts, host: &str, tunnel: &TunnelSource, rules: 
     for route in routes.iter().filter(|route| route.tunnel == *tunnel) {
         let notices = facts.notices(&route.id, host);
         if let Some(notice) = notices.iter().find(|notice| notice.finding.step != Step::Service) {
-            let health = Health::down(notice.reason, format!("{}: {}", route.id, notice.message));
+            let why = format!("{}: {}", route.id, notice.message);
+            let health = match notice.finding.impact {
+                Impact::Waits | Impact::Unapplied => notice.judge(host, facts.was_served(&route.id), &why),
+                _ => Health::down(notice.reason, why),
+            };
             return Link { object: Some(route.id.clone()), ..Step::Route.link("none", health) };
         }
     }

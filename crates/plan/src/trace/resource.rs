@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use kinds::hooks::access_application::{overlaps, split};
+use kinds::hooks::access_application::split;
 use kinds::hooks::domain_name::canonical;
 use kinds::json::{as_items, as_text};
 use kinds::names::routing::{
@@ -13,10 +13,11 @@ use kinds::{Key, Kind, Reason, Resource, names};
 use serde_json::Value;
 
 use super::facts::{WORKER_ROUTE, Zone, ZoneState, is_custom_domain};
-use super::health::Problem;
+use super::health::{Problem, Standing};
 use super::policies::{GROUP_KIND, Login, POLICY_KIND, PROVIDER_KIND, Policy, Reference, Rules};
 use crate::model::MemberId;
 use crate::model::finding::{self, Remark};
+use crate::model::policy::is_paused;
 use crate::model::resources::zone_kind;
 
 /// What a trace needs of one resource. It holds no secret.
@@ -60,6 +61,7 @@ pub(super) enum Provider {
 pub(super) struct Record {
     /// Relative to the zone, if the record was never written.
     pub(super) name: Box<str>,
+    /// `None` if the name is absolute.
     pub(super) zone: Option<Key>,
     pub(super) target: Target,
     pub(super) is_proxied: bool,
@@ -80,6 +82,8 @@ pub(super) struct Tunnel {
     pub(super) id: Option<String>,
     /// As Cloudflare last reported it.
     pub(super) status: Option<String>,
+    /// Whether kflare has stopped reading that status.
+    pub(super) is_status_stale: bool,
     pub(super) asks_for_cloudflared: bool,
     /// Whether routes own all of its rules.
     pub(super) is_taken: bool,
@@ -200,12 +204,11 @@ impl ResourceFacts {
         Some(Self { id: MemberId::new(kind, key.clone()), problem, details })
     }
 
-    /// Whether a change from `before` to `after` may change the [warning](super::declared::login_warning) of this application.
+    /// Whether a change from `before` to `after` may change the [warning](super::declared::login_warnings) of this application.
     #[must_use]
     pub fn is_login_affected(&self, before: Option<&Self>, after: Option<&Self>) -> bool {
         let Details::Application(application) = &self.details else { return false };
-        let is_covered =
-            |name: &str| application.addresses.iter().any(|address| overlaps(split(address).0, name));
+        let is_covered = |name: &str| application.addresses.iter().any(|address| split(address).0 == name);
         [before, after].into_iter().flatten().any(|other| match other.unproxied_host() {
             Some(host) => is_covered(host),
             None => other.may_open_login(),
@@ -232,11 +235,21 @@ impl ResourceFacts {
         }
     }
 
+    /// Whether its object in Cloudflare matches its spec.
+    pub(super) fn is_in_sync(&self) -> bool {
+        self.problem.as_ref().is_none_or(|problem| problem.standing == Standing::InSync)
+    }
+
+    /// Whether its object in Cloudflare works as it was last written, which may differ from its spec.
+    pub(super) fn is_outdated(&self) -> bool {
+        self.problem.as_ref().is_some_and(|problem| problem.standing == Standing::Outdated)
+    }
+
     /// Returns the host whose requests this resource sends past Cloudflare's proxy.
     pub(super) fn unproxied_host(&self) -> Option<&str> {
-        let is_written = self.problem.as_ref().is_none_or(|problem| problem.has_object());
         match &self.details {
-            Details::Record(record) if is_written && !record.is_proxied => Some(&record.name),
+            _ if !self.is_in_sync() => None,
+            Details::Record(record) if !record.is_proxied => Some(&record.name),
             Details::Balancer(balancer) if balancer.is_serving && balancer.is_proxied == Some(false) => {
                 Some(&balancer.host)
             }
@@ -261,6 +274,7 @@ fn details(kind: &'static Kind, resource: &Resource) -> Option<Details> {
             name: as_text(&spec["name"]).to_owned(),
             id: resource.status_str("/tunnelID").map(str::to_owned),
             status: resource.status_str("/status").map(str::to_owned),
+            is_status_stale: is_paused(resource) || resource.is_deleting(),
             asks_for_cloudflared: (kind.hooks.tenancy.asks_for_cloudflared)(spec),
             is_taken: resource.annotation(names::TUNNEL_TAKEN).is_some(),
             kept_hosts: resource.annotation(names::KEPT_HOSTS).unwrap_or_default().to_owned(),
@@ -320,7 +334,9 @@ fn record(kind: &Kind, resource: &Resource, name: &str) -> Record {
         None => Target::Address(content.into()),
     };
     let is_proxied = resource.spec["proxied"].as_bool().unwrap_or(matches!(target, Target::Tunnel(_)));
-    Record { name: name.into(), zone: self::target(kind, resource, zone_kind()), target, is_proxied }
+    let is_absolute = as_text(&resource.spec["name"]).ends_with('.');
+    let zone = if is_absolute { None } else { self::target(kind, resource, zone_kind()) };
+    Record { name: name.into(), zone, target, is_proxied }
 }
 
 fn configuration(kind: &Kind, resource: &Resource) -> Option<Configuration> {

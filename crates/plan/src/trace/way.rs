@@ -24,6 +24,8 @@ pub(super) struct Way {
     /// The record, load balancer or route that sends them there.
     pub(super) asked_by: Option<MemberId>,
     pub(super) is_balanced: bool,
+    /// Whether an edit of the record, the load balancer or a pool has not reached Cloudflare, so that the requests may go elsewhere.
+    pub(super) is_outdated: bool,
     /// The state of the standby, if it could not take the host over.
     pub(super) standby_problem: Option<String>,
     /// The pools that Cloudflare does not support, each with the fix.

@@ -11,6 +11,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use kinds::Key;
+use kinds::hooks::access_application::split;
 
 use self::directory::Resources;
 pub use self::routes::Routes;
@@ -19,7 +20,6 @@ use super::facts::{ANY, Connector, Facts, HostFacts, Surroundings};
 use super::login::{open_warning, unproxied_warning};
 use super::policies;
 use super::resource::{Details, ResourceFacts};
-use crate::dns::host::matches_pattern;
 use crate::model::MemberId;
 use crate::model::finding::Entry;
 use crate::model::published::PublishedHost;
@@ -99,13 +99,9 @@ pub fn login_warnings<'m>(
     let warning = |id: &MemberId| {
         let Details::Application(application) = &all.get(id)?.details else { return None };
         let admission = policies::admission(&application.login, &all);
-        let is_covered = |host: &&&str| {
-            let mut patterns = application
-                .addresses
-                .iter()
-                .map(|address| kinds::hooks::access_application::split(address).0);
-            patterns.any(|pattern| matches_pattern(pattern, host, '.'))
-        };
+        // A wildcard may cover hosts that are unproxied on purpose, such as a mail server.
+        let is_covered =
+            |host: &&&str| application.addresses.iter().any(|address| split(address).0 == **host);
         // A load balancer that is proxied answers in place of the records.
         let is_bypassed = |host: &&&str| !all.has_proxied_balancer(host);
         match (admission.entry, unproxied.iter().filter(is_covered).find(is_bypassed)) {

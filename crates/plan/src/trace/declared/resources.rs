@@ -16,7 +16,6 @@ use crate::routing::index::TunnelSource;
 use crate::trace::facts::{
     self, ANY, Connector, Domain, Facts, HostFacts, PrivateRoute, Route, Rule, WorkerRoute, push,
 };
-use crate::trace::health::Standing;
 use crate::trace::policies::{self, GROUP_KIND, Listed, POLICY_KIND, PROVIDER_KIND, Reference};
 use crate::trace::resource::{self, Details, PoolOrigin, ResourceFacts, Site, Target};
 use crate::trace::result::{Health, Link, State};
@@ -31,6 +30,7 @@ pub(super) fn add_tunnels(facts: &mut Facts, all: &Resources<'_>) {
             link: Step::Tunnel.link(&resource.id.key, all.health(resource)),
             name: tunnel.name.clone(),
             status: tunnel.status.clone(),
+            is_status_stale: tunnel.is_status_stale,
             asks_for_cloudflared: tunnel.asks_for_cloudflared,
             has_known_rules: tunnel.is_taken,
             connector: Connector::Unknown(String::new()),
@@ -171,8 +171,14 @@ fn add_record(facts: &mut Facts, all: &Resources<'_>, resource: &ResourceFacts, 
     } else if !content.is_empty() && (health.outage.is_none() || !facts.cnames.contains_key(&host)) {
         facts.cnames.insert(host.clone(), content.clone());
     }
-    let known =
-        facts::Record { id: resource.id.clone(), health, is_proxied: record.is_proxied, tunnel, content };
+    let known = facts::Record {
+        id: resource.id.clone(),
+        health,
+        is_outdated: resource.is_outdated(),
+        is_proxied: record.is_proxied,
+        tunnel,
+        content,
+    };
     push(&mut facts.host_mut(&host).records, known);
 }
 
@@ -206,7 +212,7 @@ fn add_configuration(
         };
         push(&mut facts.host_mut(&rule.host).rules, known);
     }
-    if !configuration.is_beaten
+    if resource.is_in_sync()
         && let Some(tunnel) = facts.tunnels.get_mut(&tunnel)
     {
         tunnel.has_known_rules = true;
@@ -231,6 +237,7 @@ fn balancer(
     facts::Balancer {
         id: resource.id.clone(),
         health: all.health(resource),
+        is_outdated: resource.is_outdated(),
         is_serving: balancer.is_serving,
         is_proxied: balancer.is_proxied,
         takes_first: balancer.takes_first,
@@ -241,6 +248,7 @@ fn balancer(
 fn pool(facts: &Facts, all: &Resources<'_>, reference: &Reference) -> facts::Pool {
     let unknown = |link: Link| facts::Pool {
         link,
+        is_outdated: false,
         takes_requests: true,
         is_fallback: false,
         tunnels: Vec::new(),
@@ -267,6 +275,7 @@ fn pool(facts: &Facts, all: &Resources<'_>, reference: &Reference) -> facts::Poo
     let own = all.health(resource).at_most_warning("");
     let link = Step::Pool.link_of(&resource.id, if own.state > State::Ok { own } else { probed });
     let mut known = facts::Pool {
+        is_outdated: resource.is_outdated(),
         takes_requests: !pool.is_drained && pool.is_healthy != Some(false),
         ..unknown(Link { name: resource.id.key.to_string(), ..link })
     };
@@ -298,9 +307,6 @@ fn application(
     resource: &ResourceFacts,
     application: &resource::Application,
 ) -> facts::Application {
-    let is_in_sync = |resource: &ResourceFacts| {
-        resource.problem.as_ref().is_none_or(|problem| problem.standing == Standing::InSync)
-    };
     let reusable = application.login.policies.iter().filter_map(|listed| match listed {
         Listed::Reusable(reference) => all.find(POLICY_KIND, reference),
         Listed::Own(_) => None,
@@ -312,9 +318,9 @@ fn application(
     });
     let unread = facts.unknown(&[POLICY_KIND, GROUP_KIND, PROVIDER_KIND]);
     let is_known =
-        unread.is_none() && is_in_sync(resource) && reusable.iter().all(|policy| is_in_sync(policy));
+        unread.is_none() && resource.is_in_sync() && reusable.iter().all(|policy| policy.is_in_sync());
     let mut health = all.health(resource).or_worse(unread);
-    if is_in_sync(resource) {
+    if resource.is_in_sync() {
         health = health.or_worse(of_policies);
     }
     facts::Application {

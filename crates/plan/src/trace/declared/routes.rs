@@ -33,8 +33,8 @@ pub struct Routes {
     config: Arc<RoutingConfig>,
     view: RoutingView,
     topology: Topology,
-    /// Every Ingress and HTTPRoute as JSON, also those of other controllers.
-    objects: Vec<(RouteKey, Arc<[u8]>)>,
+    /// Every Ingress and HTTPRoute as JSON, also those of other controllers, and whether it has kflare's finalizer.
+    objects: Vec<(RouteKey, Arc<[u8]>, bool)>,
     /// For each route, the Events that still apply, and whether it is in sync.
     pub reports: Vec<(MemberId, Vec<Event>, bool)>,
     /// The ID of the default tunnel, if it is known apart from the routes.
@@ -51,7 +51,8 @@ impl Routes {
     pub fn new(config: &RoutingConfig, scope: WatchScope, view: RoutingView, objects: &Objects) -> Self {
         let stored = objects.iter().filter_map(|((kind, key), object)| {
             let source = RouteSource::of(kind).filter(|source| source.route.role == Role::Route)?;
-            Some((source.key(key.clone()), serde_json::to_vec(object).ok()?.into()))
+            let is_prepared = source.is_prepared(object, &config.sources);
+            Some((source.key(key.clone()), serde_json::to_vec(object).ok()?.into(), is_prepared))
         });
         Self {
             config: Arc::new(config.clone()),
@@ -81,7 +82,7 @@ impl Routes {
                 ..Topology::of(&index.config, &index.topology.objects)
             },
             objects: routes
-                .map(|(source, key, row)| (source.key(key.clone()), Arc::clone(&row.bytes)))
+                .map(|(source, key, row)| (source.key(key.clone()), Arc::clone(&row.bytes), row.is_prepared))
                 .collect(),
             reports: reports.collect(),
             default_tunnel: index.default_tunnel_id().map(str::to_owned),
@@ -111,6 +112,10 @@ pub(super) fn add(facts: &mut Facts, routes: Routes, all: &Resources<'_>, backen
             }
         }
     }
+    // An HTTPRoute has its address from its Gateway. After a move to a Gateway that waits, only its finalizer remains.
+    for (key, ..) in objects.iter().filter(|(key, _, is_prepared)| *is_prepared && !has_address(key.kind)) {
+        facts.routes.entry(key.member()).or_default().was_served = true;
+    }
     add_notices(facts, view.apart.iter().map(|(route, notice)| (route, notice)));
     view.exposed.sort_by(|a, b| a.exposed.route.cmp(&b.exposed.route));
     let (mut tunnels, mut complete) = (BTreeSet::new(), BTreeSet::new());
@@ -133,7 +138,7 @@ pub(super) fn add(facts: &mut Facts, routes: Routes, all: &Resources<'_>, backen
     for tunnel in tunnels {
         add_rules(facts, &view.through(&tunnel), &tunnel, backends);
     }
-    for (key, stored) in objects {
+    for (key, stored, _) in objects {
         // The view has all hosts of most Ingresses, which then need not be parsed. A listener may drop those of an HTTPRoute.
         let Some(source) = RouteSource::of(key.kind) else { continue };
         if source.route.is_optional || !complete.contains(&key) {
@@ -146,13 +151,16 @@ pub(super) fn add(facts: &mut Facts, routes: Routes, all: &Resources<'_>, backen
 fn add_default_tunnel(facts: &mut Facts, all: &Resources<'_>, name: &str, id: Option<&str>) {
     // A Tunnel that stands for the default tunnel shows what Cloudflare last said about it.
     let status = all.iter().find_map(|resource| match &resource.details {
-        Details::Tunnel(tunnel) if id.is_some() && tunnel.id.as_deref() == id => tunnel.status.clone(),
+        Details::Tunnel(tunnel) if id.is_some() && tunnel.id.as_deref() == id && !tunnel.is_status_stale => {
+            tunnel.status.clone()
+        }
         _ => None,
     });
     let tunnel = facts::Tunnel {
         link: Step::Tunnel.link(format!("{name} (default tunnel)").trim(), Health::UNCHECKED),
         name: name.to_owned(),
         status,
+        is_status_stale: false,
         asks_for_cloudflared: false,
         has_known_rules: !name.is_empty(),
         connector: Connector::Unknown(String::new()),
@@ -200,11 +208,15 @@ fn add_route(facts: &mut Facts, exposed: &Exposed, tunnel: &TunnelSource, blocke
     }
 }
 
+/// Whether kflare writes an address into the status of each route of this kind that it serves.
+fn has_address(kind: &str) -> bool {
+    RouteSource::of(kind).is_some_and(|source| !source.route.is_optional)
+}
+
 /// Returns why the rules of a route in Cloudflare may differ from its manifest.
 fn hold(route: &Route, exposed: &Exposed, unread: Option<Health>) -> Option<Health> {
     // Of the routes that kflare gives an address, one without has never been served.
-    let has_address = RouteSource::of(exposed.route.key.kind).is_some_and(|source| !source.route.is_optional);
-    let is_new = has_address && !route.was_served;
+    let is_new = has_address(exposed.route.key.kind) && !route.was_served;
     let unreconciled = || {
         let blocking =
             |warning: &&Warning| [Reason::CloudflareSyncFailed, Reason::Standby].contains(&warning.reason);

@@ -110,6 +110,7 @@ pub(super) fn hosts(cluster: &World) -> BTreeMap<String, Host> {
     }
     if options.resources {
         reader.watched(routing::CONFIGURATION_KIND).iter().for_each(|object| reader.configuration(object));
+        reader.watched(routing::APPLICATION_KIND).iter().for_each(|object| reader.application(object));
         for (kind, field) in WHOLE_HOSTS {
             reader.watched(kind).iter().for_each(|object| reader.whole_host(object, field));
         }
@@ -252,7 +253,7 @@ impl Reader<'_> {
                 continue;
             }
             // A published Gateway leaves out the hosts that the filters of a DNSPublisher exclude.
-            let may_be_filtered = is_published && !kubernetes.list(routing::PUBLISHER_KIND).is_empty();
+            let may_be_filtered = is_published && self.has_had_publisher();
             let is_required = is_wanted(object)
                 && is_wanted(parent)
                 && !may_be_filtered
@@ -272,6 +273,10 @@ impl Reader<'_> {
                     _ => Backend::Rule,
                 };
                 requests.iter_mut().for_each(|(_, request)| request.backend = backend.clone());
+                // A login that is missing or covers too little closes paths that the manual does not spell out.
+                if !annotation(object, names::ACCESS).is_empty() && !self.has_ready_login(object) {
+                    requests.push((Vec::new(), requests[0].1.clone()));
+                }
             }
             for host in access_model::hosts(object, parent) {
                 for (paths, request) in requests.clone() {
@@ -279,6 +284,28 @@ impl Reader<'_> {
                 }
             }
         }
+    }
+
+    /// A Gateway keeps the filters of a DNSPublisher that is gone in its marks on the Lease.
+    fn has_had_publisher(&self) -> bool {
+        let kubernetes = &self.cluster.kubernetes;
+        let has_marks = |lease: &Value| !annotation(lease, gateway::GATEWAY_MARKS).is_empty();
+        !kubernetes.list(routing::PUBLISHER_KIND).is_empty() || kubernetes.list("Lease").iter().any(has_marks)
+    }
+
+    fn has_ready_login(&self, route: &Value) -> bool {
+        let (namespace, name) = (key(route).0, annotation(route, names::ACCESS));
+        let application = self.cluster.kubernetes.get(routing::APPLICATION_KIND, Some(&namespace), name);
+        application.as_ref().is_some_and(is_ready)
+    }
+
+    /// Adds the path of an application, which may refuse the token of the route that serves it.
+    fn application(&mut self, object: &Rc<Value>) {
+        let Some((name, path)) = text(object, "/spec/domain").split_once('/') else { return };
+        let Some(host) = self.hosts.get_mut(&name.to_lowercase()) else { return };
+        let Some(first) = host.paths.first().cloned() else { return };
+        let path = format!("/{}", path.trim_end_matches('*'));
+        host.paths.push(Request { path, backend: Backend::Rule, is_required: false, ..first });
     }
 
     fn configuration(&mut self, object: &Rc<Value>) {
