@@ -48,6 +48,86 @@ tests:
           - labels: 'ALERTS{alertname="KflareHostDown",alertstate="firing",severity="critical",job="kflare-metrics",namespace="ops",host="shop.example.com",kind="Ingress",object_namespace="shop",object_name="web",reason="BackendUnavailable"}'
             value: 1
 
+  - name: HostDown fires once for all hosts of a tunnel that is down, and for each host of a zone
+    interval: 1m
+    input_series:
+      - series: 'kflare_host_down{job="kflare-metrics",namespace="ops",instance="a",host="a.example.com",kind="TunnelConfiguration",object_namespace="shop",object_name="a",reason="TunnelDown"}'
+        values: 1x20
+      - series: 'kflare_host_down{job="kflare-metrics",namespace="ops",instance="a",host="b.example.com",kind="Ingress",object_namespace="shop",object_name="b",reason="TunnelDown"}'
+        values: 1x20
+      - series: 'kflare_host_down{job="kflare-metrics",namespace="ops",instance="a",host="c.example.com",kind="DNSRecord",object_namespace="shop",object_name="c",reason="ZoneNotActive"}'
+        values: 1x20
+    promql_expr_test:
+      - expr: ALERTS{alertname="KflareHostDown",alertstate="firing"}
+        eval_time: 4m
+        exp_samples: []
+    alert_rule_test:
+      - alertname: KflareHostDown
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: kflare-metrics, namespace: ops, reason: TunnelDown}
+            exp_annotations:
+              summary: A host is down
+              description: "A tunnel has no connection, so its hosts are down. Run kflare status."
+              runbook_url: https://docs.example.com/alerts#kflarehostdown
+          - exp_labels: {severity: critical, job: kflare-metrics, namespace: ops, host: c.example.com, kind: DNSRecord, object_namespace: shop, object_name: c, reason: ZoneNotActive}
+            exp_annotations:
+              summary: A host is down
+              description: "c.example.com of DNSRecord shop/c is down: ZoneNotActive. Run kflare status c.example.com."
+              runbook_url: https://docs.example.com/alerts#kflarehostdown
+
+  - name: HostOpen names the application, and ignores a change of leader
+    interval: 1m
+    input_series:
+      - series: 'kflare_host_open{job="kflare-metrics",namespace="ops",instance="a",host="admin.example.com",kind="AccessApplication",object_namespace="shop",object_name="admin",reason="AccessNotReady"}'
+        values: 1x2 stale
+      - series: 'kflare_host_open{job="kflare-metrics",namespace="ops",instance="b",host="admin.example.com",kind="AccessApplication",object_namespace="shop",object_name="admin",reason="AccessNotReady"}'
+        values: _x3 1x9
+    promql_expr_test:
+      - expr: ALERTS{alertname="KflareHostOpen",alertstate="firing"}
+        eval_time: 4m
+        exp_samples: []
+      - expr: ALERTS{alertname="KflareHostOpen",alertstate="firing"}
+        eval_time: 6m
+        exp_samples:
+          - labels: 'ALERTS{alertname="KflareHostOpen",alertstate="firing",severity="critical",job="kflare-metrics",namespace="ops",host="admin.example.com",kind="AccessApplication",object_namespace="shop",object_name="admin",reason="AccessNotReady"}'
+            value: 1
+
+  - name: StandbyNotReady ignores a standby that lags for ten minutes
+    interval: 1m
+    input_series:
+      - series: 'kflare_standby_not_ready{job="kflare-metrics",namespace="ops",instance="a",host="shop.example.com",kind="Ingress",object_namespace="shop",object_name="web",reason="StandbyNotReady"}'
+        values: 1x10 stale _x8 1x20
+    promql_expr_test:
+      - expr: ALERTS{alertname="KflareStandbyNotReady",alertstate="firing"}
+        eval_time: 10m
+        exp_samples: []
+      - expr: ALERTS{alertname="KflareStandbyNotReady",alertstate="firing"}
+        eval_time: 30m
+        exp_samples: []
+      - expr: ALERTS{alertname="KflareStandbyNotReady",alertstate="firing"}
+        eval_time: 36m
+        exp_samples:
+          - labels: 'ALERTS{alertname="KflareStandbyNotReady",alertstate="firing",severity="warning",job="kflare-metrics",namespace="ops",host="shop.example.com",kind="Ingress",object_namespace="shop",object_name="web",reason="StandbyNotReady"}'
+            value: 1
+
+  - name: OriginUnhealthy ignores a healthy pool and a short failure
+    interval: 1m
+    input_series:
+      - series: 'kflare_origin_healthy{job="kflare-metrics",namespace="ops",instance="a",kind="LoadBalancerPool",object_namespace="shop",object_name="blue"}'
+        values: 1x20
+      - series: 'kflare_origin_healthy{job="kflare-metrics",namespace="ops",instance="a",kind="LoadBalancerPool",object_namespace="shop",object_name="green"}'
+        values: 0x3 1x5 0x10
+    promql_expr_test:
+      - expr: ALERTS{alertname="KflareOriginUnhealthy",alertstate="firing"}
+        eval_time: 6m
+        exp_samples: []
+      - expr: ALERTS{alertname="KflareOriginUnhealthy",alertstate="firing"}
+        eval_time: 16m
+        exp_samples:
+          - labels: 'ALERTS{alertname="KflareOriginUnhealthy",alertstate="firing",severity="warning",job="kflare-metrics",namespace="ops",kind="LoadBalancerPool",object_namespace="shop",object_name="green"}'
+            value: 1
+
   - name: NoLeader ignores a failover
     interval: 1m
     input_series:

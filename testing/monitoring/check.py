@@ -26,12 +26,15 @@ ACTIVE = {
     "KflareCloudflareErrors",
     "KflareDriftCorrected",
     "KflareHostDown",
+    "KflareHostOpen",
     "KflareRateLimited",
     "KflareReconcileErrors",
     "KflareResourcesNotReady",
     "KflareTokenExpiresSoon",
     "KflareTokenRejected",
 }
+# This series needs a second cluster or a spare pool, which the activity lacks. The alerts' unit tests cover it.
+NOT_CAUSED = "kflare_standby_not_ready{"
 # Alerts that an idle leader and its standby must not trigger.
 SILENT = {"KflareDown", "KflareNoLeader", "KflareWorkqueueBacklog", "KflareBudgetLow"}
 
@@ -69,7 +72,7 @@ def missing_series(prometheus: Prometheus, where: str, query: str) -> Iterator[s
     if not selectors:
         yield f"{where}: no selector in {query}"
     for selector in selectors:
-        if not prometheus.series(selector):
+        if not prometheus.series(selector) and NOT_CAUSED not in selector:
             yield f"{where}: no series matches {selector}"
 
 
@@ -88,7 +91,7 @@ def dashboard_problems(prometheus: Prometheus, dashboard: Any) -> Iterator[str]:
         query = expand(target["expr"], variables)
         yield from missing_series(prometheus, f"panel {title}", query)
         results = prometheus.series(query)
-        if not results:
+        if not results and NOT_CAUSED not in query:
             yield f"panel {title}: no data for {query}"
         for label in LEGEND_LABEL.findall(target.get("legendFormat", "")):
             if results and not any(label in result for result in results):

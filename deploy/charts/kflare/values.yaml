@@ -369,6 +369,9 @@ metrics:
       KflareDown: {enabled: true, for: 5m, severity: critical}
       KflareNoLeader: {enabled: true, for: 5m, severity: critical}
       KflareHostDown: {enabled: true, for: 5m, severity: critical}
+      KflareHostOpen: {enabled: true, for: 5m, severity: critical}
+      KflareStandbyNotReady: {enabled: true, for: 15m, severity: warning}
+      KflareOriginUnhealthy: {enabled: true, for: 5m, severity: warning}
       KflareReconcileErrors: {enabled: true, for: 30m, severity: warning}
       KflareWorkqueueBacklog: {enabled: true, for: 1h, severity: warning}
       KflareCloudflareErrors: {enabled: true, for: 30m, severity: warning}

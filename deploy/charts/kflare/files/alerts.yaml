@@ -14,15 +14,37 @@
   summary: kflare has no leader
   description: kflare is running, but no replica holds the Lease, so nothing is reconciled.
 
-# KflareConnectorUnavailable reports a tunnel without cloudflared once, and not for each of its hosts.
+# A tunnel can have thousands of hosts. KflareConnectorUnavailable reports one without a cloudflared Pod, and the hosts of
+# the other tunnels that are down share one alert.
 - alert: KflareHostDown
   expr: >-
     max by (host, kind, object_namespace, object_name, reason)
-    (kflare_host_down{RELEASE,reason!="ConnectorUnavailable"}) > 0
+    (kflare_host_down{RELEASE,reason!~"ConnectorUnavailable|TunnelDown"}) > 0
+    or max by (reason) (kflare_host_down{RELEASE,reason="TunnelDown"}) > 0
   summary: A host is down
   description: >-
+    {{ if eq $labels.reason "TunnelDown" }}A tunnel has no connection, so its hosts are down. Run kflare status.{{ else -}}
     {{ $labels.host }} of {{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.object_name }} is down:
-    {{ $labels.reason }}. Run kflare status {{ $labels.host }}.
+    {{ $labels.reason }}. Run kflare status {{ $labels.host }}.{{ end }}
+
+- alert: KflareHostOpen
+  expr: max by (host, kind, object_namespace, object_name, reason) (kflare_host_open{RELEASE}) > 0
+  summary: A host is reachable without its login
+  description: >-
+    Visitors of {{ $labels.host }} do not pass the login that {{ $labels.kind }}
+    {{ $labels.object_namespace }}/{{ $labels.object_name }} asks for. Run kflare status {{ $labels.host }}.
+
+- alert: KflareStandbyNotReady
+  expr: max by (host, kind, object_namespace, object_name, reason) (kflare_standby_not_ready{RELEASE}) > 0
+  summary: A standby could not take over a host
+  description: >-
+    The standby cluster or spare pool could not serve {{ $labels.host }} of {{ $labels.kind }}
+    {{ $labels.object_namespace }}/{{ $labels.object_name }}. Run kflare status {{ $labels.host }}.
+
+- alert: KflareOriginUnhealthy
+  expr: min by (kind, object_namespace, object_name) (kflare_origin_healthy{RELEASE}) == 0
+  summary: An origin fails Cloudflare's probes
+  description: "{{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.object_name }} is unhealthy. Run kflare check."
 
 - alert: KflareReconcileErrors
   expr: sum by (controller) (rate(controller_runtime_reconcile_errors_total{RELEASE}[15m])) > 0
