@@ -1,10 +1,10 @@
-# Generated from kinds/access_application.toml (sha256 e7cbe6aafa332124389dcc3bbe54d85621591425d0359c825865003a0d2f7c9d) by kindgen, do not edit.
+# Generated from kinds/access_application.toml (sha256 444fc904f9faf1180aeac878538bcbfab0cea3b3905abc743f7734f789773b63) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/access_application.toml (sha256 e7cbe6aafa332124389dcc3bbe54d85621591425d0359c825865003a0d2f7c9d) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/access_application.toml (sha256 444fc904f9faf1180aeac878538bcbfab0cea3b3905abc743f7734f789773b63) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: accessapplications.kflare.dev
 spec:

@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 61b50f8172f6fcae99ef0ffeed6accf278ccf8306137fd84ddbe4a98b60d00fa) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 1434a545d9ed361088896af82169cd7bc6bfa8b9b3af4d6a4dbff652316c63e8) by kindgen, do not edit.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

@@ -192,7 +192,7 @@ reasons! {
     ValueSecretKeyMissing => Wait,
     /// A pool cannot serve a load balancer's host yet: its tunnel lacks the host's rules or their login, or the load balancer
     /// is not proxied. The message names the pool and the fix. Also the reason of a new load balancer that is not proxied, while
-    /// the token may not read whether its host has a login.
+    /// the token may not read whether its host has a login. In metrics: a host is sent to a tunnel without its rule or the proxy.
     HostNotServed => Look,
     /// Cloudflare could not connect to the database of a Hyperdrive, or could not log in. The message has the cause.
     OriginRejected => Look,
@@ -392,7 +392,7 @@ reasons! {
     /// Requests return 502 unless the port also accepts HTTP/1.1.
     UnsupportedProtocol => None,
     /// Event on a GatewayClass, Gateway or HTTPRoute: kflare does not accept it, or one of its listeners or parents. The
-    /// message and its `Accepted` condition name the field to correct.
+    /// message and its `Accepted` condition name the field to correct. In metrics: no class or Gateway serves the route.
     NotAccepted => None,
     /// Event on an HTTPRoute: it is served without its `timeouts`, `retry` or `sessionPersistence`, which cloudflared
     /// does not support. If you need them, publish another controller's Gateway.
@@ -441,7 +441,7 @@ reasons! {
     /// host, or add its domain to the flag.
     HostFiltered => None,
     /// Event on an Ingress, HTTPRoute or Gateway: it must be behind Access but cannot be, so it returns 503. The message
-    /// names the annotation, AccessApplication or other route to correct.
+    /// names the annotation, AccessApplication or other route to correct. In `kflare_host_open`: visitors pass no login.
     AccessNotReady => Wait,
     /// Event on an Ingress, HTTPRoute or Gateway: it serves requests without a login that needed one before. If that is
     /// a mistake, restore the annotation `kflare.dev/access`.

@@ -1,4 +1,4 @@
-// Generated from kinds/access_application.toml (sha256 e7cbe6aafa332124389dcc3bbe54d85621591425d0359c825865003a0d2f7c9d) by kindgen, do not edit.
+// Generated from kinds/access_application.toml (sha256 444fc904f9faf1180aeac878538bcbfab0cea3b3905abc743f7734f789773b63) by kindgen, do not edit.
 //! The metadata of AccessApplication.
 
 use crate::Reason;
