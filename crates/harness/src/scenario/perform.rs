@@ -283,6 +283,12 @@ fn plan(fields: &BTreeMap<String, Value>) -> Result<Option<Plan>, String> {
 }
 
 fn set_zone(api: &Cloudflare, id: &str, fields: &BTreeMap<String, Value>) -> Result<(), String> {
+    if let Some(paused) = fields.get("paused") {
+        api.pause_zone(
+            id,
+            paused.as_bool().ok_or_else(|| format!("paused is {paused}; expected true or false"))?,
+        );
+    }
     match fields.get("status").and_then(Value::as_str) {
         None | Some("pending") => {}
         Some("active") => drop(api.activate_zone(id)),

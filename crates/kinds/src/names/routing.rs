@@ -16,6 +16,14 @@ pub const POOL_KIND: &str = "LoadBalancerPool";
 pub const MONITOR_KIND: &str = "LoadBalancerMonitor";
 /// The kind that protects a route.
 pub const APPLICATION_KIND: &str = "AccessApplication";
+/// The kind that says whom applications admit.
+pub const POLICY_KIND: &str = "AccessPolicy";
+/// The kind that holds rules for several policies.
+pub const GROUP_KIND: &str = "AccessGroup";
+/// The kind of a login method.
+pub const PROVIDER_KIND: &str = "AccessIdentityProvider";
+/// The kind that sends some paths of a host to a Worker.
+pub const WORKER_ROUTE_KIND: &str = "WorkerRoute";
 
 /// The value of `controller` in an IngressClass and in an ownership TXT record.
 pub const CONTROLLER: &str = "strrl.dev/cloudflare-tunnel-ingress-controller";

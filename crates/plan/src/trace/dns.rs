@@ -6,9 +6,11 @@ use kinds::Reason;
 use kinds::names::routing::{BALANCER_KIND, PARAMETERS_KIND, RECORD_KIND, TUNNEL_DOMAIN};
 
 use super::facts::{EVENT, Facts, HostFacts, Record, is_custom_domain};
+use super::health::Standing;
 use super::result::{Health, Link, State};
 use super::way::{Instead, Reported, Through, Way};
 use super::{balancer, zone};
+use crate::model::MemberId;
 use crate::model::finding::{Impact, Step};
 use crate::routing::index::TunnelSource;
 
@@ -26,7 +28,8 @@ pub(super) fn resolve(facts: &Facts, host: &str) -> Way {
     let reported = Reported::of(facts, name, named);
     let mut way = match named.balancers.iter().find(|balancer| balancer.is_serving) {
         Some(serving) => balancer::way(facts, host, serving, |origin| leads_to_tunnel(facts, origin)),
-        None => through_records(facts, host, named, &reported),
+        None => through_alias(facts, host, named)
+            .unwrap_or_else(|| through_records(facts, host, named, &reported)),
     };
     if name != host
         && let Some(link) = way.links.first_mut()
@@ -38,7 +41,7 @@ pub(super) fn resolve(facts: &Facts, host: &str) -> Way {
         let unknown = facts.unknown(&Vec::from_iter(domains.chain([RECORD_KIND, BALANCER_KIND])));
         way.links.extend(unknown.map(|health| Step::DNS.link("other records", health)));
     }
-    let (zone, is_active) = zone::link(facts, host, &reported, &way);
+    let (zone, is_active) = zone::link(facts, host, named, &reported, &way);
     let is_in_doubt = way.links.iter().any(|link| link.step != Step::Pool && link.health.state > State::Ok);
     // A remark on an unproxied load balancer is often that very fact.
     if way.is_proxied == Some(true) && (!is_active || is_in_doubt) {
@@ -95,11 +98,12 @@ fn route_tunnel<'f>(facts: &'f Facts, host: &str) -> Option<&'f TunnelSource> {
 
 fn through_records(facts: &Facts, host: &str, named: &HostFacts, reported: &Reported<'_>) -> Way {
     let route = named.routes.iter().find(|route| route.manages_dns);
-    let (absent, written): (Vec<&Record>, Vec<&Record>) =
-        named.records.iter().partition(|record| record.health.outage.is_some());
     let has_other = route.is_some()
         || named.publications.iter().any(|publication| publication.link.health.state < State::Broken)
         || named.domains.iter().any(|domain| domain.is_attached);
+    let (absent, written): (Vec<&Record>, Vec<&Record>) = named.records.iter().partition(|record| {
+        record.health.outage.is_some() || has_other && record.standing == Standing::Waiting
+    });
     // A record that does not exist takes no requests from one that does.
     let (records, beside) =
         if written.is_empty() && !has_other { (absent, Vec::new()) } else { (written, absent) };
@@ -141,28 +145,13 @@ fn of_records(facts: &Facts, host: &str, named: &HostFacts, records: &[&Record])
             && facts.tunnel_targets.values().all(|known| *known != TunnelSource::Default)
             && named.routes.iter().any(|route| route.tunnel == TunnelSource::Default);
         let tunnel = tunnel.or(may_be_default.then_some(TunnelSource::Default));
-        let is_served = named.rules.iter().any(|rule| Some(&rule.tunnel) == tunnel.as_ref());
-        let health = match named.rules.iter().find_map(|rule| rule.route.as_ref()) {
-            Some(route) if !is_served => facts.unknown(&[PARAMETERS_KIND]).unwrap_or_else(|| {
-                let why = format!(
-                    "it does not point at the tunnel of {route}; point it there, or delete one of the two"
-                );
-                Health::down(Reason::DNSRecordConflict, why)
-            }),
-            _ if record.is_proxied => State::Ok.because("proxied"),
-            _ if tunnel.is_some() || record.content.ends_with(TUNNEL_DOMAIN) => Health::down(
-                Reason::HostNotServed,
-                "a tunnel needs Cloudflare's proxy; set spec.proxied to true",
-            ),
-            _ => State::Ok.because("not proxied"),
+        way.links.push(record_link(facts, named, record, tunnel.as_ref()));
+        way.is_outdated |= record.standing == Standing::Outdated;
+        way.is_unwritten |= record.standing == Standing::Waiting;
+        way.is_proxied = match record.standing {
+            Standing::InSync | Standing::Absent(_) => way.is_proxied.map(|all| all && record.is_proxied),
+            Standing::Outdated | Standing::Waiting | Standing::Standby => None,
         };
-        // The object that asks for the host is the record only if the problem is its own.
-        let object = record.health.outage.map(|_| record.id.clone());
-        let is_own = object.is_some() || record.is_outdated;
-        let health = if is_own { record.health.clone() } else { health.or_worse([record.health.clone()]) };
-        way.links.push(Link { object, ..Step::DNS.link(&record.id, health) });
-        way.is_outdated |= record.is_outdated;
-        way.is_proxied = way.is_proxied.filter(|_| !record.is_outdated).map(|all| all && record.is_proxied);
         if tunnel.is_none()
             && record.is_proxied
             && route_tunnel(facts, facts.last_alias(&record.content)).is_some()
@@ -171,13 +160,62 @@ fn of_records(facts: &Facts, host: &str, named: &HostFacts, records: &[&Record])
                 .because("its tunnel has no rule for this host, so only a redirect can answer");
         }
         if way.tunnels.is_empty() {
-            way.tunnels.extend(tunnel.map(Through::only));
+            let instead = (record.standing == Standing::Standby).then_some(Instead::Cluster);
+            way.tunnels.extend(tunnel.map(|tunnel| Through { instead, ..Through::only(tunnel) }));
         }
     }
     let contents = Vec::from_iter(records.iter().map(|record| record.content.as_str()));
     way.origin = Some(Step::Origin.link(contents.join(", "), origin));
     way.asked_by = records.first().map(|record| record.id.clone());
     way
+}
+
+fn record_link(facts: &Facts, named: &HostFacts, record: &Record, tunnel: Option<&TunnelSource>) -> Link {
+    if record.standing != Standing::InSync {
+        // The object that asks for the host is the record only if the problem is its own.
+        let object = record.health.outage.map(|_| record.id.clone());
+        return Link { object, ..Step::DNS.link(&record.id, record.health.clone()) };
+    }
+    let is_served = named.rules.iter().any(|rule| Some(&rule.tunnel) == tunnel);
+    let passed = named.rules.iter().find_map(|rule| rule.route.as_ref()).filter(|_| !is_served);
+    let health = match passed {
+        Some(route) => facts.unknown(&[PARAMETERS_KIND]).unwrap_or_else(|| beside_rule(named, record, route)),
+        None if record.is_proxied => State::Ok.because("proxied"),
+        None if tunnel.is_some() || record.content.ends_with(TUNNEL_DOMAIN) => {
+            Health::down(Reason::HostNotServed, "a tunnel needs Cloudflare's proxy; set spec.proxied to true")
+        }
+        None => State::Ok.because("not proxied"),
+    };
+    Link { object: passed.cloned(), ..Step::DNS.link(&record.id, health.or_worse([record.health.clone()])) }
+}
+
+/// Judges a record that sends its host past the tunnel of a route. Visitors get the record's target, and no error.
+fn beside_rule(named: &HostFacts, record: &Record, route: &MemberId) -> Health {
+    let why = format!("it does not point at the tunnel of {route}; point it there, or delete one of the two");
+    if named.routes.iter().any(|other| other.id == *route && other.manages_dns) {
+        Health::down(Reason::DNSRecordConflict, why)
+    } else if route.key.namespace == record.id.key.namespace {
+        State::Broken.because(why)
+    } else {
+        State::Warning.because(why)
+    }
+}
+
+/// Follows a proxied CNAME into a load balancer. Without a rule for the host, it is likely there for a redirect.
+fn through_alias(facts: &Facts, host: &str, named: &HostFacts) -> Option<Way> {
+    let record =
+        named.records.iter().find(|record| record.is_proxied && record.standing == Standing::InSync)?;
+    let target = facts.hosts.get(facts.last_alias(&record.content))?;
+    let serving = target.balancers.iter().find(|balancer| balancer.is_serving)?;
+    let mut way = balancer::way(facts, host, serving, |origin| leads_to_tunnel(facts, origin));
+    if !named.rules.iter().any(|rule| way.tunnels.iter().any(|through| through.tunnel == rule.tunnel)) {
+        return None;
+    }
+    way.links.insert(
+        0,
+        Step::DNS.link(&record.id, State::Ok.because("proxied").or_worse([record.health.clone()])),
+    );
+    Some(Way { is_proxied: Some(true), asked_by: Some(record.id.clone()), ..way })
 }
 
 /// Returns the tunnel that the target of a host's record stands for. The proxy follows aliases itself.

@@ -3,8 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use ipnet::IpNet;
 use kinds::{Key, Kind, Reason};
 
+use super::health::Standing;
 use super::policies::Admission;
 use super::result::{Health, Link, State};
 use super::warnings::{Warning, Warnings};
@@ -20,7 +22,6 @@ pub const ENDPOINT_SLICE: &str = "EndpointSlice";
 pub const EVENT: &str = "Event";
 /// The kind whose labels decide which routes a Gateway accepts.
 pub const NAMESPACE: &str = "Namespace";
-pub(super) const WORKER_ROUTE: &str = "WorkerRoute";
 
 /// The key for applications and Worker routes with a wildcard, and for rules without a host.
 pub(super) const ANY: &str = "*";
@@ -52,8 +53,8 @@ pub struct Facts {
     pub(super) surroundings: Surroundings,
     /// Boxed, because a B-tree's nodes are about half empty.
     pub(super) hosts: BTreeMap<String, Box<HostFacts>>,
-    /// By domain name, each with the health of its resource.
-    pub(super) zones: BTreeMap<String, (Zone, Health)>,
+    /// By domain name, each with the name and the health of its resource. A domain has two while it moves to another account.
+    pub(super) zones: BTreeMap<String, Vec<(Key, Zone, Health)>>,
     pub(super) tunnels: BTreeMap<TunnelSource, Tunnel>,
     /// The tunnels, by the target of their CNAME records.
     pub(super) tunnel_targets: BTreeMap<String, TunnelSource>,
@@ -116,8 +117,9 @@ pub(super) enum ZoneState {
 pub(super) struct Record {
     pub(super) id: MemberId,
     pub(super) health: Health,
-    /// Whether the record in Cloudflare may differ from the rest of these facts.
-    pub(super) is_outdated: bool,
+    /// Unless it is in sync, the record in Cloudflare may differ from the rest of these facts.
+    pub(super) standing: Standing,
+    pub(super) zone: Option<Key>,
     pub(super) is_proxied: bool,
     /// The tunnel that it references.
     pub(super) tunnel: Option<Key>,
@@ -148,6 +150,8 @@ pub(super) struct WorkerRoute {
     /// The two parts of its pattern.
     pub(super) host: String,
     pub(super) path: String,
+    /// False if it only exempts the path from another route.
+    pub(super) has_worker: bool,
 }
 
 #[derive(Debug)]
@@ -319,6 +323,7 @@ pub(super) struct PrivateRoute {
     pub(super) health: Health,
     /// Its network or hostname.
     pub(super) address: String,
+    pub(super) network: Option<IpNet>,
     pub(super) tunnel: Option<TunnelSource>,
     pub(super) virtual_network: Option<String>,
 }

@@ -3,7 +3,7 @@
 use kinds::Reason;
 use kinds::names::routing::CONFIGURATION_KIND;
 
-use super::facts::{Facts, Rule, WORKER_ROUTE, WorkerRoute};
+use super::facts::{Facts, Rule, WorkerRoute};
 use super::login::{self, Address, Login, NO_POLICY, Request};
 use super::probe::{self, Probe};
 use super::result::{Access, Affected, Health, Host, Link, Outcome, State, Trace, note};
@@ -49,21 +49,18 @@ fn finish(facts: &Facts, host: &str, trace: &mut Trace, down: &mut Vec<Affected>
     }
     let mut failures =
         Vec::from_iter(trace.links.iter().filter_map(|link| Some((link, link.health.outage?))));
-    // A cause that a whole zone or tunnel shares must not hide the object's own.
     let shared =
         [Reason::ZoneNotActive, Reason::ConnectorUnavailable, Reason::TunnelDown, Reason::NoHealthyPool];
-    failures.sort_by_key(|(_, reason)| (shared.contains(reason), *reason == Reason::NotReconciled));
-    let with_owner =
-        failures.iter().filter_map(|(link, reason)| Some((link.object.as_ref()?, *link, *reason)));
-    let of_asker = failures
-        .first()
-        .zip(trace.asked_by.as_ref())
-        .map(|((link, reason), object)| (object, *link, *reason));
-    // A resource that has failed is reported with the reason of its own condition.
-    let (of_resources, of_routes): (Vec<_>, Vec<_>) =
-        with_owner.partition(|(object, ..)| kinds::kind(object.kind).is_some());
-    for (object, link, reason) in of_resources.into_iter().chain(of_asker).chain(of_routes) {
-        note(down, host, object, reason, &link.health.message);
+    // A resource that has failed is reported with the reason of its own condition. A cause that a whole zone or tunnel shares
+    // must not hide an object's own.
+    failures.sort_by_key(|(link, reason)| {
+        let is_of_resource = link.object.as_ref().is_some_and(|object| kinds::kind(object.kind).is_some());
+        (shared.contains(reason), !is_of_resource, *reason == Reason::NotReconciled)
+    });
+    for (link, reason) in &failures {
+        if let Some(object) = link.object.as_ref().or(trace.asked_by.as_ref()) {
+            note(down, host, object, *reason, &link.health.message);
+        }
     }
     if !failures.is_empty() {
         trace.outcome = Outcome::Error;
@@ -180,8 +177,8 @@ impl<'f> Visit<'f> {
         let Self { facts, host, way, addresses, .. } = self;
         let instead = through.and_then(|through| through.instead);
         let mut login = login::judge(facts, &Request { host, probe, addresses, rules, way, instead });
-        let worker = worker::link(facts, &self.workers, probe, way);
-        let has_worker = worker.is_some() && facts.unknown(&[WORKER_ROUTE]).is_none();
+        let (worker, has_worker) = worker::link(facts, &self.workers, probe, way).unzip();
+        let has_worker = has_worker == Some(true);
         let route = probe.rule.and_then(|rule| rule.route.clone());
         let asked_by = route.or_else(|| worker.as_ref()?.object.clone()).or_else(|| way.asked_by.clone());
         let mut links = way.links.clone();
@@ -228,7 +225,7 @@ impl<'f> Visit<'f> {
             None if self.unread_routes.is_some() || is_kept => {}
             None => links.push(origin::no_route(facts, host, &through.tunnel, rules)),
         }
-        if way.is_outdated && rules.is_empty() {
+        if way.is_unwritten || way.is_outdated && rules.is_empty() {
             for link in &mut links {
                 link.health = link.health.clone().at_most_warning("once the last change is applied: ");
             }

@@ -32,6 +32,8 @@ pub(super) enum Standing {
     Outdated,
     /// The object may exist without this resource, or is about to.
     Waiting,
+    /// Another cluster writes the object, with another spec.
+    Standby,
     /// The object does not exist.
     Absent(Reason),
 }
@@ -61,6 +63,10 @@ impl Problem {
         matches!(self.standing, Standing::Absent(reason) if REFUSALS.contains(&reason))
     }
 
+    pub(super) const fn is_absent(&self) -> bool {
+        matches!(self.standing, Standing::Absent(_))
+    }
+
     /// What the problem means for the hosts that need the resource. `root` is the resource that it waits for in the end.
     pub(super) fn health(&self, root: Option<(&MemberId, &Self)>) -> Health {
         let why = match root {
@@ -71,13 +77,13 @@ impl Problem {
         match self.standing {
             Standing::Absent(reason) => Health::down(reason, why),
             Standing::Outdated => State::Warning.because(format!("{STILL_SERVED}{why}")),
-            Standing::InSync | Standing::Waiting => State::Warning.because(why),
+            Standing::InSync | Standing::Waiting | Standing::Standby => State::Warning.because(why),
         }
     }
 }
 
 fn standing(kind: &Kind, resource: &Resource) -> Standing {
-    const HARMLESS: [Reason; 3] = [Reason::DriftDetected, Reason::RateLimited, Reason::Standby];
+    const HARMLESS: [Reason; 2] = [Reason::DriftDetected, Reason::RateLimited];
     let remark = finding::of_resource(resource).map(|(remark, _)| remark);
     // After a collision, the object that is in the way is a different one, such as a CNAME for an address.
     let is_duplicate = (resource.has_reason(Reason::AlreadyExists)
@@ -93,6 +99,8 @@ fn standing(kind: &Kind, resource: &Resource) -> Standing {
     let was_written = kind.shown_id(resource).is_some() || resource.status.get("hosts").is_some();
     if is_in_sync(resource) && !is_paused(resource) && remark != Some(Remark::RateLimited) {
         Standing::InSync
+    } else if resource.has_reason(Reason::Standby) {
+        Standing::Standby
     } else if !is_harmless && (!was_written || resource.has_reason(Reason::NotFound)) {
         Standing::Absent(resource.condition().and_then(reason_of).unwrap_or(Reason::NotReconciled))
     } else if was_written {

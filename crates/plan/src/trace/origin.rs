@@ -196,7 +196,7 @@ pub(super) fn no_route(facts: &Facts, host: &str, tunnel: &TunnelSource, rules: 
             return Link { object: Some(route.id.clone()), ..Step::Route.link("none", health) };
         }
     }
-    let is_asked_for = |rule: &&Rule| {
+    let is_configured = |rule: &&Rule| {
         rule.host == host && rule.route.as_ref().is_some_and(|route| route.kind == CONFIGURATION_KIND)
     };
     let has_rule = rules.iter().any(|rule| rule.host == host);
@@ -204,7 +204,7 @@ pub(super) fn no_route(facts: &Facts, host: &str, tunnel: &TunnelSource, rules: 
         State::Unchecked.because("an alias for other hosts needs none")
     } else if host.starts_with('*') && !has_rule && routes.is_empty() {
         State::Unchecked.because("a wildcard record needs none; the hosts below it have their own")
-    } else if rules.last().is_some_and(is_asked_for) {
+    } else if rules.last().is_some_and(is_configured) {
         State::Unchecked.because("the TunnelConfiguration asks for HTTP 404")
     } else if !facts.tunnels.get(tunnel).is_some_and(|tunnel| tunnel.has_known_rules) {
         State::Warning
@@ -216,7 +216,17 @@ pub(super) fn no_route(facts: &Facts, host: &str, tunnel: &TunnelSource, rules: 
         );
         Health::down(Reason::HostNotServed, why)
     } else {
-        Health::down(Reason::HostNotServed, "no route of the tunnel matches this host and path; add one")
+        let why = "no route of the tunnel matches this host and path; add one";
+        // A wildcard record sends every name to the tunnel, but asks for none of them.
+        let is_asked_for = has_rule
+            || named.is_some_and(|named| {
+                !(named.records.is_empty() && named.balancers.is_empty() && named.publications.is_empty())
+            });
+        if is_asked_for || !routes.is_empty() {
+            Health::down(Reason::HostNotServed, why)
+        } else {
+            State::Broken.because(why)
+        }
     };
     Step::Route.link("none", health)
 }

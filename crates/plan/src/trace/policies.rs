@@ -7,10 +7,6 @@ use serde_json::Value;
 use super::result::Access;
 use crate::model::finding::Entry;
 
-pub(super) const POLICY_KIND: &str = "AccessPolicy";
-pub(super) const GROUP_KIND: &str = "AccessGroup";
-pub(super) const PROVIDER_KIND: &str = "AccessIdentityProvider";
-
 /// Ends a cycle of groups. Real groups are nested once or twice.
 const NESTING_MAX: usize = 8;
 

@@ -11,18 +11,9 @@ use super::result::{Access, Link, Outcome, Trace};
 use crate::model::finding::{Entry, Step};
 
 impl PrivateRoute {
-    fn covers(&self, name: &str) -> bool {
-        let wanted = name.parse::<IpNet>().or_else(|_| name.parse::<IpAddr>().map(IpNet::from));
-        match (self.address.parse::<IpNet>(), wanted) {
-            (Ok(network), Ok(wanted)) => network.contains(&wanted),
-            (Err(_), Err(_)) => is_below(name, &self.address),
-            _ => false,
-        }
-    }
-
     /// Of the routes that cover a name, the one with the highest value takes its requests.
     fn specificity(&self) -> usize {
-        self.address.parse::<IpNet>().map_or(self.address.len(), |network| network.prefix_len().into())
+        self.network.map_or(self.address.len(), |network| network.prefix_len().into())
     }
 }
 
@@ -30,13 +21,23 @@ impl Facts {
     /// Whether anything names or covers a host.
     #[must_use]
     pub fn knows(&self, host: &str) -> bool {
-        self.covering(host).next().is_some() || self.private.iter().any(|route| route.covers(host))
+        self.covering(host).next().is_some() || covering(self, host).next().is_some()
     }
+}
+
+/// The routes that cover an address, a network or a hostname.
+fn covering<'f>(facts: &'f Facts, name: &str) -> impl Iterator<Item = &'f PrivateRoute> {
+    let wanted = name.parse::<IpNet>().or_else(|_| name.parse::<IpAddr>().map(IpNet::from)).ok();
+    facts.private.iter().filter(move |route| match (route.network, wanted) {
+        (Some(network), Some(wanted)) => network.contains(&wanted),
+        (None, None) => is_below(name, &route.address),
+        _ => false,
+    })
 }
 
 /// Returns the way to an address, a network or a hostname in each virtual network that has one.
 pub(super) fn traces(facts: &Facts, name: &str) -> Vec<Trace> {
-    let all = Vec::from_iter(facts.private.iter().filter(|route| route.covers(name)));
+    let all = Vec::from_iter(covering(facts, name));
     let is_hidden = |route: &PrivateRoute| {
         all.iter().any(|other| {
             other.virtual_network == route.virtual_network && other.specificity() > route.specificity()

@@ -7,14 +7,15 @@ use kinds::hooks::access_application::split;
 use kinds::hooks::domain_name::canonical;
 use kinds::json::{as_items, as_text};
 use kinds::names::routing::{
-    APPLICATION_KIND, CONFIGURATION_KIND, PARAMETERS_KIND, POOL_KIND, PUBLISHER_KIND, RECORD_KIND,
+    APPLICATION_KIND, CONFIGURATION_KIND, GROUP_KIND, PARAMETERS_KIND, POLICY_KIND, POOL_KIND, PROVIDER_KIND,
+    PUBLISHER_KIND, RECORD_KIND, WORKER_ROUTE_KIND,
 };
 use kinds::{Key, Kind, Reason, Resource, names};
 use serde_json::Value;
 
-use super::facts::{WORKER_ROUTE, Zone, ZoneState, is_custom_domain};
+use super::facts::{Zone, ZoneState, is_custom_domain};
 use super::health::{Problem, Standing};
-use super::policies::{GROUP_KIND, Login, POLICY_KIND, PROVIDER_KIND, Policy, Reference, Rules};
+use super::policies::{Login, Policy, Reference, Rules};
 use crate::model::MemberId;
 use crate::model::finding::{self, Remark};
 use crate::model::policy::is_paused;
@@ -61,7 +62,7 @@ pub(super) enum Provider {
 pub(super) struct Record {
     /// Relative to the zone, if the record was never written.
     pub(super) name: Box<str>,
-    /// `None` if the name is absolute.
+    pub(super) is_absolute: bool,
     pub(super) zone: Option<Key>,
     pub(super) target: Target,
     pub(super) is_proxied: bool,
@@ -209,8 +210,8 @@ impl ResourceFacts {
     pub fn is_login_affected(&self, before: Option<&Self>, after: Option<&Self>) -> bool {
         let Details::Application(application) = &self.details else { return false };
         let is_covered = |name: &str| application.addresses.iter().any(|address| split(address).0 == name);
-        [before, after].into_iter().flatten().any(|other| match other.unproxied_host() {
-            Some(host) => is_covered(host),
+        [before, after].into_iter().flatten().any(|other| match other.proxying() {
+            Some((host, _)) => is_covered(host),
             None => other.may_open_login(),
         })
     }
@@ -218,9 +219,9 @@ impl ResourceFacts {
     /// Whether a change from `before` to `after` may change the warning of any application.
     #[must_use]
     pub fn may_affect_logins(before: Option<&Self>, after: Option<&Self>) -> bool {
-        fn part(facts: Option<&ResourceFacts>) -> (Option<&str>, Option<&Details>) {
+        fn part(facts: Option<&ResourceFacts>) -> (Option<(&str, bool)>, Option<&Details>) {
             let Some(facts) = facts else { return (None, None) };
-            (facts.unproxied_host(), facts.may_open_login().then_some(&facts.details))
+            (facts.proxying(), facts.may_open_login().then_some(&facts.details))
         }
         part(before) != part(after)
     }
@@ -237,21 +238,19 @@ impl ResourceFacts {
 
     /// Whether its object in Cloudflare matches its spec.
     pub(super) fn is_in_sync(&self) -> bool {
-        self.problem.as_ref().is_none_or(|problem| problem.standing == Standing::InSync)
+        self.standing() == Standing::InSync
     }
 
-    /// Whether its object in Cloudflare works as it was last written, which may differ from its spec.
-    pub(super) fn is_outdated(&self) -> bool {
-        self.problem.as_ref().is_some_and(|problem| problem.standing == Standing::Outdated)
+    pub(super) fn standing(&self) -> Standing {
+        self.problem.as_ref().map_or(Standing::InSync, |problem| problem.standing)
     }
 
-    /// Returns the host whose requests this resource sends past Cloudflare's proxy.
-    pub(super) fn unproxied_host(&self) -> Option<&str> {
+    /// Returns the host of an unproxied record or of a load balancer, and whether its requests pass Cloudflare's proxy.
+    pub(super) fn proxying(&self) -> Option<(&str, bool)> {
         match &self.details {
-            _ if !self.is_in_sync() => None,
-            Details::Record(record) if !record.is_proxied => Some(&record.name),
-            Details::Balancer(balancer) if balancer.is_serving && balancer.is_proxied == Some(false) => {
-                Some(&balancer.host)
+            Details::Record(record) if self.is_in_sync() && !record.is_proxied => Some((&record.name, false)),
+            Details::Balancer(balancer) if balancer.is_serving => {
+                Some((&balancer.host, !self.is_in_sync() || balancer.is_proxied != Some(false)))
             }
             _ => None,
         }
@@ -293,7 +292,7 @@ fn details(kind: &'static Kind, resource: &Resource) -> Option<Details> {
             Details::Zone(canonical(as_text(&spec["name"])), Box::new(zone(resource)))
         }
         _ if kind.hooks.exposure.overrides_records => Details::Balancer(Box::new(balancer(resource))),
-        name if name == WORKER_ROUTE || is_custom_domain(kind) => {
+        name if name == WORKER_ROUTE_KIND || is_custom_domain(kind) => {
             Details::Attachment(Box::new(attachment(kind, resource, host()?)))
         }
         _ if kind.hooks.tenancy.reach.is_some() => Details::Private(Box::new(Private {
@@ -335,8 +334,8 @@ fn record(kind: &Kind, resource: &Resource, name: &str) -> Record {
     };
     let is_proxied = resource.spec["proxied"].as_bool().unwrap_or(matches!(target, Target::Tunnel(_)));
     let is_absolute = as_text(&resource.spec["name"]).ends_with('.');
-    let zone = if is_absolute { None } else { self::target(kind, resource, zone_kind()) };
-    Record { name: name.into(), zone, target, is_proxied }
+    let zone = self::target(kind, resource, zone_kind());
+    Record { name: name.into(), is_absolute, zone, target, is_proxied }
 }
 
 fn configuration(kind: &Kind, resource: &Resource) -> Option<Configuration> {

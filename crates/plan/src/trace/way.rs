@@ -26,6 +26,8 @@ pub(super) struct Way {
     pub(super) is_balanced: bool,
     /// Whether an edit of the record, the load balancer or a pool has not reached Cloudflare, so that the requests may go elsewhere.
     pub(super) is_outdated: bool,
+    /// Whether the record has yet to be written, so that another one may decide where they go.
+    pub(super) is_unwritten: bool,
     /// The state of the standby, if it could not take the host over.
     pub(super) standby_problem: Option<String>,
     /// The pools that Cloudflare does not support, each with the fix.

@@ -1,6 +1,8 @@
 //! The link of the Worker route that takes a request.
 
-use super::facts::{Facts, WORKER_ROUTE, WorkerRoute};
+use kinds::names::routing::WORKER_ROUTE_KIND;
+
+use super::facts::{Facts, WorkerRoute};
 use super::probe::Probe;
 use super::result::Link;
 use super::way::Way;
@@ -20,13 +22,20 @@ pub(super) fn routes<'f>(facts: &'f Facts, host: &str) -> Vec<&'f WorkerRoute> {
     routes
 }
 
-pub(super) fn link(facts: &Facts, routes: &[&WorkerRoute], probe: &Probe<'_>, way: &Way) -> Option<Link> {
-    if let Some(unknown) = facts.unknown(&[WORKER_ROUTE]) {
-        return Some(Step::Worker.link("routes", unknown));
+/// Also returns whether a Worker is known to answer.
+pub(super) fn link(
+    facts: &Facts,
+    routes: &[&WorkerRoute],
+    probe: &Probe<'_>,
+    way: &Way,
+) -> Option<(Link, bool)> {
+    if let Some(unknown) = facts.unknown(&[WORKER_ROUTE_KIND]) {
+        return Some((Step::Worker.link("routes", unknown), false));
     }
     let route = routes.iter().rfind(|route| match route.path.strip_suffix('*') {
         Some(start) => probe.start.starts_with(start),
         None => probe.is_exact && probe.start == route.path,
     })?;
-    Some(Link { health: route.link.health.clone().or_worse(way.without_proxy()), ..route.link.clone() })
+    let health = route.link.health.clone().or_worse(way.without_proxy());
+    Some((Link { health, ..route.link.clone() }, route.has_worker))
 }

@@ -1,8 +1,8 @@
 //! The link of a host's zone.
 
-use kinds::{Reason, Resource, names};
+use kinds::{Key, Reason, Resource, names};
 
-use super::facts::{Facts, Zone, ZoneState};
+use super::facts::{Facts, HostFacts, Zone, ZoneState};
 use super::health::own_health;
 use super::resource;
 use super::result::{Health, Link, State};
@@ -34,8 +34,37 @@ fn inactive(zone: &Zone, is_sandbox: bool) -> Option<Health> {
     })
 }
 
+impl Zone {
+    /// Whether it has never had the domain's name servers.
+    fn is_awaited(&self) -> bool {
+        matches!(&self.state, ZoneState::Pending { status, .. } if status != "moved")
+    }
+}
+
+/// Returns the domain and the Zone that serve a host. Several can cover it: one that waits for its name servers leaves the host
+/// to one that has them, unless only the former has the host's records.
+fn serving<'f>(
+    facts: &'f Facts,
+    host: &str,
+    named: &HostFacts,
+) -> Option<(&'f str, &'f (Key, Zone, Health))> {
+    let domains = std::iter::successors(Some(host), |name| Some(name.split_once('.')?.1));
+    let covering = domains.filter_map(|name| facts.zones.get_key_value(name));
+    let all = covering.flat_map(|(name, zones)| zones.iter().map(move |zone| (name.as_str(), zone)));
+    all.min_by_key(|(_, (key, zone, _))| {
+        let has_record = named.records.iter().any(|record| record.zone.as_ref() == Some(key));
+        (!has_record, !zone.has_id, matches!(zone.state, ZoneState::Pending { .. }), zone.is_awaited())
+    })
+}
+
 /// Also returns false if visitors may get past Cloudflare, or get another provider's records.
-pub(super) fn link(facts: &Facts, host: &str, reported: &Reported<'_>, way: &Way) -> (Link, bool) {
+pub(super) fn link(
+    facts: &Facts,
+    host: &str,
+    named: &HostFacts,
+    reported: &Reported<'_>,
+    way: &Way,
+) -> (Link, bool) {
     let is_sandbox = facts.surroundings.is_sandbox;
     let missing = reported.with(Reason::ZoneNotFound).map(|health| Health {
         message: format!(
@@ -50,8 +79,7 @@ pub(super) fn link(facts: &Facts, host: &str, reported: &Reported<'_>, way: &Way
         health if is_sandbox && warning.finding.impact == Impact::ZonePending => health.at_most_warning(""),
         health => health,
     });
-    let mut domains = std::iter::successors(Some(host), |name| Some(name.split_once('.')?.1));
-    let Some((name, (zone, own))) = domains.find_map(|name| facts.zones.get_key_value(name)) else {
+    let Some((name, (_, zone, own))) = serving(facts, host, named) else {
         let unknown = facts.unknown(&[zone_kind()]);
         let name = if unknown.is_some() { "zones" } else { "no Zone resource" };
         let problem = missing.or(reported_inactive).or(unknown);
@@ -68,6 +96,8 @@ pub(super) fn link(facts: &Facts, host: &str, reported: &Reported<'_>, way: &Way
         Some(paused) if zone.state == ZoneState::Paused && way.is_proxied == Some(false) => {
             Some(paused.at_most_warning(""))
         }
+        // A route that is in sync has found its zone active, so this Zone is a second one that waits to take over.
+        Some(pending) if reported.is_synced && zone.is_awaited() => Some(pending.at_most_warning("")),
         inactive => inactive,
     };
     let health = own.or_worse(inactive).or_worse(missing).or_worse(reported_inactive);

@@ -269,6 +269,11 @@ impl Cloudflare {
         self.change_zone(zone_id, |zone| zone.is_moved = true)
     }
 
+    /// Pauses a zone or resumes it. False: no such zone.
+    pub fn pause_zone(&self, zone_id: &str, is_paused: bool) -> bool {
+        self.change_zone(zone_id, |zone| zone.paused = is_paused)
+    }
+
     fn change_zone(&self, zone_id: &str, change: impl FnOnce(&mut Zone)) -> bool {
         let now = self.shared.clock.now();
         self.world().change_zone(now, &Actor::out_of_band(), zone_id, change).is_some()

@@ -19,6 +19,9 @@ use crate::cluster::legacy::missing_permission;
 use crate::cluster::{Events, Snapshot, is_in_sync};
 use crate::trace;
 
+/// The Warnings that delay a change without failing the check. It fails anyway if they leave a host down.
+const TOLERATED: [Reason; 3] = [Reason::LookupFailed, Reason::NotAccepted, Reason::OwnerConflict];
+
 /// The Warnings about what this command reads itself, and so knows better.
 const CHECKED: [Reason; 3] =
     [Reason::ConnectorUnavailable, Reason::ConfigurationNotApplied, Reason::ZoneNotActive];
@@ -110,7 +113,7 @@ pub(super) fn of_routes(
         for ((reason, finding), note) in warnings {
             let is_failure = finding.is_some_and(|finding| match finding.impact {
                 Impact::Advice | Impact::Elsewhere | Impact::ZonePending => false,
-                Impact::Waits | Impact::Unapplied => true,
+                Impact::Waits | Impact::Unapplied => !TOLERATED.contains(&finding.reason),
                 // The error of a standby reaches no visitor.
                 Impact::Error => {
                     let mut hosts =

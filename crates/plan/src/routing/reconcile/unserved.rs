@@ -60,12 +60,12 @@ impl Index {
             return own.iter().flat_map(|one| one.exposed.hosts.iter().flatten()).collect();
         }
         // The rules of all tunnels count, because a host that moves is served by its previous one.
-        let answering = self.written_rules().filter(|rule| rule.service != NOT_FOUND);
-        let written = BTreeSet::from_iter(answering.map(|rule| rule.host.as_deref()));
         let has_rule = |host: &str| {
-            written.contains(&None) || covering(host).any(|name| written.contains(&Some(name.as_str())))
+            let names = Vec::from_iter(covering(host));
+            let is_for_host = |rule: &&Rule| rule.host.as_ref().is_none_or(|name| names.contains(name));
+            self.written_rules().filter(is_for_host).any(|rule| rule.service != NOT_FOUND)
         };
-        let mut hosts = BTreeSet::new();
+        let mut hosts: BTreeSet<&String> = BTreeSet::new();
         for Routed { source, exposed } in own.iter().copied() {
             let tunnel = source.as_ref().and_then(|source| self.of(source));
             if tunnel.is_some_and(|tunnel| tunnel.rules.synced.is_some()) {

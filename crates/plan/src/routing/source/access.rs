@@ -150,7 +150,7 @@ mod tests {
     fn typos_are_attempts_and_the_keys_of_other_tools_are_not() {
         let group = kinds::names::GROUP;
         let typos = "G/acess G/acces G/Access G/accses G/access-application G/accessApp G.access access.G/application \
-                     kflare.io/access kflare/access kfalre.dev/acess cloudflare.dev/access G/requires-access";
+                     kflare.io/access kflare/access kfalre.dev/acess cloudflare.dev/access G/requires-access G/open-login";
         for key in typos.replace('G', group).split(' ') {
             assert!(is_attempt(key), "{key}");
         }
@@ -160,7 +160,10 @@ mod tests {
             "cloudflare.com/access-policy",
             "example.com/access",
         ];
-        for key in others.into_iter().chain(super::super::annotations::known().filter(|key| *key != ACCESS)) {
+        let known = super::super::annotations::known();
+        for key in
+            others.into_iter().chain(known.filter(|key| ![ACCESS, kinds::names::OPEN_LOGIN].contains(key)))
+        {
             assert!(!is_attempt(key), "{key}");
         }
     }

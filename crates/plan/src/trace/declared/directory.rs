@@ -4,10 +4,11 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use kinds::Key;
+use kinds::names::routing::{GROUP_KIND, POLICY_KIND, PROVIDER_KIND};
 
 use crate::model::MemberId;
 use crate::trace::health::{Problem, Standing};
-use crate::trace::policies::{Directory, GROUP_KIND, POLICY_KIND, PROVIDER_KIND, Policy, Reference, Rules};
+use crate::trace::policies::{Directory, Policy, Reference, Rules};
 use crate::trace::resource::{Details, Provider, ResourceFacts};
 use crate::trace::result::Health;
 
@@ -54,13 +55,6 @@ impl<'r> Resources<'r> {
             Reference::Resource(key) => self.named(kind, key),
             Reference::Id(id) => self.by_id.get(id.as_str()).copied().filter(|facts| facts.id.kind == kind),
         }
-    }
-
-    pub(super) fn has_proxied_balancer(&self, host: &str) -> bool {
-        self.by_name.values().any(|facts| {
-            matches!(&facts.details, Details::Balancer(balancer)
-                if balancer.host == host && balancer.is_serving && balancer.is_proxied == Some(true))
-        })
     }
 
     /// What a resource means for the hosts that need it. If it waits for another, the message is that of the root cause.

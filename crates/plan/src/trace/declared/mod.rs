@@ -1,6 +1,7 @@
 //! Builds [`Facts`] from what the cluster declares: manifests, statuses and the operator's findings.
 
 mod directory;
+mod owners;
 mod published;
 mod resources;
 mod routes;
@@ -53,6 +54,7 @@ impl Declared {
         let cluster_domain = self.routes.as_ref().map_or("", Routes::cluster_domain).to_owned();
         let backends =
             services::Backends { services: self.services.as_ref(), cluster_domain: &cluster_domain };
+        let has_owners = self.routes.as_ref().is_some_and(Routes::has_host_owners);
         resources::add_tunnels(&mut facts, &all);
         if let Some(routes) = self.routes {
             routes::add(&mut facts, routes, &all, &backends);
@@ -60,7 +62,10 @@ impl Declared {
         for (publisher, hosts) in &self.published {
             published::add(&mut facts, &all, publisher, hosts);
         }
-        resources::add(&mut facts, &all, &backends);
+        resources::add(&mut facts, &all, &backends, has_owners);
+        if has_owners {
+            owners::excuse_strangers(&mut facts);
+        }
         facts.aliases = facts.cnames.values().cloned().collect();
         for (source, tunnel) in &mut facts.tunnels {
             if let Some(connector) = self.connectors.get(source) {
@@ -95,16 +100,17 @@ pub fn login_warnings<'m>(
     applications: impl Iterator<Item = &'m MemberId>,
 ) -> BTreeMap<MemberId, String> {
     let all = Resources::new(resources);
-    let unproxied = Vec::from_iter(resources.iter().filter_map(|facts| facts.unproxied_host()));
+    let mut is_proxied: BTreeMap<&str, bool> = BTreeMap::new();
+    for (host, own) in resources.iter().filter_map(|facts| facts.proxying()) {
+        // A load balancer that is proxied answers in place of the records.
+        *is_proxied.entry(host).or_default() |= own;
+    }
     let warning = |id: &MemberId| {
         let Details::Application(application) = &all.get(id)?.details else { return None };
         let admission = policies::admission(&application.login, &all);
         // A wildcard may cover hosts that are unproxied on purpose, such as a mail server.
-        let is_covered =
-            |host: &&&str| application.addresses.iter().any(|address| split(address).0 == **host);
-        // A load balancer that is proxied answers in place of the records.
-        let is_bypassed = |host: &&&str| !all.has_proxied_balancer(host);
-        match (admission.entry, unproxied.iter().filter(is_covered).find(is_bypassed)) {
+        let mut hosts = application.addresses.iter().map(|address| split(address).0);
+        match (admission.entry, hosts.find(|host| is_proxied.get(host) == Some(&false))) {
             (Entry::Public, _) => None,
             (_, Some(host)) => Some(unproxied_warning(host)),
             (Entry::Anybody, None) if !application.is_open_on_purpose => Some(open_warning(&admission)),

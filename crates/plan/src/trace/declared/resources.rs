@@ -5,9 +5,10 @@ use std::sync::Arc;
 use kinds::Key;
 use kinds::hooks::access_application::split;
 use kinds::hooks::domain_name::{in_zone, is_below};
-use kinds::names::routing::{PARAMETERS_KIND, POOL_KIND};
+use kinds::names::routing::{GROUP_KIND, PARAMETERS_KIND, POLICY_KIND, POOL_KIND, PROVIDER_KIND};
 
 use super::directory::Resources;
+use super::owners::is_held_by_others;
 use super::services::Backends;
 use crate::dns::tunnel_target;
 use crate::model::finding::Step;
@@ -16,7 +17,7 @@ use crate::routing::index::TunnelSource;
 use crate::trace::facts::{
     self, ANY, Connector, Domain, Facts, HostFacts, PrivateRoute, Route, Rule, WorkerRoute, push,
 };
-use crate::trace::policies::{self, GROUP_KIND, Listed, POLICY_KIND, PROVIDER_KIND, Reference};
+use crate::trace::policies::{self, Listed, Reference};
 use crate::trace::resource::{self, Details, PoolOrigin, ResourceFacts, Site, Target};
 use crate::trace::result::{Health, Link, State};
 
@@ -40,16 +41,24 @@ pub(super) fn add_tunnels(facts: &mut Facts, all: &Resources<'_>) {
     }
 }
 
-/// Adds all others. The routes and the published hosts must be there already.
-pub(super) fn add(facts: &mut Facts, all: &Resources<'_>, backends: &Backends<'_>) {
-    let is_refused =
-        |resource: &&ResourceFacts| resource.problem.as_ref().is_some_and(|problem| problem.is_refusal());
+/// Adds all others. The routes and the published hosts must be there already. If hosts belong to namespaces, a resource
+/// without an object counts as refused.
+pub(super) fn add(facts: &mut Facts, all: &Resources<'_>, backends: &Backends<'_>, has_owners: bool) {
+    let is_refused = |resource: &&ResourceFacts| {
+        resource
+            .problem
+            .as_ref()
+            .is_some_and(|problem| problem.is_refusal() || has_owners && problem.is_absent())
+    };
     for resource in all.iter().filter(|resource| !is_refused(resource)) {
         add_one(facts, all, backends, resource);
     }
     for resource in all.iter().filter(is_refused) {
         let hosts = hosts_of(all, resource);
-        if hosts.iter().any(|host| is_held_by_others(facts, host, &resource.id.key)) {
+        // A pattern may cover the hosts of any namespace.
+        let is_pattern =
+            |host: &str| host.contains('*') && matches!(resource.details, Details::Application(_));
+        if hosts.iter().any(|host| is_pattern(host) || is_held_by_others(facts, host, &resource.id)) {
             let link = Step::Route.link_of(&resource.id, all.health(resource).at_most_warning(""));
             for host in hosts.iter().filter(|host| !host.contains('*')) {
                 facts.hosts.entry(host.clone()).or_default().unserved.push((link.clone(), true));
@@ -72,22 +81,6 @@ fn hosts_of(all: &Resources<'_>, resource: &ResourceFacts) -> Vec<String> {
     }
 }
 
-/// Whether only other namespaces serve a host, or a host that matches this pattern.
-fn is_held_by_others(facts: &Facts, pattern: &str, refused: &Key) -> bool {
-    let holders = |named: &HostFacts| {
-        let of_links = named.publications.iter().map(|publication| &publication.link);
-        let of_links = of_links.chain(named.domains.iter().map(|domain| &domain.link));
-        let ids =
-            named.routes.iter().map(|route| &route.id).chain(named.records.iter().map(|record| &record.id));
-        let ids = ids.chain(named.balancers.iter().map(|balancer| &balancer.id));
-        Vec::from_iter(
-            ids.chain(of_links.filter_map(|link| link.object.as_ref())).map(|id| id.key.namespace.clone()),
-        )
-    };
-    let namespaces = Vec::from_iter(facts.covering(pattern).flat_map(|(_, named)| holders(named)));
-    pattern.contains('*') || !namespaces.is_empty() && !namespaces.contains(&refused.namespace)
-}
-
 fn add_one(facts: &mut Facts, all: &Resources<'_>, backends: &Backends<'_>, resource: &ResourceFacts) {
     let id = &resource.id;
     if resource.problem.as_ref().is_some_and(|problem| problem.is_deleting) {
@@ -95,10 +88,8 @@ fn add_one(facts: &mut Facts, all: &Resources<'_>, backends: &Backends<'_>, reso
     }
     match &resource.details {
         Details::Zone(name, zone) => {
-            // Of two Zones for one domain, only one has its ID.
-            if zone.has_id || !facts.zones.contains_key(name) {
-                facts.zones.insert(name.clone(), (facts::Zone::clone(zone), all.health(resource)));
-            }
+            let known = (id.key.clone(), facts::Zone::clone(zone), all.health(resource));
+            push(facts.zones.entry(name.clone()).or_default(), known);
         }
         Details::Record(record) => add_record(facts, all, resource, record),
         Details::Configuration(configuration) => {
@@ -122,6 +113,7 @@ fn add_one(facts: &mut Facts, all: &Resources<'_>, backends: &Backends<'_>, reso
             id: id.clone(),
             health: all.health(resource),
             address: route.address.clone(),
+            network: route.address.parse().ok(),
             tunnel: route.tunnel.clone().map(TunnelSource::Tunnel),
             virtual_network: route.virtual_network.clone(),
         }),
@@ -142,7 +134,7 @@ fn pattern_mut<'f>(facts: &'f mut Facts, pattern: &str) -> &'f mut HostFacts {
 fn host_of(all: &Resources<'_>, record: &resource::Record) -> String {
     let zone = record.zone.as_ref().and_then(|key| all.named(zone_kind(), key));
     match zone.map(|zone| &zone.details) {
-        Some(Details::Zone(zone, _)) if !is_below(&record.name, zone) => {
+        Some(Details::Zone(zone, _)) if !record.is_absolute && !is_below(&record.name, zone) => {
             in_zone(&record.name, zone).unwrap_or_else(|_| record.name.to_string())
         }
         _ => record.name.to_string(),
@@ -174,7 +166,8 @@ fn add_record(facts: &mut Facts, all: &Resources<'_>, resource: &ResourceFacts, 
     let known = facts::Record {
         id: resource.id.clone(),
         health,
-        is_outdated: resource.is_outdated(),
+        standing: resource.standing(),
+        zone: record.zone.clone(),
         is_proxied: record.is_proxied,
         tunnel,
         content,
@@ -237,7 +230,7 @@ fn balancer(
     facts::Balancer {
         id: resource.id.clone(),
         health: all.health(resource),
-        is_outdated: resource.is_outdated(),
+        is_outdated: !resource.is_in_sync(),
         is_serving: balancer.is_serving,
         is_proxied: balancer.is_proxied,
         takes_first: balancer.takes_first,
@@ -275,7 +268,7 @@ fn pool(facts: &Facts, all: &Resources<'_>, reference: &Reference) -> facts::Poo
     let own = all.health(resource).at_most_warning("");
     let link = Step::Pool.link_of(&resource.id, if own.state > State::Ok { own } else { probed });
     let mut known = facts::Pool {
-        is_outdated: resource.is_outdated(),
+        is_outdated: !resource.is_in_sync(),
         takes_requests: !pool.is_drained && pool.is_healthy != Some(false),
         ..unknown(Link { name: resource.id.key.to_string(), ..link })
     };
@@ -351,7 +344,13 @@ fn add_attachment(
     let health = State::Ok.because(site).or_worse([all.health(resource)]);
     if let Some(path) = &attachment.path {
         let link = Step::Worker.link_of(&resource.id, health);
-        let route = WorkerRoute { link, host: attachment.host.clone(), path: path.clone() };
+        // The requests go on as if a route that does not exist had not been declared.
+        if link.health.outage.is_some() {
+            push(&mut facts.host_mut(&attachment.host).unserved, (link, true));
+            return;
+        }
+        let (host, path, has_worker) = (attachment.host.clone(), path.clone(), attachment.site.is_some());
+        let route = WorkerRoute { link, host, path, has_worker };
         push(&mut pattern_mut(facts, &attachment.host).workers, route);
     } else {
         let disabled = attachment.is_disabled.then(|| State::Warning.because("its spec disables it"));

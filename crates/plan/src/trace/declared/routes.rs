@@ -16,8 +16,8 @@ use crate::model::{Event, MemberId, RouteKey};
 use crate::routing::index::view::{Routed, RoutingView};
 use crate::routing::index::{Index, TunnelSource};
 use crate::routing::model::{
-    Exposed, HoldReason, Notice, Objects, Path, PathOutcome, Role, RouteState, RoutingConfig, SERVICE,
-    WatchScope,
+    Exposed, HoldReason, HostOwnership, Notice, Objects, Path, PathOutcome, Role, RouteState, RoutingConfig,
+    SERVICE, WatchScope,
 };
 use crate::routing::source::{RouteSource, Topology, was_served};
 use crate::routing::tunnel::rules::assemble;
@@ -89,6 +89,11 @@ impl Routes {
             kept_hosts: default.and_then(|served| served.rules.noted_hosts.clone()).unwrap_or_default(),
             blocked_hosts: index.marks.blocked_hosts(),
         })
+    }
+
+    /// Whether each host belongs to one namespace.
+    pub(super) fn has_host_owners(&self) -> bool {
+        self.config.host_ownership == HostOwnership::Namespace
     }
 
     pub(super) fn cluster_domain(&self) -> &str {

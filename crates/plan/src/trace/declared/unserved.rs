@@ -5,6 +5,7 @@ use std::sync::Arc;
 use kinds::json::{as_items, as_text};
 use kinds::names::routing::{GATEWAY_KIND, PARAMETERS_KIND};
 use kinds::{Reason, Resource};
+use serde_json::Value;
 
 use super::services::Backends;
 use crate::model::MemberId;
@@ -30,7 +31,14 @@ pub(super) fn add(
     let mut published = None;
     for host in declared_hosts(object) {
         let routes = facts.hosts.get(host).map_or(&[][..], |named| &named.routes);
-        if routes.iter().any(|route| route.id.kind == GATEWAY_KIND && parents.contains(&route.id.key)) {
+        let gateways = routes.iter().map(|route| &route.id);
+        let gateways =
+            Vec::from_iter(gateways.filter(|id| id.kind == GATEWAY_KIND && parents.contains(&id.key)));
+        if let Some(health) = refusal(object, &gateways) {
+            push(&mut facts.host_mut(host).unserved, (Step::Route.link_of(&id, health), true));
+            continue;
+        }
+        if !gateways.is_empty() {
             let route =
                 published.get_or_insert_with(|| Arc::new(behind_gateway(facts, source, object, backends)));
             push(&mut facts.host_mut(host).published, Arc::clone(route));
@@ -78,6 +86,29 @@ fn explain(
     Some((Health::down(Reason::NotAccepted, why), is_meant))
 }
 
+fn condition<'p>(parent: &'p Value, wanted: &str) -> Option<&'p Value> {
+    as_items(&parent["conditions"]).iter().find(|condition| condition["type"] == wanted)
+}
+
+/// Returns the condition with which the controller of a route's parent refuses it.
+fn refused(parent: &Value) -> Option<&Value> {
+    condition(parent, "Accepted").filter(|condition| condition["status"] == "False")
+}
+
+/// Judges a route that no listener of these published Gateways accepts. They serve its host for other routes.
+fn refusal(route: &Resource, gateways: &[&MemberId]) -> Option<Health> {
+    let is_listed = |parent: &&Value| gateways.iter().any(|id| parent["parentRef"]["name"] == *id.key.name);
+    let parents = as_items(&route.status["parents"]).iter().filter(is_listed);
+    let conditions: Vec<&Value> = parents.map(refused).collect::<Option<_>>()?;
+    let condition = conditions.first()?;
+    // A namespace that may not use the Gateway says nothing about the host.
+    Some(if condition["reason"] == "NotAllowedByListeners" {
+        State::Warning.because(worded(condition))
+    } else {
+        Health::down(Reason::NotAccepted, worded(condition))
+    })
+}
+
 fn behind_gateway(
     facts: &mut Facts,
     source: &RouteSource,
@@ -86,22 +117,14 @@ fn behind_gateway(
 ) -> PublishedRoute {
     let id: MemberId = source.key(object.key()).member();
     facts.routes.entry(id.clone()).or_default().was_served = true;
-    let mut failures = Vec::new();
-    for parent in as_items(&object.status["parents"]) {
-        for condition in
-            as_items(&parent["conditions"]).iter().filter(|condition| condition["status"] == "False")
-        {
-            let reason = match as_text(&condition["type"]) {
-                "Accepted" => Reason::NotAccepted,
-                "ResolvedRefs" => Reason::BackendUnavailable,
-                _ => continue,
-            };
-            failures.push((
-                as_text(&parent["parentRef"]["name"]).to_owned(),
-                Health::down(reason, worded(condition)),
-            ));
-        }
-    }
+    let accepted = as_items(&object.status["parents"]).iter().filter(|parent| refused(parent).is_none());
+    let failures = accepted.filter_map(|parent| {
+        let condition =
+            condition(parent, "ResolvedRefs").filter(|condition| condition["status"] == "False")?;
+        let gateway = as_text(&parent["parentRef"]["name"]).to_owned();
+        Some((gateway, Health::down(Reason::BackendUnavailable, worded(condition))))
+    });
+    let failures = failures.collect();
     let services = Vec::from_iter((source.references)(object, SERVICE));
     for key in &services {
         backends.add(facts, key);

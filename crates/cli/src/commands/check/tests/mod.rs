@@ -125,6 +125,7 @@ fn the_default_tunnel_and_its_ingresses_are_checked() {
                     "Default tunnel: cannot read DNSRecord in example.com",
                     "no cloudflared",
                     "Ingress default/web",
+                    "down: web.example.com",
                 ],
             )
             .await;

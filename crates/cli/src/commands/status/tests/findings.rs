@@ -14,13 +14,13 @@ fn warnings(world: &World) -> Vec<(Reason, String, Finding)> {
     let mut events = world.kubernetes.list("Event");
     events.retain(|event| {
         event["type"] == "Warning"
-            && ["Ingress", "HTTPRoute"].iter().any(|kind| event["regarding"]["kind"] == *kind)
+            && ["Ingress", "HTTPRoute"].iter().any(|kind| event["involvedObject"]["kind"] == *kind)
     });
     let read = |event: serde_json::Value| {
         let finding =
             event["metadata"]["annotations"][names::FINDING].as_str().and_then(Finding::from_annotation);
         let reason = Reason::named(event["reason"].as_str().unwrap()).unwrap();
-        (reason, event["note"].as_str().unwrap().to_owned(), finding.unwrap())
+        (reason, event["message"].as_str().unwrap().to_owned(), finding.unwrap())
     };
     events.into_iter().map(read).collect()
 }

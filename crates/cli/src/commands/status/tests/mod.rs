@@ -6,6 +6,7 @@ mod findings;
 mod marks;
 mod renamed;
 mod stories;
+mod tenants;
 mod unread;
 mod verdicts;
 mod visitors;

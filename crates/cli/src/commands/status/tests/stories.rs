@@ -18,6 +18,10 @@ pub(super) struct Story {
     pub(super) traced: &'static str,
     /// A part of the output of `kflare check`.
     pub(super) checked: &'static str,
+    /// Whether `kflare check` passes.
+    pub(super) passes: bool,
+    /// Whether the edge shows that every path reaches its backend, and so can refute that the host is down.
+    pub(super) reaches: bool,
 }
 
 const PUBLIC: (Access, Entry) = (Access::Public, Entry::Public);
@@ -28,7 +32,7 @@ const ME: &str = "{email: {email: me@example.com}}";
 const PIN: &str = "{loginMethod: {identityProviderRef: {name: pin}}}";
 const ZONE: &str = "apply ../load_balancer/zone.yaml\n";
 const PROTECT: &str = "annotate ingress/web kflare.dev/access=web\n";
-const BALANCED: &str = r#"cf create tunnel green config_src=cloudflare config={"ingress":[{"hostname":"web.example.com","service":"http://web"},{"service":"http_status:404"}]}
+const BALANCED: &str = r#"cf create tunnel green config_src=cloudflare config="{\"ingress\":[{\"hostname\":\"web.example.com\",\"service\":\"http://web\"},{\"service\":\"http_status:404\"}]}"
     cf connect tunnel green
     apply ../load_balancer/zone.yaml ../load_balancer/pools.yaml ../load_balancer/balancer.yaml
     advance 3m
@@ -73,6 +77,8 @@ fn story(name: &'static str, steps: &str) -> Story {
         broken: None,
         traced: "",
         checked: "none of",
+        passes: true,
+        reaches: true,
     }
 }
 
@@ -86,6 +92,8 @@ fn outage(name: &'static str, steps: &str, step: Step, series: &'static str) -> 
         broken: Some(step),
         series,
         checked: "down: web.example.com",
+        passes: false,
+        reaches: false,
         ..story(name, steps)
     }
 }
@@ -112,7 +120,7 @@ pub(super) fn logins() -> Vec<Story> {
     let balancer = resource(
         "LoadBalancerPool",
         "far",
-        "name: far, origins: [{name: far, address: 203.0.113.7}]",
+        "name: far, checkRegions: [WEU], origins: [{name: far, address: 203.0.113.7}]",
     ) + &resource(
         "LoadBalancer",
         "web",
@@ -168,6 +176,7 @@ pub(super) fn logins() -> Vec<Story> {
         },
         Story {
             access: (Access::Partial, Entry::Public),
+            reaches: false,
             ..warning("no policy for one path", &closed("web.example.com/admin"), "every request is denied")
         },
     ]
@@ -203,11 +212,14 @@ pub(super) fn outages() -> Vec<Story> {
         "web",
         "zoneRef: {name: example-com}, pattern: web.example.com/*, workerScriptRef: {name: gone}",
     );
+    let exempt = resource("WorkerRoute", "web", "zoneRef: {name: example-com}, pattern: web.example.com/*");
+    let next_zone = format!("{ZONE}{}", resource("Zone", "next", "name: web.example.com"));
     let beside = record("type: A, content: 192.0.2.1")
         .replace("example-com\"}}", "typo\"}}")
         .replace("\"name\":\"web\",\"type\"", "\"name\":\"web.example.com\",\"type\"");
     vec![
         story("nothing happens", ""),
+        Story { reaches: false, ..story("a zone below waits for its name servers", &next_zone) },
         outage("a paused zone", &paused, Step::Zone, "kflare_host_down Ingress ZoneNotActive"),
         outage("another record has the name", taken, Step::DNS, "kflare_host_down Ingress DNSRecordConflict"),
         outage(
@@ -221,6 +233,12 @@ pub(super) fn outages() -> Vec<Story> {
             &own_tunnel(&rule("other", "web")),
             Step::Route,
             "kflare_host_down DNSRecord HostNotServed",
+        ),
+        outage(
+            "no rule behind a route without a Worker",
+            &(own_tunnel(&rule("other", "web")) + &exempt),
+            Step::Route,
+            "kflare_host_down WorkerRoute HostNotServed",
         ),
         outage(
             "a rule for no Service",
@@ -248,6 +266,7 @@ pub(super) fn outages() -> Vec<Story> {
         ),
         Story {
             checked: "ZoneNotFound",
+            passes: false,
             ..warning("a record that fails beside the route", &beside, "it is not written")
         },
     ]
@@ -273,11 +292,20 @@ pub(super) fn balancers() -> Vec<Story> {
     ) + &resource(
         "LoadBalancerPool",
         "app",
-        "name: app, origins: [{name: app, address: app.example.com}]",
+        "name: app, checkRegions: [WEU], origins: [{name: app, address: app.example.com}]",
     ) + &resource(
         "LoadBalancer",
         "web",
         "zoneRef: {name: example-com}, name: web.example.com, defaultPools: [{poolRef: {name: app}}], fallbackPool: {poolRef: {name: app}}",
+    );
+    let aliased = format!(
+        "delete ingress/web\nsettle\n{}{}settle\napply web.yaml\nannotate ingress/web kflare.dev/disable-dns-management=true",
+        BALANCED.replace(" ../load_balancer/balancer.yaml", ""),
+        resource(
+            "LoadBalancer",
+            "lb",
+            "zoneRef: {name: example-com}, name: lb.example.com, defaultPools: [{poolRef: {name: blue}}], fallbackPool: {poolRef: {name: blue}}",
+        ) + &record("type: CNAME, content: lb.example.com, proxied: true"),
     );
     vec![
         Story { traced: "(this cluster): healthy", ..story("two healthy pools", BALANCED) },
@@ -295,6 +323,7 @@ pub(super) fn balancers() -> Vec<Story> {
         ),
         Story {
             series: "kflare_standby_not_ready Ingress StandbyNotReady",
+            reaches: false,
             checked: "none of",
             ..warning(
                 "the second pool lacks its Service",
@@ -302,11 +331,15 @@ pub(super) fn balancers() -> Vec<Story> {
                 "another pool serves instead",
             )
         },
-        warning(
-            "a pool names a host of a tunnel",
-            &format!("{ZONE}{by_host}"),
-            "origin app.example.com is a host that a tunnel serves",
-        ),
+        Story {
+            reaches: false,
+            ..warning(
+                "a pool names a host of a tunnel",
+                &format!("{ZONE}{by_host}"),
+                "origin app.example.com is a host that a tunnel serves",
+            )
+        },
+        Story { traced: "default/blue (this cluster)", ..story("an alias of a load balancer", &aliased) },
     ]
 }
 

@@ -75,6 +75,10 @@ fn no_failure_of_the_api_takes_down_a_host_of_any_kind() {
         let others = samples.iter().filter(|it| it.location.file != "cloudflare_account.yaml");
         others.for_each(|it| apply(world, &it.object.to_string()));
         world.start();
+        world.settle().await;
+        for tunnel in world.cloudflare.tunnels() {
+            world.cloudflare.connect_tunnel(tunnel["id"].as_str().unwrap(), 4).unwrap();
+        }
         world.advance(Duration::from_mins(5)).await;
         let before = (in_metrics(world), in_status(world, State::Broken).await);
         let working = in_status(world, State::Ok).await;

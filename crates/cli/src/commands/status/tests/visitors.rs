@@ -30,24 +30,26 @@ fn series(world: &World) -> Vec<String> {
 }
 
 fn tell(stories: Vec<Story>) {
+    let mut ok = true; //TMP
     for story in stories {
+        ok &= std::panic::catch_unwind(|| //TMP
         beside_serving_cluster(&story.steps, async |world| {
             let snapshot = read(world, world.ways().0).await;
             let (host, text) = (followed(&snapshot, HOST, None), traced(&snapshot, HOST).unwrap());
-            let (_, check) = checked(world).await;
+            let (failures, check) = checked(world).await;
             let context = format!("{}:\n{text}\n{check}", story.name);
             assert_eq!((host.state, (host.access, host.entry)), (story.state, story.access), "{context}");
             assert_eq!(series(world).join("\n"), story.series, "{context}");
             assert!(text.contains(story.traced) && check.contains(story.checked), "{context}");
-            if story.broken.is_none() && !story.name.contains("fails") {
-                assert!(!check.contains("FAIL"), "{context}");
-            }
+            assert_eq!(failures == 0, story.passes, "{context}");
             assert_eq!(compare(world, world, &Verdicts::of_operator(world)), [""; 0], "{context}");
             assert_eq!(compare(world, world, &verdicts(world).await.unwrap()), [""; 0], "{context}");
             planted_faults_are_found(world, &host, &story);
             nonsense_changes_no_verdict(world, story.name).await;
-        });
+        }))
+        .is_ok(); //TMP
     }
+    assert!(ok); //TMP
 }
 
 #[test]
@@ -86,8 +88,11 @@ fn planted_faults_are_found(world: &World, host: &Host, story: &Story) {
         if step != Step::Worker {
             assert!(found(false, None).contains("does not call the host down"), "{}", story.name);
         }
-    } else if !story.name.contains("pool") && !story.name.contains("no policy") {
+    } else if story.reaches {
         assert!(found(true, None).contains("calls the host down"), "{}", story.name);
+    }
+    // Each cluster is excused for what another has written.
+    if story.reaches && world.clusters().count() == 1 {
         let wrong = if host.entry == Entry::Login { Entry::Public } else { Entry::Login };
         assert!(found(false, Some(wrong)).contains("its entry is"), "{}", story.name);
     }
