@@ -94,15 +94,17 @@ fn evaluate(cloudflare: &Cloudflare, application: &Value) -> (Entry, bool) {
         let mut all = policies.iter().filter(|policy| decisions.contains(&text(policy, "decision")));
         all.find(|policy| visitor.matches(policy, 0)).map(|policy| text(policy, "decision"))
     };
-    let anonymous = Visitor { groups: &groups, providers: &[] };
+    let anonymous = Visitor { groups: &groups, providers: &[], is_resident: false };
     if let Some(decision) = decision(&anonymous, ["bypass", "non_identity"]) {
         return (Entry::Public, decision != "bypass");
     }
     // Access offers the PIN by default, and an administrator can add it to the account at any time.
     let allowed = items(application, "allowed_idps");
     let offers_pin = allowed.is_empty() || pins.iter().any(|pin| allowed.iter().any(|id| *id == pin.id));
-    let stranger = Visitor { groups: &groups, providers: &pins };
-    let entry = if offers_pin && decision(&stranger, ["allow", "deny"]) == Some("allow") {
+    let strangers =
+        [false, true].map(|is_resident| Visitor { groups: &groups, providers: &pins, is_resident });
+    let is_admitted = |stranger| decision(stranger, ["allow", "deny"]) == Some("allow");
+    let entry = if offers_pin && strangers.iter().any(is_admitted) {
         Entry::Anybody
     } else if policies.iter().all(|policy| policy["decision"] == "deny") {
         Entry::Nobody
@@ -112,11 +114,13 @@ fn evaluate(cloudflare: &Cloudflare, application: &Value) -> (Entry, bool) {
     (entry, true)
 }
 
-/// A visitor whose address, network, country and device no rule names.
+/// A visitor whose address, network and device no rule names.
 struct Visitor<'a> {
     groups: &'a [CloudObject],
     /// The identity providers that the visitor can log in with.
     providers: &'a [CloudObject],
+    /// Whether the visitor is in the countries that `include` names.
+    is_resident: bool,
 }
 
 impl Visitor<'_> {
@@ -124,7 +128,7 @@ impl Visitor<'_> {
     /// match.
     fn matches(&self, rules: &Value, depth: usize) -> bool {
         let meets = |rule: &Value| self.meets(rule, depth);
-        items(rules, "include").iter().any(meets)
+        items(rules, "include").iter().any(|rule| meets(rule) || self.is_resident && rule["geo"].is_object())
             && items(rules, "require").iter().all(meets)
             && !items(rules, "exclude").iter().any(meets)
     }

@@ -156,8 +156,10 @@ fn of_records(facts: &Facts, host: &str, named: &HostFacts, records: &[&Record])
             && record.is_proxied
             && route_tunnel(facts, facts.last_alias(&record.content)).is_some()
         {
-            origin = State::Unchecked
-                .because("its tunnel has no rule for this host, so only a redirect can answer");
+            origin = State::Warning.because(
+                "its tunnel has no rule for this host, so visitors get 404 unless a redirect answers; add a route for the host, \
+                 or, for a redirect, point the record at the placeholder 192.0.2.1",
+            );
         }
         if way.tunnels.is_empty() {
             let instead = (record.standing == Standing::Standby).then_some(Instead::Cluster);

@@ -59,7 +59,7 @@ fn finish(facts: &Facts, host: &str, trace: &mut Trace, down: &mut Vec<Affected>
     });
     for (link, reason) in &failures {
         if let Some(object) = link.object.as_ref().or(trace.asked_by.as_ref()) {
-            note(down, host, object, *reason, &link.health.message);
+            note(down, host, object, *reason, &link.cause());
         }
     }
     if !failures.is_empty() {

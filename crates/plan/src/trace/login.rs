@@ -188,7 +188,7 @@ fn of_admission(
             }
         }
         (_, Entry::Public) if admission.access == Access::Public => {}
-        (_, Entry::Anybody) if !application.is_open_on_purpose => {
+        _ if admission.is_open && !application.is_open_on_purpose => {
             login.advice = own_advice(open_warning(admission));
         }
         (None, Entry::Login | Entry::Nobody) => {
@@ -221,7 +221,7 @@ pub(super) const NO_POLICY: &str =
 /// The warning for an application that strangers can enter.
 pub(super) fn open_warning(admission: &Admission) -> String {
     format!(
-        "{}, because one rule of include is enough; include only your users, and move a login method to require, or set \
+        "{}, because one rule of include is enough; include only your users, and no login method or country, or set \
          annotation {} to \"true\" if the login is meant to be open",
         admission.why,
         names::OPEN_LOGIN
@@ -240,13 +240,20 @@ fn refusal(request: &Request<'_>, application: &Application) -> Option<Health> {
     let (audiences, own) = (request.audiences()?, application.audience.as_ref()?);
     let issues_none =
         application.admission.as_ref().is_some_and(|admission| admission.access == Access::Public);
-    (issues_none || !audiences.contains(own)).then(|| {
-        let why = format!(
+    let why = if !audiences.contains(own) {
+        format!(
             "cloudflared answers 403, because this application does not issue the token that the route requires; give the path its own route, or correct annotation {} or the address of the route's application",
             names::ACCESS
-        );
-        request.of_rule(Health::down(Reason::AccessTokenRefused, why))
-    })
+        )
+    } else if issues_none {
+        format!(
+            "cloudflared answers 403, because a bypass policy issues no token; remove that policy, or make the route public by removing annotation {}",
+            names::ACCESS
+        )
+    } else {
+        return None;
+    };
+    Some(request.of_rule(Health::down(Reason::AccessTokenRefused, why)))
 }
 
 /// Returns a hint for a route that names no application, beside one that names the application which covers both. That is

@@ -211,7 +211,7 @@ pub(super) fn no_route(facts: &Facts, host: &str, tunnel: &TunnelSource, rules: 
             .because("create a TunnelConfiguration, unless the tunnel's rules are managed elsewhere")
     } else if let Some(route) = routes.iter().find(|route| route.tunnel != *tunnel) {
         let why = format!(
-            "the tunnel answers 404, because {} uses another tunnel; send the host there, or change the class back",
+            "the tunnel answers 404, because {} uses another tunnel; send the host there, or give it a route through this tunnel",
             route.id
         );
         Health::down(Reason::HostNotServed, why)

@@ -1,6 +1,7 @@
 //! Decides whom the policies of an application admit, by trying them on visitors whom no policy names.
 
 use kinds::json::{as_items, as_text};
+use kinds::names::routing::GROUP_KIND;
 use kinds::{Key, Resource};
 use serde_json::Value;
 
@@ -35,7 +36,8 @@ enum Selector {
     Everyone,
     LoginMethod(Reference),
     Group(Reference),
-    /// It names people, devices or places, and so matches no stranger.
+    Country,
+    /// It names people, devices or networks, and so matches no stranger.
     Named,
 }
 
@@ -56,6 +58,8 @@ impl Rules {
                 Selector::LoginMethod(Reference::read(method, "identityProviderRef", namespace))
             } else if let Some(group) = rule.get("group") {
                 Selector::Group(Reference::read(group, "groupRef", namespace))
+            } else if rule.get("geo").is_some() {
+                Selector::Country
             } else {
                 Selector::Named
             }
@@ -154,6 +158,8 @@ pub(super) struct Admission {
     pub(super) access: Access,
     /// Names the policy that decides. Empty if there is nothing to say.
     pub(super) why: String,
+    /// Whether strangers get through a policy that looks as if it kept them out.
+    pub(super) is_open: bool,
 }
 
 /// Whether a rule matches a visitor, from no to yes.
@@ -171,6 +177,8 @@ enum Visitor {
     Anonymous,
     /// Has logged in with a one-time PIN, for a mail address that no policy names.
     Stranger,
+    /// A stranger in a country that a rule of `include` names.
+    Resident,
 }
 
 fn is_pin(provider: &Reference, directory: &dyn Directory) -> Match {
@@ -184,27 +192,31 @@ fn is_pin(provider: &Reference, directory: &dyn Directory) -> Match {
 fn matches(rules: &Rules, visitor: Visitor, directory: &dyn Directory, depth: usize) -> Match {
     let of_selector = |selector: &Selector| match selector {
         Selector::Everyone => Match::Yes,
-        Selector::LoginMethod(provider) if visitor == Visitor::Stranger => is_pin(provider, directory),
+        Selector::LoginMethod(provider) if visitor != Visitor::Anonymous => is_pin(provider, directory),
         Selector::Group(group) => match directory.group(group) {
             Some(rules) if depth < NESTING_MAX => matches(rules, visitor, directory, depth + 1),
             Some(_) => Match::No,
             None => Match::Maybe,
         },
-        Selector::LoginMethod(_) | Selector::Named => Match::No,
+        Selector::LoginMethod(_) | Selector::Country | Selector::Named => Match::No,
     };
     if rules.exclude.iter().any(|selector| of_selector(selector) == Match::Yes) {
         return Match::No;
     }
     // One rule of `include` is enough, but all of `require` must match.
-    let included = rules.include.iter().map(of_selector).max().unwrap_or(Match::No);
+    let mut included = rules.include.iter().map(of_selector).max().unwrap_or(Match::No);
+    if visitor == Visitor::Resident && rules.include.contains(&Selector::Country) {
+        included = Match::Yes;
+    }
     rules.require.iter().map(of_selector).fold(included, Match::min)
 }
 
 /// Returns whom one policy admits. `can_log_in` says whether a stranger gets as far as this policy.
 fn admitted(policy: &Policy, can_log_in: Match, directory: &dyn Directory) -> Admission {
+    let matched_by = |visitor| matches(&policy.rules, visitor, directory, 0);
     let matched = match policy.decision {
-        Decision::Allow => matches(&policy.rules, Visitor::Stranger, directory, 0).min(can_log_in),
-        _ => matches(&policy.rules, Visitor::Anonymous, directory, 0),
+        Decision::Allow => matched_by(Visitor::Stranger).max(matched_by(Visitor::Resident)).min(can_log_in),
+        _ => matched_by(Visitor::Anonymous),
     };
     let (entry, access, effect) = match (policy.decision, matched) {
         (Decision::Deny, _) => (Entry::Nobody, Access::Protected, ""),
@@ -228,15 +240,31 @@ fn admitted(policy: &Policy, can_log_in: Match, directory: &dyn Directory) -> Ad
         }
         (Decision::Allow | Decision::ServiceAuth, Match::No) => (Entry::Login, Access::Protected, ""),
     };
-    let why = if effect.is_empty() { String::new() } else { format!("{} {effect}", policy.title) };
-    Admission { entry, access, why }
+    let mut why = if effect.is_empty() { String::new() } else { format!("{} {effect}", policy.title) };
+    if entry == Entry::Anybody
+        && let Some(group) = open_group(&policy.rules, directory)
+    {
+        why = format!("{why} through {GROUP_KIND} {group}");
+    }
+    let is_open =
+        matched == Match::Yes && [Decision::Allow, Decision::ServiceAuth].contains(&policy.decision);
+    Admission { entry, access, why, is_open }
+}
+
+/// Returns an included group that strangers belong to.
+fn open_group<'r>(rules: &'r Rules, directory: &dyn Directory) -> Option<&'r Key> {
+    rules.include.iter().find_map(|selector| {
+        let Selector::Group(group @ Reference::Resource(key)) = selector else { return None };
+        (matches(directory.group(group)?, Visitor::Resident, directory, 1) == Match::Yes).then_some(key)
+    })
 }
 
 /// Returns whom the most open policy of an application admits.
 pub(super) fn admission(login: &Login, directory: &dyn Directory) -> Admission {
     let offers_pin = login.providers.iter().map(|provider| is_pin(provider, directory)).max();
     let mut can_log_in = offers_pin.unwrap_or(Match::Yes);
-    let mut most_open = Admission { entry: Entry::Nobody, access: Access::Protected, why: String::new() };
+    let mut most_open =
+        Admission { entry: Entry::Nobody, access: Access::Protected, why: String::new(), is_open: false };
     for listed in &login.policies {
         let policy = match listed {
             Listed::Own(policy) => Some(policy),
@@ -248,6 +276,7 @@ pub(super) fn admission(login: &Login, directory: &dyn Directory) -> Admission {
                 entry: Entry::Unknown,
                 access: Access::Unknown,
                 why: "one of its policies is not in this cluster, and may be a bypass".to_owned(),
+                is_open: false,
             },
         };
         if (next.entry, next.access) < (most_open.entry, most_open.access) {

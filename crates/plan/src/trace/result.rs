@@ -89,6 +89,13 @@ pub struct Link {
     pub(super) object: Option<MemberId>,
 }
 
+impl Link {
+    /// Returns its message after its name.
+    pub(super) fn cause(&self) -> String {
+        format!("{:?} ({}): {}", self.step, self.name, self.health.message)
+    }
+}
+
 impl Step {
     pub(super) fn link(self, name: impl Display, health: Health) -> Link {
         Link { step: self, name: name.to_string(), health, object: None }
@@ -197,9 +204,7 @@ impl Host {
         };
         let links = self.paths.iter().flat_map(|trace| &trace.links).filter(is_shown);
         // A pending zone or a rate limit says less than a remark on who may enter.
-        let Link { step, name, health, .. } =
-            links.min_by_key(|link| self.state != State::Warning || link.step != Step::Access)?;
-        Some(format!("{step:?} ({name}): {}", health.message))
+        links.min_by_key(|link| self.state != State::Warning || link.step != Step::Access).map(Link::cause)
     }
 }
 

@@ -9,10 +9,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use harness::world::{World, gateway};
 use kinds::names::gateway::CONTROLLER;
 use kinds::names::ingress::FINALIZER;
-use kinds::{Key, Reason, Resource};
+use kinds::names::routing::POOL_KIND;
+use kinds::{Key, Reason, Resource, names};
 use plan::MemberId;
 use plan::trace::{Affected, Summary};
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use crate::output::table::{Cell, TableStyle, least, lines};
 use crate::output::terminal::{Tone, harmless};
@@ -219,7 +220,7 @@ fn mark_down(rows: &mut Vec<Row>, world: &World) {
     let id = |row: &Row| MemberId { kind: row.kind, key: Key::new(&row.namespace, &row.name) };
     let positions = BTreeMap::from_iter(rows.iter().map(id).zip(0..));
     for hosts in down.chunk_by(|a, b| a.object == b.object) {
-        let Affected { object, reason, message, .. } = &hosts[0];
+        let Affected { object, host, reason, message } = &hosts[0];
         let more = (hosts.len() > 1).then(|| format!(" ({} of its hosts are down)", hosts.len()));
         let row = Row {
             kind: object.kind,
@@ -227,7 +228,7 @@ fn mark_down(rows: &mut Vec<Row>, world: &World) {
             name: object.key.name.to_string(),
             ready: "False".to_owned(),
             reason: reason.name().to_owned(),
-            message: format!("{message}{}", more.unwrap_or_default()),
+            message: format!("{host} is down: {message}{}", more.unwrap_or_default()),
             is_deleting: false,
         };
         match positions.get(object).map(|at: &usize| &mut rows[*at]) {
@@ -238,6 +239,19 @@ fn mark_down(rows: &mut Vec<Row>, world: &World) {
             None => rows.push(row),
         }
     }
+}
+
+/// Retries, once, each pool that looked for a tunnel by its name before a Tunnel had created it. By itself it would wait for a
+/// minute. Returns whether there was one.
+pub(crate) fn retry_pools(rows: &[Row], world: &World) -> bool {
+    let version = world.kubernetes.resource_version();
+    for row in rows.iter().filter(|row| row.kind == POOL_KIND && row.reason == Reason::TunnelNotFound.name())
+    {
+        let patch = json!({ "metadata": { "annotations": { names::RECONCILE_AT: "once" } } });
+        // A pool that is gone needs no retry.
+        let _ = world.kubernetes.patch(POOL_KIND, Some(&row.namespace), &row.name, patch);
+    }
+    world.kubernetes.resource_version() != version
 }
 
 fn is_served(ingress: &Value) -> bool {

@@ -266,7 +266,9 @@ async fn follow(
         if arguments.once {
             let is_late = watch.busy_since.elapsed() >= arguments.timeout;
             let settled = watch.outcome() == Some(Outcome::Settled);
-            if settled || is_late {
+            if settled && row::retry_pools(&watch.rows, world) {
+                watch.idle_polls = 0;
+            } else if settled || is_late {
                 let outcome = if settled { Outcome::Settled } else { Outcome::Retrying };
                 reporter.finished(outcome, &watch.rows, &world.cloudflare).context(WRITE_FAILED)?;
                 return verdict(&watch.rows);

@@ -110,10 +110,9 @@ pub fn login_warnings<'m>(
         let admission = policies::admission(&application.login, &all);
         // A wildcard may cover hosts that are unproxied on purpose, such as a mail server.
         let mut hosts = application.addresses.iter().map(|address| split(address).0);
-        match (admission.entry, hosts.find(|host| is_proxied.get(host) == Some(&false))) {
-            (Entry::Public, _) => None,
-            (_, Some(host)) => Some(unproxied_warning(host)),
-            (Entry::Anybody, None) if !application.is_open_on_purpose => Some(open_warning(&admission)),
+        match hosts.find(|host| is_proxied.get(host) == Some(&false)) {
+            Some(host) if admission.entry != Entry::Public => Some(unproxied_warning(host)),
+            _ if admission.is_open && !application.is_open_on_purpose => Some(open_warning(&admission)),
             _ => None,
         }
     };

@@ -299,12 +299,16 @@ fn a_host_is_behind_access_only_if_every_request_needs_a_login() {
                                           dan.ns.cloudflare.com, iris.ns.cloudflare.com
             warn  a.b.dev.example.com   public: as for *.dev.example.com
             warn  admin.example.com     partly public: as for *.dev.example.com
-            warn  direct.example.com    public: as for *.dev.example.com
+            warn  direct.example.com    public: Access (AccessApplication default/staff6): visitors of
+                                          direct.example.com do not pass the login, because the host is not
+                                          proxied; set proxied to true on its record or load balancer
             warn  hook.example.com      partly public: as for *.dev.example.com
             warn  open.dev.example.com  public: as for *.dev.example.com
 
             Resources
             ok    CloudflareAccount main
+            warn  ├─ AccessApplication default/staff6: visitors of direct.example.com do not pass the login,
+                  │    because the host is not proxied; set proxied to true on its record or load balancer
             FAIL  ├─ AccessApplication default/stuff7: AccessPolicyNotFound: AccessPolicy default/stuff does
                   │    not exist: create it, or correct spec.policies[0].policyRef
             warn  └─ Zone default/site: initializing, which the sandbox ignores; for a real zone, set its name
@@ -314,7 +318,7 @@ fn a_host_is_behind_access_only_if_every_request_needs_a_login() {
                      │    condition
             FAIL     └─ WorkerRoute default/api: WorkerScriptNotFound: WorkerScript default/gone does not
                           exist: create it, or correct spec.workerScriptRef
-            ok    17 healthy
+            ok    16 healthy
 
             2 of 8 hosts broken. Trace one with `kflare status HOST`.
         "#]]

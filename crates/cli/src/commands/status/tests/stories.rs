@@ -20,8 +20,8 @@ pub(super) struct Story {
     pub(super) checked: &'static str,
     /// Whether `kflare check` passes.
     pub(super) passes: bool,
-    /// Whether the edge shows that every path reaches its backend, and so can refute that the host is down.
-    pub(super) reaches: bool,
+    /// Whether the edge can refute the opposite verdict. It cannot if a request ends at another target, without an error.
+    pub(super) is_refutable: bool,
 }
 
 const PUBLIC: (Access, Entry) = (Access::Public, Entry::Public);
@@ -78,7 +78,7 @@ fn story(name: &'static str, steps: &str) -> Story {
         traced: "",
         checked: "none of",
         passes: true,
-        reaches: true,
+        is_refutable: true,
     }
 }
 
@@ -93,7 +93,6 @@ fn outage(name: &'static str, steps: &str, step: Step, series: &'static str) -> 
         series,
         checked: "down: web.example.com",
         passes: false,
-        reaches: false,
         ..story(name, steps)
     }
 }
@@ -102,6 +101,7 @@ pub(super) fn logins() -> Vec<Story> {
     const OPEN: &str = "admits anybody with a mail address";
     let mine = login("web", &format!("include: [{ME}]"), "") + PROTECT;
     let (with_pin, everyone) = (format!("include: [{ME}, {PIN}]"), "include: [{everyone: {}}]");
+    let with_country = format!("include: [{ME}, {{geo: {{countryCode: DE}}}}]");
     let group = |rule: &str| resource("AccessGroup", "all", &format!("name: All, include: [{rule}]"));
     let through_group = group(ME)
         + &login("web", "include: [{group: {groupRef: {name: all}}}]", "")
@@ -138,7 +138,22 @@ pub(super) fn logins() -> Vec<Story> {
             ..warning("a PIN beside the address", &(login("web", &with_pin, "") + PROTECT), OPEN)
         },
         Story { access: ANYBODY, ..warning("everyone", &login("web", everyone, ""), OPEN) },
-        Story { access: ANYBODY, ..warning("a PIN is added to a group", &through_group, OPEN) },
+        Story {
+            access: ANYBODY,
+            ..warning("a PIN is added to a group", &through_group, "through AccessGroup default/all")
+        },
+        Story {
+            access: ANYBODY,
+            ..warning("a country beside the address", &login("web", &with_country, ""), OPEN)
+        },
+        Story {
+            access: (Access::Partial, Entry::Public),
+            ..warning(
+                "service auth for everyone",
+                &login("web", everyone, "").replace(r#""allow""#, r#""non_identity""#),
+                "without a login",
+            )
+        },
         Story {
             access: ANYBODY,
             traced: OPEN,
@@ -176,7 +191,7 @@ pub(super) fn logins() -> Vec<Story> {
         },
         Story {
             access: (Access::Partial, Entry::Public),
-            reaches: false,
+            is_refutable: false,
             ..warning("no policy for one path", &closed("web.example.com/admin"), "every request is denied")
         },
     ]
@@ -186,7 +201,7 @@ pub(super) fn outages() -> Vec<Story> {
     let paused = format!(
         "{ZONE}settle\ncf set zone example.com paused=true\nannotate zone/example-com kflare.dev/reconcile-at=1"
     );
-    let taken = "delete ingress/web\nsettle\ncf create record web A content=192.0.2.1\napply web.yaml";
+    let taken = "delete ingress/web\nadvance 5m\ncf create record web A content=192.0.2.1\napply web.yaml";
     let own_tunnel = |rules: &str| {
         format!("delete ingress/web\nsettle\n{}", resource("Tunnel", "own", "name: own"))
             + &resource(
@@ -219,9 +234,26 @@ pub(super) fn outages() -> Vec<Story> {
         .replace("\"name\":\"web\",\"type\"", "\"name\":\"web.example.com\",\"type\"");
     vec![
         story("nothing happens", ""),
-        Story { reaches: false, ..story("a zone below waits for its name servers", &next_zone) },
+        Story { passes: false, ..story("a second Zone for the host fails", &next_zone) },
         outage("a paused zone", &paused, Step::Zone, "kflare_host_down Ingress ZoneNotActive"),
-        outage("another record has the name", taken, Step::DNS, "kflare_host_down Ingress DNSRecordConflict"),
+        Story {
+            is_refutable: false,
+            ..outage(
+                "another record has the name",
+                taken,
+                Step::DNS,
+                "kflare_host_down Ingress DNSRecordConflict",
+            )
+        },
+        outage(
+            "Cloudflare refuses the record",
+            &format!(
+                "delete ingress/web\nadvance 5m\n{}",
+                record("type: A, content: 192.0.2.1, tags: ['a:b']")
+            ),
+            Step::DNS,
+            "kflare_host_down DNSRecord InvalidSpec",
+        ),
         outage(
             "a tunnel is down",
             &disconnected,
@@ -258,12 +290,15 @@ pub(super) fn outages() -> Vec<Story> {
             Step::Origin,
             "kflare_host_down WorkerCustomDomain WorkerScriptNotFound",
         ),
-        outage(
-            "a route for no Worker",
-            &format!("{ZONE}{worker}"),
-            Step::Worker,
-            "kflare_host_down WorkerRoute WorkerScriptNotFound",
-        ),
+        Story {
+            is_refutable: false,
+            ..outage(
+                "a route for no Worker",
+                &format!("{ZONE}{worker}"),
+                Step::Worker,
+                "kflare_host_down WorkerRoute WorkerScriptNotFound",
+            )
+        },
         Story {
             checked: "ZoneNotFound",
             passes: false,
@@ -275,7 +310,12 @@ pub(super) fn outages() -> Vec<Story> {
 pub(super) fn balancers() -> Vec<Story> {
     let unhealthy = |pool: &str| {
         format!(
-            "cf set load-balancer-pool {pool} {{\"healthy\":false}}\nannotate loadbalancerpool/{pool} kflare.dev/reconcile-at=1\n"
+            "cf set load-balancer-pool {pool} {{\"healthy\":false}}\nadvance 1s\nannotate loadbalancerpool/{pool} kflare.dev/reconcile-at=1\n"
+        )
+    };
+    let to_address = |pool: &str| {
+        format!(
+            "patch loadbalancerpool/{pool} {{\"spec\":{{\"origins\":[{{\"name\":\"far\",\"address\":\"203.0.113.7\"}}]}}}}\n"
         )
     };
     let other_class = resource("Tunnel", "own", "name: own")
@@ -286,20 +326,28 @@ pub(super) fn balancers() -> Vec<Story> {
         + "settle\ncf connect tunnel own\npatch ingress/web {\"spec\":{\"ingressClassName\":\"own\"}}\nadvance 11m";
     let unmonitored = "patch loadbalancerpool/blue {\"spec\":{\"monitorRef\":null}}\nsettle\n";
     let second = r#"patch loadbalancer/web {"spec":{"defaultPools":[{"poolRef":{"name":"green"}},{"poolRef":{"name":"blue"}}]}}"#;
-    let by_host = object(
-        "apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: web}, spec: {ingressClassName: cloudflare-tunnel, rules: \
-         [{host: app.example.com, http: {paths: [{path: /, pathType: Prefix, backend: {service: {name: web, port: {number: 80}}}}]}}]}",
-    ) + &resource(
-        "LoadBalancerPool",
-        "app",
-        "name: app, checkRegions: [WEU], origins: [{name: app, address: app.example.com}]",
-    ) + &resource(
-        "LoadBalancer",
-        "web",
-        "zoneRef: {name: example-com}, name: web.example.com, defaultPools: [{poolRef: {name: app}}], fallbackPool: {poolRef: {name: app}}",
-    );
+    let ingress = |hosts: &[&str], annotations: &str| {
+        let rules = Vec::from_iter(hosts.iter().map(|host| format!("{{host: {host}.example.com}}")));
+        object(&format!(
+            "apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {{name: web, annotations: {{{annotations}}}}}, spec: \
+             {{ingressClassName: cloudflare-tunnel, defaultBackend: {{service: {{name: web, port: {{number: 80}}}}}}, rules: [{}]}}",
+            rules.join(", ")
+        ))
+    };
+    let by_host = ingress(&["app"], "")
+        + &resource(
+            "LoadBalancerPool",
+            "app",
+            "name: app, checkRegions: [WEU], origins: [{name: app, address: app.example.com}]",
+        )
+        + &resource(
+            "LoadBalancer",
+            "web",
+            "zoneRef: {name: example-com}, name: web.example.com, defaultPools: [{poolRef: {name: app}}], fallbackPool: {poolRef: {name: app}}",
+        );
     let aliased = format!(
-        "delete ingress/web\nsettle\n{}{}settle\napply web.yaml\nannotate ingress/web kflare.dev/disable-dns-management=true",
+        "delete ingress/web\nadvance 5m\n{}{}{}",
+        ingress(&["lb", "web"], "kflare.dev/disable-dns-management: 'true'"),
         BALANCED.replace(" ../load_balancer/balancer.yaml", ""),
         resource(
             "LoadBalancer",
@@ -311,7 +359,15 @@ pub(super) fn balancers() -> Vec<Story> {
         Story { traced: "(this cluster): healthy", ..story("two healthy pools", BALANCED) },
         outage(
             "no healthy pool",
-            &[BALANCED, &unhealthy("blue"), &unhealthy("green")].concat(),
+            &[
+                BALANCED,
+                &to_address("blue"),
+                &to_address("green"),
+                "settle\n",
+                &unhealthy("blue"),
+                &unhealthy("green"),
+            ]
+            .concat(),
             Step::Balancer,
             "kflare_host_down LoadBalancer NoHealthyPool",
         ),
@@ -323,7 +379,7 @@ pub(super) fn balancers() -> Vec<Story> {
         ),
         Story {
             series: "kflare_standby_not_ready Ingress StandbyNotReady",
-            reaches: false,
+            is_refutable: false,
             checked: "none of",
             ..warning(
                 "the second pool lacks its Service",
@@ -332,14 +388,18 @@ pub(super) fn balancers() -> Vec<Story> {
             )
         },
         Story {
-            reaches: false,
+            is_refutable: false,
             ..warning(
                 "a pool names a host of a tunnel",
                 &format!("{ZONE}{by_host}"),
                 "origin app.example.com is a host that a tunnel serves",
             )
         },
-        Story { traced: "default/blue (this cluster)", ..story("an alias of a load balancer", &aliased) },
+        Story {
+            is_refutable: false,
+            traced: "default/blue (this cluster)",
+            ..story("an alias of a load balancer", &aliased)
+        },
     ]
 }
 

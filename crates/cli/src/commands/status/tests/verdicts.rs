@@ -82,7 +82,7 @@ fn no_failure_of_the_api_takes_down_a_host_of_any_kind() {
         world.advance(Duration::from_mins(5)).await;
         let before = (in_metrics(world), in_status(world, State::Broken).await);
         let working = in_status(world, State::Ok).await;
-        assert!(before.0.is_empty() && working.len() > 3, "{before:?} {working:?}");
+        assert!(before.0 == before.1 && working.len() > 3, "{before:?} {working:?}");
         for (number, fail) in failures.into_iter().enumerate() {
             fail(world);
             touch_all(world, &number.to_string());
@@ -216,7 +216,7 @@ fn a_private_address_is_traced_through_its_narrowest_route() {
             FAIL  Route      TunnelRoute default/all for 10.0.0.0/8: TunnelNotFound: Tunnel default/typo does not exist: create it, or correct spec.tunnelRef
                   ^ first broken link
             FAIL  Tunnel     default/typo: it does not exist; create it, or correct the reference
-            -     Connector  cloudflared: not found in namespace default
+            -     Connector  cloudflared
             wiki.internal for enrolled devices (private)
             ok    Route      TunnelHostnameRoute default/wiki for wiki.internal
             ok    Tunnel     default/edge

@@ -84,15 +84,14 @@ fn planted_faults_are_found(world: &World, host: &Host, story: &Story) {
         let broken =
             Vec::from_iter(links.filter(|link| link.health.state == State::Broken).map(|link| link.step));
         assert!(broken.iter().all(|other| *other == step), "{}: {broken:?}", story.name);
-        // Without its route, a Worker's requests go on to the origin, and so end in no error.
-        if step != Step::Worker {
+        if story.is_refutable {
             assert!(found(false, None).contains("does not call the host down"), "{}", story.name);
         }
-    } else if story.reaches {
+    } else if story.is_refutable {
         assert!(found(true, None).contains("calls the host down"), "{}", story.name);
     }
     // Each cluster is excused for what another has written.
-    if story.reaches && world.clusters().count() == 1 {
+    if story.is_refutable && story.broken.is_none() && world.clusters().count() == 1 {
         let wrong = if host.entry == Entry::Login { Entry::Public } else { Entry::Login };
         assert!(found(false, Some(wrong)).contains("its entry is"), "{}", story.name);
     }

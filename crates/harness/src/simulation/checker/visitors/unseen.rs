@@ -89,8 +89,9 @@ fn has_bare_address(object: &Value) -> bool {
 fn has_dropped_unread(visit: &Visit<'_>) -> bool {
     let (tunnel, dropped) = (visit.tunnel(), text(visit.tunnel(), "/conns_inactive_at"));
     let own = format!("/{}", text(tunnel, "/id"));
-    tunnel["status"] == "down"
-        && dropped.parse().is_ok_and(|since| !has_read(visit, since, |path| path.ends_with(&own)))
+    // A standby watches the tunnels of the other clusters in the list of all.
+    let shows_it = |path: &str| path.ends_with(&own) || !visit.is_local() && path.ends_with("/cfd_tunnel");
+    tunnel["status"] == "down" && dropped.parse().is_ok_and(|since| !has_read(visit, since, shows_it))
 }
 
 /// Whether someone else has made the last change to an object on the request's way, and the cluster has not
