@@ -77,7 +77,7 @@ fn origin_of(pool: &CloudObject) -> Option<&Value> {
 /// Returns true if an origin's address is a hostname that Cloudflare proxies.
 pub(super) fn is_proxied(cloudflare: &Cloudflare, address: &str) -> bool {
     let host = canonical(address);
-    dns::zone_of(cloudflare.zones(), &host).is_some_and(|zone| {
+    dns::zone_of(cloudflare, cloudflare.zones(), &host).is_some_and(|zone| {
         let records = dns::answering(cloudflare.records(text(&zone, "id")), text(&zone, "name"), &host);
         records.iter().any(|record| record["proxied"] == true)
     })

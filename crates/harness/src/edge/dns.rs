@@ -1,17 +1,19 @@
 //! DNS lookup for the simulated edge: finds the zone of a hostname and the records that match it, including wildcards.
 
 use kinds::hooks::domain_name::is_below;
+use sandbox::cloudflare::Cloudflare;
 use serde_json::Value;
 
 /// Returns the zone with the longest name that contains `host`. If two accounts have that zone, the active one wins,
-/// and one that has moved loses.
-pub(super) fn zone_of(zones: Vec<Value>, host: &str) -> Option<Value> {
+/// and one that has moved loses. Of two that are pending, the sandbox serves the one with more records.
+pub(super) fn zone_of(cloudflare: &Cloudflare, zones: Vec<Value>, host: &str) -> Option<Value> {
     let name = |zone: &Value| zone["name"].as_str().unwrap_or_default().len();
     let holds = |zone: &Value| zone["name"].as_str().is_some_and(|name| is_below(host, name));
+    let records = |zone: &Value| cloudflare.record_count(zone["id"].as_str().unwrap_or_default());
     zones
         .into_iter()
         .filter(holds)
-        .max_by_key(|zone| (name(zone), zone["status"] == "active", zone["status"] != "moved"))
+        .max_by_key(|zone| (name(zone), zone["status"] == "active", zone["status"] != "moved", records(zone)))
 }
 
 /// Returns the records named `host`, or else those of the closest wildcard.

@@ -217,7 +217,7 @@ impl Route {
 
     fn find_record(&mut self, cloudflare: &Cloudflare) -> Result<(), End> {
         let host = self.asked.host.clone();
-        let zone = dns::zone_of(cloudflare.zones(), &host).ok_or(End::NoZone)?;
+        let zone = dns::zone_of(cloudflare, cloudflare.zones(), &host).ok_or(End::NoZone)?;
         let (id, name) = (text(&zone, "id").to_owned(), text(&zone, "name").to_owned());
         let status = text(&zone, "status");
         if status != "active" {
@@ -273,7 +273,7 @@ impl Route {
             if record["type"] != "CNAME" || aliases.contains(&alias) {
                 return None;
             }
-            let zone = dns::zone_of(zones.clone(), &alias)?;
+            let zone = dns::zone_of(cloudflare, zones.clone(), &alias)?;
             let answering =
                 dns::answering(cloudflare.records(text(&zone, "id")), text(&zone, "name"), &alias);
             record = answering.into_iter().find(|record| record["type"] == "CNAME")?;

@@ -27,18 +27,12 @@ pub static HOOKS: Hooks = hooks! {
 const REMOTE: &str = "cloudflare";
 /// `config_src` of a tunnel that is configured by a local file. This is the API's default.
 const LOCAL: &str = "local";
-/// Longest requeue delay for a tunnel that has too few connections. No watch event signals that a cloudflared outside the
-/// cluster has connected, and each check costs two API calls.
-const DEGRADED_RECHECK: Duration = Duration::from_secs(600);
-/// The same for one without any. Its hosts count as down, so a connection must be seen before their alert fires after five minutes.
-const DOWN_RECHECK: Duration = Duration::from_secs(180);
+/// Longest requeue delay for a tunnel that is not healthy. No watch event signals that a cloudflared outside the cluster
+/// has connected, and each check costs two API calls.
+const UNHEALTHY_RECHECK: Duration = Duration::from_secs(600);
 
 fn recheck(wire: &Value) -> Option<Duration> {
-    match text(wire, "status") {
-        "inactive" | "down" => Some(DOWN_RECHECK),
-        "degraded" => Some(DEGRADED_RECHECK),
-        _ => None,
-    }
+    matches!(text(wire, "status"), "inactive" | "down" | "degraded").then_some(UNHEALTHY_RECHECK)
 }
 
 fn body(spec: &Value, _parents: &Parents<'_>) -> Result<Value, SpecError> {

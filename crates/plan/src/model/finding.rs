@@ -14,6 +14,7 @@ pub enum Step {
     /// The zone of the host.
     Zone,
     /// Its DNS records.
+    #[expect(clippy::upper_case_acronyms, reason = "traces show the name of the variant")]
     DNS,
     /// A load balancer, which answers in place of the DNS records.
     Balancer,

@@ -180,7 +180,9 @@ impl<'f> Visit<'f> {
         let (worker, has_worker) = worker::link(facts, &self.workers, probe, way).unzip();
         let has_worker = has_worker == Some(true);
         let route = probe.rule.and_then(|rule| rule.route.clone());
-        let asked_by = route.or_else(|| worker.as_ref()?.object.clone()).or_else(|| way.asked_by.clone());
+        let worker_route =
+            if has_worker { worker.as_ref().and_then(|link| link.object.clone()) } else { None };
+        let asked_by = route.or(worker_route).or_else(|| way.asked_by.clone());
         let mut links = way.links.clone();
         links.extend(login.link.take().into_iter().chain(worker));
         let (mut outcome, mut spare_fault) = (Outcome::Leaves, None);

@@ -66,7 +66,7 @@ impl Index {
             self.written_rules().filter(is_for_host).any(|rule| rule.service != NOT_FOUND)
         };
         let mut hosts: BTreeSet<&String> = BTreeSet::new();
-        for Routed { source, exposed } in own.iter().copied() {
+        for Routed { source, exposed } in own {
             let tunnel = source.as_ref().and_then(|source| self.of(source));
             if tunnel.is_some_and(|tunnel| tunnel.rules.synced.is_some()) {
                 hosts.extend(exposed.served().iter().filter_map(|path| path.host.as_ref()));
@@ -78,7 +78,7 @@ impl Index {
 
     fn hosts_without_record<'v>(&self, own: &[&'v Routed]) -> BTreeSet<&'v String> {
         let mut hosts = BTreeSet::new();
-        for Routed { source, exposed } in own.iter().copied() {
+        for Routed { source, exposed } in own {
             let tunnel = source.as_ref().and_then(|source| self.of(source));
             let Some(account) = tunnel.and_then(|tunnel| tunnel.account.as_ref()) else { continue };
             let zones = self.zone_names(account);

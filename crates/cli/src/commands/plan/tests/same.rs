@@ -288,7 +288,7 @@ async fn same(world: &World, withheld: &[Value]) -> Result<u64, Mismatch> {
     let rejected = withheld.iter().filter(|object| world.kubernetes.apply((*object).clone()).is_err());
     let rejected: BTreeSet<ResourceName> = rejected.map(resource_name).collect();
     match planned {
-        Ok(planned) if rejected.is_empty() => agree(world, planned).await,
+        Ok(planned) if rejected.is_empty() => Box::pin(agree(world, planned)).await,
         Ok(_) => Err(format!("the plan accepts what the API server rejects: {rejected:?}").into()),
         Err(error) => Err(Mismatch { text: format!("{REFUSED}: {error}"), rejected, has_race: false }),
     }

@@ -97,9 +97,8 @@ fn outage(name: &'static str, steps: &str, step: Step, series: &'static str) -> 
     }
 }
 
-pub(super) fn logins() -> Vec<Story> {
+pub(super) fn policies() -> Vec<Story> {
     const OPEN: &str = "admits anybody with a mail address";
-    let mine = login("web", &format!("include: [{ME}]"), "") + PROTECT;
     let (with_pin, everyone) = (format!("include: [{ME}, {PIN}]"), "include: [{everyone: {}}]");
     let with_country = format!("include: [{ME}, {{geo: {{countryCode: DE}}}}]");
     let group = |rule: &str| resource("AccessGroup", "all", &format!("name: All, include: [{rule}]"));
@@ -109,30 +108,7 @@ pub(super) fn logins() -> Vec<Story> {
         + &group(PIN);
     let other_provider = resource("AccessIdentityProvider", "own", "name: Own, type: cloudflare")
         + &login("web", everyone, "allowedIdps: [{identityProviderRef: {name: own}}]");
-    let hook = object(
-        "apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: hook}, spec: {ingressClassName: cloudflare-tunnel, rules: \
-         [{host: web.example.com, http: {paths: [{path: /hook, pathType: Prefix, backend: {service: {name: web, port: {number: 80}}}}]}}]}",
-    );
-    let unproxied =
-        format!("delete ingress/web\n{}settle\n", record("type: A, content: 192.0.2.1, proxied: true"))
-            + &login("web", &format!("include: [{ME}]"), "")
-            + "settle\npatch dnsrecord/web {\"spec\":{\"proxied\":false}}";
-    let balancer = resource(
-        "LoadBalancerPool",
-        "far",
-        "name: far, checkRegions: [WEU], origins: [{name: far, address: 203.0.113.7}]",
-    ) + &resource(
-        "LoadBalancer",
-        "web",
-        "zoneRef: {name: example-com}, name: web.example.com, proxied: false, defaultPools: [{poolRef: {name: far}}], \
-             fallbackPool: {poolRef: {name: far}}",
-    );
-    let balancer = format!("delete ingress/web\n{ZONE}{balancer}settle\n")
-        + &login("web", &format!("include: [{ME}]"), "");
-    let bypassed = "kflare_host_open AccessApplication AccessNotReady";
-    let closed = |domain: &str| resource("AccessApplication", "web", &format!("domain: {domain}"));
     vec![
-        Story { access: PROTECTED, ..story("a policy of the application's own", &mine) },
         Story {
             access: ANYBODY,
             ..warning("a PIN beside the address", &(login("web", &with_pin, "") + PROTECT), OPEN)
@@ -167,6 +143,35 @@ pub(super) fn logins() -> Vec<Story> {
             ..story("a required PIN", &login("web", &format!("include: [{ME}], require: [{PIN}]"), ""))
         },
         Story { access: PROTECTED, ..story("everyone of another provider", &other_provider) },
+    ]
+}
+
+pub(super) fn logins() -> Vec<Story> {
+    let mine = login("web", &format!("include: [{ME}]"), "") + PROTECT;
+    let hook = object(
+        "apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: hook}, spec: {ingressClassName: cloudflare-tunnel, rules: \
+         [{host: web.example.com, http: {paths: [{path: /hook, pathType: Prefix, backend: {service: {name: web, port: {number: 80}}}}]}}]}",
+    );
+    let unproxied =
+        format!("delete ingress/web\n{}settle\n", record("type: A, content: 192.0.2.1, proxied: true"))
+            + &login("web", &format!("include: [{ME}]"), "")
+            + "settle\npatch dnsrecord/web {\"spec\":{\"proxied\":false}}";
+    let balancer = resource(
+        "LoadBalancerPool",
+        "far",
+        "name: far, checkRegions: [WEU], origins: [{name: far, address: 203.0.113.7}]",
+    ) + &resource(
+        "LoadBalancer",
+        "web",
+        "zoneRef: {name: example-com}, name: web.example.com, proxied: false, defaultPools: [{poolRef: {name: far}}], \
+             fallbackPool: {poolRef: {name: far}}",
+    );
+    let balancer = format!("delete ingress/web\n{ZONE}{balancer}settle\n")
+        + &login("web", &format!("include: [{ME}]"), "");
+    let bypassed = "kflare_host_open AccessApplication AccessNotReady";
+    let closed = |domain: &str| resource("AccessApplication", "web", &format!("domain: {domain}"));
+    vec![
+        Story { access: PROTECTED, ..story("a policy of the application's own", &mine) },
         Story {
             access: PROTECTED,
             ..warning(
@@ -197,26 +202,11 @@ pub(super) fn logins() -> Vec<Story> {
     ]
 }
 
-pub(super) fn outages() -> Vec<Story> {
+pub(super) fn records() -> Vec<Story> {
     let paused = format!(
         "{ZONE}settle\ncf set zone example.com paused=true\nannotate zone/example-com kflare.dev/reconcile-at=1"
     );
     let taken = "delete ingress/web\nadvance 5m\ncf create record web A content=192.0.2.1\napply web.yaml";
-    let own_tunnel = |rules: &str| {
-        format!("delete ingress/web\nsettle\n{}", resource("Tunnel", "own", "name: own"))
-            + &resource(
-                "TunnelConfiguration",
-                "own",
-                &format!("tunnelRef: {{name: own}}, ingress: [{rules}]"),
-            )
-            + &record("type: CNAME, tunnelRef: {name: own}")
-            + "settle\ncf connect tunnel own\nadvance 11m\n"
-    };
-    let rule = |host: &str, service: &str| {
-        format!("{{hostname: {host}.example.com, service: 'http://{service}.default.svc:80'}}")
-    };
-    let disconnected = own_tunnel(&rule("web", "web"))
-        + "cf disconnect tunnel own\nannotate tunnel/own kflare.dev/reconcile-at=1";
     let domain = resource(
         "WorkerCustomDomain",
         "web",
@@ -227,7 +217,6 @@ pub(super) fn outages() -> Vec<Story> {
         "web",
         "zoneRef: {name: example-com}, pattern: web.example.com/*, workerScriptRef: {name: gone}",
     );
-    let exempt = resource("WorkerRoute", "web", "zoneRef: {name: example-com}, pattern: web.example.com/*");
     let next_zone = format!("{ZONE}{}", resource("Zone", "next", "name: web.example.com"));
     let beside = record("type: A, content: 192.0.2.1")
         .replace("example-com\"}}", "typo\"}}")
@@ -255,36 +244,6 @@ pub(super) fn outages() -> Vec<Story> {
             "kflare_host_down DNSRecord InvalidSpec",
         ),
         outage(
-            "a tunnel is down",
-            &disconnected,
-            Step::Connector,
-            "kflare_host_down TunnelConfiguration TunnelDown",
-        ),
-        outage(
-            "no rule for a record",
-            &own_tunnel(&rule("other", "web")),
-            Step::Route,
-            "kflare_host_down DNSRecord HostNotServed",
-        ),
-        outage(
-            "no rule behind a route without a Worker",
-            &(own_tunnel(&rule("other", "web")) + &exempt),
-            Step::Route,
-            "kflare_host_down WorkerRoute HostNotServed",
-        ),
-        outage(
-            "a rule for no Service",
-            &own_tunnel(&rule("web", "gone")),
-            Step::Service,
-            "kflare_host_down TunnelConfiguration BackendUnavailable",
-        ),
-        outage(
-            "a Service is deleted",
-            "delete service/web",
-            Step::Service,
-            "kflare_host_down Ingress BackendUnavailable",
-        ),
-        outage(
             "a custom domain for no Worker",
             &format!("delete ingress/web\n{ZONE}{domain}"),
             Step::Origin,
@@ -307,6 +266,57 @@ pub(super) fn outages() -> Vec<Story> {
     ]
 }
 
+pub(super) fn tunnels() -> Vec<Story> {
+    let own_tunnel = |rules: &str| {
+        format!("delete ingress/web\nsettle\n{}", resource("Tunnel", "own", "name: own"))
+            + &resource(
+                "TunnelConfiguration",
+                "own",
+                &format!("tunnelRef: {{name: own}}, ingress: [{rules}]"),
+            )
+            + &record("type: CNAME, tunnelRef: {name: own}")
+            + "settle\ncf connect tunnel own\nadvance 11m\n"
+    };
+    let rule = |host: &str, service: &str| {
+        format!("{{hostname: {host}.example.com, service: 'http://{service}.default.svc:80'}}")
+    };
+    let disconnected = own_tunnel(&rule("web", "web"))
+        + "cf disconnect tunnel own\nannotate tunnel/own kflare.dev/reconcile-at=1";
+    let exempt = resource("WorkerRoute", "web", "zoneRef: {name: example-com}, pattern: web.example.com/*");
+    vec![
+        outage(
+            "a tunnel is down",
+            &disconnected,
+            Step::Connector,
+            "kflare_host_down TunnelConfiguration TunnelDown",
+        ),
+        outage(
+            "no rule for a record",
+            &own_tunnel(&rule("other", "web")),
+            Step::Route,
+            "kflare_host_down DNSRecord HostNotServed",
+        ),
+        outage(
+            "no rule behind a route without a Worker",
+            &(own_tunnel(&rule("other", "web")) + &exempt),
+            Step::Route,
+            "kflare_host_down DNSRecord HostNotServed",
+        ),
+        outage(
+            "a rule for no Service",
+            &own_tunnel(&rule("web", "gone")),
+            Step::Service,
+            "kflare_host_down TunnelConfiguration BackendUnavailable",
+        ),
+        outage(
+            "a Service is deleted",
+            "delete service/web",
+            Step::Service,
+            "kflare_host_down Ingress BackendUnavailable",
+        ),
+    ]
+}
+
 pub(super) fn balancers() -> Vec<Story> {
     let unhealthy = |pool: &str| {
         format!(
@@ -326,35 +336,6 @@ pub(super) fn balancers() -> Vec<Story> {
         + "settle\ncf connect tunnel own\npatch ingress/web {\"spec\":{\"ingressClassName\":\"own\"}}\nadvance 11m";
     let unmonitored = "patch loadbalancerpool/blue {\"spec\":{\"monitorRef\":null}}\nsettle\n";
     let second = r#"patch loadbalancer/web {"spec":{"defaultPools":[{"poolRef":{"name":"green"}},{"poolRef":{"name":"blue"}}]}}"#;
-    let ingress = |hosts: &[&str], annotations: &str| {
-        let rules = Vec::from_iter(hosts.iter().map(|host| format!("{{host: {host}.example.com}}")));
-        object(&format!(
-            "apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {{name: web, annotations: {{{annotations}}}}}, spec: \
-             {{ingressClassName: cloudflare-tunnel, defaultBackend: {{service: {{name: web, port: {{number: 80}}}}}}, rules: [{}]}}",
-            rules.join(", ")
-        ))
-    };
-    let by_host = ingress(&["app"], "")
-        + &resource(
-            "LoadBalancerPool",
-            "app",
-            "name: app, checkRegions: [WEU], origins: [{name: app, address: app.example.com}]",
-        )
-        + &resource(
-            "LoadBalancer",
-            "web",
-            "zoneRef: {name: example-com}, name: web.example.com, defaultPools: [{poolRef: {name: app}}], fallbackPool: {poolRef: {name: app}}",
-        );
-    let aliased = format!(
-        "delete ingress/web\nadvance 5m\n{}{}{}",
-        ingress(&["lb", "web"], "kflare.dev/disable-dns-management: 'true'"),
-        BALANCED.replace(" ../load_balancer/balancer.yaml", ""),
-        resource(
-            "LoadBalancer",
-            "lb",
-            "zoneRef: {name: example-com}, name: lb.example.com, defaultPools: [{poolRef: {name: blue}}], fallbackPool: {poolRef: {name: blue}}",
-        ) + &record("type: CNAME, content: lb.example.com, proxied: true"),
-    );
     vec![
         Story { traced: "(this cluster): healthy", ..story("two healthy pools", BALANCED) },
         outage(
@@ -387,6 +368,40 @@ pub(super) fn balancers() -> Vec<Story> {
                 "another pool serves instead",
             )
         },
+    ]
+}
+
+pub(super) fn indirect_balancers() -> Vec<Story> {
+    let ingress = |hosts: &[&str], annotations: &str| {
+        let rules = Vec::from_iter(hosts.iter().map(|host| format!("{{host: {host}.example.com}}")));
+        object(&format!(
+            "apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {{name: web, annotations: {{{annotations}}}}}, spec: \
+             {{ingressClassName: cloudflare-tunnel, defaultBackend: {{service: {{name: web, port: {{number: 80}}}}}}, rules: [{}]}}",
+            rules.join(", ")
+        ))
+    };
+    let by_host = ingress(&["app"], "")
+        + &resource(
+            "LoadBalancerPool",
+            "app",
+            "name: app, checkRegions: [WEU], origins: [{name: app, address: app.example.com}]",
+        )
+        + &resource(
+            "LoadBalancer",
+            "web",
+            "zoneRef: {name: example-com}, name: web.example.com, defaultPools: [{poolRef: {name: app}}], fallbackPool: {poolRef: {name: app}}",
+        );
+    let aliased = format!(
+        "delete ingress/web\nadvance 5m\n{}{}{}",
+        ingress(&["lb", "web"], "kflare.dev/disable-dns-management: 'true'"),
+        BALANCED.replace(" ../load_balancer/balancer.yaml", ""),
+        resource(
+            "LoadBalancer",
+            "lb",
+            "zoneRef: {name: example-com}, name: lb.example.com, defaultPools: [{poolRef: {name: blue}}], fallbackPool: {poolRef: {name: blue}}",
+        ) + &record("type: CNAME, content: lb.example.com, proxied: true"),
+    );
+    vec![
         Story {
             is_refutable: false,
             ..warning(

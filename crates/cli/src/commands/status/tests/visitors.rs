@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use harness::simulation::checker::visitors::{Verdicts, compare};
 use plan::trace::declared::Declared;
-use plan::trace::{Entry, ResourceFacts, Step, Summary};
+use plan::trace::{Entry, ResourceFacts, Summary};
 use serde_json::Value;
 
 use super::stories::{self, Story};
@@ -30,9 +30,7 @@ fn series(world: &World) -> Vec<String> {
 }
 
 fn tell(stories: Vec<Story>) {
-    let mut ok = true; //TMP
     for story in stories {
-        ok &= std::panic::catch_unwind(|| //TMP
         beside_serving_cluster(&story.steps, async |world| {
             let snapshot = read(world, world.ways().0).await;
             let (host, text) = (followed(&snapshot, HOST, None), traced(&snapshot, HOST).unwrap());
@@ -46,25 +44,26 @@ fn tell(stories: Vec<Story>) {
             assert_eq!(compare(world, world, &verdicts(world).await.unwrap()), [""; 0], "{context}");
             planted_faults_are_found(world, &host, &story);
             nonsense_changes_no_verdict(world, story.name).await;
-        }))
-        .is_ok(); //TMP
+        });
     }
-    assert!(ok); //TMP
 }
 
 #[test]
 fn a_host_is_behind_access_only_if_strangers_are_kept_out() {
+    tell(stories::policies());
     tell(stories::logins());
 }
 
 #[test]
 fn a_host_is_down_at_whichever_link_visitors_get_an_error() {
-    tell(stories::outages());
+    tell(stories::records());
+    tell(stories::tunnels());
 }
 
 #[test]
 fn a_balanced_host_has_the_verdict_of_the_pool_that_gets_its_requests() {
     tell(stories::balancers());
+    tell(stories::indirect_balancers());
 }
 
 #[test]

@@ -107,6 +107,7 @@ fn has_unread_edit(visit: &Visit<'_>, explains: impl Fn(&Change, Step) -> bool) 
         let shows_it = |path: &str| match change.object {
             ObjectKind::Zone => path.ends_with(&change.id) || path.ends_with("/zones"),
             ObjectKind::TunnelConfiguration => path.ends_with(&format!("{}/configurations", change.id)),
+            ObjectKind::Product("load-balancer-pool") => path.ends_with("/pools"),
             _ => path.ends_with(&change.id),
         };
         cluster_of(change) != Some(&visit.cluster.name)
