@@ -61,8 +61,12 @@ pub fn verdicts(cluster: &World) -> LocalBoxFuture<'_, anyhow::Result<Verdicts>>
     Box::pin(async move {
         let (client, _, config) = cluster.ways();
         let installation = Installation::new(Key::new(SECRET_NAMESPACE, names::LEASE), config);
-        let snapshot = Snapshot::read(&client, "", installation).await?.with_health(&client, "").await?;
-        Ok(Verdicts::of_facts(trace::declared(&snapshot).into_facts()))
+        let mut snapshot = Snapshot::read(&client, "", installation).await?.with_health(&client, "").await?;
+        // In the sandbox, a Pod counts as running. A scenario may instead say that cloudflared cannot start.
+        snapshot.is_sandbox = !cluster.options().pending;
+        let mut declared = trace::declared(&snapshot);
+        declared.surroundings.is_sandbox = true;
+        Ok(Verdicts::of_facts(declared.into_facts()))
     })
 }
 

@@ -291,6 +291,8 @@ pub(crate) struct Reported {
     pub(crate) notices: Vec<crate::Event>,
     /// Whether a published Warning has ceased to apply.
     pub(crate) has_recovered: bool,
+    /// Whether this process has reported on the route as it found it at its start.
+    pub(crate) predates_start: bool,
     /// The Warnings that have ceased to apply, until an Event says so.
     pub(crate) ended: Vec<crate::Event>,
     /// Whether this process last served the route or last released it. `None` if it has done neither.

@@ -58,7 +58,11 @@ impl Status {
         reported.has_recovered |= !reported.ended.is_empty();
         let states =
             BTreeSet::from_iter(current.iter().filter(|event| is_about_standby(event.reason)).map(scope));
-        cx.effects.may_repeat_events = reported.has_recovered || !old_states.is_empty() || !states.is_empty();
+        // An earlier process may have published the same Warning, and an Event that ends it.
+        reported.predates_start |= is_unchanged;
+        let may_have_returned = reported.predates_start && (!is_unchanged || reported.settled.is_some());
+        cx.effects.may_repeat_events =
+            reported.has_recovered || may_have_returned || !old_states.is_empty() || !states.is_empty();
         let is_done = self.settled.is_some()
             && reported.settled != self.settled
             && (reported.has_recovered || !(is_unchanged && reported.settled.is_none()));
