@@ -93,6 +93,11 @@ pub(super) fn route_links(facts: &Facts, rule: &Rule, route: &MemberId) -> Vec<L
         let why = "the operator has no available Pod, so changes are not applied; run `kflare check`";
         health = health.or_worse([State::Warning.because(why)]);
     }
+    // Only the operator knows of some edits that it holds back, such as one that names a file that cloudflared lacks.
+    let reports = facts.reports(route, &rule.host).into_iter();
+    let unapplied = reports
+        .filter(|report| report.finding.step == Step::Route && report.finding.impact == Impact::Unapplied);
+    health = health.or_worse(unapplied.map(|report| report.health(&rule.host, true)));
     // A route that lost the path or the host has no link of its own.
     for other in named.iter().flat_map(|named| &named.routes) {
         let notices = facts.notices(&other.id, &rule.host).into_iter();

@@ -22,6 +22,7 @@ use plan::trace::{State, follow};
 pub use self::arguments::StatusArguments;
 use self::arguments::{Format, Request};
 use crate::cluster::{Installation, JUST_STARTED, Secrets, Snapshot};
+use crate::flags::controllers::Controller;
 use crate::output::{Page, Progress, format};
 use crate::trace::report::Report;
 use crate::trace::{self, tree};
@@ -60,7 +61,8 @@ pub fn execute(arguments: &StatusArguments) -> anyhow::Result<ExitCode> {
 pub fn verdicts(cluster: &World) -> LocalBoxFuture<'_, anyhow::Result<Verdicts>> {
     Box::pin(async move {
         let (client, _, config) = cluster.ways();
-        let installation = Installation::new(Key::new(SECRET_NAMESPACE, names::LEASE), config);
+        let mut installation = Installation::new(Key::new(SECRET_NAMESPACE, names::LEASE), config);
+        installation.controllers.extend(cluster.options().pending.then_some(Controller::Connector));
         let mut snapshot = Snapshot::read(&client, "", installation).await?.with_health(&client, "").await?;
         // In the sandbox, a Pod counts as running. A scenario may instead say that cloudflared cannot start.
         snapshot.is_sandbox = !cluster.options().pending;
