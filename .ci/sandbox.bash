@@ -60,6 +60,8 @@ start_sandbox() {
     "$KFLARE" sandbox --kubeconfig "$KUBECONFIG" "$@" >"$scratch/sandbox.log" 2>&1 &
     sandbox=$!
     children+=("$sandbox")
+    # Without that file, kubectl would try its default server.
+    within 120 "the sandbox writes its kubeconfig" test -s "$KUBECONFIG"
     within 120 "the sandbox responds" "$KUBECTL" get namespaces
     within 60 "the sandbox logs its Cloudflare API URL" grep -oE 'http://127\.0\.0\.1:[0-9]+/client/v4' "$scratch/sandbox.log"
     cloudflare_url=$(head -n 1 "$scratch/within.out")
