@@ -47,7 +47,14 @@ pub(super) fn excuses_failure(visit: &Visit<'_>) -> bool {
         || Excuse::UnknownTunnel
             .covers(matches!(end, End::NoTunnel(_)) && has_bare_address(&visit.request.object))
         || Excuse::UnreadEdit.covers(has_unread_edit(visit, explains))
-        || Excuse::UnappliedEdit.covers(is_unapplied(&visit.request.object))
+        || Excuse::UnappliedEdit
+            .covers(is_unapplied(&visit.request.object) || is_unresolved && has_unapplied_record(visit))
+}
+
+/// Whether a failing DNSRecord of the host names a record, which kflare then takes to answer for the others too.
+fn has_unapplied_record(visit: &Visit<'_>) -> bool {
+    let mut objects = visit.host.requests().map(|request| &request.object);
+    objects.any(|object| object["kind"] == names::routing::RECORD_KIND && is_unapplied(object))
 }
 
 /// Whether kflare may miss that this request works again.
