@@ -45,7 +45,7 @@ pub const EXPORTED_HASH: &str = "kflare.dev/exported-hash";
 pub const DELETION_POLICY: &str = "kflare.dev/deletion-policy";
 /// Annotation with the ages and dates of lifecycle rules, separated by commas, that are meant as early as they are.
 pub const CONFIRM_EXPIRY: &str = "kflare.dev/confirm-expiry";
-/// Annotation that users change to trigger a reconcile. kflare never reads the value: any metadata change triggers one.
+/// Annotation that users change to have Cloudflare read again for an object. Any new value will do.
 pub const RECONCILE_AT: &str = "kflare.dev/reconcile-at";
 /// Annotation written just before a create. It records the object to be created and the latest time at which the
 /// request can take effect.

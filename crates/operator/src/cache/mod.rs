@@ -51,6 +51,8 @@ pub struct ObjectSummary {
     pub is_awaited: bool,
     /// Whether it reports that its write waits for a resource of another kind.
     pub awaits: bool,
+    /// A hash of the value of `kflare.dev/reconcile-at`.
+    pub reconcile_at: Option<u64>,
     /// Whether it is a list that rules must wait for.
     pub lacks_first_items: bool,
 }

@@ -127,6 +127,7 @@ impl Row {
                     .map(Box::from),
                 awaits: kind.hooks.exposure.after.is_some_and(|(_, reason)| resource.has_reason(reason)),
                 is_awaited: plan::model::awaited::is_expected(resource) && !is_in_place,
+                reconcile_at: resource.annotation(names::RECONCILE_AT).map(|value| object::digest(&value)),
                 lacks_first_items: plan::shape::lacks_first_items(kind, resource),
             },
             phase: kind.phase(resource),

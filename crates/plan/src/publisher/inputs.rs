@@ -190,7 +190,10 @@ impl Inputs {
     pub(super) fn zone_digest(&self, zone: &Zone, zones: &[Zone]) -> u64 {
         let hosts = self.host_digests.iter().filter(|(host, _)| host.ends_with(&zone.name));
         let hosts = Vec::from_iter(hosts.map(|(host, asked)| (host, asked, self.route_hosts.get(host))));
-        digest(&(self.common_digest, hosts, &self.blocked, zones.len()))
+        let is_here = |source: &&Source| source.hosts().any(|host| host.ends_with(&zone.name));
+        let annotated = self.sources.iter().filter(|source| source.reconcile_at.is_some()).filter(is_here);
+        let rechecks = Vec::from_iter(annotated.map(|source| &source.reconcile_at));
+        digest(&(self.common_digest, hosts, rechecks, &self.blocked, zones.len()))
     }
 }
 

@@ -50,6 +50,8 @@ pub struct Source {
     pub(super) is_observed: bool,
     /// The value of `kflare.dev/allowed-namespaces`.
     pub(super) grants: AllowedNamespaces,
+    /// The value of `kflare.dev/reconcile-at`.
+    pub(super) reconcile_at: Option<String>,
     pub(super) problems: Vec<Problem>,
 }
 
@@ -78,6 +80,7 @@ impl Source {
             created: object.metadata.creation_timestamp.unwrap_or(Timestamp::MAX),
             is_observed: is_observed(object),
             grants: AllowedNamespaces::of(object).unwrap_or_default(),
+            reconcile_at: object.annotation(names::RECONCILE_AT).map(str::to_owned),
             problems: Vec::new(),
         }
     }

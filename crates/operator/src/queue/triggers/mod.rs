@@ -114,6 +114,9 @@ pub fn route(cache: &Cache, queue: &mut Queue, change: &Change, awaited: bool, n
         let former = before.references.iter().filter(|_| before.references != after.references);
         let former = former.map(|(kind, key)| MemberId { kind, key: key.clone() });
         woken.extend(former.filter(|target| cache.is_going(target)));
+        if after.reconcile_at.is_some() && after.reconcile_at != before.reconcile_at {
+            woken.extend(parts_of(cache, &change.member));
+        }
     }
     if let (Some(before), Some(after)) = (&change.before, &change.after)
         && after.claim.is_some()
@@ -139,6 +142,21 @@ pub fn route(cache: &Cache, queue: &mut Queue, change: &Change, awaited: bool, n
         woken.remove(&change.member);
     }
     wake(cache, queue, woken, now)
+}
+
+/// Returns what a resource refers to other than its parent, directly or not, such as the policies of an application and
+/// their groups. Drift in any of them changes what the resource does.
+fn parts_of(cache: &Cache, member: &MemberId) -> BTreeSet<MemberId> {
+    let (mut parts, mut open) = (BTreeSet::new(), vec![member.clone()]);
+    while let Some(next) = open.pop() {
+        let parent = kinds::kind(next.kind).and_then(|kind| kind.parent()).map(|parent| parent.kind);
+        for part in references(cache, &next).filter(|part| Some(part.kind) != parent) {
+            if cache.contains(&part) && parts.insert(part.clone()) {
+                open.push(part);
+            }
+        }
+    }
+    parts
 }
 
 /// Returns the other resources that claim the same Cloudflare object. Their children are siblings of this member's

@@ -261,6 +261,7 @@ impl Index {
         self.retained.retain(|host, since| view.at < *since || !is_named(host));
         let accounts: Vec<String> = self.zones.keys().cloned().collect();
         accounts.iter().for_each(|account| self.compare_within(account, view, wakes));
+        self.wake_rechecked_zones(view, wakes);
     }
 
     fn compare_within(&mut self, account: &str, view: &RoutingView, wakes: &mut Wakes) {

@@ -178,7 +178,7 @@ impl Index {
     }
 
     /// Queues the rules of the tunnels that a route affects. Each Gateway may have a tunnel, and each costs a read.
-    fn wake_rules_for(&self, from: &RouteSource, route: &Resource, wakes: &mut Wakes) {
+    pub(super) fn wake_rules_for(&self, from: &RouteSource, route: &Resource, wakes: &mut Wakes) {
         if !from.is_prepared(route, &self.config.sources) {
             return;
         }

@@ -19,6 +19,7 @@ pub(crate) mod mass_removal;
 pub mod observation;
 pub mod preview;
 mod publishers;
+mod recheck;
 mod requested;
 mod resolve;
 pub(crate) mod store;
@@ -113,6 +114,8 @@ pub struct Index {
     /// The published hosts that keep their CNAMEs, each with the change counter at its route's deletion. Such a route has no
     /// finalizer, so nothing else remembers them.
     pub(crate) retained: BTreeMap<String, u64>,
+    /// The routes whose zones are to be listed again because of `kflare.dev/reconcile-at`.
+    rechecks: BTreeSet<RouteKey>,
     pub(crate) marks: stored_marks::GatewayMarks,
     /// The units that wait for finalizers, each with the number that were missing.
     waiting_units: BTreeMap<MemberId, usize>,
@@ -160,6 +163,7 @@ impl Index {
             records: BTreeMap::new(),
             reported: BTreeMap::new(),
             retained: BTreeMap::new(),
+            rechecks: BTreeSet::new(),
             marks: stored_marks::GatewayMarks::default(),
             waiting_units: BTreeMap::new(),
             pending_removals: PendingRemovals::default(),
@@ -300,12 +304,19 @@ impl Index {
         let key = object.key();
         let count = self.changes + 1;
         let before = self.row(of.kind, &key).filter(|_| of.is_optional).map(Row::object);
+        let asks_for_recheck = from.is_some() && self.asks_for_recheck(of.kind, &object);
         let change =
             self.stores.entry(of.kind).or_default().apply(of, object, source, count, &self.config.sources);
         if of.is_shared()
             && let Some(object) = self.object(of.kind, &key)
         {
             self.topology.objects.insert((of.kind, key.clone()), object);
+        }
+        if let Some(from) = from
+            && asks_for_recheck
+            && change == StoreChange::Content
+        {
+            self.recheck(from, &key, wakes);
         }
         match change {
             StoreChange::Nothing => {}
