@@ -88,12 +88,27 @@ pub(crate) struct Overlaid {
     /// The routes that a manifest affects, directly or through their class or Service, each with the location of
     /// that manifest.
     pub(crate) named: BTreeMap<RouteKey, Location>,
+    /// The routes that reference or have referenced each Service. There may be as many Services as routes.
+    service_users: BTreeMap<Key, BTreeSet<(&'static str, Key)>>,
 }
 
 impl Overlaid {
     /// Starts from the cluster's objects.
     pub(crate) fn over(live: Live) -> Self {
-        Self { objects: resources(&live.objects), live, ..Self::default() }
+        let objects = resources(&live.objects);
+        let mut laid = Self { live, ..Self::default() };
+        for (name, object) in objects {
+            laid.insert(name, object);
+        }
+        laid
+    }
+
+    fn insert(&mut self, name: (&'static str, Key), object: Resource) {
+        for service in RouteSource::of(name.0).iter().flat_map(|source| (source.references)(&object, SERVICE))
+        {
+            self.service_users.entry(service).or_default().insert(name.clone());
+        }
+        self.objects.insert(name, object);
     }
 
     /// Whether the manifests of a kind take part in the plan.
@@ -146,7 +161,7 @@ impl Overlaid {
         if self.objects.get(&name).is_none_or(|before| before.spec != resource.spec) {
             self.changed.insert(name.clone());
         }
-        self.objects.insert(name, resource);
+        self.insert(name, resource);
         self.name(of, &key, &manifest.location);
     }
 
@@ -221,7 +236,13 @@ impl Overlaid {
             }
             false => (source.references)(route, of).contains(key),
         };
-        all_routes(&self.objects).filter(uses).map(|(source, route)| source.key(route.key())).collect()
+        let candidates: Vec<_> = if of.kind == SERVICE.kind {
+            let names = self.service_users.get(key).into_iter().flatten();
+            names.filter_map(|name| Some((RouteSource::of(name.0)?, self.objects.get(name)?))).collect()
+        } else {
+            all_routes(&self.objects).collect()
+        };
+        candidates.into_iter().filter(uses).map(|(source, route)| source.key(route.key())).collect()
     }
 
     /// The published Gateways that a route references, now or in the cluster.

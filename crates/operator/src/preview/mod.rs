@@ -275,10 +275,12 @@ impl Run {
                 }
                 slices.push(slice);
             }
-            let hold_off = state.queue.depth().delayed.get(&RequeueCause::HoldOff).copied();
-            match hold_off {
-                Some((_, until)) if slices.is_empty() => *now = until.max(*now),
-                _ => return slices,
+            if !slices.is_empty() {
+                return slices;
+            }
+            match state.queue.depth().delayed.get(&RequeueCause::HoldOff) {
+                Some((_, until)) => *now = (*until).max(*now),
+                None => return slices,
             }
         }
     }

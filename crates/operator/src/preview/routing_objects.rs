@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use kinds::{Key, Resource};
+use plan::routing::model::SERVICE;
 use plan::routing::model::watched::{Objects, Watched};
 
 use crate::cache::Source;
@@ -51,12 +52,19 @@ impl RoutingObjects {
                 known.gateways_are_unreadable(true, wakes);
             }
         });
+        let of_kind = |of: Watched| {
+            objects.iter().filter(move |((kind, _), _)| *kind == of.kind).map(|(_, object)| object)
+        };
+        // Services are stored first, because each one that arrives is looked for in all known routes.
+        state.update_routing_index(|known, wakes| {
+            of_kind(SERVICE).for_each(|object| known.take(SERVICE, object.clone(), Source::List, wakes));
+        });
         for of in Watched::all().filter(|of| !(of.is_optional && self.hides_gateways)) {
-            let of_kind =
-                || objects.iter().filter(|((kind, _), _)| *kind == of.kind).map(|(_, object)| object);
-            let held: BTreeSet<Key> = of_kind().map(Resource::key).collect();
+            let held: BTreeSet<Key> = of_kind(of).map(Resource::key).collect();
             state.update_routing_index(|known, wakes| {
-                of_kind().for_each(|object| known.take(of, object.clone(), Source::List, wakes));
+                if of.kind != SERVICE.kind {
+                    of_kind(of).for_each(|object| known.take(of, object.clone(), Source::List, wakes));
+                }
                 known.take_list(of, &held, wakes);
             });
         }

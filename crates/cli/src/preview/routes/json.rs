@@ -7,7 +7,7 @@ use plan::routing::tunnel::opened::Opened;
 use plan::routing::tunnel::rules::{Rule, Source};
 use serde_json::{Value, json};
 
-use super::{Difference, MatchedRule, RoutingPlan, UrlMatch, difference, refusal, rerouted};
+use super::{Difference, MatchedRule, RoutingPlan, UrlMatch, differences, refusal, rerouted};
 
 /// Renders the value of the plan's `ingresses` key.
 pub(crate) fn render(served: &RoutingPlan) -> Value {
@@ -35,21 +35,21 @@ fn tunnel(tunnel: &TunnelRoutes, served: &RoutingPlan) -> Value {
         "object": object,
         "others": tunnel.is_others,
         "keptFor": tunnel.kept_for,
-        "rules": tunnel.rules.iter().map(|one| rule(one, tunnel)).collect::<Vec<_>>(),
+        "rules": tunnel.rules.iter().zip(differences(tunnel)).map(rule).collect::<Vec<_>>(),
         "removed": served.removed(tunnel),
         "refused": refusal(tunnel),
         "rerouted": rerouted.collect::<Vec<_>>(),
     })
 }
 
-fn rule(rule: &Rule, tunnel: &TunnelRoutes) -> Value {
+fn rule((rule, difference): (&Rule, Difference)) -> Value {
     let (why, ingress) = match &rule.source {
         Source::Declared(key) => ("ingress", Some(key)),
         Source::Kept(key) => ("kept", Some(key)),
         Source::Guard => ("guard", None),
         Source::Last(key) => ("last", key.as_ref()),
     };
-    let stands = match difference(tunnel, rule) {
+    let stands = match difference {
         Difference::Unchanged => Some(true),
         Difference::New => Some(false),
         Difference::Unknown => None,

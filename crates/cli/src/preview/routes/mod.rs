@@ -9,13 +9,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use kinds::cloudflared::Configuration;
 use kinds::hooks::access_application::split;
 use plan::model::{Act, RouteKey, Write, is_placeholder_id};
-use plan::routing::index::preview::{LiveState, Routes, TunnelRoutes};
+use plan::routing::index::preview::{LiveState, Routes, TunnelRoutes, UrlMatcher};
 use plan::routing::model::{Exposed, Notice, PathOutcome, UNAVAILABLE};
 use plan::routing::source::ingress::INGRESS;
 use plan::routing::tunnel::migration::{RoutingChange, routing_changes};
-use plan::routing::tunnel::rules::Rule;
 use plan::trace::{Facts, LoginAt, login_at};
-use serde_json::{Value, json};
+use serde_json::Value;
 
 use super::counts::Counts;
 use crate::manifest::Location;
@@ -100,11 +99,9 @@ impl RoutingPlan {
     /// includes a tunnel that would be created although no route uses it yet.
     pub(crate) fn tunnels(&self) -> impl Iterator<Item = &TunnelRoutes> {
         let is_open = self.named.is_empty() && self.urls.is_empty();
-        let reached: BTreeSet<&str> = self
-            .urls
-            .iter()
-            .filter_map(|url| Some(self.routes.reached(url).ok()?.tunnel.tunnel.id.as_str()))
-            .collect();
+        let matcher = UrlMatcher::new(&self.routes);
+        let reached = self.urls.iter().filter_map(|url| matcher.reached(url).ok());
+        let reached: BTreeSet<&str> = reached.map(|found| found.tunnel.tunnel.id.as_str()).collect();
         self.routes.tunnels.iter().filter(move |tunnel| {
             let is_shown = |one: &Exposed| is_open || self.is_shown(&one.route.key);
             let is_asked_for =
@@ -119,13 +116,11 @@ impl RoutingPlan {
     /// The Events that each selected route would get, and those of any that a change to its application closes.
     pub(crate) fn told(&self) -> impl Iterator<Item = (&RouteKey, &Vec<Notice>)> {
         let closed = self.routes.tunnels.iter().flat_map(|tunnel| {
-            tunnel.rules.iter().filter(|rule| {
-                rule.is_protected
-                    && rule.service == UNAVAILABLE
-                    && difference(tunnel, rule) == Difference::New
+            tunnel.rules.iter().zip(differences(tunnel)).filter(|(rule, difference)| {
+                rule.is_protected && rule.service == UNAVAILABLE && *difference == Difference::New
             })
         });
-        let closed: BTreeSet<&RouteKey> = closed.filter_map(Rule::route).collect();
+        let closed: BTreeSet<&RouteKey> = closed.filter_map(|(rule, _)| rule.route()).collect();
         self.routes
             .notices
             .iter()
@@ -177,15 +172,16 @@ impl RoutingPlan {
     /// The current rules that would be removed. Empty without a cluster, because not all routes are known then.
     pub(crate) fn removed<'t>(&self, tunnel: &'t TunnelRoutes) -> Vec<&'t Value> {
         let LiveState::Known(live) = &tunnel.live else { return Vec::new() };
-        let wanted: Vec<Value> = tunnel.rules.iter().map(Rule::to_json).collect();
-        let stays = |rule: &&Value| !wanted.iter().any(|other| is_same(other, rule));
-        live.iter().filter(|_| self.has_cluster && !tunnel.is_others).filter(stays).collect()
+        if !self.has_cluster || tunnel.is_others {
+            return Vec::new();
+        }
+        let wanted = BTreeSet::from_iter(wanted_forms(tunnel));
+        live.iter().filter(|rule| !wanted.contains(&comparable(rule))).collect()
     }
 
     /// Whether rules would be added to the tunnel, removed from it or reordered.
     pub(crate) fn changes(&self, tunnel: &TunnelRoutes) -> bool {
-        let is_new = |rule: &Rule| difference(tunnel, rule) == Difference::New;
-        tunnel.rules.len() > 1 && tunnel.rules.iter().any(is_new)
+        tunnel.rules.len() > 1 && differences(tunnel).contains(&Difference::New)
             || !self.removed(tunnel).is_empty()
             || is_reordered(tunnel)
     }
@@ -200,16 +196,14 @@ impl RoutingPlan {
         let exposed = self.routes.tunnels.iter().flat_map(|tunnel| &tunnel.exposed);
         let shown = exposed.filter(|one| self.is_shown(&one.route.key));
         let mut urls: Vec<String> = self.urls.clone();
-        for url in shown.flat_map(|one| urls_of(one)) {
-            if !urls.contains(&url) {
-                urls.push(url);
-            }
-        }
-        urls.into_iter().map(|url| UrlMatch { rule: self.reach(&url), url }).collect()
+        let mut seen = BTreeSet::from_iter(urls.clone());
+        urls.extend(shown.flat_map(|one| urls_of(one)).filter(|url| seen.insert(url.clone())));
+        let matcher = UrlMatcher::new(&self.routes);
+        urls.into_iter().map(|url| UrlMatch { rule: self.reach(&matcher, &url), url }).collect()
     }
 
-    fn reach(&self, url: &str) -> Result<MatchedRule, String> {
-        let found = self.routes.reached(url)?;
+    fn reach(&self, matcher: &UrlMatcher<'_>, url: &str) -> Result<MatchedRule, String> {
+        let found = matcher.reached(url)?;
         let tunnel = (found.tunnel.tunnel.id.clone(), called(found.tunnel));
         let host = Configuration::host_of_url(url).map_err(|error| error.to_string())?;
         let (_, path) = split(url.split_once("//").map_or(url, |(_, rest)| rest));
@@ -239,28 +233,25 @@ pub(crate) fn refusal(tunnel: &TunnelRoutes) -> Option<String> {
     tunnel.refusal().filter(|_| !tunnel.exposed.is_empty())
 }
 
-/// Compares a desired rule with the tunnel's current rules.
-pub(crate) fn difference(tunnel: &TunnelRoutes, rule: &Rule) -> Difference {
+/// Compares each desired rule with the tunnel's current rules.
+pub(crate) fn differences(tunnel: &TunnelRoutes) -> Vec<Difference> {
     match &tunnel.live {
-        _ if tunnel.is_others => Difference::Unknown,
-        LiveState::Known(live) if live.iter().any(|other| is_same(&rule.to_json(), other)) => {
-            Difference::Unchanged
+        LiveState::Known(live) if !tunnel.is_others => {
+            let live: BTreeSet<_> = live.iter().map(comparable).collect();
+            let compare = |rule| if live.contains(&rule) { Difference::Unchanged } else { Difference::New };
+            wanted_forms(tunnel).map(compare).collect()
         }
-        LiveState::Known(_) => Difference::New,
-        LiveState::Unasked | LiveState::Unread(_) => Difference::Unknown,
+        _ => vec![Difference::Unknown; tunnel.rules.len()],
     }
 }
 
 /// Whether the tunnel has exactly the desired rules, but in another order.
 pub(crate) fn is_reordered(tunnel: &TunnelRoutes) -> bool {
     let LiveState::Known(live) = &tunnel.live else { return false };
-    let wanted: Vec<Value> = tunnel.rules.iter().map(Rule::to_json).collect();
-    let has_all =
-        |rules: &[Value], of: &[Value]| of.iter().all(|one| rules.iter().any(|other| is_same(one, other)));
+    let (live, wanted) = (Vec::from_iter(live.iter().map(comparable)), Vec::from_iter(wanted_forms(tunnel)));
     !tunnel.is_others
-        && live.iter().zip(&wanted).any(|(one, other)| !is_same(one, other))
-        && has_all(live, &wanted)
-        && has_all(&wanted, live)
+        && live.iter().zip(&wanted).any(|(one, other)| one != other)
+        && BTreeSet::from_iter(live) == BTreeSet::from_iter(wanted)
 }
 
 /// The changes in routing that the tunnel's routes get without an edit, each with the route that it concerns.
@@ -294,15 +285,18 @@ fn urls_of(exposed: &Exposed) -> impl Iterator<Item = String> {
     })
 }
 
-/// Whether two rules are equal, treating missing and empty fields alike.
-fn is_same(one: &Value, other: &Value) -> bool {
-    let text = |rule: &Value, name: &str| rule[name].as_str().unwrap_or_default().to_owned();
-    let origin = |rule: &Value| match &rule["originRequest"] {
-        Value::Null => json!({}),
-        origin => origin.clone(),
+/// The form in which rules are compared, which treats missing and empty fields alike.
+fn comparable(rule: &Value) -> [String; 4] {
+    let text = |name: &str| rule[name].as_str().unwrap_or_default().to_owned();
+    let origin = match &rule["originRequest"] {
+        Value::Null => "{}".to_owned(),
+        origin => origin.to_string(),
     };
-    let said = |rule: &Value| (["hostname", "path", "service"].map(|name| text(rule, name)), origin(rule));
-    said(one) == said(other)
+    [text("hostname"), text("path"), text("service"), origin]
+}
+
+fn wanted_forms(tunnel: &TunnelRoutes) -> impl Iterator<Item = [String; 4]> {
+    tunnel.rules.iter().map(|rule| comparable(&rule.to_json()))
 }
 
 /// Names the Kubernetes Service in a rule's URL, such as `http://web.shop.svc.cluster.local:80`.

@@ -14,7 +14,7 @@ use plan::trace::{Entry, LoginAt};
 use serde_json::Value;
 
 use super::{
-    Difference, MatchedRule, RoutingPlan, difference, is_reordered, label, refusal, rerouted, service_in,
+    Difference, MatchedRule, RoutingPlan, differences, is_reordered, label, refusal, rerouted, service_in,
 };
 use crate::output::{Cell, Style, TableStyle, Tone, harmless, is_in_context, lines};
 
@@ -100,8 +100,9 @@ fn rules(out: &mut String, served: &RoutingPlan, tunnel: &TunnelRoutes, style: S
         LiveState::Known(_) => " (no changes)",
     };
     title(out, &format!("{name}, in match order{state}"), style);
+    let differences = differences(tunnel);
     let row = |index: usize, rule: &plan::routing::tunnel::rules::Rule| {
-        let sign = match difference(tunnel, rule) {
+        let sign = match differences[index] {
             Difference::New => sign("+", Tone::Good),
             Difference::Unchanged | Difference::Unknown => sign("", Tone::Plain),
         };
@@ -113,7 +114,6 @@ fn rules(out: &mut String, served: &RoutingPlan, tunnel: &TunnelRoutes, style: S
         let (host, path) = (rule.host.as_deref().unwrap_or("*"), rule.path.as_deref().unwrap_or(""));
         [sign, (index + 1).to_string().into(), host.into(), path.into(), from.into(), service.into()]
     };
-    let differences: Vec<Difference> = tunnel.rules.iter().map(|rule| difference(tunnel, rule)).collect();
     let shows_all = style.verbose || is_reordered(tunnel) || !rerouted(tunnel).is_empty();
     let is_shown =
         |at: usize| shows_all || is_in_context(at, &differences, |it| *it != Difference::Unchanged);

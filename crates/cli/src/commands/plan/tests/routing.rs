@@ -1,5 +1,7 @@
 //! Tests which backend a plan finds for a URL, and plans of Ingresses before kflare is installed.
 
+use plan::routing::index::preview::UrlMatcher;
+
 use super::ingresses::{SHOP, furnish, options};
 use super::output::code;
 use super::*;
@@ -26,7 +28,10 @@ fn a_request_reaches_only_the_backend_of_its_path() {
             let manifests = SHOP.replace("/api, pathType: Prefix", &format!("'{path}', pathType: {kind}"));
             let routes = ask(world, Ask::apply(&manifests)).await.unwrap().served.unwrap().routes;
             for request in requests.split(' ') {
-                let rule = routes.reached(&format!("https://app.example.com{request}")).unwrap().rule;
+                let rule = UrlMatcher::new(&routes)
+                    .reached(&format!("https://app.example.com{request}"))
+                    .unwrap()
+                    .rule;
                 assert!(rule.service.contains(backend), "{request} matches {rule}");
             }
         }
@@ -73,6 +78,13 @@ fn a_path_that_is_removed_beside_a_paused_ingress_is_not_shown_as_kept() {
         run(world).await;
         let findings = ask(world, Ask::apply(&SHOP.replace("path: /api", "path: /v2"))).await.unwrap();
         let routes = findings.served.unwrap().routes;
-        assert!(routes.reached("https://app.example.com/api").unwrap().rule.service.contains("//web."));
+        assert!(
+            UrlMatcher::new(&routes)
+                .reached("https://app.example.com/api")
+                .unwrap()
+                .rule
+                .service
+                .contains("//web.")
+        );
     });
 }

@@ -3,28 +3,28 @@
 //!
 //! It summarizes the state that the dry-run reconciles left in the index, and does not affect them.
 
+mod urls;
+
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use cf_api::token::Secret;
+use kinds::Key;
 use kinds::cloudflared::Configuration;
-use kinds::hooks::access_application::split;
-use kinds::{Key, Reason};
 use serde_json::{Value, json};
 
+pub use self::urls::{UrlMatch, UrlMatcher};
 use super::Index;
 use super::attribution::unwatched;
 use super::last_sync::{Predicted, TunnelOwnership};
 use super::tunnels::{ManagedTunnel, TunnelSource};
 use super::view::RoutingView;
+use crate::dns::HostPlan;
 use crate::dns::zone::zone_of;
-use crate::dns::{HostOutcome, HostPlan, Standby, host};
 use crate::model::{Act, CredId, Lookup, MemberId, Projection, RouteKey};
 use crate::predict::placeholder_id;
 use crate::routing::dns::desired::{DesiredHost, TunnelName, desired_hosts};
-use crate::routing::model::{
-    ANY_ROUTE, ANY_ROUTES, Application, DefaultTunnelAccess, Exposed, NOT_FOUND, Notice, Selection, forwards,
-};
+use crate::routing::model::{Application, DefaultTunnelAccess, Exposed, Notice, Selection};
 use crate::routing::source::gateway::GATEWAYS;
 use crate::routing::source::member_of;
 use crate::routing::tunnel::change::{Change, NewConfig, change};
@@ -98,19 +98,6 @@ pub struct Routes {
     unsaid: BTreeSet<MemberId>,
 }
 
-/// The tunnel and rule that would serve a URL.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub struct UrlMatch<'r> {
-    /// The tunnel that receives the request.
-    pub tunnel: &'r TunnelRoutes,
-    /// The first rule that matches.
-    pub rule: &'r Rule,
-    /// The rule's position in the list, starting at 1.
-    pub number: usize,
-    /// Whether cloudflared answers 403, because the rule requires the token of an application that does not cover the URL.
-    pub is_refused: bool,
-}
-
 impl Routes {
     /// Collects the results of the dry-run reconciles. Members in `restless` did not settle, and are reported as
     /// errors.
@@ -170,76 +157,6 @@ impl Routes {
     #[must_use]
     pub fn is_unsaid(&self, act: &Act) -> bool {
         act.parts.iter().any(|part| self.unsaid.contains(&part.member))
-    }
-
-    /// Finds the rule that would serve a URL.
-    ///
-    /// # Errors
-    /// Returns a message if the URL is invalid or no rule managed by kflare would serve it.
-    pub fn reached(&self, url: &str) -> Result<UrlMatch<'_>, String> {
-        let host = Configuration::host_of_url(url).map_err(|error| error.to_string())?;
-        let tunnel = self.tunnel_of(&host).ok_or_else(|| format!("no {ANY_ROUTE} serves this host"))?;
-        if tunnel.is_others {
-            return Err(format!(
-                "the rules of tunnel {} are not managed for {ANY_ROUTES} and will not change",
-                tunnel.tunnel.name
-            ));
-        }
-        if let Some(why) = self.dns_obstacle(&host) {
-            return Err(why.to_owned());
-        }
-        let configuration = Configuration::read(&tunnel.config).map_err(|refusal| refusal.to_string())?;
-        // A client requests `/` for an empty path, which no rule with a path would match.
-        let url = url.split(['?', '#']).next().unwrap_or(url);
-        let root = if url.matches('/').count() == "//".len() { "/" } else { "" };
-        let index = configuration.rule_for_url(&format!("{url}{root}")).map_err(|error| error.to_string())?;
-        let rule = tunnel.rules.get(index).ok_or("the URL matches a rule that kflare did not plan")?;
-        let (_, path) = split(url.split_once("//").map_or(url, |(_, rest)| rest));
-        let check = rule.origin.as_ref().map(|origin| &origin["access"]);
-        let is_required = |application: &&Application| {
-            application.check.as_ref().is_ok_and(|own| Some(&json!(own)) == check)
-        };
-        let required = self.applications.iter().find(is_required);
-        let is_refused = forwards(&rule.service)
-            && required.is_some_and(|application| !application.covers_url(&host, path));
-        Ok(UrlMatch { tunnel, rule, number: index + 1, is_refused })
-    }
-
-    /// The reason that a host's desired DNS record would not be written, in which case requests never reach its rule.
-    fn dns_obstacle(&self, host: &str) -> Option<&'static str> {
-        let name = host::covering(host).find(|name| self.leads.contains_key(name))?;
-        if self
-            .notices
-            .values()
-            .flatten()
-            .any(|notice| matches!(notice, Notice::NoZone { host } if *host == name))
-        {
-            return Some("the host is in no zone that the token can access");
-        }
-        match self.zones.values().flatten().find(|plan| plan.host == name)?.outcome {
-            HostOutcome::Conflict(_) => Some("the host has a conflicting DNS record"),
-            HostOutcome::Standby(Standby {
-                reason: Reason::StandbyReady | Reason::StandbyNotReady, ..
-            }) => Some("another cluster serves the host through its own tunnel"),
-            HostOutcome::Claimed { is_elsewhere: true } => Some("a DNSRecord points the host elsewhere"),
-            _ => None,
-        }
-    }
-
-    /// The tunnel for a host: the one its record points to, else one with a rule for it, else the only tunnel if it
-    /// serves unknown hosts.
-    fn tunnel_of(&self, host: &str) -> Option<&TunnelRoutes> {
-        let names: Vec<String> = host::covering(host).collect();
-        let led = names.iter().find_map(|name| self.leads.get(name));
-        let is_led = |one: &&TunnelRoutes| led == Some(&one.tunnel.id);
-        let names_it = |one: &&TunnelRoutes| {
-            one.rules.iter().filter_map(|rule| rule.host.as_ref()).any(|host| names.contains(host))
-        };
-        let serves_any = |rule: &Rule| rule.host.is_none() && rule.service != NOT_FOUND;
-        let only =
-            || self.tunnels.first().filter(|one| self.tunnels.len() == 1 && one.rules.iter().any(serves_any));
-        let tunnels = || self.tunnels.iter();
-        tunnels().find(is_led).or_else(|| tunnels().find(names_it)).or_else(only)
     }
 }
 
