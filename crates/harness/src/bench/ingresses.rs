@@ -50,7 +50,7 @@ const OLD_RESTART: &str = "50 Ingresses: 301 reads, 5,000 writes, 50 Kubernetes 
 const OLD_EDIT: &str = "one of 50 Ingresses, a no-op edit: 6 reads, 100 writes, 1 Kubernetes write, 1 Event";
 const OLD_MEMORY: &str = "50 Ingresses: 48 to 49 MiB; 500 under load: 53 MiB";
 
-fn class() -> Value {
+pub(super) fn class() -> Value {
     json!({
         "apiVersion": "networking.k8s.io/v1", "kind": "IngressClass", "metadata": { "name": "tunnel" },
         "spec": { "controller": names::CONTROLLER },

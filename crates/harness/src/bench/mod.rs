@@ -4,6 +4,7 @@
 //! Benchmarks are not part of the test suite, because their timings depend on machine load.
 
 mod access;
+mod commands;
 mod config_maps;
 mod counts;
 mod environment;
@@ -207,6 +208,10 @@ async fn measured(
     if is_sandbox && order.wants(&[scrape::NAME]) {
         tell("scraping the metrics of many hosts".to_owned());
         table.rows.push(scrape::measure().await?);
+    }
+    if is_sandbox && order.wants(&[commands::NAME]) {
+        tell("running plan, status and check with many Ingresses".to_owned());
+        table.rows.extend(commands::measure().await?);
     }
     if is_sandbox && order.wants(&["zone-file"]) {
         tell("converting a large zone file".to_owned());

@@ -29,6 +29,7 @@ pub const ROWS: &[&str] = &[
     "large-ingress",
     "full-zone",
     "scrape",
+    "commands",
     "routes",
     "route-new",
     "route-status",

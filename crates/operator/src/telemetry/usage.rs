@@ -4,7 +4,7 @@ use std::fs;
 use std::time::Duration;
 
 /// The unit of the CPU times in `/proc/PID/stat`. It is the same on amd64 and arm64.
-const TICK: Duration = Duration::from_millis(10);
+pub const TICK: Duration = Duration::from_millis(10);
 
 /// The CPU time and memory that a process has used so far.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
