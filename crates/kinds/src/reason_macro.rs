@@ -54,3 +54,23 @@ macro_rules! reasons {
     };
 }
 pub(crate) use {reasons, stalls};
+
+#[cfg(test)]
+mod tests {
+    use crate::reason::{Reason, Retry};
+
+    #[test]
+    fn a_reason_that_resolves_without_the_user_does_not_stall() {
+        for reason in Reason::ALL.iter().filter(|reason| reason.stalls()) {
+            assert!(reason.retry() == Retry::Rejected || *reason == Reason::AccountMismatch, "{reason:?}");
+        }
+    }
+
+    #[test]
+    fn every_reason_is_a_valid_condition_reason_with_a_doc_line() {
+        for reason in Reason::ALL {
+            assert!(reason.name().chars().all(|c| c.is_ascii_alphanumeric()), "{reason:?}");
+            assert!(reason.doc().trim().len() > 20, "{reason:?} needs a doc line");
+        }
+    }
+}

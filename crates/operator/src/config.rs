@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Duration;
 
-use kinds::{Key, Kind};
+use kinds::{Key, Kind, names};
 use plan::model::settings::Settings;
 use plan::routing::model::config::RoutingConfig;
 
@@ -29,6 +29,10 @@ pub struct Config {
     pub clock: Clock,
     /// The interval at which Cloudflare is checked for changes made outside kflare. `None` disables drift checks.
     pub drift_check_interval: Option<Duration>,
+    /// The interval at which each host is compared with Cloudflare. `None` disables that, and the watch of EndpointSlices.
+    pub host_check_interval: Option<Duration>,
+    /// The Lease on which a host check is noted, also without leader election.
+    pub lease: Key,
     /// The default policy for a Cloudflare object when its Kubernetes resource is deleted.
     pub default_deletion: plan::model::policy::Deletion,
     /// The timeout of one reconcile, not counting time spent waiting for request budget.
@@ -74,6 +78,8 @@ impl Config {
             seed: 0,
             clock,
             drift_check_interval: None,
+            host_check_interval: None,
+            lease: Key::new(names::SECRET_NAMESPACE, names::LEASE),
             default_deletion: plan::model::policy::Deletion::default(),
             reconcile_timeout: Duration::from_secs(300),
             leader: None,

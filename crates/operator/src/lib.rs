@@ -15,6 +15,7 @@ pub mod config;
 pub mod credentials;
 pub mod dispatcher;
 pub mod health;
+mod hosts;
 pub mod leader;
 pub mod limits;
 pub mod operator;

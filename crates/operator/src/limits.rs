@@ -237,3 +237,20 @@ const _: () = assert!(EVENT_NAME_MAX + 1 + 16 <= 253);
 
 /// The time in which `kubectl apply` creates the manifests that follow one in a file. It takes milliseconds for each.
 pub const APPLY_TAKES: Duration = Duration::from_secs(1);
+
+/// The pauses before the host checks that follow a start, a new finding or a write, so that both a problem and its end show
+/// before an alert fires.
+pub(crate) const HOST_CHECK_FOLLOW_UPS: [Duration; 3] =
+    [Duration::from_secs(60), Duration::from_secs(120), Duration::from_secs(240)];
+
+/// The time after which the next host check publishes its findings again. Events expire after an hour.
+pub(crate) const HOST_CHECK_REPEAT: Duration = Duration::from_secs(1_800);
+
+/// How often the summary of a host check is written again after a renewal of the Lease came between.
+pub(crate) const LEASE_CONFLICTS_MAX: u32 = 3;
+
+/// Page size for EndpointSlices, each of which can have a hundred endpoints.
+pub(crate) const ENDPOINT_SLICE_PAGE: u32 = 100;
+
+/// The pause after a denied list of EndpointSlices, each of which is an entry in the cluster's audit log.
+pub(crate) const ENDPOINTS_DENIED_INTERVAL: Duration = Duration::from_secs(300);

@@ -5,6 +5,7 @@
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
+use std::time::Duration;
 
 use kinds::names::ingress::OLD_LEASE;
 use kube::Client;
@@ -22,6 +23,7 @@ use crate::config::{Config, ElectionThread};
 use crate::credentials::Credentials;
 use crate::credentials::first_seen::SeenTokens;
 use crate::dispatcher::Dispatcher;
+use crate::hosts::HostWatch;
 use crate::leader::{self, Candidate, LeaderConfig, Leadership, Lease};
 use crate::preview::observer::Observer;
 use crate::queue::{Queue, RequeueCause};
@@ -76,6 +78,7 @@ pub struct Operator {
     lease: Lease,
     leadership: Option<watch::Receiver<Leadership>>,
     stop: watch::Sender<bool>,
+    host_check_interval: watch::Sender<Option<Duration>>,
     kube: Client,
     config: Config,
     dispatcher: JoinSet<()>,
@@ -127,11 +130,15 @@ impl Operator {
             };
             dispatcher.spawn(observer.run(stopping.clone()));
         }
-        let context =
-            Context { old_lease, ..context(&kube, cloudflare, &config, &shared, &lease, publisher) };
+        let context = context(&kube, cloudflare, &config, &shared, &lease, publisher.clone());
+        let context = Arc::new(Context { old_lease, ..context });
+        let (host_check_interval, interval) = watch::channel(config.host_check_interval);
+        let hosts =
+            HostWatch { context: Arc::clone(&context), events: publisher, config: config.clone(), interval };
+        dispatcher.spawn(hosts.run(stopping.clone()));
         let Config { concurrency, concurrency_per_kind, .. } = config;
         let runner = Dispatcher {
-            context: Arc::new(context),
+            context,
             concurrency,
             concurrency_per_kind,
             timings,
@@ -139,7 +146,18 @@ impl Operator {
             stopping,
         };
         dispatcher.spawn(runner.run());
-        Self { shared, lease, leadership, stop, kube, config, dispatcher, events, others }
+        Self {
+            shared,
+            lease,
+            leadership,
+            stop,
+            host_check_interval,
+            kube,
+            config,
+            dispatcher,
+            events,
+            others,
+        }
     }
 
     /// Returns a snapshot of the current workload.
@@ -156,6 +174,11 @@ impl Operator {
             held: depth.held,
             delayed: depth.delayed,
         }
+    }
+
+    /// Turns the host check on or off. A simulation needs that without a restart, which would revert all drift.
+    pub fn set_host_check_interval(&self, interval: Option<Duration>) {
+        self.host_check_interval.send_replace(interval);
     }
 
     /// Returns the operator's metrics.

@@ -329,3 +329,15 @@ pub(crate) const UNSTORED_WRITES_MAX: u8 = 3;
 
 /// How often a YAML text is parsed again to tolerate a slip that Go's parser accepts. Each time costs a whole parse.
 pub(crate) const YAML_RESPELLINGS_MAX: usize = 100;
+
+/// The size of the annotation with the summary of a host check. Each renewal of the Lease sends it again.
+pub const HOST_CHECK_BYTES_MAX: usize = 4_096;
+
+/// The number of intervals for which a host check counts, so that one or two that fail change no verdict.
+pub const HOST_CHECK_INTERVALS: u64 = 3;
+
+/// The number of a host check's findings that get an Event. One edit of a tunnel's rules can take thousands of hosts down.
+pub const HOST_CHECK_EVENTS_MAX: usize = 500;
+
+/// Host checks use at most one in this many of the calls that the rate limit allows.
+pub(crate) const HOST_CHECK_SHARE: u64 = 10;

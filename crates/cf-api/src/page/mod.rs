@@ -25,6 +25,8 @@ pub struct Pages {
     per_page: u32,
     page: u32,
     items: Items,
+    /// The number of items that the caller has taken already.
+    taken: usize,
     last_page_at: usize,
     ids: BTreeSet<String>,
     cursors: BTreeSet<String>,
@@ -77,6 +79,7 @@ impl Pages {
             per_page,
             page: 1,
             items: Items::default(),
+            taken: 0,
             last_page_at: 0,
             ids: BTreeSet::new(),
             cursors: BTreeSet::new(),
@@ -107,7 +110,7 @@ impl Pages {
         };
         if next.is_none() {
             let total = info.total_count.unwrap_or(0);
-            self.complete &= self.items.len() as u64 >= total;
+            self.complete &= (self.taken + self.items.len()) as u64 >= total;
             return Ok(None);
         }
         if self.page >= PAGES_MAX {
@@ -115,6 +118,12 @@ impl Pages {
         }
         self.page += 1;
         Ok(next)
+    }
+
+    /// Returns the items so far and forgets them, for a caller that does not need a long list in memory.
+    pub fn take(&mut self) -> Items {
+        (self.taken, self.last_page_at) = (self.taken + self.items.len(), 0);
+        std::mem::take(&mut self.items)
     }
 
     /// Returns the collected items.

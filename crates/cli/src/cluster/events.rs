@@ -2,19 +2,22 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use jiff::Timestamp;
 use k8s_openapi::api::coordination::v1::Lease;
 use k8s_openapi::api::events::v1::Event;
 use kinds::json::as_text;
 use kinds::{Key, Reason, Resource, names};
 use kube::{Api, Client, ResourceExt};
 use operator::limits::NEW_LEADER_PERIOD;
+use plan::MemberId;
 use plan::model::finding::Finding;
 use plan::routing::index::blocked_hosts;
 use plan::routing::model::events::is_about_standby;
+use plan::trace::{Checked, HostCheck};
 use serde_json::Value;
 
 use super::list::list;
-use super::{ClusterError, legacy, timed_request};
+use super::{ClusterError, host_check, legacy, timed_request};
 
 /// What the commands say while [`Events::is_leader_new`].
 pub(crate) const JUST_STARTED: &str =
@@ -44,6 +47,10 @@ pub(crate) struct Events {
     pub(crate) default_tunnel: Option<String>,
     /// The hosts of published Gateways that the Lease lists as kept out of DNS.
     pub(crate) blocked_hosts: BTreeSet<String>,
+    /// The summary of the last host check, which the Lease has too.
+    pub(crate) host_check: Option<HostCheck>,
+    /// Its findings.
+    differences: Vec<(MemberId, plan::Event)>,
 }
 
 impl Events {
@@ -71,6 +78,7 @@ impl Events {
             lease.as_ref().and_then(|lease| lease.annotations().get(names::TUNNEL_TAKEN)).cloned();
         let marks = lease.as_ref().and_then(|lease| lease.annotations().get(names::gateway::GATEWAY_MARKS));
         let blocked_hosts = marks.map(|marks| blocked_hosts(marks)).unwrap_or_default();
+        let host_check = lease.as_ref().and_then(host_check::summary);
         let held =
             lease.and_then(|it| it.spec).filter(|it| it.holder_identity.iter().any(|name| !name.is_empty()));
         // Both times are from the operator's clock, which may differ from this machine's.
@@ -83,7 +91,22 @@ impl Events {
             it.reporting_controller.as_deref() == Some(names::EVENT_CONTROLLER) && it.event_time >= since
         });
         found.sort_by_key(|it| (it.event_time.clone(), it.resource_version().map(|it| (it.len(), it))));
-        Ok(Self { by_object: by_object(found), is_leader_new, kept_hosts, default_tunnel, blocked_hosts })
+        let (of_check, found) = found.into_iter().partition(host_check::is_of_host_check);
+        let (by_object, differences) = (by_object(found), host_check::findings(of_check));
+        Ok(Self {
+            by_object,
+            is_leader_new,
+            kept_hosts,
+            default_tunnel,
+            blocked_hosts,
+            host_check,
+            differences,
+        })
+    }
+
+    /// Returns the last host check, as far as it counts at that time.
+    pub(crate) fn checked(&self, now: Timestamp) -> Checked {
+        host_check::judged(self.host_check.as_ref(), &self.differences, now)
     }
 
     /// Leaves out the Events in other namespaces, because anyone who may create Events there could have written them.

@@ -9,6 +9,7 @@ pub(super) mod deployment;
 mod error;
 pub(super) mod events;
 pub(super) mod gateways;
+mod host_check;
 pub(super) mod installation;
 pub(super) mod leader;
 pub(super) mod legacy;

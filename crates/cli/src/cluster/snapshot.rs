@@ -11,6 +11,7 @@ use kinds::{Key, Kind, Resource, names};
 use kube::core::NamespaceResourceScope;
 use kube::{Api, Client, ResourceExt};
 use operator::cache::object::namespace_labels;
+use operator::cache::slice;
 use operator::preview::{RoutingObjects, World, routing_view};
 use plan::connector;
 use plan::model::policy::is_paused;
@@ -22,7 +23,7 @@ use plan::routing::source::gateway::unserved::current_conditions;
 use plan::routing::source::ingress::INGRESS;
 use plan::routing::source::{RouteSource, Topology};
 pub(crate) use plan::trace::{DEPLOYMENT, EVENT, is_in_sync};
-use plan::trace::{ENDPOINT_SLICE, NAMESPACE, awaited};
+use plan::trace::{ENDPOINT_SLICE, NAMESPACE, Slice, awaited};
 use serde_json::{Value, json};
 
 use super::events::Events;
@@ -52,7 +53,7 @@ pub(crate) struct Snapshot {
     /// The Deployments of the namespaces that can have a connector.
     pub(crate) deployments: Vec<Value>,
     /// By Service.
-    pub(crate) endpoints: BTreeMap<Key, Vec<EndpointSlice>>,
+    pub(crate) endpoints: BTreeMap<Key, Vec<Slice>>,
     pub(crate) events: Events,
     /// The objects that DNSPublishers publish.
     pub(crate) sources: Sources,
@@ -146,12 +147,10 @@ impl Snapshot {
         let found = list(&apis::<Deployment>(client, &with_connector), server, "deployments").await;
         self.deployments = noted(&mut self.unread, DEPLOYMENT, found)?.iter().map(|it| json!(it)).collect();
         let found = list(&apis::<EndpointSlice>(client, watched), server, "endpointslices").await;
-        for slice in noted(&mut self.unread, ENDPOINT_SLICE, found)? {
-            let service = slice.labels().get("kubernetes.io/service-name").cloned().unwrap_or_default();
-            self.endpoints
-                .entry(Key::new(slice.namespace().unwrap_or_default(), service))
-                .or_default()
-                .push(slice);
+        for (service, slice) in
+            noted(&mut self.unread, ENDPOINT_SLICE, found)?.iter().filter_map(slice::reduced)
+        {
+            self.endpoints.entry(service).or_default().push(slice);
         }
         let found = Events::read(client, server, &apis(client, watched), lease).await;
         self.events = noted(&mut self.unread, EVENT, found)?;
@@ -195,17 +194,20 @@ impl Snapshot {
         config.routing = self.assumed_routing();
         let watched = self.objects.iter().filter(|((kind, _), _)| Watched::of(kind).is_some());
         let objects = Some(watched.map(|(id, it)| (id.clone(), it.clone())).collect());
-        let world = World {
-            objects: kinds::KINDS
-                .iter()
-                .flat_map(|kind| self.all(kind.name).map(|it| (*kind, it.clone())))
-                .collect(),
+        let traffic = Some(RoutingObjects { objects, ..RoutingObjects::default() });
+        routing_view(World { traffic, ..self.world() }, &config).unwrap_or_default()
+    }
+
+    /// Returns kflare's resources as the operator's engine takes them.
+    pub(crate) fn world(&self) -> World {
+        let objects =
+            kinds::KINDS.iter().flat_map(|kind| self.all(kind.name).map(|object| (*kind, object.clone())));
+        World {
+            objects: objects.collect(),
             namespaces: self.namespace_labels(),
             complete: true,
-            traffic: Some(RoutingObjects { objects, ..RoutingObjects::default() }),
             ..World::default()
-        };
-        routing_view(world, &config).unwrap_or_default()
+        }
     }
 
     pub(crate) fn namespace_labels(&self) -> BTreeMap<String, BTreeMap<String, String>> {

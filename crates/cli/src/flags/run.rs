@@ -79,6 +79,14 @@ pub struct RunArguments {
     #[arg(long, env = "DRIFT_CHECK_INTERVAL", value_name = "DURATION", default_value = "0", value_parser = duration::parse)]
     pub drift_check_interval: Duration,
 
+    /// Time between host checks
+    ///
+    /// A host check compares each host's zone, record, login, tunnel and rule with Cloudflare, and reports the differences in
+    /// metrics and Events. It repairs nothing. The flag also makes kflare watch EndpointSlices, to report Pods that are not
+    /// ready. 0 turns both off.
+    #[arg(long, env = "HOST_CHECK_INTERVAL", value_name = "DURATION", default_value = "0", value_parser = duration::parse)]
+    pub host_check_interval: Duration,
+
     /// Default deletion policy
     ///
     /// Decides what happens in Cloudflare when a resource without the kflare.dev/deletion-policy annotation is deleted.

@@ -57,6 +57,11 @@ impl Live {
         Self { has_gateways: true, lease: gateways.lease, ..self }
     }
 
+    /// Whether there is any route.
+    pub(crate) fn has_routes(&self) -> bool {
+        self.objects.keys().any(|(kind, _)| RouteSource::of(kind).is_some())
+    }
+
     /// Lists them in these namespaces, or in all if there are none.
     pub(crate) async fn read(
         client: &Client,
@@ -114,6 +119,12 @@ impl Overlaid {
     /// Whether the manifests of a kind take part in the plan.
     pub(crate) const fn covers(&self, of: Watched) -> bool {
         !of.is_optional || self.live.has_gateways
+    }
+
+    /// Whether one of the cluster's Services is changed or deleted.
+    pub(crate) fn changes_service(&self) -> bool {
+        let mut services = self.live.objects.keys().filter(|(kind, _)| *kind == SERVICE.kind);
+        services.any(|name| self.changed.contains(name) || !self.objects.contains_key(name))
     }
 
     /// The ID of the tunnel that an earlier Gateway with this key has left in Cloudflare.

@@ -3,7 +3,6 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use k8s_openapi::api::discovery::v1::EndpointSlice;
 use kinds::Key;
 use kinds::json::as_text;
 use kinds::names::routing::PARAMETERS_KIND;
@@ -13,7 +12,7 @@ use plan::routing::index::TunnelSource;
 use plan::routing::model::{RoutingConfig, SERVICE, WatchScope};
 use plan::routing::source::RouteSource;
 use plan::trace::declared::{Declared, Routes, Services};
-use plan::trace::{Connector, ResourceFacts, Slice, Surroundings};
+use plan::trace::{Connector, ResourceFacts, Surroundings};
 use serde_json::Value;
 
 use super::published;
@@ -26,8 +25,6 @@ pub(crate) fn declared(snapshot: &Snapshot) -> Declared {
     let resources = snapshot.objects.iter().filter_map(|((kind, key), resource)| {
         ResourceFacts::of(kinds::kind(kind)?, key, resource).map(Arc::new)
     });
-    let slices =
-        snapshot.endpoints.iter().map(|(key, slices)| (key.clone(), slices.iter().map(slice).collect()));
     let tunnels = snapshot.all(PARAMETERS_KIND).map(|tunnel| TunnelSource::Tunnel(tunnel.key()));
     let connectors = tunnels.chain([TunnelSource::Default]).map(|source| {
         let connector = connector(snapshot, &source);
@@ -42,10 +39,11 @@ pub(crate) fn declared(snapshot: &Snapshot) -> Declared {
         },
         resources: resources.collect(),
         routes: snapshot.assumed_routing().map(|routing| routes(snapshot, &routing, scope.clone())),
-        services: Some(Services::new(snapshot.all(SERVICE.kind), scope, slices.collect())),
+        services: Some(Services::new(snapshot.all(SERVICE.kind), scope, snapshot.endpoints.clone())),
         published: published::all(snapshot),
         connectors: connectors.collect(),
         connections: BTreeMap::new(),
+        checked: Arc::new(snapshot.events.checked((config.clock)())),
     }
 }
 
@@ -61,20 +59,6 @@ fn routes(snapshot: &Snapshot, routing: &RoutingConfig, scope: WatchScope) -> Ro
     routes.kept_hosts.clone_from(&snapshot.events.kept_hosts);
     routes.blocked_hosts.clone_from(&snapshot.events.blocked_hosts);
     routes
-}
-
-fn slice(slice: &EndpointSlice) -> Slice {
-    let endpoints = slice.endpoints.iter().map(|endpoint| {
-        let pod = endpoint
-            .target_ref
-            .as_ref()
-            .and_then(|target| target.name.as_ref())
-            .or(endpoint.addresses.first());
-        let is_ready = endpoint.conditions.as_ref().and_then(|conditions| conditions.ready).unwrap_or(true);
-        (pod.cloned().unwrap_or_default(), is_ready)
-    });
-    let ports = slice.ports.iter().flatten().map(|port| port.name.clone().unwrap_or_default());
-    Slice { ports: ports.collect(), endpoints: endpoints.collect() }
 }
 
 fn connector(snapshot: &Snapshot, source: &TunnelSource) -> Connector {

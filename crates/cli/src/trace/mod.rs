@@ -1,6 +1,7 @@
 //! Gives `plan::trace` what a command has read, and arranges its results for `kflare status` and `kflare check`.
 
 mod facts;
+pub(crate) mod host_check;
 mod published;
 pub(crate) mod report;
 pub(crate) mod tree;

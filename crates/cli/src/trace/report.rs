@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use plan::trace::{Health, Host, State};
 use serde::Serialize;
 
+use super::host_check::LastCheck;
 use crate::failure::FAILED;
 
 /// The exit code if a resource or host is broken.
@@ -18,6 +19,8 @@ pub(crate) struct Report {
     pub(crate) cluster: String,
     /// Whether the operator's Deployment was found, and which it is.
     pub(crate) operator: Health,
+    #[serde(rename = "hostCheck")]
+    pub(crate) host_check: LastCheck,
     /// The error for each kind that could not be listed.
     pub(crate) unread: BTreeMap<&'static str, String>,
     pub(crate) tree: Vec<Node>,

@@ -10,6 +10,7 @@ mod counts;
 mod environment;
 mod export;
 mod failover;
+mod host_check;
 mod ingresses;
 mod large_ingress;
 mod latency;
@@ -146,6 +147,10 @@ pub fn run(order: BenchOptions<'_>, tell: &dyn Fn(String)) -> Result<Table, Benc
             .extend(crate::scenario::simulate(registry::in_virtual_time()).map_err(BenchError::Runtime)??);
         table.rows.push(runtime.block_on(registry::create())?);
     }
+    for name in host_check::COUNTED.into_iter().filter(|name| is_sandbox && order.wants(&[name])) {
+        tell(format!("counting the calls of {name}"));
+        table.rows.push(crate::scenario::simulate(host_check::count(name)).map_err(BenchError::Runtime)??);
+    }
     if is_sandbox && order.wants(&["export"]) {
         tell("counting the calls of an export".to_owned());
         table.rows.push(runtime.block_on(export::measure())?);
@@ -205,13 +210,8 @@ async fn measured(
         table.rows.push(large_ingress::one_ingress(Plan::Enterprise, "an Enterprise zone").await?);
         table.rows.push(large_ingress::one_ingress(Plan::Free, "a zone that fills up").await?);
     }
-    if is_sandbox && order.wants(&[scrape::NAME]) {
-        tell("scraping the metrics of many hosts".to_owned());
-        table.rows.push(scrape::measure().await?);
-    }
-    if is_sandbox && order.wants(&[commands::NAME]) {
-        tell("running plan, status and check with many Ingresses".to_owned());
-        table.rows.extend(commands::measure().await?);
+    if is_sandbox {
+        many_hosts(&mut table, order, tell).await?;
     }
     if is_sandbox && order.wants(&["zone-file"]) {
         tell("converting a large zone file".to_owned());
@@ -246,6 +246,27 @@ async fn measured(
         table.curve.clear();
     }
     Ok(table)
+}
+
+/// Measures what following thousands of hosts costs.
+async fn many_hosts(
+    table: &mut Table,
+    order: BenchOptions<'_>,
+    tell: &dyn Fn(String),
+) -> Result<(), BenchError> {
+    if order.wants(&[scrape::NAME]) {
+        tell("scraping the metrics of many hosts".to_owned());
+        table.rows.push(scrape::measure().await?);
+    }
+    if order.wants(&[commands::NAME]) {
+        tell("running plan, status and check with many Ingresses".to_owned());
+        table.rows.extend(commands::measure().await?);
+    }
+    if order.wants(&[host_check::MEMORY]) {
+        tell("measuring the memory of the host check".to_owned());
+        table.rows.push(host_check::memory().await?);
+    }
+    Ok(())
 }
 
 impl Table {

@@ -156,7 +156,7 @@ fn specificity(uri: &str, asked: &EdgeRequest) -> Option<(bool, usize, usize)> {
 }
 
 /// Whether the URI of a destination includes a host. A wildcard stays within one label.
-pub(crate) fn covers_host(uri: &str, host: &str) -> bool {
+fn covers_host(uri: &str, host: &str) -> bool {
     let pattern = uri.split('/').next().unwrap_or_default().to_ascii_lowercase();
     pattern.split('.').count() == host.split('.').count()
         && pattern.split('.').zip(host.split('.')).all(|(pattern, label)| glob(pattern, label))

@@ -25,6 +25,8 @@ use std::task::{Context, Poll};
 use bytes::Bytes;
 use http::{Request, Response};
 use http_body_util::{BodyExt, Full};
+use kinds::json::text;
+use kinds::names::routing::TUNNEL_DOMAIN;
 use sandbox::cloudflare::Cloudflare;
 use sandbox::fault::ConnectionReset;
 use sandbox::kubernetes::ApiServer;
@@ -32,7 +34,6 @@ use sandbox::serve::ResponseBody;
 use tower::Service;
 
 pub use self::access::Entry;
-pub(crate) use self::access::covers_host;
 pub(crate) use self::request::EdgeRequest;
 pub use self::request::{BadRequest, host_of};
 pub(crate) use self::route::{End, Route};
@@ -49,6 +50,21 @@ impl Edge {
     #[must_use]
     pub fn new(kubernetes: &ApiServer, cloudflare: &Cloudflare) -> Self {
         Self { kubernetes: kubernetes.clone(), cloudflare: cloudflare.clone() }
+    }
+
+    /// Returns who may enter at a URL, or `None` if even those who may get an error.
+    #[must_use]
+    pub fn visit(&self, host: &str, path: &str) -> Option<Entry> {
+        let way = Route::walk(&self.kubernetes, &self.cloudflare, EdgeRequest::new(host, path));
+        let is_served = match way.outcome() {
+            End::Reached | End::Outside | End::Cloudflared | End::Elsewhere | End::Product(_) => true,
+            // Only the proxy reaches a tunnel.
+            End::DnsOnly => {
+                way.record.as_ref().is_some_and(|record| !text(record, "content").ends_with(TUNNEL_DOMAIN))
+            }
+            _ => false,
+        };
+        is_served.then(|| way.entry())
     }
 
     /// Builds the response. The request body is ignored, because it does not affect routing.

@@ -123,10 +123,14 @@ impl ServicePort {
         let ports = items(&service["spec"], "ports");
         // A slice names the port as its Service does. A headless Service need not list the port.
         let own = ports.iter().find(|port| port["port"].as_u64() == self.port.map(u64::from));
+        // kube-proxy falls back to the terminating Pods that still serve.
+        let is_serving = |endpoint: &Value| {
+            endpoint["conditions"]["ready"] != false || endpoint["conditions"]["serving"] == true
+        };
         let serves = |slice: &Value| {
             let is_own = |port: &Value| own.is_some_and(|own| text(own, "name") == text(port, "name"));
             (own.is_none() || items(slice, "ports").iter().any(is_own))
-                && items(slice, "endpoints").iter().any(|endpoint| endpoint["conditions"]["ready"] != false)
+                && items(slice, "endpoints").iter().any(is_serving)
         };
         !slices.is_empty() && !slices.iter().any(serves)
     }

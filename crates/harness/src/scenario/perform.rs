@@ -170,7 +170,11 @@ fn cloudflare(api: &Cloudflare, edit: &CloudflareEdit) -> Result<(), String> {
             api.put_record(&zone, body).map(drop).map_err(|errors| refusal(&errors))
         }
         CloudflareEdit::SetRecord(record, fields) => each_record(api, record, |zone, id| {
-            api.try_edit_record(zone, id, object_of(fields)).map_err(|errors| refusal(&errors))
+            let mut body = object_of(fields);
+            if let Some(content) = body.get_mut("content") {
+                objects::resolve_tunnel(api, content)?;
+            }
+            api.try_edit_record(zone, id, body).map_err(|errors| refusal(&errors))
         }),
         CloudflareEdit::DeleteRecord(record) => each_record(api, record, |zone, id| {
             if api.remove_record(zone, id) {

@@ -56,14 +56,10 @@ excuses! {
     Retry: "a failing resource was retried while everything else was idle",
     PendingRule: "the managed entry point stayed empty for a resource that was about to write its rule",
     EmptiedList: "a namespace that was kept out removed the last redirects from its own list",
-    // kflare's verdict on a host lacks a fact that it does not read, or has not read again.
-    UnreadEdit: "someone else changed an object on a host's way, and kflare has not read it since",
-    UnreadTunnel: "a host's tunnel lost its connections, and kflare has not read it since",
-    UnknownTunnel: "a DNSRecord had the address of a tunnel that never existed as its content",
-    UnappliedEdit: "a host was judged by a manifest that is paused, or whose write has failed",
+    // The host check does not read what no manifest is about.
     UnmanagedRecord: "a host had no record, and no manifest asks for one",
-    OtherRules: "a host failed in the rules of a tunnel that another cluster or a person configures",
-    Endpoints: "a host's Service had no ready endpoint",
+    UnmanagedLogin: "a host had a login from elsewhere, in a cluster that has no Access application",
+    PausedWithoutZone: "a paused resource had no record, and its Zone had no zone in Cloudflare",
     // The limits that `known_cases.md` or the manual lists.
     LooksAdopted: "a recreated object counts as adopted",
     MissedRevert: "an edit that is undone during a crash stays",

@@ -33,6 +33,8 @@ pub struct Flags {
     pub label: Option<(String, String)>,
     /// `--cloudflare-rate-limit`.
     pub rate_limit: Option<u64>,
+    /// `--host-check-interval`.
+    pub host_check_interval: Option<Duration>,
     /// `--owner-id` and the flags that go with it.
     pub registry: Option<RegistryConfig>,
     /// `--cloudflare-tunnel-name`, if it is not [`TUNNEL`].
@@ -51,6 +53,7 @@ impl Flags {
     /// Configures an operator in this process, whose pauses are scaled by `factor`.
     pub(super) fn apply(&self, config: &mut Config, factor: f64) {
         config.settings = Arc::new(self.scaled(factor));
+        config.host_check_interval = self.host_check_interval.map(|interval| interval.mul_f64(factor));
         config.registry.clone_from(&self.registry);
         config.scope.namespaces.clone_from(&self.watched);
         if let Some((key, value)) = &self.label {
@@ -93,8 +96,10 @@ impl Flags {
             required.into_iter().chain(name).chain(priority)
         });
         let failover = self.registry.iter().filter(|it| it.fails_over).map(|_| "--failover".to_owned());
+        let host_check = self.host_check_interval.map(|interval| millis(interval.mul_f64(factor)));
         flags
             .into_iter()
+            .chain(host_check.map(|interval| ("host-check-interval", interval)))
             .chain(registry)
             .map(|(name, value)| format!("--{name}={value}"))
             .chain(failover)

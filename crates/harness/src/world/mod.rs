@@ -165,6 +165,11 @@ impl World {
         self.options.drift_interval = interval;
     }
 
+    /// Turns the host check of this cluster's operators on or off, without a restart.
+    pub fn set_host_check_interval(&self, interval: Option<std::time::Duration>) {
+        self.replicas.iter().for_each(|replica| replica.operator.set_host_check_interval(interval));
+    }
+
     /// Starts as many operators as there are to be and do not run.
     pub fn start(&mut self) {
         self.has_fallen = false;

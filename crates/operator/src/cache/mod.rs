@@ -13,6 +13,7 @@ pub mod object;
 mod row;
 mod rules;
 pub mod scope;
+pub mod slice;
 mod unwatched;
 
 use std::collections::{BTreeMap, BTreeSet};

@@ -9,6 +9,7 @@ pub mod transport;
 
 use std::borrow::Cow;
 use std::sync::Arc;
+use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
 use bytes::Bytes;
@@ -81,6 +82,7 @@ pub struct Cloudflare {
     budgets: Arc<Budgets>,
     is_read_only: bool,
     silent_wait_max: Duration,
+    writes: AtomicU64,
 }
 
 impl Cloudflare {
@@ -104,6 +106,7 @@ impl Cloudflare {
             budgets,
             is_read_only: false,
             silent_wait_max: SILENT_WAIT_MAX,
+            writes: AtomicU64::new(0),
         }
     }
 
@@ -130,6 +133,11 @@ impl Cloudflare {
     pub fn with_entropy(mut self, entropy: Entropy) -> Self {
         self.entropy = entropy;
         self
+    }
+
+    /// The number of writes that have ended so far.
+    pub(crate) fn writes(&self) -> u64 {
+        self.writes.load(Ordering::Relaxed)
     }
 
     /// Sends one request, waiting first until the token's budget allows it.
@@ -179,6 +187,7 @@ impl Cloudflare {
             }
             () = terms.time.over() => Err(TransportError::new(TransportFailure::Cancelled)),
         };
+        self.writes.fetch_add(request.is_write().into(), Ordering::Relaxed);
         let status = answer.as_ref().map_or(0, |response| response.status().as_u16());
         self.metrics.called(terms.controller, request.method.as_str(), request.route, status, sent.elapsed());
         let response = answer.map_err(|error| {

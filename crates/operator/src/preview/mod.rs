@@ -16,12 +16,13 @@ mod routing_objects;
 #[cfg(test)]
 mod tests;
 pub mod uninstall;
+mod visitors;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 
-use kinds::{Key, Kind, Resource};
+use kinds::{Key, Kind, Reason, Resource};
 use kube::Client;
 use plan::audit::ChangeRecord;
 use plan::model::{Act, Hold, MemberId, Projection, UnitKey};
@@ -34,6 +35,7 @@ use tokio::time::Instant;
 
 pub use self::read_only::Secrets;
 pub use self::routing_objects::{Extent, RoutingObjects};
+pub use self::visitors::{Ended, Visitors, read_hosts};
 use crate::cache::{Cache, Source};
 use crate::cloudflare::Cloudflare;
 use crate::cloudflare::transport::Transport;
@@ -129,6 +131,17 @@ pub async fn preview(
     scope: &Scope,
     config: &Config,
 ) -> Preview {
+    preview_with_end(cluster, cloudflare, world, scope, config).await.0
+}
+
+/// The same, with the state at its end.
+pub async fn preview_with_end(
+    cluster: Option<Client>,
+    cloudflare: Transport,
+    world: World,
+    scope: &Scope,
+    config: &Config,
+) -> (Preview, Ended) {
     let (overlay, count) = (Overlay::new(world.validates_rules), read_only::Count::default());
     let kubernetes = read_only::client(cluster, world.secrets.clone(), overlay.clone());
     let transport = read_only::transport(cloudflare, count.clone(), world.validates_rules);
@@ -147,10 +160,13 @@ pub async fn preview(
     let context = context(kubernetes, transport, config, &shared, overlay.clone());
     begin(&shared, scope);
     let mut reconciles = ReconcileCounts::default();
-    let mut now = Instant::now();
+    let (mut now, mut retried) = (Instant::now(), BTreeSet::new());
     loop {
         let slices = run.next(&shared, &mut reconciles, &mut now);
         if slices.is_empty() {
+            if retry_unserved(&shared, &reconciles, &mut retried) {
+                continue;
+            }
             break;
         }
         let runs = slices.iter().map(|slice| crate::dispatcher::run(&context, slice));
@@ -178,7 +194,29 @@ pub async fn preview(
     acts.retain(|act| !routes.as_ref().is_some_and(|routes| routes.is_unsaid(act)));
     let (reads, restless) = (count.get(), reconciles.restless);
     let facts = if routes.is_some() { state.cache.facts() } else { Vec::new() };
-    Preview { objects, acts, tokens, reads, restless, routes, facts, ..details(&overlay) }
+    drop(state);
+    let preview = Preview { objects, acts, tokens, reads, restless, routes, facts, ..details(&overlay) };
+    (preview, Ended { context, overlay, count })
+}
+
+/// Wakes, once, each resource that waits for the rules of a tunnel. The dry run may have written them since, and the operator
+/// would see that at its next try. Returns whether there was one.
+fn retry_unserved(shared: &Shared, reconciles: &ReconcileCounts, retried: &mut BTreeSet<MemberId>) -> bool {
+    let mut state = shared.lock();
+    let is_waiting = |member: &&MemberId| {
+        kinds::kind(member.kind).is_some_and(|kind| kind.hooks.exposure.misroutes.is_some())
+            && !retried.contains(*member)
+            && state
+                .cache
+                .get(member.kind, &member.key)
+                .found()
+                .is_some_and(|resource| resource.has_reason(Reason::HostNotServed))
+    };
+    let waiting = BTreeSet::from_iter(reconciles.counts.keys().filter(is_waiting).cloned());
+    let has_any = !waiting.is_empty();
+    retried.extend(waiting.iter().cloned());
+    state.wake_all(waiting);
+    has_any
 }
 
 /// Returns what the reconciles have recorded besides their writes.

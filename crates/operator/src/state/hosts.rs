@@ -3,18 +3,21 @@
 use std::collections::BTreeMap;
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::sync::{Arc, PoisonError};
+use std::time::Duration;
 
+use jiff::Timestamp;
 use kinds::Key;
 use kinds::names::routing::{PARAMETERS_KIND, PUBLISHER_KIND};
 use plan::model::published::PublishedHost;
 use plan::publisher::{hosts_of, sources_of};
 use plan::routing::index::{Index, TunnelSource};
 use plan::trace::declared::{Declared, Routes, Services};
-use plan::trace::{Connector, Facts, Summary, Surroundings};
+use plan::trace::{Checked, Connector, Facts, Summary, Surroundings};
 use tokio::time::Instant;
 
 use super::{Shared, State};
 use crate::limits::TRACE_PAUSE_FACTOR;
+use crate::telemetry::metrics::HostCheckGauges;
 
 /// The result of following all hosts.
 #[derive(Debug)]
@@ -24,6 +27,24 @@ pub(super) struct LastTrace {
     /// Until then, it is used whatever changes.
     fresh_until: Instant,
     summary: Arc<Summary>,
+}
+
+/// The last host check.
+#[derive(Debug)]
+pub(crate) struct LastCheck {
+    result: Arc<Checked>,
+    /// Counts the checks whose findings differ from those before.
+    changes: u64,
+    gauges: HostCheckGauges,
+}
+
+impl LastCheck {
+    /// Stands for the first check of a process that has just become the leader.
+    pub(crate) fn pending(now: Timestamp, interval: Duration) -> Self {
+        let gauges =
+            HostCheckGauges { answered_at: now.as_second(), interval_seconds: interval.as_secs(), unread: 0 };
+        Self { result: Arc::default(), changes: 0, gauges }
+    }
 }
 
 impl Shared {
@@ -57,11 +78,43 @@ impl Shared {
 }
 
 impl State {
+    /// Takes the result of a host check, and whether Cloudflare has answered it.
+    pub(crate) fn take_host_check(&mut self, result: &Arc<Checked>, is_answered: bool) {
+        let (Some(last), Some(summary)) = (&mut self.host_check, &result.summary) else { return };
+        let is_same = last.result.summary.as_ref().is_some_and(|before| {
+            (&before.zones, &before.tunnels, &last.result.findings)
+                == (&summary.zones, &summary.tunnels, &result.findings)
+        });
+        (last.result, last.changes) = (Arc::clone(result), last.changes + u64::from(!is_same));
+        (last.gauges.interval_seconds, last.gauges.unread) = (summary.interval_seconds, summary.unread.len());
+        if is_answered {
+            last.gauges.answered_at = summary.time.as_second();
+        }
+    }
+
+    /// Drops all that the host check and its watch have learned.
+    pub(crate) fn forget_host_check(&mut self) {
+        self.host_check = None;
+        self.endpoints.forget(None);
+    }
+
+    pub(super) fn host_check_gauges(&self) -> Option<HostCheckGauges> {
+        self.host_check.as_ref().map(|last| last.gauges)
+    }
+
+    /// Returns a value that changes when a cloudflared gets its first Pod or loses its last.
+    pub(crate) fn connectors_digest(&self) -> u64 {
+        let mut hasher = DefaultHasher::new();
+        self.connector_facts().hash(&mut hasher);
+        hasher.finish()
+    }
+
     fn facts_digest(&self) -> u64 {
         let mut hasher = DefaultHasher::new();
         let routes = self.routing.as_ref().map(Index::routes_digest);
         (self.is_synced(), self.cache.revision(), self.cache.sources.changes, routes).hash(&mut hasher);
         (&self.published, self.connector_facts()).hash(&mut hasher);
+        (self.endpoints.changes, self.host_check.as_ref().map(|last| last.changes)).hash(&mut hasher);
         hasher.finish()
     }
 
@@ -72,12 +125,20 @@ impl State {
         if self.cache.settings.observes_only || !self.is_synced() {
             return Declared::default();
         }
+        self.declared_so_far()
+    }
+
+    /// The same without waiting for the watches, which a dry run does not have.
+    pub(crate) fn declared_so_far(&self) -> Declared {
         let unread = self.cache.unlisted.iter().map(|kind| kind.name).collect();
         Declared {
             surroundings: Surroundings { unread, ..Surroundings::default() },
             resources: self.cache.facts(),
             routes: self.routing.as_ref().and_then(Routes::of_index),
-            services: self.routing.as_ref().map(Services::of_index),
+            services: Some(match &self.routing {
+                Some(index) => Services::of_index(index, self.endpoints.by_service()),
+                None => Services::of_slices(self.endpoints.by_service()),
+            }),
             published: self
                 .cache
                 .all(PUBLISHER_KIND)
@@ -85,6 +146,7 @@ impl State {
                 .collect(),
             connectors: self.connector_facts().into_iter().collect(),
             connections: BTreeMap::new(),
+            checked: self.host_check.as_ref().map(|last| Arc::clone(&last.result)).unwrap_or_default(),
         }
     }
 

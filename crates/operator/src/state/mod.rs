@@ -4,7 +4,8 @@
 //! is never held across an `await`.
 
 pub mod connector;
-mod hosts;
+mod endpoints;
+pub(crate) mod hosts;
 mod ignored_registry;
 pub mod memory;
 mod publishers;
@@ -49,6 +50,10 @@ pub struct State {
     pub(crate) holders: BTreeMap<MemberId, BTreeMap<String, plan::RouteKey>>,
     /// The hosts of each publisher, with their problems when it last read its zones.
     pub(crate) published: BTreeMap<Key, Arc<[PublishedHost]>>,
+    /// The EndpointSlices, while the host check is on.
+    pub(crate) endpoints: endpoints::Endpoints,
+    /// The last host check of this leader.
+    pub(crate) host_check: Option<hosts::LastCheck>,
     /// Without an owner ID: the warning about each list of records that shows a registry, by account ID and URI.
     pub(crate) ignored_registries: BTreeMap<(String, String), String>,
     /// Counts the events other than their sources that may affect the hosts of publishers.
@@ -111,6 +116,8 @@ impl Shared {
             publishers: BTreeMap::new(),
             holders: BTreeMap::new(),
             published: BTreeMap::new(),
+            endpoints: Default::default(),
+            host_check: None,
             ignored_registries: BTreeMap::new(),
             external_changes: 0,
             budgets: Arc::default(),
@@ -150,7 +157,8 @@ impl Shared {
         self.metrics.due(&state.queue.depth(), state.is_synced());
         // Every replica has the same cache. Only the leader reports it, so that sums over all Pods are correct.
         let leads = state.since.is_some() && self.is_alive();
-        let scrape = leads.then(|| Scrape::of(&state.cache));
+        let scrape =
+            leads.then(|| Scrape { host_check: state.host_check_gauges(), ..Scrape::of(&state.cache) });
         drop(state);
         let scrape = scrape.map(|scrape| Scrape { hosts: self.host_problems(), ..scrape });
         self.metrics.scrape(&scrape.unwrap_or_default())

@@ -1,5 +1,6 @@
 //! Watches Kubernetes objects and feeds their changes into the caches.
 
+pub(crate) mod endpoints;
 pub mod gateways;
 pub mod informer;
 pub mod missing_crd;

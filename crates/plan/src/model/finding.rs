@@ -118,7 +118,7 @@ pub struct Finding {
     pub scope: Scope,
     /// Where on their way it applies.
     pub step: Step,
-    /// The cause, for metrics. It is the Event's reason, unless that only names the state of a standby.
+    /// The cause, for metrics. It is the Event's reason, unless that only names the state of a standby or the host check.
     #[serde(with = "reason_name")]
     pub reason: Reason,
     /// What it means for visitors.
@@ -130,6 +130,15 @@ pub struct Finding {
     /// The hosts that have no record or no rule yet. They are down, whatever `impact` says of the others.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub unserved: Vec<String>,
+    /// The start of the paths that it is about, unless it is about all.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub path: Option<String>,
+    /// The name of the tunnel in which the host check has found it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub tunnel: Option<String>,
+    /// Whether the host check has found it. Its end then ends no equal Warning of a reconcile.
+    #[serde(default, rename = "hostCheck", skip_serializing_if = "std::ops::Not::not")]
+    pub is_of_host_check: bool,
 }
 
 impl Finding {
@@ -162,7 +171,17 @@ impl Finding {
             Reason::BackendUnavailable => (Step::Service, Impact::Error),
             _ => (Step::Route, Impact::Advice),
         };
-        Self { scope, step, reason, impact, entry: None, unserved: Vec::new() }
+        Self {
+            scope,
+            step,
+            reason,
+            impact,
+            entry: None,
+            unserved: Vec::new(),
+            path: None,
+            tunnel: None,
+            is_of_host_check: false,
+        }
     }
 
     /// Returns the finding for a path that is served without the login that its route asks for.

@@ -53,7 +53,7 @@ pub(super) fn way(
     });
     let mut way = Way {
         links: vec![link(balancer, balancer.health.clone().or_worse(outage))],
-        is_proxied: balancer.is_proxied.filter(|_| !balancer.is_outdated),
+        is_proxied: if balancer.is_outdated { None } else { balancer.is_proxied },
         asked_by: Some(balancer.id.clone()),
         is_balanced: true,
         is_outdated: balancer.is_outdated || balancer.pools.iter().any(|pool| pool.is_outdated),

@@ -31,6 +31,7 @@ pub(super) fn resolve(facts: &Facts, host: &str) -> Way {
         None => through_alias(facts, host, named)
             .unwrap_or_else(|| through_records(facts, host, named, &reported)),
     };
+    way.asks_for_record = named.asks_for_record();
     if name != host
         && let Some(link) = way.links.first_mut()
     {
@@ -91,7 +92,7 @@ fn leads_to_tunnel(facts: &Facts, host: &str) -> bool {
 }
 
 /// Returns the tunnel that a route points a host at.
-fn route_tunnel<'f>(facts: &'f Facts, host: &str) -> Option<&'f TunnelSource> {
+pub(super) fn route_tunnel<'f>(facts: &'f Facts, host: &str) -> Option<&'f TunnelSource> {
     let named = facts.hosts.get(host).filter(|named| named.records.is_empty())?;
     Some(&named.routes.iter().find(|route| route.manages_dns)?.tunnel)
 }
@@ -111,8 +112,9 @@ fn through_records(facts: &Facts, host: &str, named: &HostFacts, reported: &Repo
     if !records.is_empty() {
         way = of_records(facts, host, named, &records);
     } else if let Some(route) = route {
-        let unconfirmed = "no recent Event confirms it; `kflare plan --all` asks Cloudflare";
-        let confirmed = if reported.is_synced { Health::OK } else { State::Unchecked.because(unconfirmed) };
+        let unconfirmed = "no recent Event confirms it; `kflare check` asks Cloudflare";
+        let is_confirmed = reported.is_synced || facts.checked.confirms(Step::DNS, host) == Some(true);
+        let confirmed = if is_confirmed { Health::OK } else { State::Unchecked.because(unconfirmed) };
         let health =
             reported.with(Reason::DNSRecordConflict).or(facts.unknown(&[EVENT])).unwrap_or(confirmed);
         way.links.push(Step::DNS.link("CNAME to the tunnel", health));
@@ -179,7 +181,7 @@ fn record_link(facts: &Facts, named: &HostFacts, record: &Record, tunnel: Option
         return Link { object, ..Step::DNS.link(&record.id, record.health.clone()) };
     }
     let is_served = named.rules.iter().any(|rule| Some(&rule.tunnel) == tunnel);
-    let passed = named.rules.iter().find_map(|rule| rule.route.as_ref()).filter(|_| !is_served);
+    let passed = if is_served { None } else { named.rules.iter().find_map(|rule| rule.route.as_ref()) };
     let health = match passed {
         Some(route) => facts.unknown(&[PARAMETERS_KIND]).unwrap_or_else(|| beside_rule(named, record, route)),
         None if record.is_proxied => State::Ok.because("proxied"),

@@ -6,9 +6,11 @@ use std::sync::Arc;
 use ipnet::IpNet;
 use kinds::{Key, Kind, Reason};
 
+use super::checked::{ACTIVE, Findings, PAUSED};
 use super::health::Standing;
 use super::policies::Admission;
 use super::result::{Health, Link, State};
+use super::services::{Backend, Backends};
 use super::warnings::{Warning, Warnings};
 use crate::dns::host::covering;
 use crate::model::MemberId;
@@ -27,7 +29,7 @@ pub const NAMESPACE: &str = "Namespace";
 pub(super) const ANY: &str = "*";
 
 /// Ends a loop of records. Real chains have one or two aliases.
-const ALIASES_MAX: usize = 8;
+pub(super) const ALIASES_MAX: usize = 8;
 
 /// Whether a kind attaches one hostname to a product, as the custom domains of Workers, Pages and R2 do.
 pub(super) fn is_custom_domain(kind: &Kind) -> bool {
@@ -63,10 +65,14 @@ pub struct Facts {
     /// The names that a CNAME points at.
     pub(super) aliases: BTreeSet<String>,
     pub(super) routes: BTreeMap<MemberId, Box<Route>>,
-    pub(super) services: BTreeMap<Key, Service>,
+    pub(super) backends: Backends,
     pub(super) private: Vec<PrivateRoute>,
     /// The objects that are being deleted, and so no longer ask for their hosts.
     pub(super) deleted: BTreeSet<MemberId>,
+    /// The objects that `kflare.dev/reconcile-at` does not wake.
+    pub(super) paused: BTreeSet<MemberId>,
+    /// What the last host check has found.
+    pub(super) checked: Findings,
 }
 
 /// Everything that names one host.
@@ -92,6 +98,37 @@ pub(super) struct HostFacts {
     pub(super) published: Vec<Arc<PublishedRoute>>,
 }
 
+impl HostFacts {
+    /// The objects that serve the host.
+    pub(super) fn holders(&self) -> impl Iterator<Item = &MemberId> {
+        let of_links = self.publications.iter().map(|publication| &publication.link);
+        let of_links = of_links.chain(self.domains.iter().map(|domain| &domain.link));
+        let routes = self.routes.iter().map(|route| &route.id);
+        let ids = routes.chain(self.published.iter().map(|route| &route.id));
+        let ids = ids.chain(self.records.iter().map(|record| &record.id));
+        let ids = ids.chain(self.balancers.iter().map(|balancer| &balancer.id));
+        ids.chain(of_links.filter_map(|link| link.object.as_ref()))
+    }
+
+    /// Whether a manifest asks for the name to resolve.
+    pub(super) fn asks_for_record(&self) -> bool {
+        !self.records.is_empty()
+            || self.balancers.iter().any(|balancer| balancer.is_serving)
+            || self.publications.iter().any(|publication| !publication.targets.is_empty())
+            || self.domains.iter().any(|domain| domain.has_record && domain.is_attached)
+            || self.routes.iter().any(|route| route.manages_dns)
+    }
+}
+
+/// Stands for a tunnel that is not this cluster's. No Tunnel has an empty namespace.
+pub(super) fn foreign_tunnel(id: &str) -> TunnelSource {
+    TunnelSource::Tunnel(Key::new("", id))
+}
+
+pub(super) fn is_foreign(tunnel: &TunnelSource) -> bool {
+    matches!(tunnel, TunnelSource::Tunnel(key) if key.namespace.is_empty())
+}
+
 /// Adds to a list that nearly always has one item. A vector starts with room for four, for each of thousands of hosts.
 pub(super) fn push<T>(list: &mut Vec<T>, item: T) {
     list.reserve_exact(list.is_empty().into());
@@ -111,6 +148,17 @@ pub(super) enum ZoneState {
     Active,
     Paused,
     Pending { status: String, name_servers: Vec<String> },
+}
+
+impl ZoneState {
+    /// What a host check calls it.
+    pub(super) fn name(&self) -> &str {
+        match self {
+            Self::Active => ACTIVE,
+            Self::Paused => PAUSED,
+            Self::Pending { status, .. } => status,
+        }
+    }
 }
 
 #[derive(Debug)]
@@ -161,6 +209,8 @@ pub(super) struct Balancer {
     /// Whether it may differ in Cloudflare from the rest of these facts.
     pub(super) is_outdated: bool,
     pub(super) is_serving: bool,
+    /// Whether its spec leaves it to the dashboard to enable or disable it.
+    pub(super) keeps_enabled: bool,
     pub(super) is_proxied: Option<bool>,
     /// Whether the first healthy pool gets all requests.
     pub(super) takes_first: bool,
@@ -171,6 +221,7 @@ pub(super) struct Balancer {
 #[derive(Debug)]
 pub(super) struct Pool {
     pub(super) link: Link,
+    pub(super) id: Option<String>,
     /// Whether its origins in Cloudflare may differ from these.
     pub(super) is_outdated: bool,
     /// False only if it is known to be drained or unhealthy.
@@ -191,20 +242,27 @@ pub(super) struct Application {
     pub(super) audience: Option<String>,
     /// `None` unless it and its policies are in sync.
     pub(super) admission: Option<Admission>,
+    /// Whom its manifests admit, whether they are in sync or not. `None` if they only observe it.
+    pub(super) intended: Option<Admission>,
     pub(super) has_policy: bool,
+    /// Whether it may have a policy that exists only within it.
+    pub(super) has_own_policy: bool,
     pub(super) is_open_on_purpose: bool,
 }
 
 #[derive(Debug)]
 pub(super) struct Tunnel {
     pub(super) link: Link,
-    /// Its name in Cloudflare.
+    /// Its name and its ID in Cloudflare.
     pub(super) name: String,
+    pub(super) id: Option<String>,
     /// As Cloudflare last reported it.
     pub(super) status: Option<String>,
     /// Whether kflare has stopped reading that status.
     pub(super) is_status_stale: bool,
     pub(super) asks_for_cloudflared: bool,
+    /// Whether routes use it, so that kflare runs its cloudflared.
+    pub(super) has_routes: bool,
     /// Whether this cluster writes all of its rules, so that a missing one is an error.
     pub(super) has_known_rules: bool,
     pub(super) connector: Connector,
@@ -277,43 +335,13 @@ pub(super) struct Rule {
     /// Empty if it matches every host.
     pub(super) host: String,
     pub(super) path: Option<String>,
+    /// As cloudflared gets it.
+    pub(super) service: String,
     pub(super) backend: Backend,
     /// The audiences whose tokens cloudflared requires, if it requires one.
     pub(super) audiences: Option<Vec<String>>,
     /// Whether its route asks for Access.
     pub(super) is_protected: bool,
-}
-
-/// What a rule does with a request.
-#[derive(Debug, PartialEq, Eq)]
-pub(super) enum Backend {
-    /// It answers 404, because no route matches.
-    NotFound,
-    /// It answers with this status, as its manifest asks.
-    Status(String),
-    /// It answers with this status in place of a backend.
-    Failing(String, Box<Health>),
-    Service(Key, Option<u16>),
-    /// It passes it to this address outside the cluster.
-    Outside(String),
-}
-
-#[derive(Debug)]
-pub(super) enum Service {
-    Unwatched,
-    Missing,
-    ExternalName(String),
-    /// Has the names of its ports, unless it is headless, and its EndpointSlices if they were read.
-    Found(Option<Vec<(u16, String)>>, Option<Vec<Slice>>),
-}
-
-/// An EndpointSlice.
-#[derive(Clone, Debug, Default)]
-pub struct Slice {
-    /// The names of its ports.
-    pub ports: Vec<String>,
-    /// The Pod of each endpoint, and whether it is ready.
-    pub endpoints: Vec<(String, bool)>,
 }
 
 /// A TunnelRoute or a TunnelHostnameRoute.
@@ -343,6 +371,11 @@ impl Facts {
         self.hosts.values().filter(|host| host.rules.iter().any(is_through)).count()
     }
 
+    /// Whether any tunnel has a rule for exactly this host.
+    pub(super) fn has_rule(&self, host: &str) -> bool {
+        self.hosts.get(host).is_some_and(|named| !named.rules.is_empty())
+    }
+
     /// The facts of a host and of the wildcards above it, most specific first.
     pub(super) fn covering(&self, host: &str) -> impl Iterator<Item = (&str, &HostFacts)> {
         let names = covering(host).skip(host.starts_with("*.").into());
@@ -363,8 +396,30 @@ impl Facts {
 
     /// Returns the name at the end of the CNAMEs that start at this one.
     pub(super) fn last_alias<'f>(&'f self, name: &'f str) -> &'f str {
-        let chain = std::iter::successors(Some(name), |name| self.cnames.get(*name).map(String::as_str));
-        chain.take(ALIASES_MAX).last().unwrap_or(name)
+        self.cname_chain(name).last().unwrap_or(name)
+    }
+
+    /// Returns this name, and each one that its CNAMEs lead to.
+    pub(super) fn cname_chain<'f>(&'f self, name: &'f str) -> impl Iterator<Item = &'f str> {
+        std::iter::successors(Some(name), |name| self.cnames.get(*name).map(String::as_str)).take(ALIASES_MAX)
+    }
+
+    /// Returns the ID of a tunnel, once it has one.
+    pub(super) fn tunnel_id<'f>(&'f self, tunnel: &'f TunnelSource) -> Option<&'f str> {
+        match tunnel {
+            TunnelSource::Tunnel(key) if is_foreign(tunnel) => Some(key.name.as_str()),
+            _ => self.tunnels.get(tunnel)?.id.as_deref(),
+        }
+    }
+
+    /// Whether an object serves a host, has a rule for it or covers it with its login.
+    pub(super) fn is_on_way(&self, object: &MemberId, host: &str) -> bool {
+        self.matching(host).any(|named| {
+            named.holders().any(|holder| holder == object)
+                || named.rules.iter().any(|rule| rule.route.as_ref() == Some(object))
+                || named.applications.iter().any(|(_, application)| application.id == *object)
+                || named.workers.iter().any(|route| route.link.object.as_ref() == Some(object))
+        })
     }
 
     pub(super) fn was_served(&self, route: &MemberId) -> bool {

@@ -1,20 +1,27 @@
 //! Follows the requests for one host, and collects its problems.
 
 use kinds::Reason;
-use kinds::names::routing::CONFIGURATION_KIND;
 
-use super::facts::{Facts, Rule, WorkerRoute};
-use super::login::{self, Address, Login, NO_POLICY, Request};
-use super::probe::{self, Probe};
+use super::facts::{Facts, is_foreign};
+use super::live::Live;
+use super::login::NO_POLICY;
+use super::private;
 use super::result::{Access, Affected, Health, Host, Link, Outcome, State, Trace, note};
-use super::way::{Through, Way};
-use super::{dns, origin, private, worker};
+use super::visit::{Followed, Visit};
 use crate::model::finding::{Entry, Step};
-use crate::routing::source::SOURCES;
+
+/// The causes that a whole zone, tunnel or load balancer shares.
+pub(super) const SHARED: [Reason; 4] =
+    [Reason::ZoneNotActive, Reason::ConnectorUnavailable, Reason::TunnelDown, Reason::NoHealthyPool];
 
 /// Says what a visitor gets at one path of a host, or at all of them, and who may enter.
 #[must_use]
 pub fn follow(facts: &Facts, name: &str, path: Option<&str>) -> Host {
+    follow_with(facts, None, name, path)
+}
+
+/// The same, with what was just read from Cloudflare in place of the declared facts and the last host check.
+pub(super) fn follow_with(facts: &Facts, live: Option<&Live>, name: &str, path: Option<&str>) -> Host {
     let mut host = Host {
         name: name.to_owned(),
         state: State::Unchecked,
@@ -29,7 +36,7 @@ pub fn follow(facts: &Facts, name: &str, path: Option<&str>) -> Host {
     };
     let private = private::traces(facts, name);
     if private.is_empty() || facts.covering(name).any(|(_, named)| named.is_listed) {
-        Visit::new(facts, name).run(path, &mut host);
+        Visit::new(facts, live, name).run(path, &mut host);
     }
     host.paths.extend(private);
     for trace in &mut host.paths {
@@ -44,22 +51,24 @@ pub fn follow(facts: &Facts, name: &str, path: Option<&str>) -> Host {
 fn finish(facts: &Facts, host: &str, trace: &mut Trace, down: &mut Vec<Affected>) {
     if trace.asked_by.as_ref().is_some_and(|object| facts.deleted.contains(object)) {
         for link in &mut trace.links {
-            link.health = link.health.clone().at_most_warning("");
+            (link.health, link.found) = (link.health.clone().at_most_warning(""), None);
         }
     }
     let mut failures =
         Vec::from_iter(trace.links.iter().filter_map(|link| Some((link, link.health.outage?))));
-    let shared =
-        [Reason::ZoneNotActive, Reason::ConnectorUnavailable, Reason::TunnelDown, Reason::NoHealthyPool];
     // A resource that has failed is reported with the reason of its own condition. A cause that a whole zone or tunnel shares
     // must not hide an object's own.
     failures.sort_by_key(|(link, reason)| {
         let is_of_resource = link.object.as_ref().is_some_and(|object| kinds::kind(object.kind).is_some());
-        (shared.contains(reason), !is_of_resource, *reason == Reason::NotReconciled)
+        let is_idle = *reason == Reason::NoEndpoints;
+        (is_idle, SHARED.contains(reason), !is_of_resource, *reason == Reason::NotReconciled)
     });
     for (link, reason) in &failures {
-        if let Some(object) = link.object.as_ref().or(trace.asked_by.as_ref()) {
-            note(down, host, object, *reason, &link.cause());
+        let Some(object) = link.object.as_ref().or(trace.asked_by.as_ref()) else { continue };
+        if let Some(affected) = note(down, host, object, *reason, &link.cause())
+            && *reason == Reason::TunnelDown
+        {
+            affected.tunnel.clone_from(&link.tunnel);
         }
     }
     if !failures.is_empty() {
@@ -69,55 +78,44 @@ fn finish(facts: &Facts, host: &str, trace: &mut Trace, down: &mut Vec<Affected>
     }
 }
 
-/// The requests from the internet for one host.
-struct Visit<'f> {
-    facts: &'f Facts,
-    host: &'f str,
-    way: Way,
-    addresses: Vec<Address<'f>>,
-    workers: Vec<&'f WorkerRoute>,
-    /// Set if a kind of route could not be listed.
-    unread_routes: Option<Health>,
-}
-
-/// One path, before the host's other paths are known.
-struct Followed {
-    trace: Trace,
-    login: Login,
-    has_rule: bool,
-    /// The first fault on a way that gets no requests for now.
-    spare_fault: Option<String>,
-}
-
-impl<'f> Visit<'f> {
-    fn new(facts: &'f Facts, host: &'f str) -> Self {
-        let routes = SOURCES.iter().flat_map(|source| [source.route.kind, source.class.kind]);
-        Self {
-            facts,
-            host,
-            way: dns::resolve(facts, host),
-            addresses: login::addresses(facts, host),
-            workers: worker::routes(facts, host),
-            unread_routes: facts.unknown(&Vec::from_iter(routes.chain([CONFIGURATION_KIND]))),
+/// A login without any policy is meant to close a part of a host, but not all of it.
+fn deny_all(link: &mut Link) {
+    match link.found.take() {
+        Some(found) if found.finding.reason == Reason::NoAccessPolicy => {
+            let health = Health::down(Reason::NoAccessPolicy, &found.message);
+            link.add_found(Reason::NoAccessPolicy, health, found.repair);
+        }
+        found => {
+            link.found = found;
+            link.health = link.health.clone().or_worse([Health::down(Reason::NoAccessPolicy, NO_POLICY)]);
         }
     }
+}
 
+impl Visit<'_> {
     fn run(&self, path: Option<&str>, host: &mut Host) {
         let whole = self.paths(None);
         host.access = overall(whole.iter().map(|followed| followed.trace.access));
         host.entry = whole.iter().map(|followed| followed.trace.entry).min().unwrap_or(Entry::Unknown);
-        host.is_standby =
-            !self.way.tunnels.is_empty() && self.way.tunnels.iter().all(|through| through.instead.is_some());
+        let mut own = self.way.tunnels.iter().filter(|through| !is_foreign(&through.tunnel)).peekable();
+        host.is_standby = own.peek().is_some() && own.all(|through| through.instead.is_some());
         let denies_all = whole.iter().all(|followed| followed.login.lacks_policy);
         let shown = if path.is_some() { self.paths(path) } else { whole };
-        let is_served = self.way.origin.is_some() || shown.iter().any(|followed| followed.has_rule);
+        // Cloudflare may show that another cluster's tunnel has the rule.
+        let has_rule = |followed: &Followed| {
+            followed.has_rule || self.is_live() && followed.trace.outcome == Outcome::Leaves
+        };
+        let is_served = self.way.origin.is_some() || shown.iter().any(has_rule);
         for Followed { mut trace, login, spare_fault, .. } in shown {
             if denies_all && let Some(link) = trace.links.iter_mut().find(|link| link.step == Step::Access) {
-                link.health = link.health.clone().or_worse([Health::down(Reason::NoAccessPolicy, NO_POLICY)]);
+                deny_all(link);
             }
-            let is_reached = trace.links.iter().all(|link| link.health.outage.is_none());
-            if is_reached && let Some((application, why)) = &login.bypassed {
-                note(&mut host.open, self.host, application, Reason::AccessNotReady, why);
+            // A Service that is scaled to zero may start at any time.
+            let is_passable = |link: &Link| link.health.outage.is_none_or(|why| why == Reason::NoEndpoints);
+            if let Some((application, reason, why)) = &login.bypassed
+                && trace.links.iter().all(is_passable)
+            {
+                note(&mut host.open, self.host, application, *reason, why);
             }
             for (object, advice) in login.advice.iter().chain(&self.way.advice) {
                 note(&mut host.advice, self.host, object, Reason::HostNotServed, advice);
@@ -127,121 +125,13 @@ impl<'f> Visit<'f> {
             {
                 note(&mut host.standbys, self.host, object, Reason::StandbyNotReady, why);
             }
+            self.facts.checked.mark_unconfirmed(self.host, &mut trace.links);
             host.paths.push(trace);
         }
         self.add_unserved(path, is_served, host);
         if path.is_none() {
             self.add_reported(host);
         }
-    }
-
-    /// Follows one path, or all. Of a load balancer's further tunnels, only the paths with a fault are shown.
-    fn paths(&self, path: Option<&str>) -> Vec<Followed> {
-        let mut all = self.paths_through(self.way.tunnels.first(), path);
-        for through in self.way.tunnels.iter().skip(1) {
-            let has_fault = |followed: &Followed| {
-                let mut own = followed.trace.links.iter().skip_while(|link| link.step != Step::Tunnel);
-                followed.spare_fault.is_some() || own.any(|link| link.health.outage.is_some())
-            };
-            for mut followed in self.paths_through(Some(through), path).into_iter().filter(has_fault) {
-                let tunnel = origin::tunnel_link(self.facts, &through.tunnel).name;
-                followed.trace.path = format!("{} through tunnel {tunnel}", followed.trace.path);
-                all.push(followed);
-            }
-        }
-        all
-    }
-
-    fn paths_through(&self, through: Option<&Through>, path: Option<&str>) -> Vec<Followed> {
-        let rules = through.map_or_else(Vec::new, |through| {
-            probe::rules(self.facts, through.host.as_deref().unwrap_or(self.host), &through.tunnel)
-        });
-        let of_applications = self.addresses.iter().map(|address| (address.path, false));
-        let of_workers = self.workers.iter().map(|route| (route.path.as_str(), !route.path.ends_with('*')));
-        let probes = match path {
-            Some(path) => vec![Probe::of_path(path, true, &rules)],
-            None => probe::all(&rules, of_applications.chain(of_workers)),
-        };
-        // Beside the paths that routes ask for, the others are not missed.
-        let is_routed = path.is_none() && probes.iter().any(|probe| probe.rule.is_some());
-        probes.iter().filter_map(|probe| self.path(through, &rules, probe, is_routed)).collect()
-    }
-
-    fn path(
-        &self,
-        through: Option<&Through>,
-        rules: &[&Rule],
-        probe: &Probe<'_>,
-        is_routed: bool,
-    ) -> Option<Followed> {
-        let Self { facts, host, way, addresses, .. } = self;
-        let instead = through.and_then(|through| through.instead);
-        let mut login = login::judge(facts, &Request { host, probe, addresses, rules, way, instead });
-        let (worker, has_worker) = worker::link(facts, &self.workers, probe, way).unzip();
-        let has_worker = has_worker == Some(true);
-        let route = probe.rule.and_then(|rule| rule.route.clone());
-        let worker_route =
-            if has_worker { worker.as_ref().and_then(|link| link.object.clone()) } else { None };
-        let asked_by = route.or(worker_route).or_else(|| way.asked_by.clone());
-        let mut links = way.links.clone();
-        links.extend(login.link.take().into_iter().chain(worker));
-        let (mut outcome, mut spare_fault) = (Outcome::Leaves, None);
-        match (through, probe.rule) {
-            (None, _) if way.origin.is_none() => outcome = Outcome::Unknown,
-            (None, _) => links.extend(way.origin.clone()),
-            (Some(_), None) if has_worker => {}
-            (Some(_), None) if is_routed && login.access == Access::Protected => return None,
-            // A regular expression may serve something below a bypassed path.
-            (Some(_), None) if is_routed => outcome = Outcome::Unknown,
-            (Some(through), rule) => {
-                for mut link in self.tunnel_links(through, rules, rule) {
-                    if let Some(instead) = instead {
-                        spare_fault = spare_fault.or(link.health.outage.map(|_| link.health.message.clone()));
-                        link.health = instead.excuse(link.health);
-                    }
-                    links.push(link);
-                }
-                if instead.is_none() && !has_worker {
-                    outcome = if rule.is_some() { Outcome::Reaches } else { Outcome::Unknown };
-                }
-            }
-        }
-        links.extend(self.unread_routes.clone().map(|health| Step::Route.link("other routes", health)));
-        let (mut access, mut entry) = (login.access, login.entry);
-        if access == Access::Protected && self.may_serve_more(rules) {
-            (access, entry) = (Access::Unknown, Entry::Unknown);
-        }
-        let trace = Trace { path: probe.label.clone(), access, entry, outcome, links, asked_by };
-        Some(Followed { trace, login, has_rule: probe.rule.is_some(), spare_fault })
-    }
-
-    fn tunnel_links(&self, through: &Through, rules: &[&Rule], rule: Option<&Rule>) -> Vec<Link> {
-        let Self { facts, way, .. } = self;
-        let mut tunnel = origin::tunnel_link(facts, &through.tunnel);
-        tunnel.health = tunnel.health.or_worse(way.sync.clone());
-        let mut links = vec![tunnel, origin::connector_link(facts, &through.tunnel)];
-        let host = through.host.as_deref().unwrap_or(self.host);
-        let is_kept = facts.covering(host).next().is_some_and(|(_, named)| named.is_kept);
-        match rule.and_then(|rule| Some((rule, rule.route.as_ref()?))) {
-            Some((rule, route)) => links.extend(origin::route_links(facts, rule, route)),
-            None if self.unread_routes.is_some() || is_kept => {}
-            None => links.push(origin::no_route(facts, host, &through.tunnel, rules)),
-        }
-        if way.is_unwritten || way.is_outdated && rules.is_empty() {
-            for link in &mut links {
-                link.health = link.health.clone().at_most_warning("once the last change is applied: ");
-            }
-        }
-        links
-    }
-
-    /// Whether the tunnel may have other rules than these, which a login does not cover.
-    fn may_serve_more(&self, rules: &[&Rule]) -> bool {
-        let mut held = rules.iter().filter_map(|rule| self.facts.held(rule.route.as_ref()?));
-        self.facts.surroundings.is_operator_stopped
-            || self.unread_routes.is_some()
-            || self.way.sync.is_some()
-            || held.any(|health| health.state > State::Ok)
     }
 
     /// Adds the objects that name the host without serving it, and the rules that stay for another cluster.

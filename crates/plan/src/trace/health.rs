@@ -44,6 +44,7 @@ pub(super) struct Problem {
     pub(super) own: Health,
     pub(super) standing: Standing,
     pub(super) is_deleting: bool,
+    pub(super) is_paused: bool,
     /// The resources that it may be waiting for.
     pub(super) awaits: Vec<MemberId>,
 }
@@ -56,7 +57,13 @@ impl Problem {
             return None;
         }
         let (standing, awaits) = (standing(kind, resource), awaited(kind, resource));
-        Some(Self { own, standing, is_deleting: resource.is_deleting(), awaits })
+        Some(Self {
+            own,
+            standing,
+            is_deleting: resource.is_deleting(),
+            is_paused: is_paused(resource),
+            awaits,
+        })
     }
 
     pub(super) fn is_refusal(&self) -> bool {

@@ -21,7 +21,13 @@ pub(super) struct Address<'f> {
     application: &'f Application,
 }
 
-impl Address<'_> {
+impl<'f> Address<'f> {
+    /// Returns `None` unless it matches the host with this name.
+    pub(super) fn of(text: &'f str, application: &'f Application, name: &str) -> Option<Self> {
+        let (host, path) = split(text);
+        matches_pattern(host, name, '.').then_some(Self { text, host, path, application })
+    }
+
     fn is_more_specific_than(&self, other: &Self) -> bool {
         let [own, other] = [self, other]
             .map(|address| (!address.host.contains('*'), address.path.trim_end_matches(['*', '/']).len()));
@@ -30,15 +36,12 @@ impl Address<'_> {
 }
 
 pub(super) fn addresses<'f>(facts: &'f Facts, name: &str) -> Vec<Address<'f>> {
-    let all = facts.matching(name).flat_map(|named| &named.applications).map(|(text, application)| {
-        let (host, path) = split(text);
-        Address { text, host, path, application }
-    });
-    all.filter(|address| matches_pattern(address.host, name, '.')).collect()
+    let all = facts.matching(name).flat_map(|named| &named.applications);
+    all.filter_map(|(text, application)| Address::of(text, application, name)).collect()
 }
 
 /// Returns the most specific applications that cover a URL. There are several only if their addresses overlap.
-fn deciding<'f>(addresses: &[Address<'f>], host: &str, path: &str) -> Vec<&'f Application> {
+pub(super) fn deciding<'f>(addresses: &[Address<'f>], host: &str, path: &str) -> Vec<&'f Application> {
     let covering = Vec::from_iter(addresses.iter().filter(|address| covers(address.text, host, path)));
     let best =
         covering.iter().filter(|address| !covering.iter().any(|other| other.is_more_specific_than(address)));
@@ -72,27 +75,31 @@ pub(super) struct Login {
     /// Whether the application denies every request because it has no policy.
     pub(super) lacks_policy: bool,
     /// The application, with the cause, if it asks for a login that visitors do not pass.
-    pub(super) bypassed: Option<(MemberId, String)>,
+    pub(super) bypassed: Option<(MemberId, Reason, String)>,
     /// A mistake that the application's own status does not name, with the object that has it.
     pub(super) advice: Option<(MemberId, String)>,
+    /// Why it has its entry in Cloudflare, if that was read.
+    pub(super) admission: String,
 }
 
 impl Login {
-    const PUBLIC: Self = Self {
+    pub(super) const PUBLIC: Self = Self {
         access: Access::Public,
         entry: Entry::Public,
         link: None,
         lacks_policy: false,
         bypassed: None,
         advice: None,
+        admission: String::new(),
     };
 
-    fn unknown(link: Link) -> Self {
+    pub(super) fn unknown(link: Link) -> Self {
         Self { access: Access::Unknown, entry: Entry::Unknown, link: Some(link), ..Self::PUBLIC }
     }
 }
 
 /// One request, and all that decides who may send it.
+#[derive(Clone, Copy)]
 pub(super) struct Request<'r> {
     pub(super) host: &'r str,
     pub(super) probe: &'r Probe<'r>,
@@ -101,15 +108,13 @@ pub(super) struct Request<'r> {
     pub(super) way: &'r Way,
     /// Set if the request does not reach the rule.
     pub(super) instead: Option<Instead>,
+    /// The audiences whose tokens cloudflared requires, if it requires one.
+    pub(super) audiences: Option<&'r [String]>,
 }
 
 impl Request<'_> {
-    fn audiences(&self) -> Option<&[String]> {
-        self.probe.rule?.audiences.as_deref()
-    }
-
     /// Judges a fault of this cluster's rule.
-    fn of_rule(&self, health: Health) -> Health {
+    pub(super) fn of_rule(&self, health: Health) -> Health {
         self.instead.map_or(health.clone(), |instead| instead.excuse(health))
     }
 
@@ -130,7 +135,7 @@ pub(super) fn judge(facts: &Facts, request: &Request<'_>) -> Login {
     let all = deciding(request.addresses, request.host, &request.probe.start);
     let Some(application) = all.iter().copied().max_by_key(|application| application.health.state) else {
         let why = "cloudflared answers 403 without an Access token, and no application in this cluster covers the path";
-        return match closed.or(request.audiences().map(|_| State::Warning.because(why))) {
+        return match closed.or(request.audiences.map(|_| State::Warning.because(why))) {
             Some(problem) => Login::unknown(Step::Access.link("no application", problem)),
             None => Login::PUBLIC,
         };
@@ -147,8 +152,9 @@ pub(super) fn judge(facts: &Facts, request: &Request<'_>) -> Login {
     let health =
         application.health.clone().or_worse(closed).or_worse(refused).or_worse(request.way.without_proxy());
     let Some(admission) = &application.admission else {
-        let is_absent = application.health.state == State::Broken && request.audiences().is_none();
-        let bypassed = is_absent.then(|| (application.id.clone(), application.health.message.clone()));
+        let is_absent = application.health.state == State::Broken && request.audiences.is_none();
+        let bypassed = is_absent
+            .then(|| (application.id.clone(), Reason::AccessNotReady, application.health.message.clone()));
         let mut login = Login { bypassed, ..Login::unknown(link(health)) };
         if request.way.is_proxied == Some(false) {
             (login.access, login.entry) = (Access::Public, Entry::Public);
@@ -165,7 +171,7 @@ pub(super) fn judge(facts: &Facts, request: &Request<'_>) -> Login {
 }
 
 /// Judges a request that an application in sync covers. `health` has the problems that are known so far.
-fn of_admission(
+pub(super) fn of_admission(
     request: &Request<'_>,
     application: &Application,
     admission: &Admission,
@@ -183,7 +189,8 @@ fn of_admission(
                 address.host == request.host && address.application.id == application.id
             };
             if entry != Entry::Public && request.addresses.iter().any(is_named) {
-                login.bypassed = Some((application.id.clone(), unproxied_warning(request.host)));
+                login.bypassed =
+                    Some((application.id.clone(), Reason::AccessNotReady, unproxied_warning(request.host)));
                 login.advice = own_advice(unproxied_warning(request.host));
             }
         }
@@ -198,7 +205,7 @@ fn of_admission(
         (_, Entry::Login | Entry::Nobody) => {
             login.lacks_policy = !application.has_policy;
             login.advice = missing_bypass(request, application);
-            if request.host.starts_with('*') && request.audiences().is_none() {
+            if request.host.starts_with('*') && request.audiences.is_none() {
                 remark = "its wildcard covers one level of names, but that of DNS covers all";
                 (login.access, login.lacks_policy) = (Access::Partial, false);
             }
@@ -236,8 +243,8 @@ pub(super) fn unproxied_warning(host: &str) -> String {
 }
 
 /// cloudflared accepts only the tokens of the applications that its rule names.
-fn refusal(request: &Request<'_>, application: &Application) -> Option<Health> {
-    let (audiences, own) = (request.audiences()?, application.audience.as_ref()?);
+pub(super) fn refusal(request: &Request<'_>, application: &Application) -> Option<Health> {
+    let (audiences, own) = (request.audiences?, application.audience.as_ref()?);
     let issues_none =
         application.admission.as_ref().is_some_and(|admission| admission.access == Access::Public);
     let why = if !audiences.contains(own) {

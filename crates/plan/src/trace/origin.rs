@@ -5,8 +5,9 @@ use std::collections::BTreeMap;
 use kinds::names::routing::{CONFIGURATION_KIND, GATEWAY_KIND, PARAMETERS_KIND};
 use kinds::{Key, Reason};
 
-use super::facts::{Backend, Connector, DEPLOYMENT, ENDPOINT_SLICE, Facts, Rule, Service, Slice, Tunnel};
+use super::facts::{Connector, DEPLOYMENT, ENDPOINT_SLICE, Facts, Rule, Tunnel};
 use super::result::{Health, Link, State};
+use super::services::{Backend, Service, Slice};
 use crate::model::MemberId;
 use crate::model::finding::{Impact, Step};
 use crate::routing::index::TunnelSource;
@@ -27,19 +28,33 @@ pub fn tunnel_link(facts: &Facts, source: &TunnelSource) -> Link {
     }
 }
 
+pub(super) fn deleted_tunnel() -> Health {
+    let why =
+        "it does not exist in Cloudflare; point the host at another tunnel, or let kflare create it again";
+    Health::down(Reason::TunnelNotFound, why)
+}
+
 /// Returns the link of a tunnel's cloudflared. If the Deployment and Cloudflare disagree, the newer fact wins.
 #[must_use]
 pub fn connector_link(facts: &Facts, source: &TunnelSource) -> Link {
-    let Some(tunnel) = facts.tunnels.get(source) else {
-        return Step::Connector.link("cloudflared", Health::UNCHECKED);
-    };
+    match facts.tunnels.get(source) {
+        Some(tunnel) => connector_of(facts, tunnel, tunnel.is_connected),
+        None => Step::Connector.link("cloudflared", Health::UNCHECKED),
+    }
+}
+
+pub(super) const NO_CONNECTION: &str =
+    "the tunnel has no connection; check that cloudflared runs, and may connect to Cloudflare on port 7844";
+
+/// The same, with what Cloudflare has just said about the tunnel's connections.
+pub(super) fn connector_of(facts: &Facts, tunnel: &Tunnel, is_connected: Option<bool>) -> Link {
     let (name, health) = match &tunnel.connector {
         // The Deployment is watched, and so is newer than the tunnel's status.
         Connector::Unavailable { name, why } => {
             (name.as_str(), Health::down(Reason::ConnectorUnavailable, why))
         }
         Connector::Available { name, pods, warnings } => {
-            let health = if tunnel.status.as_deref() == Some("down") {
+            let health = if tunnel.status.as_deref() == Some("down") && is_connected.is_none() {
                 State::Warning.because(
                     "its Pods run, but the tunnel was down at its last check; `kflare check` asks Cloudflare",
                 )
@@ -54,12 +69,13 @@ pub fn connector_link(facts: &Facts, source: &TunnelSource) -> Link {
             ("cloudflared", facts.unknown(&[DEPLOYMENT]).unwrap_or_else(|| without_deployment(tunnel)))
         }
     };
-    let health = match tunnel.is_connected {
+    let health = match is_connected {
         Some(true) if health.state == State::Broken => State::Ok.because("the tunnel is connected"),
-        Some(false) => health.or_worse([Health::down(Reason::TunnelDown, "the tunnel has no connection")]),
+        Some(false) => health.or_worse([Health::down(Reason::TunnelDown, NO_CONNECTION)]),
         _ => health,
     };
-    Step::Connector.link(name, health)
+    let tunnel = health.outage.map(|_| tunnel.name.clone());
+    Link { tunnel, ..Step::Connector.link(name, health) }
 }
 
 fn without_deployment(tunnel: &Tunnel) -> Health {
@@ -123,7 +139,7 @@ pub(super) fn route_links(facts: &Facts, rule: &Rule, route: &MemberId) -> Vec<L
     links
 }
 
-fn backend_link(facts: &Facts, backend: &Backend) -> Link {
+pub(super) fn backend_link(facts: &Facts, backend: &Backend) -> Link {
     match backend {
         Backend::NotFound => Step::Origin.link("HTTP 404", Health::UNCHECKED),
         Backend::Status(status) => Step::Origin.link(format!("HTTP {status}"), Health::UNCHECKED),
@@ -141,15 +157,15 @@ fn backend_link(facts: &Facts, backend: &Backend) -> Link {
 
 fn service_health(facts: &Facts, key: &Key, port: Option<u16>) -> Health {
     let down = |why: &str| Health::down(Reason::BackendUnavailable, why);
-    let (ports, slices) = match facts.services.get(key) {
-        None | Some(Service::Unwatched) => return State::Unchecked.because("its namespace is not watched"),
-        Some(Service::Missing) => {
+    let (ports, slices) = match facts.backends.service(key) {
+        Service::Unwatched => return State::Unchecked.because("its namespace is not watched"),
+        Service::Missing => {
             return facts
                 .unknown(&[SERVICE.kind])
                 .unwrap_or(down("it does not exist; create it, or correct the route"));
         }
-        Some(Service::ExternalName(name)) => return State::Unchecked.because(format!("an alias of {name}")),
-        Some(Service::Found(ports, slices)) => (ports, slices),
+        Service::ExternalName(name) => return State::Unchecked.because(format!("an alias of {name}")),
+        Service::Found(ports, slices) => (ports, slices),
     };
     // The name of a headless Service resolves to its Pods, which can be reached on any port.
     let port_name = match ports.as_ref().zip(port) {
@@ -172,22 +188,30 @@ fn service_health(facts: &Facts, key: &Key, port: Option<u16>) -> Health {
 fn endpoints_health(slices: &[Slice], port: Option<&String>) -> Health {
     let with_port = slices.iter().filter(|slice| port.is_none_or(|name| slice.ports.contains(name)));
     // A dual-stack Pod is in two slices.
-    let pods = BTreeMap::from_iter(
-        with_port.flat_map(|slice| &slice.endpoints).map(|(pod, is_ready)| (pod, *is_ready)),
-    );
-    let fix = match (pods.values().filter(|is_ready| **is_ready).count(), pods.len()) {
+    let mut pods: BTreeMap<&str, bool> = BTreeMap::new();
+    for (pod, is_ready) in with_port.flat_map(|slice| &slice.endpoints) {
+        *pods.entry(pod).or_default() |= is_ready;
+    }
+    let (reason, fix) = match (pods.values().filter(|is_ready| **is_ready).count(), pods.len()) {
         (_, 0) if slices.iter().any(|slice| !slice.endpoints.is_empty()) => {
-            "its Pods have no port with the name in targetPort; correct it"
+            (Reason::EndpointsNotReady, "its Pods have no port with the name in targetPort; correct it")
         }
-        (_, 0) => "start its Pods, or correct its spec.selector",
-        (0, _) => "check the readiness probes and Events of its Pods",
+        (_, 0) => (Reason::NoEndpoints, "start its Pods, or correct its spec.selector"),
+        (0, _) => (Reason::EndpointsNotReady, "check the readiness probes and Events of its Pods"),
         (ready, all) => return State::Ok.because(format!("{ready} of {all} endpoints ready")),
     };
-    Health::down(Reason::BackendUnavailable, format!("no ready endpoints; {fix}"))
+    Health::down(reason, format!("no ready endpoints; {fix}"))
 }
 
-/// Explains why no rule of a tunnel serves a request. `rules` are those that the host can reach.
-pub(super) fn no_route(facts: &Facts, host: &str, tunnel: &TunnelSource, rules: &[&Rule]) -> Link {
+/// Explains why no rule of a tunnel serves a request. `rules` are those that the host can reach. `are_all` says that the
+/// tunnel has no others, wherever they are managed.
+pub(super) fn no_route(
+    facts: &Facts,
+    host: &str,
+    tunnel: &TunnelSource,
+    rules: &[&Rule],
+    are_all: bool,
+) -> Link {
     let named = facts.hosts.get(host);
     let routes = named.map_or(&[][..], |named| &named.routes);
     for route in routes.iter().filter(|route| route.tunnel == *tunnel) {
@@ -205,13 +229,13 @@ pub(super) fn no_route(facts: &Facts, host: &str, tunnel: &TunnelSource, rules: 
         rule.host == host && rule.route.as_ref().is_some_and(|route| route.kind == CONFIGURATION_KIND)
     };
     let has_rule = rules.iter().any(|rule| rule.host == host);
-    let health = if facts.aliases.contains(host) && !has_rule {
+    let health = if facts.aliases.contains(host) && !facts.has_rule(host) {
         State::Unchecked.because("an alias for other hosts needs none")
     } else if host.starts_with('*') && !has_rule && routes.is_empty() {
         State::Unchecked.because("a wildcard record needs none; the hosts below it have their own")
     } else if rules.last().is_some_and(is_configured) {
         State::Unchecked.because("the TunnelConfiguration asks for HTTP 404")
-    } else if !facts.tunnels.get(tunnel).is_some_and(|tunnel| tunnel.has_known_rules) {
+    } else if !are_all && !facts.tunnels.get(tunnel).is_some_and(|tunnel| tunnel.has_known_rules) {
         State::Warning
             .because("create a TunnelConfiguration, unless the tunnel's rules are managed elsewhere")
     } else if let Some(route) = routes.iter().find(|route| route.tunnel != *tunnel) {

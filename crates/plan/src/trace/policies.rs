@@ -19,6 +19,13 @@ pub(super) enum Reference {
 }
 
 impl Reference {
+    pub(super) fn id(&self) -> Option<&str> {
+        match self {
+            Self::Id(id) => Some(id),
+            Self::Resource(_) => None,
+        }
+    }
+
     /// Reads an object that has either an `id` or the reference `field`.
     pub(super) fn read(holder: &Value, field: &str, namespace: &str) -> Self {
         match holder[field]["name"].as_str() {
@@ -50,11 +57,12 @@ pub(super) struct Rules {
 }
 
 impl Rules {
+    /// Reads a spec, or an object of Cloudflare.
     pub(super) fn read(spec: &Value, namespace: &str) -> Self {
         let selector = |rule: &Value| {
             if rule.get("everyone").is_some() {
                 Selector::Everyone
-            } else if let Some(method) = rule.get("loginMethod") {
+            } else if let Some(method) = rule.get("loginMethod").or(rule.get("login_method")) {
                 Selector::LoginMethod(Reference::read(method, "identityProviderRef", namespace))
             } else if let Some(group) = rule.get("group") {
                 Selector::Group(Reference::read(group, "groupRef", namespace))
@@ -72,6 +80,15 @@ impl Rules {
             selectors
         });
         Self { include, require, exclude }
+    }
+
+    /// Whether it names a group, and whether it names a login method.
+    pub(super) fn references(&self) -> (bool, bool) {
+        let all = || self.include.iter().chain(&self.require).chain(&self.exclude);
+        (
+            all().any(|selector| matches!(selector, Selector::Group(_))),
+            all().any(|selector| matches!(selector, Selector::LoginMethod(_))),
+        )
     }
 
     /// Whether it may match a stranger.
@@ -121,7 +138,7 @@ pub(super) enum Listed {
 pub(super) struct Login {
     pub(super) policies: Vec<Listed>,
     /// The providers that it offers. Empty means all.
-    providers: Vec<Reference>,
+    pub(super) providers: Vec<Reference>,
 }
 
 impl Login {

@@ -57,5 +57,14 @@ fn trace(facts: &Facts, route: &PrivateRoute) -> Trace {
         None => "for enrolled devices".to_owned(),
     };
     let (access, entry, asked_by) = (Access::Private, Entry::Login, Some(route.id.clone()));
-    Trace { path, access, entry, outcome: Outcome::Leaves, links, asked_by }
+    Trace {
+        path,
+        access,
+        entry,
+        outcome: Outcome::Leaves,
+        links,
+        asked_by,
+        start: String::new(),
+        admission: String::new(),
+    }
 }

@@ -2,7 +2,8 @@
 
 use kinds::cloudflared::PathExpression;
 
-use super::facts::{Backend, Facts, Rule};
+use super::facts::{Facts, Rule};
+use super::services::Backend;
 use crate::routing::index::TunnelSource;
 use crate::routing::model::{Path, PathKind, matches_all};
 
@@ -20,16 +21,11 @@ impl<'f> Probe<'f> {
     pub(super) fn of_path(label: &str, is_exact: bool, rules: &[&'f Rule]) -> Self {
         let label = if ["", "/*"].contains(&label) { "/" } else { label };
         let start = label.trim_end_matches('*').to_owned();
-        let rule = rules.iter().copied().find(|rule| match rule.path.as_deref() {
-            Some(path) if !matches_all(Some(path)) => {
-                PathExpression::parse(path).is_ok_and(|expression| expression.matches(start.as_bytes()))
-            }
-            _ => true,
-        });
+        let rule = rules.iter().copied().find(|rule| matches(rule.path.as_deref(), &start));
         Self { label: label.to_owned(), start, is_exact, rule: rule.filter(|rule| serves(rule)) }
     }
 
-    fn of_rule(rule: &'f Rule) -> Self {
+    pub(super) fn of_rule(rule: &'f Rule) -> Self {
         let expression = rule.path.as_deref().filter(|path| !matches_all(Some(path)));
         let path = Path::of_expression(expression.or(Some("/")));
         let mut start = path.literal_start();
@@ -52,8 +48,18 @@ impl<'f> Probe<'f> {
     }
 }
 
+/// Whether the path of a rule matches that of a request.
+pub(super) fn matches(expression: Option<&str>, path: &str) -> bool {
+    match expression {
+        Some(expression) if !matches_all(Some(expression)) => {
+            PathExpression::parse(expression).is_ok_and(|expression| expression.matches(path.as_bytes()))
+        }
+        _ => true,
+    }
+}
+
 /// Whether a rule does more than reject requests that no route matches.
-fn serves(rule: &Rule) -> bool {
+pub(super) fn serves(rule: &Rule) -> bool {
     rule.route.is_some() && rule.backend != Backend::NotFound
 }
 

@@ -18,7 +18,7 @@ use super::health::{Problem, Standing};
 use super::policies::{Login, Policy, Reference, Rules};
 use crate::model::MemberId;
 use crate::model::finding::{self, Remark};
-use crate::model::policy::is_paused;
+use crate::model::policy::{forbids_writes, is_paused};
 use crate::model::resources::zone_kind;
 
 /// What a trace needs of one resource. It holds no secret.
@@ -133,6 +133,8 @@ impl WrittenRule {
 pub(super) struct Balancer {
     pub(super) host: String,
     pub(super) is_serving: bool,
+    /// Whether its spec leaves it to the dashboard to enable or disable it.
+    pub(super) keeps_enabled: bool,
     pub(super) is_proxied: Option<bool>,
     /// Whether the first healthy pool gets all requests.
     pub(super) takes_first: bool,
@@ -164,6 +166,7 @@ pub(super) struct Application {
     pub(super) audience: Option<String>,
     pub(super) login: Login,
     pub(super) is_open_on_purpose: bool,
+    pub(super) is_observed: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -203,6 +206,12 @@ impl ResourceFacts {
         };
         let problem = Problem::of(kind, resource).map(Box::new);
         Some(Self { id: MemberId::new(kind, key.clone()), problem, details })
+    }
+
+    /// Whether a write to its object may change what the visitors of a host get.
+    #[must_use]
+    pub const fn is_on_way(&self) -> bool {
+        !matches!(self.details, Details::Other | Details::Site(_) | Details::Private(_))
     }
 
     /// Whether a change from `before` to `after` may change the [warning](super::declared::login_warnings) of this application.
@@ -357,6 +366,7 @@ fn balancer(resource: &Resource) -> Balancer {
     Balancer {
         host: canonical(as_text(&spec["name"])),
         is_serving: resource.status["cloudflareMetadata"]["enabled"] == true,
+        keeps_enabled: spec["enabled"].is_null(),
         is_proxied: spec["proxied"].as_bool(),
         takes_first: spec["steeringPolicy"].as_str().is_none_or(|policy| policy == "off"),
         pools: as_items(&spec["defaultPools"]).iter().map(pool).collect(),
@@ -393,6 +403,7 @@ fn application(resource: &Resource) -> Application {
         audience: resource.status_str("/aud").map(str::to_owned),
         login: Login::of(resource),
         is_open_on_purpose: resource.annotation(names::OPEN_LOGIN) == Some("true"),
+        is_observed: forbids_writes(resource.annotation(names::MANAGEMENT_POLICY)),
     }
 }
 

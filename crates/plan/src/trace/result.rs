@@ -6,7 +6,7 @@ use kinds::Reason;
 use serde::Serialize;
 
 use crate::model::MemberId;
-use crate::model::finding::{Entry, Step};
+use crate::model::finding::{Entry, Finding, Impact, Scope, Step};
 
 /// The mark of a link or a host, in ascending order of severity.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
@@ -87,9 +87,51 @@ pub struct Link {
     /// The object that asks for the host through this link, if the link is its own.
     #[serde(skip)]
     pub(super) object: Option<MemberId>,
+    /// The name in Cloudflare of the tunnel that it belongs to.
+    #[serde(skip)]
+    pub(super) tunnel: Option<String>,
+    /// Set if only Cloudflare's own state shows its problem.
+    #[serde(skip)]
+    pub(super) found: Option<Box<Found>>,
+}
+
+/// A problem that only Cloudflare's own state shows.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Found {
+    pub(super) finding: Finding,
+    /// The difference.
+    pub(super) message: String,
+    pub(super) repair: Repair,
+}
+
+/// The object whose reconcile undoes a change in Cloudflare.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum Repair {
+    None,
+    /// The one that asks for the link.
+    Own,
+    Other(MemberId),
 }
 
 impl Link {
+    /// Adds a change that was made in Cloudflare, and that a reconcile undoes.
+    pub(super) fn add_change(&mut self, reason: Reason, health: Health) {
+        self.add_found(reason, health, Repair::Own);
+    }
+
+    /// Adds another problem that only Cloudflare's own state shows.
+    pub(super) fn add_fault(&mut self, reason: Reason, health: Health) {
+        self.add_found(reason, health, Repair::None);
+    }
+
+    /// Adds either.
+    pub(super) fn add_found(&mut self, reason: Reason, health: Health, repair: Repair) {
+        let impact = if health.outage.is_some() { Impact::Error } else { Impact::Waits };
+        let finding = Finding { step: self.step, impact, ..Finding::new(reason, Scope::All) };
+        self.found = Some(Box::new(Found { finding, message: health.message.clone(), repair }));
+        self.health = health.or_worse([self.health.clone()]);
+    }
+
     /// Returns its message after its name.
     pub(super) fn cause(&self) -> String {
         format!("{:?} ({}): {}", self.step, self.name, self.health.message)
@@ -98,7 +140,7 @@ impl Link {
 
 impl Step {
     pub(super) fn link(self, name: impl Display, health: Health) -> Link {
-        Link { step: self, name: name.to_string(), health, object: None }
+        Link { step: self, name: name.to_string(), health, object: None, tunnel: None, found: None }
     }
 
     /// The link of an object that asks for the host.
@@ -123,6 +165,18 @@ pub enum Access {
     Unknown,
 }
 
+impl Entry {
+    /// The label of a path with this entry, unless some visitors bypass its login.
+    pub(super) const fn access(self) -> Access {
+        match self {
+            Self::Public => Access::Public,
+            Self::Anybody => Access::Partial,
+            Self::Unknown => Access::Unknown,
+            Self::Login | Self::Nobody => Access::Protected,
+        }
+    }
+}
+
 /// What a visitor who may enter gets.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
@@ -138,7 +192,7 @@ pub enum Outcome {
 }
 
 /// The links that the requests for one path pass, in order.
-#[derive(Debug, Serialize)]
+#[derive(Clone, Debug, Serialize)]
 pub struct Trace {
     /// The path, or a description of the requests.
     pub path: String,
@@ -153,6 +207,12 @@ pub struct Trace {
     /// The object that asks for the path.
     #[serde(skip)]
     pub(super) asked_by: Option<MemberId>,
+    /// The text that the paths of its requests start with. Empty if it stands for none.
+    #[serde(skip)]
+    pub(super) start: String,
+    /// Why it has its entry in Cloudflare, if that was read.
+    #[serde(skip)]
+    pub(super) admission: String,
 }
 
 impl Trace {
@@ -160,7 +220,8 @@ impl Trace {
     pub(super) fn apart(path: &str, link: Link) -> Self {
         let outcome = if link.health.outage.is_some() { Outcome::Error } else { Outcome::Unknown };
         let (access, entry, asked_by) = (Access::Unknown, Entry::Unknown, link.object.clone());
-        Self { path: path.to_owned(), access, entry, outcome, links: vec![link], asked_by }
+        let (start, admission) = Default::default();
+        Self { path: path.to_owned(), access, entry, outcome, links: vec![link], asked_by, start, admission }
     }
 }
 
@@ -219,16 +280,25 @@ pub struct Affected {
     pub reason: Reason,
     /// The cause and its fix, for people.
     pub message: String,
+    /// The name of the tunnel, if that is the cause.
+    pub tunnel: Option<String>,
 }
 
-/// Adds a problem, unless its object already has one.
-pub(super) fn note(all: &mut Vec<Affected>, host: &str, object: &MemberId, reason: Reason, message: &str) {
-    if all.iter().all(|known| known.object != *object) {
-        all.push(Affected {
-            object: object.clone(),
-            host: host.to_owned(),
-            reason,
-            message: message.to_owned(),
-        });
+/// Adds a problem, unless its object already has one. A Service that is scaled to zero hides no other.
+pub(super) fn note<'a>(
+    all: &'a mut Vec<Affected>,
+    host: &str,
+    object: &MemberId,
+    reason: Reason,
+    message: &str,
+) -> Option<&'a mut Affected> {
+    if reason != Reason::NoEndpoints {
+        all.retain(|known| known.object != *object || known.reason != Reason::NoEndpoints);
     }
+    if all.iter().any(|known| known.object == *object) {
+        return None;
+    }
+    let (object, host, message) = (object.clone(), host.to_owned(), message.to_owned());
+    all.push(Affected { object, host, reason, message, tunnel: None });
+    all.last_mut()
 }

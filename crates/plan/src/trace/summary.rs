@@ -1,5 +1,7 @@
 //! Follows every host, and keeps only the problems.
 
+use kinds::Reason;
+
 use super::facts::Facts;
 use super::follow::follow;
 use super::result::Affected;
@@ -9,6 +11,8 @@ use super::result::Affected;
 pub struct Summary {
     /// The hosts that are down.
     pub down: Vec<Affected>,
+    /// The hosts whose Service has no endpoints. They are not among `down`, because scaling to zero is usually meant.
+    pub without_endpoints: Vec<Affected>,
     /// The hosts whose visitors do not pass a login that is declared for them.
     pub open: Vec<Affected>,
     /// The hosts whose standby could not take over.
@@ -21,11 +25,15 @@ impl Summary {
     pub fn of(facts: &Facts) -> Self {
         let mut summary = Self::default();
         for mut host in facts.names().map(|name| follow(facts, name, None)) {
+            let is_idle = |affected: &mut Affected| affected.reason == Reason::NoEndpoints;
+            summary.without_endpoints.extend(host.down.extract_if(.., is_idle));
             summary.down.append(&mut host.down);
             summary.open.append(&mut host.open);
             summary.standbys.append(&mut host.standbys);
         }
-        for list in [&mut summary.down, &mut summary.open, &mut summary.standbys] {
+        for list in
+            [&mut summary.down, &mut summary.without_endpoints, &mut summary.open, &mut summary.standbys]
+        {
             list.sort();
         }
         summary

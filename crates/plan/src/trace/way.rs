@@ -10,7 +10,7 @@ use crate::model::finding::Step;
 use crate::routing::index::TunnelSource;
 
 /// Where the requests for a host go.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(super) struct Way {
     pub(super) links: Vec<Link>,
     /// Whether they pass through Cloudflare, if that is certain.
@@ -24,6 +24,8 @@ pub(super) struct Way {
     /// The record, load balancer or route that sends them there.
     pub(super) asked_by: Option<MemberId>,
     pub(super) is_balanced: bool,
+    /// Whether a manifest asks for the host to resolve.
+    pub(super) asks_for_record: bool,
     /// Whether an edit of the record, the load balancer or a pool has not reached Cloudflare, so that the requests may go elsewhere.
     pub(super) is_outdated: bool,
     /// Whether the record has yet to be written, so that another one may decide where they go.

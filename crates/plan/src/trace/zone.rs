@@ -16,7 +16,7 @@ pub fn zone_health(zone: &Resource, is_sandbox: bool) -> Health {
     own_health(zone).or_worse(inactive(&resource::zone(zone), is_sandbox))
 }
 
-fn inactive(zone: &Zone, is_sandbox: bool) -> Option<Health> {
+pub(super) fn inactive(zone: &Zone, is_sandbox: bool) -> Option<Health> {
     let (status, servers) = match &zone.state {
         ZoneState::Active => return None,
         ZoneState::Paused => return Some(Health::down(Reason::ZoneNotActive, names::ZONE_IS_PAUSED)),
@@ -27,7 +27,7 @@ fn inactive(zone: &Zone, is_sandbox: bool) -> Option<Health> {
     } else {
         format!("set its name servers at the registrar to {}", servers.join(", "))
     };
-    Some(if is_sandbox {
+    Some(if is_sandbox && zone.is_awaited() {
         State::Warning.because(format!("{status}, which the sandbox ignores; for a real zone, {fix}"))
     } else {
         Health::down(Reason::ZoneNotActive, format!("{status}, so visitors do not reach Cloudflare; {fix}"))
@@ -36,7 +36,7 @@ fn inactive(zone: &Zone, is_sandbox: bool) -> Option<Health> {
 
 impl Zone {
     /// Whether it has never had the domain's name servers.
-    fn is_awaited(&self) -> bool {
+    pub(super) fn is_awaited(&self) -> bool {
         matches!(&self.state, ZoneState::Pending { status, .. } if status != "moved")
     }
 }

@@ -1,23 +1,20 @@
-//! Reduces the resources, Ingresses and hosts that do not work to their root causes.
+//! Reduces the resources and Ingresses that do not work to their root causes.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use kinds::table::GrantedOn;
 use kinds::{Key, Kind, Reason, Resource, names};
 use plan::model::finding::{self, Impact, Remark};
-use plan::model::message::listed;
 use plan::model::policy::is_paused;
 use plan::routing::model::events::is_about_standby;
 use plan::routing::model::watched::Watched;
-use plan::trace::declared::Declared;
-use plan::trace::{Host, follow};
+use plan::trace::Host;
 
 use super::groups::Groups;
 use super::report::{Report, Verdict};
 use super::{Resources, ancestors, traffic, zone_of};
 use crate::cluster::legacy::missing_permission;
 use crate::cluster::{Events, Snapshot, is_in_sync};
-use crate::trace;
 
 /// The Warnings that delay a change without failing the check. It fails anyway if they leave a host down.
 const TOLERATED: [Reason; 3] = [Reason::LookupFailed, Reason::NotAccepted, Reason::OwnerConflict];
@@ -127,49 +124,4 @@ pub(super) fn of_routes(
     }
     doubtful.report(report, Verdict::Warning);
     failing.report(report, Verdict::Failed);
-}
-
-/// Follows every host. The status of a Tunnel can be minutes old, and this command has just asked Cloudflare.
-pub(super) fn follow_hosts(report: &Report, snapshot: &Snapshot) -> Vec<Host> {
-    let connections = report.connections.clone();
-    let facts = Declared { connections, ..trace::declared(snapshot) }.into_facts();
-    facts.names().map(|name| follow(&facts, name, None)).collect()
-}
-
-/// Reports the hosts that are down, and advice on the others. It runs last, and names a cause only if no other check has failed.
-pub(super) fn of_hosts(report: &mut Report, snapshot: &Snapshot, hosts: &[Host]) {
-    let mut doubtful = Groups::default();
-    let advice = BTreeSet::from_iter(
-        hosts.iter().flat_map(|host| &host.advice).map(|advice| (&advice.object, &advice.message)),
-    );
-    for (object, message) in advice {
-        doubtful.add(object.kind, object.key.clone(), message.clone(), 0);
-    }
-    doubtful.report(report, Verdict::Warning);
-    let down = hosts.iter().filter(|host| !host.down.is_empty());
-    let down = Vec::from_iter(down.map(|host| (host.name.clone(), host.cause().unwrap_or_default())));
-    let count = hosts.len();
-    if count > 0
-        && let Some(error) = snapshot.unread.values().next()
-    {
-        let kinds = listed(&Vec::from_iter(snapshot.unread.keys().map(ToString::to_string)));
-        report.add(
-            Verdict::Skipped,
-            "Hosts",
-            format!("not fully checked, because {kinds} could not be listed: {error}"),
-        );
-    }
-    let Some((first, cause)) = down.first() else {
-        if count > 0 && snapshot.unread.is_empty() {
-            report.add(Verdict::Passed, "Hosts", format!("none of {count} is down"));
-        }
-        return;
-    };
-    let names = listed(&Vec::from_iter(down.iter().map(|(name, _)| name.clone())));
-    let why = match (report.failures(), down.len()) {
-        (0, 1) => cause.clone(),
-        (0, _) => format!("for {first}, the cause is {cause}"),
-        _ => "`kflare status` has the cause for each".to_owned(),
-    };
-    report.add(Verdict::Failed, "Hosts", format!("{} of {count} down: {names}; {why}", down.len()));
 }

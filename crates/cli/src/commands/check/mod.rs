@@ -1,13 +1,14 @@
 //! The `kflare check` command: finds out why an installation does not work. It changes nothing.
 //!
 //! `setup`, `roles` and `workloads` check the cluster, `accounts`, `probes` and `registry` check Cloudflare, and `causes` and
-//! `gateways` explain the objects that fail.
+//! `gateways` explain the objects that fail. `hosts` compares each host with Cloudflare.
 
 mod accounts;
 mod arguments;
 mod causes;
 mod gateways;
 mod groups;
+mod hosts;
 mod permissions;
 mod probes;
 mod registry;
@@ -164,7 +165,8 @@ impl Check {
         let served =
             routing.map(|routing| gateways::check(report, snapshot, routing, &tunnels)).unwrap_or_default();
         routes.extend(served.routes);
-        if snapshot.is_sandbox && !self.has_url {
+        let asks_cloudflare = !snapshot.is_sandbox || self.has_url;
+        if !asks_cloudflare {
             // The real Cloudflare would reject the sandbox's token.
             report.add(
                 Verdict::Skipped,
@@ -188,11 +190,11 @@ impl Check {
         {
             report.add(Verdict::Warning, "Events", JUST_STARTED);
         }
-        let hosts = causes::follow_hosts(report, snapshot);
+        let hosts = self.hosts(report, asks_cloudflare).await;
         for (of, routes) in [(INGRESS, ingresses), (GATEWAY, served.published)] {
-            causes::of_routes(report, of, &routes, &snapshot.events, &hosts);
+            causes::of_routes(report, of, &routes, &snapshot.events, &hosts.all);
         }
-        causes::of_hosts(report, snapshot, &hosts);
+        hosts.report(report, snapshot);
     }
 
     /// Recommends `--protect-data` if a prune would destroy something for good.

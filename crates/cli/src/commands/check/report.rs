@@ -56,7 +56,7 @@ impl Report {
     }
 
     pub(super) fn failures(&self) -> usize {
-        self.lines.iter().filter(|it| it.result == Verdict::Failed).count()
+        self.lines.iter().filter(|line| line.result == Verdict::Failed).count()
     }
 
     pub(super) fn json(&self) -> Value {

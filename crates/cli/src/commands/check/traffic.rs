@@ -55,7 +55,7 @@ pub(super) fn tunnel(
 ) {
     const FIX: &str = "check that cloudflared runs, and may connect to Cloudflare on port 7844";
     let unless_unused = if has_routes { Verdict::Failed } else { Verdict::Warning };
-    let status = tunnel.map(|it| as_text(&it["status"]));
+    let status = tunnel.map(|tunnel| as_text(&tunnel["status"]));
     report.connections.extend(status.map(|status| (source, ["healthy", "degraded"].contains(&status))));
     let (verdict, said) = match status {
         None => (

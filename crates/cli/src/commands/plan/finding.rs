@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, VecDeque};
 
 use kinds::Key;
-use operator::preview::{PhaseOrder, Preview};
+use operator::preview::{PhaseOrder, Preview, Visitors};
 use plan::audit;
 use plan::model::{Act, MemberId, OBSERVE, Request, listed};
 
@@ -74,6 +74,8 @@ pub(super) struct Findings {
     pub(super) has_cluster: bool,
     /// The plan for Ingresses, if they are included.
     pub(super) served: Option<RoutingPlan>,
+    /// What changes for the visitors of hosts.
+    pub(super) visitors: Visitors,
     /// The plan should include Ingresses, but the cluster's Ingresses could not be read.
     pub(super) lacks_routes: bool,
     /// Whether `--fail-on-data-loss` fails the plan.

@@ -6,7 +6,7 @@ use std::fmt::Write as _;
 
 use super::action::Action;
 use super::finding::{Finding, Findings};
-use super::text;
+use super::{text, visitors};
 use crate::output::style::Style;
 
 /// The size of all code blocks together. GitHub rejects a comment of more than 65,536 characters, and the rest leaves
@@ -37,6 +37,8 @@ pub(super) fn render(findings: &Findings, verbose: bool) -> String {
         (("Rule order", false), text::rule_order(findings, style)),
         (("Notes", false), text::notes(findings)),
     ]);
+    // It is what a reviewer must not miss, so it comes first and is never crowded out.
+    sections.insert(0, (("Visitors", false), visitors::text(&findings.visitors, style)));
     let mut out = format!("### kflare plan\n\n**{}.**\n", text::summary(findings));
     let mut left = BLOCK_BYTES_MAX;
     for ((heading, is_collapsed), body) in

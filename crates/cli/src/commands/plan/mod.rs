@@ -1,13 +1,14 @@
 //! The `kflare plan` command: shows what the operator would change if the given manifests were applied or deleted.
 //!
 //! It reads the cluster (`preview::inventory`), merges the manifests over it (`overlay`), runs the operator's reconcile
-//! logic as a dry run (`operator::preview`), groups the result by resource (`finding`) and prints it (`text`, `json`,
-//! `markdown`). It sends no request that changes Kubernetes or Cloudflare.
+//! logic on it (`dry_run`), groups the result by resource (`finding`) and by host (`visitors`), and prints it (`text`,
+//! `json`, `markdown`). It sends no request that changes Kubernetes or Cloudflare.
 
 mod action;
 mod annotations;
 mod arguments;
 mod attribution;
+mod dry_run;
 mod exported;
 mod fields;
 mod finding;
@@ -25,6 +26,7 @@ mod settings;
 pub(crate) mod tests;
 mod text;
 pub(crate) mod titles;
+mod visitors;
 
 use std::collections::BTreeSet;
 use std::io::{self, Write};
@@ -37,7 +39,7 @@ use harness::scenario::ObjectName;
 use jiff::Timestamp;
 use kinds::Key;
 use operator::cache::scope::EVERYWHERE;
-use operator::preview::{Extent, RoutingObjects, Scope, World, preview};
+use operator::preview::{Scope, Visitors, World, preview};
 use operator::telemetry::log;
 use operator::{Config, Transport};
 use plan::MemberId;
@@ -46,6 +48,7 @@ use plan::trace::declared::Declared;
 use serde_json::Value;
 
 pub use self::arguments::{Output, PlanArguments};
+use self::dry_run::{DryRun, Planner};
 use self::finding::Findings;
 use self::overlay::{Intent, Layer, OverlayError};
 use self::routing_inputs::RoutingInputs;
@@ -146,6 +149,7 @@ async fn planned_with(
         urls: &arguments.url,
         validates_rules: arguments.validate_rules,
         has_deployment,
+        is_for_visitors: false,
     };
     let findings = find(question, inventory, cloudflare, &config, operator::clock::now()).await;
     let mut findings = findings.map_err(|error| match error {
@@ -212,6 +216,8 @@ async fn within(
 }
 
 /// The inputs of a plan.
+#[derive(Clone)]
+#[expect(clippy::struct_excessive_bools, reason = "each is an independent option")]
 struct PlanRequest<'q> {
     manifests: Vec<Manifest>,
     intent: Intent,
@@ -229,6 +235,8 @@ struct PlanRequest<'q> {
     validates_rules: bool,
     /// Whether the settings are all those of the operator, so that a missing default tunnel is no missing flag.
     has_deployment: bool,
+    /// Whether it is only asked what visitors get, which depends on all routes.
+    is_for_visitors: bool,
 }
 
 /// Merges the manifests over the cluster's objects and runs the dry run.
@@ -239,42 +247,24 @@ async fn find(
     config: &Config,
     now: Timestamp,
 ) -> Result<Findings, OverlayError> {
-    let RoutingInputs { live, extent, unread, is_lacking, unread_gateways } =
-        RoutingInputs::read(&question, inventory, config).await?;
-    let layer = Layer::new(inventory, now)?
-        .within(question.namespace)
-        .pruning(question.prune)
-        .with_traffic(live, config.routing.as_ref());
-    let mut overlay = layer.over(question.manifests, question.intent, question.token).await?;
-    let config = &settings::covering(config, &mut overlay);
-    let mut laid = overlay.traffic.take();
-    if let (Some(laid), Some(location)) = (&mut laid, overlay.publisher_of_routes()) {
-        laid.name_published_gateways(location);
+    let planner = Planner { inventory, cloudflare, config, now };
+    let inputs = RoutingInputs::read(&question, inventory, config).await?;
+    let lacks_routes = inputs.is_lacking;
+    let DryRun { mut found, ended, overlay, laid, config, concerned, has_hosts, unread } =
+        Box::pin(planner.run(&question, inputs)).await?;
+    let mut visitors = Visitors::default();
+    // Without a cluster, nothing says what is served now.
+    let is_affected = |inventory: &Inventory| {
+        visitors::is_affected(&found, &overlay) || visitors::may_lose_backend(inventory, laid.as_ref())
+    };
+    if inventory.is_some_and(is_affected) {
+        visitors = Box::pin(planner.visitors(&question, (ended, laid.as_ref(), &config), has_hosts)).await?;
+        // Otherwise the routes were read again.
+        visitors.unread.extend(if has_hosts { unread } else { Vec::new() });
     }
-    // Also plan the Ingresses that are deleted with their namespace or whose Service changes, as if the manifests
-    // contained them.
-    let names_routes = laid.as_ref().is_some_and(|laid| !laid.named.is_empty());
-    let extent = if extent == Extent::OwnershipOnly && names_routes { Extent::Hosts } else { extent };
-    let mut wanted: BTreeSet<MemberId> = overlay.named.keys().chain(&overlay.readers).cloned().collect();
-    if let (Some(laid), Some(ingress)) = (&mut laid, &config.routing) {
-        if inventory.is_none() {
-            overlay.notes.extend(laid.assume_class(ingress));
-        }
-        if extent != Extent::OwnershipOnly {
-            wanted.extend(laid.pending_tunnels(ingress, &overlay.world.objects));
-        }
-    }
-    // Ingresses that could not be read are unknown, which differs from there being none.
-    let unknown = unread.as_ref().map(|_| RoutingObjects::default());
-    overlay.world.traffic = laid.as_ref().map(|laid| laid.traffic(extent)).or(unknown);
-    overlay.notes.extend(unread.into_iter().chain(unread_gateways));
-    let concerned = attribution::concerned(&overlay, &wanted);
-    let scope = if question.all { Scope::Everything } else { Scope::Around(wanted) };
-    let world = World { validates_rules: question.validates_rules, ..std::mem::take(&mut overlay.world) };
-    let client = inventory.map(|inventory| inventory.client.clone());
-    let mut found = preview(client.clone(), cloudflare.clone(), world, &scope, config).await;
+    found.reads += visitors.reads;
     let (routes, resources) = (found.routes.take(), std::mem::take(&mut found.facts));
-    let mut findings = Findings { lacks_routes: is_lacking, ..Findings::of(found, &overlay) };
+    let mut findings = Findings { lacks_routes, visitors, ..Findings::of(found, &overlay) };
     if let Some((laid, ingress)) =
         laid.as_ref().zip(config.routing.as_ref()).filter(|_| !question.has_deployment)
     {
@@ -284,10 +274,11 @@ async fn find(
     }
     let others = attribution::others(&findings, &concerned);
     if !question.all && inventory.is_some() && !others.is_empty() {
-        let mut before = Layer::new(inventory, now)?.over(Vec::new(), Intent::Apply, None).await?;
-        before.world.traffic = laid.as_ref().map(Overlaid::before);
+        let mut before = planner.unchanged(laid.as_ref()).await?;
         let world = World { validates_rules: question.validates_rules, ..std::mem::take(&mut before.world) };
-        let found = preview(client, cloudflare, world, &Scope::Around(others.clone()), config).await;
+        let found =
+            preview(planner.client(), planner.cloudflare, world, &Scope::Around(others.clone()), &config)
+                .await;
         attribution::set_apart(&mut findings, &others, Findings::of(found, &before));
     }
     findings.note_doubts();

@@ -36,6 +36,9 @@ fn need(
     ingress: &RoutingConfig,
     has_gateways: bool,
 ) -> Option<Extent> {
+    if question.is_for_visitors {
+        return Some(Extent::Hosts);
+    }
     let named = question.manifests.iter().filter_map(|manifest| manifest.object["kind"].as_str());
     let named: BTreeSet<&str> = named.collect();
     let is_about_tunnels = |kind: &str| [PARAMETERS_KIND, CONFIGURATION_KIND].contains(&kind);

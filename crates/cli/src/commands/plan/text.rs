@@ -6,11 +6,12 @@ use std::fmt::Write as _;
 
 use kinds::table::Traits;
 use plan::predict::shown;
+use plan::trace::Effect;
 use plan::{Act, MemberId, Request};
 
 use super::action::{Action, MetadataChanges};
 use super::finding::{Finding, Findings};
-use super::{fields, phase_table};
+use super::{fields, phase_table, visitors};
 use crate::output::{Style, Tone, harmless};
 use crate::preview::routes;
 
@@ -43,6 +44,11 @@ pub(super) fn changes(findings: &Findings, style: Style) -> String {
         out.push('\n');
     }
     out.extend([rule_order(findings, style), ingresses(findings, style), notes(findings)]);
+    let view = visitors::text(&findings.visitors, style);
+    if !view.is_empty() {
+        let gap = if out.is_empty() || out.ends_with("\n\n") { "" } else { "\n" };
+        let _ = writeln!(out, "{gap}{}\n{view}", paint(Tone::Strong, "Visitors", style));
+    }
     let _ = writeln!(out, "{}.", paint(Tone::Strong, &summary(findings), style));
     out
 }
@@ -307,8 +313,14 @@ pub(super) fn summary(findings: &Findings) -> String {
     if counts.paused > 0 {
         let _ = write!(text, ", {} paused", counts.paused);
     }
+    text.push_str(&visitors::summary(&findings.visitors));
+    let is_counted = findings.visitors.changes.iter().any(|change| change.effect == Effect::Public);
     match findings.served.as_ref().map_or(0, |served| served.routes.opened.len()) {
         0 => {}
+        _ if is_counted => {}
+        count if findings.visitors.reads > 0 && findings.visitors.unread.is_empty() => {
+            let _ = write!(text, "; cloudflared stops checking the login of {}", number(count, "path"));
+        }
         1 => text.push_str("; 1 path becomes public"),
         count => _ = write!(text, "; {count} paths become public"),
     }

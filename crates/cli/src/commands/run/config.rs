@@ -31,6 +31,8 @@ pub(super) fn config(arguments: &RunArguments, namespace: &str) -> anyhow::Resul
     config.timings = config.timings.scaled(arguments.timings_factor);
     let unless_zero = |duration: Duration| Some(duration).filter(|duration| !duration.is_zero());
     config.drift_check_interval = unless_zero(arguments.drift_check_interval);
+    config.host_check_interval = unless_zero(arguments.host_check_interval);
+    config.lease = kinds::Key::new(namespace, arguments.scope.leader_election_id);
     config.reconcile_timeout = unless_zero(arguments.reconcile_timeout).unwrap_or(A_CENTURY);
     config.default_deletion = arguments.default_deletion_policy.into();
     config.budgets = Arc::new(Budgets::new(arguments.cloudflare_rate_limit));

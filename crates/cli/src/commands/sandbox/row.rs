@@ -220,7 +220,7 @@ fn mark_down(rows: &mut Vec<Row>, world: &World) {
     let id = |row: &Row| MemberId { kind: row.kind, key: Key::new(&row.namespace, &row.name) };
     let positions = BTreeMap::from_iter(rows.iter().map(id).zip(0..));
     for hosts in down.chunk_by(|a, b| a.object == b.object) {
-        let Affected { object, host, reason, message } = &hosts[0];
+        let Affected { object, host, reason, message, .. } = &hosts[0];
         let more = (hosts.len() > 1).then(|| format!(" ({} of its hosts are down)", hosts.len()));
         let row = Row {
             kind: object.kind,

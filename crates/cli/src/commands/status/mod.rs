@@ -94,5 +94,6 @@ fn report(snapshot: &Snapshot, request: Option<&Request>) -> anyhow::Result<Repo
     };
     let mut operator = state.because(&snapshot.installation.summary);
     operator.message.extend(snapshot.events.is_leader_new.then(|| format!("; {JUST_STARTED}")));
-    Ok(Report { version: 1, time, cluster: String::new(), operator, unread, tree, hosts })
+    let host_check = trace::host_check::last_check(snapshot);
+    Ok(Report { version: 1, time, cluster: String::new(), operator, host_check, unread, tree, hosts })
 }

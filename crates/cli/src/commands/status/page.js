@@ -93,7 +93,7 @@ for (const host of hosts) {
 }
 byId("cluster").textContent = report.cluster;
 document.title += ` of ${report.cluster}`;
-byId("operator").textContent = `For this page, ${report.operator.message}.`;
+byId("operator").textContent = `For this page, ${report.operator.message}. Last host check: ${report.hostCheck.message}.`;
 byId("time").textContent = report.time.replace("T", " ").replace("Z", " UTC");
 fill("unread", Object.entries(report.unread).map(([kind, error]) => element("li", "", ...prose(`${kind}: ${error}`))));
 fill("tree", report.tree.map(drawNode));

@@ -69,6 +69,7 @@ impl Text {
     fn cluster(&mut self, report: &Report) {
         if !report.cluster.is_empty() {
             self.line("", &format!("Cluster {}", report.cluster), &report.operator);
+            self.line("", "Last host check", &report.host_check.health);
         }
     }
 

@@ -28,7 +28,10 @@ pub(crate) fn render(served: &RoutingPlan, style: Style) -> String {
         return out;
     }
     for Opened { url, route } in &served.routes.opened {
-        let text = format!("{url} becomes public: {} serves it without Access", route.member());
+        let text = format!(
+            "{url} becomes public, unless an application still covers it: {} serves it without Access",
+            route.member()
+        );
         let _ = writeln!(out, "{}", Tone::Bad.paint(&harmless(&text), style.colour));
     }
     for tunnel in served.tunnels().filter(|tunnel| style.verbose || !is_unchanged(served, tunnel)) {

@@ -73,6 +73,7 @@ pub(super) fn repeated_events(facts: &History) -> Vec<String> {
             Reason::DriftCorrected.name(),
             Reason::FieldConflict.name(),
             Reason::HandedOff.name(),
+            Reason::HostDiffers.name(),
             Reason::ObjectKept.name(),
             Reason::RecordReplaced.name(),
             Reason::SecretRotated.name(),
@@ -80,6 +81,7 @@ pub(super) fn repeated_events(facts: &History) -> Vec<String> {
             Reason::TokenDisabled.name(),
             Reason::TokenExpired.name(),
             Reason::TokenExpiresSoon.name(),
+            Reason::WarningResolved.name(),
         ];
         let of_condition = |event: &&Versions| !others.contains(&text(event.last(), "/reason"));
         let events = facts.events().filter(about).filter(of_condition).count();

@@ -93,12 +93,12 @@ impl Overlay {
             .or_else(|| self.answer_at(&collection_of(snapshot, read)?, read))
     }
 
-    fn answer_at(&self, place: &Collection, read: &Read) -> Option<ReadResponse> {
+    pub(crate) fn answer_at(&self, place: &Collection, read: &Read) -> Option<ReadResponse> {
         let inner = self.lock();
         let is_new = inner.has_new_parent(place);
         match read.what {
             ReadTarget::Verify => None,
-            ReadTarget::Losses => inner.written_settings(read),
+            ReadTarget::Losses => inner.written_settings(read).or_else(|| inner.written_rules(read)),
             // The token of an object that does not exist yet is unknown, so return a placeholder.
             ReadTarget::Issued => read
                 .request

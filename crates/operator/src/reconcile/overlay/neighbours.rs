@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use cf_api::items::Items;
+use kinds::names::routing::CONFIGURATION_KIND;
 use kinds::table::Parents;
 use kinds::{Kind, Resource};
 use plan::shape::Losses;
@@ -70,6 +71,19 @@ impl Overlay {
             collections.filter_map(|(place, creates)| Some((kinds::kind(place.0)?, place, creates)));
         collections.flat_map(|(kind, place, creates)| inner.clashes(kind, place, creates)).collect()
     }
+
+    /// Takes back the creates that Cloudflare would reject, and returns their members.
+    pub(crate) fn undo_clashes(&self) -> Vec<MemberId> {
+        let clashes = self.clashes();
+        let Inner { objects, neighbours, .. } = &mut *self.lock();
+        for (place, creates) in &neighbours.creates {
+            let Some(written) = objects.get_mut(place) else { continue };
+            for create in creates.iter().filter(|create| clashes.contains_key(&create.member)) {
+                written.remove(&create.id);
+            }
+        }
+        clashes.into_keys().collect()
+    }
 }
 
 impl Inner {
@@ -101,6 +115,13 @@ impl Inner {
     pub(super) fn written_settings(&self, read: &Read) -> Option<ReadResponse> {
         let settings = self.neighbours.settings.get(read.request.path.strip_suffix("/settings")?)?;
         Some(settings.clone().map_or_else(absent, ReadResponse::One))
+    }
+
+    /// Answers a guard's read of the rules of a tunnel, if the dry run has written them.
+    pub(super) fn written_rules(&self, read: &Read) -> Option<ReadResponse> {
+        let (_, tunnel) = read.request.path.strip_suffix("/configurations")?.rsplit_once('/')?;
+        let written = self.objects.get(&(CONFIGURATION_KIND, tunnel.to_owned()))?.get(tunnel)?;
+        written.clone().map(ReadResponse::One)
     }
 
     /// Remembers a simulated create of an object that has a hostname.

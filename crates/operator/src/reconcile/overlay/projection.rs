@@ -6,6 +6,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use cf_api::error::Class;
+use plan::model::ReadFault;
 use plan::model::act::{Part, Patch, Target};
 use plan::predict::{self, placeholder_id};
 use plan::routing::model::watched::Watched;
@@ -19,9 +21,30 @@ use crate::state::Shared;
 impl Overlay {
     /// Answers a read from the overlay or from a cached response. Returns `None` if it must be sent to Cloudflare.
     pub(crate) fn cached_response(&self, place: &Collection, read: &Read) -> Option<ReadResponse> {
-        let foreseen = self.answer_at(place, read);
-        let known = || self.lock().answers.get(&(place.clone(), read.request.uri())).cloned();
-        foreseen.or_else(|| Some(self.corrected_at(place, read, known()?)))
+        self.answer_at(place, read).or_else(|| self.recorded_response(place, read, true))
+    }
+
+    /// Returns a cached response, with or without the simulated writes.
+    pub(crate) fn recorded_response(
+        &self,
+        place: &Collection,
+        read: &Read,
+        has_writes: bool,
+    ) -> Option<ReadResponse> {
+        let known = self.lock().answers.get(&(place.clone(), read.request.uri())).cloned()?;
+        Some(if has_writes { self.corrected_at(place, read, known) } else { known })
+    }
+
+    /// Returns why cached reads have failed, if a later try might succeed.
+    pub(crate) fn interruptions(&self) -> Vec<String> {
+        let interruption = |answer: &ReadResponse| match answer {
+            ReadResponse::Failed(ReadFault::Api(error)) => {
+                [Class::RateLimited, Class::Transient].contains(&error.class()).then(|| error.text())
+            }
+            ReadResponse::Failed(ReadFault::Cause(cause)) => Some(cause.to_string()),
+            ReadResponse::One(_) | ReadResponse::Many { .. } => None,
+        };
+        self.lock().answers.values().filter_map(interruption).collect()
     }
 
     /// Caches a response from Cloudflare and returns it with the simulated writes applied.

@@ -1,7 +1,8 @@
-//! The metrics of the hosts that are down, open or without a ready standby, and of the health of origins.
+//! The metrics of the hosts that are down, open or without a ready standby, of the host check, and of the health of origins.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
+use kinds::Reason;
 use plan::model::MemberId;
 use plan::trace::{Affected, Summary};
 use prometheus_client::encoding::EncodeLabelSet;
@@ -46,17 +47,86 @@ pub(super) fn register(registry: &mut Registry, hosts: &Summary) {
         "Hosts whose standby is not ready, including those past the limit on series",
     );
     register_hosts(registry, &hosts.standbys, each, total);
+    let each = (
+        "kflare_host_without_endpoints",
+        "1 for a host whose Service has no endpoints, as when it is scaled to zero",
+    );
+    let total = (
+        "kflare_hosts_without_endpoints",
+        "Hosts whose Service has no endpoints, including those past the limit on series",
+    );
+    register_hosts(registry, &hosts.without_endpoints, each, total);
+    register_tunnels(registry, &hosts.down);
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Hash, EncodeLabelSet)]
+struct Tunnel {
+    tunnel: String,
+}
+
+/// Cloudflare's own quota on tunnels limits these series.
+fn register_tunnels(registry: &mut Registry, down: &[Affected]) {
+    let series = Family::<Tunnel, Gauge>::default();
+    let behind = down.iter().filter(|affected| affected.reason == Reason::TunnelDown);
+    // A standby may know that the serving cluster's tunnel is down without knowing its name.
+    let hosts = behind.map(|affected| (affected.tunnel.as_deref().unwrap_or("unknown"), &affected.host));
+    for (tunnel, _) in BTreeSet::from_iter(hosts) {
+        series.get_or_create(&Tunnel { tunnel: plain(tunnel) }).inc();
+    }
+    registry.register(
+        "kflare_tunnel_down",
+        "Hosts that are down because this tunnel has no connection",
+        series,
+    );
+}
+
+/// A name can contain anything, and the encoder escapes nothing.
+fn plain(name: &str) -> String {
+    let is_plain = |c: char| c.is_alphanumeric() || "-_.*:/".contains(c);
+    name.chars().take(HOST_CHARACTERS_MAX).map(|c| if is_plain(c) { c } else { '?' }).collect()
+}
+
+/// The state of the host check.
+#[derive(Clone, Copy, Debug)]
+pub struct HostCheckGauges {
+    /// The Unix time of the last check that Cloudflare has answered.
+    pub answered_at: i64,
+    /// The interval in effect.
+    pub interval_seconds: u64,
+    /// The number of things that the last check could not read.
+    pub unread: usize,
+}
+
+impl HostCheckGauges {
+    pub(super) fn register(&self, registry: &mut Registry) {
+        for (name, help, value) in [
+            (
+                "kflare_host_check_timestamp_seconds",
+                "Unix time of the last host check that Cloudflare answered",
+                self.answered_at,
+            ),
+            (
+                "kflare_host_check_interval_seconds",
+                "Time between host checks",
+                gauge_value(self.interval_seconds),
+            ),
+            (
+                "kflare_host_check_unread",
+                "Things that the last host check could not read",
+                gauge_value(self.unread),
+            ),
+        ] {
+            registry.register(name, help, ConstGauge::new(value));
+        }
+    }
 }
 
 /// Registers a series for `each` host, and their `total`. Both are a name and a help text.
 fn register_hosts(registry: &mut Registry, hosts: &[Affected], each: (&str, &str), total: (&str, &str)) {
     let series = Family::<Labels, Gauge>::default();
     for Affected { object, host, reason, .. } in shown(hosts) {
-        // A host that is down because it is invalid can contain anything, and the encoder escapes nothing.
-        let is_plain = |c: char| c.is_alphanumeric() || "-_.*:/".contains(c);
-        let host = host.chars().take(HOST_CHARACTERS_MAX).map(|c| if is_plain(c) { c } else { '?' });
         let labels = Labels {
-            host: host.collect(),
+            host: plain(host),
             kind: object.kind,
             object_namespace: object.key.namespace.to_string(),
             object_name: object.key.name.to_string(),
@@ -115,13 +185,19 @@ fn in_turns<'h, G: Ord>(
 
 #[cfg(test)]
 mod tests {
-    use kinds::{Key, Reason};
+    use kinds::Key;
 
     use super::*;
 
     fn down(namespace: &str, name: &str, host: &str) -> Affected {
         let object = MemberId { kind: "Ingress", key: Key::new(namespace, name) };
-        Affected { object, host: host.to_owned(), reason: Reason::BackendUnavailable, message: String::new() }
+        Affected {
+            object,
+            host: host.to_owned(),
+            reason: Reason::BackendUnavailable,
+            message: String::new(),
+            tunnel: None,
+        }
     }
 
     #[test]

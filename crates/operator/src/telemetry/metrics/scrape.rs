@@ -16,6 +16,7 @@ use prometheus_client::metrics::family::Family;
 use prometheus_client::metrics::gauge::{ConstGauge, Gauge};
 use prometheus_client::registry::Registry;
 
+use super::hosts::HostCheckGauges;
 use super::rate_limit::Account;
 use super::{Metrics, encode, gauge_value};
 use crate::cache::Cache;
@@ -33,6 +34,8 @@ pub struct Scrape {
     pub expiries: Vec<(String, i64)>,
     /// The problems of hosts.
     pub hosts: Arc<Summary>,
+    /// The state of the host check, if it is on.
+    pub host_check: Option<HostCheckGauges>,
     /// The pools and health checks that have a result, with that result.
     pub health: Vec<(plan::MemberId, bool)>,
 }
@@ -47,7 +50,7 @@ impl Scrape {
             expiries.extend(expiry.map(|time| (account.metadata.name.clone(), time.as_second())));
             accounts.push((account.metadata.name, cred));
         }
-        Self { resources: cache.census(), accounts, expiries, hosts: Arc::default(), health: cache.health() }
+        Self { resources: cache.census(), accounts, expiries, health: cache.health(), ..Self::default() }
     }
 }
 
@@ -74,6 +77,7 @@ impl Metrics {
             resources,
         );
         super::hosts::register(&mut registry, &scrape.hosts);
+        scrape.host_check.iter().for_each(|gauges| gauges.register(&mut registry));
         super::hosts::register_health(&mut registry, &scrape.health);
         self.rate_limit.register(&mut registry, &scrape.accounts);
         let expiries = Family::<Account, Gauge>::default();

@@ -12,15 +12,17 @@ use std::time::Duration;
 
 use futures::StreamExt;
 use k8s_openapi::api::core::v1::{ConfigMap, Namespace, Secret};
+use k8s_openapi::api::discovery::v1::EndpointSlice;
 use kinds::{Key, Kind};
 use kube::runtime::watcher;
 use kube::{Api, Client, ResourceExt};
 use plan::routing::model::watched::Watched;
 use plan::routing::source::gateway::objects::GRPC_ROUTE;
+use plan::trace::ENDPOINT_SLICE;
 use tokio::time::Instant;
 
 use self::sinks::{
-    ConfigMaps, Connectors, GrpcRoutes, Namespaces, Objects, RoutingSink, Secrets, SourceSink,
+    ConfigMaps, Connectors, EndpointSlices, GrpcRoutes, Namespaces, Objects, RoutingSink, Secrets, SourceSink,
 };
 use crate::cache::Source;
 use crate::cache::scope::{EVERYWHERE, kind_apis, metadata_apis, routing_apis};
@@ -108,6 +110,18 @@ pub async fn watch_connectors(
     let apis = of.apis(&client, namespace, shared.lock().cache.secret_namespaces());
     let sink = Connectors { of, shared: Arc::clone(&shared) };
     watch(apis, of.target.kind(), of.selection(), sink, &shared, &timings, seed).await;
+}
+
+/// Returns one API for the EndpointSlices of each namespace, or one for the whole cluster if there are none.
+pub(super) fn endpoint_apis(client: &Client, namespaces: &BTreeSet<String>) -> Vec<Api<EndpointSlice>> {
+    let each = namespaces.iter().map(|namespace| Api::namespaced(client.clone(), namespace));
+    each.chain(namespaces.is_empty().then(|| Api::all(client.clone()))).collect()
+}
+
+pub(super) async fn watch_endpoints(client: Client, shared: Arc<Shared>, timings: Timings, seed: u64) {
+    let apis = endpoint_apis(&client, &shared.lock().cache.scope.namespaces);
+    let sink = EndpointSlices { shared: Arc::clone(&shared) };
+    watch(apis, ENDPOINT_SLICE, watcher::Config::default(), sink, &shared, &timings, seed).await;
 }
 
 /// Watches the metadata of all Secrets.

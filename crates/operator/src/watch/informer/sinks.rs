@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use k8s_openapi::api::discovery::v1::EndpointSlice;
 use kinds::{Key, Kind, Resource, names};
 use kube::ResourceExt;
 use kube::core::PartialObjectMeta;
@@ -11,9 +12,9 @@ use plan::publisher::sources::unlisted;
 use plan::routing::model::watched::Watched;
 
 use super::{Sink, key_of};
-use crate::cache::Source;
 use crate::cache::object::{self, Object};
-use crate::limits::{CONFIG_MAP_PAGE, SOURCE_FAILURES_MAX};
+use crate::cache::{Source, slice};
+use crate::limits::{CONFIG_MAP_PAGE, ENDPOINT_SLICE_PAGE, SOURCE_FAILURES_MAX};
 use crate::state::Shared;
 use crate::state::connector::ConnectorWatch;
 
@@ -131,6 +132,35 @@ impl Sink<Object> for SourceSink {
         let is_lost = [403, 404].contains(&code) || failures >= SOURCE_FAILURES_MAX;
         if is_lost {
             self.shared.lock().update_sources(|it| it.listed(self.of.kind, Err(unlisted(self.of, code))));
+        }
+        is_lost
+    }
+}
+
+pub(super) struct EndpointSlices {
+    pub(super) shared: Arc<Shared>,
+}
+
+impl Sink<EndpointSlice> for EndpointSlices {
+    const PAGE: u32 = ENDPOINT_SLICE_PAGE;
+
+    fn applied(&mut self, object: EndpointSlice, _: Source) {
+        self.shared.lock().endpoints.take(key_of(&object), slice::reduced(&object));
+    }
+
+    fn deleted(&mut self, object: EndpointSlice) {
+        self.shared.lock().endpoints.take(key_of(&object), None);
+    }
+
+    fn listed(&mut self, held: &BTreeSet<Key>) {
+        self.shared.lock().endpoints.listed(held);
+    }
+
+    fn failed(&mut self, _: &watcher::Error, failures: u32) -> bool {
+        let is_lost = failures >= SOURCE_FAILURES_MAX;
+        if is_lost {
+            let why = "the operator cannot watch EndpointSlices, so Pods that are not ready fire no alert; see its log";
+            self.shared.lock().endpoints.forget(Some(why.to_owned()));
         }
         is_lost
     }

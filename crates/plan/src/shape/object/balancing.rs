@@ -88,8 +88,7 @@ pub(super) fn before_write(task: &ApplyTask<'_>) -> Result<Option<Step>, Hold> {
         if let Some(host) = taken_host(reads, wanted, live) {
             ensure_may_override(reads, &host, false)?;
         }
-        // A dry run does not see the rules that it has written, so it shows the write, with a warning.
-        let problem = misroutes(reads, wanted, live).filter(|_| task.snapshot.deletions.simulated.is_none());
+        let problem = misroutes(reads, wanted, live);
         // An object that exists stays manageable with the token that it has had so far, and gets a warning.
         let skipped = if live.is_null() { reads.skipped.take() } else { None };
         problem.or(skipped).map_or(Ok(()), |why| Err(Hold::new(Reason::HostNotServed, why)))

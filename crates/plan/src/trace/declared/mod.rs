@@ -1,11 +1,11 @@
 //! Builds [`Facts`] from what the cluster declares: manifests, statuses and the operator's findings.
 
+mod checked;
 mod directory;
 mod owners;
 mod published;
 mod resources;
 mod routes;
-mod services;
 mod unserved;
 
 use std::collections::BTreeMap;
@@ -16,11 +16,13 @@ use kinds::hooks::access_application::split;
 
 use self::directory::Resources;
 pub use self::routes::Routes;
-pub use self::services::Services;
+use super::checked::Checked;
 use super::facts::{ANY, Connector, Facts, HostFacts, Surroundings};
 use super::login::{open_warning, unproxied_warning};
 use super::policies;
 use super::resource::{Details, ResourceFacts};
+use super::services::Backends;
+pub use super::services::Services;
 use crate::model::MemberId;
 use crate::model::finding::Entry;
 use crate::model::published::PublishedHost;
@@ -43,26 +45,27 @@ pub struct Declared {
     pub connectors: BTreeMap<TunnelSource, Connector>,
     /// Whether a tunnel has a connection, if Cloudflare has just been asked.
     pub connections: BTreeMap<TunnelSource, bool>,
+    /// The result of the last host check.
+    pub checked: Arc<Checked>,
 }
 
 impl Declared {
     /// Indexes it by hostname.
     #[must_use]
     pub fn into_facts(self) -> Facts {
-        let mut facts = Facts { surroundings: self.surroundings, ..Facts::default() };
         let all = Resources::new(&self.resources);
         let cluster_domain = self.routes.as_ref().map_or("", Routes::cluster_domain).to_owned();
-        let backends =
-            services::Backends { services: self.services.as_ref(), cluster_domain: &cluster_domain };
+        let backends = Backends { services: self.services, cluster_domain };
+        let mut facts = Facts { surroundings: self.surroundings, backends, ..Facts::default() };
         let has_owners = self.routes.as_ref().is_some_and(Routes::has_host_owners);
         resources::add_tunnels(&mut facts, &all);
         if let Some(routes) = self.routes {
-            routes::add(&mut facts, routes, &all, &backends);
+            routes::add(&mut facts, routes, &all);
         }
         for (publisher, hosts) in &self.published {
             published::add(&mut facts, &all, publisher, hosts);
         }
-        resources::add(&mut facts, &all, &backends, has_owners);
+        resources::add(&mut facts, &all, has_owners);
         if has_owners {
             owners::excuse_strangers(&mut facts);
         }
@@ -73,6 +76,7 @@ impl Declared {
             }
             tunnel.is_connected = self.connections.get(source).copied();
         }
+        checked::add(&mut facts, self.checked);
         facts
     }
 }

@@ -1,22 +1,11 @@
 //! Keeps the failing objects of one namespace from changing the verdict on another namespace's host.
 
 use crate::model::MemberId;
-use crate::trace::facts::{Facts, HostFacts};
-
-/// The objects that serve a host.
-fn holders(named: &HostFacts) -> impl Iterator<Item = &MemberId> {
-    let of_links = named.publications.iter().map(|publication| &publication.link);
-    let of_links = of_links.chain(named.domains.iter().map(|domain| &domain.link));
-    let routes = named.routes.iter().map(|route| &route.id);
-    let ids = routes.chain(named.published.iter().map(|route| &route.id));
-    let ids = ids.chain(named.records.iter().map(|record| &record.id));
-    let ids = ids.chain(named.balancers.iter().map(|balancer| &balancer.id));
-    ids.chain(of_links.filter_map(|link| link.object.as_ref()))
-}
+use crate::trace::facts::Facts;
 
 /// Whether only other namespaces than the object's serve a host.
 pub(super) fn is_held_by_others(facts: &Facts, host: &str, object: &MemberId) -> bool {
-    let mut all = facts.covering(host).flat_map(|(_, named)| holders(named)).peekable();
+    let mut all = facts.covering(host).flat_map(|(_, named)| named.holders()).peekable();
     all.peek().is_some() && all.all(|holder| holder.key.namespace != object.key.namespace)
 }
 

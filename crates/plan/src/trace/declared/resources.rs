@@ -9,7 +9,6 @@ use kinds::names::routing::{GROUP_KIND, PARAMETERS_KIND, POLICY_KIND, POOL_KIND,
 
 use super::directory::Resources;
 use super::owners::is_held_by_others;
-use super::services::Backends;
 use crate::dns::tunnel_target;
 use crate::model::finding::Step;
 use crate::model::resources::zone_kind;
@@ -30,9 +29,11 @@ pub(super) fn add_tunnels(facts: &mut Facts, all: &Resources<'_>) {
         let known = facts::Tunnel {
             link: Step::Tunnel.link(&resource.id.key, all.health(resource)),
             name: tunnel.name.clone(),
+            id: tunnel.id.clone(),
             status: tunnel.status.clone(),
             is_status_stale: tunnel.is_status_stale,
             asks_for_cloudflared: tunnel.asks_for_cloudflared,
+            has_routes: false,
             has_known_rules: tunnel.is_taken,
             connector: Connector::Unknown(String::new()),
             is_connected: None,
@@ -43,7 +44,7 @@ pub(super) fn add_tunnels(facts: &mut Facts, all: &Resources<'_>) {
 
 /// Adds all others. The routes and the published hosts must be there already. If hosts belong to namespaces, a resource
 /// without an object counts as refused.
-pub(super) fn add(facts: &mut Facts, all: &Resources<'_>, backends: &Backends<'_>, has_owners: bool) {
+pub(super) fn add(facts: &mut Facts, all: &Resources<'_>, has_owners: bool) {
     let is_refused = |resource: &&ResourceFacts| {
         resource
             .problem
@@ -51,7 +52,7 @@ pub(super) fn add(facts: &mut Facts, all: &Resources<'_>, backends: &Backends<'_
             .is_some_and(|problem| problem.is_refusal() || has_owners && problem.is_absent())
     };
     for resource in all.iter().filter(|resource| !is_refused(resource)) {
-        add_one(facts, all, backends, resource);
+        add_one(facts, all, resource);
     }
     for resource in all.iter().filter(is_refused) {
         let hosts = hosts_of(all, resource);
@@ -64,7 +65,7 @@ pub(super) fn add(facts: &mut Facts, all: &Resources<'_>, backends: &Backends<'_
                 facts.hosts.entry(host.clone()).or_default().unserved.push((link.clone(), true));
             }
         } else {
-            add_one(facts, all, backends, resource);
+            add_one(facts, all, resource);
         }
     }
 }
@@ -81,10 +82,13 @@ fn hosts_of(all: &Resources<'_>, resource: &ResourceFacts) -> Vec<String> {
     }
 }
 
-fn add_one(facts: &mut Facts, all: &Resources<'_>, backends: &Backends<'_>, resource: &ResourceFacts) {
+fn add_one(facts: &mut Facts, all: &Resources<'_>, resource: &ResourceFacts) {
     let id = &resource.id;
     if resource.problem.as_ref().is_some_and(|problem| problem.is_deleting) {
         facts.deleted.insert(id.clone());
+    }
+    if resource.problem.as_ref().is_some_and(|problem| problem.is_paused) {
+        facts.paused.insert(id.clone());
     }
     match &resource.details {
         Details::Zone(name, zone) => {
@@ -92,9 +96,7 @@ fn add_one(facts: &mut Facts, all: &Resources<'_>, backends: &Backends<'_>, reso
             push(facts.zones.entry(name.clone()).or_default(), known);
         }
         Details::Record(record) => add_record(facts, all, resource, record),
-        Details::Configuration(configuration) => {
-            add_configuration(facts, all, backends, resource, configuration)
-        }
+        Details::Configuration(configuration) => add_configuration(facts, all, resource, configuration),
         Details::Balancer(balancer) => {
             let known = self::balancer(facts, all, resource, balancer);
             push(&mut facts.host_mut(&balancer.host).balancers, known);
@@ -178,7 +180,6 @@ fn add_record(facts: &mut Facts, all: &Resources<'_>, resource: &ResourceFacts, 
 fn add_configuration(
     facts: &mut Facts,
     all: &Resources<'_>,
-    backends: &Backends<'_>,
     resource: &ResourceFacts,
     configuration: &resource::Configuration,
 ) {
@@ -199,7 +200,8 @@ fn add_configuration(
             route: Some(id.clone()),
             host: rule.host.to_ascii_lowercase(),
             path: rule.path.clone(),
-            backend: backends.resolve(facts, &rule.service, &tunnel),
+            service: rule.service.clone(),
+            backend: facts.backends.resolve(&rule.service, &tunnel),
             audiences: rule.audiences.clone(),
             is_protected: false,
         };
@@ -232,6 +234,7 @@ fn balancer(
         health: all.health(resource),
         is_outdated: !resource.is_in_sync(),
         is_serving: balancer.is_serving,
+        keeps_enabled: balancer.keeps_enabled,
         is_proxied: balancer.is_proxied,
         takes_first: balancer.takes_first,
         pools,
@@ -241,6 +244,7 @@ fn balancer(
 fn pool(facts: &Facts, all: &Resources<'_>, reference: &Reference) -> facts::Pool {
     let unknown = |link: Link| facts::Pool {
         link,
+        id: None,
         is_outdated: false,
         takes_requests: true,
         is_fallback: false,
@@ -268,6 +272,7 @@ fn pool(facts: &Facts, all: &Resources<'_>, reference: &Reference) -> facts::Poo
     let own = all.health(resource).at_most_warning("");
     let link = Step::Pool.link_of(&resource.id, if own.state > State::Ok { own } else { probed });
     let mut known = facts::Pool {
+        id: pool.id.clone(),
         is_outdated: !resource.is_in_sync(),
         takes_requests: !pool.is_drained && pool.is_healthy != Some(false),
         ..unknown(Link { name: resource.id.key.to_string(), ..link })
@@ -316,13 +321,19 @@ fn application(
     if resource.is_in_sync() {
         health = health.or_worse(of_policies);
     }
+    let admission = policies::admission(&application.login, all);
     facts::Application {
         id: resource.id.clone(),
         // Without its application, a host is open, unless its route closes it.
         health: Health { outage: None, ..health },
         audience: application.audience.clone(),
-        admission: is_known.then(|| policies::admission(&application.login, all)),
+        admission: is_known.then(|| admission.clone()),
+        intended: (is_known || !application.is_observed).then_some(admission),
         has_policy: !application.login.policies.is_empty(),
+        has_own_policy: application.login.policies.iter().any(|listed| match listed {
+            Listed::Own(_) => true,
+            Listed::Reusable(reference) => reference.id().is_some(),
+        }),
         is_open_on_purpose: application.is_open_on_purpose,
     }
 }

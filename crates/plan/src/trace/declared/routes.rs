@@ -8,7 +8,6 @@ use kinds::{Reason, Resource, names};
 use serde_json::Value;
 
 use super::directory::Resources;
-use super::services::Backends;
 use super::unserved;
 use crate::dns::tunnel_target;
 use crate::model::finding::Step;
@@ -21,10 +20,11 @@ use crate::routing::model::{
 };
 use crate::routing::source::{RouteSource, Topology, was_served};
 use crate::routing::tunnel::rules::assemble;
-use crate::trace::facts::{self, Backend, Connector, Facts, HostRoute, Route, Rule, push};
+use crate::trace::facts::{self, Connector, Facts, HostRoute, Route, Rule, push};
 use crate::trace::health::NOT_RECONCILED;
 use crate::trace::resource::{Details, WrittenRule};
 use crate::trace::result::{Health, State};
+use crate::trace::services::Backend;
 use crate::trace::warnings::Warning;
 
 /// The routes of a cluster.
@@ -101,7 +101,7 @@ impl Routes {
     }
 }
 
-pub(super) fn add(facts: &mut Facts, routes: Routes, all: &Resources<'_>, backends: &Backends<'_>) {
+pub(super) fn add(facts: &mut Facts, routes: Routes, all: &Resources<'_>) {
     let Routes { config, mut view, topology, objects, reports, default_tunnel, kept_hosts, blocked_hosts } =
         routes;
     if let Some(flags) = &config.flags {
@@ -141,14 +141,14 @@ pub(super) fn add(facts: &mut Facts, routes: Routes, all: &Resources<'_>, backen
         }
     }
     for tunnel in tunnels {
-        add_rules(facts, &view.through(&tunnel), &tunnel, backends);
+        add_rules(facts, &view.through(&tunnel), &tunnel);
     }
     for (key, stored, _) in objects {
         // The view has all hosts of most Ingresses, which then need not be parsed. A listener may drop those of an HTTPRoute.
         let Some(source) = RouteSource::of(key.kind) else { continue };
         if source.route.is_optional || !complete.contains(&key) {
             let object: Resource = serde_json::from_slice(&stored).unwrap_or_default();
-            unserved::add(facts, source, &object, &topology, backends);
+            unserved::add(facts, source, &object, &topology);
         }
     }
 }
@@ -164,9 +164,11 @@ fn add_default_tunnel(facts: &mut Facts, all: &Resources<'_>, name: &str, id: Op
     let tunnel = facts::Tunnel {
         link: Step::Tunnel.link(format!("{name} (default tunnel)").trim(), Health::UNCHECKED),
         name: name.to_owned(),
+        id: id.map(str::to_owned),
         status,
         is_status_stale: false,
         asks_for_cloudflared: false,
+        has_routes: false,
         has_known_rules: !name.is_empty(),
         connector: Connector::Unknown(String::new()),
         is_connected: None,
@@ -191,9 +193,15 @@ fn add_route(facts: &mut Facts, exposed: &Exposed, tunnel: &TunnelSource, blocke
         && facts.tunnel_targets.values().all(|known| known != tunnel)
     {
         facts.tunnel_targets.insert(address.clone(), TunnelSource::Default);
+        if let Some(known) = facts.tunnels.get_mut(tunnel) {
+            known.id = address.split('.').next().map(str::to_owned);
+        }
     }
     if exposed.standing == RouteState::Going {
         facts.deleted.insert(id.clone());
+    }
+    if exposed.standing == RouteState::Held(HoldReason::Paused) {
+        facts.paused.insert(id.clone());
     }
     let unread = facts.unknown(&[PARAMETERS_KIND, SERVICE.kind]);
     let route = facts.routes.entry(id.clone()).or_default();
@@ -279,11 +287,11 @@ fn failures(all: &[Arc<Exposed>]) -> Failures<'_> {
     failures
 }
 
-fn add_rules(facts: &mut Facts, all: &[Arc<Exposed>], tunnel: &TunnelSource, backends: &Backends<'_>) {
-    let assembled = assemble(all, &[], &BTreeMap::new(), backends.cluster_domain);
+fn add_rules(facts: &mut Facts, all: &[Arc<Exposed>], tunnel: &TunnelSource) {
+    let assembled = assemble(all, &[], &BTreeMap::new(), &facts.backends.cluster_domain);
     add_notices(facts, assembled.notices.iter().map(|(route, notice)| (route, notice)));
     if let Some(known) = facts.tunnels.get_mut(tunnel) {
-        known.has_known_rules = true;
+        (known.has_routes, known.has_known_rules) = (true, true);
     }
     let failures = failures(all);
     for (position, rule) in assembled.rules.into_iter().enumerate() {
@@ -291,7 +299,7 @@ fn add_rules(facts: &mut Facts, all: &[Arc<Exposed>], tunnel: &TunnelSource, bac
         let host = rule.host.as_deref().unwrap_or_default();
         let WrittenRule { host, path, service, audiences } =
             WrittenRule::new(host, rule.path.as_deref(), &rule.service, origin);
-        let backend = match (backends.resolve(facts, &service, tunnel), rule.route()) {
+        let backend = match (facts.backends.resolve(&service, tunnel), rule.route()) {
             (Backend::Status(status), Some(route)) => {
                 match failure(facts, &failures, route, &host, path.as_deref()) {
                     Some(health) => Backend::Failing(status, Box::new(health)),
@@ -304,7 +312,17 @@ fn add_rules(facts: &mut Facts, all: &[Arc<Exposed>], tunnel: &TunnelSource, bac
         let rules = &mut facts.host_mut(&host).rules;
         push(
             rules,
-            Rule { tunnel: tunnel.clone(), position, route, host, path, backend, audiences, is_protected },
+            Rule {
+                tunnel: tunnel.clone(),
+                position,
+                route,
+                host,
+                path,
+                service,
+                backend,
+                audiences,
+                is_protected,
+            },
         );
     }
 }

@@ -7,7 +7,6 @@ use kinds::names::routing::{GATEWAY_KIND, PARAMETERS_KIND};
 use kinds::{Reason, Resource};
 use serde_json::Value;
 
-use super::services::Backends;
 use crate::model::MemberId;
 use crate::model::finding::Step;
 use crate::routing::model::SERVICE;
@@ -17,13 +16,7 @@ use crate::trace::facts::{Facts, NAMESPACE, PublishedRoute, push};
 use crate::trace::health::worded;
 use crate::trace::result::{Health, State};
 
-pub(super) fn add(
-    facts: &mut Facts,
-    source: &RouteSource,
-    object: &Resource,
-    topology: &Topology,
-    backends: &Backends<'_>,
-) {
+pub(super) fn add(facts: &mut Facts, source: &RouteSource, object: &Resource, topology: &Topology) {
     let (id, parents) = (source.key(object.key()).member(), (source.references)(object, GATEWAY));
     if object.is_deleting() {
         facts.deleted.insert(id.clone());
@@ -39,8 +32,7 @@ pub(super) fn add(
             continue;
         }
         if !gateways.is_empty() {
-            let route =
-                published.get_or_insert_with(|| Arc::new(behind_gateway(facts, source, object, backends)));
+            let route = published.get_or_insert_with(|| Arc::new(behind_gateway(facts, source, object)));
             push(&mut facts.host_mut(host).published, Arc::clone(route));
             continue;
         }
@@ -109,12 +101,7 @@ fn refusal(route: &Resource, gateways: &[&MemberId]) -> Option<Health> {
     })
 }
 
-fn behind_gateway(
-    facts: &mut Facts,
-    source: &RouteSource,
-    object: &Resource,
-    backends: &Backends<'_>,
-) -> PublishedRoute {
+fn behind_gateway(facts: &mut Facts, source: &RouteSource, object: &Resource) -> PublishedRoute {
     let id: MemberId = source.key(object.key()).member();
     facts.routes.entry(id.clone()).or_default().was_served = true;
     let accepted = as_items(&object.status["parents"]).iter().filter(|parent| refused(parent).is_none());
@@ -125,9 +112,9 @@ fn behind_gateway(
         Some((gateway, Health::down(Reason::BackendUnavailable, worded(condition))))
     });
     let failures = failures.collect();
-    let services = Vec::from_iter((source.references)(object, SERVICE));
-    for key in &services {
-        backends.add(facts, key);
-    }
+    let backends = as_items(&object.spec["rules"]).iter().flat_map(|rule| as_items(&rule["backendRefs"]));
+    let weighted = Vec::from_iter(backends.filter(|backend| backend["weight"] != 0));
+    let mut services = Vec::from_iter((source.references)(object, SERVICE));
+    services.retain(|key| weighted.iter().any(|backend| backend["name"] == *key.name));
     PublishedRoute { id, failures, services }
 }

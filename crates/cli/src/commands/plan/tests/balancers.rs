@@ -41,12 +41,17 @@ fn a_plan_shows_every_write_and_says_what_it_would_wait_for() {
         };
         let text = shown(world, &manifests().replace("tunnelName: green", "tunnelName: gren")).await;
         assert!(text.contains("it waits until the account has a tunnel \"gren\""), "{text}");
+        let text = shown(world, &manifests()).await;
+        assert!(text.contains("+ LoadBalancer default/") && !text.contains("HostNotServed"), "{text}");
         apply(world, &manifests());
         run(world).await;
         assert!(ask(world, Ask::apply(&manifests())).await.unwrap().is_at_rest());
         let other =
             include_str!("../../../../../../scenarios/load_balancer/balancer.yaml").replace("web", "shop");
         let text = shown(world, &other).await;
-        assert!(text.contains("has no rule that serves shop.example.com"), "{text}");
+        assert!(
+            text.contains("HostNotServed") && text.contains("has no rule that serves shop.example.com"),
+            "{text}"
+        );
     });
 }

@@ -23,11 +23,29 @@ pub(crate) const STANDBY: &str = "cluster green tunnel=green
 
 /// Runs `test` after the scenario `steps`, which follow those for a serving cluster.
 pub(crate) fn beside_serving_cluster(steps: &str, test: impl AsyncFnOnce(&mut World)) {
-    let script = Script::parse("test", Path::new("../../scenarios/ingress"), &format!("{SERVING}\n{steps}"));
+    with_runner(steps, async |runner| test(&mut runner.world).await);
+}
+
+/// Runs further steps of a scenario.
+pub(crate) async fn perform(runner: &mut Runner, steps: &str) {
+    for step in &Script::parse("test", Path::new("../../scenarios/ingress"), steps).unwrap().steps {
+        runner.step(step).await.unwrap();
+    }
+}
+
+/// Like [`beside_serving_cluster`], for a test that [performs](perform) further steps.
+pub(crate) fn with_runner(steps: &str, test: impl AsyncFnOnce(&mut Runner)) {
+    with_options("", steps, test);
+}
+
+/// The same, with more options for the scenario's `world`.
+pub(super) fn with_options(options: &str, steps: &str, test: impl AsyncFnOnce(&mut Runner)) {
+    let text = format!("{}\n{steps}", SERVING.replacen("world", &format!("world {options}"), 1));
+    let script = Script::parse("test", Path::new("../../scenarios/ingress"), &text);
     simulate(async {
         let mut runner = Runner::new(script.unwrap(), Mode::default()).unwrap();
         runner.run().await.unwrap();
-        test(&mut runner.world).await;
+        test(&mut runner).await;
     })
     .unwrap();
 }

@@ -117,6 +117,7 @@ fn a_token_of_the_environment_is_not_blamed_on_a_secret() {
         let question = |token| PlanRequest {
             validates_rules: false,
             has_deployment: false,
+            is_for_visitors: false,
             manifests: manifests.clone(),
             intent: Intent::Apply,
             prune: None,

@@ -27,6 +27,7 @@ mod tunnels;
 mod unknowable;
 pub(crate) mod unread;
 mod upgrade;
+mod visitors;
 mod workers;
 
 use harness::world::{Options, World};
@@ -104,6 +105,7 @@ async fn ask_as(client: kube::Client, world: &World, ask: Ask<'_>) -> anyhow::Re
         urls: &urls,
         validates_rules: ask.validates_rules,
         has_deployment: false,
+        is_for_visitors: false,
     };
     let found = find(question, inventory.as_ref(), cloudflare, &config, world.clock.now()).await;
     assert_eq!(writes(), before, "a plan writes");
@@ -136,7 +138,9 @@ fn with_ingresses(config: Config, is_asked_for: bool) -> Config {
         connector: None,
     });
     ingress.flags = ingress.flags.or_else(|| is_asked_for.then(unsaid));
-    Config { routing: Some(ingress), ..config }
+    let settings =
+        plan::model::Settings { rename_grace: std::time::Duration::ZERO, ..(*config.settings).clone() };
+    Config { routing: Some(ingress), settings: settings.into(), ..config }
 }
 
 /// Runs `test` in a world of its own, in virtual time.

@@ -54,6 +54,11 @@ fn a_plan_shows_the_records_that_a_service_changes() {
 
             Note: DNSPublisher edge leaves pending.example.com of Service default/pending as it is, because it has no address or target.
             Note: Service default/typo: host "typo.example.org": it is in no zone that the token can access; correct it, or leave it out with spec.domains of the DNSPublisher.
+
+            Visitors
+              old.example.com is withdrawn
+                  no manifest asks for it
+
             Plan: 2 to create, 1 to change, 2 to delete.
         "#]].assert_eq(&text::changes(&findings, Style::default()));
         let findings = ask(world, Ask::delete(&web("192.0.2.1"))).await.unwrap();

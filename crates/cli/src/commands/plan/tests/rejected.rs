@@ -57,6 +57,7 @@ spec: {name: example.org, accountRef: {name: main}}
         let question = PlanRequest {
             validates_rules: false,
             has_deployment: false,
+            is_for_visitors: false,
             manifests: tokenless,
             intent: Intent::Apply,
             prune: None,

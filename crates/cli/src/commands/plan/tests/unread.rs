@@ -214,6 +214,7 @@ async fn sweep_plan(sweep: &mut Sweep, world: &World, title: &str, manifests: &s
             urls: &[],
             validates_rules: false,
             has_deployment: false,
+            is_for_visitors: false,
         };
         let findings = find(question, Some(&inventory), transport, &config, world.clock.now()).await?;
         anyhow::Ok(text::render(&findings, Style::default()))
@@ -381,6 +382,9 @@ fn a_plan_says_when_the_token_may_not_see_what_it_would_create_or_leave_open() {
                   Deleting it removes the login from its hostnames, so that only an origin that checks tokens stays closed.
                   Not checked: whether this affects any Zone (the token may not read them)
                   Not checked: what serves web.example.com (the token sees no zone for it)
+
+            Visitors
+            ? this view is incomplete: cannot read the zones: the token may lack "Zone: Read": Authentication error (10000)
 
             Plan: 0 to create, 0 to change, 2 to delete.
         "#]].assert_eq(&text::changes(&findings, Style::default()));

@@ -23,6 +23,7 @@ async fn planned(world: &World, client: kube::Client, text: &str) -> Result<Find
         urls,
         validates_rules: false,
         has_deployment: false,
+        is_for_visitors: false,
     };
     let (_, cloudflare, config) = world.ways();
     Ok(find(question, Some(&found), cloudflare, &config, world.clock.now()).await.unwrap())

@@ -3,6 +3,7 @@
 mod aliases;
 mod balancers;
 mod findings;
+mod host_check;
 mod marks;
 mod renamed;
 mod stories;

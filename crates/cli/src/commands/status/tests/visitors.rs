@@ -16,7 +16,7 @@ use crate::commands::plan::tests::planned;
 const HOST: &str = "web.example.com";
 
 /// Returns the series of the host metrics, each as `METRIC KIND REASON`.
-fn series(world: &World) -> Vec<String> {
+pub(super) fn series(world: &World) -> Vec<String> {
     let text = world.operator().unwrap().shared().measured();
     let label = |line: &str, name: &str| {
         line.split(&format!("{name}=\"")).nth(1).unwrap().split('"').next().unwrap().to_owned()
@@ -124,9 +124,9 @@ async fn decided(world: &World) -> (Value, u8, bool) {
 
 /// Returns the labels of the host metrics.
 fn labels(declared: Declared) -> Vec<Vec<String>> {
-    let Summary { down, open, standbys } = Summary::of(&declared.into_facts());
+    let Summary { down, without_endpoints, open, standbys } = Summary::of(&declared.into_facts());
     let label = |host: &plan::trace::Affected| format!("{} {} {:?}", host.host, host.object, host.reason);
-    [down, open, standbys].map(|hosts| hosts.iter().map(label).collect()).into()
+    [down, without_endpoints, open, standbys].map(|hosts| hosts.iter().map(label).collect()).into()
 }
 
 pub(super) async fn nonsense_changes_no_verdict(world: &mut World, name: &str) {

@@ -2,7 +2,7 @@
 //!
 //! 1. If the edge fails a path that a manifest asks for, the host is down.
 //! 2. If the host is down, some path does not reach its backend.
-//! 3. Both agree on who may enter, unless kflare does not know.
+//! 3. Both agree on who may enter.
 
 mod requests;
 mod unseen;
@@ -17,6 +17,7 @@ use std::time::Duration;
 use self::requests::{Host, hosts};
 pub use self::verdicts::{Reporter, Verdicts};
 use self::visit::{Outcome, Visit};
+use crate::edge::{End, Entry};
 use crate::simulation::object::text;
 use crate::world::World;
 
@@ -26,6 +27,12 @@ const HOSTS_MAX: usize = 50;
 
 /// The operator reads a tunnel without connections again within ten minutes.
 const NOTICED_WITHIN: Duration = Duration::from_secs(11 * 60);
+
+/// The chart's default.
+const HOST_CHECK_INTERVAL: Duration = Duration::from_secs(5 * 60);
+
+/// The first findings take two checks, which come after one and two minutes.
+const CHECKED_WITHIN: Duration = Duration::from_secs(3 * 60 + 30);
 
 /// A tunnel that is created once the faults have ended needs a second round to be connected.
 const ROUNDS_MAX: usize = 2;
@@ -49,6 +56,7 @@ pub async fn disagreements(world: &mut World, other: Option<Reporter>) -> Vec<St
             Err(error) => found.push(format!("in cluster {}: no verdicts: {error:#}", cluster.name)),
         }
     }
+    world.clusters().for_each(|cluster| cluster.set_host_check_interval(None));
     for tunnel in connected {
         // A tunnel that was deleted meanwhile has no connections left.
         let _ = world.cloudflare.set_tunnel_connections(&tunnel, None, 0);
@@ -63,7 +71,7 @@ fn judged(world: &World) -> impl Iterator<Item = &World> {
         .filter(|cluster| cluster.is_running() && !cluster.options().operator.settings.observes_only)
 }
 
-/// Brings the world to rest without faults, and returns the IDs of the tunnels that it has connected.
+/// Brings the world to rest without faults, runs the host check, and returns the IDs of the tunnels that it has connected.
 async fn prepare(world: &mut World) -> Vec<String> {
     world.cloudflare.faults().clear();
     for cluster in world.clusters() {
@@ -79,6 +87,8 @@ async fn prepare(world: &mut World) -> Vec<String> {
         connected.extend(new);
         world.advance(NOTICED_WITHIN).await;
     }
+    world.clusters().for_each(|cluster| cluster.set_host_check_interval(Some(HOST_CHECK_INTERVAL)));
+    world.advance(CHECKED_WITHIN).await;
     connected
 }
 
@@ -128,16 +138,19 @@ fn wrongly_up(visits: &[Visit<'_>]) -> Option<String> {
 
 fn wrongly_down(visits: &[Visit<'_>], verdict: &str) -> Option<String> {
     let is_served = visits.iter().all(|visit| visit.outcome() == Outcome::Reaches);
-    if !is_served || visits.iter().any(unseen::excuses_recovery) {
+    if !is_served {
         return None;
     }
     Some(format!("{}, and no other path fails, but kflare calls the host down: {verdict}", visits.first()?))
 }
 
 fn wrong_entry(visit: &Visit<'_>, verdicts: &Verdicts) -> Option<String> {
-    let (actual, said) = (visit.entry()?, (verdicts.entry)(visit.name, &visit.request.path)?);
-    if actual == said || unseen::excuses_entry(visit) {
+    let (actual, said) = (visit.entry()?, (verdicts.entry)(visit.name, &visit.request.path));
+    // kflare may not trace a path that no manifest requires, and nobody enters through a closed rule.
+    let may_be_unknown = !visit.request.is_required || matches!(visit.route.outcome(), End::Status(400..));
+    if said.map_or(may_be_unknown, |said| said == actual) || unseen::excuses_entry(visit) {
         return None;
     }
-    Some(format!("{visit}; its entry is {}, but kflare says {}", actual.word(), said.word()))
+    let said = said.map_or("unknown", Entry::word);
+    Some(format!("{visit}; its entry is {}, but kflare says {said}", actual.word()))
 }

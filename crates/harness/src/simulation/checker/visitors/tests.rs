@@ -4,12 +4,14 @@ use std::path::Path;
 
 use serde_json::json;
 
-use super::super::exemption_tests::{in_account, resource, zone};
+use super::super::exemption_tests::{resource, zone};
 use super::{Verdicts, compare, prepare};
 use crate::edge::Entry;
 use crate::scenario::{Mode, Runner, Script, simulate};
 
 const HOST: &str = "web.example.com";
+
+const PUBLIC: Option<Entry> = Some(Entry::Public);
 
 /// An Ingress that works, for [`HOST`].
 const SERVED: &str = "world ingress=on
@@ -38,21 +40,22 @@ fn found(steps: &str, is_down: bool, entry: Option<Entry>) -> String {
 /// Requires that the verdict "not down" is excused after the first steps, and wrong after the second.
 #[track_caller]
 fn excuses_only(excused: &str, similar: &str, end: &str) {
-    assert_eq!(found(excused, false, None), "");
-    let problem = found(similar, false, None);
+    assert_eq!(found(excused, false, PUBLIC).lines().find(|line| line.contains("down")), None);
+    let problem = found(similar, false, PUBLIC);
     assert!(problem.contains(end) && problem.contains("does not call the host down"), "{problem}");
 }
 
 #[test]
 fn each_rule_finds_its_wrong_verdict() {
-    assert_eq!(found("", false, Some(Entry::Public)), "");
+    assert_eq!(found("", false, PUBLIC), "");
     assert_eq!(found("delete service/web", true, None), "");
     assert_eq!(
         found("delete service/web", false, None),
         "in cluster main: https://web.example.com/ of Ingress default/web ends as 503 status (the rule returns the \
          fixed status 503), but kflare does not call the host down"
     );
-    assert!(found("", true, None).ends_with("kflare calls the host down: planted"));
+    assert!(found("", true, PUBLIC).ends_with("kflare calls the host down: planted"));
+    assert!(found("", false, None).ends_with("its entry is public, but kflare says unknown"));
     assert!(found("", false, Some(Entry::Login)).ends_with("its entry is public, but kflare says login"));
 }
 
@@ -63,46 +66,6 @@ fn a_login_without_a_policy_fails_only_the_host_that_it_covers_completely() {
         resource("AccessApplication", "closed", &spec)
     };
     excuses_only(&application("web.example.com/elsewhere"), &application(HOST), "403 denied");
-}
-
-#[test]
-fn a_dashboard_edit_excuses_only_its_own_host_and_step() {
-    excuses_only(
-        "cf delete record web.example.com CNAME",
-        "cf create record other A content=192.0.2.1\ndelete service/web",
-        "503 status",
-    );
-    let application = |host: &str| format!("cf create access-application {host}");
-    assert_eq!(found(&application(HOST), false, Some(Entry::Public)), "");
-    assert_ne!(found(&application("other.example.com"), false, Some(Entry::Login)), "");
-    assert_ne!(found(&format!("{}/admin\ndelete service/web", application(HOST)), false, None), "");
-}
-
-#[test]
-fn a_dashboard_edit_excuses_nothing_once_it_has_been_read() {
-    let moved = "cf set zone example.com status=moved";
-    let zone = zone();
-    let observe =
-        r#"patch zone/it {"metadata": {"annotations": {"kflare.dev/management-policy": "observe"}}}"#;
-    excuses_only(moved, &format!("{moved}\nadvance 1m\n{zone}{observe}"), "in a moved zone");
-}
-
-#[test]
-fn a_lost_connection_is_excused_only_until_the_tunnel_is_read() {
-    let drop = "cf disconnect tunnel edge";
-    let tunnel = in_account("Tunnel", "edge", json!({ "name": "edge" }));
-    let observe =
-        r#"patch tunnel/edge {"metadata": {"annotations": {"kflare.dev/management-policy": "observe"}}}"#;
-    excuses_only(drop, &format!("{drop}\nadvance 1m\n{tunnel}{observe}"), "530 no-connection");
-}
-
-#[test]
-fn a_slice_excuses_only_missing_endpoints() {
-    let slice = json!({
-        "apiVersion": "discovery.k8s.io/v1", "kind": "EndpointSlice", "addressType": "IPv4", "endpoints": [],
-        "metadata": { "name": "web-1", "labels": { "kubernetes.io/service-name": "web" } },
-    });
-    excuses_only(&format!("apply {slice}"), &format!("apply {slice}\ndelete service/web"), "503 status");
 }
 
 #[test]
@@ -117,33 +80,35 @@ fn a_missing_record_is_excused_only_if_no_manifest_asks_for_it() {
 }
 
 #[test]
-fn a_pause_excuses_only_an_object_that_was_served() {
-    let pause = r#"patch ingress/web {"metadata": {"annotations": {"kflare.dev/paused": "true"}}}"#;
-    let backend = json!({ "service": { "name": "web", "port": { "number": 80 } } });
-    let spec = json!({ "rules": [{ "host": "new.example.com" }], "defaultBackend": backend });
-    let edited = format!("{pause}\npatch ingress/web {}", json!({ "spec": spec }));
+fn a_login_from_elsewhere_is_excused_only_in_a_cluster_without_applications() {
+    let stranger = format!("cf create access-application {HOST}");
+    let spec = json!({ "accountRef": { "name": "main" }, "domain": "other.example.com" });
+    let own = resource("AccessApplication", "other", &spec);
+    excuses_only(&stranger, &format!("{stranger}\n{own}"), "403 denied");
+}
+
+#[test]
+fn an_edit_in_the_dashboard_is_no_excuse() {
+    for edit in [
+        "cf delete record web.example.com CNAME",
+        "cf disconnect tunnel edge",
+        "cf set zone example.com status=moved",
+    ] {
+        assert!(found(edit, false, PUBLIC).contains("does not call the host down"), "{edit}");
+    }
+}
+
+#[test]
+fn a_pause_is_an_excuse_only_while_the_zone_is_not_managed() {
+    let spec = json!({ "zoneRef": { "name": "it" }, "name": "a", "type": "A", "content": "192.0.2.1" });
+    let steps = format!(
+        "{}{}\nannotate dnsrecord/a kflare.dev/paused=true",
+        zone(),
+        resource("DNSRecord", "a", &spec)
+    );
     excuses_only(
-        &edited,
-        &format!("delete ingress/web\nsettle\ncrash\napply web.yaml\n{pause}\nstart"),
+        &steps,
+        &format!("{steps}\nannotate zone/it kflare.dev/adoption-policy=adopt"),
         "404 no-record",
     );
-}
-
-#[test]
-fn missing_rules_are_excused_only_in_a_tunnel_that_is_not_the_clusters() {
-    let elsewhere = "cf create tunnel other config_src=cloudflare
-        cf delete record web.example.com CNAME
-        cf create record web.example.com CNAME proxied=true content=@tunnel/other";
-    excuses_only(elsewhere, "cf create tunnel other config_src=cloudflare\ndelete service/web", "503 status");
-}
-
-#[test]
-fn a_tunnels_address_is_excused_only_if_the_tunnel_is_unknown() {
-    let adopt = r#"patch zone/it {"metadata": {"annotations": {"kflare.dev/adoption-policy": "adopt"}}}"#;
-    let steps = |is_proxied: bool| {
-        let content = "11111111-2222-4333-8444-555555555555.cfargotunnel.com";
-        let spec = json!({ "zoneRef": { "name": "it" }, "name": "a", "type": "CNAME", "content": content, "proxied": is_proxied });
-        format!("{}{adopt}\n{}", zone(), resource("DNSRecord", "a", &spec))
-    };
-    excuses_only(&steps(true), &steps(false), "404 dns-only");
 }

@@ -34,7 +34,8 @@ impl Verdicts {
     #[must_use]
     pub fn of_facts(facts: Facts) -> Self {
         let mut down = BTreeMap::new();
-        for host in Summary::of(&facts).down {
+        let summary = Summary::of(&facts);
+        for host in summary.down.into_iter().chain(summary.without_endpoints) {
             down.entry(host.host).or_insert(format!("{:?}: {}", host.reason, host.message));
         }
         let entry = move |host: &str, path: &str| {

@@ -67,6 +67,13 @@ impl<'a> Visit<'a> {
         self.serving.is_some_and(|serving| serving.name == self.cluster.name)
     }
 
+    /// Whether it goes through a tunnel of that cluster's owner. Another owner may have a Service of the same name.
+    fn is_at_owner(&self) -> bool {
+        let owner =
+            |cluster: &World| cluster.options().operator.registry.as_ref().map(|flags| flags.owner.clone());
+        self.serving.is_some_and(|serving| owner(serving) == owner(self.cluster))
+    }
+
     /// Who may enter, if the request gets as far as Access or leaves for an address.
     pub(super) fn entry(&self) -> Option<Entry> {
         let is_lost = self.route.record.is_none() || self.is_unproxied_in_vain();
@@ -84,7 +91,7 @@ impl<'a> Visit<'a> {
             End::DnsOnly | End::Elsewhere | End::Product(_) => reaches(self.request.backend == Backend::Host),
             // Nothing says where the cloudflared of a tunnel runs that no cluster has.
             End::Reached | End::Outside | End::Cloudflared => {
-                reaches(self.serving.is_some() && self.is_at_backend())
+                reaches(self.is_at_owner() && self.is_at_backend())
             }
             End::Denied if self.route.login.as_ref().is_some_and(|login| !login.has_policies) => {
                 Outcome::NoPolicy

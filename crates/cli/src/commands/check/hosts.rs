@@ -1,0 +1,135 @@
+//! Compares every host with Cloudflare, and reports those that are down or more open than their login.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use operator::preview::read_hosts;
+use plan::model::finding::Impact;
+use plan::model::message::listed;
+use plan::trace::declared::Declared;
+use plan::trace::{Difference, Host, Step, compare, follow};
+
+use super::Check;
+use super::groups::Groups;
+use super::report::{Report, Verdict};
+use crate::cluster::Snapshot;
+use crate::trace;
+
+/// What visitors get at each host.
+#[derive(Default)]
+pub(super) struct Hosts {
+    pub(super) all: Vec<Host>,
+    differences: BTreeSet<Difference>,
+    /// What could not be read in Cloudflare.
+    unread: Vec<String>,
+}
+
+impl Check {
+    /// Follows every host through what Cloudflare has. Without `asks_cloudflare`, the operator's last host check stands for that.
+    pub(super) async fn hosts(&self, report: &Report, asks_cloudflare: bool) -> Hosts {
+        let snapshot = &self.snapshot;
+        // The status of a Tunnel can be minutes old, and this command has just asked Cloudflare.
+        let declared = Declared { connections: report.connections.clone(), ..trace::declared(snapshot) };
+        if !asks_cloudflare {
+            let facts = declared.into_facts();
+            return Hosts {
+                all: facts.names().map(|name| follow(&facts, name, None)).collect(),
+                ..Hosts::default()
+            };
+        }
+        let facts = Declared { checked: Arc::default(), ..declared }.into_facts();
+        let (cluster, config) = (self.client.clone(), &self.operator().config);
+        let live = read_hosts(cluster, self.cloudflare.clone(), snapshot.world(), config, &facts).await;
+        let unread = live.unread.iter().map(|unread| unread.message.clone()).collect();
+        let mut hosts = Hosts { unread, ..Hosts::default() };
+        for name in facts.names() {
+            let comparison = compare(&facts, &live, name);
+            // What kflare has failed to write is missing in Cloudflare too, and the cluster knows the cause.
+            let is_explained = comparison.differences.is_empty()
+                && !(comparison.declared.down.is_empty() || comparison.live.down.is_empty());
+            hosts.all.push(if is_explained { comparison.declared } else { comparison.live });
+            hosts.differences.extend(comparison.differences);
+        }
+        hosts
+    }
+}
+
+impl Hosts {
+    /// It runs last, and names the cause of a host that is down only if no other check has failed.
+    pub(super) fn report(&self, report: &mut Report, snapshot: &Snapshot) {
+        self.report_differences(report);
+        let of_operator = snapshot.events.host_check.iter().flat_map(|check| &check.unread);
+        for unread in of_operator.filter(|unread| !self.unread.contains(&unread.message)) {
+            let when = if unread.step == Step::Service { "" } else { "at its last run: " };
+            report.add(Verdict::Warning, "Host check", format!("{when}{}", unread.message));
+        }
+        for why in &self.unread {
+            report.add(Verdict::Warning, "Hosts", format!("not fully checked: {why}"));
+        }
+        let count = self.all.len();
+        if count > 0
+            && let Some(error) = snapshot.unread.values().next()
+        {
+            let kinds = listed(&Vec::from_iter(snapshot.unread.keys().map(ToString::to_string)));
+            let why = format!("not fully checked, because {kinds} could not be listed: {error}");
+            report.add(Verdict::Skipped, "Hosts", why);
+        }
+        self.report_down(report, snapshot.unread.is_empty() && self.unread.is_empty());
+        let is_opened =
+            |host: &&Host| host.open.iter().any(|open| open.reason == kinds::Reason::LoginChanged);
+        let open = Vec::from_iter(self.all.iter().filter(is_opened).map(|host| host.name.clone()));
+        if !open.is_empty() {
+            let text = format!("{} of {count} more open than their login: {}", open.len(), listed(&open));
+            report.add(Verdict::Failed, "Hosts", text);
+        }
+    }
+
+    fn report_differences(&self, report: &mut Report) {
+        let (mut failing, mut doubtful) = (Groups::default(), Groups::default());
+        let advice = self.all.iter().flat_map(|host| &host.advice);
+        for (object, message) in BTreeSet::from_iter(advice.map(|advice| (&advice.object, &advice.message))) {
+            doubtful.add(object.kind, object.key.clone(), message.clone(), 0);
+        }
+        let standbys =
+            BTreeSet::from_iter(self.all.iter().flat_map(|host| &host.standbys).map(|one| &one.object));
+        let down = BTreeSet::from_iter(self.all.iter().flat_map(|host| &host.down).map(|one| &one.object));
+        for Difference { object, finding, message } in &self.differences {
+            let groups = match finding.impact {
+                Impact::Advice => continue,
+                // The error of a standby reaches no visitor.
+                Impact::Error if standbys.contains(object) && !down.contains(object) => &mut doubtful,
+                Impact::Error => &mut failing,
+                _ if finding.reason == kinds::Reason::LoginChanged => &mut failing,
+                _ => &mut doubtful,
+            };
+            let path = finding.path.as_ref().map(|path| format!("at {}, ", path.trim_end_matches('~')));
+            let problem = format!("{}: {}{message}", finding.reason.name(), path.unwrap_or_default());
+            groups.add(object.kind, object.key.clone(), problem, 0);
+        }
+        doubtful.report(report, Verdict::Warning);
+        failing.report(report, Verdict::Failed);
+    }
+
+    fn report_down(&self, report: &mut Report, is_complete: bool) {
+        let (count, down) =
+            (self.all.len(), Vec::from_iter(self.all.iter().filter(|host| !host.down.is_empty())));
+        let Some(first) = down.first() else {
+            if count > 0 && is_complete {
+                report.add(Verdict::Passed, "Hosts", format!("none of {count} is down"));
+            }
+            return;
+        };
+        let names = listed(&Vec::from_iter(down.iter().map(|host| host.name.clone())));
+        let cause = first.cause().unwrap_or_default();
+        let why = match (report.failures(), down.len()) {
+            (0, 1) => cause,
+            (0, _) => format!("for {}, the cause is {cause}", first.name),
+            // Only the next host check brings these to `kflare status`.
+            _ if self.differences.iter().any(|difference| difference.finding.impact == Impact::Error) => {
+                "the causes are above".to_owned()
+            }
+            _ => "`kflare status` has the cause for each".to_owned(),
+        };
+        report.add(Verdict::Failed, "Hosts", format!("{} of {count} down: {names}; {why}", down.len()));
+    }
+}

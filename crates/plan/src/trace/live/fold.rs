@@ -1,0 +1,305 @@
+//! Reduces Cloudflare's responses to facts, one object at a time.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use cf_api::error::Class;
+use kinds::Key;
+use kinds::hooks::access_application::split;
+use kinds::hooks::domain_name::canonical;
+use kinds::json::{as_items, as_text};
+use kinds::names::routing::{
+    APPLICATION_KIND, BALANCER_KIND, CONFIGURATION_KIND, GROUP_KIND, PARAMETERS_KIND, POLICY_KIND, POOL_KIND,
+    PROVIDER_KIND, RECORD_KIND,
+};
+use serde_json::Value;
+
+use super::reads::LiveRead;
+use super::state::{
+    ListedApplication, Live, Logins, Record, Records, Subject, Tunnel, TunnelRules, TunnelStatus, Zone,
+    digest, domains,
+};
+use crate::model::finding::Step;
+use crate::model::{MemberId, ReadFault};
+use crate::routing::reconcile::NO_CONFIGURATION;
+use crate::trace::checked::{ACTIVE, Unread};
+use crate::trace::facts::{self, ANY, Application, ZoneState, push};
+use crate::trace::policies::{Listed, Login, Policy, Reference, Rules, admission};
+use crate::trace::resource::{Balancer, Pool, PoolOrigin, WrittenRule};
+use crate::trace::result::Health;
+
+/// The types of application that ask the visitors of their addresses for a login. A bookmark has an address too.
+const PROTECTING: [&str; 5] = ["", "self_hosted", "ssh", "vnc", "rdp"];
+
+impl Live {
+    /// Takes one object of a response.
+    pub fn fold(&mut self, read: &LiveRead, object: &Value) {
+        let (parent, id) = (&read.subject.parent, as_text(&object["id"]));
+        match read.subject.kind {
+            RECORD_KIND => match self.records.get_mut(parent) {
+                Some(records) => records.add(object),
+                None => self.records.entry(parent.clone()).or_default().add(object),
+            },
+            BALANCER_KIND => self.balancers.entry(parent.clone()).or_default().push(balancer(object)),
+            POOL_KIND => {
+                let named = (as_text(&object["name"]).to_owned(), pool(object));
+                self.pools.entry(parent.clone()).or_default().insert(id.to_owned(), named);
+            }
+            PARAMETERS_KIND => drop(self.tunnels.insert(id.to_owned(), tunnel(parent, object))),
+            CONFIGURATION_KIND => self.add_rules(parent, as_items(&object["config"]["ingress"])),
+            APPLICATION_KIND => self.logins.entry(parent.clone()).or_default().add_application(object),
+            POLICY_KIND | GROUP_KIND | PROVIDER_KIND => {
+                let Some(logins) = self.logins.get_mut(parent) else { return };
+                match read.subject.kind {
+                    POLICY_KIND => drop(logins.policies.insert(id.to_owned(), policy(object))),
+                    GROUP_KIND => drop(logins.groups.insert(id.to_owned(), Rules::read(object, ""))),
+                    _ => drop(logins.providers.insert(id.to_owned(), object["type"] == "onetimepin")),
+                }
+            }
+            _ => self.add_zone(&read.subject, object),
+        }
+    }
+
+    /// Takes the outcome of a read, after all its objects.
+    pub fn end(&mut self, read: &LiveRead, outcome: Result<(), ReadFault>) {
+        let Subject { kind, parent, id, .. } = &read.subject;
+        let outcome = match (outcome, id) {
+            (Err(ReadFault::Api(error)), Some(id))
+                if error.class() == Class::NotFound || error.doubts_identifier() =>
+            {
+                if *kind == PARAMETERS_KIND {
+                    let status = TunnelStatus::Missing;
+                    let tunnel =
+                        Tunnel { account: parent.clone(), name: id.clone(), status, is_local: false };
+                    self.tunnels.entry(id.clone()).or_insert(tunnel);
+                }
+                Ok(())
+            }
+            (Err(ReadFault::Api(error)), None)
+                if *kind == CONFIGURATION_KIND && error.has_code(NO_CONFIGURATION) =>
+            {
+                self.add_rules(parent, &[]);
+                Ok(())
+            }
+            (outcome, _) => outcome,
+        };
+        self.asked.insert(read.subject.clone(), outcome.is_ok());
+        match (*kind, outcome) {
+            // An empty list is known too.
+            (RECORD_KIND, Ok(())) => add_empty(&mut self.records, parent),
+            (BALANCER_KIND, Ok(())) => add_empty(&mut self.balancers, parent),
+            (POOL_KIND, Ok(())) => add_empty(&mut self.pools, parent),
+            (APPLICATION_KIND, Ok(())) if id.is_none() => add_empty(&mut self.logins, parent),
+            (_, Ok(())) => {}
+            (_, Err(fault)) => self.fail(read, &fault),
+        }
+    }
+
+    /// Judges the applications, once no read is left.
+    pub fn finish(&mut self) {
+        let is_known = |account: &String| {
+            let of_account =
+                |subject: &&Subject| subject.kind == APPLICATION_KIND && subject.parent == *account;
+            self.asked.iter().filter(|(subject, _)| of_account(subject)).all(|(_, is_read)| *is_read)
+        };
+        self.logins.retain(|account, _| is_known(account));
+        self.logins.values_mut().for_each(Logins::judge);
+    }
+
+    fn fail(&mut self, read: &LiveRead, fault: &ReadFault) {
+        let Subject { kind, parent, .. } = &read.subject;
+        match *kind {
+            RECORD_KIND => drop(self.records.remove(parent)),
+            BALANCER_KIND => drop(self.balancers.remove(parent)),
+            POOL_KIND => drop(self.pools.remove(parent)),
+            _ => {}
+        }
+        self.has_all_zones &= read.unread.step != Step::Zone;
+        let (is_denied, why) = match fault {
+            ReadFault::Api(error) if error.may_lack_permission() => {
+                let permission = kinds::kind(kind).map(|kind| kind.permissions.read.read_name());
+                (true, format!("the token may lack {:?}: {}", permission.unwrap_or_default(), error.text()))
+            }
+            ReadFault::Api(error) => (false, error.text()),
+            ReadFault::Cause(cause) => (false, cause.to_string()),
+        };
+        let unread =
+            Unread { message: format!("cannot read {}: {why}", read.unread.message), ..read.unread.clone() };
+        if !is_denied {
+            self.interrupted.push(unread.clone());
+        }
+        if !(is_denied && read.is_optional) {
+            self.unread.push(unread);
+        }
+    }
+
+    fn add_zone(&mut self, subject: &Subject, object: &Value) {
+        let (id, name) = (as_text(&object["id"]), canonical(as_text(&object["name"])));
+        let zones = self.zones.entry(name.clone()).or_default();
+        if let Some(known) = zones.iter_mut().find(|zone| zone.id == id) {
+            return known.credentials.extend(subject.credential);
+        }
+        let state = match object["status"].as_str() {
+            _ if object["paused"] == true => ZoneState::Paused,
+            None | Some(ACTIVE) => ZoneState::Active,
+            Some(status) => ZoneState::Pending {
+                status: status.to_owned(),
+                name_servers: as_items(&object["name_servers"])
+                    .iter()
+                    .map(|one| as_text(one).into())
+                    .collect(),
+            },
+        };
+        let facts = facts::Zone { state, is_partial: object["type"] == "partial", has_id: true };
+        let (account, credentials) = (subject.parent.clone(), Vec::from_iter(subject.credential));
+        zones.push(Zone { id: id.to_owned(), name, account, facts, credentials });
+    }
+
+    fn add_rules(&mut self, tunnel: &str, rules: &[Value]) {
+        // Without stored rules, such a tunnel has those of a file.
+        if rules.is_empty() && self.tunnel(tunnel).is_some_and(|tunnel| tunnel.is_local) {
+            return;
+        }
+        let read = |rule: &Value| {
+            let host = as_text(&rule["hostname"]).to_ascii_lowercase();
+            let path = rule["path"].as_str().filter(|path| !path.is_empty());
+            let host = if host == ANY { "" } else { &host };
+            WrittenRule::new(host, path, as_text(&rule["service"]), &rule["originRequest"])
+        };
+        let mut rules = Vec::from_iter(rules.iter().map(read).enumerate());
+        rules.sort_unstable_by(|(_, a), (_, b)| a.host.cmp(&b.host));
+        self.rules.insert(tunnel.to_owned(), TunnelRules(rules));
+    }
+}
+
+fn add_empty<T: Default>(lists: &mut BTreeMap<String, T>, parent: &str) {
+    lists.entry(parent.to_owned()).or_default();
+}
+
+impl Records {
+    fn add(&mut self, object: &Value) {
+        let name = canonical(as_text(&object["name"]));
+        for domain in domains(&name) {
+            if !self.names.insert(digest(domain)) {
+                break;
+            }
+        }
+        let target = match as_text(&object["type"]) {
+            "A" | "AAAA" => None,
+            "CNAME" => {
+                let target = canonical(as_text(&object["content"]));
+                Some(self.targets.get(target.as_str()).cloned().unwrap_or_else(|| target.into()))
+            }
+            _ => return,
+        };
+        self.targets.extend(target.clone());
+        // Cloudflare proxies all addresses of a name if one is proxied.
+        let is_proxied = object["proxied"] == true;
+        self.addresses.entry(name.into()).or_insert(Record { target, is_proxied }).is_proxied |= is_proxied;
+    }
+}
+
+impl Tunnel {
+    pub(super) fn is_missing(&self) -> bool {
+        self.status == TunnelStatus::Missing
+    }
+}
+
+fn tunnel(account: &str, object: &Value) -> Tunnel {
+    let status = match as_text(&object["status"]) {
+        _ if !object["deleted_at"].is_null() => TunnelStatus::Missing,
+        "down" => TunnelStatus::Down,
+        "inactive" | "" => TunnelStatus::Inactive,
+        _ => TunnelStatus::Connected,
+    };
+    let is_local = object["config_src"] == "local" || object["remote_config"] == false;
+    Tunnel { account: account.to_owned(), name: as_text(&object["name"]).to_owned(), status, is_local }
+}
+
+fn balancer(object: &Value) -> Balancer {
+    let pool = |id: &Value| Reference::Id(as_text(id).to_owned());
+    Balancer {
+        host: canonical(as_text(&object["name"])),
+        is_serving: object["enabled"] != false,
+        keeps_enabled: false,
+        is_proxied: Some(object["proxied"] == true),
+        takes_first: ["", "off"].contains(&as_text(&object["steering_policy"])),
+        pools: as_items(&object["default_pools"]).iter().map(pool).collect(),
+        fallback: pool(&object["fallback_pool"]),
+    }
+}
+
+fn pool(object: &Value) -> Pool {
+    let is_enabled = |origin: &&Value| origin["enabled"] != false && origin["weight"].as_f64() != Some(0.0);
+    let mut origins = Vec::from_iter(as_items(&object["origins"]).iter().filter(is_enabled));
+    if origins.iter().any(|origin| origin["healthy"] != false) {
+        origins.retain(|origin| origin["healthy"] != false);
+    }
+    let read = |origin: &&Value| {
+        let address = canonical(as_text(&origin["address"]));
+        let name = if address.parse::<std::net::IpAddr>().is_ok() { String::new() } else { address };
+        (PoolOrigin::Address(name), origin["header"]["Host"][0].as_str().map(canonical))
+    };
+    Pool {
+        id: object["id"].as_str().map(str::to_owned),
+        is_drained: object["enabled"] == false || origins.is_empty(),
+        is_healthy: object["healthy"].as_bool(),
+        has_monitor: object["monitor"].is_string(),
+        origins: origins.iter().map(read).collect(),
+    }
+}
+
+fn policy(object: &Value) -> Policy {
+    Policy::read(format!("its policy {:?}", as_text(&object["name"])), object, "")
+}
+
+impl Logins {
+    fn add_application(&mut self, object: &Value) {
+        let destinations = as_items(&object["destinations"]).iter().map(|destination| &destination["uri"]);
+        let addresses = destinations.chain([&object["domain"]]).filter_map(Value::as_str);
+        let protects = PROTECTING.contains(&as_text(&object["type"]));
+        let mut entries = Vec::from_iter(as_items(&object["policies"]));
+        entries.sort_by_key(|entry| entry["precedence"].as_u64());
+        let mut policies = Vec::new();
+        for entry in entries {
+            let has_rules = entry.get("decision").is_some();
+            policies.push(match entry.as_str().or(entry["id"].as_str()) {
+                Some(id) if entry["reusable"] == true || !has_rules => {
+                    self.policies.extend(has_rules.then(|| (id.to_owned(), policy(entry))));
+                    Listed::Reusable(Reference::Id(id.to_owned()))
+                }
+                _ => Listed::Own(policy(entry)),
+            });
+        }
+        let providers = as_items(&object["allowed_idps"]).iter().map(|id| Reference::Id(as_text(id).into()));
+        let application = ListedApplication {
+            name: as_text(&object["name"]).to_owned(),
+            addresses: if protects { addresses.map(str::to_ascii_lowercase).collect() } else { [].into() },
+            audience: object["aud"].as_str().map(str::to_owned),
+            login: Login { policies, providers: providers.collect() },
+        };
+        self.applications.insert(as_text(&object["id"]).to_owned(), application);
+    }
+
+    fn judge(&mut self) {
+        for listed in std::mem::take(&mut self.applications).into_values() {
+            let application = Arc::new(Application {
+                id: MemberId { kind: APPLICATION_KIND, key: Key::new("", &listed.name) },
+                health: Health::OK,
+                audience: listed.audience,
+                admission: Some(admission(&listed.login, self)),
+                intended: None,
+                has_policy: !listed.login.policies.is_empty(),
+                has_own_policy: listed.login.policies.iter().any(|policy| matches!(policy, Listed::Own(_))),
+                // Only a manifest can be advised.
+                is_open_on_purpose: true,
+            });
+            for address in listed.addresses {
+                let host = split(&address).0;
+                let all =
+                    self.by_host.entry(if host.contains('*') { ANY } else { host }.to_owned()).or_default();
+                push(all, (address, Arc::clone(&application)));
+            }
+        }
+    }
+}

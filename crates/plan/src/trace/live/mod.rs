@@ -1,0 +1,22 @@
+//! What Cloudflare has on the way of each host, reduced to what a trace needs.
+//!
+//! # Flow
+//!
+//! 1. [`Wanted`] says which hosts to read. [`Live::reads`] names the next reads, and [`Live::fold`] reduces each page of
+//!    their responses, until none is left.
+//! 2. `follow` asks `dns`, `login` and `tunnel` for the steps that they know, and uses the declared facts for the others.
+//!
+//! # Guarantees
+//!
+//! What could not be read in full is unknown, and never absent. No secret and no IP address is kept.
+
+pub(super) mod dns;
+mod fold;
+pub(super) mod login;
+mod reads;
+mod state;
+pub(super) mod tunnel;
+
+pub use self::reads::{Credential, LiveRead, Wanted};
+pub use self::state::Live;
+pub(super) use self::state::{TunnelStatus, digest};

@@ -1,0 +1,406 @@
+//! Chooses the reads that show the way of some hosts. Each depends on the responses to the earlier ones.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use cf_api::request::{Method, Request};
+use kinds::hooks::access_application::split;
+use kinds::names::routing::{
+    APPLICATION_KIND, BALANCER_KIND, CONFIGURATION_KIND, GROUP_KIND, PARAMETERS_KIND, POLICY_KIND, POOL_KIND,
+    PROVIDER_KIND, RECORD_KIND,
+};
+use kinds::table::Paging;
+
+use super::state::{Destination, Live, Logins, Subject, Zone, tunnel_of};
+use crate::dns::host::matches_pattern;
+use crate::model::finding::Step;
+use crate::model::is_placeholder_id;
+use crate::model::resources::zone_kind;
+use crate::routing::index::TunnelSource;
+use crate::routing::reconcile::ALL_TUNNELS_PAGE;
+use crate::shape::inventory::ObjectList;
+use crate::trace::checked::Unread;
+use crate::trace::facts::{ANY, Facts};
+use crate::trace::policies::{Directory, Listed};
+use crate::trace::resource::PoolOrigin;
+
+/// What the cluster manages with one token.
+#[derive(Clone, Debug, Default)]
+pub struct Credential {
+    /// The ID of its account.
+    pub account: String,
+    /// The IDs of the tunnels.
+    pub tunnels: BTreeSet<String>,
+    /// The IDs of the applications, each with that of its zone if it belongs to one.
+    pub applications: BTreeMap<String, Option<String>>,
+    /// Whether it is the default tunnel's.
+    pub has_default_tunnel: bool,
+    /// Whether it has pools.
+    pub has_pools: bool,
+}
+
+/// What to read.
+#[derive(Debug, Default)]
+pub struct Wanted {
+    /// The tokens that may be used.
+    pub credentials: Vec<Credential>,
+    /// Why a token is missing from them.
+    pub unusable: Vec<String>,
+    /// Each with whether a manifest asks for its record.
+    hosts: BTreeMap<Box<str>, bool>,
+    /// The hosts that have a LoadBalancer.
+    balanced: BTreeSet<String>,
+    /// The IDs of the tunnels for which the cluster has rules.
+    tunnels: BTreeSet<String>,
+    /// The ID of the default tunnel.
+    default_tunnel: Option<String>,
+}
+
+impl Wanted {
+    /// Adds the hosts that kflare is meant to serve.
+    pub fn add(&mut self, facts: &Facts) {
+        let default_tunnel = facts.tunnel_id(&TunnelSource::Default).map(str::to_owned);
+        self.default_tunnel = self.default_tunnel.take().or(default_tunnel);
+        for (name, named) in facts.hosts.iter().filter(|(name, named)| named.is_listed && *name != ANY) {
+            *self.hosts.entry(name.as_str().into()).or_default() |= named.asks_for_record();
+            if !named.balancers.is_empty() {
+                self.balanced.insert(name.clone());
+            }
+            for id in named.rules.iter().filter_map(|rule| facts.tunnel_id(&rule.tunnel)) {
+                if !self.tunnels.contains(id) {
+                    self.tunnels.insert(id.to_owned());
+                }
+            }
+        }
+    }
+
+    /// Whether there is no host.
+    #[must_use]
+    pub fn is_empty(&self) -> bool {
+        self.hosts.is_empty()
+    }
+
+    /// The positions of an account's credentials. Those that the cluster uses for the same thing come first, because
+    /// Cloudflare shows the others an empty list.
+    fn of_account(&self, account: &str, is_used: impl Fn(&Credential) -> bool) -> Vec<usize> {
+        let all = self.credentials.iter().enumerate().filter(|(_, credential)| credential.account == account);
+        let mut all = Vec::from_iter(all);
+        all.sort_by_key(|(_, credential)| !is_used(credential));
+        all.into_iter().map(|(position, _)| position).collect()
+    }
+}
+
+/// One list or object to read.
+#[derive(Debug)]
+pub struct LiveRead {
+    /// For a list, the request for its first page.
+    pub request: Request,
+    /// Set for a list.
+    pub paging: Option<Paging>,
+    /// The positions of the credentials to try, until one has the permission.
+    pub credentials: Vec<usize>,
+    pub(super) subject: Subject,
+    /// What is unknown if it fails, and what it is called in a message.
+    pub(super) unread: Unread,
+    /// Whether no manifest needs the permission for it, so that its lack is not reported.
+    pub(super) is_optional: bool,
+}
+
+impl LiveRead {
+    /// The kind of its objects, and the ID of their parent.
+    #[must_use]
+    pub fn collection(&self) -> (&'static str, String) {
+        (self.subject.kind, self.subject.parent.clone())
+    }
+}
+
+/// The reads of one round.
+struct Round<'r> {
+    live: &'r Live,
+    wanted: &'r Wanted,
+    reads: BTreeMap<Subject, LiveRead>,
+}
+
+impl Live {
+    /// Starts with nothing known. With `is_predicted`, the responses will include the writes of a dry run.
+    #[must_use]
+    pub fn new(wanted: &Wanted, is_predicted: bool) -> Self {
+        let unusable = |why: &String| Unread { step: Step::Zone, zone: None, message: why.clone() };
+        let has_all_zones = wanted.unusable.is_empty() && !wanted.credentials.is_empty();
+        let unread = wanted.unusable.iter().map(unusable).collect();
+        Self { unread, is_predicted, has_all_zones, ..Self::default() }
+    }
+
+    /// Returns the reads that are needed next. All of them must have [ended](Self::end) before the next call.
+    #[must_use]
+    pub fn reads(&self, wanted: &Wanted) -> Vec<LiveRead> {
+        let mut round = Round { live: self, wanted, reads: BTreeMap::new() };
+        if wanted.is_empty() {
+            return Vec::new();
+        }
+        // Each stage waits for the earlier ones, so that no list is read for a way that turns out to end elsewhere.
+        for stage in [Round::zones, Round::records, Round::ways, Round::tunnels, Round::logins] {
+            if round.reads.is_empty() {
+                stage(&mut round);
+            }
+        }
+        round.reads.into_values().collect()
+    }
+
+    fn has_read(&self, kind: &'static str, parent: &str) -> bool {
+        self.asked.get(&Subject::list(kind, parent)) == Some(&true)
+    }
+}
+
+impl Subject {
+    pub(super) fn list(kind: &'static str, parent: &str) -> Self {
+        Self { kind, parent: parent.to_owned(), id: None, credential: None }
+    }
+
+    fn one(kind: &'static str, parent: &str, id: &str) -> Self {
+        Self { id: Some(id.to_owned()), ..Self::list(kind, parent) }
+    }
+}
+
+impl Round<'_> {
+    /// Adds a read, unless it was made already. `what` names its objects in a message.
+    fn add(
+        &mut self,
+        subject: Subject,
+        account: &str,
+        credentials: Vec<usize>,
+        (step, what): (Step, String),
+    ) -> Option<&mut LiveRead> {
+        // Only a dry run knows the objects that it has created.
+        let is_new = subject.id.iter().chain([&subject.parent]).any(|id| is_placeholder_id(id));
+        if self.live.asked.contains_key(&subject) || is_new && !self.live.is_predicted {
+            return None;
+        }
+        let kind = kinds::kind(subject.kind)?;
+        let list = ObjectList::all(kind, account, &subject.parent).pop()?;
+        let (request, paging) = match &subject.id {
+            Some(id) => (list.get(kind.routes.item, id)?, None),
+            None if kind.name == PARAMETERS_KIND => {
+                (list.request()?.0, Some(Paging::Pages(ALL_TUNNELS_PAGE)))
+            }
+            None => list.request()?,
+        };
+        let unread = Unread { step, zone: None, message: what };
+        let read =
+            LiveRead { request, paging, credentials, subject: subject.clone(), unread, is_optional: true };
+        Some(self.reads.entry(subject).or_insert(read))
+    }
+
+    /// Adds a read of an account's objects, whose failure is reported.
+    fn require(
+        &mut self,
+        subject: Subject,
+        is_used: impl Fn(&Credential) -> bool,
+        unread: (Step, String),
+    ) -> Option<&mut LiveRead> {
+        let account = subject.parent.clone();
+        let read = self.add(subject, &account, self.wanted.of_account(&account, is_used), unread)?;
+        read.is_optional = false;
+        Some(read)
+    }
+
+    fn add_in_zone(&mut self, kind: &'static str, zone: &Zone, is_required: bool) {
+        let (step, what) = match kind {
+            RECORD_KIND => (Step::DNS, "records"),
+            _ => (Step::Balancer, "load balancers"),
+        };
+        let unread = (step, format!("the {what} of {}", zone.name));
+        let subject = Subject::list(kind, &zone.id);
+        if let Some(read) = self.add(subject, &zone.account, zone.credentials.clone(), unread) {
+            read.unread.zone = Some(zone.name.clone());
+            read.is_optional &= !is_required;
+        }
+    }
+
+    fn zones(&mut self) {
+        for (position, Credential { account, .. }) in self.wanted.credentials.iter().enumerate() {
+            let subject = Subject { credential: Some(position), ..Subject::list(zone_kind(), account) };
+            if let Some(read) = self.add(subject, account, vec![position], (Step::Zone, "the zones".into())) {
+                read.is_optional = false;
+            }
+        }
+    }
+
+    fn records(&mut self) {
+        let mut used: BTreeMap<&str, (&Zone, bool)> = BTreeMap::new();
+        for (host, asks_for_record) in &self.wanted.hosts {
+            for (depth, zone) in self.live.zones_of(host).into_iter().enumerate() {
+                used.entry(&zone.id).or_insert((zone, false)).1 |= *asks_for_record && depth == 0;
+            }
+        }
+        for (zone, is_required) in used.into_values() {
+            self.add_in_zone(RECORD_KIND, zone, is_required);
+        }
+        for zone in self.wanted.balanced.iter().flat_map(|host| self.live.zones_of(host)) {
+            self.add_in_zone(BALANCER_KIND, zone, true);
+        }
+    }
+
+    /// Returns where the hosts lead, each with its zone.
+    fn destinations<'l>(
+        live: &'l Live,
+        wanted: &'l Wanted,
+    ) -> impl Iterator<Item = (&'l Zone, Destination<'l>)> {
+        wanted.hosts.keys().filter_map(|host| {
+            let zone = live.zone_of(host)?;
+            Some((zone, live.resolve(zone, host).destination))
+        })
+    }
+
+    /// Adds the records of aliases, and the pools of load balancers.
+    fn ways(&mut self) {
+        for (zone, destination) in Self::destinations(self.live, self.wanted) {
+            match destination {
+                Destination::Unknown(other) if other.id != zone.id => {
+                    self.add_in_zone(RECORD_KIND, other, false)
+                }
+                Destination::Balancer(_) => {
+                    let subject = Subject::list(POOL_KIND, &zone.account);
+                    self.require(
+                        subject,
+                        |credential| credential.has_pools,
+                        (Step::Balancer, "the pools".into()),
+                    );
+                }
+                _ => {}
+            }
+        }
+    }
+
+    /// Returns the account and the ID of each tunnel that a host's record or pool points at.
+    fn reached<'l>(live: &'l Live, wanted: &'l Wanted) -> BTreeSet<(&'l str, &'l str)> {
+        let mut reached = BTreeSet::new();
+        for (zone, destination) in Self::destinations(live, wanted) {
+            let account = zone.account.as_str();
+            match destination {
+                Destination::Tunnel(id) => drop(reached.insert((account, id))),
+                Destination::Balancer(balancer) => {
+                    let listed = balancer.pools.iter().chain([&balancer.fallback]);
+                    let pools = listed.filter_map(|pool| live.pools.get(account)?.get(pool.id()?));
+                    for (origin, _) in pools.flat_map(|(_, pool)| &pool.origins) {
+                        if let PoolOrigin::Address(address) = origin {
+                            reached.extend(tunnel_of(address).map(|id| (account, id)));
+                        }
+                    }
+                }
+                _ => {}
+            }
+        }
+        reached
+    }
+
+    fn tunnels(&mut self) {
+        let (live, wanted) = (self.live, self.wanted);
+        let reached = Self::reached(live, wanted);
+        let own = wanted.credentials.iter().flat_map(|credential| {
+            let default_tunnel = wanted.default_tunnel.iter().take(credential.has_default_tunnel.into());
+            credential
+                .tunnels
+                .iter()
+                .chain(default_tunnel)
+                .map(|id| (credential.account.as_str(), id.as_str()))
+        });
+        let own = BTreeSet::from_iter(own);
+        let is_own = |id: &str| own.iter().any(|(_, other)| *other == id);
+        for (account, id) in own.iter().chain(reached.iter().filter(|(_, id)| !is_own(id))).copied() {
+            let has_it = |credential: &Credential| credential.tunnels.contains(id);
+            let has_any =
+                |credential: &Credential| credential.has_default_tunnel || !credential.tunnels.is_empty();
+            // A failure to read another's tunnel leaves this cluster's links confirmed.
+            let step = |step| if is_own(id) { step } else { Step::Origin };
+            let list = Subject::list(PARAMETERS_KIND, account);
+            let mut add = |subject, credentials, unread| {
+                if let Some(read) = self.add(subject, account, credentials, unread) {
+                    read.is_optional &= !is_own(id);
+                }
+            };
+            add(list, wanted.of_account(account, has_any), (step(Step::Tunnel), "the tunnels".into()));
+            let is_used = wanted.tunnels.contains(id) || reached.iter().any(|(_, other)| *other == id);
+            match live.tunnel(id) {
+                _ if !live.has_read(PARAMETERS_KIND, account) => {}
+                // Cloudflare leaves out of the list what the token may not read.
+                None => {
+                    let subject = Subject::one(PARAMETERS_KIND, account, id);
+                    add(
+                        subject,
+                        wanted.of_account(account, has_it),
+                        (step(Step::Tunnel), format!("tunnel {id}")),
+                    );
+                }
+                Some(tunnel) if is_used && !tunnel.is_missing() => {
+                    let unread = (step(Step::Route), format!("the rules of tunnel {}", tunnel.name));
+                    add(Subject::list(CONFIGURATION_KIND, id), wanted.of_account(account, has_any), unread);
+                }
+                Some(_) => {}
+            }
+        }
+    }
+
+    fn logins(&mut self) {
+        let has_any = |credential: &Credential| !credential.applications.is_empty();
+        for Credential { account, applications, .. } in
+            self.wanted.credentials.iter().filter(|one| has_any(one))
+        {
+            let list = Subject::list(APPLICATION_KIND, account);
+            self.require(list, has_any, (Step::Access, "the Access applications".into()));
+            let Some(logins) = self.live.logins.get(account) else { continue };
+            // Cloudflare leaves out of the list what the token may not read.
+            for (id, zone) in applications.iter().filter(|(id, _)| !logins.applications.contains_key(*id)) {
+                let subject = Subject::one(APPLICATION_KIND, account, id);
+                let has_it = |credential: &Credential| credential.applications.contains_key(id);
+                let read = self.require(subject, has_it, (Step::Access, format!("Access application {id}")));
+                if let Some((read, request)) = read.zip(zone.as_ref().and_then(|zone| in_zone(zone, id))) {
+                    read.request = request;
+                }
+            }
+            for (kind, what) in self.referenced(logins) {
+                let read = self.require(Subject::list(kind, account), has_any, (Step::Access, what.into()));
+                // Each application in the list comes with its policies.
+                if let Some(read) = read.filter(|read| read.subject.kind == POLICY_KIND) {
+                    read.is_optional = true;
+                }
+            }
+        }
+    }
+
+    /// Returns the kinds that the applications of the wanted hosts refer to.
+    fn referenced(&self, logins: &Logins) -> BTreeMap<&'static str, &'static str> {
+        let hosts = &self.wanted.hosts;
+        let is_wanted = |address: &String| {
+            let pattern = split(address).0;
+            hosts.contains_key(pattern)
+                || pattern.contains('*') && hosts.keys().any(|host| matches_pattern(pattern, host, '.'))
+        };
+        let (mut has_policies, mut has_groups, mut has_providers) = (false, false, false);
+        let mut rules = Vec::from_iter(logins.groups.values());
+        for application in logins.applications.values().filter(|one| one.addresses.iter().any(is_wanted)) {
+            has_providers |= !application.login.providers.is_empty();
+            for listed in &application.login.policies {
+                let Listed::Reusable(reference) = listed else { continue };
+                let policy = logins.policy(reference);
+                // A dry run changes a policy only in its own list.
+                has_policies |= policy.is_none() || self.live.is_predicted;
+                rules.extend(policy.map(|policy| &policy.rules));
+            }
+        }
+        for (names_group, names_provider) in rules.into_iter().map(|rules| rules.references()) {
+            (has_groups, has_providers) = (has_groups || names_group, has_providers || names_provider);
+        }
+        let kinds = [
+            (has_policies, POLICY_KIND, "the Access policies"),
+            (has_groups, GROUP_KIND, "the Access groups"),
+            (has_providers, PROVIDER_KIND, "the login methods"),
+        ];
+        kinds.into_iter().filter(|(is_needed, ..)| *is_needed).map(|(_, kind, what)| (kind, what)).collect()
+    }
+}
+
+/// The request for an application that belongs to a zone.
+fn in_zone(zone: &str, id: &str) -> Option<Request> {
+    let routes = kinds::kind(APPLICATION_KIND)?.routes.zone.as_ref()?;
+    Request::new(Method::Get, routes.item, &[zone, id]).ok()
+}

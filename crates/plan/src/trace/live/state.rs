@@ -1,0 +1,305 @@
+//! Defines [`Live`], and looks up a host's zone, record, rules and applications in it.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::hash::{DefaultHasher, Hash, Hasher};
+use std::sync::Arc;
+
+use kinds::names::routing::TUNNEL_DOMAIN;
+
+use crate::dns::host::covering;
+use crate::trace::checked::Unread;
+use crate::trace::facts::{self, ALIASES_MAX, ANY, Application, ZoneState};
+use crate::trace::login::Address;
+use crate::trace::policies::{Directory, Login, Policy, Reference, Rules};
+use crate::trace::resource::{Balancer, Pool, WrittenRule};
+
+/// What Cloudflare has on the way of some hosts.
+#[derive(Debug, Default)]
+pub struct Live {
+    /// What could not be read.
+    pub unread: Vec<Unread>,
+    /// The part of `unread` that says nothing about the token's permissions, and so may end by itself.
+    pub(in crate::trace) interrupted: Vec<Unread>,
+    /// Whether it shows the writes of a dry run, which has neither connections nor the records of custom domains.
+    pub(super) is_predicted: bool,
+    /// Whether each read that was made has succeeded.
+    pub(super) asked: BTreeMap<Subject, bool>,
+    /// Whether a zone that is missing here is in none of the accounts.
+    pub(super) has_all_zones: bool,
+    /// By name.
+    pub(super) zones: BTreeMap<String, Vec<Zone>>,
+    /// Each of these two is by the ID of a zone.
+    pub(super) records: BTreeMap<String, Records>,
+    pub(super) balancers: BTreeMap<String, Vec<Balancer>>,
+    /// By account and ID, each with its name.
+    pub(super) pools: BTreeMap<String, BTreeMap<String, (String, Pool)>>,
+    /// Each of these two is by the ID of a tunnel.
+    pub(super) tunnels: BTreeMap<String, Tunnel>,
+    pub(super) rules: BTreeMap<String, TunnelRules>,
+    /// By account.
+    pub(super) logins: BTreeMap<String, Logins>,
+}
+
+/// A list of a kind's objects below a parent, or one object in it.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Subject {
+    pub(super) kind: &'static str,
+    pub(super) parent: String,
+    pub(super) id: Option<String>,
+    /// The position of the credential, for the zones. Each token may see different ones.
+    pub(super) credential: Option<usize>,
+}
+
+#[derive(Debug)]
+pub(in crate::trace) struct Zone {
+    pub(super) id: String,
+    pub(in crate::trace) name: String,
+    pub(super) account: String,
+    pub(in crate::trace) facts: facts::Zone,
+    /// The positions of the credentials that see it.
+    pub(super) credentials: Vec<usize>,
+}
+
+/// The records of a zone.
+#[derive(Debug, Default)]
+pub(super) struct Records {
+    pub(super) addresses: BTreeMap<Box<str>, Record>,
+    /// The digests of all names with a record of any type, and of the names above them. No wildcard answers for these.
+    pub(super) names: BTreeSet<u64>,
+    /// The names that a CNAME points at. Thousands of records share one.
+    pub(super) targets: BTreeSet<Arc<str>>,
+}
+
+#[derive(Debug)]
+pub(super) struct Record {
+    /// `None` for an address.
+    pub(super) target: Option<Arc<str>>,
+    pub(super) is_proxied: bool,
+}
+
+#[derive(Debug)]
+pub(in crate::trace) struct Tunnel {
+    pub(super) account: String,
+    pub(super) name: String,
+    pub(in crate::trace) status: TunnelStatus,
+    /// Whether cloudflared reads its rules from a file.
+    pub(super) is_local: bool,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(in crate::trace) enum TunnelStatus {
+    Connected,
+    /// It has never had a connection.
+    Inactive,
+    Down,
+    /// It was deleted, or the account never had it.
+    Missing,
+}
+
+/// The rules of a tunnel with their positions, sorted by their host.
+#[derive(Debug, Default)]
+pub(super) struct TunnelRules(pub(super) Vec<(usize, WrittenRule)>);
+
+/// The Access objects of an account.
+#[derive(Debug, Default)]
+pub(super) struct Logins {
+    /// By ID.
+    pub(super) applications: BTreeMap<String, ListedApplication>,
+    pub(super) policies: BTreeMap<String, Policy>,
+    pub(super) groups: BTreeMap<String, Rules>,
+    /// Whether each provider is the one-time PIN.
+    pub(super) providers: BTreeMap<String, bool>,
+    /// The judged applications, each with one of its addresses, by the host of that address.
+    pub(super) by_host: BTreeMap<String, Vec<(String, Arc<Application>)>>,
+}
+
+#[derive(Debug)]
+pub(super) struct ListedApplication {
+    pub(super) name: String,
+    pub(super) addresses: BTreeSet<String>,
+    pub(super) audience: Option<String>,
+    pub(super) login: Login,
+}
+
+/// What answers for a host.
+#[derive(Clone, Copy)]
+pub(super) enum Destination<'l> {
+    /// The records of this zone are not known.
+    Unknown(&'l Zone),
+    Nowhere,
+    /// An address, or a name that leads to no tunnel.
+    Elsewhere(Option<&'l str>),
+    /// The tunnel with this ID.
+    Tunnel(&'l str),
+    Balancer(&'l Balancer),
+}
+
+/// Where the records send a host's requests.
+#[derive(Clone, Copy)]
+pub(super) struct Resolved<'l> {
+    pub(super) destination: Destination<'l>,
+    pub(super) is_proxied: Option<bool>,
+    /// The last name on the way, if the host's own record points at another.
+    pub(super) alias: Option<&'l str>,
+}
+
+pub(in crate::trace) fn digest(value: impl Hash) -> u64 {
+    let mut hasher = DefaultHasher::new();
+    value.hash(&mut hasher);
+    hasher.finish()
+}
+
+/// The name itself, then each domain above it.
+pub(super) fn domains(name: &str) -> impl Iterator<Item = &str> {
+    std::iter::successors(Some(name), |name| Some(name.split_once('.')?.1))
+}
+
+/// Returns the ID of the tunnel that a name stands for.
+pub(super) fn tunnel_of(target: &str) -> Option<&str> {
+    target.strip_suffix(TUNNEL_DOMAIN)?.strip_suffix('.')
+}
+
+impl Records {
+    /// Returns the record that answers for a host, with its name. A wildcard does not answer for a name that exists.
+    fn answering(&self, host: &str) -> Option<(&str, &Record)> {
+        let closest = domains(host).find(|name| self.names.contains(&digest(name)))?;
+        let name = if closest == host { host.to_owned() } else { format!("*.{closest}") };
+        self.addresses.get_key_value(name.as_str()).map(|(name, record)| (&**name, record))
+    }
+}
+
+impl TunnelRules {
+    /// The rules that requests for a host can reach, in the order of cloudflared.
+    pub(super) fn of(&self, host: &str) -> Vec<&WrittenRule> {
+        let mut all = Vec::new();
+        for name in covering(host).chain([String::new()]) {
+            let first = self.0.partition_point(|(_, rule)| rule.host < name);
+            all.extend(self.0[first..].iter().take_while(|(_, rule)| rule.host == name));
+        }
+        all.sort_by_key(|(position, _)| *position);
+        all.into_iter().map(|(_, rule)| rule).collect()
+    }
+}
+
+impl Directory for Logins {
+    fn policy(&self, reference: &Reference) -> Option<&Policy> {
+        self.policies.get(reference.id()?)
+    }
+
+    fn group(&self, reference: &Reference) -> Option<&Rules> {
+        self.groups.get(reference.id()?)
+    }
+
+    fn is_pin(&self, reference: &Reference) -> Option<bool> {
+        self.providers.get(reference.id()?).copied()
+    }
+}
+
+impl Live {
+    /// The zones that contain a host, the innermost first.
+    pub(super) fn zones_of<'l>(&'l self, host: &str) -> Vec<&'l Zone> {
+        domains(host).filter_map(|name| self.zones.get(name)).flatten().collect()
+    }
+
+    /// Returns the zone that serves a host. One that waits for its name servers leaves the host to one that has them, unless
+    /// only the former has a record for it.
+    pub(in crate::trace) fn zone_of(&self, host: &str) -> Option<&Zone> {
+        let zones = self.zones_of(host);
+        if zones.len() <= 1 {
+            return zones.first().copied();
+        }
+        let is_pending = |zone: &&Zone| matches!(zone.facts.state, ZoneState::Pending { .. });
+        let has_record = |zone: &&Zone| {
+            self.records.get(&zone.id).is_some_and(|records| records.answering(host).is_some())
+        };
+        let delegated = zones.iter().copied().find(|zone| !is_pending(zone));
+        let mut pending = Vec::from_iter(zones.iter().copied().filter(is_pending));
+        pending.sort_by_key(|zone| !zone.facts.is_awaited());
+        let with_record = delegated.into_iter().chain(pending.iter().copied()).find(has_record);
+        with_record.or(delegated).or(pending.first().copied())
+    }
+
+    /// Follows a host's load balancer, or else its record. The proxy follows the aliases in the zone's account itself.
+    pub(super) fn resolve<'l>(&'l self, zone: &'l Zone, host: &str) -> Resolved<'l> {
+        let (mut destination, is_proxied) = self.answer(zone, host);
+        let mut alias = None;
+        for _ in 0..ALIASES_MAX {
+            let (Destination::Elsewhere(Some(name)), Some(true)) = (destination, is_proxied) else { break };
+            let Some(next) = self.zone_of(name).filter(|next| next.account == zone.account) else { break };
+            alias = Some(name);
+            match self.answer(next, name).0 {
+                Destination::Nowhere | Destination::Elsewhere(None) => break,
+                next => destination = next,
+            }
+        }
+        Resolved { destination, is_proxied, alias }
+    }
+
+    fn answer<'l>(&'l self, zone: &'l Zone, host: &str) -> (Destination<'l>, Option<bool>) {
+        let records = self.records.get(&zone.id);
+        let record = records.and_then(|records| records.answering(host));
+        if let Some(balancers) = self.balancers.get(&zone.id) {
+            // Only a more specific record takes a host from a load balancer.
+            for name in covering(host) {
+                let serving = balancers.iter().find(|balancer| balancer.is_serving && balancer.host == name);
+                match serving {
+                    Some(balancer) if name == host || records.is_some() => {
+                        return (Destination::Balancer(balancer), balancer.is_proxied);
+                    }
+                    _ if record.is_some_and(|(own, _)| own == name) => break,
+                    _ => {}
+                }
+            }
+        }
+        match (records, record) {
+            (None, _) => (Destination::Unknown(zone), None),
+            (Some(_), None) => (Destination::Nowhere, None),
+            (Some(_), Some((_, Record { target, is_proxied }))) => {
+                let tunnel = target.as_deref().and_then(tunnel_of).map(Destination::Tunnel);
+                (tunnel.unwrap_or(Destination::Elsewhere(target.as_deref())), Some(*is_proxied))
+            }
+        }
+    }
+
+    /// Returns the alias at which the records of a host end, if that has no record.
+    pub(in crate::trace) fn missing_alias(&self, host: &str) -> Option<&str> {
+        let alias = self.resolve(self.zone_of(host)?, host).alias?;
+        matches!(self.resolve(self.zone_of(alias)?, alias).destination, Destination::Nowhere).then_some(alias)
+    }
+
+    /// Whether a CNAME points at this name.
+    pub(super) fn is_alias(&self, name: &str) -> bool {
+        self.records.values().any(|records| records.targets.contains(name))
+    }
+
+    /// The names whose records lead to a tunnel, whether a manifest asks for them or not.
+    pub(in crate::trace) fn tunnel_hosts(&self) -> impl Iterator<Item = &str> {
+        let names = self.records.values().flat_map(|records| records.addresses.keys().map(|name| &**name));
+        names.filter(|name| {
+            let resolved = self.zone_of(name).map(|zone| self.resolve(zone, name));
+            resolved.is_some_and(|resolved| matches!(resolved.destination, Destination::Tunnel(_)))
+        })
+    }
+
+    pub(in crate::trace) fn tunnel(&self, id: &str) -> Option<&Tunnel> {
+        self.tunnels.get(id)
+    }
+
+    /// Returns the addresses of the applications that match a host, if those of its account are known.
+    pub(in crate::trace) fn addresses(&self, host: &str) -> Option<Vec<Address<'_>>> {
+        let logins = match self.zone_of(host) {
+            Some(zone) => self.logins.get(&zone.account)?,
+            // A token for Access alone sees no zone.
+            None if self.zones.is_empty() && self.logins.len() == 1 => self.logins.values().next()?,
+            None => return None,
+        };
+        let all = [host, ANY].into_iter().filter_map(|name| logins.by_host.get(name)).flatten();
+        Some(all.filter_map(|(text, application)| Address::of(text, application, host)).collect())
+    }
+
+    /// Whether Cloudflare has answered: no read has failed except for lack of a permission, and not all have.
+    #[must_use]
+    pub fn is_answered(&self) -> bool {
+        self.interrupted.is_empty() && (self.unread.is_empty() || self.asked.values().any(|is_read| *is_read))
+    }
+}

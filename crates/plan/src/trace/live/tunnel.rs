@@ -1,0 +1,201 @@
+//! The links of a tunnel and of its rule, as Cloudflare has them.
+
+use kinds::Reason;
+
+use super::state::{Live, TunnelStatus};
+use crate::model::finding::Step;
+use crate::routing::index::TunnelSource;
+use crate::routing::model::{forwards, matches_all};
+use crate::trace::facts::{Facts, Rule, is_foreign};
+use crate::trace::origin::{self, NO_CONNECTION};
+use crate::trace::probe::{self, Probe};
+use crate::trace::resource::WrittenRule;
+use crate::trace::result::{Health, Link, State};
+use crate::trace::services::Backend;
+
+/// What a tunnel in Cloudflare does with a request.
+#[derive(Clone, Copy)]
+pub(in crate::trace) enum Served<'l> {
+    /// Its rules are not known.
+    Unknown,
+    /// It has no rule that matches.
+    Unmatched,
+    By(&'l WrittenRule),
+}
+
+/// Returns the links of a tunnel and of its connector, if Cloudflare was asked about it.
+pub(in crate::trace) fn links(
+    facts: &Facts,
+    live: &Live,
+    host: &str,
+    source: &TunnelSource,
+) -> Option<Vec<Link>> {
+    let own = facts.tunnels.get(source);
+    let Some(tunnel) = facts.tunnel_id(source).and_then(|id| live.tunnel(id)) else {
+        let id = if is_foreign(source) { facts.tunnel_id(source) } else { None };
+        return id.map(|id| vec![Step::Tunnel.link(id, Health::UNCHECKED)]);
+    };
+    let mut link = match own {
+        Some(own) => Link { health: own.link.health.clone().at_most_warning(""), ..own.link.clone() },
+        None => Step::Tunnel.link(&tunnel.name, Health::OK),
+    };
+    link.tunnel = Some(tunnel.name.clone());
+    if tunnel.is_missing() {
+        return Some(vec![Link { health: origin::deleted_tunnel(), ..link }]);
+    }
+    if live.zone_of(host).is_some_and(|zone| zone.account != tunnel.account) {
+        let why = "it belongs to another account than the zone; use a tunnel of the zone's account";
+        link.add_fault(Reason::TunnelNotFound, Health::down(Reason::TunnelNotFound, why));
+    }
+    let is_connected = match (tunnel.status, own) {
+        // kflare starts its cloudflared once the planned writes are made.
+        (TunnelStatus::Inactive, Some(own)) if live.is_predicted => {
+            own.asks_for_cloudflared || own.has_routes
+        }
+        (status, _) => status == TunnelStatus::Connected,
+    };
+    let connector = match own {
+        Some(own) => origin::connector_of(facts, own, Some(is_connected)),
+        None if is_connected => Step::Connector.link("cloudflared", Health::OK),
+        None => Step::Connector.link("cloudflared", Health::down(Reason::TunnelDown, NO_CONNECTION)),
+    };
+    Some(vec![link, Link { tunnel: Some(tunnel.name.clone()), ..connector }])
+}
+
+/// Finds the rule in Cloudflare that takes a probe's requests. `declared` are the manifests' rules for the host.
+pub(in crate::trace) fn served<'l>(
+    live: &'l Live,
+    tunnel: &str,
+    host: &str,
+    probe: &Probe<'_>,
+    declared: &[&Rule],
+) -> Served<'l> {
+    let Some(rules) = live.rules.get(tunnel) else { return Served::Unknown };
+    let rules = rules.of(host);
+    let matches = |rule: &&WrittenRule| probe::matches(rule.path.as_deref(), &probe.start);
+    let same = probe.rule.and_then(|asked| rules.iter().position(|rule| has_same_key(asked, rule)));
+    let found = match same {
+        // A probe stands for the requests that the manifests' earlier rules leave to its own.
+        Some(position) => {
+            let is_added = |rule: &&WrittenRule| !declared.iter().any(|other| has_same_key(other, rule));
+            rules[..position].iter().copied().filter(is_added).find(matches).or(Some(rules[position]))
+        }
+        None => rules.iter().copied().find(matches),
+    };
+    found.map_or(Served::Unmatched, Served::By)
+}
+
+fn has_same_key(declared: &Rule, live: &WrittenRule) -> bool {
+    let (one, other) = (declared.path.as_deref(), live.path.as_deref());
+    declared.host == live.host && (one == other || matches_all(one) && matches_all(other))
+}
+
+/// One request at a tunnel whose rules are known.
+pub(in crate::trace) struct Arrival<'a> {
+    pub(in crate::trace) tunnel: &'a TunnelSource,
+    /// The Host header that cloudflared gets.
+    pub(in crate::trace) host: &'a str,
+    /// The manifests' rules for the host, and the one of them that asks for the request.
+    pub(in crate::trace) rules: &'a [&'a Rule],
+    pub(in crate::trace) asked: Option<&'a Rule>,
+    /// The rule in Cloudflare that matches.
+    pub(in crate::trace) actual: Option<&'a WrittenRule>,
+    /// Whether the operator has reported that it cannot write the tunnel's rules.
+    pub(in crate::trace) is_unsynced: bool,
+}
+
+/// Returns the links of the rule and of its backend.
+pub(in crate::trace) fn route_links(facts: &Facts, live: &Live, arrival: &Arrival<'_>) -> Vec<Link> {
+    let Arrival { tunnel, actual, .. } = *arrival;
+    let Some((asked, route)) = arrival.asked.and_then(|rule| Some((rule, rule.route.as_ref()?))) else {
+        return unasked(facts, live, arrival);
+    };
+    let is_own = facts.tunnel_id(&asked.tunnel) == facts.tunnel_id(tunnel);
+    let is_same =
+        actual.is_some_and(|rule| rule.service == asked.service && rule.audiences == asked.audiences);
+    let mut links = origin::route_links(facts, asked, route);
+    // A rule that the manifests close is closed or about to be, and they know the cause.
+    if is_own && (is_same || !forwards(&asked.service)) {
+        return links;
+    }
+    if !is_own {
+        links = vec![Step::Route.link_of(route, Health::OK)];
+    }
+    let is_waiting = arrival.is_unsynced || facts.held(route).is_some_and(|held| held.state > State::Ok);
+    let reason = if is_own { Reason::RuleChanged } else { Reason::HostNotServed };
+    let difference = match actual {
+        _ if !forwards(&asked.service) => None,
+        Some(rule) if is_answer(rule) => {
+            let is_replaced = rule.service != asked.service;
+            links.truncate(if is_replaced { 1 } else { links.len() });
+            links.extend((is_replaced || !is_own).then(|| backend_link(facts, rule, tunnel)));
+            // The rule of another host may be another tenant's.
+            let why = match rule.host == asked.host {
+                true => format!("in Cloudflare, the tunnel sends it to {}", rule.service),
+                false => "the tunnel has no rule for it in Cloudflare, so a wider one takes it".to_owned(),
+            };
+            if !is_own || is_waiting {
+                None
+            } else if !is_replaced {
+                Some(State::Warning.because("in Cloudflare, its rule checks other Access tokens, or none"))
+            } else if has_same_key(asked, rule) && links.iter().all(|link| link.health.outage.is_none()) {
+                Some(State::Warning.because(why))
+            } else {
+                Some(Health::down(reason, why))
+            }
+        }
+        Some(rule) if !rule.host.is_empty() && has_same_key(asked, rule) => {
+            Some(Health::down(reason, format!("in Cloudflare, its rule answers with {}", rule.service)))
+        }
+        _ => Some(Health::down(reason, "the tunnel has no rule for it in Cloudflare")),
+    };
+    if let Some(health) = difference {
+        links[0].add_change(reason, health);
+    } else if let [route, .., backend] = links.as_mut_slice()
+        && let Some(reason) = backend.health.outage
+        && actual.is_some_and(|rule| rule.service != asked.service)
+    {
+        route.add_fault(reason, Health::down(reason, format!("its earlier rule fails: {}", backend.cause())));
+    }
+    links
+}
+
+/// Whether a rule passes requests on, or answers them without an error.
+fn is_answer(rule: &WrittenRule) -> bool {
+    rule.service.strip_prefix("http_status:").is_none_or(|status| !status.starts_with(['4', '5']))
+}
+
+fn backend_link(facts: &Facts, rule: &WrittenRule, tunnel: &TunnelSource) -> Link {
+    // Another's cloudflared reaches the Services of another cluster.
+    let backend = match is_foreign(tunnel) {
+        true => Backend::Outside(rule.service.clone()),
+        false => facts.backends.resolve(&rule.service, tunnel),
+    };
+    origin::backend_link(facts, &backend)
+}
+
+/// Judges a request for which no manifest has a rule.
+fn unasked(facts: &Facts, live: &Live, arrival: &Arrival<'_>) -> Vec<Link> {
+    let Arrival { tunnel, host, rules, actual, .. } = *arrival;
+    if let Some(rule) = actual.filter(|rule| is_answer(rule)) {
+        let mut backend = backend_link(facts, rule, tunnel);
+        if let Some(reason) = backend.health.outage {
+            backend.add_fault(reason, backend.health.clone());
+        }
+        return vec![Step::Route.link("rule in Cloudflare", Health::OK), backend];
+    }
+    let named = facts.tunnel_id(tunnel).and_then(|id| live.rules.get(id)).map(|rules| rules.of(host));
+    // Nothing asks for `/` if the host's rules are for other paths, or close it.
+    if rules.iter().all(|rule| rule.host.is_empty())
+        && named.iter().flatten().any(|rule| !rule.host.is_empty())
+    {
+        return vec![Step::Route.link("rules in Cloudflare", Health::UNCHECKED)];
+    }
+    let mut link = origin::no_route(facts, host, tunnel, rules, true);
+    if live.is_alias(host) && !facts.has_rule(host) {
+        link.health = State::Unchecked.because("an alias for other hosts needs none");
+    } else if let Some(reason) = link.health.outage {
+        link.add_fault(reason, link.health.clone());
+    }
+    vec![link]
+}
