@@ -355,6 +355,13 @@ rules:
     - list
     - watch
   - apiGroups:
+    - discovery.k8s.io
+    resources:
+    - endpointslices
+    verbs:
+    - list
+    - watch
+  - apiGroups:
     - gateway.networking.k8s.io
     resources:
     - gateways
@@ -729,6 +736,8 @@ spec:
             value: 1h
           - name: HEALTH_PROBE_BIND_ADDRESS
             value: :8081
+          - name: HOST_CHECK_INTERVAL
+            value: 5m
           - name: HOST_OWNERSHIP
             value: shared
           - name: INGRESS_CLASS

@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 1434a545d9ed361088896af82169cd7bc6bfa8b9b3af4d6a4dbff652316c63e8) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 8e1e1587d4611354041b2883ce93beba2445073c0c715008ed36566ce961f7d2) by kindgen, do not edit.
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -67,6 +67,10 @@ rules:
 # Watch Services, to resolve the names and ports of Ingress backends
 - apiGroups: [""]
   resources: [services]
+  verbs: [list, watch]
+# Watch EndpointSlices for the host check, to report hosts whose Service has no serving endpoint
+- apiGroups: [discovery.k8s.io]
+  resources: [endpointslices]
   verbs: [list, watch]
 # Watch Gateways and their routes, from the time that a DNSPublisher or a DNSRecord takes hosts or addresses from them
 - apiGroups: [gateway.networking.k8s.io]

@@ -100,6 +100,7 @@ class Defaults(unittest.TestCase):
         release = Release()
         self.assertEqual(release.container["image"], "localhost/kflare:0.1.0")
         self.assertEqual(release.env["DRIFT_CHECK_INTERVAL"], "1h")
+        self.assertEqual(release.env["HOST_CHECK_INTERVAL"], "5m")
         self.assertIn("memory", release.container["resources"]["limits"])
         self.assertNotIn("CLOUDFLARE_TUNNEL_NAME", release.env)
         for kind in ("IngressClass", "Secret", "PodDisruptionBudget", "HorizontalPodAutoscaler"):
@@ -131,6 +132,10 @@ class Defaults(unittest.TestCase):
         before, release = quick(), quick("--set", "protectData=true")
         self.assertEqual(release.env, {**before.env, "PROTECT_DATA": "true"})
         self.assertNotIn("PROTECT_DATA", before.text)
+
+    def test_the_host_check_can_be_turned_off(self) -> None:
+        self.assertNotIn("HOST_CHECK_INTERVAL", quick("--set", "hostCheckInterval=").env)
+        self.assertEqual(quick("--set", "hostCheckInterval=0").env["HOST_CHECK_INTERVAL"], "0")
 
     def test_several_replicas_get_a_budget_and_are_spread(self) -> None:
         release = quick("--set", "replicaCount=2")
@@ -366,6 +371,15 @@ class Predecessors(unittest.TestCase):
             for arguments in ((*values("strrl"), *FROM_STRRL), values("go-kflare"), values("tunnel")):
                 self.assertEqual(Release(*arguments, chart=chart).objects.keys(), Release(*arguments).objects.keys())
 
+    def test_reuse_values_adds_the_host_check_and_its_alerts(self) -> None:
+        """Helm then reads the values.yaml of the installed chart, which may have neither."""
+        with tempfile.TemporaryDirectory() as folder:
+            chart = Path(shutil.copytree(CHART, f"{folder}/kflare"))
+            older = re.sub(r"(?m)^ *(hostCheckInterval|KflareHost\w+):.*\n", "", (CHART / "values.yaml").read_text())
+            (chart / "values.yaml").write_text(older)
+            arguments = ("--set", "crds.enabled=false,metrics.prometheusRule.enabled=true")
+            self.assertEqual(Release(*arguments, chart=chart).objects, Release(*arguments).objects)
+
 
 class Scope(unittest.TestCase):
     """Each RBAC mode is compared with the default, in which the ClusterRole has everything."""
@@ -431,13 +445,20 @@ class Scope(unittest.TestCase):
         for own in (values("tunnel"), ("--set", "ingressClass.controllerValue=example.com/team")):
             self.assertEqual(quick(*selector, *own).env["CONTROLLERS"], "resources,ingress,connector")
 
+    def test_endpoint_slices_are_watched_wherever_services_are(self) -> None:
+        for scope in ("observeOnly=false", "observeOnly=true", "customResources=false", "watchNamespaces={a,b}"):
+            grants = quick(*values("tunnel"), "--set", scope).grants()
+            expected = {each._replace(resource="endpointslices") for each in grants if each.resource == "services"}
+            self.assertEqual({each.verb for each in expected}, {"list", "watch"}, scope)
+            self.assertEqual({each for each in grants if each.resource == "endpointslices"}, expected, scope)
+
     def test_without_ingresses_it_only_reads_them(self) -> None:
         unused = {"ingresses/status", "ingressclasses", "deployments", "poddisruptionbudgets"}
         for scope in ("", ",watchNamespaces={a}", ",secretNamespaces={a}"):
             grants = quick("--set", f"serveIngresses=false{scope}").grants()
             self.assertEqual({each for each in grants if each.resource in unused or STRRL in each.name or "cloudflared" in each.name}, set())
             self.assertEqual({each.verb for each in grants if each.resource == "leases"}, {"create", "get", "update"})
-            self.assertEqual({each.verb for each in grants if each.resource in {"ingresses", "services"}}, {"list", "watch"})
+            self.assertEqual({each.verb for each in grants if each.resource in {"ingresses", "services", "endpointslices"}}, {"list", "watch"})
 
     def test_the_manual_says_what_is_left_without_ingresses(self) -> None:
         manual = (HERE.parents[1] / "docs/install.md").read_text()
@@ -557,6 +578,8 @@ class Errors(unittest.TestCase):
             "defaultDeletionPolicy=keep": "defaultDeletionPolicy",
             "driftCheckInterval=60": "driftCheckInterval",
             "driftCheckInterval=1d": "driftCheckInterval",
+            "hostCheckInterval=60": "hostCheckInterval",
+            "hostCheckInterval=1d": "hostCheckInterval",
         }
         for setting, message in cases.items():
             with self.subTest(setting):

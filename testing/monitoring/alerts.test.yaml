@@ -48,7 +48,7 @@ tests:
           - labels: 'ALERTS{alertname="KflareHostDown",alertstate="firing",severity="critical",job="kflare-metrics",namespace="ops",host="shop.example.com",kind="Ingress",object_namespace="shop",object_name="web",reason="BackendUnavailable"}'
             value: 1
 
-  - name: HostDown fires once for all hosts of a tunnel that is down, and for each host of a zone
+  - name: HostDown fires once for each tunnel that is down, and for each host of a zone
     interval: 1m
     input_series:
       - series: 'kflare_host_down{job="kflare-metrics",namespace="ops",instance="a",host="a.example.com",kind="TunnelConfiguration",object_namespace="shop",object_name="a",reason="TunnelDown"}'
@@ -57,6 +57,13 @@ tests:
         values: 1x20
       - series: 'kflare_host_down{job="kflare-metrics",namespace="ops",instance="a",host="c.example.com",kind="DNSRecord",object_namespace="shop",object_name="c",reason="ZoneNotActive"}'
         values: 1x20
+      - series: 'kflare_tunnel_down{job="kflare-metrics",namespace="ops",instance="a",tunnel="edge"}'
+        values: 1x20
+      # Neither a change of leader nor a new host restarts the alert.
+      - series: 'kflare_tunnel_down{job="kflare-metrics",namespace="ops",instance="a",tunnel="web"}'
+        values: 1x2 stale
+      - series: 'kflare_tunnel_down{job="kflare-metrics",namespace="ops",instance="b",tunnel="web"}'
+        values: _x3 2x17
     promql_expr_test:
       - expr: ALERTS{alertname="KflareHostDown",alertstate="firing"}
         eval_time: 4m
@@ -65,10 +72,15 @@ tests:
       - alertname: KflareHostDown
         eval_time: 6m
         exp_alerts:
-          - exp_labels: {severity: critical, job: kflare-metrics, namespace: ops, reason: TunnelDown}
+          - exp_labels: {severity: critical, job: kflare-metrics, namespace: ops, reason: TunnelDown, tunnel: edge}
             exp_annotations:
               summary: A host is down
-              description: "A tunnel has no connection, so its hosts are down. Run kflare status."
+              description: "Tunnel edge has no connection. Hosts that are down: 1. Run kflare status."
+              runbook_url: https://docs.example.com/alerts#kflarehostdown
+          - exp_labels: {severity: critical, job: kflare-metrics, namespace: ops, reason: TunnelDown, tunnel: web}
+            exp_annotations:
+              summary: A host is down
+              description: "Tunnel web has no connection. Hosts that are down: 2. Run kflare status."
               runbook_url: https://docs.example.com/alerts#kflarehostdown
           - exp_labels: {severity: critical, job: kflare-metrics, namespace: ops, host: c.example.com, kind: DNSRecord, object_namespace: shop, object_name: c, reason: ZoneNotActive}
             exp_annotations:
@@ -91,6 +103,108 @@ tests:
         eval_time: 6m
         exp_samples:
           - labels: 'ALERTS{alertname="KflareHostOpen",alertstate="firing",severity="critical",job="kflare-metrics",namespace="ops",host="admin.example.com",kind="AccessApplication",object_namespace="shop",object_name="admin",reason="AccessNotReady"}'
+            value: 1
+
+  - name: HostOpen tells a change in Cloudflare from a login that was never applied
+    interval: 1m
+    input_series:
+      - series: 'kflare_host_open{job="kflare-metrics",namespace="ops",instance="a",host="admin.example.com",kind="AccessApplication",object_namespace="shop",object_name="admin",reason="AccessNotReady"}'
+        values: 1x9
+      - series: 'kflare_host_open{job="kflare-metrics",namespace="ops",instance="a",host="wiki.example.com",kind="AccessApplication",object_namespace="shop",object_name="wiki",reason="LoginChanged"}'
+        values: 1x9
+    alert_rule_test:
+      - alertname: KflareHostOpen
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: kflare-metrics, namespace: ops, host: admin.example.com, kind: AccessApplication, object_namespace: shop, object_name: admin, reason: AccessNotReady}
+            exp_annotations:
+              summary: A host is reachable without its login
+              description: "Visitors of admin.example.com do not pass the login that AccessApplication shop/admin asks for. Run kflare status admin.example.com."
+              runbook_url: https://docs.example.com/alerts#kflarehostopen
+          - exp_labels: {severity: critical, job: kflare-metrics, namespace: ops, host: wiki.example.com, kind: AccessApplication, object_namespace: shop, object_name: wiki, reason: LoginChanged}
+            exp_annotations:
+              summary: A host is reachable without its login
+              description: "A change in Cloudflare has made wiki.example.com more open than AccessApplication shop/wiki asks for. Run kflare status wiki.example.com."
+              runbook_url: https://docs.example.com/alerts#kflarehostopen
+
+  - name: HostWithoutEndpoints only warns, and ignores ten minutes without Pods
+    interval: 1m
+    input_series:
+      - series: 'kflare_host_without_endpoints{job="kflare-metrics",namespace="ops",instance="a",host="shop.example.com",kind="Ingress",object_namespace="shop",object_name="web",reason="NoEndpoints"}'
+        values: 1x10 stale _x8 1x20
+    promql_expr_test:
+      - expr: ALERTS{alertname="KflareHostWithoutEndpoints",alertstate="firing"}
+        eval_time: 10m
+        exp_samples: []
+      - expr: ALERTS{alertname="KflareHostWithoutEndpoints",alertstate="firing"}
+        eval_time: 30m
+        exp_samples: []
+      - expr: ALERTS{alertname="KflareHostWithoutEndpoints",alertstate="firing"}
+        eval_time: 36m
+        exp_samples:
+          - labels: 'ALERTS{alertname="KflareHostWithoutEndpoints",alertstate="firing",severity="warning",job="kflare-metrics",namespace="ops",host="shop.example.com",kind="Ingress",object_namespace="shop",object_name="web",reason="NoEndpoints"}'
+            value: 1
+      - expr: ALERTS{severity="critical",alertname=~"KflareHost.*"}
+        eval_time: 36m
+        exp_samples: []
+
+  # The tests start at Unix time 0. The checks stop after ten minutes, and resume after an hour.
+  - name: HostCheckStale fires after 30 minutes without a check, until the next one
+    interval: 1m
+    input_series:
+      - series: 'kflare_host_check_timestamp_seconds{job="kflare-metrics",namespace="ops",instance="a"}'
+        values: 0+60x10 600x48 3600x10
+      - series: 'kflare_host_check_interval_seconds{job="kflare-metrics",namespace="ops",instance="a"}'
+        values: 300x70
+    promql_expr_test:
+      - expr: ALERTS{alertname="KflareHostCheckStale",alertstate="firing"}
+        eval_time: 39m
+        exp_samples: []
+      - expr: ALERTS{alertname="KflareHostCheckStale",alertstate="firing"}
+        eval_time: 41m
+        exp_samples:
+          - labels: 'ALERTS{alertname="KflareHostCheckStale",alertstate="firing",severity="warning",job="kflare-metrics",namespace="ops"}'
+            value: 1
+      - expr: ALERTS{alertname="KflareHostCheckStale",alertstate="firing"}
+        eval_time: 61m
+        exp_samples: []
+
+  - name: HostCheckStale allows three long intervals, and is silent while the check is off
+    interval: 1m
+    input_series:
+      - series: 'kflare_host_check_timestamp_seconds{job="kflare-metrics",namespace="ops",instance="a"}'
+        values: 0x70 stale
+      - series: 'kflare_host_check_interval_seconds{job="kflare-metrics",namespace="ops",instance="a"}'
+        values: 1200x70 stale
+    promql_expr_test:
+      - expr: ALERTS{alertname="KflareHostCheckStale",alertstate="firing"}
+        eval_time: 59m
+        exp_samples: []
+      - expr: ALERTS{alertname="KflareHostCheckStale",alertstate="firing"}
+        eval_time: 61m
+        exp_samples:
+          - labels: 'ALERTS{alertname="KflareHostCheckStale",alertstate="firing",severity="warning",job="kflare-metrics",namespace="ops"}'
+            value: 1
+      - expr: ALERTS{alertname="KflareHostCheckStale",alertstate="firing"}
+        eval_time: 72m
+        exp_samples: []
+
+  - name: HostCheckIncomplete ignores reads that fail for half an hour
+    interval: 1m
+    input_series:
+      - series: 'kflare_host_check_unread{job="kflare-metrics",namespace="ops",instance="a"}'
+        values: 3x30 0x8 1x70
+    promql_expr_test:
+      - expr: ALERTS{alertname="KflareHostCheckIncomplete",alertstate="firing"}
+        eval_time: 30m
+        exp_samples: []
+      - expr: ALERTS{alertname="KflareHostCheckIncomplete",alertstate="firing"}
+        eval_time: 95m
+        exp_samples: []
+      - expr: ALERTS{alertname="KflareHostCheckIncomplete",alertstate="firing"}
+        eval_time: 101m
+        exp_samples:
+          - labels: 'ALERTS{alertname="KflareHostCheckIncomplete",alertstate="firing",severity="warning",job="kflare-metrics",namespace="ops"}'
             value: 1
 
   - name: StandbyNotReady ignores a standby that lags for ten minutes
@@ -212,9 +326,11 @@ tests:
           - labels: 'ALERTS{alertname="KflareCloudflareErrors",alertstate="firing",severity="warning",job="kflare-metrics",namespace="ops",controller="zone"}'
             value: 1
 
-  - name: TokenRejected fires on a retry every ten minutes, but not on one 403
+  - name: TokenRejected fires on a retry every ten minutes, but not on one 403 or on the host check
     interval: 1m
     input_series:
+      - series: 'kflare_cloudflare_api_requests_total{job="kflare-metrics",namespace="ops",instance="a",controller="hostcheck",code="403"}'
+        values: 0+1x60
       - series: 'kflare_cloudflare_api_requests_total{job="kflare-metrics",namespace="ops",instance="a",controller="tunnelrules",code="401"}'
         values: 1x9 2x9 3x9 4x9 5x9 6x9
       - series: 'kflare_cloudflare_api_requests_total{job="kflare-metrics",namespace="ops",instance="a",controller="zone",code="403"}'

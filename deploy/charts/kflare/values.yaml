@@ -113,6 +113,10 @@ keepTunnelObjects: auto
 # -- Time between checks for changes made in Cloudflare. Empty or 0 turns them off.
 # @schema duration
 driftCheckInterval: 1h
+# -- Time between host checks, which compare each host with Cloudflare and feed the [alerts](../alerts.md). They only read, and use
+# at most a tenth of `cloudflareRateLimit`. Empty or 0 turns them off, and also the watch of EndpointSlices.
+# @schema duration
+hostCheckInterval: 5m
 # -- What deleting a resource does to its Cloudflare object, unless the resource has a policy of its own.
 # @schema {"enum": ["delete", "retain"]}
 defaultDeletionPolicy: delete
@@ -370,6 +374,9 @@ metrics:
       KflareNoLeader: {enabled: true, for: 5m, severity: critical}
       KflareHostDown: {enabled: true, for: 5m, severity: critical}
       KflareHostOpen: {enabled: true, for: 5m, severity: critical}
+      KflareHostWithoutEndpoints: {enabled: true, for: 15m, severity: warning}
+      KflareHostCheckStale: {enabled: true, for: 0s, severity: warning}
+      KflareHostCheckIncomplete: {enabled: true, for: 1h, severity: warning}
       KflareStandbyNotReady: {enabled: true, for: 15m, severity: warning}
       KflareOriginUnhealthy: {enabled: true, for: 5m, severity: warning}
       KflareReconcileErrors: {enabled: true, for: 30m, severity: warning}

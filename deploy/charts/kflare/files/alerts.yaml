@@ -14,16 +14,17 @@
   summary: kflare has no leader
   description: kflare is running, but no replica holds the Lease, so nothing is reconciled.
 
-# A tunnel can have thousands of hosts. KflareConnectorUnavailable reports one without a cloudflared Pod, and the hosts of
-# the other tunnels that are down share one alert.
+# A tunnel can have thousands of hosts, so they share one alert. KflareConnectorUnavailable reports a tunnel without a
+# cloudflared Pod.
 - alert: KflareHostDown
   expr: >-
     max by (host, kind, object_namespace, object_name, reason)
     (kflare_host_down{RELEASE,reason!~"ConnectorUnavailable|TunnelDown"}) > 0
-    or max by (reason) (kflare_host_down{RELEASE,reason="TunnelDown"}) > 0
+    or label_replace(max by (tunnel) (kflare_tunnel_down{RELEASE}) > 0, "reason", "TunnelDown", "", "")
   summary: A host is down
   description: >-
-    {{ if eq $labels.reason "TunnelDown" }}A tunnel has no connection, so its hosts are down. Run kflare status.{{ else -}}
+    {{ if eq $labels.reason "TunnelDown" }}Tunnel {{ $labels.tunnel }} has no connection. Hosts that are down: {{ $value }}.
+    Run kflare status.{{ else -}}
     {{ $labels.host }} of {{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.object_name }} is down:
     {{ $labels.reason }}. Run kflare status {{ $labels.host }}.{{ end }}
 
@@ -31,8 +32,29 @@
   expr: max by (host, kind, object_namespace, object_name, reason) (kflare_host_open{RELEASE}) > 0
   summary: A host is reachable without its login
   description: >-
-    Visitors of {{ $labels.host }} do not pass the login that {{ $labels.kind }}
+    {{ if eq $labels.reason "LoginChanged" }}A change in Cloudflare has made {{ $labels.host }} more open than{{ else -}}
+    Visitors of {{ $labels.host }} do not pass the login that{{ end }} {{ $labels.kind }}
     {{ $labels.object_namespace }}/{{ $labels.object_name }} asks for. Run kflare status {{ $labels.host }}.
+
+- alert: KflareHostWithoutEndpoints
+  expr: max by (host, kind, object_namespace, object_name, reason) (kflare_host_without_endpoints{RELEASE}) > 0
+  summary: A host's Service has no endpoints
+  description: >-
+    The Service behind {{ $labels.host }} of {{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.object_name }}
+    has no endpoints. Unless it is scaled to zero on purpose, run kflare status {{ $labels.host }}.
+
+- alert: KflareHostCheckStale
+  expr: >-
+    time() - max(kflare_host_check_timestamp_seconds{RELEASE})
+    > clamp_min(3 * max(kflare_host_check_interval_seconds{RELEASE}), 30 * 60)
+  summary: Hosts are not being checked
+  description: >-
+    No host check has succeeded for {{ $value | humanizeDuration }}, so a change in Cloudflare may fire no alert. Run kflare check.
+
+- alert: KflareHostCheckIncomplete
+  expr: max(kflare_host_check_unread{RELEASE}) > 0
+  summary: The host check cannot read everything
+  description: "Reads that failed in the last host check: {{ $value }}. An outage may fire no alert. Run kflare check."
 
 - alert: KflareStandbyNotReady
   expr: max by (host, kind, object_namespace, object_name, reason) (kflare_standby_not_ready{RELEASE}) > 0
@@ -64,8 +86,9 @@
   summary: Requests to Cloudflare keep failing
   description: "{{ $value | humanizePercentage }} of {{ $labels.controller }} requests get a 5xx status or no response."
 
+# The host check also tries reads that a working token need not allow. KflareHostCheckIncomplete reports those.
 - alert: KflareTokenRejected
-  expr: sum by (controller) (rate(kflare_cloudflare_api_requests_total{RELEASE,code=~"401|403"}[20m])) > 0
+  expr: sum by (controller) (rate(kflare_cloudflare_api_requests_total{RELEASE,code=~"401|403",controller!="hostcheck"}[20m])) > 0
   summary: Cloudflare rejects an API token
   description: "{{ $labels.controller }} requests keep getting status 401 or 403."
 

@@ -38,6 +38,7 @@ serveIngresses: auto
 observeOnly: false
 keepTunnelObjects: auto
 driftCheckInterval: 1h
+hostCheckInterval: 5m
 defaultDeletionPolicy: delete
 deletionGuards: true
 protectData: false
@@ -153,6 +154,9 @@ metrics:
       KflareNoLeader: {enabled: true, for: 5m, severity: critical}
       KflareHostDown: {enabled: true, for: 5m, severity: critical}
       KflareHostOpen: {enabled: true, for: 5m, severity: critical}
+      KflareHostWithoutEndpoints: {enabled: true, for: 15m, severity: warning}
+      KflareHostCheckStale: {enabled: true, for: 0s, severity: warning}
+      KflareHostCheckIncomplete: {enabled: true, for: 1h, severity: warning}
       KflareStandbyNotReady: {enabled: true, for: 15m, severity: warning}
       KflareOriginUnhealthy: {enabled: true, for: 5m, severity: warning}
       KflareReconcileErrors: {enabled: true, for: 30m, severity: warning}

@@ -35,6 +35,7 @@ that a flag in extraArgs overrides a value instead of repeating a flag.
     "PROTECT_DATA" $v.protectData
     "ADOPT_IDENTICAL" $v.adoptIdentical
     "DRIFT_CHECK_INTERVAL" (toString $v.driftCheckInterval)
+    "HOST_CHECK_INTERVAL" (toString $v.hostCheckInterval)
     "RECONCILE_TIMEOUT" (toString $v.reconcileTimeout)
     "RENAME_GRACE_PERIOD" (toString $v.renameGracePeriod)
     "PUBLIC_IPV4_URL" $v.publicIPv4URL
