@@ -1,7 +1,8 @@
 #!/usr/bin/env python3
-"""check.py PROMETHEUS_URL DASHBOARD: checks the dashboard and the alerts against a Prometheus that scrapes kflare.
+"""check.py PROMETHEUS_URL DASHBOARD [--host-check]: checks the dashboard and the alerts against a Prometheus that scrapes kflare.
 
-Prints each problem and exits with 1 if there is one. .ci/monitoring causes the activity that the checks expect.
+Prints each problem and exits with 1 if there is one. .ci/monitoring causes the activity that the checks expect. The queries
+that need the host check are checked only with --host-check, after the activity of .ci/monitoring-hosts.
 """
 
 import json
@@ -21,6 +22,7 @@ RATE_INTERVAL = "30m"
 SELECTOR = re.compile(r"\b[a-z_]+\{[^}]*\}")
 LABEL_VALUES = re.compile(r"label_values\((.+), (\w+)\)")
 LEGEND_LABEL = re.compile(r"\{\{(\w+)\}\}")
+HOST_CHECK_METRIC = re.compile(r"kflare_(host_check_|hosts?_without_endpoints|tunnel_down)")
 # Alerts whose condition the activity makes true. They may still be pending.
 ACTIVE = {
     "KflareCloudflareErrors",
@@ -36,7 +38,7 @@ ACTIVE = {
 # This series needs a second cluster or a spare pool, which the activity lacks. The alerts' unit tests cover it.
 NOT_CAUSED = "kflare_standby_not_ready{"
 # Alerts that an idle leader and its standby must not trigger.
-SILENT = {"KflareDown", "KflareNoLeader", "KflareWorkqueueBacklog", "KflareBudgetLow"}
+SILENT = {"KflareDown", "KflareNoLeader", "KflareWorkqueueBacklog", "KflareBudgetLow", "KflareHostCheckStale", "KflareHostCheckIncomplete"}
 
 
 class Prometheus:
@@ -66,6 +68,11 @@ def expand(query: str, variables: dict[str, str]) -> str:
     return re.sub(r"\$(\w+)", lambda match: variables[match[1]], query)
 
 
+def needs_host_check(query: str) -> bool:
+    """Returns true if the query has a metric that may be absent while the host check is off."""
+    return HOST_CHECK_METRIC.search(query) is not None
+
+
 def missing_series(prometheus: Prometheus, where: str, query: str) -> Iterator[str]:
     """Checks each selector alone, because `or` and `unless` can hide one that matches nothing."""
     selectors = SELECTOR.findall(query)
@@ -76,7 +83,7 @@ def missing_series(prometheus: Prometheus, where: str, query: str) -> Iterator[s
             yield f"{where}: no series matches {selector}"
 
 
-def dashboard_problems(prometheus: Prometheus, dashboard: Any) -> Iterator[str]:
+def dashboard_problems(prometheus: Prometheus, dashboard: Any, has_host_check: bool) -> Iterator[str]:
     """Resolves the variables as Grafana does, then runs every query."""
     variables = {"__rate_interval": RATE_INTERVAL}
     for variable in dashboard["templating"]["list"]:
@@ -87,6 +94,7 @@ def dashboard_problems(prometheus: Prometheus, dashboard: Any) -> Iterator[str]:
                 return
             variables[variable["name"]] = found[0][match[2]]
     targets = [(panel["title"], target) for panel in dashboard["panels"] for target in panel.get("targets", [])]
+    targets = [(title, target) for title, target in targets if needs_host_check(target["expr"]) == has_host_check]
     for title, target in targets:
         query = expand(target["expr"], variables)
         yield from missing_series(prometheus, f"panel {title}", query)
@@ -99,25 +107,28 @@ def dashboard_problems(prometheus: Prometheus, dashboard: Any) -> Iterator[str]:
     print(f"dashboard: {len(targets)} queries")
 
 
-def alert_problems(prometheus: Prometheus) -> Iterator[str]:
+def alert_problems(prometheus: Prometheus, has_host_check: bool) -> Iterator[str]:
     """Checks the rules that Prometheus has loaded."""
     rules = {rule["name"]: rule for group in prometheus.get("rules")["groups"] for rule in group["rules"]}
     for name, rule in rules.items():
-        yield from missing_series(prometheus, name, rule["query"])
+        if needs_host_check(rule["query"]) == has_host_check:
+            yield from missing_series(prometheus, name, rule["query"])
         if rule["health"] != "ok":
             yield f"{name}: {rule.get('lastError', 'not evaluated yet')}"
         for alert in rule["alerts"]:
             if "<" in alert["annotations"]["description"]:
                 yield f"{name}: broken description: {alert['annotations']['description']}"
-    yield from (f"{name} is not active" for name in sorted(ACTIVE) if not rules[name]["alerts"])
-    yield from (f"{name} is active" for name in sorted(SILENT) if rules[name]["alerts"])
+    if not has_host_check:
+        yield from (f"{name} is not active" for name in sorted(ACTIVE) if not rules[name]["alerts"])
+        yield from (f"{name} is active" for name in sorted(SILENT) if rules[name]["alerts"])
     print(f"alerts: {len(rules)} rules")
 
 
 def main() -> int:
     """Runs all checks once."""
     prometheus, dashboard = Prometheus(sys.argv[1]), json.loads(Path(sys.argv[2]).read_text())
-    problems = [*dashboard_problems(prometheus, dashboard), *alert_problems(prometheus)]
+    has_host_check = "--host-check" in sys.argv[3:]
+    problems = [*dashboard_problems(prometheus, dashboard, has_host_check), *alert_problems(prometheus, has_host_check)]
     for problem in problems:
         print(problem)
     return 1 if problems else 0
