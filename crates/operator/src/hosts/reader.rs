@@ -239,8 +239,10 @@ fn sources(state: &State, routing: Option<&RoutingConfig>) -> Vec<Result<(TokenS
     for kind in [zone_kind(), PUBLISHER_KIND, PARAMETERS_KIND, APPLICATION_KIND, POOL_KIND] {
         for member in cache.all(kind) {
             let id = cache.external_id(kind, &member.key).map(str::to_owned);
-            // A resource that was never written may be one that its account refuses.
-            let has_object = id.is_some() || kind == PUBLISHER_KIND;
+            // A resource that was never written may be one that its account refuses. A Zone that has lost its zone was not.
+            let has_id = |child: &MemberId| cache.external_id(child.kind, &child.key).is_some();
+            let has_object =
+                id.is_some() || kind == PUBLISHER_KIND || cache.children(kind, &member.key).any(has_id);
             let Some(account) = has_object.then(|| cache.account_of(&member)).flatten() else { continue };
             let used = accounts.entry(account).or_default();
             match (kind, id) {

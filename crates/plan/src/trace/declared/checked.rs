@@ -39,11 +39,12 @@ fn add_zones(facts: &mut Facts, summary: &HostCheck) {
             zones.push((Key::default(), zone, Health::OK));
             continue;
         }
-        // Of two Zones with one name, the check has judged the one that serves.
-        let is_pending = |zone: &Zone| matches!(zone.state, ZoneState::Pending { .. });
-        let serving = zones.iter_mut().map(|(_, zone, _)| zone).min_by_key(|zone| is_pending(zone));
-        if let Some(zone) = serving.filter(|zone| zone.state.name() != state.name()) {
-            zone.state = state;
+        // The check has judged the zone that serves. Several namespaces may have a Zone for it, and another may wait to take over.
+        let has_active = zones.iter().any(|(_, zone, _)| !zone.is_awaited());
+        for (_, zone, _) in zones {
+            if !(has_active && zone.is_awaited()) && zone.state.name() != state.name() {
+                zone.state = state.clone();
+            }
         }
     }
 }

@@ -400,6 +400,44 @@ fn an_operator_without_routes_sees_the_pods_behind_a_tunnel_configuration() {
 }
 
 #[test]
+fn the_hosts_of_a_deleted_zone_stay_down_once_its_zone_resource_has_noticed() {
+    in_world(Options::default(), async |world| {
+        apply(world, &resource("Zone", "it", "accountRef: {name: main}, name: example.com"));
+        apply(
+            world,
+            &resource("DNSRecord", "a", "zoneRef: {name: it}, name: a, type: A, content: 192.0.2.1"),
+        );
+        world.start();
+        world.set_host_check_interval(Some(INTERVAL));
+        world.advance(INTERVAL).await;
+        let cloudflare = world.cloudflare.clone();
+        cloudflare.remove_zone(cloudflare.zones()[0]["id"].as_str().unwrap());
+        cloudflare.activate_zone(&cloudflare.add_zone(
+            harness::world::ACCOUNT_ID,
+            "example.com",
+            Default::default(),
+        ));
+        for _ in 0..2 {
+            world.advance(Duration::from_secs(11 * 3600)).await;
+            assert_eq!(metric(world, "kflare_hosts_down"), "kflare_hosts_down 1");
+        }
+    });
+}
+
+#[test]
+fn a_paused_zone_takes_down_the_hosts_of_each_zone_resource_for_it() {
+    checking("apply ../load_balancer/zone.yaml", async |runner| {
+        let zone = resource("Zone", "second", "accountRef: {name: main}, name: example.com");
+        let record = "zoneRef: {name: second}, name: a, type: CNAME, content: example.org, proxied: true";
+        apply(&runner.world, &(zone + &resource("DNSRecord", "a", record)));
+        perform(runner, "annotate zone/second kflare.dev/management-policy=observe\nadvance 10m").await;
+        assert_eq!(series(&runner.world), [""; 0]);
+        perform(runner, "cf set zone example.com paused=true\nadvance 5m").await;
+        assert_eq!(metric(&runner.world, "kflare_hosts_down"), "kflare_hosts_down 2");
+    });
+}
+
+#[test]
 fn without_the_right_to_list_endpoints_the_operator_says_so() {
     checking("fault kubernetes 403 1000 at endpointslices", async |runner| {
         assert_eq!(metric(&runner.world, "kflare_host_check_unread"), "kflare_host_check_unread 1");
