@@ -95,9 +95,9 @@ async fn calls(name: &'static str, hosts: usize, calls_max: u64) -> Result<Row, 
         world.advance(LOOK).await;
     }
     let records = world.cloudflare.records_anywhere();
-    let (zone, record) =
+    let (_, record) =
         records.iter().find(|(_, record)| record["type"] == "CNAME").cloned().unwrap_or_default();
-    world.cloudflare.remove_record(&zone, text(&record, "id"));
+    world.cloudflare.remove_record(text(&world.cloudflare.zones()[0], "id"), text(&record, "id"));
     let mut delay = Duration::ZERO;
     let is_down = |world: &World| {
         world.operator().is_some_and(|one| one.shared().measured().contains("\nkflare_hosts_down 1\n"))
