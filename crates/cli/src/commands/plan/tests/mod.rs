@@ -107,7 +107,7 @@ async fn ask_as(client: kube::Client, world: &World, ask: Ask<'_>) -> anyhow::Re
         has_deployment: false,
         is_for_visitors: false,
     };
-    let found = find(question, inventory.as_ref(), cloudflare, &config, world.clock.now()).await;
+    let found = Box::pin(find(question, inventory.as_ref(), cloudflare, &config, world.clock.now())).await;
     assert_eq!(writes(), before, "a plan writes");
     Ok(found?)
 }
