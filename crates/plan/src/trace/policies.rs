@@ -82,13 +82,16 @@ impl Rules {
         Self { include, require, exclude }
     }
 
-    /// Whether it names a group, and whether it names a login method.
-    pub(super) fn references(&self) -> (bool, bool) {
-        let all = || self.include.iter().chain(&self.require).chain(&self.exclude);
-        (
-            all().any(|selector| matches!(selector, Selector::Group(_))),
-            all().any(|selector| matches!(selector, Selector::LoginMethod(_))),
-        )
+    pub(super) fn names_group(&self) -> bool {
+        self.selectors().any(|selector| matches!(selector, Selector::Group(_)))
+    }
+
+    pub(super) fn names_provider(&self) -> bool {
+        self.selectors().any(|selector| matches!(selector, Selector::LoginMethod(_)))
+    }
+
+    fn selectors(&self) -> impl Iterator<Item = &Selector> {
+        self.include.iter().chain(&self.require).chain(&self.exclude)
     }
 
     /// Whether it may match a stranger.

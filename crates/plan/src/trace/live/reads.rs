@@ -375,7 +375,7 @@ impl Round<'_> {
             hosts.contains_key(pattern)
                 || pattern.contains('*') && hosts.keys().any(|host| matches_pattern(pattern, host, '.'))
         };
-        let (mut has_policies, mut has_groups, mut has_providers) = (false, false, false);
+        let (mut has_policies, mut has_providers) = (false, false);
         let mut rules = Vec::from_iter(logins.groups.values());
         for application in logins.applications.values().filter(|one| one.addresses.iter().any(is_wanted)) {
             has_providers |= !application.login.providers.is_empty();
@@ -387,9 +387,8 @@ impl Round<'_> {
                 rules.extend(policy.map(|policy| &policy.rules));
             }
         }
-        for (names_group, names_provider) in rules.into_iter().map(|rules| rules.references()) {
-            (has_groups, has_providers) = (has_groups || names_group, has_providers || names_provider);
-        }
+        let has_groups = rules.iter().any(|rules| rules.names_group());
+        has_providers |= rules.iter().any(|rules| rules.names_provider());
         let kinds = [
             (has_policies, POLICY_KIND, "the Access policies"),
             (has_groups, GROUP_KIND, "the Access groups"),
