@@ -8,6 +8,7 @@ use serde::de::DeserializeOwned;
 use serde_json::Value;
 
 use super::placeholder;
+use super::workload::Workload;
 
 /// A configuration has at least one of these keys.
 const ORIGIN_KEYS: [&str; 5] = ["ingress", "url", "hello-world", "bastion", "unix-socket"];
@@ -17,12 +18,15 @@ pub(super) const RENDERED: &str =
     "pass what cloudflared really reads, such as the output of `kubectl get configmap NAME -o yaml`";
 
 /// The text of one configuration.
+#[derive(Default)]
 pub(super) struct Input {
     pub(super) text: String,
     /// The metadata of the ConfigMap or Secret that holds it, or null.
     pub(super) metadata: Value,
     /// Its place in that object, for messages.
     pub(super) place: Option<String>,
+    /// What runs cloudflared, as far as the same file has it.
+    pub(super) workloads: Vec<Workload>,
 }
 
 /// Parses the documents of a YAML text. An error quotes no line, because the text may hold the tunnel's credentials.
@@ -49,9 +53,7 @@ pub(super) fn find(file: &str) -> anyhow::Result<Input> {
     }
     if all.iter().all(|document| document.get("kind").is_none()) {
         return match all.as_slice() {
-            [only] if is_configuration(only) => {
-                Ok(Input { text: file.to_owned(), metadata: Value::Null, place: None })
-            }
+            [only] if is_configuration(only) => Ok(Input { text: file.to_owned(), ..Input::default() }),
             [_, _, ..] => bail!(
                 "it has several YAML documents, and cloudflared reads only the first; remove the others"
             ),
@@ -62,6 +64,7 @@ pub(super) fn find(file: &str) -> anyhow::Result<Input> {
         };
     }
     let objects = all.iter().flat_map(|document| std::iter::once(document).chain(items(document, "items")));
+    let workloads = objects.clone().filter_map(Workload::of).collect();
     let (mut found, mut unreadable) = (Vec::new(), None);
     for input in objects.flat_map(values) {
         match documents::<Value>(&input.text) {
@@ -76,7 +79,7 @@ pub(super) fn find(file: &str) -> anyhow::Result<Input> {
         let places = Vec::from_iter(found.into_iter().filter_map(|input| input.place)).join(", ");
         bail!("it has several configurations ({places}); pass one at a time");
     }
-    found.pop().ok_or_else(|| {
+    found.pop().map(|input| Input { workloads, ..input }).ok_or_else(|| {
         unreadable.unwrap_or_else(|| {
             anyhow!("it has no ConfigMap or Secret with `ingress` or `url` in a value; {RENDERED}")
         })
@@ -100,7 +103,12 @@ fn values(object: &Value) -> Vec<Input> {
             let value =
                 value.as_str().and_then(|it| if *is_encoded { decode(it) } else { Some(it.to_owned()) });
             let place = format!("key {key:?} of {} {:?}", text(object, "kind"), text(metadata, "name"));
-            all.extend(value.map(|text| Input { text, metadata: metadata.clone(), place: Some(place) }));
+            all.extend(value.map(|text| Input {
+                text,
+                metadata: metadata.clone(),
+                place: Some(place),
+                ..Input::default()
+            }));
         }
     }
     all

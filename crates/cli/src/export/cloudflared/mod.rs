@@ -7,6 +7,7 @@ mod placeholder;
 mod summary;
 #[cfg(test)]
 mod tests;
+mod workload;
 
 use anyhow::{Context, anyhow, bail};
 use kinds::cloudflared::Configuration;
@@ -90,7 +91,10 @@ fn convert_parsed(
         rules: &rules,
         unmatchable: &unmatchable,
         files: configuration.certificate_files().map(|(_, file)| file).collect(),
-        keeps_namespace: old_namespace.is_some() && old_namespace == namespace,
+        workloads: &input.workloads,
+        is_named_after_tunnel: parsed.tunnel.as_deref().is_some_and(is_tunnel_name),
+        old_namespace,
+        namespace,
     };
     Ok(Converted { manifests, summary: summary.to_string() })
 }
@@ -156,10 +160,15 @@ fn rules_spec(mut rules: Vec<Value>) -> Value {
     json!({ "ingress": rules })
 }
 
+/// Returns true if the value of `tunnel` is neither an ID nor a variable.
+fn is_tunnel_name(tunnel: &str) -> bool {
+    !tunnel.split('-').map(str::len).eq(UUID_GROUPS) && !placeholder::is_in(tunnel)
+}
+
 /// Names the new tunnel after the old one, or else after the object that holds its configuration.
 fn new_name(tunnel: Option<&str>, object: Option<&str>) -> String {
-    let is_name = |name: &&str| !name.split('-').map(str::len).eq(UUID_GROUPS) && !placeholder::is_in(name);
-    let lowercase = tunnel.filter(is_name).or(object).unwrap_or_default().to_ascii_lowercase();
+    let lowercase =
+        tunnel.filter(|tunnel| is_tunnel_name(tunnel)).or(object).unwrap_or_default().to_ascii_lowercase();
     let words = lowercase.split(|c: char| !c.is_ascii_alphanumeric()).filter(|word| !word.is_empty());
     let mut name = Vec::from_iter(words).join("-");
     name.truncate(NAME_CHARACTERS_MAX);

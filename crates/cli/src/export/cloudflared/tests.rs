@@ -116,7 +116,11 @@ fn the_usual_file_keeps_its_rules_and_names_the_rest() {
         These origins have no namespace, so apply the manifests in the namespace of the old cloudflared:
           https://nas:5001
 
+        The new cloudflared has one Pod by default, and none of the old one's variables or flags, such as TUNNEL_POST_QUANTUM. Before the switch, set them in the chart's `cloudflared` values. To list them here, add the old Deployment to the input.
+
         Applying the manifests changes no DNS record, so the old tunnel keeps serving every host. Then switch the hosts as docs/move-cloudflared.md describes.
+
+        Keep the new Tunnel's namespace when you delete the old cloudflared. If its manifests include that Namespace, `kubectl delete -f` or a prune also deletes the new Tunnel, and every host goes down.
     "#]].assert_eq(&(manifests + &summary));
 }
 
@@ -138,6 +142,86 @@ fn a_config_map_or_a_secret_gives_the_same_rules_in_its_namespace() {
         );
     }
     assert!(error(&format!("{config_map}\n---\n{config_map}")).contains("several configurations"));
+}
+
+/// Returns the summary for a ConfigMap in the namespace `network`, and for the objects after it.
+fn summary_of(configuration: &str, others: &str, namespace: Option<&str>) -> String {
+    let metadata = json!({ "name": "cloudflared", "namespace": "network" });
+    let config_map = json!({ "kind": "ConfigMap", "metadata": metadata, "data": { "a": configuration } });
+    convert(&format!("{config_map}\n{others}"), "main", namespace).unwrap().summary
+}
+
+#[test]
+fn the_summary_says_to_keep_a_namespace_that_both_tunnels_may_share() {
+    assert!(summary_of(USUAL, "", None).contains("Keep the namespace network when you delete"));
+    assert!(convert(USUAL, "main", Some("edge")).unwrap().summary.contains("Keep the namespace edge"));
+    assert!(!summary_of(USUAL, "", Some("edge")).contains("Keep the"));
+}
+
+#[test]
+fn the_summary_says_how_to_make_a_generic_name_unique() {
+    for tunnel in ["", "tunnel: 6ff42ae2-765d-4adf-8112-31c55c1551ef", "tunnel: ${TUNNEL}"] {
+        let summary = summary_of(&format!("url: web\n{tunnel}"), "", None);
+        assert!(summary.contains("cloudflared-kflare must be unique") && summary.contains("`spec.name`"));
+    }
+    assert!(!summary_of(USUAL, "", None).contains("unique"));
+}
+
+#[test]
+fn the_summary_names_the_replicas_variables_and_flags_of_the_old_pods() {
+    let workloads = "\
+---
+kind: Deployment
+metadata: {name: tunnel}
+spec:
+  replicas: 3
+  template:
+    spec:
+      containers:
+        - {name: exporter, image: exporter, env: [{name: PORT}]}
+        - name: app
+          image: cloudflare/cloudflared:2026.11.2
+          args: [tunnel, --config, /etc/config.yaml, --protocol=http2, run, --token, SECRET]
+          env: [{name: TUNNEL_POST_QUANTUM, value: SECRET}, {name: TUNNEL_TOKEN, value: SECRET}]
+          envFrom: [{secretRef: {name: settings}}]
+---
+kind: DaemonSet
+metadata: {name: nodes}
+spec: {template: {spec: {containers: [{name: cloudflared, command: [sh, -c, cloudflared tunnel --tag=SECRET run]}]}}}
+---
+kind: Deployment
+metadata: {name: web}
+spec: {replicas: 2, template: {spec: {containers: [{name: web, image: nginx}]}}}
+";
+    let summary = summary_of("tunnel: home\nurl: web", workloads, None);
+    expect![[r#"
+        Before the switch, carry these settings of Deployment tunnel over to the chart's values:
+          3 replicas: cloudflared.replicaCount
+          variable TUNNEL_POST_QUANTUM: cloudflared.env
+          the variables in Secret settings, except credentials: cloudflared.env
+          flag --protocol: cloudflared.protocol
+
+        Before the switch, carry these settings of DaemonSet nodes over to the chart's values:
+          a Pod on each node: cloudflared.replicaCount
+          flag --tag: cloudflared.extraArgs, or its variable in cloudflared.env
+    "#]]
+    .assert_eq(&summary[summary.find("Before").unwrap()..summary.find("\nApplying").unwrap()]);
+}
+
+#[test]
+fn an_origin_on_the_machine_of_a_container_is_listed_as_unreachable() {
+    let is_listed = |host: &str| {
+        let summary = summary_of(&format!("url: http://{host}:8080"), "", None);
+        summary.contains(&format!("replace each with a Service:\n  http://{host}:8080\n"))
+    };
+    for host in
+        ["host.containers.internal", "host.docker.internal", "Gateway.Docker.internal.", "app.localhost"]
+    {
+        assert!(is_listed(host), "{host}");
+    }
+    for host in ["nas.internal", "host.minikube.internal", "web.docker.svc"] {
+        assert!(!is_listed(host), "{host}");
+    }
 }
 
 #[test]
