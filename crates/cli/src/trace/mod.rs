@@ -2,6 +2,7 @@
 
 mod facts;
 pub(crate) mod host_check;
+pub(crate) mod other_tunnels;
 mod published;
 pub(crate) mod report;
 pub(crate) mod tree;

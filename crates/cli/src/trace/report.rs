@@ -25,6 +25,9 @@ pub(crate) struct Report {
     pub(crate) unread: BTreeMap<&'static str, String>,
     pub(crate) tree: Vec<Node>,
     pub(crate) hosts: Vec<Host>,
+    /// The hosts that point at a tunnel which is not this cluster's, by its address.
+    #[serde(rename = "otherTunnels")]
+    pub(crate) other_tunnels: BTreeMap<String, Vec<String>>,
 }
 
 impl Report {

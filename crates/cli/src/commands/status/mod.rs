@@ -8,6 +8,7 @@ mod html;
 mod tests;
 mod text;
 
+use std::collections::BTreeMap;
 use std::io::{self, Write};
 use std::process::ExitCode;
 
@@ -15,6 +16,7 @@ use anyhow::Context;
 use futures::future::LocalBoxFuture;
 use harness::simulation::checker::visitors::Verdicts;
 use harness::world::{SECRET_NAMESPACE, World};
+use kinds::names::routing::PARAMETERS_KIND;
 use kinds::{Key, names};
 use operator::telemetry::log;
 use plan::trace::{State, follow};
@@ -95,5 +97,12 @@ fn report(snapshot: &Snapshot, request: Option<&Request>) -> anyhow::Result<Repo
     let mut operator = state.because(&snapshot.installation.summary);
     operator.message.extend(snapshot.events.is_leader_new.then(|| format!("; {JUST_STARTED}")));
     let host_check = trace::host_check::last_check(snapshot);
-    Ok(Report { version: 1, time, cluster: String::new(), operator, host_check, unread, tree, hosts })
+    // Without the Tunnels, this cluster's own would look like another.
+    let other_tunnels = if snapshot.unread.contains_key(PARAMETERS_KIND) {
+        BTreeMap::new()
+    } else {
+        trace::other_tunnels::of(&facts, &hosts)
+    };
+    let cluster = String::new();
+    Ok(Report { version: 1, time, cluster, operator, host_check, unread, tree, hosts, other_tunnels })
 }

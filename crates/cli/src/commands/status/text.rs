@@ -17,8 +17,10 @@ pub(super) fn render(report: &Report, is_trace: bool, page: Page) -> String {
     if is_trace {
         out.cluster(report);
         report.hosts.iter().for_each(|it| out.host(it));
+        out.other_tunnels(report);
     } else {
         out.hosts(&report.hosts);
+        out.other_tunnels(report);
         out.0.heading("Resources");
         out.nodes(&report.tree, None);
         let healthy: usize = report.tree.iter().map(Node::healthy_resources).sum();
@@ -70,6 +72,15 @@ impl Text {
         if !report.cluster.is_empty() {
             self.line("", &format!("Cluster {}", report.cluster), &report.operator);
             self.line("", "Last host check", &report.host_check.health);
+        }
+    }
+
+    fn other_tunnels(&mut self, report: &Report) {
+        if !report.other_tunnels.is_empty() {
+            self.0.heading("Hosts on other tunnels");
+        }
+        for (address, hosts) in &report.other_tunnels {
+            self.line("", address, &State::Unchecked.because(hosts.join(", ")));
         }
     }
 
