@@ -1,4 +1,4 @@
-# A cloudflared that sends a whole domain to one proxy, and the alias at which the public hosts point.
+# The old manifest: a cloudflared that sends two domains to one proxy, its namespace, and the aliases at which the public hosts point.
 apiVersion: v1
 kind: Namespace
 metadata: {name: network}
@@ -16,14 +16,25 @@ data:
       "ingress": [
         {"hostname": "example.com", "service": "https://ingress-nginx-controller.network.svc.cluster.local:443"},
         {"hostname": "*.example.com", "service": "https://ingress-nginx-controller.network.svc.cluster.local:443"},
+        {"hostname": "*.example.net", "service": "https://ingress-nginx-controller.network.svc.cluster.local:443"},
         {"service": "http_status:404"}
       ]
     }
 ---
-apiVersion: v1
-kind: Service
-metadata: {name: ingress-nginx-controller, namespace: network}
-spec: {ports: [{port: 443}]}
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: cloudflared, namespace: network}
+spec:
+  replicas: 2
+  selector: {matchLabels: {app: cloudflared}}
+  template:
+    metadata: {labels: {app: cloudflared}}
+    spec:
+      containers:
+        - name: cloudflared
+          image: cloudflare/cloudflared:2026.11.2
+          args: [tunnel, --config, /etc/cloudflared/config.yaml, run]
+          env: [{name: TUNNEL_POST_QUANTUM, value: "true"}]
 ---
 apiVersion: externaldns.k8s.io/v1alpha1
 kind: DNSEndpoint
@@ -34,28 +45,4 @@ metadata:
 spec:
   endpoints:
     - {dnsName: external.example.com, recordType: CNAME, targets: [OLD_TUNNEL.cfargotunnel.com]}
----
-apiVersion: kflare.dev/v1alpha1
-kind: Zone
-metadata:
-  name: example-com
-  namespace: network
-  annotations: {kflare.dev/management-policy: observe}
-spec: {name: example.com, accountRef: {name: main}}
----
-# What the take-over from external-dns leaves.
-apiVersion: kflare.dev/v1alpha1
-kind: DNSPublisher
-metadata: {name: external-dns}
-spec:
-  accountRef: {name: main}
-  domains: [example.com]
-  excludeDomains: [lan.example.com]
-  namespaces: [network]
-  sources:
-    dnsEndpoints: {labelFilter: public=true}
-    httpRoutes: {labelFilter: public=true}
-    ingresses: {labelFilter: public=true}
-  proxied: true
-  registry: {ownerID: default, prefix: k8s.}
-  policy: Sync
+    - {dnsName: external.example.net, recordType: CNAME, targets: [OLD_TUNNEL.cfargotunnel.com]}

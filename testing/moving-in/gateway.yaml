@@ -1,5 +1,10 @@
 # Of these hosts, only echo and photos are public.
 apiVersion: gateway.networking.k8s.io/v1
+kind: GatewayClass
+metadata: {name: proxy}
+spec: {controllerName: example.com/proxy}
+---
+apiVersion: gateway.networking.k8s.io/v1
 kind: Gateway
 metadata:
   name: external
