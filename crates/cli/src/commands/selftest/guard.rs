@@ -18,8 +18,8 @@ use tower::ServiceExt;
 use super::case::DESCRIPTION;
 use super::ledger::{Ledger, Permit};
 
-/// Half of Cloudflare's limit for five minutes, which the user's other clients share.
-pub(super) const CALLS_MAX: usize = 600;
+/// Enough for all kinds, and well below Cloudflare's 1,200 for five minutes, which the user's other clients share.
+pub(super) const CALLS_MAX: usize = 700;
 
 /// The calls that only the cleanup may use. At most two objects exist at a time.
 pub(super) const CLEANUP_CALLS: usize = 30;
