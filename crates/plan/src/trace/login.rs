@@ -207,7 +207,7 @@ pub(super) fn of_admission(
             login.advice = missing_bypass(request, application);
             if request.host.starts_with('*') && request.audiences.is_none() {
                 remark = "its wildcard covers one level of names, but that of DNS covers all";
-                (login.access, login.lacks_policy) = (Access::Partial, false);
+                login.access = Access::Partial;
             }
         }
         (_, Entry::Public | Entry::Anybody | Entry::Unknown) => {}

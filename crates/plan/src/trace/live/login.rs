@@ -38,7 +38,7 @@ pub(in crate::trace) fn judge(
             .is_some_and(|intended| ![Entry::Nobody, Entry::Unknown].contains(&intended.entry))
     };
     let has_closed = login.entry == Entry::Nobody && !login.lacks_policy && own.iter().any(admits);
-    login.lacks_policy |= has_closed && !request.host.starts_with('*');
+    login.lacks_policy |= has_closed;
     if link.health.outage.is_some() {
         fault = None;
     }
