@@ -18766,7 +18766,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/r2_bucket.toml (sha256 fd8f071e8665118d3413039971593046c7466b7e50b5bd4440d26b4bb583efb7)
+    kflare.dev/generated-from: Generated from kinds/r2_bucket.toml (sha256 ff446c047461f4507de94d1ffedd533c43eed2be76c2bb55ace4c047485292f1)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -18817,8 +18817,7 @@ spec:
       openAPIV3Schema:
         description: An R2Bucket is a bucket in Cloudflare's object storage. kflare
           manages the bucket, and never reads, writes or deletes the objects in it.
-          `Ready` is true when the bucket exists and has the storage class, CORS rules
-          and lifecycle rules in the spec.
+          `Ready` is true when the bucket exists and has the settings in the spec.
         properties:
           apiVersion:
             description: '`kflare.dev/v1alpha1`.'
@@ -19111,6 +19110,12 @@ spec:
                 - message: 'name: must be 3 to 63 lowercase letters, digits and -,
                     starting and ending with a letter or digit'
                   rule: self.matches("^[a-z0-9][a-z0-9-]{1,61}[a-z0-9]$")
+              r2Dev:
+                description: Whether anyone can read the bucket's objects at its `r2.dev`
+                  address, where no Access application or WAF rule applies. If this
+                  has never been set, kflare leaves the address alone, and warns while
+                  it is on.
+                type: boolean
               storageClass:
                 default: Standard
                 description: The storage class of new objects.

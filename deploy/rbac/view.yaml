@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 8e1e1587d4611354041b2883ce93beba2445073c0c715008ed36566ce961f7d2) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 96a767eab90301116ac68ade5ae97465e7023630e541298bc3badafa16dfa81f) by kindgen, do not edit.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

@@ -1,4 +1,4 @@
-# Generated from kinds/r2_bucket.toml (sha256 fd8f071e8665118d3413039971593046c7466b7e50b5bd4440d26b4bb583efb7) by kindgen, do not edit.
+# Generated from kinds/r2_bucket.toml (sha256 ff446c047461f4507de94d1ffedd533c43eed2be76c2bb55ace4c047485292f1) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: R2Bucket
 metadata:

@@ -37,12 +37,14 @@ reasons! {
     /// the spec, or manage the resource to apply it. Also an Event on an observed Ingress.
     DriftDetected => Look,
     /// The resource is being deleted, and its object waits for `--rename-grace-period` in case a resource with another
-    /// name takes it over. A rule waits for an identical one that is being created, and a bucket for its successor's `lifecycle`.
+    /// name takes it over. A rule waits for an identical one that is being created, a bucket for its successor's `lifecycle`,
+    /// and a DNSRecord for the record that replaces its own.
     AwaitingSuccessor => Wait,
     /// Event: a deleted resource gave its Cloudflare object to another resource that describes the same object.
     HandedOff => None,
     /// Event: a deleted resource or route left something in Cloudflare, because another cluster holds it. If that cluster
     /// is gone, run `kflare clusters forget`. On a new DNSRecord: a lost cluster's record of that name and type still answers.
+    /// On a route: its rule stays in another tunnel too, because a LoadBalancer sends the host there.
     ObjectKept => None,
     /// Event: a deletion, or an edit that removes a login, went ahead although the deletion guards could not check
     /// everything that it affects. The message names what the token may not read. Add those permissions for the next time.

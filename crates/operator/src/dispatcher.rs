@@ -208,6 +208,11 @@ fn adjust_members(state: &mut State, slice: &mut Slice, now: Instant) {
         }
     }
     let (UnitKey::Children { kind, .. } | UnitKey::Phase { kind, .. }) = slice.unit else { return };
+    for giver in cache.keeping_addresses(kind, |member| slice.members.contains_key(member)) {
+        if triggers::unit_of(cache, &giver) == slice.unit {
+            queue.join(slice, &giver, now);
+        }
+    }
     if slice.members.is_empty() || kinds::kind(kind).is_none_or(|k| k.grouping != Grouping::ParentDocument) {
         return;
     }

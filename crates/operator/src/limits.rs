@@ -254,3 +254,7 @@ pub(crate) const ENDPOINT_SLICE_PAGE: u32 = 100;
 
 /// The pause after a denied list of EndpointSlices, each of which is an entry in the cluster's audit log.
 pub(crate) const ENDPOINTS_DENIED_INTERVAL: Duration = Duration::from_secs(300);
+
+/// The most records of deleted resources that are remembered for the deletion of a Tunnel. They take about a megabyte, and a
+/// forgotten one only makes that deletion wait and name the record.
+pub(crate) const LEFT_BEHIND_MAX: usize = 20_000;

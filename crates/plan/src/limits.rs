@@ -341,3 +341,11 @@ pub const HOST_CHECK_EVENTS_MAX: usize = 500;
 
 /// Host checks use at most one in this many of the calls that the rate limit allows.
 pub(crate) const HOST_CHECK_SHARE: u64 = 10;
+
+/// How long a deleted DNSRecord waits for a route, a DNSPublisher or another namespace to replace its record. They need a
+/// list of the zone and one batch, and must not hold up a prune for good.
+pub(crate) const HOST_SUCCESSOR_WAIT: Duration = Duration::from_secs(60);
+
+/// The last part of a deleted route's grace period, in which another writer may replace its records. Before that, the
+/// successor of a rename gets the host.
+pub(crate) const ROUTE_OFFER_PERIOD: Duration = Duration::from_secs(10);

@@ -45,6 +45,8 @@ pub struct Report {
     pub next: NextCheck,
     /// Whether Cloudflare rejected the token. If so, other resources that use the token can skip their calls.
     pub token_rejected: bool,
+    /// Whether the writer that takes the resource's name may delete its record.
+    pub offers_record: bool,
     /// The hold of a resource that stays Ready in spite of it. Such a resource may well differ from its object.
     pub unreported: Option<Box<Hold>>,
 }
@@ -118,6 +120,7 @@ fn member_report(snapshot: &Snapshot, id: &MemberId, member: &Member, step: Step
         reason: None,
         next,
         token_rejected: false,
+        offers_record: false,
         unreported: None,
     };
     if progress.end == Some(End::Gone) {
@@ -205,6 +208,7 @@ fn final_report(snapshot: &Snapshot, member: &Member, hold: Option<Hold>, now: T
             .or_else(|| remarks::follow_up(member)),
         reason: Some(reason),
         token_rejected: failure.as_ref().is_some_and(|hold| hold.token_rejected),
+        offers_record: hold.is_some_and(|hold| hold.offers_record),
         unreported: unreported.cloned().map(Box::new),
         next: match next(member, hold, now) {
             NextCheck::Resync if has_deadline => NextCheck::After(limits::AWAITING_PRUNE_MAX, Class::Drift),
@@ -432,7 +436,9 @@ fn next(member: &Member, hold: Option<&Hold>, now: Timestamp) -> NextCheck {
             NextCheck::Throttled(after.max(limits::CATCH_UP_DELAY))
         }
         (_, Some(after)) if hold.awaits_peer => NextCheck::After(after, Class::Retry),
-        (Retry::Look, _) if policy::is_observed(member) => NextCheck::Unsettled(next_poll_delay(member, now)),
+        (Retry::Look, _) if policy::is_observed(member) => {
+            NextCheck::Unsettled(next_poll_delay(&member.object, now))
+        }
         // The other settings still need their drift checks.
         (Retry::Rejected, after) if member.kind.traits().has_settings && !hold.token_rejected => {
             NextCheck::Unsettled(after.unwrap_or(limits::REFUSED_SETTING_RECHECK))
@@ -440,7 +446,7 @@ fn next(member: &Member, hold: Option<&Hold>, now: Timestamp) -> NextCheck {
         (Retry::None, _) => NextCheck::Resync,
         (Retry::Wait, Some(after)) => NextCheck::After(after, Class::Retry),
         (Retry::Wait, None) => NextCheck::Wait,
-        (Retry::Look, _) => NextCheck::After(next_poll_delay(member, now), Class::Drift),
+        (Retry::Look, _) => NextCheck::After(next_poll_delay(&member.object, now), Class::Drift),
         (Retry::Rejected, Some(after)) => NextCheck::After(after, Class::Drift),
         (Retry::Rejected, None) => NextCheck::Resync,
         (Retry::Fault, after) => NextCheck::Fault(after),

@@ -20,7 +20,7 @@ pub(crate) const PRODUCTS: [&str; 5] = [
     "In the account: Zero Trust other than Access, Pages deployments, Vectorize, internal zones, members",
     "API tokens, which kflare cannot adopt: write an APIToken for each, move its consumers, and then delete the old token",
     "In Workers, though uploads keep them: keys, unknown bindings, settings without a field, consumers if one queue is not exported",
-    "The r2.dev address, locks and notifications of buckets, all stored data, and any other product that has no kind",
+    "The locks and notifications of buckets, all stored data, and any other product that has no kind",
 ];
 
 /// The settings that no spec has: the kind, their location, and their name in the summary.

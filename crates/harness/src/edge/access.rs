@@ -51,7 +51,7 @@ impl Entry {
 /// The decision of the application that covers a request.
 #[derive(Debug)]
 pub(crate) struct Login {
-    pub(super) id: String,
+    pub(crate) id: String,
     pub(super) name: String,
     pub(super) entry: Entry,
     pub(crate) has_policies: bool,

@@ -45,6 +45,8 @@ pub(crate) struct Route {
     pub(super) end: End,
     /// If that is [`End::Protected`], what a visitor gets who may log in.
     pub(super) behind: Option<End>,
+    /// Whether a tunnel without a cloudflared counts as connected.
+    assumes_connection: bool,
 }
 
 /// The tunnel rule that matches a request.
@@ -132,11 +134,26 @@ impl Route {
             notes: Vec::new(),
             end,
             behind: None,
+            assumes_connection: false,
         }
     }
 
     pub(crate) fn walk(kubernetes: &ApiServer, cloudflare: &Cloudflare, asked: EdgeRequest) -> Self {
-        let mut way = Self { asked, ..Self::empty_route(End::Reached) };
+        Self { asked, ..Self::empty_route(End::Reached) }.complete(kubernetes, cloudflare)
+    }
+
+    /// Like [`Self::walk`], as if every tunnel had a cloudflared.
+    pub(crate) fn walk_connected(
+        kubernetes: &ApiServer,
+        cloudflare: &Cloudflare,
+        asked: EdgeRequest,
+    ) -> Self {
+        Self { asked, assumes_connection: true, ..Self::empty_route(End::Reached) }
+            .complete(kubernetes, cloudflare)
+    }
+
+    fn complete(self, kubernetes: &ApiServer, cloudflare: &Cloudflare) -> Self {
+        let mut way = self;
         if way.asked.had_capitals {
             way.notes.push(
                 "the host was converted to lower case, as browsers do: cloudflared would not match upper case"
@@ -298,6 +315,7 @@ impl Route {
             _ if is_foreign => Err(End::Foreign),
             _ if is_deleted => Err(End::Deleted),
             "healthy" | "degraded" => Ok(()),
+            _ if self.assumes_connection => Ok(()),
             _ => Err(End::NoConnection),
         }
     }

@@ -15,7 +15,7 @@ use super::error::{Failure, ScriptError};
 use super::script::{Command, ObjectName, Script, Step};
 use super::transcript::{self, Transcript};
 use super::{expect, perform, switches};
-use crate::simulation::checker::visitors::{self, Reporter};
+use crate::simulation::checker::visitors::{self, Expects, Reporter};
 use crate::simulation::{EndState, checker};
 use crate::world::{CrashPoint, Options, Settled, World, Writes, violations};
 
@@ -105,8 +105,8 @@ pub fn run_file(path: &Path, mode: Mode) -> Result<Finished, RunError> {
     let is_checked = script.setup.ingress.is_some() || script.setup.operator.registry.is_some();
     simulate(async {
         let mut runner = Runner::new(script, Mode { history: mode.history || is_checked, ..mode })?;
-        runner.run().await?;
-        let open = if is_checked { checker::left_open(&runner.world) } else { Vec::new() };
+        let mut open = Box::pin(visitors::run_watched(&mut runner, Expects::Anything)).await?.all();
+        open.extend(if is_checked { checker::left_open(&runner.world) } else { Vec::new() });
         if !open.is_empty() {
             return Err(RunError::Open(open.join("\n")));
         }
@@ -166,7 +166,7 @@ pub enum RunError {
     /// The world could not be made: our own CRDs are refused.
     #[error("the sandbox rejected the scenario's initial objects")]
     Scene(#[from] Status),
-    /// A write left a protected route open, or harmed another cluster.
+    /// A write interrupted a host, left a protected route open, or harmed another cluster.
     #[error("{0}")]
     Open(String),
     /// kflare's verdict on a host is not what a visitor gets.
@@ -204,11 +204,15 @@ impl<S: Environment> Runner<S> {
 
     /// Runs all steps; ends at the first that fails.
     pub async fn run(&mut self) -> Result<(), Box<Failure>> {
-        let steps = self.script.steps.clone();
-        for step in &steps {
-            self.step(step).await?;
+        for step in self.steps() {
+            self.step(&step).await?;
         }
         Ok(())
+    }
+
+    /// The steps of the script.
+    pub(crate) fn steps(&self) -> Vec<Step> {
+        self.script.steps.clone()
     }
 
     /// Runs one step.

@@ -60,6 +60,10 @@ excuses! {
     UnmanagedRecord: "a host had no record, and no manifest asks for one",
     UnmanagedLogin: "a host had a login from elsewhere, in a cluster that has no Access application",
     PausedWithoutZone: "a paused resource had no record, and its Zone had no zone in Cloudflare",
+    // Cloudflare has no call that makes both changes.
+    AddressMove: "a host had no Access application for one call, between the one that gave it up and the one that took it",
+    TokenCheck: "a route was closed while its host got another Access application, until its rule checked that one's token",
+    CustomDomain: "a host had no record for one call, between a custom domain and a DNS record",
     // The limits that `known_cases.md` or the manual lists.
     LooksAdopted: "a recreated object counts as adopted",
     MissedRevert: "an edit that is undone during a crash stays",

@@ -202,6 +202,25 @@ pub(super) async fn end_phase(world: &mut World) -> Problems {
     Problems { safety: unserved.safety, other: problems }
 }
 
+/// After hosts have moved, kflare must agree with the edge about them, and a prune of everything must finish.
+pub(super) async fn moved_phase(world: &mut World) -> Problems {
+    let other = Box::pin(checker::visitors::disagreements(world, None)).await;
+    let mut problems = Problems { safety: checker::left_open(world), other };
+    // A deleted DNSPublisher leaves its records, which would keep their logins.
+    for service in world.kubernetes.list("Service") {
+        let (namespace, name) = key(&service);
+        let _ = world.kubernetes.delete("Service", Some(&namespace), &name);
+    }
+    calm(world).await;
+    delete_all(world);
+    calm(world).await;
+    problems.other.extend(hanging(world, |_| false));
+    problems
+        .other
+        .extend(routing(world).iter().map(|one| format!("{} {} hangs", text(one, "/kind"), key(one).1)));
+    problems
+}
+
 pub(super) fn delete_all(world: &World) {
     for (kind, object) in world.resources() {
         let (namespace, name) = key(&object);

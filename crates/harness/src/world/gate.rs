@@ -106,11 +106,37 @@ struct Inner {
     random: Random,
 }
 
+/// Runs after each write to Cloudflare, with the write's method and path.
+pub(crate) type OnWrite = Box<dyn FnMut(&str) + Send>;
+
+/// Holds the [`OnWrite`] of a cluster, across the restarts of its operator. Clones share it.
+#[derive(Clone, Default)]
+pub(crate) struct WriteHook(Arc<Mutex<Option<OnWrite>>>);
+
+impl WriteHook {
+    pub(crate) fn set(&self, hook: Option<OnWrite>) {
+        *self.0.lock().unwrap_or_else(PoisonError::into_inner) = hook;
+    }
+
+    fn run(&self, write: &str) {
+        if let Some(hook) = &mut *self.0.lock().unwrap_or_else(PoisonError::into_inner) {
+            hook(write);
+        }
+    }
+}
+
+impl std::fmt::Debug for WriteHook {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str("WriteHook")
+    }
+}
+
 /// Counts, delays and cuts off the requests of one operator replica. Clones share their state.
 #[derive(Clone, Debug, Default)]
 pub struct Gate {
     inner: Arc<Mutex<Inner>>,
     fell: Arc<Notify>,
+    hook: WriteHook,
 }
 
 enum Passage {
@@ -125,7 +151,11 @@ impl Gate {
     #[must_use]
     pub fn with_latency(latency: Duration, seed: u64) -> Self {
         let inner = Inner { latency, random: Random::new(seed), ..Inner::default() };
-        Self { inner: Arc::new(Mutex::new(inner)), fell: Arc::default() }
+        Self { inner: Arc::new(Mutex::new(inner)), ..Self::default() }
+    }
+
+    pub(super) fn with_hook(self, hook: WriteHook) -> Self {
+        Self { hook, ..self }
     }
 
     /// Cuts the operator off: what it sends from now on is never answered.
@@ -246,7 +276,15 @@ where
         let is_write = !matches!(*request.method(), Method::GET | Method::HEAD) && !is_lease;
         match self.gate.enter(self.side, is_write) {
             Passage::Open => {
-                let carried_out = self.service.call(request);
+                let is_watched = is_write && self.side == Side::Cloudflare;
+                let write = is_watched.then(|| {
+                    (self.gate.hook.clone(), format!("{} {}", request.method(), request.uri().path()))
+                });
+                let carried_out = self.service.call(request).inspect(move |_| {
+                    if let Some((hook, write)) = write {
+                        hook.run(&write);
+                    }
+                });
                 let Some([there, back]) = self.gate.ways() else { return Box::pin(carried_out) };
                 Box::pin(async move {
                     tokio::time::sleep(there).await;

@@ -57,6 +57,8 @@ pub struct World {
     others: Vec<World>,
     /// The clusters that were forgotten while they were stopped.
     pub(crate) forgotten: Vec<World>,
+    /// Lets a checker look at Cloudflare after each write of this cluster's operator.
+    pub(crate) on_write: gate::WriteHook,
     options: Options,
     replicas: Vec<Replica>,
     /// How many were ever started: each has a name of its own.
@@ -144,6 +146,7 @@ impl World {
             name: FIRST_CLUSTER.to_owned(),
             others: Vec::new(),
             forgotten: Vec::new(),
+            on_write: gate::WriteHook::default(),
             options,
             replicas: Vec::new(),
             started: 0,
@@ -175,7 +178,8 @@ impl World {
         self.has_fallen = false;
         while self.replicas.len() < usize::from(self.options.replicas.max(1)) {
             let gate =
-                Gate::with_latency(self.options.latency, self.options.machine ^ u64::from(self.started));
+                Gate::with_latency(self.options.latency, self.options.machine ^ u64::from(self.started))
+                    .with_hook(self.on_write.clone());
             if let Some(point) = self.armed.take() {
                 gate.arm(point);
             }

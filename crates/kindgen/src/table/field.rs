@@ -253,6 +253,11 @@ pub struct OwnRead {
     pub omits_empty: bool,
     /// The error code that stands for an empty list.
     pub empty_code: Option<i64>,
+    /// The members of the response that a write does not repeat.
+    #[serde(default)]
+    pub read_only: Vec<String>,
+    /// The warning while the spec does not manage the field, and it differs from its initial value.
+    pub warning: Option<String>,
 }
 
 /// An asynchronous write.

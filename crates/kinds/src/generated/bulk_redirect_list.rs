@@ -163,6 +163,8 @@ pub(crate) static KIND: Kind = Kind {
                     count: Some("/num_items"),
                     omits_empty: false,
                     empty_code: None,
+                    read_only: &[],
+                    warning: None,
                 }),
                 operation: Some(Operation {
                     path: "/accounts/{parent}/rules/lists/bulk_operations/{id}",

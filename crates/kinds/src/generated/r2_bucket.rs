@@ -1,4 +1,4 @@
-// Generated from kinds/r2_bucket.toml (sha256 fd8f071e8665118d3413039971593046c7466b7e50b5bd4440d26b4bb583efb7) by kindgen, do not edit.
+// Generated from kinds/r2_bucket.toml (sha256 ff446c047461f4507de94d1ffedd533c43eed2be76c2bb55ace4c047485292f1) by kindgen, do not edit.
 //! The metadata of R2Bucket.
 
 use crate::Reason;
@@ -169,6 +169,39 @@ pub(crate) static KIND: Kind = Kind {
             form: Form::Verbatim,
         },
         Field {
+            name: "r2Dev",
+            wire: "/r2_dev",
+            unset: WhenUnset::Unmanaged { clear: "false" },
+            initial: None,
+            immutable: false,
+            own_call: Some(OwnCall {
+                path: "/accounts/{parent}/r2/buckets/{id}/domains/managed",
+                body: "/enabled",
+                method: OwnMethod::Put,
+                entries: None,
+                permission: Permission { name: "Workers R2 Storage: Edit", on: GrantedOn::Account },
+                initial: "false",
+                first_by_post: false,
+                read: Some(OwnRead {
+                    paging: None,
+                    at: "/enabled",
+                    count: None,
+                    omits_empty: false,
+                    empty_code: None,
+                    read_only: &["bucketId", "domain"],
+                    warning: Some("the bucket is public at its r2.dev address; set spec.r2Dev to false to end that, or to true to keep it"),
+                }),
+                operation: None,
+            }),
+            sent: Sent::Always,
+            wire_in: None,
+            update_header: None,
+            write_only: false,
+            outcome: None,
+            listed: true,
+            form: Form::Verbatim,
+        },
+        Field {
             name: "cors",
             wire: "/cors",
             unset: WhenUnset::Unmanaged { clear: "[]" },
@@ -188,6 +221,8 @@ pub(crate) static KIND: Kind = Kind {
                     count: None,
                     omits_empty: true,
                     empty_code: Some(10059),
+                    read_only: &[],
+                    warning: None,
                 }),
                 operation: None,
             }),
@@ -236,6 +271,8 @@ pub(crate) static KIND: Kind = Kind {
                     count: None,
                     omits_empty: true,
                     empty_code: None,
+                    read_only: &[],
+                    warning: None,
                 }),
                 operation: None,
             }),

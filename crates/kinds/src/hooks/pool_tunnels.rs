@@ -1,13 +1,14 @@
 //! Checks that a load balancer sends a host's requests only to tunnels that have its rules, with their login.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use serde_json::Value;
 
+use super::access_application::missing_login;
 use super::domain_name::canonical;
 use super::host_header;
 use crate::json::{as_items, as_text, items, text};
-use crate::names::routing::{CONFIGURATION_KIND, TUNNEL_DOMAIN};
+use crate::names::routing::{APPLICATION_KIND, CONFIGURATION_KIND, TUNNEL_DOMAIN};
 use crate::table::Surroundings;
 
 /// An origin that is a tunnel, and gets requests.
@@ -16,6 +17,13 @@ pub(super) struct TunnelOrigin {
     pub(super) tunnel: String,
     /// The `Host` header that replaces the visitor's.
     host: Option<String>,
+}
+
+impl TunnelOrigin {
+    /// Returns the host by which the tunnel chooses a rule for the visitors of a load balancer.
+    fn asked_for<'h>(&'h self, balancer: &'h str) -> &'h str {
+        self.host.as_deref().unwrap_or(balancer)
+    }
 }
 
 /// Such origins, each with the name of its pool.
@@ -27,6 +35,11 @@ pub fn tunnel_of(origin: &Value) -> Option<String> {
     Some(canonical(text(origin, "address")).strip_suffix(TUNNEL_DOMAIN)?.strip_suffix('.')?.to_owned())
 }
 
+/// Returns the `Host` header that an origin gets in place of the visitor's, if any.
+pub(super) fn host_of(origin: &Value) -> Option<String> {
+    host_header::values(&origin["header"])[0].as_str().map(canonical)
+}
+
 /// Returns the origins of a pool that are not drained.
 pub(super) fn active(pool: &Value) -> impl Iterator<Item = &Value> {
     items(pool, "origins").iter().filter(|origin| pool["enabled"] != false && origin["enabled"] != false)
@@ -34,8 +47,10 @@ pub(super) fn active(pool: &Value) -> impl Iterator<Item = &Value> {
 
 pub(super) fn of_pool(pool: &Value) -> TunnelOrigins {
     let origin = |origin: &Value| {
-        let host = host_header::values(&origin["header"])[0].as_str().map(canonical);
-        Some((TunnelOrigin { tunnel: tunnel_of(origin)?, host }, text(pool, "name").to_owned()))
+        Some((
+            TunnelOrigin { tunnel: tunnel_of(origin)?, host: host_of(origin) },
+            text(pool, "name").to_owned(),
+        ))
     };
     active(pool).filter_map(origin).collect()
 }
@@ -61,26 +76,39 @@ pub(super) fn problems(
         return Vec::new();
     }
     let mut rules = BTreeMap::new();
-    for tunnel in BTreeSet::from_iter(wanted.keys().chain(serving.keys()).map(|origin| &origin.tunnel)) {
-        let configuration = surroundings.list(CONFIGURATION_KIND, Some(tunnel)).pop().unwrap_or_default();
-        rules.insert(tunnel, for_host(as_items(&configuration["config"]["ingress"]), host));
+    for origin in wanted.keys().chain(serving.keys()) {
+        let configuration =
+            surroundings.list(CONFIGURATION_KIND, Some(&origin.tunnel)).pop().unwrap_or_default();
+        rules.insert(origin, for_host(as_items(&configuration["config"]["ingress"]), origin.asked_for(host)));
+    }
+    let mut applications = Vec::new();
+    if joining.iter().any(|(origin, _)| origin.asked_for(host) != host) {
+        let doing = format!("check that {host} has the login of the host that its origins get");
+        applications = surroundings.list_if_permitted(APPLICATION_KIND, &doing);
     }
     let own = Vec::from_iter(surroundings.own_rules(host).iter().map(|rules| for_host(rules, host)));
     let problem = |(origin, pool): (&TunnelOrigin, &String)| {
-        let (subject, its) = (format!("tunnel {} of pool {pool}", origin.tunnel), &rules[&origin.tunnel]);
-        if let Some(other) = origin.host.as_ref().filter(|other| *other != host) {
+        let (subject, its) = (format!("tunnel {} of pool {pool}", origin.tunnel), &rules[origin]);
+        let asked = origin.asked_for(host);
+        if let Some(why) = (asked != host).then(|| surroundings.host_refusal(asked)).flatten() {
+            return Some(format!("{subject} would answer for {host} as {asked}, but {why}"));
+        }
+        if let Some(application) =
+            (asked != host).then(|| missing_login(host, asked, &applications)).flatten()
+        {
             return Some(format!(
-                "{subject} would answer for {host} with the rules of {other}; remove the origin's host"
+                "{subject} would answer for {host} as {asked}, but without its login; add {host} to the Access \
+                 application {application:?}, or remove the origin's host"
             ));
         }
         if !its.iter().any(|rule| rule.serves) {
             return Some(format!(
-                "{subject} has no rule that serves {host}; add the route there, or take out the pool"
+                "{subject} has no rule that serves {asked}; add the route there, or take out the pool"
             ));
         }
         if let Some(path) = own.iter().chain(rules.values()).find_map(|others| missing_path(its, others)) {
             return Some(format!(
-                "{subject} has no rule that serves {host} at {path}; add the route there, or take out the pool"
+                "{subject} has no rule that serves {asked} at {path}; add the route there, or take out the pool"
             ));
         }
         let unchecked = own.iter().chain(rules.values()).any(|others| lacks_login(its, others));

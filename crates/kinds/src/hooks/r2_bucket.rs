@@ -24,8 +24,13 @@ pub(crate) static HOOKS: Hooks = hooks! {
     derived_hooks!(KIND);
     conversion { canonical: |it, _| canonical(it), compared, export }
     checks { refused, blocks }
-    messages { expires: |_, from, to| expires(from, to) }
+    messages { expires: |_, from, to| expires(from, to), publishes }
 };
+
+fn publishes(spec: &Value, written: &Value) -> Option<String> {
+    (written["r2Dev"] == true)
+        .then(|| format!("The bucket {} becomes public at its r2.dev address.", text(spec, "name")))
+}
 
 fn rule_form(list: &str) -> Form {
     match KIND.field(list).map(|field| field.form) {

@@ -6,9 +6,12 @@ use std::time::Duration;
 
 use serde_json::{Value, json};
 
-use super::hooks;
+use super::{domain_name, hooks};
+use crate::Resource;
+use crate::generated::tunnel::KIND;
 use crate::json::text;
-use crate::table::{Hooks, Parents, SpecError};
+use crate::names::routing::{RECORD_KIND, TUNNEL_DOMAIN};
+use crate::table::{Hooks, Lister, Opened, Parents, SpecError};
 
 /// The hooks for Tunnel. Cloudflare rejects a second tunnel with the same name (error 1013), ignoring deleted ones.
 pub static HOOKS: Hooks = hooks! {
@@ -19,6 +22,7 @@ pub static HOOKS: Hooks = hooks! {
         // Storing a configuration converts a tunnel that was created without `config_src`, as Terraform often does.
         usable_if: Some(("/accounts/{account}/cfd_tunnel/{id}/configurations", |it| it["source"] == REMOTE)),
     }
+    exposure { opens: Some(aliases), ignores_left_records: true }
     tenancy { asks_for_cloudflared: |spec| spec["cloudflared"]["managed"] == true }
     messages { recheck }
 };
@@ -30,6 +34,32 @@ const LOCAL: &str = "local";
 /// Longest requeue delay for a tunnel that is not healthy. No watch event signals that a cloudflared outside the cluster
 /// has connected, and each check costs two API calls.
 const UNHEALTHY_RECHECK: Duration = Duration::from_secs(600);
+
+/// How many records a message names. It must keep room for its advice.
+const ALIASES_NAMED_MAX: usize = 3;
+
+/// Names the records that would lead to nothing without the tunnel.
+fn aliases(tunnel: &Resource, list: &mut Lister<'_>) -> Opened {
+    let Some(id) = KIND.external_id(tunnel) else { return Opened::default() };
+    let (target, mut hosts) = (domain_name::canonical(&format!("{id}.{TUNNEL_DOMAIN}")), Vec::new());
+    for zone in list("Zone", None) {
+        for record in list(RECORD_KIND, zone["id"].as_str()) {
+            if record["type"] == "CNAME" && domain_name::canonical(text(&record, "content")) == target {
+                hosts.push(text(&record, "name").to_owned());
+            }
+        }
+    }
+    hosts.sort();
+    let more = hosts.split_off(hosts.len().min(ALIASES_NAMED_MAX)).len();
+    let more = if more == 0 { String::new() } else { format!(" and {more} more") };
+    let problem = (!hosts.is_empty()).then(|| {
+        format!(
+            "the CNAME record of {}{more} still points at the tunnel; change or delete it first",
+            hosts.join(", ")
+        )
+    });
+    Opened { problem, ..Opened::default() }
+}
 
 fn recheck(wire: &Value) -> Option<Duration> {
     matches!(text(wire, "status"), "inactive" | "down" | "degraded").then_some(UNHEALTHY_RECHECK)

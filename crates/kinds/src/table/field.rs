@@ -175,6 +175,10 @@ pub struct OwnRead {
     pub omits_empty: bool,
     /// The error code that stands for an empty list. Such a list is emptied with a DELETE.
     pub empty_code: Option<i64>,
+    /// The members of the response that a write does not repeat.
+    pub read_only: &'static [&'static str],
+    /// If set, the field is read even while the spec does not manage it. This is the warning if it is not as in a new object.
+    pub warning: Option<&'static str>,
 }
 
 /// An asynchronous write. Its response has an `operation_id`, which is polled until its `status` is `completed` or

@@ -81,6 +81,10 @@ pub trait Surroundings {
     fn get(&mut self, path: &'static str, id: &str) -> Value;
     /// Returns the rules of each tunnel through which this cluster's routes ask to serve a host.
     fn own_rules(&mut self, host: &str) -> Vec<Vec<Value>>;
+    /// Returns a message if a host belongs to another namespace than that of the hook's resource.
+    fn host_refusal(&self, _host: &str) -> Option<String> {
+        None
+    }
 }
 
 /// Returns the problems of the object `wanted` that `live` does not have yet. `live` may be null.
@@ -264,6 +268,8 @@ groups! {
         /// Returns what would be left open to anyone by the deletion of a resource's object or, if the resource is not being
         /// deleted, by its update. It may list zones and their records.
         opens: Option<fn(resource: &Resource, list: &mut Lister<'_>) -> Opened> = None,
+        /// Whether `opens` is not shown the DNS records that deleted resources have left behind, so that a prune finishes.
+        ignores_left_records: bool = false,
         /// For a kind whose update can open something: returns the spec, extended to keep what the object protects now, except
         /// what one of the `successors` is to protect.
         keeps_closed: Option<fn(resource: &Resource, successors: &[&Resource]) -> Value> = None,

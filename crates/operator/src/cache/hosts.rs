@@ -5,8 +5,9 @@ use std::collections::BTreeSet;
 use kinds::names::routing::{CONFIGURATION_KIND, RECORD_KIND};
 use kinds::{Key, Kind, Reason, Resource};
 use plan::MemberId;
-use plan::publisher::BlockedRecord;
+use plan::model::former_holders::HostRequest;
 use plan::routing::model::zone_kind;
+use plan::shape::address_name;
 
 use super::{Cache, Change, ObjectSummary};
 
@@ -27,6 +28,20 @@ impl Cache {
         rows.filter(|(_, row)| row.seen.is_awaited).map(|(key, _)| key)
     }
 
+    /// Returns the resources that keep an address which they no longer ask for, if a due resource of their kind lacks one.
+    /// An address can move only while both are reconciled together.
+    pub(crate) fn keeping_addresses(&self, kind: &str, is_due: impl Fn(&MemberId) -> bool) -> Vec<MemberId> {
+        let Some(kind) = kinds::kind(kind).filter(|kind| kind.hooks.exposure.keeps_closed.is_some()) else {
+            return Vec::new();
+        };
+        if !self.awaited(kind.name).any(|key| is_due(&MemberId::new(kind, key.clone()))) {
+            return Vec::new();
+        }
+        let is_edited =
+            |id: &MemberId| self.get(id.kind, &id.key).found().is_some_and(|giver| !giver.is_deleting());
+        self.blocked(kind, Reason::InUse).filter(is_edited).collect()
+    }
+
     /// Returns the resources that a change may unblock, because they waited for this one or for its hostname.
     pub(crate) fn waiting_on_hosts(&self, change: &Change) -> Vec<MemberId> {
         let mut woken = Vec::new();
@@ -38,6 +53,13 @@ impl Cache {
                     woken.extend(self.blocked(kind, Reason::InUse).filter(|other| *other != change.member));
                 }
             }
+        }
+        if let Some(kind) =
+            kinds::kind(change.member.kind).filter(|kind| kind.hooks.exposure.keeps_closed.is_some())
+            && change.before != change.after
+            && self.blocked(kind, Reason::InUse).any(|giver| giver == change.member)
+        {
+            woken.extend(self.blocked(kind, Reason::AlreadyExists));
         }
         let became = |test: fn(&ObjectSummary) -> bool| {
             change.after.as_ref().is_some_and(test) && !change.before.as_ref().is_some_and(test)
@@ -106,22 +128,28 @@ impl Cache {
         children.filter(|it| it.kind == RECORD_KIND).cloned().chain(self.waiting_for_a_host(true)).collect()
     }
 
-    /// Returns the DNSRecords that another record is in the way of.
-    pub(crate) fn blocked_records(&self) -> BTreeSet<BlockedRecord> {
-        let Some(kind) = kinds::kind(RECORD_KIND) else { return BTreeSet::new() };
-        let named = |id: MemberId| {
-            let ((of, zone), record) = (self.references(&id).first()?, self.get(id.kind, &id.key));
-            let spec = &record.found()?.spec;
-            Some(BlockedRecord {
-                name: (kind.hooks.tenancy.host)(spec, self.get(of, zone).found()?)?,
-                kind: spec["type"].as_str()?.to_owned(),
-                namespace: id.key.namespace.to_string(),
-            })
+    /// Returns the addresses of the DNSRecords that have no record yet.
+    pub(crate) fn new_records(&self) -> Vec<HostRequest> {
+        let request = |key: &Key| {
+            let member = MemberId { kind: RECORD_KIND, key: key.clone() };
+            let ((of, zone), record) = (self.references(&member).first()?, self.get(RECORD_KIND, key));
+            let record = record.found()?;
+            let host = address_name(record, self.get(of, zone).found()?)?;
+            let is_blocked = [Reason::AlreadyExists, kinds::kind(RECORD_KIND)?.identity.conflict]
+                .iter()
+                .any(|reason| record.has_reason(*reason));
+            Some(HostRequest { member, host, is_blocked })
         };
-        self.blocked(kind, kind.identity.conflict)
-            .chain(self.blocked(kind, Reason::AlreadyExists))
-            .filter_map(named)
-            .collect()
+        let new = self.awaited(RECORD_KIND).filter(|key| self.external_id(RECORD_KIND, key).is_none());
+        new.filter_map(request).collect()
+    }
+
+    /// Returns the IDs of the records whose DNSRecords are deleted, and wait for nothing but a successor.
+    pub(crate) fn records_awaiting_successors(&self) -> BTreeSet<String> {
+        let waiting = kinds::kind(RECORD_KIND)
+            .into_iter()
+            .flat_map(|kind| self.blocked(kind, Reason::AwaitingSuccessor));
+        waiting.filter_map(|id| self.external_id(id.kind, &id.key).map(str::to_owned)).collect()
     }
 
     fn blocked(&self, kind: &'static Kind, reason: Reason) -> impl Iterator<Item = MemberId> {

@@ -104,6 +104,10 @@ pub struct Cache {
     unwatched: BTreeMap<MemberId, unwatched::Excluded>,
     /// The same resources, by the hashes of what they use.
     unwatched_uses: BTreeSet<(u64, MemberId)>,
+    /// The ID of the record that each deleted DNSRecord has offered to the next writer of its name, and since when.
+    pub(crate) offered_records: BTreeMap<Key, (String, Timestamp)>,
+    /// See [`plan::model::former_holders::FormerHolders::left_behind`].
+    pub(crate) left_behind: BTreeSet<String>,
     stores: BTreeMap<&'static str, Store>,
     children: BTreeMap<(&'static str, Key), BTreeSet<MemberId>>,
     /// The subset of `children` that is not Ready.

@@ -146,6 +146,7 @@ impl<'c> Reconcile<'c> {
         let state = self.context.shared.lock();
         let unknown = gather::from_caches(&state.cache, &mut self.snapshot, due);
         gather::route_hosts(&state, &mut self.snapshot);
+        state.add_former_holders(&mut self.snapshot, self.context.effects.overlay().is_some());
         for (id, member) in &mut self.snapshot.members {
             if member.object.is_deleting() {
                 member.dependents.extend(state.dependents(id));
@@ -309,6 +310,7 @@ impl<'c> Reconcile<'c> {
         let mut state = self.context.shared.lock();
         for (id, report) in reports {
             let Some(member) = self.snapshot.members.get(&id) else { continue };
+            state.note_deleted_record(member, &report);
             let version = member.object.metadata.resource_version.as_str();
             let next = match failed.get(&id) {
                 None if report.next == NextCheck::Event => state.stale(&id, version, member.class),

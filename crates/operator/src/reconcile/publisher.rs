@@ -52,7 +52,9 @@ impl Reconcile<'_> {
         if state.cache.settings.has_tenants {
             state.holders.insert(id.clone(), memory.holders());
         }
-        state.published.extend(asked.map(|hosts| (id.key.clone(), hosts)));
+        if asked.is_some() && state.cache.contains(&id) {
+            state.note_published(&id.key, asked);
+        }
         state.publishers.insert(id, memory);
     }
 }

@@ -134,6 +134,7 @@ mod tests {
             reason: None,
             next: NextCheck::Drift,
             token_rejected: false,
+            offers_record: false,
             unreported: None,
         };
         verdict(&snapshot.members[&id(name)], &report)

@@ -1,6 +1,6 @@
 //! Answers the reads of a routing reconcile, from Cloudflare, the API server and the watch cache.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use k8s_openapi::ByteString;
 use k8s_openapi::api::coordination::v1::Lease;
@@ -289,6 +289,9 @@ fn access_source(cache: &Cache, kind: &str, key: &Key) -> Result<AccessSource, S
 impl Resources for Cache {
     fn has_kinds(&self) -> bool {
         self.kinds().next().is_some()
+    }
+    fn offered_records(&self) -> BTreeSet<String> {
+        self.offered_records.values().map(|(id, _)| id.clone()).collect()
     }
     fn watches(&self, kind: &str) -> bool {
         self.kinds().any(|one| one.name == kind)

@@ -5,6 +5,7 @@
 
 pub mod connector;
 mod endpoints;
+mod former_holders;
 pub(crate) mod hosts;
 mod ignored_registry;
 pub mod memory;

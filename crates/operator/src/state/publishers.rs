@@ -21,7 +21,6 @@ impl State {
             routing: self.active_index(),
             namespaces: self.cache.namespaces(),
             scope: self.cache.scope.for_routing(),
-            blocked: self.cache.blocked_records(),
             external_changes: self.external_changes,
             now: self.age(),
             is_preview,
@@ -66,22 +65,21 @@ impl State {
     pub(crate) fn zone_freed(&mut self, zone: &str) {
         self.wake_all(self.cache.waiting_in_zone(zone).into_iter().collect());
         self.update_routing_index(|index, wakes| index.host_freed(wakes));
+        self.wake_offering_records(None);
     }
 
     pub(super) fn notify_publishers(&mut self, change: &Change) {
+        self.wake_offering_records(Some(change));
         let claim = |seen: &Option<ObjectSummary>| seen.as_ref().and_then(|seen| seen.claim.clone());
         match change.member.kind {
             kind if affects_records(kind) && claim(&change.before) != claim(&change.after) => {
                 self.resync_publishers()
             }
-            RECORD_KIND if !self.cache.is_ready(&change.member) => self.wake_publishers(),
             PUBLISHER_KIND if change.foreign => {
                 self.publishers.retain(|id, _| self.cache.contains(id));
                 self.holders.retain(|id, _| self.cache.contains(id));
-                self.published.retain(|key, _| {
-                    self.cache.contains(&MemberId { kind: PUBLISHER_KIND, key: key.clone() })
-                });
                 if change.after.is_none() {
+                    self.note_published(&change.member.key, None);
                     self.cache.sources.config_maps.remove(&change.member.key);
                 }
                 self.wake_publishers();

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use cf_api::budget::Class;
 use kinds::Key;
-use kinds::names::routing::{APPLICATION_KIND, CONFIGURATION_KIND, RECORD_KIND};
+use kinds::names::routing::{APPLICATION_KIND, BALANCER_KIND, CONFIGURATION_KIND, POOL_KIND, RECORD_KIND};
 use plan::dns::host::covers;
 use plan::routing::index::Index;
 use plan::routing::model::{Wakes, account_kind, zone_kind};
@@ -51,7 +51,17 @@ impl State {
                 None => resources.insert(member),
             };
         }
+        let has_new_offer = routing.as_mut().is_some_and(Index::take_new_offer);
+        if has_new_offer {
+            resources.extend(cache.waiting_for_a_host(false));
+        }
         self.wake_all(resources);
+        if has_new_offer {
+            self.wake_publishers();
+        }
+        if effects.freed_zone.is_some() {
+            self.wake_offering_records(None);
+        }
         if !effects.changes.is_empty() {
             self.resync_publishers();
         }
@@ -86,6 +96,11 @@ impl State {
         for application in Vec::from_iter(applications.cloned()) {
             self.routing_step(false, &mut Effects::default(), |cx| {
                 cx.index.application_changed(&application, cx.resources, cx.wakes)
+            });
+        }
+        if [BALANCER_KIND, POOL_KIND].contains(&change.member.kind) {
+            self.routing_step(false, &mut Effects::default(), |cx| {
+                cx.index.refresh_balancers(cx.resources, cx.wakes)
             });
         }
         if change.frees_host() && change.member.kind != RECORD_KIND {

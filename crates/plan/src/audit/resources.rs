@@ -7,7 +7,7 @@ use serde_json::Value;
 use super::fields::bounded;
 use super::{Action, Cause, ChangeRecord, Fields, confirmation};
 use crate::model::followed;
-use crate::model::{Act, Member, Outcome, Part, Request, Snapshot, Write, policy, secret_content};
+use crate::model::{Act, Member, Outcome, Part, Proof, Request, Snapshot, Write, policy, secret_content};
 use crate::ownership::synced::was_in_sync;
 use crate::shape;
 
@@ -81,7 +81,7 @@ fn displaced(part: &Part, record: &Value, is_confirmed: bool) -> Option<ChangeRe
         object: bounded(&kind.title(record)),
         id: bounded(kind.id_of(record)?),
         fields: Fields::default(),
-        cause: Cause::Adoption,
+        cause: if matches!(part.proof, Proof::Host(_)) { Cause::Deletion } else { Cause::Adoption },
         is_confirmed,
     })
 }

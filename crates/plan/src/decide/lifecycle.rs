@@ -22,9 +22,12 @@ pub fn step(snapshot: &Snapshot, id: &MemberId, member: &Member, now: Timestamp)
     }
 }
 
-/// Turns the members whose deletion waits to their edits and renewals. Call it once no step is left. Returns true if the
-/// reconcile has more to do.
+/// Moves addresses between members, and then turns the members whose deletion waits to their edits and renewals. Call it
+/// once no step is left. Returns true if the reconcile has more to do.
 pub fn resume_updates(snapshot: &mut Snapshot, now: Timestamp) -> bool {
+    if shape::address_move::advance(snapshot) {
+        return true;
+    }
     let mut waiting = Vec::new();
     for (id, member) in snapshot.members.iter().filter(|(_, member)| member.is_in_teardown()) {
         let step = step(snapshot, id, member, now);

@@ -163,9 +163,16 @@ fn plan_of(member: &Member) -> &str {
 }
 
 fn cloudflare_acts(snapshot: &Snapshot, calls: Vec<MemberCall<'_>>) -> Vec<Act> {
-    let calls = (shape::of_unit(snapshot).concurrent)(calls);
+    let mut calls = (shape::of_unit(snapshot).concurrent)(calls);
     let mut single = Vec::new();
     let mut batches: BTreeMap<(CredId, usize), Vec<MemberCall<'_>>> = BTreeMap::new();
+    let is_replacing = |(id, _, _, planned): &MemberCall<'_>| {
+        (planned.batchable && matches!(planned.write, Write::Displace(..))).then(|| MemberId::clone(id))
+    };
+    // A create and the deletions that make room for it are a batch of their own, so that neither happens without the other.
+    for id in BTreeSet::from_iter(calls.iter().filter_map(is_replacing)) {
+        single.extend(batch(calls.extract_if(.., |(other, ..)| **other == id).collect()));
+    }
     for ready in calls {
         let (id, member, cred, planned) = &ready;
         let quarantined = snapshot.memory.quarantine.get(*id) == Some(&member.object.metadata.generation);
@@ -204,7 +211,7 @@ fn send_by(member: &Member, write: &Write) -> Option<Timestamp> {
 /// sent as a normal request, so that any error refers to that write alone.
 fn batch(mut chunk: Vec<MemberCall<'_>>) -> Vec<Act> {
     let order = |write: &Write| match write {
-        Write::Delete(_) => 0,
+        Write::Delete(_) | Write::Displace(..) => 0,
         Write::Update(..) => 1,
         _ => 2,
     };
@@ -222,6 +229,7 @@ fn batch(mut chunk: Vec<MemberCall<'_>>) -> Vec<Act> {
     for (id, member, _, planned) in chunk {
         let (list, item) = match &planned.write {
             Write::Delete(external) => ("deletes", json!({"id": external})),
+            Write::Displace(_, record) => ("deletes", json!({"id": record["id"]})),
             Write::Update(external, change) => ("patches", with_id(change, external)),
             Write::Create(object) => ("posts", object.clone()),
             _ => continue,

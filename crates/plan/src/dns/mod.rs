@@ -8,6 +8,7 @@
 //! Holders        those + resources + the registry   -> who holds a host
 //! permit         a writer's request + the holders   -> a Permit, or a Refusal with its advice
 //! RecordWrite    a Permit + a proof of ownership    -> an update or a deletion
+//! Leaving        what a former holder has offered   -> its deletions, in the batch of the writer that takes the host
 //! Batches        the writes of all hosts            -> the requests
 //! ```
 
@@ -15,9 +16,11 @@ mod allowed_namespaces;
 mod balancers;
 pub(crate) mod batches;
 pub(crate) mod external_dns;
+mod former_holders;
 mod holders;
 pub mod host;
 pub mod hosts_down;
+mod leaving;
 pub(crate) mod listed_addresses;
 pub mod owner_record;
 pub mod permit;
@@ -36,6 +39,7 @@ pub(crate) use self::allowed_namespaces::AllowedNamespaces;
 pub(crate) use self::balancers::Balancers;
 pub use self::holders::host_object;
 pub(crate) use self::holders::{Holders, host_entry, in_registry};
+pub(crate) use self::leaving::{FormerRecord, replace_former};
 pub(crate) use self::permit::{Action, Cause, Holder, PermitRequest, Refusal, Writer, permit};
 pub use self::plan::{Conflict, HostOutcome, HostPlan, Served, Standby};
 pub(crate) use self::publishers::Publishers;

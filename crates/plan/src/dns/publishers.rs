@@ -11,7 +11,8 @@ use serde_json::Value;
 use super::external_dns::{OwnershipTxt, TxtRegistry};
 use super::host::covering;
 use super::permit::Holder;
-use super::published::PublishedRecords;
+use super::published::{Fact, PublishedRecords};
+use super::record::LiveRecord;
 use super::zone_records::ZoneRecords;
 use crate::model::resources::Resources;
 
@@ -66,6 +67,22 @@ impl Publishers {
             }
         }
         found
+    }
+
+    /// Returns the TXT record with which a publisher holds a record that it has published itself.
+    pub(super) fn txt_of<'r>(
+        publisher: &Resource,
+        zone: &ZoneRecords<'r>,
+        record: &LiveRecord,
+    ) -> Option<OwnershipTxt<'r>> {
+        let settings = TxtRegistry::deserialize(&publisher.spec["registry"]).ok()?;
+        let txt = zone
+            .txts_of(&settings, &record.name, &record.kind)
+            .into_iter()
+            .find(|txt| txt.owner == settings.owner)?;
+        let published = PublishedRecords::from_status(publisher).remove(&zone.zone.id)?;
+        (includes(publisher, &zone.zone.id, &record.name) && published.has(Fact::Record(&record.id)))
+            .then_some(txt)
     }
 
     /// Returns the publishers of the addresses that answer for a host: its own, or else those of the nearest wildcard.

@@ -113,6 +113,7 @@ impl fmt::Display for HostProof {
             Self::OwnerRecord => write!(f, "names a managed tunnel"),
             Self::BetweenClusters => write!(f, "moves between two clusters of this owner"),
             Self::PointsAtManagedTunnel => write!(f, "points at a managed tunnel"),
+            Self::Offered => write!(f, "given up by its holder"),
             Self::Adoption(key) => write!(f, "adopted by {key}"),
         }
     }

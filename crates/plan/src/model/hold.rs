@@ -5,10 +5,9 @@ use std::time::Duration;
 
 use cf_api::error::TransportFailure;
 use jiff::Timestamp;
-use kinds::Reason;
+use kinds::{Reason, Resource};
 
 use crate::limits;
-use crate::model::snapshot::Member;
 
 /// The reason why a member cannot proceed in this reconcile.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -27,6 +26,8 @@ pub struct Hold {
     pub may_clear: bool,
     /// Whether a deletion waits for nothing but the cloudflared that kflare runs for the resource.
     pub awaits_connector: bool,
+    /// Whether a deletion waits only for another writer to replace the record.
+    pub(crate) offers_record: bool,
     /// Whether the resource gives a peer time to create and register its object.
     pub awaits_peer: bool,
     /// Whether Cloudflare's rate limit blocks the token until a known time.
@@ -46,6 +47,7 @@ impl Hold {
             token_rejected: false,
             may_clear: false,
             awaits_connector: false,
+            offers_record: false,
             awaits_peer: false,
             is_rate_limited: false,
             is_collision: false,
@@ -67,9 +69,9 @@ impl Hold {
 /// Ends the message of a temporary failure. The time of the next try would cost a status write for each.
 pub(crate) const NEXT_TRY: &str = "; kflare tries again within five minutes";
 
-/// Returns the delay before Cloudflare is polled again, which grows with the time that the member has waited.
-pub(crate) fn next_poll_delay(member: &Member, now: Timestamp) -> Duration {
-    let condition = member.object.condition().filter(|_| member.object.ready() == Some("False"));
+/// Returns the delay before Cloudflare is polled again, which grows with the time that the resource has waited.
+pub(crate) fn next_poll_delay(resource: &Resource, now: Timestamp) -> Duration {
+    let condition = resource.condition().filter(|_| resource.ready() == Some("False"));
     let since = condition.and_then(|condition| condition.get("lastTransitionTime")?.as_str()?.parse().ok());
     let waited = since.map(|since: Timestamp| now.duration_since(since)).unwrap_or_default();
     Duration::try_from(waited).unwrap_or_default().clamp(limits::POLL_INTERVAL_MIN, limits::POLL_INTERVAL_MAX)

@@ -34,6 +34,8 @@ pub enum HostProof {
     PointsAtManagedTunnel,
     /// The registry shows that the host moves between the tunnels of two clusters of this owner.
     BetweenClusters,
+    /// The record's holder in this cluster gives way to the writer that takes its host.
+    Offered,
     /// This route requests adoption of the record.
     Adoption(RouteKey),
 }

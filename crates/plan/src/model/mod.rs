@@ -15,6 +15,7 @@ pub mod difference;
 pub mod existing_secret;
 pub mod finding;
 pub mod followed;
+pub mod former_holders;
 pub(crate) mod gitops;
 pub mod grants;
 pub mod hold;

@@ -38,6 +38,7 @@ pub struct Progress {
     pub(crate) delete: DeleteProgress,
     /// Why the member's deletion waits, once the reconcile has turned to keeping its object up to date.
     pub(crate) held_deletion: Option<(Box<Hold>, Upkeep)>,
+    pub(crate) address_move: AddressMove,
     pub(crate) rule: RuleProgress,
     pub(crate) settings: SettingsProgress,
     pub(crate) upload: UploadProgress,
@@ -61,6 +62,18 @@ pub(crate) enum End {
     Gone,
 }
 
+/// How far the member has got in giving addresses to other members.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) enum AddressMove {
+    /// It keeps every address that would be left unprotected.
+    #[default]
+    None,
+    /// It gives up the addresses that these members ask for.
+    Offered(Vec<MemberId>),
+    /// These members have taken theirs. It takes the others back.
+    Ended(Vec<MemberId>),
+}
+
 /// The progress towards a new object.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct CreateProgress {
@@ -79,21 +92,26 @@ pub struct CreateProgress {
     pub new_parent_at: Option<Timestamp>,
     /// Cloudflare has refused the create because the hostname is taken, and the resource asks to take it over.
     pub(crate) is_obstructed: bool,
+    /// A batch with the create and the deletion of a former holder's records was sent.
+    pub(crate) has_replaced: bool,
     /// The DNS records that were deleted to make room for the object.
     pub(crate) displaced: Vec<serde_json::Value>,
 }
 
 impl CreateProgress {
-    /// Returns the type, name and content of each DNS record that was deleted for the create.
+    /// Describes each DNS record that was deleted for the create.
     pub(crate) fn displaced_records(&self) -> impl Iterator<Item = String> {
-        self.displaced
-            .iter()
-            .map(|it| ["type", "name", "content"].map(|name| kinds::json::text(it, name)).join(" "))
+        self.displaced.iter().map(describe_record)
     }
 
     pub(crate) fn has_begun(&self) -> bool {
         self.intent != Intent::Unwritten
     }
+}
+
+/// Returns the type, name and content of a DNS record.
+pub(crate) fn describe_record(record: &serde_json::Value) -> String {
+    ["type", "name", "content"].map(|name| kinds::json::text(record, name)).join(" ")
 }
 
 /// The progress of the updates to the member's object.

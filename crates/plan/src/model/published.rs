@@ -84,6 +84,14 @@ pub struct PublishedHost {
     pub problem: Option<Box<HostProblem>>,
 }
 
+impl PublishedHost {
+    /// Whether the object asks for an address or an alias.
+    #[must_use]
+    pub const fn has_targets(&self) -> bool {
+        !self.targets.is_empty()
+    }
+}
+
 /// What a DNSPublisher has against a host.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum HostProblem {

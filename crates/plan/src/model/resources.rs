@@ -1,6 +1,6 @@
 //! Defines what routing and publishers read about kflare's own resources, such as Tunnels and DNSRecords.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use kinds::names::routing::{PARAMETERS_KIND, RECORD_KIND};
 use kinds::{Key, Resource};
@@ -27,6 +27,8 @@ pub trait Resources {
     fn references(&self, member: &MemberId) -> &[(&'static str, Key)];
     /// The resources that claim each of these Cloudflare IDs.
     fn claims(&self, kind: &'static str, ids: &[&str]) -> BTreeMap<String, Vec<Claim>>;
+    /// The IDs of the records that deleted DNSRecords have offered to the next writer of their hosts.
+    fn offered_records(&self) -> BTreeSet<String>;
     /// The ID of a resource's Cloudflare account.
     ///
     /// # Errors

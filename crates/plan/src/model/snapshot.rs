@@ -254,6 +254,8 @@ pub struct Member {
     pub wanted_by: Vec<String>,
     /// The resources that reference this one without holding up its deletion, such as the routes of a Worker.
     pub followers: Vec<Member>,
+    /// For a deleted DNSRecord: the resource or object that waits to give its name another record.
+    pub host_successor: Option<super::former_holders::HostSuccessor>,
     /// The resources that describe the object which this one uses by name, if any of them is in another namespace.
     pub namesakes: Vec<Member>,
     /// Display names of objects that are not child resources but would lose data if the Cloudflare object were deleted,
@@ -328,6 +330,7 @@ impl Member {
             successor: None,
             wanted_by: Vec::new(),
             followers: Vec::new(),
+            host_successor: None,
             namesakes: Vec::new(),
             tenants: Vec::new(),
             sharers: BTreeMap::new(),
@@ -461,6 +464,8 @@ pub struct DeletionState {
     pub crd_deleted: Lookup<Timestamp>,
     /// Set in a dry run: the IDs of the objects that it has deleted or updated, which Cloudflare still shows unchanged.
     pub simulated: Option<BTreeSet<String>>,
+    /// Filled for DNSRecords that have no record yet, and for deletions that wait for records.
+    pub former_holders: super::former_holders::FormerHolders,
     /// The responses by token and URI. Members share them, so ten databases cost no more reads than one.
     pub responses: BTreeMap<(CredId, String), ReadResponse>,
 }

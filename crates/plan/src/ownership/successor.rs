@@ -97,13 +97,14 @@ impl Successors {
 }
 
 /// Whether a new object would lack something of the old one: its data, or the token and ID that others use. A gap
-/// between the two also counts if the object guards hostnames, receives mail or serves the whole account.
+/// between the two also counts if the object guards or balances hostnames, receives mail or serves the whole account.
 pub(crate) const fn is_irreplaceable(kind: &Kind) -> bool {
     kind.holds_data
         || kind.issued.is_some()
         || kind.hosts.is_some() && kind.has_key()
         || kind.restricted_to.is_some()
         || kind.hooks.deletion.allows_no_gap
+        || kind.hooks.exposure.overrides_records
 }
 
 /// A managed ruleset can be deployed only once, and a rejected rule may have found its phase full.

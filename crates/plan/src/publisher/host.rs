@@ -250,9 +250,6 @@ impl<'s> HostPlanner<'_, 's> {
         if awaits_route {
             holders.push(Holder::Route);
         }
-        if self.blocks_dns_record(set.kind) {
-            holders.push(Holder::Record);
-        }
         let mut records = Vec::from(self.live.records(self.host));
         records.retain(|record| record.is_address() || (record.kind == set.kind && self.competes(record)));
         holders.extend(self.holders.find(&request, &records));
@@ -301,7 +298,7 @@ impl<'s> HostPlanner<'_, 's> {
             let is_needed = is_asked_for(kind) || self.awaits_route(kind) || self.is_kept_by_its_object(kind);
             let is_unwanted = !is_needed && self.inputs.settings.deletes;
             let is_vacated = own.is_empty() && foreign.is_empty();
-            let makes_room = self.has_lost(kind) || (!is_vacated && self.blocks_dns_record(kind));
+            let makes_room = self.has_lost(kind);
             if !makes_room && !is_unwanted && (is_vacated || !is_replaced) {
                 continue;
             }
@@ -427,21 +424,5 @@ impl<'s> HostPlanner<'_, 's> {
         let own = self.live.any_own_txt(self.host);
         let own = own.map(|txt| Holder::Publisher { name: self.host.to_owned(), namespace: txt.namespace() });
         is_address(kind) && dns::permit(&request, own.as_slice()).is_ok()
-    }
-
-    /// Returns true if a DNSRecord cannot be created only because of the publisher's records of this type.
-    fn blocks_dns_record(&self, kind: &str) -> bool {
-        self.inputs.blocked.iter().filter(|blocked| blocked.name == self.host).any(|blocked| {
-            // A DNSRecord of the same type adopts the record instead.
-            let is_in_the_way = blocked.kind != kind && collide(&blocked.kind, kind);
-            let mut colliding =
-                self.live.records(self.host).iter().filter(|record| collide(&record.kind, &blocked.kind));
-            let may_take =
-                !self.inputs.has_tenants || self.txt.is_none_or(|txt| txt.namespace() == blocked.namespace);
-            is_in_the_way
-                && may_take
-                && colliding
-                    .all(|record| self.is_own(record) && self.live.own_txt(self.host, &record.kind).is_some())
-        })
     }
 }

@@ -20,22 +20,12 @@ use super::unmatched;
 use crate::dns::published::STATUS_FIELD;
 use crate::dns::zone::Zone;
 use crate::dns::{Balancers, Publishers, list_publishers};
+use crate::model::former_holders::Leaving;
 use crate::model::private_network::ensure_origin_granted;
 use crate::model::{Hold, Lookup, Member, RouteKey, access, policy};
 use crate::routing::index::{ForeignHosts, Index};
 use crate::routing::model::{Moment, Resources, WatchScope};
 use crate::routing::source::gateway::objects::GATEWAY;
-
-/// A DNSRecord whose record cannot be created, because another is in its way.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct BlockedRecord {
-    /// The record's full name.
-    pub name: String,
-    /// The record's type.
-    pub kind: String,
-    /// The DNSRecord's namespace.
-    pub namespace: String,
-}
 
 /// The state of the operator that a publisher plans from.
 pub struct ClusterState<'a> {
@@ -49,8 +39,6 @@ pub struct ClusterState<'a> {
     pub namespaces: &'a Namespaces,
     /// The part of the cluster that is watched.
     pub scope: WatchScope,
-    /// The DNSRecords that wait for another record to be deleted.
-    pub blocked: BTreeSet<BlockedRecord>,
     /// A number that changes when something else than the sources affects the publisher's hosts.
     pub external_changes: u64,
     /// Whether this is a dry run, in which nothing waits.
@@ -81,7 +69,8 @@ pub(super) struct Inputs {
     /// The cluster's other DNSPublishers.
     pub(super) publishers: Publishers,
     pub(super) balancers: Balancers,
-    pub(super) blocked: BTreeSet<BlockedRecord>,
+    /// The records that other writers have offered.
+    pub(super) leaving: Leaving,
     pub(super) scope: WatchScope,
     /// Whether `--host-ownership` gives each host to one namespace.
     pub(super) has_tenants: bool,
@@ -131,7 +120,7 @@ impl Inputs {
             Vec::from_iter(sources.iter().filter(|source| source.frozen.is_some()).map(|source| &source.key));
         let metadata = (object.metadata.generation, &object.metadata.annotations);
         let adopted = object.annotation(ADOPT_HOSTS).unwrap_or_default().split([',', ' ', '\n']);
-        let key = object.key();
+        let (key, (route_hosts, leaving)) = (object.key(), other_writers(&cluster, &sources));
         Ok(Self {
             publisher: RouteKey { namespace: key.namespace, name: key.name, kind: member.kind.name },
             common_digest: digest(&(
@@ -146,13 +135,13 @@ impl Inputs {
             host_digests: host_digests(&sources, &route_owners),
             adopted: adopted.map(str::to_ascii_lowercase).collect(),
             take_from: object.annotation(names::TAKE_FROM).map(str::to_owned),
-            route_hosts: cluster.routing.map(Index::tunnel_hosts).unwrap_or_default(),
             has_stored_records: !object.status[STATUS_FIELD].is_null(),
             has_tenants: member.settings.has_tenants,
             external_changes: cluster.external_changes,
             publishers: Publishers::new(publishers).without_owner(&settings.spec.registry.owner),
             balancers: Balancers::of(cluster.resources),
-            blocked: cluster.blocked,
+            leaving,
+            route_hosts,
             scope: cluster.scope,
             is_preview: cluster.is_preview,
             now: cluster.now,
@@ -193,8 +182,19 @@ impl Inputs {
         let is_here = |source: &&Source| source.hosts().any(|host| host.ends_with(&zone.name));
         let annotated = self.sources.iter().filter(|source| source.reconcile_at.is_some()).filter(is_here);
         let rechecks = Vec::from_iter(annotated.map(|source| &source.reconcile_at));
-        digest(&(self.common_digest, hosts, rechecks, &self.blocked, zones.len()))
+        digest(&(self.common_digest, hosts, rechecks, &self.leaving.records, zones.len()))
     }
+}
+
+/// Returns the hosts that routes keep, and the records that are offered. A route does not hand its host to itself.
+fn other_writers(cluster: &ClusterState<'_>, sources: &[Source]) -> (BTreeMap<String, RouteKey>, Leaving) {
+    let mut kept = cluster.routing.map(Index::tunnel_hosts).unwrap_or_default();
+    let mut offered = cluster.routing.map(Index::offered_hosts).unwrap_or_default();
+    offered.retain(|host, _| {
+        sources.iter().any(|source| source.asks_for(host) && kept.get(host) != Some(&source.key))
+    });
+    kept.retain(|host, _| !offered.contains_key(host));
+    (kept, Leaving { records: cluster.resources.offered_records(), route_hosts: offered })
 }
 
 fn host_digests(sources: &[Source], route_owners: &ForeignHosts) -> BTreeMap<String, u64> {

@@ -47,7 +47,7 @@ mod zone;
 pub use self::config_maps::{CONFIG_MAP, ConfigMaps};
 pub use self::endpoints::sources_of;
 pub use self::hosts::hosts_of;
-pub use self::inputs::{BlockedRecord, ClusterState};
+pub use self::inputs::ClusterState;
 pub use self::memory::Memory;
 pub use self::public_address::public_address;
 pub use self::publication::Publication;

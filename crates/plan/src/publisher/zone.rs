@@ -22,8 +22,8 @@ use crate::dns::listed_addresses::ListedAddresses;
 use crate::dns::published::PublishedRecords;
 use crate::dns::zone::zone_of;
 use crate::dns::{
-    self, HostOutcome, HostPlan, LiveRecord, RecordNamespaces, RecordWrite, ZoneInfo, host_entry,
-    parse_records, record_namespaces,
+    self, FormerRecord, HostOutcome, HostPlan, LiveRecord, RecordNamespaces, RecordWrite, ZoneInfo,
+    host_entry, parse_records, record_namespaces,
 };
 use crate::limits::{
     CREATE_COMPLETES_WITHIN, HOST_BATCH_MAX, POLL_INTERVAL_MAX, READS_MAY_LAG, REJECTED_HOST_RETRY,
@@ -42,7 +42,10 @@ pub struct ZoneSync<'p> {
     zone: &'p ZoneInfo,
     memory: &'p mut ZoneMemory,
     published: &'p mut PublishedRecords,
+    /// Without the `former` ones.
     live: Vec<LiveRecord>,
+    /// The records of other writers that the publisher may replace.
+    former: Vec<FormerRecord>,
     /// Empty unless hosts belong to namespaces.
     record_namespaces: RecordNamespaces,
     planned: Planned<'p>,
@@ -67,20 +70,20 @@ impl<'p> ZoneSync<'p> {
         memory.name.clone_from(&zone.zone.name);
         let has_hosts =
             || publication.hosts().any(|host| zone_of(host, &publication.zones) == Some(&zone.zone));
-        let live = match items(member, &response, &format!("list the DNS records of zone {}", zone.zone.name))
-        {
-            Ok(items) => {
-                let live = parse_records(items, resources);
-                memory.listed = Some(ListedAddresses::of(&live));
-                live
-            }
-            // A token may see more zones than it can edit.
-            Err(hold) if hold.token_rejected && memory.held.is_empty() && !has_hosts() => Vec::new(),
-            Err(hold) => {
-                memory.digest = None;
-                return Err(hold);
-            }
-        };
+        let mut live =
+            match items(member, &response, &format!("list the DNS records of zone {}", zone.zone.name)) {
+                Ok(items) => {
+                    let live = parse_records(items, resources);
+                    memory.listed = Some(ListedAddresses::of(&live));
+                    live
+                }
+                // A token may see more zones than it can edit.
+                Err(hold) if hold.token_rejected && memory.held.is_empty() && !has_hosts() => Vec::new(),
+                Err(hold) => {
+                    memory.digest = None;
+                    return Err(hold);
+                }
+            };
         drop(response);
 
         memory.written.expire(now);
@@ -94,6 +97,8 @@ impl<'p> ZoneSync<'p> {
         memory.digest = None;
         memory.due = None;
         memory.batches.failure = None;
+        let is_wanted = |host: &str| publication.inputs.sources.iter().any(|source| source.asks_for(host));
+        let former = publication.inputs.leaving.take_out(&zone.zone.name, &mut live, is_wanted);
         let (planned, registry_stage) = (Planned::default(), RegistryStage::Cached);
         let record_namespaces = if publication.inputs.has_tenants {
             record_namespaces(&live, resources)
@@ -107,6 +112,7 @@ impl<'p> ZoneSync<'p> {
             memory,
             published,
             live,
+            former,
             record_namespaces,
             planned,
             registry_stage,
@@ -124,6 +130,9 @@ impl<'p> ZoneSync<'p> {
             Others { registry, record_namespaces: &self.record_namespaces },
             (self.memory, self.published),
         );
+        for host in &mut self.planned.hosts {
+            dns::replace_former(&mut host.plan, &self.former, registry);
+        }
         self.withhold(Reason::AccessApplicationNotReady, |host| awaited_login(member, &host.plan));
         self.registry_request(registry?)
     }

@@ -167,12 +167,14 @@ impl Registry {
     }
 
     /// Those of them that need attention. A running partner with another priority, or beside `--failover`, is intended.
+    /// None matters to a cluster that holds nothing.
     pub fn unexpected_siblings(&self) -> impl Iterator<Item = &Cluster> {
-        self.siblings().filter(|peer| {
+        let holds_something = self.own_entries().next().is_some();
+        self.siblings().filter(move |peer| {
             let is_intended = self.identity.fails_over || peer.priority() != self.identity.priority;
             let may_be_running =
                 self.is_running_partner(peer) || self.relation(peer) == Relation::Unconfirmed;
-            !(is_intended && may_be_running)
+            holds_something && !(is_intended && may_be_running)
         })
     }
 

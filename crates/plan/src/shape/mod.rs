@@ -26,8 +26,9 @@ pub(crate) use self::object::losses::guarded_for_others;
 pub use self::object::losses::{losses, of_write as losses_of_write};
 pub use self::object::lost::{Losses, Lost};
 pub use self::object::read::is_about_to_create;
-pub(crate) use self::object::renewal;
+pub use self::object::replace::{address_name, host_successor};
 pub use self::object::sub_resource::means_empty;
+pub(crate) use self::object::{address_move, renewal};
 pub(crate) use self::publisher::{record as record_publication, record_filters};
 pub use self::ruleset::{POSITION, lacks_first_items, validation_request};
 pub(crate) use self::singleton::ensure_may_manage;
@@ -64,4 +65,4 @@ pub fn detail_after(member: &Member, part: &Part) -> Option<(&'static str, Value
     settings::detail_after(member, part).or_else(|| object::sub_resource::detail_after(member, part))
 }
 
-pub(crate) use self::object::balancing::pending as pending_checks;
+pub(crate) use self::object::pending_checks;

@@ -44,6 +44,7 @@ import type * as Queues from 'cloudflare/resources/queues/queues';
 import type * as Buckets from 'cloudflare/resources/r2/buckets/buckets';
 import type * as CORS from 'cloudflare/resources/r2/buckets/cors';
 import type * as BucketDomains from 'cloudflare/resources/r2/buckets/domains/custom';
+import type * as ManagedDomain from 'cloudflare/resources/r2/buckets/domains/managed';
 import type * as Lifecycle from 'cloudflare/resources/r2/buckets/lifecycle';
 import type * as Rules from 'cloudflare/resources/rulesets/rules';
 import type * as Rulesets from 'cloudflare/resources/rulesets/rulesets';
@@ -579,6 +580,11 @@ export interface Operations {
   'PUT /accounts/{}/r2/buckets/{}/lifecycle': {
     body: OfBucket<Lifecycle.LifecycleUpdateParams>;
     answer: Single<Lifecycle.LifecycleUpdateResponse>;
+  };
+  'GET /accounts/{}/r2/buckets/{}/domains/managed': { answer: Single<ManagedDomain.ManagedListResponse> };
+  'PUT /accounts/{}/r2/buckets/{}/domains/managed': {
+    body: OfBucket<ManagedDomain.ManagedUpdateParams>;
+    answer: Single<ManagedDomain.ManagedUpdateResponse>;
   };
   'GET /accounts/{}/r2/buckets/{}/domains/custom': { answer: Single<BucketDomains.CustomListResponse> };
   'POST /accounts/{}/r2/buckets/{}/domains/custom': {

@@ -102,7 +102,7 @@ impl Finding {
         }
         if let Some(other) = preview.clashes.get(member) {
             let message = format!(
-                "Cloudflare does not allow this object beside {other}; use another name, or delete that one once nothing depends on it"
+                "Cloudflare does not allow this object beside {other}; use another name, or delete that one, which this one then replaces"
             );
             blocker = Some(Blocker { reason: kinds::Reason::AlreadyExists.name().to_owned(), message });
             actions.clear();
@@ -338,7 +338,7 @@ fn newly_observed(member: &MemberId, preview: &Preview, overlay: &Overlay) -> Op
 fn remark(member: &MemberId, after: &kinds::Resource, titles: Titles<'_>) -> Option<String> {
     let kind = kinds::kind(member.kind)?;
     // Other resources have a say in whether an application keeps strangers out.
-    if kind.hooks.exposure.opens.is_some()
+    if kind.hooks.exposure.keeps_closed.is_some()
         && let Some(warning) = plan::report::warning(after)
     {
         return Some(format!("{member}: {warning}"));

@@ -17,14 +17,16 @@ impl Risks {
     pub(super) fn of(kind: &Kind, resource: &Resource, actions: &[Action]) -> Self {
         let mut risks = Self::default();
         for action in actions {
-            let (written, diffs) = match action {
-                Action::Create(body, more) => (body, more),
-                Action::Change(diffs) => {
-                    (&Value::from_iter(diffs.iter().map(|it| (it.field, it.to.clone()))), diffs)
-                }
+            let (body, diffs) = match action {
+                Action::Create(body, more) => (Some(body), more),
+                Action::Change(diffs) => (None, diffs),
                 _ => continue,
             };
-            risks.published = risks.published.or((kind.hooks.messages.publishes)(&resource.spec, written));
+            let changed = Value::from_iter(diffs.iter().map(|diff| (diff.field, diff.to.clone())));
+            for written in body.into_iter().chain([&changed]) {
+                risks.published =
+                    risks.published.or((kind.hooks.messages.publishes)(&resource.spec, written));
+            }
             let is_create = matches!(action, Action::Create(..));
             let changes = is_create
                 .then_some(None)

@@ -39,7 +39,8 @@ const TRIGGERS: [&str; 3] = [
     "/accounts/{account_id}/queues/{queue_id}/consumers/{consumer_id}",
     "/accounts/{account_id}/workers/scripts/{script_name}/subdomain",
 ];
-const BUCKET_RULES: [&str; 2] = [
+const BUCKET_RULES: [&str; 3] = [
+    "/accounts/{account_id}/r2/buckets/{bucket_name}/domains/managed",
     "/accounts/{account_id}/r2/buckets/{bucket_name}/cors",
     "/accounts/{account_id}/r2/buckets/{bucket_name}/lifecycle",
 ];

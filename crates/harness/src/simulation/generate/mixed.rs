@@ -83,7 +83,7 @@ fn world(base: &mut Generator, seed: u64) -> String {
     world
 }
 
-fn apply(api_version: &str, kind: &str, metadata: &Value, spec: &Value) -> String {
+pub(super) fn apply(api_version: &str, kind: &str, metadata: &Value, spec: &Value) -> String {
     format!(
         "apply {}",
         json!({ "apiVersion": api_version, "kind": kind, "metadata": metadata, "spec": spec })

@@ -10,6 +10,7 @@ mod gateway;
 mod grants;
 mod ingress;
 mod mixed;
+mod moves;
 mod objects;
 mod products;
 mod publisher;
@@ -23,6 +24,7 @@ pub use self::clusters::FIRST_CLUSTERS_SEED;
 pub(super) use self::clusters::SECOND_CLUSTER;
 pub use self::grants::FIRST_GRANTS_SEED;
 pub use self::mixed::FIRST_MIXED_SEED;
+pub use self::moves::FIRST_MOVES_SEED;
 use self::objects::{Account, Record, Zone};
 pub(super) use self::objects::{SECOND_TOKEN, THIRD_TOKEN, secret_manifest};
 pub use self::publisher::FIRST_PUBLISHER_SEED;
@@ -74,6 +76,7 @@ impl GeneratedWorld {
 #[must_use]
 pub fn draw(seed: u64) -> GeneratedWorld {
     match seed {
+        FIRST_MOVES_SEED.. => moves::draw(seed),
         FIRST_MIXED_SEED.. => mixed::draw(seed),
         FIRST_GRANTS_SEED.. => grants::draw(seed),
         FIRST_PUBLISHER_SEED.. => publisher::draw(seed),

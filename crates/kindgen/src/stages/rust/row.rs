@@ -280,7 +280,7 @@ fn own_call(table: &Table, call: &OwnCall) -> Code {
     let read = call.read.as_ref().map(|it| {
         let style = if it.list == Some(List::Pages) { "Pages" } else { "Cursor" };
         let paging = it.page_size.map(|size| Code::atom(format!("Paging::{style}({size})")));
-        literal!(it => OwnRead { paging: Code::option(paging), at, count, omits_empty, empty_code })
+        literal!(it => OwnRead { paging: Code::option(paging), at, count, omits_empty, empty_code, read_only, warning })
     });
     let entries = call.entries.as_ref().map(|it| literal!(it => Entries { collection, item, read_only }));
     let operation = call.operation.as_ref().map(|operation| {

@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use super::addresses::{covers, split, uris};
 use crate::generated::access_application::KIND;
 use crate::hooks::domain_name::{canonical, is_below, matches_pattern};
-use crate::hooks::pool_tunnels::{active, pools_of, tunnel_of};
+use crate::hooks::pool_tunnels::{active, host_of, pools_of, tunnel_of};
 use crate::json::{as_text, items, text};
 use crate::names::routing::{BALANCER_KIND, CONFIGURATION_KIND, POOL_KIND, RECORD_KIND, TUNNEL_DOMAIN};
 use crate::table::{Lister, Opened};
@@ -49,6 +49,20 @@ pub fn overlaps(pattern: &str, host: &str) -> bool {
 /// Whether an application in Cloudflare has an address on this host.
 pub(crate) fn is_protected_by(application: &Value, host: &str) -> bool {
     application["type"] != "bookmark" && uris(application).iter().any(|uri| overlaps(split(uri).0, host))
+}
+
+/// Returns the name of an application that asks for a login at a path of `original`, but not at that of its `alias`.
+pub(crate) fn missing_login<'a>(alias: &str, original: &str, applications: &'a [Value]) -> Option<&'a str> {
+    let is_missing = |application: &&Value| {
+        let addresses = uris(application);
+        let mut protected =
+            addresses.iter().map(|uri| split(uri)).filter(|(pattern, _)| overlaps(pattern, original));
+        let has_alias = |path: &str| addresses.iter().any(|uri| covers(uri, alias, path));
+        application["type"] != "bookmark"
+            && !admits_everyone(application)
+            && protected.any(|(_, path)| !has_alias(path))
+    };
+    applications.iter().find(is_missing).map(|application| text(application, "name"))
 }
 
 /// Returns a message if a write publishes `host` in place of `before`, and the application does not protect it yet.
@@ -136,7 +150,8 @@ fn balanced(pattern: &str, path: &str, zone: &Value, list: &mut Lister<'_>) -> V
         let (pools, host) = (list(POOL_KIND, None), if name.starts_with('*') { pattern } else { name });
         let is_checked = |origin: &Value| {
             let configuration = tunnel_of(origin).and_then(|id| list(CONFIGURATION_KIND, Some(&id)).pop());
-            configuration.is_some_and(|it| is_closed(items(&it["config"], "ingress"), host, path))
+            let asked = host_of(origin).unwrap_or_else(|| host.to_owned());
+            configuration.is_some_and(|it| is_closed(items(&it["config"], "ingress"), &asked, path))
         };
         let is_known = balancer["enabled"] == false || !pools.is_empty();
         if !(is_known && pools_of(&balancer, &pools).flat_map(active).all(is_checked)) {

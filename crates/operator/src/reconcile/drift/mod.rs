@@ -181,6 +181,9 @@ fn own_reads(cache: &Cache, kind: &Kind, member: &MemberId) -> u64 {
         return 0;
     };
     let requests = |field: &Field| {
+        if field.own_call.is_some_and(|call| call.read.is_some_and(|read| read.warning.is_some())) {
+            return Some(1);
+        }
         let entries = resource.spec.get(field.name)?.as_array().map_or(0, Vec::len);
         let paging = field.own_call.and_then(|call| call.read?.paging);
         Some(paging.map_or(1, |paging| paging.requests(entries)) as u64)

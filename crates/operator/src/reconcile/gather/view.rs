@@ -131,9 +131,7 @@ impl<'c> CacheView<'c> {
 
     /// Returns the [`Member::awaited`] for a kind.
     pub(super) fn awaited(&mut self, kind: &Kind) -> Arc<[Member]> {
-        // A resource that keeps a protection must know those of its kind that want to take it over.
-        let own = kind.hooks.exposure.keeps_closed.map(|_| kind.name);
-        let Some(kind) = kind.hooks.exposure.after.map(|(name, _)| name).or(own).and_then(kinds::kind) else {
+        let Some(kind) = kind.hooks.exposure.after.and_then(|(name, _)| kinds::kind(name)) else {
             return Arc::default();
         };
         let all = self.awaited.remove(kind.name).unwrap_or_else(|| {

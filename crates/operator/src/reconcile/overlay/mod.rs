@@ -371,6 +371,10 @@ impl Inner {
     fn write(&mut self, snapshot: &Snapshot, part: &plan::model::act::Part, result: &Value) {
         let Some(member) = snapshot.members.get(&part.member) else { return };
         let Some(id) = result.pointer(member.kind.identity.wire).and_then(Value::as_str) else { return };
+        if matches!(part.write, Write::Displace(..)) && member.kind.hooks.exposure.brings_record {
+            // The record is not in the member's own collection.
+            return;
+        }
         if matches!(part.write, Write::Create(_)) && member.kind.identity.format == IdFormat::Name {
             self.named.insert((place(member), id.to_owned()));
         }
@@ -379,7 +383,7 @@ impl Inner {
         }
         let known = self.objects.entry(place(member)).or_default().entry(id.to_owned()).or_default();
         match (&part.write, known) {
-            (Write::Delete(_), known) => *known = None,
+            (Write::Delete(_) | Write::Displace(..), known) => *known = None,
             // The acts of one stage are predicted independently, so merge only this act's change into the stored
             // object.
             (Write::Update(..), Some(known)) => {

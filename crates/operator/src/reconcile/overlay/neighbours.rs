@@ -43,6 +43,7 @@ impl Overlay {
         let inner = self.lock();
         let ids = inner.acts.iter().flat_map(|(_, act)| &act.parts).filter_map(|part| match &part.write {
             Write::Delete(id) | Write::Update(id, _) => Some(id.clone()),
+            Write::Displace(_, record) => record["id"].as_str().map(str::to_owned),
             _ => None,
         });
         ids.collect()

@@ -210,7 +210,8 @@ fn news(registry: &Registry) -> u64 {
         (&it.name, registry.is_alive(it), registry.has_written_recently(it), as_peer, &it.entries)
     });
     let health = [registry.read_error(), registry.failure(), registry.loss()].map(|it| it.is_some());
-    BuildHasherDefault::<DefaultHasher>::default().hash_one((Vec::from_iter(others), health))
+    let unexpected = registry.unexpected_siblings().count();
+    BuildHasherDefault::<DefaultHasher>::default().hash_one((Vec::from_iter(others), health, unexpected))
 }
 
 /// Brings the registries of all accounts up to date.

@@ -2,10 +2,13 @@
 //!
 //! If several routes list a host, a served route takes precedence over a held one (for example, a paused one),
 //! unless the held one is older and serves the host through another tunnel. A route that releases the host, for
-//! example because it is being deleted, has the lowest precedence.
+//! example because it is being deleted, has the lowest precedence. If served routes name different tunnels, the host stays
+//! on its present one while any of them names that. Otherwise the oldest decides.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
+
+use jiff::Timestamp;
 
 use crate::RouteKey;
 use crate::routing::model::marks::Mark;
@@ -47,9 +50,9 @@ pub struct DesiredHosts {
     pub hosts: BTreeMap<String, DesiredHost>,
     /// The routes that list each host, oldest first. They receive the Events about that host.
     pub named_by: BTreeMap<String, Vec<RouteKey>>,
-    /// The tunnel of each served host. The oldest route determines it, even while that route is held.
+    /// The tunnel of each served host. The route that determines it may be held.
     pub through: BTreeMap<String, Arc<TunnelName>>,
-    /// Warnings for routes that lost a hostname to an older route on another tunnel.
+    /// Warnings for routes that lost a hostname to a route on another tunnel.
     pub beaten: Vec<(RouteKey, Notice)>,
     /// The hosts whose records are left unchanged until a new tunnel rule to their Service is reachable.
     pub handed_over: BTreeSet<String>,
@@ -59,9 +62,14 @@ pub struct DesiredHosts {
     pub is_complete: bool,
 }
 
-/// Computes the desired state from `all` routes, each paired with its tunnel, and from the hosts of kept rules.
+/// Computes the desired state from `all` routes, each paired with its tunnel, from the hosts of kept rules, and from the ID
+/// of the tunnel that some hosts point at.
 #[must_use]
-pub fn desired_hosts(all: &[(&Exposed, &TunnelName)], kept_hosts: &BTreeSet<String>) -> DesiredHosts {
+pub fn desired_hosts(
+    all: &[(&Exposed, &TunnelName)],
+    kept_hosts: &BTreeSet<String>,
+    present: &BTreeMap<&str, &str>,
+) -> DesiredHosts {
     let mut tunnels = BTreeSet::new();
     all.iter()
         .for_each(|(_, tunnel)| _ = tunnels.contains(*tunnel) || tunnels.insert(Arc::new((*tunnel).clone())));
@@ -75,7 +83,12 @@ pub fn desired_hosts(all: &[(&Exposed, &TunnelName)], kept_hosts: &BTreeSet<Stri
     for oldest_first in listed.chunk_by(|one, other| one.0 == other.0) {
         let Some((host, ..)) = oldest_first.first().copied() else { continue };
         let (mut state, mut winner, mut served) = (None, None, None);
-        for (_, exposed, tunnel) in oldest_first.iter().copied() {
+        let stays = |(_, exposed, tunnel): &&(&String, &Exposed, &Arc<TunnelName>)| {
+            present.get(host.as_str()).is_some_and(|id| id.eq_ignore_ascii_case(&tunnel.id))
+                && !is_lingering(exposed)
+        };
+        let leaving = oldest_first.iter().filter(|route| !stays(route));
+        for (_, exposed, tunnel) in oldest_first.iter().filter(stays).chain(leaving).copied() {
             let (key, desired_host) = (&exposed.route.key, desired_host(exposed, host, tunnel));
             if keeps_its_hosts(exposed, tunnel) {
                 winner.get_or_insert((key, tunnel));
@@ -138,6 +151,11 @@ fn blockable(all: &[(&Exposed, &TunnelName)]) -> BTreeMap<String, Vec<(RouteKey,
     }
     hosts.retain(|host, _| !unconditional.contains(host));
     hosts
+}
+
+/// Whether the route is deleted, and served only for its grace period. Its successor must get the host before that ends.
+fn is_lingering(exposed: &Exposed) -> bool {
+    exposed.route.created == Timestamp::MAX
 }
 
 /// Whether the route is held and has records that point at this tunnel. Those records must be left unchanged.

@@ -162,10 +162,15 @@ impl Index {
         })
     }
 
-    /// The Warnings about Access from the rules of all tunnels. Held and published routes get them too.
+    /// The Warnings about Access and load balancers from the rules of all tunnels. Held and published routes get them too.
     pub(crate) fn access_notices(&self, key: &RouteKey) -> impl Iterator<Item = &Notice> {
         let all = self.served.values().filter_map(|one| one.rules.notices.get(key)).flatten();
-        all.filter(|notice| matches!(notice.reason(), Reason::AccessNotReady | Reason::AccessTokenRefused))
+        all.filter(|notice| {
+            matches!(
+                notice.reason(),
+                Reason::AccessNotReady | Reason::AccessTokenRefused | Reason::ObjectKept
+            )
+        })
     }
 
     /// The hosts that belong to a namespace. `None` until the routes have been listed.

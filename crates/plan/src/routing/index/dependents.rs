@@ -12,6 +12,7 @@ use super::Index;
 use super::tunnels::{ManagedTunnel, TunnelSource};
 use super::view::{Routed, RoutingView};
 use crate::dns::ZoneInfo;
+use crate::dns::host::covers;
 use crate::dns::zone::{Zone, zone_of};
 use crate::model::{Member, MemberId};
 use crate::routing::model::{ANY_ROUTES, DefaultTunnelAccess, Resources, account_kind, zone_kind};
@@ -91,7 +92,13 @@ impl Index {
                     && !routed.keys().any(|(host, _)| hosts.contains(host)),
             )
         };
+        // Before its rules have been read, the tunnel may keep one.
+        let may_keep = self
+            .of(source)
+            .is_some_and(|served| served.rules.keeps_for_balancers || served.rules.at.is_none());
+        let mut balanced = view.balanced.get(source).into_iter().flatten();
         its.as_ref().map_or_else(|| is_unrelated() != Some(true), |its| its == source)
+            || may_keep && balanced.any(|host| exposed.named_hosts().any(|name| covers(Some(name), host)))
     }
 
     /// Whether DNS records may still point to a tunnel and need moving. Their ownership TXT records name that tunnel,

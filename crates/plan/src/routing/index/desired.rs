@@ -2,7 +2,7 @@
 //!
 //! Also tracks changes in tunnel ownership, including the search of each zone for DNS records that prove it.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::sync::Arc;
 
@@ -201,7 +201,8 @@ impl Index {
         // Until all rules are read, the hosts retained for held routes are unknown, so the set is incomplete.
         let is_complete = !self.is_partial && (is_seen || !self.keeps_unwatched() && held.is_empty());
         let tunnels = Vec::from_iter(ours().map(|(source, served)| (source, served.ours())));
-        let inputs = format!("{:?}", (tunnels, &kept, &retained, is_complete));
+        let present = self.present_tunnels(account);
+        let inputs = format!("{:?}", (tunnels, &kept, &retained, &present, is_complete));
         // The view of a single route must not displace that of all.
         let mut last = (view.exposed.len() > 1).then(|| first.declared.borrow_mut());
         if let Some(last) = &mut last {
@@ -210,7 +211,7 @@ impl Index {
                 return Some(Arc::clone(&last.hosts));
             }
         }
-        let mut hosts = desired_hosts(&all, &kept);
+        let mut hosts = desired_hosts(&all, &kept, &present);
         for host in retained {
             if !hosts.named_by.contains_key(host) || hosts.hosts.get(host) == Some(&DesiredHost::LetGo) {
                 hosts.hosts.insert(host.clone(), DesiredHost::Retain);
@@ -222,6 +223,17 @@ impl Index {
             **last = Some(Declared { routes: view.exposed.clone(), inputs, hosts: Arc::clone(&hosts) });
         }
         Some(hosts)
+    }
+
+    /// The tunnel that each host points at, where routes disagree about it. One that is being deleted holds no host back.
+    pub(super) fn present_tunnels(&self, account: &str) -> BTreeMap<&str, &str> {
+        let is_going = |id: &str| {
+            self.within(account)
+                .any(|(_, served)| served.is_going && served.ours().is_some_and(|tunnel| tunnel.id == id))
+        };
+        let zones = self.zones_of(account).iter().filter_map(|facts| self.records.get(&facts.zone.id));
+        let present = zones.flat_map(|last| &last.present_tunnels).filter(|(_, id)| !is_going(id));
+        present.map(|(host, id)| (host.as_str(), id.as_str())).collect()
     }
 
     /// Chooses the tunnel whose API token writes a zone's records: the first usable one with a host in the zone, or

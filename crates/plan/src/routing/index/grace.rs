@@ -1,14 +1,22 @@
-//! Keeps serving a deleted route for `--rename-grace-period`, because Argo CD prunes it before it applies the successor.
+//! Keeps serving a deleted route or Gateway for `--rename-grace-period`, because Argo CD prunes it before it applies the
+//! successor.
+//!
+//! A finalizer keeps most of them in the cluster. The route of a published Gateway has none, so its last copy stays in memory.
 
+use std::collections::BTreeMap;
 use std::time::Duration;
 
 use jiff::Timestamp;
-use kinds::Resource;
+use kinds::names::gateway::PUBLISH_THROUGH;
+use kinds::{Key, Resource};
 
 use super::Index;
 use crate::RouteKey;
-use crate::routing::model::{Moment, Role, Wakes};
+use crate::limits::ROUTE_OFFER_PERIOD;
+use crate::routing::model::{Moment, Role, RouteState, Wakes, Watched};
 use crate::routing::source::RouteSource;
+use crate::routing::source::gateway::objects::{GATEWAY, HTTP_ROUTE};
+use crate::routing::source::gateway::{GATEWAYS, ROUTES};
 
 /// How far the grace period of a deleted route has got. It begins again after a restart.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -16,6 +24,8 @@ pub(crate) enum Grace {
     #[default]
     NotBegun,
     Until(Moment),
+    /// It ends soon, so a DNSRecord or a DNSPublisher that waits for one of its hosts may replace the records.
+    Offering(Moment),
     Over,
 }
 
@@ -24,10 +34,12 @@ impl Index {
         let is_over = |key: RouteKey| {
             self.reported.get(&key).is_some_and(|it| it.uid == object.metadata.uid && it.grace == Grace::Over)
         };
+        // An HTTPRoute that has only inherited the deletion of its Gateway has had the Gateway's grace period.
         object.is_deleting()
             && !self.rename_grace.is_zero()
-            && from.route.role == Role::Route
+            && from.route.role != Role::Class
             && from.is_prepared(object, &self.config.sources)
+            && self.is_deleted(&from.key(object.key()))
             && !is_over(from.key(object.key()))
     }
 
@@ -39,7 +51,14 @@ impl Index {
         Some(object)
     }
 
-    /// Returns how long a deleted route is still served, and queues its removal once that is over.
+    /// Copies a cached object to the topology. The routes of a Gateway see its deletion only after its grace period.
+    pub(super) fn share(&mut self, of: Watched, key: &Key) {
+        let Some(object) = self.object(of.kind, key) else { return };
+        let lingering = if of.kind == GATEWAY.kind { self.lingering(&GATEWAYS, &object) } else { None };
+        self.topology.objects.insert((of.kind, key.clone()), lingering.unwrap_or(object));
+    }
+
+    /// Returns when to look at a deleted route again while it is still served, and queues its removal once that is over.
     pub(crate) fn grace_left(
         &mut self,
         from: &RouteSource,
@@ -47,18 +66,107 @@ impl Index {
         now: Moment,
         wakes: &mut Wakes,
     ) -> Option<Duration> {
-        let key = self.is_in_grace(from, object).then(|| object.key())?;
+        let key = object.key();
+        if from.route.kind == HTTP_ROUTE.kind && self.last_copies.contains_key(&key) {
+            return self.last_copy_left(&key, now, wakes);
+        }
+        if !self.is_in_grace(from, object) {
+            return None;
+        }
+        let offer_period = ROUTE_OFFER_PERIOD.min(self.rename_grace / 3);
         let grace = &mut self.reported.get_mut(&from.key(key.clone()))?.grace;
-        let until = if let Grace::Until(until) = *grace { until } else { now + self.rename_grace };
-        if now < until {
+        let until = match *grace {
+            Grace::Until(until) | Grace::Offering(until) => until,
+            Grace::NotBegun | Grace::Over => now + self.rename_grace,
+        };
+        if now + offer_period < until {
             *grace = Grace::Until(until);
+            return Some((until - now).saturating_sub(offer_period));
+        }
+        if now < until {
+            self.has_new_offer |= *grace != Grace::Offering(until);
+            *grace = Grace::Offering(until);
             return Some(until - now);
         }
         *grace = Grace::Over;
         // Its finalizer must wait for reconciles that begin after this.
         let count = self.changes + 1;
         self.store_mut(from.route).rows.get_mut(&key)?.changed = count;
-        self.changed(Role::Route, from.route.kind, &key, wakes);
+        if from.route.is_shared() {
+            self.share(from.route, &key);
+        }
+        self.changed(from.route.role, from.route.kind, &key, wakes);
         None
+    }
+
+    /// Returns true once after a route has begun to offer its hosts.
+    pub fn take_new_offer(&mut self) -> bool {
+        std::mem::take(&mut self.has_new_offer)
+    }
+
+    /// The hosts that only routes at the end of their grace period ask for, each with the ID of its tunnel.
+    #[must_use]
+    pub fn offered_hosts(&self) -> BTreeMap<String, String> {
+        let is_offering =
+            |key| self.reported.get(key).is_some_and(|reported| matches!(reported.grace, Grace::Offering(_)));
+        if !self.reported.values().any(|reported| matches!(reported.grace, Grace::Offering(_))) {
+            return BTreeMap::new();
+        }
+        let view = self.view().unwrap_or_default();
+        let (mut offered, mut kept) = (BTreeMap::new(), Vec::new());
+        for routed in view.exposed.iter().filter(|routed| routed.exposed.standing != RouteState::Going) {
+            let (route, tunnel) =
+                (&routed.exposed, routed.source.as_ref().and_then(|source| self.of(source)?.ours()));
+            let gives_up =
+                route.standing == RouteState::Served && !route.retains && is_offering(&route.route.key);
+            for host in route.hosts.iter().flatten() {
+                match tunnel {
+                    Some(tunnel) if gives_up && route.wants_record(host) => {
+                        offered.insert(host.clone(), tunnel.id.clone());
+                    }
+                    _ => kept.push(host),
+                }
+            }
+        }
+        for host in kept {
+            offered.remove(host);
+        }
+        offered
+    }
+
+    /// Keeps the cached copy of a published Gateway's route that was deleted. Returns false if the deletion applies at once.
+    pub(super) fn keep_last_copy(
+        &mut self,
+        of: Watched,
+        key: &Key,
+        uid: Option<&str>,
+        wakes: &mut Wakes,
+    ) -> bool {
+        if of.kind != HTTP_ROUTE.kind || self.rename_grace.is_zero() {
+            return false;
+        }
+        let is_published = |parent: &Key| {
+            self.topology
+                .get(GATEWAY, parent.clone())
+                .is_some_and(|gateway| gateway.annotation(PUBLISH_THROUGH).is_some())
+        };
+        let Some(row) = self.row(of.kind, key) else { return false };
+        let stays = !row.is_prepared
+            && !row.is_deleting
+            && row.parents.iter().any(is_published)
+            && uid.is_none_or(|uid| row.object().metadata.uid == uid);
+        if stays {
+            self.last_copies.entry(key.clone()).or_default();
+            wakes.push(ROUTES.member(key));
+        }
+        stays
+    }
+
+    fn last_copy_left(&mut self, key: &Key, now: Moment, wakes: &mut Wakes) -> Option<Duration> {
+        let until = *self.last_copies.get_mut(key)?.get_or_insert(now + self.rename_grace);
+        if until <= now {
+            self.remove(HTTP_ROUTE, key, None, wakes);
+        }
+        Some(until.saturating_sub(now))
     }
 }

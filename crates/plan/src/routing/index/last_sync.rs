@@ -68,6 +68,8 @@ pub(crate) enum TunnelOwnership {
 /// The result of the last reconcile of a tunnel's rules.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct LastRulesSync {
+    /// Whether the last reconcile that read the rules has kept any for a LoadBalancer.
+    pub(crate) keeps_for_balancers: bool,
     /// The change counter up to which the rules are in sync.
     pub(crate) at: Option<u64>,
     /// The hosts of rules that are retained for held routes or for a handover.
@@ -157,6 +159,8 @@ impl LastRulesSync {
 /// The result of the last reconcile of a zone's DNS records.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct LastRecordsSync {
+    /// The ID of the tunnel that each host points at, for the hosts whose routes name different tunnels.
+    pub(crate) present_tunnels: BTreeMap<String, String>,
     /// The change counter up to which the records are in sync.
     pub(crate) at: Option<u64>,
     /// A later change counter that applies to all hosts except these, which were being written.

@@ -6,6 +6,7 @@
 
 mod applications;
 pub(crate) mod attribution;
+mod balancers;
 mod connector;
 mod dependents;
 mod desired;
@@ -22,6 +23,7 @@ mod publishers;
 mod recheck;
 mod requested;
 mod resolve;
+mod still_served;
 pub(crate) mod store;
 mod stored_marks;
 mod token;
@@ -32,7 +34,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 
-use kinds::names::routing::{APPLICATION_KIND, PARAMETERS_KIND, PUBLISHER_KIND};
+use kinds::names::routing::{APPLICATION_KIND, BALANCER_KIND, PARAMETERS_KIND, PUBLISHER_KIND};
 use kinds::{Key, Resource};
 
 pub use self::applications::ForeignHosts;
@@ -50,6 +52,7 @@ pub(crate) use self::tunnels::ManagedTunnel;
 pub use self::tunnels::TunnelSource;
 pub(crate) use self::view::Routed;
 use super::model::{KnownRules, Moment, Notice, Objects, Resources, Role, RoutingConfig, Wakes, Watched};
+use super::source::gateway::objects::HTTP_ROUTE;
 use super::source::{RouteSource, SOURCES, Topology, member_of};
 use crate::model::{MemberId, Projection, RouteKey, Source};
 use crate::protective::{Attempt, on_namespace};
@@ -114,6 +117,11 @@ pub struct Index {
     /// The published hosts that keep their CNAMEs, each with the change counter at its route's deletion. Such a route has no
     /// finalizer, so nothing else remembers them.
     pub(crate) retained: BTreeMap<String, u64>,
+    /// The deleted routes of published Gateways that are still cached, each with the end of its grace period once that has begun.
+    last_copies: BTreeMap<Key, Option<Moment>>,
+    /// See [`Self::take_new_offer`].
+    has_new_offer: bool,
+    balancers: balancers::TunnelOrigins,
     /// The routes whose zones are to be listed again because of `kflare.dev/reconcile-at`.
     rechecks: BTreeSet<RouteKey>,
     pub(crate) marks: stored_marks::GatewayMarks,
@@ -163,6 +171,9 @@ impl Index {
             records: BTreeMap::new(),
             reported: BTreeMap::new(),
             retained: BTreeMap::new(),
+            last_copies: BTreeMap::new(),
+            has_new_offer: false,
+            balancers: balancers::TunnelOrigins::default(),
             rechecks: BTreeSet::new(),
             marks: stored_marks::GatewayMarks::default(),
             waiting_units: BTreeMap::new(),
@@ -209,7 +220,9 @@ impl Index {
     pub fn is_ready_to_reconcile(&self, cache: &dyn Resources) -> bool {
         let knows_tunnels = !cache.has_kinds() || cache.is_ready_for(PARAMETERS_KIND);
         self.is_synced()
-            && (!cache.watches(PUBLISHER_KIND) || cache.is_ready_for(PUBLISHER_KIND))
+            && [PUBLISHER_KIND, BALANCER_KIND]
+                .iter()
+                .all(|kind| !cache.watches(kind) || cache.is_ready_for(kind))
             && knows_tunnels
             && (self.topology.applications.is_some() || !cache.watches(APPLICATION_KIND))
     }
@@ -270,7 +283,11 @@ impl Index {
     /// The `resourceVersion` of every cached object of a kind.
     #[must_use]
     pub fn versions(&self, of: Watched) -> BTreeMap<Key, String> {
-        self.rows(of).map(|(key, row)| (key.clone(), row.version.to_string())).collect()
+        let exists = |key: &Key| of.kind != HTTP_ROUTE.kind || !self.last_copies.contains_key(key);
+        self.rows(of)
+            .filter(|(key, _)| exists(key))
+            .map(|(key, row)| (key.clone(), row.version.to_string()))
+            .collect()
     }
 
     /// The current value of the change counter.
@@ -302,15 +319,19 @@ impl Index {
             (from.correct)(&mut object.metadata, self.deletion_guards);
         }
         let key = object.key();
+        if object.is_deleting() && self.keep_last_copy(of, &key, Some(&object.metadata.uid), wakes) {
+            return;
+        }
+        if of.kind == HTTP_ROUTE.kind {
+            self.last_copies.remove(&key);
+        }
         let count = self.changes + 1;
         let before = self.row(of.kind, &key).filter(|_| of.is_optional).map(Row::object);
         let asks_for_recheck = from.is_some() && self.asks_for_recheck(of.kind, &object);
         let change =
             self.stores.entry(of.kind).or_default().apply(of, object, source, count, &self.config.sources);
-        if of.is_shared()
-            && let Some(object) = self.object(of.kind, &key)
-        {
-            self.topology.objects.insert((of.kind, key.clone()), object);
+        if of.is_shared() {
+            self.share(of, &key);
         }
         if let Some(from) = from
             && asks_for_recheck
@@ -362,7 +383,16 @@ impl Index {
 
     /// Removes a deleted object and queues the reconciles that it affects.
     pub fn take_deletion(&mut self, of: Watched, key: &Key, uid: Option<&str>, wakes: &mut Wakes) {
+        if !self.keep_last_copy(of, key, uid, wakes) {
+            self.remove(of, key, uid, wakes);
+        }
+    }
+
+    fn remove(&mut self, of: Watched, key: &Key, uid: Option<&str>, wakes: &mut Wakes) {
         let Some(row) = self.store_mut(of).delete(key, uid) else { return };
+        if of.kind == HTTP_ROUTE.kind {
+            self.last_copies.remove(key);
+        }
         self.topology.objects.remove(&(of.kind, key.clone()));
         if of.is_optional {
             wakes.extend(RouteSource::of(of.kind).map(|from| from.member(key)));

@@ -11,7 +11,7 @@ use kinds::{Key, Resource};
 use super::Index;
 use super::store::{Resolved, Row};
 use super::view::RoutingView;
-use crate::dns::AllowedNamespaces;
+use crate::dns::{AllowedNamespaces, tunnel_target};
 use crate::model::Lookup;
 use crate::protective::on_class;
 use crate::routing::model::{
@@ -119,8 +119,16 @@ impl Index {
         rows: impl Iterator<Item = (&'s RouteSource, &'r Key, &'r Row)>,
         shared: Option<DefaultHasher>,
     ) -> Option<RoutingView> {
-        let mut view =
-            self.is_synced().then(|| RoutingView { at: self.changes, ..RoutingView::default() })?;
+        let mut view = self.is_synced().then(|| RoutingView {
+            at: self.changes,
+            balanced: self.balanced_hosts(),
+            addresses: self
+                .served
+                .iter()
+                .filter_map(|(source, served)| Some((source.clone(), tunnel_target(&served.ours()?.id))))
+                .collect(),
+            ..RoutingView::default()
+        })?;
         for (from, key, row) in rows {
             let inputs = shared.clone().map(|mut hasher| {
                 let services = row.services.iter().map(|key| self.row(SERVICE.kind, key));

@@ -66,6 +66,10 @@ pub struct RoutingView {
     pub(crate) awaited: BTreeSet<String>,
     /// The value of `kflare.dev/allowed-namespaces` for the routes that set it.
     pub(super) grants: BTreeMap<RouteKey, AllowedNamespaces>,
+    /// The hosts whose requests a LoadBalancer may send to each tunnel.
+    pub(crate) balanced: BTreeMap<TunnelSource, BTreeSet<String>>,
+    /// The content of a CNAME to each tunnel.
+    pub(crate) addresses: BTreeMap<TunnelSource, String>,
     /// Whether a released route references a class that does not exist.
     pub(crate) is_class_gone: bool,
     /// Tunnels last used by released Ingresses that have moved to another controller. They must stay managed, because
@@ -249,7 +253,7 @@ impl RoutingView {
 
     /// The routes assigned to a tunnel, plus those whose tunnel is unknown. If any of them is held, routes of
     /// other tunnels are included too, so that their rules are not mistaken for the held one's. So are protected
-    /// ones, whose requests can still arrive here.
+    /// ones, whose requests can still arrive here, and the parts of those that are still served here.
     pub fn through(&self, source: &TunnelSource) -> Vec<Arc<Exposed>> {
         let (its, others): (Vec<&Routed>, Vec<&Routed>) =
             self.exposed.iter().partition(|one| one.source.as_ref().is_none_or(|one| one == source));
@@ -279,7 +283,15 @@ impl RoutingView {
         };
         let others = others.map(|one| Exposed::clone(&one.exposed).elsewhere());
         let others = self.deleted.iter().chain(&self.unrouted).cloned().chain(others);
-        its.iter().map(narrowed).chain(others.map(Arc::new)).collect()
+        let kept = self.kept_in(source);
+        // Such a route has only its other hosts elsewhere.
+        let others = others.map(|mut other| {
+            if let Some(part) = kept.iter().find(|part| part.route == other.route) {
+                other.without_hosts(|name| part.named_hosts().any(|host| host == name));
+            }
+            other
+        });
+        its.iter().map(narrowed).chain(kept.iter().cloned().chain(others).map(Arc::new)).collect()
     }
 }
 
@@ -299,7 +311,8 @@ pub(crate) enum Destination {
 
 impl Index {
     /// The hosts that routes serve through a tunnel, each with its oldest route.
-    pub(crate) fn tunnel_hosts(&self) -> BTreeMap<String, RouteKey> {
+    #[must_use]
+    pub fn tunnel_hosts(&self) -> BTreeMap<String, RouteKey> {
         let view = (!self.served.is_empty()).then(|| self.view()).flatten().unwrap_or_default();
         view.claimants().into_iter().map(|(host, route)| (host.to_owned(), route.clone())).collect()
     }

@@ -166,8 +166,8 @@ pub enum Notice {
         /// The host of the rule.
         host: String,
     },
-    /// An older route serves the host through another tunnel.
-    #[error("the DNS record for host {host:?} points at tunnel {tunnel:?} because the older {} {winner} uses that host; it is still served, but traffic will not reach this {kind}", .winner.kind
+    /// Another route keeps the host on another tunnel.
+    #[error("the DNS record for host {host:?} points at tunnel {tunnel:?} because {} {winner} uses that host there; it is still served, and moves once no route names that tunnel; until then, this {kind} gets traffic only if it was served there too", .winner.kind
     )]
     HostElsewhere {
         /// The kind of the route that gets the notice.

@@ -77,7 +77,7 @@ impl Index {
             && self.records.values().all(|seen| seen.frozen.is_disjoint(hosts))
     }
 
-    /// Whether `notices` show that older routes keep all of these hosts on the tunnel `source`.
+    /// Whether `notices` show that other routes keep all of these hosts on the tunnel `source`.
     pub(super) fn is_kept_at(
         &self,
         source: &TunnelSource,

@@ -43,7 +43,7 @@ pub struct PendingHost {
     path: Option<String>,
     /// The ID of the desired tunnel. `None` while that tunnel does not exist or kflare does not own it.
     pub tunnel: Option<String>,
-    /// The ID of a different tunnel through which an older route serves the host.
+    /// The ID of a different tunnel through which another route serves the host.
     lost_to: Option<String>,
     /// The route that declares the host.
     pub route: RouteIdentity,
@@ -58,7 +58,7 @@ impl PendingHost {
 
     /// Whether the tunnel with this ID may carry the host's traffic until the handover completes.
     fn may_route_through(&self, tunnel: &str) -> bool {
-        self.tunnel.as_deref() != Some(tunnel) && self.lost_to.as_deref().is_none_or(|older| older == tunnel)
+        self.tunnel.as_deref() != Some(tunnel) && self.lost_to.as_deref().is_none_or(|other| other == tunnel)
     }
 
     /// Whether the rule is known to exist in the desired tunnel.
@@ -271,7 +271,7 @@ impl<'e> Handover<'e> {
     }
 
     fn add(&mut self, arrival: PendingHost, service: &str) {
-        // Do not keep an old hostname for a new one that an older route holds through another tunnel.
+        // Do not keep an old hostname for a new one that another route holds through another tunnel.
         if arrival.lost_to.is_none() {
             let paths = self.by_service.entry(service.to_owned()).or_default();
             paths.entry(arrival.path.clone()).or_default().push(arrival.clone());
@@ -349,7 +349,7 @@ impl<'e> Handover<'e> {
             *service == rule.service && is_its && arrival.may_route_through(tunnel)
         });
         let (its, old): (Vec<&PendingHost>, _) = (its.map(|(arrival, _)| arrival).collect(), path.as_deref());
-        // A host that lost to an older route may be pending forever, which is too long to keep a path that may have
+        // A host that lost to another route may be pending forever, which is too long to keep a path that may have
         // been removed.
         let needs_it_whole = |new: &&&PendingHost| {
             covers(new.path.as_deref(), old)

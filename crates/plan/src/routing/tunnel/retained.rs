@@ -257,7 +257,10 @@ fn handed_over(rule: &LiveRule<'_>, all: &[Arc<Exposed>], staying: &RetainedRule
     };
     let narrowed: Vec<Value> = stay.narrowed.iter().map(with_path).collect();
     let rules = narrowed.iter().map(LiveRule::read).chain(narrowed.is_empty().then_some(*rule));
-    let named = || all.iter().filter(|one| !one.is_elsewhere).flat_map(|one| one.named());
+    // The rule of a deleted route stays if another route is taking the same host, path and service to its own tunnel.
+    let declares =
+        |one: &&Arc<Exposed>| !(one.is_elsewhere || stay.is_wanted && one.standing == RouteState::Going);
+    let named = || all.iter().filter(declares).flat_map(|one| one.named());
     let is_free = |rule: &LiveRule<'_>| !named().any(|exposure| rule.is_by(exposure));
     rules.filter(is_free).map(|rule| candidate(&rule, &[], &stay.until.route)).collect()
 }

@@ -23,7 +23,17 @@ pub(crate) fn absorb(snapshot: &mut Snapshot, act: &Act, outcome: Outcome, now: 
     {
         member.progress.secret.inputs_sent |= call.form.is_some();
     }
-    let parts = act.parts.iter();
+    let is_replacement =
+        act.parts.len() > 1 && act.parts.iter().any(|part| matches!(part.write, Write::Displace(..)));
+    if is_replacement
+        && let Some(member) = act.parts.first().and_then(|part| snapshot.members.get_mut(&part.member))
+    {
+        let create = &mut member.progress.create;
+        (create.has_replaced, create.conflict, create.exists) = (true, None, None);
+    }
+    // A replacement is never split, so its failure is that of its create, which is the last part.
+    let has_failed = !matches!(outcome, Outcome::Done(_));
+    let parts = act.parts.iter().skip(if is_replacement && has_failed { act.parts.len() - 1 } else { 0 });
     if matches!(outcome, Outcome::Unknown(_))
         || matches!(&outcome, Outcome::Refused(error) if error.may_have_happened())
     {
@@ -33,7 +43,8 @@ pub(crate) fn absorb(snapshot: &mut Snapshot, act: &Act, outcome: Outcome, now: 
         Outcome::Done(Reply::Batch(results)) => results,
         Outcome::Done(Reply::Cloudflare(result)) => vec![result; act.parts.len()],
         Outcome::Refused(error) => {
-            return parts.for_each(|part| refused(snapshot, part, &error, act.parts.len()));
+            let count = parts.len();
+            return parts.for_each(|part| refused(snapshot, part, &error, count));
         }
         outcome => return parts.for_each(|part| unanswered(snapshot, part, &outcome, now)),
     };

@@ -8,6 +8,7 @@ use serde_json::Value;
 use super::adoption::{recorded, take_over};
 use super::fold::ensure_complete;
 use super::read::{is_named, needs_no_lookup};
+use super::replace::{self, Replacement};
 use super::{balancing, displace, identical};
 use crate::limits;
 use crate::model::lag::no_create_in_flight;
@@ -70,14 +71,30 @@ pub(crate) fn acquire(task: &ApplyTask<'_>) -> Result<Step, Hold> {
     {
         return Ok(step);
     }
-    match take_over(task, &standing) {
+    let taken = take_over(task, &standing);
+    let is_conflict =
+        |hold: &Hold| [Reason::AlreadyExists, member.kind.identity.conflict].contains(&hold.reason);
+    if taken
+        .as_ref()
+        .map_or_else(is_conflict, |step| step.is_none() && replace::is_obstructed(snapshot, member))
+    {
+        match replace::deletions(task)? {
+            Replacement::After(step) => return Ok(step),
+            Replacement::With(deletions) => {
+                no_create_in_flight(task, began)?;
+                return create(task, (intent, began), deletions);
+            }
+            Replacement::Impossible => {}
+        }
+    }
+    match taken {
         Ok(Some(step)) => Ok(step),
         Ok(None) => {
             if singleton::needs_no_write(task)? {
                 return Ok(claim(member, desired, context.parent));
             }
             no_create_in_flight(task, began)?;
-            create(task, intent, began)
+            create(task, (intent, began), Vec::new())
         }
         Err(_) if intent.as_ref().is_some_and(over) => Ok(clear_create_intent(member)),
         Err(hold) => identical::adopt_or(task, hold),
@@ -87,18 +104,18 @@ pub(crate) fn acquire(task: &ApplyTask<'_>) -> Result<Step, Hold> {
 /// Writes the creating annotation, then plans the create on the next call.
 ///
 /// The annotation patch is conditional on `resourceVersion`, so a create is never based on a stale copy of the
-/// resource.
+/// resource. The `deletions` of what is in its way are sent together with it.
 fn create(
     task: &ApplyTask<'_>,
-    intent: Option<CreateIntent>,
-    began: Option<Timestamp>,
+    (intent, began): (Option<CreateIntent>, Option<Timestamp>),
+    deletions: Vec<Planned>,
 ) -> Result<Step, Hold> {
     let ApplyTask { member, context, desired, now, .. } = *task;
-    if let Some(conflict) = &member.progress.create.conflict {
+    if let (Some(conflict), true) = (&member.progress.create.conflict, deletions.is_empty()) {
         return take_back_create_intent(member).ok_or_else(|| Hold::clone(conflict));
     }
     if member.progress.create.has_begun() {
-        return displace::step(task)?.map_or_else(|| send_create(task), Ok);
+        return displace::step(task)?.map_or_else(|| send_create(task, deletions), Ok);
     }
     if let Some(missing) = (member.kind.hooks.checks.uncreatable)(&desired.body) {
         return Err(Hold::new(Reason::InvalidSpec, missing.to_string()));
@@ -136,7 +153,7 @@ fn create(
     Ok(prepare(member, annotations, member.kind.identity.label.map(|label| (label, Value::Null))))
 }
 
-fn send_create(task: &ApplyTask<'_>) -> Result<Step, Hold> {
+fn send_create(task: &ApplyTask<'_>, mut planned: Vec<Planned>) -> Result<Step, Hold> {
     let ApplyTask { member, context, desired, .. } = *task;
     let routes = &member.kind.routes;
     let method = if routes.upsert { Method::Put } else { Method::Post };
@@ -156,9 +173,9 @@ fn send_create(task: &ApplyTask<'_>) -> Result<Step, Hold> {
         .generated(routes.generated);
     let call = secret_input::attach(member, call);
     let (write, batchable) = (Write::Create(body), method == Method::Post);
-    let planned =
-        Planned { write, call, batchable, why: displace::differences(member), proof: Proof::NotNeeded };
-    Ok(Step::Cloudflare(context.cred.clone(), vec![planned]))
+    let why = displace::differences(member, &planned);
+    planned.push(Planned { write, call, batchable, why, proof: Proof::NotNeeded });
+    Ok(Step::Cloudflare(context.cred.clone(), planned))
 }
 
 /// Removes the empty values with which an update clears the fields that the spec does not set. A new object has nothing

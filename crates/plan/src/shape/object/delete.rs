@@ -7,7 +7,7 @@ use kinds::table::Shape;
 use kinds::{Reason, names};
 use serde_json::Value;
 
-use super::{entries, losses, sub_resource};
+use super::{entries, losses, replace, sub_resource};
 use crate::model::request::request;
 use crate::model::{
     Context, CreateIntent, DeleteTask, Hold, Member, Observed, Planned, Proof, ReadFault, Step, Write,
@@ -204,6 +204,7 @@ fn delete_owned(task: &DeleteTask<'_>, context: &Context<'_>, external: &str) ->
         return Ok(step);
     }
     connector::ensure_stopped(member)?;
+    replace::ensure_no_gap(task)?;
     if let Some(step) = entries::removal(member, context, external, None)? {
         return Ok(step);
     }

@@ -13,10 +13,11 @@ use serde_json::Value;
 
 use crate::dns::zone::Zone;
 use crate::dns::{self, Action, Holders, Publishers, Writer, ZoneRecords, parse_record};
+use crate::model::progress::describe_record;
 use crate::model::request::fill;
 use crate::model::{
-    Adoption, ApplyTask, Context, FieldDiff, Hold, Member, Observed, Proof, ReadTarget, Snapshot, Step,
-    Write, hold_from_record_read, policy, unexpected_response,
+    Adoption, ApplyTask, Context, FieldDiff, Hold, Member, Observed, Planned, Proof, ReadTarget, Snapshot,
+    Step, Write, hold_from_record_read, policy, unexpected_response,
 };
 use crate::ownership::{registration, take_back_create_intent};
 use crate::registry;
@@ -112,9 +113,13 @@ fn zone_name(records: &Kind, context: &Context<'_>) -> String {
     canonical(zone.map_or("", |zone| text(&zone.spec, "name")))
 }
 
-/// Describes the deleted records for the plan and the log of the create.
-pub(super) fn differences(member: &Member) -> Vec<FieldDiff> {
+/// Describes the records that were deleted for a create, or are `planned` to be, for the plan and the log of the create.
+pub(super) fn differences(member: &Member, planned: &[Planned]) -> Vec<FieldDiff> {
     let describe =
         |to: String| FieldDiff { field: "deletes the DNS record", from: Value::Null, to: to.into() };
-    member.progress.create.displaced_records().map(describe).collect()
+    let planned = planned.iter().filter_map(|planned| match &planned.write {
+        Write::Displace(_, record) => Some(describe_record(record)),
+        _ => None,
+    });
+    member.progress.create.displaced_records().chain(planned).map(describe).collect()
 }

@@ -12,7 +12,7 @@ use serde_json::Value;
 
 use super::delete::object_to_delete;
 use super::lost::{Losses, Lost, is_refusal};
-use super::opening;
+use super::{left_behind, opening};
 use crate::model::request::request;
 use crate::model::{
     Context, DeleteTask, DeletionState, Hold, Member, NEEDS_PERMISSION, Observed, ReadFault, ReadResponse,
@@ -281,7 +281,8 @@ impl Search<'_> {
                 let stays = |it: &Value| {
                     kind.traits().is_part_of_parent || !kind.id_of(it).is_some_and(|id| self.is_written(id))
                 };
-                objects.extend(found.into_iter().filter(stays));
+                let found = Vec::from_iter(found.into_iter().filter(stays));
+                objects.extend(left_behind::without(self.state, self.member, (kind, parent), found));
             }
             objects
         });
@@ -366,6 +367,7 @@ pub(crate) fn guarded_for_others<'m>(snapshot: &Snapshot, member: &'m Member) ->
     };
     member.recorded_id().filter(|external| {
         (!member.wanted_by.is_empty()
+            || member.host_successor.is_some()
             || policy::protected(member).is_some()
             || !snapshot.deletions.responses.is_empty() && is_used())
             && is_guarded(member)
@@ -408,7 +410,8 @@ pub(crate) fn ensure_nothing_else_is_lost(task: &DeleteTask<'_>) -> Result<Optio
     );
     if hold.reason == Reason::InUse {
         let reads = u32::try_from(snapshot.deletions.responses.len()).unwrap_or(u32::MAX);
-        hold.retry_after = Some(next_poll_delay(member, now).max(limits::GUARD_PAUSE_PER_READ * reads));
+        hold.retry_after =
+            Some(next_poll_delay(&member.object, now).max(limits::GUARD_PAUSE_PER_READ * reads));
     }
     Err(hold)
 }

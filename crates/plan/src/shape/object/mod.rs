@@ -1,6 +1,7 @@
 //! The lifecycle of a plain JSON object. Start in `apply` to follow a DNSRecord edit.
 
 mod absorb;
+pub(crate) mod address_move;
 mod adoption;
 mod apply;
 pub(crate) mod balancing;
@@ -10,6 +11,7 @@ mod displace;
 pub(super) mod entries;
 pub(super) mod fold;
 mod identical;
+mod left_behind;
 pub(super) mod listing;
 pub(super) mod losses;
 pub(super) mod lost;
@@ -22,14 +24,25 @@ pub(super) mod read;
 pub(super) mod rejection;
 mod rename;
 pub(crate) mod renewal;
+pub(super) mod replace;
 mod rotation;
 pub(super) mod sub_resource;
 mod surroundings;
 pub(super) mod update;
 
+use cf_api::request::Request;
+use kinds::table::Paging;
+
 use super::driver::Driver;
 use crate::model::difference::differences;
-use crate::model::tunnel_names;
+use crate::model::{Member, Snapshot, tunnel_names};
+
+/// Returns the reads of other objects that the member's next write waits for.
+pub(crate) fn pending_checks(snapshot: &Snapshot, member: &Member) -> Vec<(Request, Option<Paging>)> {
+    let mut reads = balancing::pending(snapshot, member);
+    reads.extend(replace::pending(snapshot, member));
+    reads
+}
 
 pub(super) const DRIVER: Driver = Driver {
     reads: read::reads,
@@ -38,13 +51,14 @@ pub(super) const DRIVER: Driver = Driver {
     apply: apply::step,
     despite_hold: |_, _, _, _| None,
     delete: delete::step,
-    arrange: |_, _| (),
+    arrange: address_move::arrange,
     concurrent: sub_resource::one_operation,
     absorb: absorb::absorb,
     claimed: absorb::claimed,
     record: rotation::record,
     remark: |snapshot, member| {
         renewal::remark(member)
+            .or_else(|| sub_resource::remark(member))
             .or_else(|| rotation::remark(member))
             .or_else(|| update::remark(member))
             .or_else(|| tunnel_names::remark(member))

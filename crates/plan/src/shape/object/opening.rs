@@ -3,12 +3,13 @@
 //! The rest of the edit is written at once. What is to be protected next may itself be waiting for that, and so may a
 //! revocation of access.
 
-use kinds::{Reason, names};
+use kinds::{Reason, Resource, names};
 use serde_json::Value;
 
 use super::{losses, update};
 use crate::limits;
-use crate::model::{ApplyTask, Desired, Hold, Member, Step, awaited, is_guarded, next_poll_delay, policy};
+use crate::model::progress::AddressMove;
+use crate::model::{ApplyTask, Desired, Hold, Member, Snapshot, Step, is_guarded, next_poll_delay, policy};
 use crate::ownership::synced::was_in_sync;
 
 /// Whether the member has an edit that may remove a protection. Reverting a change made outside kflare is no edit.
@@ -18,6 +19,15 @@ pub(super) fn is_guarded_edit(member: &Member) -> bool {
         && is_guarded(member)
         && !policy::is_observed(member)
         && !was_in_sync(member)
+}
+
+/// Returns the resources whose addresses the member no longer keeps.
+fn takers<'s>(snapshot: &'s Snapshot, member: &Member) -> Vec<&'s Resource> {
+    let ids = match &member.progress.address_move {
+        AddressMove::None => return Vec::new(),
+        AddressMove::Offered(ids) | AddressMove::Ended(ids) => ids,
+    };
+    ids.iter().filter_map(|id| snapshot.members.get(id)).map(|taker| &taker.object).collect()
 }
 
 /// Plans the update of an object, without the part that would leave something open to anyone.
@@ -34,11 +44,8 @@ pub(super) fn update(task: &ApplyTask<'_>, live: &Value, external: &str) -> Resu
     let (Some(mut hold), Some(keeps_closed)) = (objection, member.kind.hooks.exposure.keeps_closed) else {
         return update::step(task, live, external);
     };
-    // Cloudflare gives an address to one object only, so a resource that lacks nothing else must get it from this one.
-    let is_successor =
-        |other: &&Member| other.object.has_reason(Reason::AlreadyExists) && awaited::counts(member, other);
-    let successors = Vec::from_iter(member.awaited.iter().filter(is_successor).map(|other| &other.object));
-    let desired = Desired::of(member.kind, &keeps_closed(&member.object, &successors), &context.parents);
+    let spec = keeps_closed(&member.object, &takers(snapshot, member));
+    let desired = Desired::of(member.kind, &spec, &context.parents);
     let desired = desired.map_err(|_| hold.clone())?;
     let step = update::step(&ApplyTask { desired: &desired, ..*task }, live, external)?;
     if step != Step::Done || desired.canonical == task.desired.canonical {
@@ -60,7 +67,8 @@ pub(super) fn update(task: &ApplyTask<'_>, live: &Value, external: &str) -> Resu
     );
     if hold.reason == Reason::InUse {
         let reads = u32::try_from(snapshot.deletions.responses.len()).unwrap_or(u32::MAX);
-        hold.retry_after = Some(next_poll_delay(member, now).max(limits::GUARD_PAUSE_PER_READ * reads));
+        hold.retry_after =
+            Some(next_poll_delay(&member.object, now).max(limits::GUARD_PAUSE_PER_READ * reads));
         hold.may_clear = true;
     }
     Err(hold)

@@ -45,6 +45,7 @@ pub(crate) fn predict(snapshot: &Snapshot, part: &Part, call: &Call, new_id: &st
             with_id(object, external)
         }
         Write::Delete(external) => with_id(Value::Object(Map::new()), external),
+        Write::Displace(_, record) => record.clone(),
         _ => call.body.clone().unwrap_or_default(),
     };
     rotation::predict(member, part, &mut result, new_id);

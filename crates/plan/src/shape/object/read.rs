@@ -287,7 +287,8 @@ fn detail_need(
         .filter(|_| (checks.unusable)(live).is_some())
         .map(|(path, _)| Need::Detail(path, external.to_owned(), None))
         .or_else(|| upload::need(member, desired, live, external))
-        .or_else(|| sub_resource::need(member, external))?;
+        .or_else(|| sub_resource::need(member, external))
+        .or_else(|| sub_resource::warning_need(snapshot, member, external))?;
     let identity = &member.kind.identity;
     let needs_no_label = identity.label.is_none() || policy::is_observed(member) || member.kind.lists_hosts();
     let is_owned = live.pointer(identity.wire).and_then(Value::as_str) == Some(external)

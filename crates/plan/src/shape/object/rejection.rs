@@ -140,7 +140,8 @@ fn hold_for(member: &Member, part: &Part, error: &ApiError) -> Hold {
         None => None,
     };
     let mut hold = hold_from_rejected_write(member, part, error, advice.as_deref());
-    if awaited.is_some() {
+    // The former holder may have deleted a record that was to be replaced.
+    if awaited.is_some() || member.progress.create.has_replaced && error.class() == ErrorClass::NotFound {
         hold.reason = Reason::APIError;
     }
     hold.retry_after = poll_interval_for(part, error).or(hold.retry_after);

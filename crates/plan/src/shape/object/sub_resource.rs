@@ -34,6 +34,31 @@ pub(super) fn managed(member: &Member) -> impl Iterator<Item = (&'static Field, 
     fields.filter_map(|field| Some((field, field.own_call?, field.own_call?.read?)))
 }
 
+/// Returns the separate fields that the spec does not manage, but that are read for a warning.
+fn watched(member: &Member) -> impl Iterator<Item = (&'static Field, OwnCall, &'static str)> {
+    let fields = member.kind.fields.iter();
+    let all = fields.filter_map(|field| Some((field, field.own_call?, field.own_call?.read?.warning?)));
+    all.filter(|(field, ..)| managed(member).all(|(other, ..)| other.name != field.name))
+}
+
+/// Returns the next read of such a field. A dry run needs none, because the field decides no write.
+pub(super) fn warning_need(snapshot: &Snapshot, member: &Member, external: &str) -> Option<Need> {
+    if snapshot.deletions.simulated.is_some() {
+        return None;
+    }
+    let (_, call, _) = watched(member).find(|(_, call, _)| *member.detail(call.path) == Observed::Unread)?;
+    Some(Need::Detail(call.path, external.to_owned(), None))
+}
+
+/// Returns the warning of such a field that someone has changed. A failed read gives none.
+pub(super) fn remark(member: &Member) -> Option<String> {
+    watched(member).find_map(|(field, call, warning)| {
+        let value = value_in(member.detail(call.path).seen()?, field)?;
+        let initial: Value = serde_json::from_str(call.initial).ok()?;
+        (*value != initial).then(|| warning.to_owned())
+    })
+}
+
 /// Returns the read of the next list that is not known yet.
 pub(crate) fn need(member: &Member, external: &str) -> Option<Need> {
     let (_, call, read) =
@@ -74,12 +99,16 @@ pub(crate) fn hosts_need(member: &Member, live: &Value) -> Option<Need> {
     need(member, member.kind.id_of(live).filter(|_| member.kind.lists_hosts())?)
 }
 
-/// Records that a new object's lists have their initial entries, which saves reading them.
+/// Records that a new object's lists and watched fields have their initial values, which saves reading them.
 pub(crate) fn created(member: &mut Member, now: Timestamp) {
     let lists = managed(member).filter(|(field, ..)| field.is_separate_set());
     let initial = |call: OwnCall| Observed::Seen(serde_json::from_str(call.initial).unwrap_or_default(), now);
     let details = Vec::from_iter(lists.map(|(_, call, _)| (call.path, initial(call))));
     member.details.extend(details);
+    for (_, call, _) in Vec::from_iter(watched(member)) {
+        let initial = initial_detail(member.kind, call.path).unwrap_or_default();
+        member.details.insert(call.path, Observed::Seen(initial, now));
+    }
 }
 
 /// Whether a response stands for an empty list without containing one.

@@ -110,6 +110,10 @@ impl Surroundings for Reads<'_> {
         Value::Null
     }
 
+    fn host_refusal(&self, host: &str) -> Option<String> {
+        self.member.host_owners.routes.found()?.refusal(&self.member.object.metadata.namespace, host)
+    }
+
     fn own_rules(&mut self, host: &str) -> Vec<Vec<Value>> {
         match &self.member.host_owners.routes {
             Lookup::Found(routes) => return routes.rules(host),

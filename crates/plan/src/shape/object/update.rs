@@ -170,6 +170,9 @@ fn separately(
     let value = set.map_or(Some(&diff.to), |field| wanted.pointer(field.wire))?;
     // The endpoint's other settings are repeated, so that they are not reset.
     let mut body = member.detail(route.path).seen().filter(|_| set.is_none()).cloned().unwrap_or_default();
+    if let Some((members, read)) = body.as_object_mut().zip(route.read) {
+        members.retain(|name, _| !read.read_only.contains(&name.as_str()));
+    }
     put(&mut body, route.body, value.clone());
     let method = if is_posted(member, &route, &diff) { Method::Post } else { method_of(&route) };
     let call = if *value == json!([]) && route.read.is_some_and(|read| read.empty_code.is_some()) {

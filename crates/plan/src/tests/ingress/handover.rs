@@ -26,8 +26,11 @@ fn routes_of(exposed: &[Arc<Exposed>]) -> RoutedRules {
 fn check(ingresses: &str, through: &str, expected: &Expect) {
     let (after, tunnel) =
         (exposed(ingresses), TunnelName { id: through.to_owned(), name: through.to_owned() });
-    let desired_hosts =
-        desired_hosts(&after.iter().map(|one| (&**one, &tunnel)).collect::<Vec<_>>(), &BTreeSet::new());
+    let desired_hosts = desired_hosts(
+        &after.iter().map(|one| (&**one, &tunnel)).collect::<Vec<_>>(),
+        &BTreeSet::new(),
+        &[].into(),
+    );
     let all: Vec<_> = after.iter().map(|one| (&**one, Some(&tunnel))).collect();
     let handover = |has_arrived| Handover::new(&all, &desired_hosts, BTreeSet::new(), |_, _| has_arrived);
     let (old, mut new) = (routes_of(&exposed(BEFORE)), routes_of(&after));

@@ -259,7 +259,7 @@ pub(super) fn plan(all: &[Arc<Exposed>], live: &[LiveRecord]) -> Vec<crate::dns:
     let scope = ZoneScope {
         zone: &zones[0],
         zones: &zones,
-        desired_hosts: &desired_hosts(&through, &BTreeSet::new()),
+        desired_hosts: &desired_hosts(&through, &BTreeSet::new(), &[].into()),
         tunnels: &[edge.clone(), second.clone()],
         deleted_tunnels: &BTreeSet::from([id_of("gone").to_owned()]),
         comments: None,

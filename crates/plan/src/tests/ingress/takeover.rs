@@ -129,7 +129,7 @@ impl Situation {
         }
         let tunnel = TunnelName { id: self.tunnel.clone(), name: "edge".to_owned() };
         let through: Vec<_> = exposed.iter().map(|one| (&**one, &tunnel)).collect();
-        let desired_hosts = desired_hosts(&through, &assembled.kept_hosts);
+        let desired_hosts = desired_hosts(&through, &assembled.kept_hosts, &[].into());
         let zones: Vec<Zone> =
             self.zones.iter().map(|name| Zone { id: name.clone(), name: name.clone() }).collect();
         let comments = Template::read(&self.template).unwrap_or_default();

@@ -141,7 +141,10 @@ pub(super) fn assert_proven(live: &[LiveRecord], plans: &[HostPlan]) {
                 assert!(kind == "TXT" && record.content.contains(names::CONTROLLER), "{write}")
             }
             HostProof::Adoption(_) => {}
-            HostProof::Owned(_) | HostProof::PointsAtManagedTunnel | HostProof::BetweenClusters => {
+            HostProof::Owned(_)
+            | HostProof::PointsAtManagedTunnel
+            | HostProof::BetweenClusters
+            | HostProof::Offered => {
                 panic!("{write}")
             }
         }
@@ -163,7 +166,7 @@ pub(super) fn check_dns(ingresses: &str, setting: &str, expected: &Expect) {
         })
         .collect();
     let kept = assemble(&exposed, &world.live, &RetainedRules::new(), "cluster.local").kept_hosts;
-    let desired_hosts = desired_hosts(&through, &kept);
+    let desired_hosts = desired_hosts(&through, &kept, &[].into());
     let deleted = BTreeSet::from([id_of("gone").to_owned()]);
     let comments = Template::read(&setting.comment).unwrap();
     let mut text = String::new();

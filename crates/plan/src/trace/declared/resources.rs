@@ -241,6 +241,35 @@ fn balancer(
     }
 }
 
+/// Returns each tunnel of routes to which a load balancer sends requests, with the host that it gets. A load balancer that has a
+/// problem is left out, because that may be a missing rule.
+pub(super) fn tunnel_origins(facts: &Facts, all: &Resources<'_>) -> Vec<(TunnelSource, String)> {
+    let has_routes = |tunnel: &TunnelSource| match tunnel {
+        TunnelSource::Default => true,
+        TunnelSource::Tunnel(key) => {
+            let resource = all.find(PARAMETERS_KIND, &Reference::Resource(key.clone()));
+            resource.is_some_and(
+                |resource| matches!(&resource.details, Details::Tunnel(tunnel) if tunnel.is_taken),
+            )
+        }
+    };
+    let mut origins = Vec::new();
+    for resource in all.iter() {
+        let Details::Balancer(balancer) = &resource.details else { continue };
+        if !balancer.is_serving || all.health(resource).state > State::Ok {
+            continue;
+        }
+        for reference in balancer.pools.iter().chain([&balancer.fallback]) {
+            let tunnels =
+                pool(facts, all, reference).tunnels.into_iter().filter(|(tunnel, _)| has_routes(tunnel));
+            origins.extend(
+                tunnels.map(|(tunnel, host)| (tunnel, host.unwrap_or_else(|| balancer.host.clone()))),
+            );
+        }
+    }
+    origins
+}
+
 fn pool(facts: &Facts, all: &Resources<'_>, reference: &Reference) -> facts::Pool {
     let unknown = |link: Link| facts::Pool {
         link,

@@ -10,7 +10,7 @@ use serde_json::Value;
 use super::directory::Resources;
 use super::unserved;
 use crate::dns::tunnel_target;
-use crate::model::finding::Step;
+use crate::model::finding::{Impact, Step};
 use crate::model::{Event, MemberId, RouteKey};
 use crate::routing::index::view::{Routed, RoutingView};
 use crate::routing::index::{Index, TunnelSource};
@@ -140,7 +140,24 @@ pub(super) fn add(facts: &mut Facts, routes: Routes, all: &Resources<'_>) {
             complete.insert(exposed.route.key.clone());
         }
     }
+    view.addresses =
+        facts.tunnel_targets.iter().map(|(address, tunnel)| (tunnel.clone(), address.clone())).collect();
+    view.balanced.clear();
+    for (tunnel, host) in super::resources::tunnel_origins(facts, all) {
+        view.balanced.entry(tunnel).or_default().insert(host);
+    }
+    tunnels
+        .extend(view.balanced.keys().filter(|tunnel| !view.kept_for_balancers(tunnel).is_empty()).cloned());
+    put_waiting_routes_last(facts);
     for tunnel in tunnels {
+        for route in view.kept_for_shared_hosts(&tunnel) {
+            for host in route.hosts.iter().flatten() {
+                let entries = facts.host_mut(host).routes.iter_mut();
+                entries
+                    .filter(|entry| entry.id == route.route.key.member())
+                    .for_each(|entry| entry.tunnel = tunnel.clone());
+            }
+        }
         add_rules(facts, &view.through(&tunnel), &tunnel);
     }
     for (key, stored, _) in objects {
@@ -150,6 +167,19 @@ pub(super) fn add(facts: &mut Facts, routes: Routes, all: &Resources<'_>) {
             let object: Resource = serde_json::from_slice(&stored).unwrap_or_default();
             unserved::add(facts, source, &object, &topology);
         }
+    }
+}
+
+/// The first route of a host decides its tunnel. That is the oldest, unless the operator reports that it waits for another.
+fn put_waiting_routes_last(facts: &mut Facts) {
+    let Facts { hosts, routes, .. } = facts;
+    for (host, named) in hosts.iter_mut().filter(|(_, named)| named.routes.len() > 1) {
+        let waits = |warning: &&Warning| {
+            warning.reason == Reason::DNSRecordConflict && warning.finding.impact == Impact::Waits
+        };
+        named.routes.sort_by_key(|entry| {
+            routes.get(&entry.id).is_some_and(|route| route.reports.of(host).iter().any(waits))
+        });
     }
 }
 

@@ -20,6 +20,7 @@ const BUCKETS: &str = "/accounts/{account_id}/r2/buckets";
 const BUCKET: &str = "/accounts/{account_id}/r2/buckets/{bucket_name}";
 const CORS: &str = "/accounts/{account_id}/r2/buckets/{bucket_name}/cors";
 const LIFECYCLE: &str = "/accounts/{account_id}/r2/buckets/{bucket_name}/lifecycle";
+const MANAGED_DOMAIN: &str = "/accounts/{account_id}/r2/buckets/{bucket_name}/domains/managed";
 /// Cloudflare API docs: the page sizes of the list.
 const PAGES: PageBounds = PageBounds { default: 20, min: 1, max: 1000 };
 /// Cloudflare API docs: characters of the shortest name.
@@ -28,6 +29,7 @@ const DEFAULT_JURISDICTION: &str = "default";
 const HINTS: [&str; 6] = ["apac", "eeur", "enam", "weur", "wnam", "oc"];
 const STORAGE_CLASSES: [&str; 2] = ["Standard", "InfrequentAccess"];
 const BAD_RULES: R2Error = R2Error::Invalid("list of rules");
+const BAD_SWITCH: R2Error = R2Error::Invalid("value of enabled");
 
 pub(super) const PRODUCT: Product = Product {
     name: Bucket::PRODUCT,
@@ -65,6 +67,14 @@ pub(super) const PRODUCT: Product = Product {
         route(GROUP, "PUT", LIFECYCLE, |world, context, call| {
             let rules = r2_rules::lifecycle(&call.json()?["rules"]).ok_or(BAD_RULES)?;
             edit(world, context, call, |bucket| bucket.lifecycle = rules)
+        }),
+        route(GROUP, "GET", MANAGED_DOMAIN, |world, context, call| {
+            Ok(Reply::value(&requested(world, context, call)?.managed_domain()))
+        }),
+        route(GROUP, "PUT", MANAGED_DOMAIN, |world, context, call| {
+            let enabled = call.json()?["enabled"].as_bool().ok_or(BAD_SWITCH)?;
+            edit(world, context, call, |bucket| bucket.has_r2_dev = enabled)?;
+            Ok(Reply::value(&requested(world, context, call)?.managed_domain()))
         }),
     ],
     objects: table::objects::<Bucket>,
@@ -134,12 +144,19 @@ pub(super) struct Bucket {
     objects: u64,
     cors: Vec<Value>,
     lifecycle: Vec<Value>,
+    has_r2_dev: bool,
 }
 
 impl Bucket {
     /// R2 reports milliseconds, where the other products report microseconds.
     fn creation_date(&self) -> String {
         format!("{:.3}", self.created)
+    }
+
+    /// The `r2.dev` address.
+    fn managed_domain(&self) -> Value {
+        let id = format!("{:032x}", self.created.as_nanosecond());
+        json!({ "bucketId": id, "domain": format!("pub-{id}.r2.dev"), "enabled": self.has_r2_dev })
     }
 }
 
@@ -181,6 +198,7 @@ impl Object for Bucket {
         view["objects"] = self.objects.into();
         view["cors"] = json!(self.cors);
         view["lifecycle"] = json!(self.lifecycle);
+        view["r2_dev"] = self.has_r2_dev.into();
         view
     }
 }
@@ -231,6 +249,7 @@ fn with_view(mut bucket: Bucket, json: &Value) -> Result<Bucket, R2Error> {
     bucket.objects =
         json.get("objects").map_or(Some(0), Value::as_u64).ok_or(R2Error::Invalid("number of objects"))?;
     bucket.cors = json.get("cors").map_or(Some(Vec::new()), r2_rules::cors).ok_or(BAD_RULES)?;
+    bucket.has_r2_dev = json.get("r2_dev").map_or(Some(false), Value::as_bool).ok_or(BAD_SWITCH)?;
     if let Some(rules) = json.get("lifecycle") {
         bucket.lifecycle = r2_rules::lifecycle(rules).ok_or(BAD_RULES)?;
     }
@@ -307,6 +326,7 @@ fn new_bucket(
         objects: 0,
         cors,
         lifecycle,
+        has_r2_dev: false,
     })
 }
 

@@ -64,7 +64,7 @@ fn a_zone_is_exported_with_what_it_uses() {
               In the account: Zero Trust other than Access, Pages deployments, Vectorize, internal zones, members
               API tokens, which kflare cannot adopt: write an APIToken for each, move its consumers, and then delete the old token
               In Workers, though uploads keep them: keys, unknown bindings, settings without a field, consumers if one queue is not exported
-              The r2.dev address, locks and notifications of buckets, all stored data, and any other product that has no kind
+              The locks and notifications of buckets, all stored data, and any other product that has no kind
 
             The CloudflareAccount needs a token in this Secret, unless you have created it already:
               kubectl -n kflare-system create secret generic cloudflare-token --from-literal=CF_API_TOKEN="${CLOUDFLARE_API_TOKEN:?}"

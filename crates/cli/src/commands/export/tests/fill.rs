@@ -143,6 +143,7 @@ impl Filler<'_> {
             );
         }
         let rules = json!({
+            "r2_dev": true,
             "cors": [{"allowed": {"origins": ["https://b.example", "https://a.example"], "methods": ["PUT", "GET"]}}],
             "lifecycle": [{"id": "all", "enabled": false, "conditions": {"prefix": ""},
                 "deleteObjectsTransition": {"condition": {"type": "Date", "date": "2030-01-01T00:00:00Z"}}}],

@@ -55,3 +55,17 @@ fn a_plan_shows_every_write_and_says_what_it_would_wait_for() {
         );
     });
 }
+
+#[test]
+fn a_plan_says_that_a_rule_stays_for_a_load_balancer() {
+    in_balanced_world(async |world| {
+        let tunnels =
+            include_str!("../../../../../../scenarios/ingress/tunnels.yaml").replace("edge", "default");
+        apply(world, &format!("{}---\n{tunnels}", manifests()));
+        run(world).await;
+        let moved =
+            include_str!("../../../../../../scenarios/ingress/web.yaml").replace("cloudflare-tunnel", "one");
+        let text = text::render(&ask(world, Ask::apply(&moved)).await.unwrap(), Style::default());
+        assert!(text.contains("tunnel \"edge\", because a LoadBalancer sends its requests there"), "{text}");
+    });
+}

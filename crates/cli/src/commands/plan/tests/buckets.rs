@@ -54,3 +54,16 @@ fn a_plan_says_when_a_bucket_becomes_public_or_loses_objects() {
             Plan: 0 to create, 0 to change, 3 to delete"#]].assert_eq(&shown);
     });
 }
+
+#[test]
+fn a_plan_says_when_the_r2_dev_address_is_turned_on() {
+    in_world(Options::default(), async |world| {
+        let bucket = "{apiVersion: kflare.dev/v1alpha1, kind: R2Bucket, metadata: {name: media}, spec: {accountRef: {name: main}, name: media, r2Dev: true}}";
+        for _ in ["a new bucket", "one that exists"] {
+            let text = text::render(&ask(world, Ask::apply(bucket)).await.unwrap(), Style::default());
+            assert!(text.contains("The bucket media becomes public at its r2.dev address."), "{text}");
+            apply(world, &bucket.replace("true", "false"));
+            run(world).await;
+        }
+    });
+}

@@ -97,7 +97,7 @@ fn a_host_that_another_tunnel_has_is_told_with_its_tunnel() {
                   https://web.example.com/  edge    1     Service default/web port 80
 
                 Ingress default/later  a.yaml:2
-                  ! DNSRecordConflict: the DNS record for host "web.example.com" points at tunnel "edge" because the older Ingress default/web uses that host; it is still served, but traffic will not reach this Ingress
+                  ! DNSRecordConflict: the DNS record for host "web.example.com" points at tunnel "edge" because Ingress default/web uses that host there; it is still served, and moves once no route names that tunnel; until then, this Ingress gets traffic only if it was served there too
 
                 Plan: 0 to create, 1 to change, 0 to delete, 1 to update in Kubernetes only, 1 blocked.
                 kflare would send 1 write to Cloudflare and 1 patch to Kubernetes. Planning took 7 reads.
@@ -235,5 +235,34 @@ spec: {tunnelRef: {name: t}, ingress: [{hostname: a.example.com, service: 'http:
 ";
         let findings = ask(world, Ask { no_cluster: true, ..Ask::apply(&manifests) }).await.unwrap();
         assert_eq!(code(&findings), CHANGES, "{}", text::render(&findings, Style::default()));
+    });
+}
+
+#[test]
+fn an_alias_holds_a_tunnel_until_its_publisher_has_left_it_behind() {
+    in_world(Options::default(), async |world| {
+        let cloudflare = world.cloudflare.clone();
+        let zone = cloudflare.add_zone(harness::world::ACCOUNT_ID, "example.com", Default::default());
+        let tunnel = "{apiVersion: kflare.dev/v1alpha1, kind: Tunnel, metadata: {name: old}, spec: {accountRef: {name: main}, name: old}}";
+        apply(world, tunnel);
+        run(world).await;
+        let address = format!("{}.cfargotunnel.com", cloudflare.tunnels()[0]["id"].as_str().unwrap());
+        let published = include_str!("../../../../../../scenarios/publisher/base.yaml");
+        apply(world, &published.replace("Sync", "UpsertOnly").replace("203.0.113.1", &address));
+        run(world).await;
+        let text = text::render(&ask(world, Ask::delete(tunnel)).await.unwrap(), Style::default());
+        assert!(text.contains("the CNAME record of web.example.com still points at the tunnel"), "{text}");
+
+        world.start();
+        let mut exists = Vec::new();
+        for pruned in [&[("Tunnel", "old")][..], &[("Service", "web"), ("DNSPublisher", "edge")]] {
+            for (kind, name) in pruned {
+                world.kubernetes.delete(kind, Some("default"), name).unwrap();
+            }
+            world.advance(std::time::Duration::from_secs(120)).await;
+            exists.push(world.kubernetes.get("Tunnel", Some("default"), "old").is_some());
+        }
+        assert_eq!(exists, [true, false]);
+        assert!(cloudflare.records(&zone).iter().any(|record| record["content"] == address));
     });
 }

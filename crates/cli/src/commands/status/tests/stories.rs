@@ -4,6 +4,14 @@ use plan::trace::{Access, Entry, State, Step};
 
 use crate::commands::plan::tests::clusters::STANDBY;
 
+/// kflare keeps the rule of a route for a load balancer, but does not restore it.
+const RULE_REMOVED: &str = r#"
+settle
+cf set tunnel edge config="{\"ingress\":[{\"service\":\"http_status:404\"}]}"
+annotate loadbalancer/web kflare.dev/reconcile-at=1
+annotate ingress/web kflare.dev/reconcile-at=1
+settle"#;
+
 /// What follows the steps that serve the host through the tunnel `edge`.
 pub(super) struct Story {
     pub(super) name: &'static str,
@@ -352,9 +360,10 @@ pub(super) fn balancers() -> Vec<Story> {
             Step::Balancer,
             "kflare_host_down LoadBalancer NoHealthyPool",
         ),
+        story("the route leaves the pool's tunnel", &[BALANCED, unmonitored, &other_class].concat()),
         outage(
-            "the route leaves the pool's tunnel",
-            &[BALANCED, unmonitored, &other_class].concat(),
+            "the route leaves the pool's tunnel, whose rule is then removed",
+            &[BALANCED, unmonitored, &other_class, RULE_REMOVED].concat(),
             Step::Route,
             "kflare_host_down LoadBalancer HostNotServed",
         ),

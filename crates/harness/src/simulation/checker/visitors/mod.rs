@@ -4,6 +4,7 @@
 //! 2. If the host is down, some path does not reach its backend.
 //! 3. Both agree on who may enter.
 
+mod continuity;
 mod requests;
 mod unseen;
 mod verdicts;
@@ -14,6 +15,7 @@ mod tests;
 
 use std::time::Duration;
 
+pub use self::continuity::{Expects, run_watched};
 use self::requests::{Host, hosts};
 pub use self::verdicts::{Reporter, Verdicts};
 use self::visit::{Outcome, Visit};

@@ -84,6 +84,12 @@ impl Host {
         Self { paths: vec![request], ..Self::default() }
     }
 
+    /// The paths that must be served, whichever of the manifests that ask for the host has its record.
+    pub(super) fn required_paths(&self) -> impl Iterator<Item = &str> {
+        let all = self.paths.iter().chain(self.wholes.iter().filter(|_| self.paths.is_empty()));
+        all.filter(|request| request.is_required).map(|request| request.path.as_str())
+    }
+
     pub(super) fn requests(&self) -> impl Iterator<Item = &Request> {
         // A host is served if one of its records is. The paths then show the rest of the way.
         let is_present = self.wholes.iter().any(|request| request.backend == Backend::Host);

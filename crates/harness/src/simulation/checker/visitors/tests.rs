@@ -5,7 +5,7 @@ use std::path::Path;
 use serde_json::json;
 
 use super::super::exemption_tests::{resource, zone};
-use super::{Verdicts, compare, prepare};
+use super::{Expects, Verdicts, compare, prepare, run_watched};
 use crate::edge::Entry;
 use crate::scenario::{Mode, Runner, Script, simulate};
 
@@ -111,4 +111,69 @@ fn a_pause_is_an_excuse_only_while_the_zone_is_not_managed() {
         &format!("{steps}\nannotate zone/it kflare.dev/adoption-policy=adopt"),
         "404 no-record",
     );
+}
+
+/// The interruptions that these steps cause.
+fn interruptions(steps: &str) -> String {
+    let text = format!("{SERVED}\napply ../publisher/zone.yaml ../clusters/login.yaml\n{steps}\nadvance 2m");
+    let script = Script::parse("test", Path::new("../../scenarios/ingress"), &text).unwrap();
+    simulate(async {
+        let mut runner = Runner::new(script, Mode::default()).unwrap();
+        run_watched(&mut runner, Expects::ServedHosts).await.unwrap().all().join("\n")
+    })
+    .unwrap()
+}
+
+fn applied(kind: &str, name: &str, spec: &serde_json::Value) -> String {
+    format!(
+        "apply {}",
+        json!({ "apiVersion": "kflare.dev/v1alpha1", "kind": kind, "metadata": { "name": name }, "spec": spec })
+    )
+}
+
+#[test]
+fn a_record_that_is_deleted_before_its_replacement_is_found() {
+    let record = |kind: &str, content| {
+        let spec =
+            json!({ "zoneRef": { "name": "example" }, "name": "shop", "type": kind, "content": content });
+        applied("DNSRecord", &kind.to_lowercase(), &spec)
+    };
+    let (old, new) = (record("A", "192.0.2.1"), record("CNAME", "origin.example.net"));
+    assert_eq!(interruptions(&format!("{old}\nadvance 2m\n{new}\ndelete dnsrecord/a")), "");
+    // The policy turns the guard off.
+    let unguarded = format!("{old}\nannotate dnsrecord/a kflare.dev/deletion-policy=delete");
+    let found = interruptions(&format!("{unguarded}\nadvance 2m\n{new}\nadvance 2s\ndelete dnsrecord/a"));
+    assert!(
+        found.contains("https://shop.example.com/") && found.contains("no-record after DELETE"),
+        "{found}"
+    );
+}
+
+#[test]
+fn only_the_calls_of_a_move_between_applications_are_excused() {
+    let staff = json!([{ "policyRef": { "name": "staff" } }]);
+    let application = |name: &str, domain: &str| {
+        applied(
+            "AccessApplication",
+            name,
+            &json!({ "accountRef": { "name": "main" }, "domain": domain, "policies": staff }),
+        )
+    };
+    let (gives, takes) = (application("web", "other.example.com"), application("new", HOST));
+    assert_eq!(interruptions(&format!("advance 2m\n{gives}\n{takes}")), "");
+
+    let unguarded = "annotate accessapplication/web kflare.dev/deletion-policy=delete\nadvance 2m";
+    let edits = |count: usize| {
+        let edit = |at| format!("{}\nadvance 2s", application("unrelated", &format!("h{at}.example.com")));
+        Vec::from_iter((0..count).map(edit)).join("\n")
+    };
+    let late = |count| format!("{unguarded}\n{gives}\nadvance 2s\n{}\n{takes}", edits(count));
+    let found = interruptions(&late(1));
+    assert!(found.contains("has no login after PUT"), "{found}");
+
+    let (checked, renamed) =
+        ("annotate ingress/web kflare.dev/access=web", "annotate ingress/web kflare.dev/access=new");
+    assert_eq!(interruptions(&format!("{checked}\nadvance 2m\n{gives}\n{takes}\n{renamed}")), "");
+    let found = interruptions(&format!("{checked}\n{}\n{renamed}", late(7)));
+    assert!(found.contains("ends as 403 token-refused"), "{found}");
 }

@@ -13,7 +13,7 @@ use crate::simulation::object::{items, key, ready, text};
 use crate::world::World;
 
 /// The label that stands for the `*` of a wildcard host.
-const ANY_LABEL: &str = "any-name";
+pub(super) const ANY_LABEL: &str = "any-name";
 
 /// What a request means for the verdict on its host.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -121,7 +121,7 @@ impl Routes {
         routes.opened = opened_in(&routes.tunnels, predicted.protected, index.is_partial);
         routes.applications =
             index.topology.applications.iter().flat_map(BTreeMap::values).cloned().collect();
-        routes.leads = leads(&routes.tunnels);
+        routes.leads = leads(&routes.tunnels, index);
         routes.zones =
             predicted.hosts.into_iter().map(|(zone, hosts)| (zone, hosts.into_values().collect())).collect();
         if index.is_unsaid() {
@@ -215,9 +215,10 @@ fn opened_in(
 }
 
 /// The ID of the tunnel that each host's record points to once it is written.
-fn leads(tunnels: &[TunnelRoutes]) -> BTreeMap<String, String> {
+fn leads(tunnels: &[TunnelRoutes], index: &Index) -> BTreeMap<String, String> {
+    let present = index.zones.keys().flat_map(|account| index.present_tunnels(account)).collect();
     let all = tunnels.iter().flat_map(|one| one.exposed.iter().map(|exposed| (&**exposed, &one.tunnel)));
-    let desired_hosts = desired_hosts(&all.collect::<Vec<_>>(), &BTreeSet::new());
+    let desired_hosts = desired_hosts(&all.collect::<Vec<_>>(), &BTreeSet::new(), &present);
     let led = |(host, desired_host)| match desired_host {
         DesiredHost::Serve { tunnel, .. } => Some((host, tunnel.id.clone())),
         DesiredHost::LetGo | DesiredHost::Retain | DesiredHost::Freeze => None,
@@ -251,8 +252,10 @@ impl TunnelRoutes {
             predicted.errors.remove(&rules_reconcile).or_else(|| predicted.errors.remove(&looked_for));
         let failure = failure.or_else(|| served.failure.as_ref().map(ToString::to_string));
         let found = predicted.configurations.remove(&tunnel.id);
-        let mut exposed = view.through(source);
         let standing = found.as_ref().and_then(Lookup::found).map(live_rules).unwrap_or_default();
+        let mut narrowed = view.clone();
+        narrowed.keep_only_live(source, standing);
+        let mut exposed = narrowed.through(source);
         let known = exposed.len();
         exposed.extend(unwatched(standing, &BTreeMap::new(), view, index));
         let mut assembled = assemble(&exposed, standing, &RetainedRules::new(), &index.config.cluster_domain);
@@ -302,6 +305,6 @@ impl TunnelRoutes {
     pub fn hosts(&self) -> Vec<String> {
         let all: Vec<(&Exposed, &TunnelName)> =
             self.exposed.iter().map(|one| (&**one, &self.tunnel)).collect();
-        desired_hosts(&all, &BTreeSet::new()).hosts.into_keys().collect()
+        desired_hosts(&all, &BTreeSet::new(), &BTreeMap::new()).hosts.into_keys().collect()
     }
 }

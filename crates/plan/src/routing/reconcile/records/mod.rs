@@ -4,6 +4,7 @@
 //! is read again, and writes that might cut off traffic wait.
 
 mod detach;
+mod exchange;
 mod external_dns;
 mod finish;
 mod hosts;
@@ -27,7 +28,9 @@ use super::unit::{Unit, UnitContext};
 use super::{Answers, Endpoint, ReconcileError};
 use crate::dns::batches::{Batches, ListedZone, deletes};
 use crate::dns::zone::{Zone, zone_of};
-use crate::dns::{Cause, HostOutcome, HostPlan, LiveRecord, ZoneInfo, parse_records};
+use crate::dns::{
+    Cause, FormerRecord, HostOutcome, HostPlan, LiveRecord, ZoneInfo, parse_records, replace_former,
+};
 use crate::limits::{CATCH_UP_DELAY, HOST_BATCH_MAX, REJECTED_HOST_RETRY, UNKNOWN_TUNNELS_MAX};
 use crate::model::unit::Projection;
 use crate::routing::dns::audit::{self, ZoneState};
@@ -59,7 +62,10 @@ pub(super) struct Records {
     time: Timestamp,
     /// The hosts whose rules wait for this reconcile to move them to a peer.
     leaving: BTreeSet<String>,
+    /// Without the `former` ones.
     live: Option<Vec<LiveRecord>>,
+    /// The records of deleted DNSRecords that the routes may replace.
+    former: Vec<FormerRecord>,
     planned: Option<Planned>,
     /// Whether `batches` has its plans.
     is_sending: bool,
@@ -93,7 +99,10 @@ struct Planned {
 impl Unit for Records {
     fn decide(&mut self, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<NextCheck> {
         if self.live.is_none() {
-            self.live = Some(self.read(seen, cx)?);
+            let mut live = self.read(seen, cx)?;
+            self.note_present_tunnels(&live, seen, cx)?;
+            self.exchange_hosts(&mut live, cx);
+            self.live = Some(live);
         }
         if self.planned.is_none() {
             self.apply_marks(seen, cx)?;
@@ -216,6 +225,7 @@ impl Records {
             asked,
             desired,
             live: None,
+            former: Vec::new(),
             planned: None,
             is_sending: false,
             removal_waits: None,
@@ -337,6 +347,8 @@ impl Records {
         let unknown: BTreeSet<String> = unknown.collect();
         let (mut plans, placements) =
             self.plan_hosts(&ZoneScope { deleted_tunnels: &deleted, ..scope }, &standing, seen, cx)?;
+        // The DNSRecord has asked the registry before it made the offer.
+        plans.iter_mut().for_each(|plan| replace_former(plan, &self.former, None));
         let undeleted = plans.iter().filter_map(awaits_registry).collect();
         plans.retain(|plan| !self.elsewhere.contains(&plan.host));
         let mut orphans = orphans(&scope, &standing);

@@ -86,6 +86,7 @@ impl Unit for Rules {
         if self.write.is_none() {
             self.read(seen, cx)?;
             self.learn_served_hosts(cx)?;
+            self.keep_for_balancers(cx);
         }
         let registry = TunnelRegistry::of(&self.source, &self.tunnel.id, seen, cx)?;
         let is_registered =
@@ -166,12 +167,14 @@ impl Unit for Rules {
 
 impl Rules {
     pub(super) fn begin(id: &str, class: Class, cx: &mut UnitContext<'_>) -> Flow<Self> {
+        cx.index.refresh_balancers(cx.resources, cx.wakes);
         let (Some(source), Some(view)) = (cx.index.source_of(id).cloned(), cx.index.view()) else {
             return end(NextCheck::Forget);
         };
         let Some(served) = cx.index.served.get_mut(&source) else { return end(NextCheck::Forget) };
         let Some(tunnel) = served.tunnel.clone() else { return end(NextCheck::Forget) };
         served.may_hold = !served.rules.awaited.is_empty()
+            || served.rules.keeps_for_balancers
             || view.exposed.iter().any(|one| one.exposed.is_held() && one.is_prepared());
         cx.wait_for_finalizers(Projection::TunnelRules, id, &view)?;
         // Queue changed zones right away, so that an unreadable tunnel does not block DNS records.
@@ -203,6 +206,19 @@ impl Rules {
     fn last<'k>(&self, index: &'k mut Index) -> Option<&'k mut LastRulesSync> {
         let served = index.served.get_mut(&self.source)?;
         (served.tunnel.as_ref() == Some(&self.tunnel)).then_some(&mut served.rules)
+    }
+
+    /// Narrows what is kept for LoadBalancers to the hosts that the live rules have.
+    fn keep_for_balancers(&mut self, cx: &mut UnitContext<'_>) {
+        if !self.is_attributed && self.view.balanced.contains_key(&self.source) {
+            let live = self.live.as_ref().map_or(&[][..], |answer| live_rules(&answer["config"]));
+            self.view.keep_only_live(&self.source, live);
+            self.exposed = self.view.through(&self.source);
+        }
+        let keeps = !self.view.kept_for_balancers(&self.source).is_empty();
+        if let Some(last) = self.last(cx.index) {
+            last.keeps_for_balancers = keeps;
+        }
     }
 
     fn config(&self) -> Lookup<&Value> {
@@ -389,15 +405,20 @@ impl Rules {
     fn in_sync(&self, assembled: Assembled, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<()> {
         let by_url = (!cx.index.is_preview()).then(|| routed_rules(&assembled.rules));
         let served_hosts = self.served_hosts(cx.index);
-        let left = self.others.left.as_ref();
+        let (left, balanced) =
+            (self.others.left.as_ref(), self.view.balancer_notices(&self.source, &self.tunnel.name));
         let Some(last) = self.last(cx.index) else { return end(self.next) };
         let (outdone, is_first) = (assembled.outdone(), last.at.is_none());
         let is_overwritten = last.overwrites.len() == OVERWRITES_REPORTED;
         let warned = self.exposed.iter().filter(|one| is_overwritten && one.standing == RouteState::Served);
         let warned = warned.map(|one| (one.route.key.clone(), Notice::RulesOverwritten));
         let mut notices: BTreeMap<RouteKey, Vec<Notice>> = BTreeMap::new();
-        for (key, notice) in
-            assembled.notices.into_iter().chain(host_ownership::notices(&self.exposed)).chain(warned)
+        for (key, notice) in assembled
+            .notices
+            .into_iter()
+            .chain(host_ownership::notices(&self.exposed))
+            .chain(warned)
+            .chain(balanced)
         {
             notices.entry(key).or_default().push(notice);
         }

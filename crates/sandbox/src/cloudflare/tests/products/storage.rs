@@ -130,6 +130,9 @@ pub(super) async fn public_bucket(scene: &Scene) {
     assert_eq!(scene.get(&lifecycle).await.ok()["rules"][0]["conditions"], json!({}));
     scene.ask("PUT", &lifecycle, json!({ "rules": [] })).await.ok();
     assert_eq!(scene.get(&lifecycle).await.ok(), json!({}));
+    let r2_dev = account("r2/buckets/site/domains/managed");
+    assert_eq!(scene.get(&r2_dev).await.ok()["enabled"], false);
+    assert_eq!(scene.ask("PUT", &r2_dev, json!({ "enabled": true })).await.ok()["enabled"], true);
 
     let body = json!({ "domain": "cdn.example.com", "zoneId": scene.zone, "enabled": true, "minTLS": "1.2" });
     scene.ask("POST", &domains, body.clone()).await.ok();

@@ -1,0 +1,242 @@
+//! Checks after every write to Cloudflare that an edit interrupts no host. A path that the manifests ask for both before
+//! and after the edit must still reach one of its two backends, and have a login if both states have one.
+//!
+//! An injected fault, a crash, a change in the dashboard or a second cluster can explain a gap, so they end the watch until
+//! the world is at rest again.
+
+use std::collections::BTreeMap;
+use std::sync::{Arc, Mutex, PoisonError};
+use std::time::Duration;
+
+use sandbox::cloudflare::Cloudflare;
+use sandbox::kubernetes::ApiServer;
+use tokio::time::Instant;
+
+use super::HOSTS_MAX;
+use super::requests::hosts;
+use super::visit::ANY_LABEL;
+use crate::edge::{EdgeRequest, End, Entry, Route};
+use crate::scenario::{Command, Failure, Runner};
+use crate::simulation::excuses::Excuse;
+use crate::simulation::problems::Problems;
+use crate::world::World;
+
+/// The paths that are requested after each write. Each request copies its zone.
+const PATHS_MAX: usize = 8;
+
+/// After this long without an edit, the grace period and the hand-overs of the last one are over.
+const AT_REST_AFTER: Duration = Duration::from_secs(60);
+
+/// A route is closed for the calls that give up its host and take it. If the route names the new application first, the calls
+/// that close it in two tunnels come before them, and one that Cloudflare refuses because the old application has the host.
+const TOKEN_CHECK_CALLS_MAX: usize = 6;
+
+/// Calls for other resources may come between the two of a move. This leaves time for them, but not for a wait.
+const NEXT_CALL_WITHIN: Duration = Duration::from_secs(2);
+
+/// What a scenario promises about its edits.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Expects {
+    /// They may be mistakes, so a host may be down once the world is at rest.
+    Anything,
+    /// They are valid, so a host that they still ask for must be served.
+    ServedHosts,
+}
+
+/// A host and a path.
+type Address = (String, String);
+
+/// What a visitor gets.
+#[derive(Clone, Debug, PartialEq, Eq)]
+struct Answer {
+    /// The backend, or why there is none.
+    backend: Result<String, String>,
+    has_login: bool,
+    /// The ID of the Access application that decides the request.
+    application: Option<String>,
+    /// Whether the tunnel itself keeps the request from the backend.
+    is_closed: bool,
+    /// Whether a Worker, a bucket or a Pages project answers.
+    is_product: bool,
+}
+
+/// The answers after one write, which is given as its method and path.
+struct Sample {
+    write: String,
+    at: Instant,
+    answers: BTreeMap<Address, Answer>,
+}
+
+/// The time between two states of rest.
+struct Period {
+    /// The paths that were served at its start, and that the manifests have asked for ever since.
+    before: BTreeMap<Address, Answer>,
+    samples: Arc<Mutex<Vec<Sample>>>,
+    /// Whether time has passed between two of its edits, so that a third backend may have been asked for.
+    has_several_states: bool,
+}
+
+/// Runs the steps of a scenario, and returns the interruptions that its edits have caused.
+pub async fn run_watched(runner: &mut Runner, expects: Expects) -> Result<Problems, Box<Failure>> {
+    let (mut period, mut problems) = (None::<Period>, Problems::default());
+    for step in runner.steps() {
+        let passes_time = matches!(step.command, Command::Settle { .. } | Command::Advance(_));
+        if let Some(period) = period.as_mut().filter(|period| passes_time && !period.before.is_empty()) {
+            let asked = asked(&runner.world);
+            period.before.retain(|address, _| asked.contains(address));
+        }
+        runner.step(&step).await?;
+        let world = &runner.world;
+        match step.command {
+            Command::Advance(by) if by < AT_REST_AFTER => {
+                period.iter_mut().for_each(|period| period.has_several_states = true);
+            }
+            Command::Settle { .. } | Command::Advance(_) => {
+                if let Some(period) = period.take() {
+                    problems.append(period.judge(world, step.line, expects));
+                }
+                period = Period::begin(world);
+            }
+            Command::Apply(_)
+            | Command::ApplyInline(_)
+            | Command::Delete(_)
+            | Command::Patch(..)
+            | Command::PatchStatus(..)
+            | Command::Annotate(..)
+            | Command::Snapshot
+            | Command::Compact
+            | Command::Plan(_)
+            | Command::Expect(_) => {}
+            _ => period = None,
+        }
+        if period.is_none() {
+            world.on_write.set(None);
+        }
+    }
+    runner.world.on_write.set(None);
+    Ok(problems)
+}
+
+fn asked(world: &World) -> Vec<Address> {
+    let mut addresses = Vec::new();
+    for (name, host) in hosts(world).iter().filter(|(_, host)| host.asks_for_record) {
+        let paths = host.required_paths().map(|path| (name.replace('*', ANY_LABEL), path.to_owned()));
+        addresses.extend(paths);
+    }
+    addresses.sort();
+    addresses.dedup();
+    addresses
+}
+
+fn answer(kubernetes: &ApiServer, cloudflare: &Cloudflare, (host, path): &Address) -> Answer {
+    let route = Route::walk_connected(kubernetes, cloudflare, EdgeRequest::new(host, path));
+    let backend = match (route.outcome(), &route.rule) {
+        // Whether the Service itself is there and healthy is not up to kflare.
+        (
+            End::Reached
+            | End::Outside
+            | End::Cloudflared
+            | End::Missing(_)
+            | End::NoEndpoints
+            | End::Unhealthy,
+            Some(rule),
+        ) => Ok(rule.service.clone()),
+        (End::DnsOnly | End::Elsewhere | End::Unhealthy, _) => Ok("an address".to_owned()),
+        (End::Product(name), _) => Ok(name.clone()),
+        (end, _) => Err(format!("{} {}", end.status(), end.word())),
+    };
+    // A rule that refuses the request lets no stranger in.
+    Answer {
+        has_login: route.entry() != Entry::Public || backend.is_err(),
+        application: route.login.as_ref().map(|login| login.id.clone()),
+        is_closed: matches!(route.outcome(), End::TokenRefused | End::Status(400..)),
+        is_product: matches!(route.outcome(), End::Product(_)),
+        backend,
+    }
+}
+
+impl Period {
+    fn begin(world: &World) -> Option<Self> {
+        let is_undisturbed = world.clusters().count() == 1
+            && world.is_running()
+            && world.cloudflare.faults().is_empty()
+            && world.kubernetes.faults().is_empty();
+        let asked = Some(asked(world)).filter(|asked| is_undisturbed && asked.len() <= HOSTS_MAX)?;
+        let (kubernetes, cloudflare) = (world.kubernetes.clone(), world.cloudflare.clone());
+        let answers = asked.into_iter().map(|address| (answer(&kubernetes, &cloudflare, &address), address));
+        let served = answers.filter(|(answer, _)| answer.backend.is_ok()).take(PATHS_MAX);
+        let before = BTreeMap::from_iter(served.map(|(answer, address)| (address, answer)));
+        let (addresses, samples) = (Vec::from_iter(before.keys().cloned()), Arc::<Mutex<Vec<_>>>::default());
+        let shared = Arc::clone(&samples);
+        world.on_write.set(Some(Box::new(move |write| {
+            let answers =
+                addresses.iter().map(|address| (address.clone(), answer(&kubernetes, &cloudflare, address)));
+            let sample = Sample { write: write.to_owned(), at: Instant::now(), answers: answers.collect() };
+            shared.lock().unwrap_or_else(PoisonError::into_inner).push(sample);
+        })));
+        Some(Self { before, samples, has_several_states: false })
+    }
+
+    fn judge(self, world: &World, line: usize, expects: Expects) -> Problems {
+        let (samples, mut problems) =
+            (self.samples.lock().unwrap_or_else(PoisonError::into_inner), Problems::default());
+        for (address, before) in self.before.iter().filter(|_| world.is_running()) {
+            let (after, (host, path)) = (answer(&world.kubernetes, &world.cloudflare, address), address);
+            let subject =
+                format!("line {line}: https://{host}{path} is asked for before and after an edit, but");
+            if let Err(end) = &after.backend {
+                problems
+                    .other
+                    .extend((expects == Expects::ServedHosts).then(|| format!("{subject} ends as {end}")));
+                continue;
+            }
+            let is_open = |answer: &Answer| before.has_login && after.has_login && !answer.has_login;
+            let is_lost = |answer: &Answer| match &answer.backend {
+                Ok(_) => {
+                    !self.has_several_states
+                        && ![before, &after].iter().any(|known| known.backend == answer.backend)
+                }
+                Err(_) => true,
+            };
+            let is_wrong =
+                |sample: &Sample| is_open(&sample.answers[address]) || is_lost(&sample.answers[address]);
+            for run in samples.split_inclusive(|sample| !is_wrong(sample)) {
+                let wrong = run.iter().filter(|sample| is_wrong(sample));
+                let gap =
+                    Vec::from_iter(wrong.map(|sample| (sample.write.as_str(), &sample.answers[address])));
+                // A gap that no write ends has no known length.
+                let length = run.last().filter(|last| !is_wrong(last)).map(|last| last.at - run[0].at);
+                if gap.is_empty() || is_excused(&gap, length, [before, &after]) {
+                    continue;
+                }
+                let writes = Vec::from_iter(gap.iter().map(|(write, _)| *write)).join(", ");
+                match gap.iter().find(|(_, answer)| is_open(answer)) {
+                    Some(_) => problems.safety.push(format!("{subject} has no login after {writes}")),
+                    None => {
+                        let (Ok(end) | Err(end)) = &gap[0].1.backend;
+                        problems.other.push(format!("{subject} ends as {end} after {writes}"));
+                    }
+                }
+            }
+        }
+        problems
+    }
+}
+
+/// Whether Cloudflare makes a gap unavoidable. It is given as the writes after which it is there.
+fn is_excused(gap: &[(&str, &Answer)], length: Option<Duration>, [before, after]: [&Answer; 2]) -> bool {
+    let is_one_call = |method: &str, route: &str| {
+        let own_calls = gap.iter().filter(|(write, _)| write.contains(route));
+        let (first, _) = gap[0];
+        let is_short = length.is_some_and(|length| length < NEXT_CALL_WITHIN);
+        is_short && first.starts_with(method) && first.contains(route) && own_calls.count() == 1
+    };
+    let has_moved = before.application != after.application;
+    let own_calls =
+        gap.iter().filter(|(write, _)| write.contains("/access/apps") || write.ends_with("/configurations"));
+    let awaits_rule =
+        gap.iter().all(|(_, answer)| answer.is_closed) && own_calls.count() <= TOKEN_CHECK_CALLS_MAX;
+    Excuse::TokenCheck.covers(has_moved && awaits_rule)
+        || Excuse::AddressMove.covers(has_moved && is_one_call("PUT", "/access/apps"))
+        || Excuse::CustomDomain.covers(before.is_product != after.is_product && is_one_call("DELETE", ""))
+}

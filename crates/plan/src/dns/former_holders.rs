@@ -1,0 +1,70 @@
+//! Tells the records that something in this cluster still asks for from those that it has given up or left behind.
+
+use std::sync::Arc;
+
+use kinds::Resource;
+use kinds::names::MANAGEMENT_POLICY;
+use kinds::names::connector::PREDECESSOR;
+
+use super::leaving::FormerRecord;
+use super::permit::Writer;
+use super::publishers::Publishers;
+use super::record::LiveRecord;
+use super::zone_records::ZoneRecords;
+use crate::model::former_holders::FormerHolders;
+use crate::model::policy;
+use crate::model::published::PublishedHost;
+
+impl FormerHolders {
+    /// Whether a DNSRecord can find nothing to replace.
+    pub(crate) fn is_empty(&self) -> bool {
+        self.leaving.is_empty() && self.publishers.is_empty()
+    }
+
+    /// Returns a DNSPublisher's record if it gives way to a DNSRecord of this type, which comes before it. While the
+    /// publisher asks for a record of the same type, the DNSRecord must adopt that instead.
+    ///
+    /// `namespace` is the DNSRecord's, if each host belongs to one.
+    pub(crate) fn of_publisher(
+        &self,
+        zone: &ZoneRecords<'_>,
+        record: &LiveRecord,
+        (kind, namespace): (&str, Option<&str>),
+    ) -> Option<FormerRecord> {
+        let gives_way = |(publisher, asked): &(Resource, Option<Arc<[PublishedHost]>>)| {
+            let Some(txt) = Publishers::txt_of(publisher, zone, record) else { return false };
+            let Some(asked) = asked else { return false };
+            let mut asking = asked.iter().filter(|entry| entry.host == record.name).peekable();
+            let is_unwanted = asking.peek().is_none() && publisher.spec["policy"] == "Sync";
+            (record.kind != kind || is_unwanted)
+                && asking.all(|entry| entry.kept.is_none())
+                && namespace.is_none_or(|namespace| namespace == txt.namespace())
+                && !policy::is_paused(publisher)
+                && !policy::forbids_writes(publisher.annotation(MANAGEMENT_POLICY))
+        };
+        let former =
+            || FormerRecord { host: record.name.clone(), holder: Writer::Publisher, record: record.clone() };
+        (record.holder().is_none() && self.publishers.iter().any(gives_way)).then(former)
+    }
+
+    /// Whether this cluster has written a record, and no longer asks for it. A route that still asks for its CNAME holds
+    /// its Tunnel by itself.
+    pub(crate) fn is_left_behind(&self, zone: &ZoneRecords<'_>, record: &LiveRecord) -> bool {
+        // The settings of a deleted publisher are gone, but the name of each of its TXT records has the host's first label.
+        let label = record.name.split(['*', '.']).next().unwrap_or_default();
+        let is_of_publisher = || zone.publisher_txts().any(|txt| txt.record.name.contains(label));
+        let mut is_left = self.left_behind.contains(&record.id)
+            || self.left_behind.contains(&record.name) && is_of_publisher()
+            || zone.is_routed(&record.name)
+            || record.comment.contains(PREDECESSOR);
+        for (publisher, asked) in &self.publishers {
+            if Publishers::txt_of(publisher, zone, record).is_some() {
+                if asked.as_ref().is_none_or(|asked| asked.iter().any(|entry| entry.host == record.name)) {
+                    return false;
+                }
+                is_left = true;
+            }
+        }
+        is_left && !record.is_claimed
+    }
+}
