@@ -177,3 +177,22 @@ fn only_the_calls_of_a_move_between_applications_are_excused() {
     let found = interruptions(&format!("{checked}\n{}\n{renamed}", late(7)));
     assert!(found.contains("ends as 403 token-refused"), "{found}");
 }
+
+#[test]
+fn a_custom_domain_is_excused_only_if_it_follows_the_record_at_once() {
+    let zone = json!({ "name": "example" });
+    let record = json!({ "zoneRef": zone, "name": "shop", "type": "A", "content": "192.0.2.1" });
+    let record = applied("DNSRecord", "a", &record);
+    let domain = |worker: &str| {
+        let spec = json!({ "zoneRef": zone, "hostname": "shop.example.com", "workerName": worker });
+        applied("WorkerCustomDomain", "b", &spec)
+    };
+    let replaced = |worker: &str| {
+        let unguarded = "annotate dnsrecord/a kflare.dev/deletion-policy=delete\nadvance 2m";
+        let edit = format!("{}\nadvance 2s\ndelete dnsrecord/a\nadvance 5s", domain(worker));
+        interruptions(&format!("cf create worker app\n{record}\n{unguarded}\n{edit}\n{}", domain("app")))
+    };
+    assert_eq!(replaced("app"), "");
+    let found = replaced("misspelled");
+    assert!(found.contains("no-record after DELETE"), "{found}");
+}
