@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
+use std::sync::Mutex;
 
 use crate::architecture::code_of;
 use crate::repository::root;
@@ -120,6 +121,12 @@ fn cycles(graph: &Graph) -> BTreeSet<Vec<&String>> {
 
 /// The graph of a crate's hand-written files. A generated table names its kind's hooks, which read that table.
 fn graph_of(name: &str) -> Graph {
+    // Several tests need the same graphs, which take seconds each.
+    static GRAPHS: Mutex<BTreeMap<String, Graph>> = Mutex::new(BTreeMap::new());
+    GRAPHS.lock().unwrap().entry(name.to_owned()).or_insert_with(|| read_graph(name)).clone()
+}
+
+fn read_graph(name: &str) -> Graph {
     let mut files = code_of(name);
     files.retain(|(path, _)| !path.ends_with("/main.rs"));
     files.iter_mut().filter(|(path, _)| path.contains("/generated/")).for_each(|(_, code)| code.clear());

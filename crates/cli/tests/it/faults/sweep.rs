@@ -119,6 +119,8 @@ const UNSERVED: [&str; 7] = [
 ];
 /// The budget of runs with one fault each.
 const RUNS_BUDGET: usize = 10;
+/// The budget of written scenarios, and of kinds with stock scenarios.
+const PLANS_BUDGET: usize = 3;
 /// Set to 1, every fault hits every request, which takes some minutes.
 const EVERY: &str = "EVERY";
 /// Narrows the sweep to the faults with this in their line or route, while one is being fixed.
@@ -222,16 +224,41 @@ fn requests(plans: &[FaultPlan]) -> BTreeSet<Request> {
     injected_faults.map(|(injected, route)| request(&injected.method, route)).collect()
 }
 
+/// Plans all scenarios, or within the budget some of them, because each plan takes a whole run.
+fn plans(is_complete: bool) -> Vec<FaultPlan> {
+    let (most, kinds) = (if is_complete { usize::MAX } else { PLANS_BUDGET }, Vec::from_iter(stock_kinds()));
+    let mut plans = Vec::from_iter(budget::sample(&SCENARIOS, most).into_iter().copied().map(written_plan));
+    if is_complete {
+        plans.extend(rule_plans());
+    }
+    plans.extend(budget::sample(&kinds, most).into_iter().flat_map(|kind| stock_plans(kind)));
+    plans
+}
+
+fn known_requests() -> BTreeSet<Request> {
+    let mut known = listed();
+    known.extend(stock_kinds().flat_map(of_table).chain(of_rule_kinds()));
+    known
+}
+
+#[test]
+fn the_swept_scenarios_make_the_known_requests() {
+    let (plans, known) = (plans(budget::is_lifted()), known_requests());
+    let made = requests(&plans);
+    assert_eq!(&made - &known, BTreeSet::new(), "add these to routes.txt");
+    if budget::is_lifted() {
+        assert_eq!(&known - &made, BTreeSet::new(), "no swept scenario makes these requests");
+        let planned = plans.iter().flat_map(|fault_plan| thinned(&fault_plan.injected_faults));
+        let planned = planned.map(|(injected, route)| (&injected.method, route, injected.fault));
+        assert_eq!(unmet(planned, &known), [""; 0], "no swept scenario can meet these faults");
+    }
+}
+
 #[test]
 fn every_fault_at_every_request_changes_nothing_in_the_end() {
-    let written = SCENARIOS.into_iter().map(written_plan).chain(rule_plans());
-    let plans: Vec<FaultPlan> = written.chain(stock_kinds().flat_map(stock_plans)).collect();
-    let (made, mut known) = (requests(&plans), listed());
-    known.extend(stock_kinds().flat_map(of_table).chain(of_rule_kinds()));
-    assert_eq!(&made - &known, BTreeSet::new(), "add these to routes.txt");
-    assert_eq!(&known - &made, BTreeSet::new(), "no swept scenario makes these requests");
     let only = std::env::var(ONLY).unwrap_or_default();
     let every = std::env::var(EVERY).is_ok_and(|value| value == "1");
+    let (plans, known) = (plans(every || budget::is_lifted() || !only.is_empty()), known_requests());
     let mut cases = Vec::new();
     for fault_plan in &plans {
         let injected_faults = if every {
@@ -241,8 +268,6 @@ fn every_fault_at_every_request_changes_nothing_in_the_end() {
         };
         cases.extend(injected_faults.into_iter().map(|injected| (fault_plan, injected)));
     }
-    let planned = cases.iter().map(|(_, (injected, route))| (&injected.method, route, injected.fault));
-    assert_eq!(unmet(planned, &known), [""; 0], "no swept scenario can meet these faults");
     cases.retain(|(_, (injected, route))| format!("{injected} {route}").contains(&only));
     let found = run(&budget::sample(&cases, if every { usize::MAX } else { RUNS_BUDGET }));
     println!("{} runs of {}", found.runs, cases.len());
