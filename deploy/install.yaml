@@ -9425,7 +9425,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/cloudflare_account.toml (sha256
-      ee2512ff6930bd8ac02db65a9928d64fcbb5f3a73f58e3f50c91b9a9c9631b29) by kindgen,
+      6c037d15d1ffb3173f5e01bb54adb016fb645999cd64ad5b9b73b4feaa29a17d) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -9631,7 +9631,8 @@ spec:
                 description: The [private networks](../private-networks.md#share-the-account-between-teams)
                   and hostnames that namespaces may route. If several entries contain
                   a route, the narrowest decides. Routes need a grant once this list
-                  has an entry, or `allowedNamespaces` restricts the account.
+                  has an entry, or `allowedNamespaces` restricts the account. A tenant
+                  also needs one for the target of an [ExternalName Service](../shared-clusters.md#allow-an-externalname-service).
                 items:
                   properties:
                     cloudflared:
@@ -22951,7 +22952,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/worker_script.toml (sha256 b763ba80948f72b1311304828d6da3e58933e3ba8ded1b923503ff3c24564c74)
+    kflare.dev/generated-from: Generated from kinds/worker_script.toml (sha256 f002282f23fd61e23c349c293d3c7d79e164f6c2d512e7a187858bdf0a418d69)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:

@@ -1,10 +1,10 @@
-# Generated from kinds/cloudflare_account.toml (sha256 ee2512ff6930bd8ac02db65a9928d64fcbb5f3a73f58e3f50c91b9a9c9631b29) by kindgen, do not edit.
+# Generated from kinds/cloudflare_account.toml (sha256 6c037d15d1ffb3173f5e01bb54adb016fb645999cd64ad5b9b73b4feaa29a17d) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/cloudflare_account.toml (sha256 ee2512ff6930bd8ac02db65a9928d64fcbb5f3a73f58e3f50c91b9a9c9631b29) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/cloudflare_account.toml (sha256 6c037d15d1ffb3173f5e01bb54adb016fb645999cd64ad5b9b73b4feaa29a17d) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: cloudflareaccounts.kflare.dev
 spec:
@@ -171,7 +171,7 @@ spec:
                 type: array
                 x-kubernetes-list-type: set
               networkGrants:
-                description: The [private networks](../private-networks.md#share-the-account-between-teams) and hostnames that namespaces may route. If several entries contain a route, the narrowest decides. Routes need a grant once this list has an entry, or `allowedNamespaces` restricts the account.
+                description: The [private networks](../private-networks.md#share-the-account-between-teams) and hostnames that namespaces may route. If several entries contain a route, the narrowest decides. Routes need a grant once this list has an entry, or `allowedNamespaces` restricts the account. A tenant also needs one for the target of an [ExternalName Service](../shared-clusters.md#allow-an-externalname-service).
                 items:
                   properties:
                     cloudflared:

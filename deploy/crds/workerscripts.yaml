@@ -1,10 +1,10 @@
-# Generated from kinds/worker_script.toml (sha256 b763ba80948f72b1311304828d6da3e58933e3ba8ded1b923503ff3c24564c74) by kindgen, do not edit.
+# Generated from kinds/worker_script.toml (sha256 f002282f23fd61e23c349c293d3c7d79e164f6c2d512e7a187858bdf0a418d69) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/worker_script.toml (sha256 b763ba80948f72b1311304828d6da3e58933e3ba8ded1b923503ff3c24564c74) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/worker_script.toml (sha256 f002282f23fd61e23c349c293d3c7d79e164f6c2d512e7a187858bdf0a418d69) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: workerscripts.kflare.dev
 spec:

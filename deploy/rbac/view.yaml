@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 96a767eab90301116ac68ade5ae97465e7023630e541298bc3badafa16dfa81f) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 e9955e7394360e7c71f46b8a6baf180abd5dde33d4935294b3d2a9fc9aca0fb0) by kindgen, do not edit.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

@@ -214,6 +214,14 @@ class Account(unittest.TestCase):
         volume = next(it for it in release.pod["volumes"] if it["name"] == mount["name"])
         self.assertEqual(volume["secret"], {"secretName": secret["name"], "items": [{"key": secret["key"], "path": file.name}]})
 
+    def test_trusted_namespaces_restrict_it_and_reach_the_operator(self) -> None:
+        for setting in ("trustedNamespaces={infra,web}", "extraArgs={--trusted-namespaces=infra\\,web}"):
+            release = quick(*values("tunnel"), *self.CREATE, "--set", setting, "--set", "cloudflareAccount.spec.logpushNamespaces={infra}")
+            spec, trusted = release.objects["CloudflareAccount/main"]["spec"], ["infra", "web", "ops"]
+            self.assertEqual(release.env["TRUSTED_NAMESPACES"], "infra,web")
+            self.assertEqual(spec["allowedNamespaces"], {"names": trusted})
+            self.assertEqual((spec["loadBalancerNamespaces"], spec["logpushNamespaces"]), (trusted, ["infra"]))
+
     def test_it_needs_no_default_tunnel(self) -> None:
         settings = f"cloudflare.accountId={'AB' * 16},cloudflare.secretRef.name=token,cloudflare.secretRef.apiTokenKey=key"
         release = quick(*self.CREATE, "--set", f"{settings},cloudflareAccount.name=other,watchNamespaces={{ops}}")
@@ -231,6 +239,8 @@ class Account(unittest.TestCase):
             "cloudflare.secretRef.name=token,cloudflare.secretRef.accountIDKey=id": "accountIDKey",
             "cloudflare.apiToken=": "needs an API token",
             "cloudflareAccount.name=Main": "cloudflareAccount",
+            "cloudflareAccount.spec.accountID=a": "comes from the cloudflare values",
+            "cloudflareAccount.create=false,cloudflareAccount.spec.logpushNamespaces={a}": "needs cloudflareAccount.create=true",
             "crds.keep=false": "needs crds.keep=true",
             "watchSelector=team": "would hide the account",
             "extraArgs={--watch-namespaces=a}": "needs ops in watchNamespaces",

@@ -76,7 +76,8 @@ reasons! {
     /// The API token is malformed, or Cloudflare rejected it. Put a valid token in the Secret.
     InvalidToken => Rejected + Stalled,
     /// The account's `spec.allowedNamespaces` does not allow the resource's namespace. Allow the namespace or use
-    /// another account. Zones, DNSRecords, Tunnels and TunnelConfigurations use this reason.
+    /// another account. Zones, DNSRecords, Tunnels and TunnelConfigurations use this reason. Also an Event on a tenant's
+    /// route whose live rule leads to an ExternalName Service without a grant.
     NamespaceNotAllowed => Rejected,
     /// The same as `NamespaceNotAllowed`, for all other kinds. It also reports that the account's `spec.networkGrants`
     /// lacks a private route, or that the account has `spec.onlyTokens`.
@@ -367,13 +368,14 @@ reasons! {
     UnknownAnnotation => None,
     /// Event on an Ingress: it has annotations of another ingress controller that restrict access or change routing.
     /// kflare serves the Ingress without them. Route the tunnel to that controller, or remove the annotations. Also used
-    /// for an `http-host-header` that is not a host, and for an annotation or a filter of a DNSPublisher that has no effect.
+    /// for an `http-host-header` that is not a host, for an annotation or a filter of a DNSPublisher that has no effect, and
+    /// for an adoption annotation on a tenant's route.
     AnnotationNotEnforced => None,
     /// Event on an Ingress: a Service or IngressClass that it references could not be read. Its existing tunnel rules
     /// and DNS records stay unchanged until you fix that object.
     LookupFailed => Wait,
     /// Event on an Ingress: a path or the default backend returns 503, for example because its Service or port does not
-    /// exist. Create the Service or correct the backend.
+    /// exist, or because a tenant's ExternalName Service has no grant. Create the Service or correct the backend.
     BackendUnavailable => Wait,
     /// Event on an Ingress: a path has an invalid type, format or regular expression, so its requests return 503.
     /// Correct the path.
@@ -435,9 +437,9 @@ reasons! {
     /// Event: another controller keeps changing a field that kflare writes, so kflare retries with backoff. The message
     /// names its field manager. Stop one of the two from managing the object.
     FieldConflict => Wait,
-    /// Event on an Ingress: with `--host-ownership=namespace`, a host belongs to another namespace, so it gets no rule.
-    /// Ask that namespace to list yours in the annotation `kflare.dev/allowed-namespaces`.
-    /// An AccessApplication that adds such a host reports this reason too.
+    /// With `--trusted-namespaces` or `--host-ownership=namespace`, a host belongs to another namespace. Ask that namespace
+    /// to list yours in the annotation `kflare.dev/allowed-namespaces`. Also an Event on a route, which gets no new rule for
+    /// that host.
     HostNotAllowed => Wait,
     /// Event on an Ingress: a host is outside `--domain-filter`, so it gets no rule and no DNS record. Use another
     /// host, or add its domain to the flag.

@@ -349,3 +349,7 @@ pub(crate) const HOST_SUCCESSOR_WAIT: Duration = Duration::from_secs(60);
 /// The last part of a deleted route's grace period, in which another writer may replace its records. Before that, the
 /// successor of a rename gets the host.
 pub(crate) const ROUTE_OFFER_PERIOD: Duration = Duration::from_secs(10);
+
+/// How long after a start a new tunnel rule waits for the DNSPublishers to say which hosts they have. One that cannot reach
+/// Cloudflare must not hold up the routes for long.
+pub const PUBLISHERS_WAIT: Duration = Duration::from_secs(30);

@@ -6,7 +6,9 @@ use kinds::{Reason, names};
 use serde_json::Value;
 
 use crate::model::finding::Remark;
-use crate::model::{Event, FieldDiff, Hold, Member, Snapshot, context, followed, policy, private_network};
+use crate::model::{
+    Event, FieldDiff, Hold, Member, Snapshot, context, followed, host_claims, policy, private_network,
+};
 use crate::ownership::{registration, stored_form};
 use crate::shape;
 
@@ -24,6 +26,7 @@ pub(crate) fn of(snapshot: &Snapshot, member: &Member, stored: &[FieldDiff]) -> 
         missing_cloudflared(member),
         // An object that was there before the grants stays.
         private_network::ensure_may_publish(member, live, &Value::Null).err().map(|hold| hold.message),
+        host_claims::remark(member),
         member.followed_remark.clone(),
         followed::other_address(snapshot, member),
         stored_form::remark(stored),

@@ -33,6 +33,8 @@ cloudflareAccount:
   # -- Its name, which resources give in `accountRef`.
   # @schema {"pattern": "^[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?$"}
   name: main
+  # -- Further fields of its spec, such as `networkGrants` or `tokenGrants`. They replace those that `trustedNamespaces` sets.
+  spec: {}
 
 ingressClass:
   # -- Create an IngressClass for the default tunnel.
@@ -51,7 +53,11 @@ requireAccess: false
 dnsCommentTemplate: "managed by cloudflare-tunnel-ingress-controller, tunnel [{{.TunnelName}}]"
 # -- DNS domain of the cluster's Services.
 clusterDomain: cluster.local
-# -- `namespace` gives each host to the namespace of its oldest Ingress or route. `shared` lets any namespace add paths.
+# -- The administrators' namespaces, besides the release's. Every other is then a tenant, which gets only its own Services and free
+# hosts, and may not use the account of `cloudflareAccount.create`. Implies `hostOwnership=namespace`. Empty means no tenants.
+# @schema namespaces
+trustedNamespaces: []
+# -- `namespace` gives each host to one namespace. `shared` lets any namespace add paths.
 # @schema {"enum": ["shared", "namespace"]}
 hostOwnership: shared
 # -- Serve only hosts in these domains. Empty means all.

@@ -60,6 +60,7 @@ fn index_of(objects: &[Value]) -> Index {
         adopts_configuration: true,
         domains: DomainFilter(Vec::new()),
         host_ownership: HostOwnership::default(),
+        trusted: Default::default(),
         connector: None,
     };
     let (mut index, wakes) = (Index::for_preview(config, true), &mut Vec::new());

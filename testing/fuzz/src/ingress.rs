@@ -25,6 +25,7 @@ pub(crate) fn run(input: &[u8]) {
         serde_json::from_value(json!({ "ports": [{ "name": "http", "port": 80 }] })).expect("a Service");
     let services = Services::from([(Key::new(NAMESPACE, "web"), Lookup::Found(web))]);
     let context = ExposureContext {
+        may_reach: &|_, _| plan::routing::model::Permission::NotNeeded,
         services: &services,
         cluster_domain: CLUSTER_DOMAIN,
         compiles: &|expression| PathExpression::parse(expression).map(drop).map_err(|it| it.to_string()),

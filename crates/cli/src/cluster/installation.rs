@@ -213,9 +213,11 @@ impl OperatorSettings {
     pub(crate) fn config(&self, routing: RoutingConfig) -> Config {
         let mut config = Config::new(Arc::new(operator::clock::now));
         let has_tenants = routing.host_ownership == plan::routing::model::HostOwnership::Namespace;
+        let trusted = routing.trusted.clone();
         config.routing = Some(routing);
         config.default_deletion = self.flags.default_deletion_policy.into();
-        config.settings = Arc::new(plan::model::Settings { has_tenants, ..self.flags.ownership.settings() });
+        config.settings =
+            Arc::new(plan::model::Settings { has_tenants, trusted, ..self.flags.ownership.settings() });
         config.token_reload_file.clone_from(&self.flags.token_reload_file);
         self.flags.scope.apply(&mut config, &self.namespace);
         config

@@ -9,6 +9,7 @@ use cf_api::token::Secret;
 use clap::Args;
 use kinds::names::{FINALIZER, TOKEN_PROTECTION_FINALIZER, gateway, ingress as names};
 use plan::connector::ConnectorConfig;
+use plan::model::trusted::TrustedNamespaces;
 use plan::routing::model::comment::Template;
 use plan::routing::model::config::{DefaultTunnel, DefaultTunnelAccess, HostOwnership, RoutingConfig};
 use plan::routing::model::domain_filter::{Domain, DomainFilter};
@@ -98,11 +99,18 @@ pub struct IngressArguments {
 
     /// Which namespaces may use a host
     ///
-    /// With "shared", any namespace may add paths to any host. With "namespace", a host and what its wildcard covers
-    /// belong to the namespace of its oldest Ingress or route, which can admit others with the annotation
+    /// With "shared", any namespace may add paths to any host. With "namespace", a host belongs to the namespace of its
+    /// load balancer, DNSRecord, custom domain or oldest route, which can admit others with the annotation
     /// kflare.dev/allowed-namespaces.
     #[arg(long, hide_short_help = true, env = "HOST_OWNERSHIP", value_name = "MODE", default_value = "shared", value_parser = ["shared", "namespace"])]
     pub host_ownership: String,
+
+    /// Treat all other namespaces as tenants, comma-separated
+    ///
+    /// A tenant gets only its own Services and free hosts: it adopts no DNS record with a route, and its ExternalName
+    /// Services need a grant. The operator's namespace is always trusted. Turns on --host-ownership=namespace.
+    #[arg(long, hide_short_help = true, env = "TRUSTED_NAMESPACES", value_name = "NAMES", value_delimiter = ',', value_parser = super::scope::namespace)]
+    pub trusted_namespaces: Vec<String>,
 
     /// Serve only hosts in these domains
     ///
@@ -150,6 +158,16 @@ impl IngressArguments {
         Ok(())
     }
 
+    /// Whether each host belongs to one namespace.
+    pub(crate) fn has_host_owners(&self) -> bool {
+        self.host_ownership == "namespace" || self.trusted_namespaces.iter().any(|name| !name.is_empty())
+    }
+
+    /// Returns the trusted namespaces, given the operator's.
+    pub(crate) fn trusted(&self, namespace: &str) -> TrustedNamespaces {
+        TrustedNamespaces::new(self.trusted_namespaces.iter().map(String::as_str), namespace)
+    }
+
     /// Removes the flags of the default tunnel, and returns its name.
     pub(crate) fn take_default_tunnel(&mut self) -> String {
         (self.cloudflare_api_token, self.cloudflare_account_id, self.cloudflare_account) = (None, None, None);
@@ -180,10 +198,12 @@ impl IngressArguments {
             comments,
             adopts_configuration: self.adopt_tunnel_configuration,
             domains: DomainFilter(self.domain_filter.iter().flatten().cloned().collect()),
-            host_ownership: match self.host_ownership.as_str() {
-                "namespace" => HostOwnership::Namespace,
-                _ => HostOwnership::Shared,
+            host_ownership: if self.has_host_owners() {
+                HostOwnership::Namespace
+            } else {
+                HostOwnership::Shared
             },
+            trusted: self.trusted(namespace),
             connector,
         }
     }

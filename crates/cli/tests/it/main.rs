@@ -15,6 +15,7 @@ mod edges;
 mod election;
 mod faults;
 mod flags;
+mod host_holders;
 mod hostile;
 mod imports;
 mod portions;

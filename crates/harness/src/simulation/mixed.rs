@@ -32,5 +32,6 @@ pub(super) async fn run(world: &mut World, seed: u64) -> Result<Problems, Status
     problems.other.extend(hanging(world, |_| false));
     problems.append(checker::broken_promises(world));
     problems.safety.extend(checker::taken_records(world));
+    problems.safety.extend(checker::foreign_uses(world));
     Ok(problems)
 }

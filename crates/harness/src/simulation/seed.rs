@@ -331,6 +331,34 @@ mod tests {
     }
 
     #[test]
+    fn a_mixed_seed_fails_if_a_tenant_gets_the_host_or_service_of_another_namespace() {
+        let mut drawn = draw(FIRST_MIXED_SEED);
+        drawn.world += " trusted=default";
+        drawn.lines.truncate(drawn.lines.iter().position(|line| line.ends_with(" owner=staging")).unwrap());
+        let spec = json!({ "zoneRef": { "name": "z" }, "name": "h0.example.com", "type": "A", "content": "192.0.2.1" });
+        let record = json!({ "apiVersion": "kflare.dev/v1alpha1", "kind": "DNSRecord", "metadata": { "name": "h0" }, "spec": spec });
+        drawn.lines.extend([format!("apply {record}"), "advance 20m".to_owned()]);
+        let write = async |world: &World| {
+            let (_, tunnel) = world.resources().into_iter().find(|(kind, _)| *kind == "Tunnel").unwrap();
+            let (account, id) = (ACCOUNT_ID, tunnel["status"]["tunnelID"].as_str().unwrap());
+            let rule =
+                json!({ "hostname": "h0.example.com", "path": "^/team", "service": "http://db.default:80" });
+            let body = json!({ "config": { "ingress": [rule, { "service": "http_status:404" }] } });
+            let request = http::Request::put(format!("/accounts/{account}/cfd_tunnel/{id}/configurations"))
+                .header("authorization", format!("Bearer {TOKEN}"))
+                .header("content-type", "application/json");
+            let response = world.ways().1.oneshot(request.body(body.to_string().into()).unwrap()).await;
+            assert!(response.unwrap().status().is_success());
+        };
+        let problems = attempt_with(&drawn, write, |_| ()).err().unwrap_or_default().safety.concat();
+        assert!(problems.contains("namespace team got a tunnel rule at h0.example.com"), "{problems}");
+        assert!(
+            problems.contains("the tenant namespace team got a rule for an ExternalName Service"),
+            "{problems}"
+        );
+    }
+
+    #[test]
     fn a_mixed_seed_fails_if_a_persons_record_is_deleted() {
         let problems =
             after_deleting(&["cf create record h0.example.com A content=192.0.2.7".to_owned()], "192.0.2.7");

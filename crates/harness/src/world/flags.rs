@@ -96,10 +96,15 @@ impl Flags {
             required.into_iter().chain(name).chain(priority)
         });
         let failover = self.registry.iter().filter(|it| it.fails_over).map(|_| "--failover".to_owned());
+        let trusted = settings
+            .trusted
+            .is_set()
+            .then(|| ("trusted-namespaces", Vec::from_iter(settings.trusted.names()).join(",")));
         let host_check = self.host_check_interval.map(|interval| millis(interval.mul_f64(factor)));
         flags
             .into_iter()
             .chain(host_check.map(|interval| ("host-check-interval", interval)))
+            .chain(trusted)
             .chain(registry)
             .map(|(name, value)| format!("--{name}={value}"))
             .chain(failover)

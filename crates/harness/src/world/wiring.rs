@@ -115,6 +115,7 @@ fn ingress(template: &str, options: &Options) -> RoutingConfig {
             options.domains.split(',').filter_map(|entry| Domain::parse(entry).ok()?).collect(),
         ),
         host_ownership: if options.own_hosts { HostOwnership::Namespace } else { HostOwnership::Shared },
+        trusted: options.operator.settings.trusted.clone(),
         connector: options.connector.then(|| ConnectorConfig {
             image: Some("cloudflared".to_owned()),
             pull_policy: "IfNotPresent".to_owned(),

@@ -1,4 +1,4 @@
-// Generated from kinds/cloudflare_account.toml (sha256 ee2512ff6930bd8ac02db65a9928d64fcbb5f3a73f58e3f50c91b9a9c9631b29) by kindgen, do not edit.
+// Generated from kinds/cloudflare_account.toml (sha256 6c037d15d1ffb3173f5e01bb54adb016fb645999cd64ad5b9b73b4feaa29a17d) by kindgen, do not edit.
 //! The metadata of CloudflareAccount.
 
 use crate::Reason;

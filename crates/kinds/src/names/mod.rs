@@ -114,7 +114,7 @@ pub const KEPT_ROLLOUT: &str = "kflare.dev/kept-rollout";
 /// Annotation on cloudflared's Pods with the revision of kflare's defaults that their template has.
 pub const TEMPLATE_REVISION: &str = "kflare.dev/template-revision";
 
-/// Ingress annotation with the other namespaces that may use its hosts, separated by commas.
+/// Annotation on the holder of a host with the other namespaces that may use it, separated by commas.
 pub const ALLOWED_NAMESPACES: &str = "kflare.dev/allowed-namespaces";
 /// Ingress annotation, `start` or `anywhere`, for where in the request path a regular expression may match.
 pub const PATH_MATCH: &str = "kflare.dev/path-match";

@@ -23,7 +23,7 @@ impl Cache {
         (self.changes, self.objects)
     }
 
-    fn facts_of(&self, member: &MemberId) -> Option<&ResourceFacts> {
+    pub(super) fn facts_of(&self, member: &MemberId) -> Option<&ResourceFacts> {
         self.stores.get(member.kind)?.rows.get(&member.key)?.facts.as_deref()
     }
 

@@ -1,10 +1,11 @@
 //! Connects the resources of different kinds that wait for each other through a hostname or a mail address.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
-use kinds::names::routing::{CONFIGURATION_KIND, RECORD_KIND};
+use kinds::names::routing::{APPLICATION_KIND, CONFIGURATION_KIND, RECORD_KIND};
 use kinds::{Key, Kind, Reason, Resource};
 use plan::MemberId;
+use plan::dns::namespaces::{HolderTable, HostHolder};
 use plan::model::former_holders::HostRequest;
 use plan::routing::model::zone_kind;
 use plan::shape::address_name;
@@ -118,6 +119,47 @@ impl Cache {
         });
         let opening = self.kinds().filter(|it| it.hooks.exposure.opens.is_some());
         taking.chain(opening.flat_map(|it| self.blocked(it, Reason::InUse))).collect()
+    }
+
+    /// Returns the resources that were refused the host of another namespace.
+    pub(crate) fn refused_a_host(&self) -> BTreeSet<MemberId> {
+        let kinds = self.kinds().take_while(|_| self.settings.has_tenants);
+        kinds.flat_map(|kind| self.blocked(kind, Reason::HostNotAllowed)).collect()
+    }
+
+    /// Returns the resources that a change to the holders of these hosts may admit, or give a warning. Each host has the
+    /// namespaces whose holders have changed.
+    pub(crate) fn affected_by_holders(
+        &self,
+        changed: &BTreeMap<String, BTreeSet<String>>,
+        holders: &HolderTable,
+    ) -> BTreeSet<MemberId> {
+        let mut affected = self.refused_a_host();
+        let taking = self.kinds().filter(|kind| kind.hooks.exposure.takes_host);
+        let is_foreign =
+            |key: &Key| changed.values().flatten().any(|namespace| **namespace != *key.namespace);
+        affected.extend(
+            taking
+                .flat_map(|kind| self.blocked(kind, kind.identity.conflict))
+                .filter(|id| is_foreign(&id.key)),
+        );
+        for (host, namespaces) in changed {
+            let is_foreign = |key: &Key| namespaces.iter().any(|namespace| **namespace != *key.namespace);
+            let others = holders
+                .at(host)
+                .iter()
+                .map(HostHolder::id)
+                .map(|(kind, key)| MemberId { kind, key: key.clone() });
+            affected.extend(others.filter(|id| is_foreign(&id.key)));
+            affected.extend(namespaces.iter().flat_map(|namespace| self.foreign_logins(host, namespace)));
+        }
+        affected
+    }
+
+    /// Returns the applications of other namespaces for a host.
+    pub(crate) fn foreign_logins(&self, host: &str, namespace: &str) -> Vec<MemberId> {
+        let foreign = self.all(APPLICATION_KIND).filter(|id| id.key.namespace != namespace);
+        foreign.filter(|id| self.facts_of(id).is_some_and(|facts| facts.is_login_for(host))).collect()
     }
 
     /// Returns the resources that may be waiting for a record in this zone to be deleted.

@@ -172,7 +172,13 @@ pub fn wants(kind: &Kind, resource: &Resource) -> u64 {
 /// awaits a successor. Another resource with the same name can resolve each, and also a wait for its hostname.
 #[must_use]
 pub fn is_blocked_by_cloudflare(kind: &Kind, resource: &Resource) -> bool {
-    let odds = [kind.identity.conflict, Reason::AlreadyExists, Reason::NotFound, Reason::AwaitingSuccessor];
+    let odds = [
+        kind.identity.conflict,
+        Reason::AlreadyExists,
+        Reason::NotFound,
+        Reason::AwaitingSuccessor,
+        Reason::HostNotAllowed,
+    ];
     let exposure = &kind.hooks.exposure;
     let waits = [
         exposure.after.map(|(_, reason)| reason),

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use jiff::Timestamp;
-use kinds::{Key, Kind, Resource, names, table};
+use kinds::{Key, Kind, Reason, Resource, names, table};
 use lz4_flex::block::{compress_prepend_size_with_dict, decompress_size_prepended_with_dict};
 use plan::model::{CreateIntent, policy};
 use plan::registry::Role;
@@ -125,7 +125,8 @@ impl Row {
                     .name_id(resource)
                     .or_else(|| kind.named_reference()?.plain_name(resource))
                     .map(Box::from),
-                awaits: kind.hooks.exposure.after.is_some_and(|(_, reason)| resource.has_reason(reason)),
+                awaits: kind.hooks.exposure.after.is_some_and(|(_, reason)| resource.has_reason(reason))
+                    || resource.has_reason(Reason::HostNotAllowed),
                 is_awaited: plan::model::awaited::is_expected(resource) && !is_in_place,
                 reconcile_at: resource.annotation(names::RECONCILE_AT).map(|value| object::digest(&value)),
                 lacks_first_items: plan::shape::lacks_first_items(kind, resource),

@@ -370,6 +370,7 @@ fn shared(world: World, config: &Config) -> Arc<Shared> {
     if let Some(traffic) = traffic {
         traffic.fill(&shared);
     }
+    kinds::KINDS.iter().for_each(|kind| shared.lock().load_holders(kind));
     Arc::new(shared)
 }
 

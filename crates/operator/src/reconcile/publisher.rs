@@ -49,8 +49,8 @@ impl Reconcile<'_> {
             (member.published, member.progress.answered) = (Some(Box::new(published)), is_answered);
         }
         let mut state = shared.lock();
-        if state.cache.settings.has_tenants {
-            state.holders.insert(id.clone(), memory.holders());
+        if state.cache.settings.has_tenants && state.cache.contains(&id) {
+            state.set_published_holders(&id, Some(memory.holders()));
         }
         if asked.is_some() && state.cache.contains(&id) {
             state.note_published(&id.key, asked);

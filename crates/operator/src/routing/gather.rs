@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use k8s_openapi::ByteString;
 use k8s_openapi::api::coordination::v1::Lease;
-use k8s_openapi::api::core::v1::Secret;
+use k8s_openapi::api::core::v1::{ConfigMap, Secret};
 use kinds::names::connector;
 use kinds::names::routing::PARAMETERS_KIND;
 use kinds::{Key, Resource};
@@ -168,6 +168,7 @@ impl ReconcileContext<'_> {
                 let secret = with_kubernetes_timeout(self, &format!("read Secret {key}"), read).await?;
                 json!(secret.map(|secret| secret.as_ref().is_some_and(has_certificate)))
             }
+            ClusterQuery::Keys(kind, key) => self.keys(kind, &key).await?,
             ClusterQuery::ManagedFields => {
                 let Some(source) = RouteSource::of_member(&self.member) else { return Ok(Value::Null) };
                 let (Key { namespace, name }, of) = (&self.member.key, watched_resource(source.route));
@@ -177,6 +178,34 @@ impl ReconcileContext<'_> {
                 json!(route.map(|route| route.metadata.managed_fields))
             }
         })
+    }
+
+    /// Answers [`ClusterQuery::Keys`].
+    async fn keys(&self, kind: &str, key: &Key) -> Result<Value, ReconcileError> {
+        let (client, doing) = (self.context.sender.kubernetes.clone(), format!("read {kind} {key}"));
+        let keys: Option<Option<Vec<String>>> = if kind == "Secret" {
+            if !self.context.shared.lock().cache.settings.allows_secrets_in(&key.namespace) {
+                return Ok(Value::Null);
+            }
+            let api: Api<Secret> = Api::namespaced(client, &key.namespace);
+            let secret =
+                with_kubernetes_timeout(self, &doing, unless_unavailable(api.get_opt(&key.name))).await?;
+            secret.map(|secret| Some(secret?.data.unwrap_or_default().into_keys().collect()))
+        } else {
+            let api: Api<ConfigMap> = Api::namespaced(client, &key.namespace);
+            let map =
+                with_kubernetes_timeout(self, &doing, unless_unavailable(api.get_opt(&key.name))).await?;
+            map.map(|map| {
+                let ConfigMap { data, binary_data, .. } = map?;
+                Some(
+                    data.unwrap_or_default()
+                        .into_keys()
+                        .chain(binary_data.unwrap_or_default().into_keys())
+                        .collect(),
+                )
+            })
+        };
+        Ok(keys.map_or(Value::Null, |keys| keys.map_or(Value::Bool(false), Value::from)))
     }
 
     /// Whether an uncached list of routes and classes matches the cache, and neither has changed since the

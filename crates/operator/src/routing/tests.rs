@@ -41,6 +41,7 @@ fn config(flags: bool) -> RoutingConfig {
         adopts_configuration: false,
         domains: Default::default(),
         host_ownership: Default::default(),
+        trusted: Default::default(),
         connector: None,
     }
 }

@@ -6,6 +6,7 @@
 pub mod connector;
 mod endpoints;
 mod former_holders;
+mod holders;
 pub(crate) mod hosts;
 mod ignored_registry;
 pub mod memory;
@@ -47,8 +48,7 @@ pub struct State {
     pub(crate) connectors: Fingerprints,
     /// What each DNSPublisher remembers. A reconcile takes it out while it runs.
     pub(crate) publishers: BTreeMap<MemberId, plan::publisher::Memory>,
-    /// With `--host-ownership=namespace`: the object that each host of each publisher was last published for.
-    pub(crate) holders: BTreeMap<MemberId, BTreeMap<String, plan::RouteKey>>,
+    holders: holders::Holders,
     /// The hosts of each publisher, with their problems when it last read its zones.
     pub(crate) published: BTreeMap<Key, Arc<[PublishedHost]>>,
     /// The EndpointSlices, while the host check is on.
@@ -115,7 +115,7 @@ impl Shared {
             routing,
             connectors: Fingerprints::default(),
             publishers: BTreeMap::new(),
-            holders: BTreeMap::new(),
+            holders: holders::Holders::default(),
             published: BTreeMap::new(),
             endpoints: Default::default(),
             host_check: None,
@@ -273,6 +273,7 @@ impl State {
         for key in self.cache.unwatched_except(kind, held) {
             self.take_deletion(kind, &key, None);
         }
+        self.load_holders(kind);
         self.survey();
     }
 
@@ -482,6 +483,7 @@ impl State {
         self.count(woken);
         // Do this after enqueueing the resources that reference a zone, so that they get a hostname before a route
         // does.
+        self.update_holders(std::slice::from_ref(&change.member));
         self.wake_routes(change);
         self.notify_publishers(change);
         self.wake_registry();

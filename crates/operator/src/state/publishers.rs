@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 
 use kinds::names::routing::{PUBLISHER_KIND, RECORD_KIND};
 use plan::MemberId;
-use plan::publisher::{ClusterState, Sources, add_owners, sources_of};
-use plan::routing::index::{ForeignHosts, Index};
+use plan::model::host_claims::NeededHolders;
+use plan::publisher::{ClusterState, Sources};
 use plan::routing::model::zone_kind;
 use plan::routing::reconcile::Effects;
 
@@ -19,26 +19,13 @@ impl State {
             sources: &self.cache.sources,
             resources: &self.cache,
             routing: self.active_index(),
+            holders: self.host_holders(NeededHolders::Resources),
             namespaces: self.cache.namespaces(),
             scope: self.cache.scope.for_routing(),
             external_changes: self.external_changes,
             now: self.age(),
             is_preview,
         }
-    }
-
-    /// The hosts that belong to a namespace through a route or a publisher. `None` until both have been listed.
-    pub(crate) fn foreign_hosts(&self) -> Option<ForeignHosts> {
-        let mut all =
-            self.routing.as_ref().map_or_else(|| Some(ForeignHosts::default()), Index::foreign_hosts)?;
-        let Self { cache, holders, .. } = self;
-        for id in cache.all(PUBLISHER_KIND).filter(|_| cache.settings.has_tenants) {
-            let publisher = cache.get(id.kind, &id.key);
-            let publisher = publisher.found().filter(|it| cache.sources.is_synced_for(it))?;
-            let sources = sources_of(publisher, &cache.sources, cache.namespaces());
-            add_owners(&mut all, &sources, holders.get(&id));
-        }
-        Some(all)
     }
 
     /// Changes the sources, and queues the resources that `change` returns.
@@ -77,9 +64,9 @@ impl State {
             }
             PUBLISHER_KIND if change.foreign => {
                 self.publishers.retain(|id, _| self.cache.contains(id));
-                self.holders.retain(|id, _| self.cache.contains(id));
                 if change.after.is_none() {
                     self.note_published(&change.member.key, None);
+                    self.set_published_holders(&change.member, None);
                     self.cache.sources.config_maps.remove(&change.member.key);
                 }
                 self.wake_publishers();

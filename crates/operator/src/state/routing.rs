@@ -28,6 +28,7 @@ impl State {
         let Self { routing, queue, cache, .. } = self;
         let is_running = &|member: &MemberId| queue.is_running(member);
         let mut wakes = Wakes::new();
+        let routes_changed = routing.as_ref()?.objects_changed();
         let result = routing.as_mut()?.update(cache, &mut wakes, |index, wakes| {
             step(&mut UnitContext {
                 index,
@@ -43,6 +44,15 @@ impl State {
         if !effects.changes.is_empty() {
             let is_changed = |host: &str| effects.changes.iter().any(|it| covers(Some(&it.object), host));
             wakes.extend(cache.following_rules(is_changed));
+            for change in effects.changes.iter().take_while(|_| cache.settings.has_tenants) {
+                wakes.extend(cache.foreign_logins(&change.object, &change.resource.key.namespace));
+            }
+        }
+        // A route may have given up its host, or shared it.
+        if !effects.changes.is_empty()
+            || routing.as_ref().is_some_and(|index| index.objects_changed() != routes_changed)
+        {
+            wakes.extend(cache.refused_a_host());
         }
         let mut resources = BTreeSet::new();
         for member in wakes {

@@ -5,6 +5,7 @@ use std::time::Duration;
 use kinds::names::connector::DEFAULT_IMAGE;
 
 use super::arguments::{ArgumentError, Invocation, Normalization};
+use super::customization::FileSource;
 use super::warnings::override_warning;
 use super::{Customization, Pods, Replicas};
 
@@ -97,6 +98,11 @@ impl ConnectorConfig {
     pub fn may_have_file(&self, file: &str) -> bool {
         self.pods == Pods::Simulated || self.customization.as_ref().is_some_and(|one| one.may_mount(file))
     }
+
+    /// Returns what provides a file.
+    pub(crate) fn source_of<'a>(&'a self, file: &'a str) -> FileSource<'a> {
+        self.customization.as_ref().map_or(FileSource::Unknown, |customization| customization.source_of(file))
+    }
 }
 
 /// Finds only obvious mistakes, because an admission policy may turn an unusual name into a valid one.
@@ -120,5 +126,26 @@ mod tests {
             files.map(|file| customization.may_mount(file)),
             [true, true, true, false, false, false, false]
         );
+    }
+
+    #[test]
+    fn a_file_is_a_key_of_the_innermost_volume_that_lists_no_items() {
+        let text = r#"{
+            "volumes": [{"name": "a", "configMap": {"name": "ca"}}, {"name": "b", "secret": {"secretName": "tls"}},
+                        {"name": "c", "configMap": {"name": "ca", "items": []}}, {"name": "d", "emptyDir": {}}],
+            "volumeMounts": [{"name": "a", "mountPath": "/a"}, {"name": "b", "mountPath": "/a/b/"}, {"name": "c", "mountPath": "/c"},
+                             {"name": "d", "mountPath": "/d"}]
+        }"#;
+        let customization = Customization::read(text).unwrap();
+        assert_eq!(
+            customization.source_of("/a/bb.crt"),
+            FileSource::Key { kind: "ConfigMap", name: "ca", key: "bb.crt" }
+        );
+        assert_eq!(
+            customization.source_of("/a/b/ca.crt"),
+            FileSource::Key { kind: "Secret", name: "tls", key: "ca.crt" }
+        );
+        assert_eq!(customization.source_of("/c/ca.crt"), FileSource::Listed);
+        assert_eq!(customization.source_of("/d/ca.crt"), FileSource::Unknown);
     }
 }

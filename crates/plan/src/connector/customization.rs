@@ -123,6 +123,17 @@ fn known() -> String {
     KEYS.iter().map(|(key, ..)| *key).collect::<Vec<_>>().join(", ")
 }
 
+/// What provides a file in the cloudflared container.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum FileSource<'a> {
+    /// A mount or a volume that names its files.
+    Listed,
+    /// A ConfigMap or Secret, if it has this key.
+    Key { kind: &'static str, name: &'a str, key: &'a str },
+    /// Something that kflare cannot look into.
+    Unknown,
+}
+
 impl Customization {
     /// Whether a volume may provide this file in the cloudflared container. A volume that lists its `items` provides
     /// only those.
@@ -139,6 +150,30 @@ impl Customization {
             });
             items.is_none_or(|items| items.iter().any(|item| item["path"] == name))
         })
+    }
+
+    /// Returns what provides a file in the cloudflared container.
+    pub(super) fn source_of<'a>(&'a self, file: &'a str) -> FileSource<'a> {
+        let list = |path| self.get(path).map(as_items).unwrap_or_default().iter();
+        let below = |mount: &'a Value| {
+            let rest = file.strip_prefix(mount["mountPath"].as_str()?.trim_end_matches('/'))?;
+            Some((if rest.is_empty() { rest } else { rest.strip_prefix('/')? }, mount))
+        };
+        let innermost =
+            list(FieldPath::Container("volumeMounts")).filter_map(below).min_by_key(|(key, _)| key.len());
+        let Some((key, mount)) = innermost else { return FileSource::Unknown };
+        let volume = list(FieldPath::Pod("volumes"))
+            .find(|volume| volume["name"] == mount["name"])
+            .unwrap_or_default();
+        let (config_map, secret) = (&volume["configMap"], &volume["secret"]);
+        match (config_map["name"].as_str(), secret["secretName"].as_str()) {
+            _ if key.is_empty() || config_map["items"].is_array() || secret["items"].is_array() => {
+                FileSource::Listed
+            }
+            (Some(name), _) => FileSource::Key { kind: "ConfigMap", name, key },
+            (None, Some(name)) => FileSource::Key { kind: "Secret", name, key },
+            (None, None) => FileSource::Unknown,
+        }
     }
 
     /// Parses the contents of a customization file.

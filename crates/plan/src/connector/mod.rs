@@ -43,6 +43,7 @@ pub use self::arguments::ArgumentError;
 pub use self::availability::{Availability, Pods, cause};
 pub use self::config::{ConfigError, ConnectorConfig};
 pub use self::contention::Contention;
+pub(crate) use self::customization::FileSource;
 pub use self::customization::{Customization, CustomizationError};
 pub use self::decide::{Decision, decide};
 pub use self::hold::Hold;

@@ -2,7 +2,6 @@
 
 use kinds::names::routing::RECORD_KIND;
 
-use super::balancers::Balancers;
 use super::permit::{Action, Holder, Permit, PermitRequest, Refusal, Writer, permit};
 use super::publishers::Publishers;
 use super::record::{LiveRecord, collide, is_address};
@@ -15,7 +14,6 @@ pub(crate) struct Holders<'a> {
     pub(crate) zone: &'a ZoneRecords<'a>,
     /// This cluster's DNSPublishers, except the one that asks.
     pub(crate) publishers: &'a Publishers,
-    pub(crate) balancers: &'a Balancers,
     pub(crate) registry: Option<&'a Registry>,
 }
 
@@ -49,7 +47,6 @@ impl<'a> Holders<'a> {
             // Only a route or a load balancer is kept out by a wildcard. The objects of DNSPublishers can share theirs.
             let follows_wildcards = matches!(request.writer, Writer::Route | Writer::LoadBalancer);
             holders.extend(self.publishers.holders(self.zone, request.host, follows_wildcards));
-            holders.extend(self.balancers.get(request.host).map(Holder::Balancer));
         }
         if let Some(registry) = self.registry {
             holders.extend(in_registry(registry, request, records));

@@ -12,8 +12,7 @@
 //! Batches        the writes of all hosts            -> the requests
 //! ```
 
-mod allowed_namespaces;
-mod balancers;
+pub(crate) mod allowed_namespaces;
 pub(crate) mod batches;
 pub(crate) mod external_dns;
 mod former_holders;
@@ -22,6 +21,7 @@ pub mod host;
 pub mod hosts_down;
 mod leaving;
 pub(crate) mod listed_addresses;
+pub mod namespaces;
 pub mod owner_record;
 pub mod permit;
 mod plan;
@@ -36,7 +36,6 @@ mod zone_info;
 mod zone_records;
 
 pub(crate) use self::allowed_namespaces::AllowedNamespaces;
-pub(crate) use self::balancers::Balancers;
 pub use self::holders::host_object;
 pub(crate) use self::holders::{Holders, host_entry, in_registry};
 pub(crate) use self::leaving::{FormerRecord, replace_former};
@@ -46,9 +45,7 @@ pub(crate) use self::publishers::Publishers;
 pub use self::publishers::list_publishers;
 pub(crate) use self::recent_writes::RecentWrites;
 pub use self::record::{DesiredRecord, LiveRecord, tunnel_target};
-pub(crate) use self::record::{
-    RecordNamespaces, collide, is_address, parse_record, parse_records, record_namespaces,
-};
+pub(crate) use self::record::{collide, is_address, parse_record, parse_records};
 pub use self::write::RecordWrite;
 pub use self::zone_info::InactiveZone;
 pub(crate) use self::zone_info::ZoneInfo;

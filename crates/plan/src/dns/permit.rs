@@ -91,11 +91,9 @@ pub(crate) enum Holder<'a> {
     RecordEntry(Situation<'a>),
     /// What the registry says about the hostname. Routes and DNSPublishers register those.
     HostEntry(Situation<'a>),
-    /// A LoadBalancer of this cluster.
-    Balancer(&'a kinds::Key),
     /// A cluster of another owner that has a LoadBalancer for the host.
     ForeignBalancer(&'a Cluster),
-    /// A route or a DNSRecord of another namespace, as this message says. Only a LoadBalancer asks for it here.
+    /// An object of another namespace, as this message from `dns::namespaces` says.
     OtherNamespace(String),
 }
 
@@ -161,25 +159,15 @@ fn check(request: &PermitRequest<'_>, holder: &Holder<'_>) -> Result<(), Refusal
     use Writer::{CustomDomain, LoadBalancer, Publisher, Record, Route};
     let is_taking = !request.has_host && !matches!(request.action, Action::Delete | Action::Disown);
     match (request.writer, holder) {
-        (_, Holder::OtherNamespace(message)) => refuse(Cause::OtherNamespace, message),
+        (_, Holder::OtherNamespace(message)) if is_taking => refuse(Cause::OtherNamespace, message),
+        (_, Holder::OtherNamespace(_)) => Ok(()),
 
         // The records stay, and serve again without the load balancer. Between load balancers, their objects' entries decide.
-        (LoadBalancer, Holder::Record | Holder::Route | Holder::Balancer(_) | Holder::ForeignBalancer(_)) => {
-            Ok(())
-        }
+        (LoadBalancer, Holder::Record | Holder::Route | Holder::ForeignBalancer(_)) => Ok(()),
         (LoadBalancer, Holder::HostEntry(Situation::Unknown(why) | Situation::OutOfTouch(why))) => {
             refuse(Cause::RegistryUnreadable, why)
         }
         // A new record would get no requests.
-        (Record | Route | CustomDomain | Publisher, Holder::Balancer(key)) => {
-            if is_taking && request.namespace.is_some_and(|own| *own != *key.namespace) {
-                return refuse(
-                    Cause::OtherNamespace,
-                    format!("LoadBalancer {key} answers for it; use another host"),
-                );
-            }
-            Ok(())
-        }
         (Record | Route | CustomDomain | Publisher, Holder::ForeignBalancer(other)) => {
             if !is_taking || request.take_from == Some(&other.owner) {
                 return Ok(());

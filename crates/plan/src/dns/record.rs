@@ -147,19 +147,6 @@ pub(crate) fn parse_records(listed: &Items, resources: &dyn Resources) -> Vec<Li
     live
 }
 
-/// For each host, the namespaces of the DNSRecords that manage its addresses.
-pub(crate) type RecordNamespaces = BTreeMap<String, BTreeSet<String>>;
-
-pub(crate) fn record_namespaces(live: &[LiveRecord], resources: &dyn Resources) -> RecordNamespaces {
-    let mut namespaces = RecordNamespaces::new();
-    for record in live.iter().filter(|record| record.is_claimed && record.is_address()) {
-        for claim in resources.claims(RECORD_KIND, &[&record.id]).into_values().flatten() {
-            namespaces.entry(record.name.clone()).or_default().insert(claim.member.key.namespace.to_string());
-        }
-    }
-    namespaces
-}
-
 /// The desired state of a DNS record.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DesiredRecord {

@@ -90,7 +90,8 @@ pub(crate) fn lists(account: &Resource, namespace: &str, labels: &Lookup<Labels>
 }
 
 /// An unrestricted account has no tenants to keep apart.
-pub(super) fn has_tenants(account: &Resource) -> bool {
+#[must_use]
+pub fn has_tenants(account: &Resource) -> bool {
     let selection = &account.spec[ALLOWED_NAMESPACES];
     !selection.is_null() && selection["from"] != "All"
 }

@@ -6,12 +6,11 @@ use std::sync::Arc;
 
 use kinds::Resource;
 
+use crate::dns::namespaces::HostHolders;
 use crate::model::snapshot::Lookup;
 
-/// Knows which namespace's routes a host belongs to.
+/// Knows how routes serve a host.
 pub trait RouteHosts: Debug + Send + Sync {
-    /// Returns a message if the host belongs to another namespace.
-    fn refusal(&self, namespace: &str, host: &str) -> Option<String>;
     /// Returns the rules of each tunnel through which routes ask to serve the host.
     fn rules(&self, host: &str) -> Vec<Vec<serde_json::Value>>;
 }
@@ -21,7 +20,9 @@ pub trait RouteHosts: Debug + Send + Sync {
 pub struct HostOwners {
     /// The Zones of the cluster.
     pub zones: Arc<[HostZone]>,
-    /// The hosts of routes, if this operator serves any.
+    /// The holders of hosts, if each host belongs to a namespace.
+    pub holders: Lookup<Arc<HostHolders>>,
+    /// The rules of routes, for a kind that sends requests to tunnels.
     pub routes: Lookup<Arc<dyn RouteHosts>>,
 }
 

@@ -1,17 +1,18 @@
 //! Admits the hostnames of an object that belongs to the account but acts on zones, such as an Access application. The
 //! spec names no Zone, so the Zones are found by their domains.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use kinds::Reason;
 use kinds::hooks::domain_name::canonical;
 use kinds::json::as_items;
 use serde_json::Value;
 
+use super::host_claims::{self, manages};
 use super::host_owners::HostZone;
 use crate::model::context::{account_id, account_of};
 use crate::model::hold::Hold;
-use crate::model::snapshot::{Lookup, Member, has_managed};
+use crate::model::snapshot::{Member, has_managed};
 use crate::model::{access, policy};
 
 impl HostZone {
@@ -139,18 +140,16 @@ pub(crate) fn may_use_all(member: &Member) -> bool {
     }
     access::ensure_listed(member, account).is_ok()
         && domains.into_values().all(|zones| admit(member, "*", zones).is_ok())
-        && route_refusal(member, "*").is_none()
 }
 
-/// Fails unless the member may make `live`, or a new object if that is null, match its spec. A route that came later does
+/// Fails unless the member may make `live`, or a new object if that is null, match its spec. A holder that came later does
 /// not take away a host that the member already manages.
 pub(crate) fn ensure_may_take(member: &Member, live: &Value) -> Result<(), Hold> {
-    let Member { kind, object, .. } = member;
     if is_withdrawing(member) {
         if manages(member, live) {
             return Ok(());
         }
-        ensure_admitted(member, &object.spec)?;
+        ensure_admitted(member, &member.object.spec)?;
     }
     ensure_admitted(member, if is_own_list(member, live) { &Value::Null } else { live }).map_err(|hold| {
         Hold {
@@ -158,25 +157,10 @@ pub(crate) fn ensure_may_take(member: &Member, live: &Value) -> Result<(), Hold>
             ..hold
         }
     })?;
-    let (mut added, present) =
-        ((kind.hooks.tenancy.hosts)(&object.spec), BTreeSet::from_iter((kind.hooks.tenancy.hosts)(live)));
-    if manages(member, live) {
-        added.retain(|host| !present.contains(host));
+    if member.kind.hosts.is_some() && !live.is_null() {
+        host_claims::ensure_free(member, live)
     } else {
-        added.extend(present);
-    }
-    added.iter().find_map(|host| route_refusal(member, host)).map_or(Ok(()), Err)
-}
-
-fn route_refusal(member: &Member, host: &str) -> Option<Hold> {
-    match &member.host_owners.routes {
-        Lookup::Found(routes) => {
-            Some(Hold::new(Reason::HostNotAllowed, routes.refusal(&member.object.metadata.namespace, host)?))
-        }
-        Lookup::Unknown(why) => {
-            Some(Hold::new(Reason::APIError, format!("cannot check which namespace has {host}: {why}")))
-        }
-        Lookup::Missing | Lookup::Unread => None,
+        Ok(())
     }
 }
 
@@ -207,8 +191,4 @@ pub(crate) fn is_withdrawing(member: &Member) -> bool {
 /// Whether `live` is a list that the member manages. It may remove any item, also one whose host it no longer has.
 pub(crate) fn is_own_list(member: &Member, live: &Value) -> bool {
     member.kind.lists_hosts() && manages(member, live)
-}
-
-fn manages(member: &Member, live: &Value) -> bool {
-    member.kind.id_of(live) == member.recorded_id() && has_managed(member.kind, &member.object)
 }

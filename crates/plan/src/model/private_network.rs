@@ -100,6 +100,24 @@ pub(crate) fn ensure_origin_granted(
     Err(Hold::new(Reason::NamespaceNotAllowed, message))
 }
 
+/// Returns an account's grants of networks and hostnames.
+pub(crate) fn network_grants(account: &Resource) -> &[Value] {
+    items(&account.spec, GRANTS)
+}
+
+/// Whether these grants give a namespace a hostname or an IP address in the default virtual network.
+pub(crate) fn is_target_granted(
+    grants: &[Value],
+    (namespace, labels): (&str, &Lookup<BTreeMap<String, String>>),
+    target: &str,
+) -> bool {
+    let address = target
+        .parse::<IpAddr>()
+        .map_or_else(|_| target.to_owned(), |address| IpNet::from(address).to_string());
+    let deciding = deciding(grants, &Reach { virtual_network: None, address: Some(address) });
+    deciding.iter().any(|(_, grant)| access::includes(&grant["namespaces"], namespace, labels) == Ok(true))
+}
+
 /// Fails if the change from `live`, which is null for a create, to the normalized `wanted` makes a private address public
 /// without a grant.
 pub(crate) fn ensure_may_publish(member: &Member, wanted: &Value, live: &Value) -> Result<(), Hold> {

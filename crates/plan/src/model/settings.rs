@@ -3,6 +3,8 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
+use super::trusted::TrustedNamespaces;
+
 /// The flags that apply to every resource. A zero duration turns its feature off.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Settings {
@@ -16,6 +18,8 @@ pub struct Settings {
     pub adopts_identical: bool,
     /// Whether `--host-ownership` gives each host to one namespace. Routing has its own copy, and may be turned off.
     pub has_tenants: bool,
+    /// The value of `--trusted-namespaces`. Routing has a copy of this too.
+    pub trusted: TrustedNamespaces,
     /// Whether the operator runs no cloudflared, although a Tunnel may ask for one.
     pub lacks_connector: bool,
     /// How long the object of a deleted resource waits for a successor.

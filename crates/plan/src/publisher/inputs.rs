@@ -1,6 +1,7 @@
 //! Takes the snapshot of the cluster that one reconcile of a DNSPublisher plans from.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use kinds::address::is_private_text;
 use kinds::names::gateway::ADOPT_HOSTS;
@@ -16,14 +17,15 @@ use super::memory::digest;
 use super::settings::Settings;
 use super::source::Source;
 use super::sources::{Namespaces, Sources, uses};
-use super::unmatched;
+use super::{tenants, unmatched};
+use crate::dns::namespaces::HostHolders;
 use crate::dns::published::STATUS_FIELD;
 use crate::dns::zone::Zone;
-use crate::dns::{Balancers, Publishers, list_publishers};
+use crate::dns::{Publishers, list_publishers};
 use crate::model::former_holders::Leaving;
 use crate::model::private_network::ensure_origin_granted;
 use crate::model::{Hold, Lookup, Member, RouteKey, access, policy};
-use crate::routing::index::{ForeignHosts, Index};
+use crate::routing::index::Index;
 use crate::routing::model::{Moment, Resources, WatchScope};
 use crate::routing::source::gateway::objects::GATEWAY;
 
@@ -35,6 +37,8 @@ pub struct ClusterState<'a> {
     pub resources: &'a dyn Resources,
     /// The state of routing, if it runs.
     pub routing: Option<&'a Index>,
+    /// The resources that hold hosts. `None` until they have been listed.
+    pub holders: Option<HostHolders>,
     /// The labels of each Namespace.
     pub namespaces: &'a Namespaces,
     /// The part of the cluster that is watched.
@@ -64,11 +68,10 @@ pub(super) struct Inputs {
     pub(super) take_from: Option<String>,
     /// The hosts that routes serve through a tunnel, each with its route.
     pub(super) route_hosts: BTreeMap<String, RouteKey>,
-    /// The hosts that belong to the routes of a namespace.
-    pub(super) route_owners: ForeignHosts,
+    /// The resources and routes that hold hosts.
+    pub(super) holders: HostHolders,
     /// The cluster's other DNSPublishers.
     pub(super) publishers: Publishers,
-    pub(super) balancers: Balancers,
     /// The records that other writers have offered.
     pub(super) leaving: Leaving,
     pub(super) scope: WatchScope,
@@ -93,9 +96,7 @@ impl Inputs {
         let mut settings = Settings::of(object).map_err(|why| Hold::new(Reason::InvalidSpec, why))?;
         ensure_sources_are_listed(member, &cluster)?;
         let shares_records = check_older_publishers(member, &settings, &cluster)?;
-        if !cluster.resources.is_ready_for(RECORD_KIND) || !cluster.routing.is_none_or(Index::is_synced) {
-            return Err(Hold::new(Reason::APIError, "the DNSRecords and routes have not been listed yet"));
-        }
+        let holders = holders(&cluster)?;
         let filters = unmatched::in_cluster(&settings, cluster.sources, cluster.namespaces);
         let mut unmatched = unmatched::on_publisher(object, &settings);
         unmatched.extend(filters.into_iter().map(|filter| filter.message));
@@ -114,7 +115,6 @@ impl Inputs {
         for source in &mut sources {
             check_account(source, member, cluster.namespaces);
         }
-        let route_owners = cluster.routing.and_then(Index::foreign_hosts).unwrap_or_default();
         let is_observed = policy::is_observed(member);
         let frozen =
             Vec::from_iter(sources.iter().filter(|source| source.frozen.is_some()).map(|source| &source.key));
@@ -132,14 +132,13 @@ impl Inputs {
                 cluster.external_changes,
                 member.awaited.len(),
             )),
-            host_digests: host_digests(&sources, &route_owners),
+            host_digests: host_digests(&sources, &holders),
             adopted: adopted.map(str::to_ascii_lowercase).collect(),
             take_from: object.annotation(names::TAKE_FROM).map(str::to_owned),
             has_stored_records: !object.status[STATUS_FIELD].is_null(),
             has_tenants: member.settings.has_tenants,
             external_changes: cluster.external_changes,
             publishers: Publishers::new(publishers).without_owner(&settings.spec.registry.owner),
-            balancers: Balancers::of(cluster.resources),
             leaving,
             route_hosts,
             scope: cluster.scope,
@@ -149,7 +148,7 @@ impl Inputs {
             hidden,
             unreadable,
             is_observed,
-            route_owners,
+            holders,
             settings,
             sources,
         })
@@ -186,6 +185,18 @@ impl Inputs {
     }
 }
 
+fn holders(cluster: &ClusterState<'_>) -> Result<HostHolders, Hold> {
+    let routes = cluster.routing.map_or_else(|| Some(Arc::default()), Index::routes_as_holders);
+    let is_listed =
+        cluster.resources.is_ready_for(RECORD_KIND) && cluster.routing.is_none_or(Index::is_synced);
+    match (&cluster.holders, routes) {
+        (Some(holders), Some(routes)) if is_listed => {
+            Ok(HostHolders { routes, published: Arc::default(), ..holders.clone() })
+        }
+        _ => Err(Hold::new(Reason::APIError, "the DNSRecords and routes have not been listed yet")),
+    }
+}
+
 /// Returns the hosts that routes keep, and the records that are offered. A route does not hand its host to itself.
 fn other_writers(cluster: &ClusterState<'_>, sources: &[Source]) -> (BTreeMap<String, RouteKey>, Leaving) {
     let mut kept = cluster.routing.map(Index::tunnel_hosts).unwrap_or_default();
@@ -197,12 +208,12 @@ fn other_writers(cluster: &ClusterState<'_>, sources: &[Source]) -> (BTreeMap<St
     (kept, Leaving { records: cluster.resources.offered_records(), route_hosts: offered })
 }
 
-fn host_digests(sources: &[Source], route_owners: &ForeignHosts) -> BTreeMap<String, u64> {
+fn host_digests(sources: &[Source], holders: &HostHolders) -> BTreeMap<String, u64> {
     let mut digests: BTreeMap<String, u64> = BTreeMap::new();
     for source in sources {
         for host in source.hosts() {
             let asked = (Vec::from_iter(source.sets_of(host)), source.kept.get(host), source.is_observed);
-            let rights = (route_owners.refusal(source.namespace(), host), &source.grants);
+            let rights = (tenants::refusal(holders, source, host), &source.grants);
             let of_host = digests.entry(host.clone()).or_default();
             *of_host = digest(&(*of_host, &source.key, asked, rights));
         }

@@ -54,5 +54,5 @@ pub use self::publication::Publication;
 pub use self::settings::validate;
 pub use self::source::{RecordSet, Source};
 pub use self::sources::Sources;
-pub use self::tenants::add_owners;
+pub use self::tenants::add_holders;
 pub use self::zone::ZoneSync;

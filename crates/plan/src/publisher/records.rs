@@ -8,12 +8,13 @@ use super::live::LiveZone;
 use super::memory::ZoneMemory;
 use super::own_records::Survey;
 use super::source::Source;
-use super::tenants::{self, Admitted, Others, Requesters};
+use super::tenants::{self, Admitted, Requesters};
 use crate::dns::external_dns::{OwnershipTxt, resource};
 use crate::dns::published::{Fact, PublishedRecords};
 use crate::dns::zone::{Zone, zone_of};
 use crate::dns::{Holders, LiveRecord, ZoneInfo, ZoneRecords};
 use crate::model::published::Problem;
+use crate::registry::Registry;
 
 /// The plans of a zone's hosts, sorted by name, and the warnings.
 #[derive(Default)]
@@ -34,14 +35,12 @@ pub(super) fn plan<'s>(
     zone: &ZoneInfo,
     zones: &[Zone],
     live: &[LiveRecord],
-    others: Others<'_>,
+    registry: Option<&Registry>,
     (memory, known): (&ZoneMemory, &PublishedRecords),
 ) -> Planned<'s> {
     let records = &ZoneRecords::new(&zone.zone, live);
     let live = &LiveZone { settings: &inputs.settings, zone: records };
-    let registry = others.registry;
-    let holders =
-        Holders { zone: records, publishers: &inputs.publishers, balancers: &inputs.balancers, registry };
+    let holders = Holders { zone: records, publishers: &inputs.publishers, registry };
     let is_in_zone = |host: &&str| inputs.settings.includes(host) && zone_of(host, zones) == Some(&zone.zone);
     let mut planned = Planned::default();
 
@@ -52,7 +51,7 @@ pub(super) fn plan<'s>(
         }
     }
     let Admitted { requesters, kept } =
-        tenants::restrict(requesters, inputs, live, others, &mut planned.problems);
+        tenants::restrict(requesters, inputs, live, registry, &mut planned.problems);
 
     let mut hosts = BTreeSet::from_iter(live.published_hosts().filter(is_in_zone));
     hosts.extend(requesters.keys());

@@ -1,7 +1,7 @@
 //! Decides which objects may use a host under `--host-ownership=namespace`.
 //!
-//! A host belongs to the namespace of its routes, else to the one that its TXT record names, else to that of the oldest
-//! object. The owner of a wildcard or of a delegation also owns the unpublished hosts below it.
+//! `dns::namespaces` knows the hosts of resources and routes. Any other belongs to the namespace that its TXT record names, else
+//! to that of the oldest object. The owner of a wildcard or of a delegation also owns the unpublished hosts below it.
 //!
 //! A record also needs the permission of every other host whose answers it changes. Without `--host-ownership`, that still
 //! holds for the hosts of another owner ID.
@@ -13,19 +13,20 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::Timestamp;
-use kinds::hooks::domain_name::is_below;
+use kinds::hooks::domain_name::{canonical, is_below};
 use kinds::{Reason, names};
 
 use super::inputs::Inputs;
 use super::live::LiveZone;
-use super::source::Source;
+use super::source::{Source, gets_requests};
 use crate::RouteKey;
 use crate::dns::host::{covering, parents};
-use crate::dns::{self, Action, Holder, LiveRecord, PermitRequest, RecordNamespaces, Writer};
+use crate::dns::namespaces::{
+    Extent, HolderTable, HostClaim, HostHolder, HostHolders, HostRefusal, PagesPart, Rank, Target, spoken_for,
+};
+use crate::dns::{self, Action, Holder, LiveRecord, PermitRequest, Writer, is_address};
 use crate::model::published::Problem;
 use crate::registry::{Registry, Situation};
-use crate::routing::index::ForeignHosts;
-use crate::routing::model::RouteIdentity;
 
 /// The objects that name each host, oldest first.
 pub(super) type Requesters<'s> = BTreeMap<&'s str, Vec<&'s Source>>;
@@ -58,11 +59,47 @@ pub(super) struct Admitted<'s> {
     pub(super) kept: Requesters<'s>,
 }
 
-/// What else tells who has a host.
-#[derive(Clone, Copy)]
-pub(super) struct Others<'a> {
-    pub(super) registry: Option<&'a Registry>,
-    pub(super) record_namespaces: &'a RecordNamespaces,
+/// Asks the resources and routes whether an object may name a host.
+pub(super) fn refusal(holders: &HostHolders, source: &Source, host: &str) -> Option<HostRefusal> {
+    let pages = (alias(source, host) == Some(Target::Pages)).then_some(PagesPart::Record);
+    holders.refusal(&HostClaim {
+        has_own_name: true,
+        pages,
+        ..HostClaim::new(source.namespace(), host, Extent::Name)
+    })
+}
+
+fn alias(source: &Source, host: &str) -> Option<Target> {
+    let set = source.sets_of(host).find(|set| set.kind == "CNAME")?;
+    Some(Target::of_alias(canonical(set.targets.first()?)))
+}
+
+fn has_address(source: &Source, host: &str) -> bool {
+    gets_requests(host) && source.sets_of(host).any(|set| is_address(set.kind))
+}
+
+/// Whether the resources and routes let an object go on with a host. Adds a warning if they object.
+fn is_admitted(
+    source: &Source,
+    host: &str,
+    (inputs, live): (&Inputs, &LiveZone<'_>),
+    problems: &mut Vec<Problem>,
+) -> bool {
+    let Some(HostRefusal { rank, message }) = refusal(&inputs.holders, source, host) else { return true };
+    // A route that was refused the host must not take it from the namespace that has it.
+    let is_owned = |name: &str| live.is_owned_by(name, source.namespace());
+    if is_owned(host) || spoken_for(host).is_some_and(is_owned) {
+        if rank == Rank::Balancer {
+            let message =
+                format!("its records stay, but would be refused if they were new, because {message}");
+            problems.push(source.problem(host, Reason::HostNotAllowed, &message));
+        }
+        return true;
+    }
+    let is_in_the_way = rank < Rank::Route && has_address(source, host);
+    let reason = if is_in_the_way { Reason::DNSRecordConflict } else { Reason::HostNotAllowed };
+    problems.push(Problem { message, ..source.problem(host, reason, "") });
+    false
 }
 
 /// Removes the objects that may not use a host, with a warning for each.
@@ -70,27 +107,18 @@ pub(super) fn restrict<'s>(
     mut requesters: Requesters<'s>,
     inputs: &Inputs,
     live: &LiveZone<'_>,
-    others: Others<'_>,
+    registry: Option<&Registry>,
     problems: &mut Vec<Problem>,
 ) -> Admitted<'s> {
     for (host, sources) in &mut requesters {
-        sources.retain(|source| {
-            // A route that was refused the host must not take it from the namespace that has it.
-            let is_owned = |name: &str| live.is_owned_by(name, source.namespace());
-            if is_owned(host) || spoken_for(host).is_some_and(is_owned) {
-                return true;
-            }
-            let Some(message) = inputs.route_owners.refusal(source.namespace(), host) else { return true };
-            problems.push(Problem { message, ..source.problem(host, Reason::HostNotAllowed, "") });
-            false
-        });
+        sources.retain(|source| is_admitted(source, host, (inputs, live), problems));
     }
     requesters.retain(|_, sources| !sources.is_empty());
-    if !inputs.has_tenants && others.registry.is_none_or(|registry| registry.others().next().is_none()) {
+    if !inputs.has_tenants && registry.is_none_or(|registry| registry.others().next().is_none()) {
         return Admitted { requesters, ..Admitted::default() };
     }
 
-    let owners = Owners { requesters: &requesters, inputs, live, others };
+    let owners = Owners { requesters: &requesters, inputs, live, registry };
     let mut admitted = Admitted::default();
     for (host, sources) in &requesters {
         for source in sources {
@@ -129,21 +157,12 @@ fn how_to_share() -> String {
     )
 }
 
-/// Returns the host that a name with an underscore label speaks for, such as `example.com` for `s1._domainkey.example.com`.
-fn spoken_for(name: &str) -> Option<&str> {
-    let from_label = match name.rsplit_once("._") {
-        Some((_, rest)) => rest,
-        None => name.strip_prefix('_')?,
-    };
-    Some(from_label.split_once('.')?.1)
-}
-
 /// Finds the owners of hosts.
 struct Owners<'a, 's> {
     requesters: &'a Requesters<'s>,
     inputs: &'a Inputs,
     live: &'a LiveZone<'a>,
-    others: Others<'a>,
+    registry: Option<&'a Registry>,
 }
 
 impl<'s> Owners<'_, 's> {
@@ -168,7 +187,7 @@ impl<'s> Owners<'_, 's> {
         let mut affected = BTreeSet::from_iter(spoken_for(host));
         for set in source.sets_of(host) {
             if set.kind == "NS" {
-                let of_objects = self.requesters.keys().copied().chain(self.inputs.route_owners.hosts());
+                let of_objects = self.requesters.keys().copied().chain(self.inputs.holders.hosts());
                 let all = of_objects.chain(self.live.zone.hosts());
                 // An underscore name has no say of its own if the host that it speaks for has an owner.
                 let has_a_say = |name: &str| !spoken_for(name).is_some_and(|other| self.has_owner(other));
@@ -192,7 +211,7 @@ impl<'s> Owners<'_, 's> {
         let take_from = self.inputs.take_from.as_deref();
         let request =
             PermitRequest { take_from, ..PermitRequest::new(Writer::Publisher, Action::Serve, host, "") };
-        let holders = dns::in_registry(self.others.registry?, &request, &self.live.zone.addresses(host));
+        let holders = dns::in_registry(self.registry?, &request, &self.live.zone.addresses(host));
         holders.iter().find_map(|holder| match holder {
             Holder::HostEntry(Situation::OtherOwner(other))
             | Holder::RecordEntry(Situation::OtherOwner(other)) => {
@@ -208,15 +227,12 @@ impl<'s> Owners<'_, 's> {
             return None;
         }
         let namespace = source.namespace();
-        if self.others.record_namespaces.get(host).is_some_and(|namespaces| !namespaces.contains(namespace)) {
-            return Some(format!(
-                "{host} belongs to a DNSRecord in another namespace; use another host, or ask for a DNSRecord there"
-            ));
-        }
-        if !self.live.is_owned_by(host, namespace)
-            && let Some(message) = self.inputs.route_owners.refusal(namespace, host)
+        let has_own_name = self.live.is_owned_by(host, namespace);
+        let claim = HostClaim { has_own_name, ..HostClaim::new(namespace, host, Extent::Name) };
+        if let Some(refusal) = self.inputs.holders.refusal(&claim)
+            && (refusal.rank < Rank::Route || !has_own_name)
         {
-            return Some(message);
+            return Some(refusal.message);
         }
         if let Some(owner) = self.of(host).filter(|owner| !owner.allows(source)) {
             return Some(format!("{host} belongs to {}; {}", owner.source.key.member(), how_to_share()));
@@ -229,11 +245,10 @@ impl<'s> Owners<'_, 's> {
         ))
     }
 
-    /// Returns true if an object of this publisher, a route, a DNSRecord or another publisher has a host.
+    /// Returns true if an object of this publisher, a route, a resource or another publisher has a host.
     fn has_owner(&self, host: &str) -> bool {
         self.of(host).is_some()
-            || self.inputs.route_owners.hosts().any(|of_route| of_route == host)
-            || self.others.record_namespaces.contains_key(host)
+            || self.inputs.holders.at(host).next().is_some()
             || !self.inputs.publishers.txts(self.live.zone, host).is_empty()
     }
 
@@ -241,7 +256,7 @@ impl<'s> Owners<'_, 's> {
     fn is_served(&self, host: &str) -> bool {
         self.of(host).is_some_and(|claim| claim.is_published)
             || !self.live.zone.route_txts(host).is_empty()
-            || self.others.record_namespaces.contains_key(host)
+            || !self.inputs.holders.resources.at(host).is_empty()
             || !self.inputs.publishers.txts(self.live.zone, host).is_empty()
     }
 
@@ -268,14 +283,29 @@ impl<'s> Owners<'_, 's> {
     }
 }
 
-/// Gives each host of a publisher's objects to a namespace, so that no other can put an application in front of it.
-/// `holders` has the objects that the hosts are known to be published for.
-pub fn add_owners(all: &mut ForeignHosts, sources: &[Source], holders: Option<&BTreeMap<String, RouteKey>>) {
+/// Adds a publisher's objects to the holders of their hosts. `published` has the objects that hosts are known to be published for.
+pub fn add_holders(
+    table: &mut HolderTable,
+    sources: &[Source],
+    published: Option<&BTreeMap<String, RouteKey>>,
+) {
     for source in sources {
-        for host in source.hosts() {
-            let route = RouteIdentity { is_canary: false, created: source.created, key: source.key.clone() };
-            let is_holder = holders.and_then(|holders| holders.get(host)) == Some(&source.key);
-            all.add(host, route, &source.grants, is_holder);
+        for host in BTreeSet::from_iter(source.hosts()) {
+            let is_published = published.and_then(|published| published.get(host)) == Some(&source.key);
+            let holder = HostHolder {
+                rank: if is_published && has_address(source, host) {
+                    Rank::PublishedAddress
+                } else {
+                    Rank::Published
+                },
+                is_secondary: !is_published,
+                created: source.created,
+                key: source.key.key(),
+                kind: source.key.kind,
+                allowed: source.grants.clone(),
+                targets: Vec::from_iter(alias(source, host)),
+            };
+            table.insert(host, holder);
         }
     }
 }

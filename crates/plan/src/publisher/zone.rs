@@ -13,7 +13,6 @@ use super::host::PlannedHost;
 use super::memory::{HeldHost, Memory, ZoneMemory};
 use super::publication::{Publication, items};
 use super::records::{Planned, plan};
-use super::tenants::Others;
 use super::{own_records, removals};
 use crate::audit::records::describe;
 use crate::audit::{Cause, ChangeRecord};
@@ -22,8 +21,7 @@ use crate::dns::listed_addresses::ListedAddresses;
 use crate::dns::published::PublishedRecords;
 use crate::dns::zone::zone_of;
 use crate::dns::{
-    self, FormerRecord, HostOutcome, HostPlan, LiveRecord, RecordNamespaces, RecordWrite, ZoneInfo,
-    host_entry, parse_records, record_namespaces,
+    self, FormerRecord, HostOutcome, HostPlan, LiveRecord, RecordWrite, ZoneInfo, host_entry, parse_records,
 };
 use crate::limits::{
     CREATE_COMPLETES_WITHIN, HOST_BATCH_MAX, POLL_INTERVAL_MAX, READS_MAY_LAG, REJECTED_HOST_RETRY,
@@ -46,8 +44,6 @@ pub struct ZoneSync<'p> {
     live: Vec<LiveRecord>,
     /// The records of other writers that the publisher may replace.
     former: Vec<FormerRecord>,
-    /// Empty unless hosts belong to namespaces.
-    record_namespaces: RecordNamespaces,
     planned: Planned<'p>,
     registry_stage: RegistryStage,
 }
@@ -100,23 +96,7 @@ impl<'p> ZoneSync<'p> {
         let is_wanted = |host: &str| publication.inputs.sources.iter().any(|source| source.asks_for(host));
         let former = publication.inputs.leaving.take_out(&zone.zone.name, &mut live, is_wanted);
         let (planned, registry_stage) = (Planned::default(), RegistryStage::Cached);
-        let record_namespaces = if publication.inputs.has_tenants {
-            record_namespaces(&live, resources)
-        } else {
-            RecordNamespaces::new()
-        };
-        Ok(Some(Self {
-            publication,
-            member,
-            zone,
-            memory,
-            published,
-            live,
-            former,
-            record_namespaces,
-            planned,
-            registry_stage,
-        }))
+        Ok(Some(Self { publication, member, zone, memory, published, live, former, planned, registry_stage }))
     }
 
     /// Plans the zone. If that returns a request, the caller meets it and plans again with the new registry.
@@ -127,7 +107,7 @@ impl<'p> ZoneSync<'p> {
             zone,
             &publication.zones,
             &self.live,
-            Others { registry, record_namespaces: &self.record_namespaces },
+            registry,
             (self.memory, self.published),
         );
         for host in &mut self.planned.hosts {

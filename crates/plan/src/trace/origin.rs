@@ -251,11 +251,18 @@ pub(super) fn no_route(
             || named.is_some_and(|named| {
                 !(named.records.is_empty() && named.balancers.is_empty() && named.publications.is_empty())
             });
-        if is_asked_for || !routes.is_empty() {
+        if is_asked_for || !routes.is_empty() || is_origin_host(facts, host) {
             Health::down(Reason::HostNotServed, why)
         } else {
             State::Broken.because(why)
         }
     };
     Step::Route.link("none", health)
+}
+
+/// Whether a load balancer sends its requests to a tunnel under this name.
+fn is_origin_host(facts: &Facts, host: &str) -> bool {
+    let balancers = facts.hosts.values().flat_map(|named| &named.balancers);
+    let mut origins = balancers.flat_map(|balancer| &balancer.pools).flat_map(|pool| &pool.tunnels);
+    origins.any(|(_, sent)| sent.as_deref() == Some(host))
 }

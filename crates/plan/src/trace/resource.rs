@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 
 use kinds::hooks::access_application::split;
-use kinds::hooks::domain_name::canonical;
+use kinds::hooks::domain_name::{canonical, matches_pattern};
 use kinds::json::{as_items, as_text};
 use kinds::names::routing::{
     APPLICATION_KIND, CONFIGURATION_KIND, GROUP_KIND, PARAMETERS_KIND, POLICY_KIND, POOL_KIND, PROVIDER_KIND,
@@ -223,6 +223,13 @@ impl ResourceFacts {
             Some((host, _)) => is_covered(host),
             None => other.may_open_login(),
         })
+    }
+
+    /// Whether it is an application with an address at this host.
+    #[must_use]
+    pub fn is_login_for(&self, host: &str) -> bool {
+        let Details::Application(application) = &self.details else { return false };
+        application.addresses.iter().any(|address| matches_pattern(split(address).0, host, '.'))
     }
 
     /// Whether a change from `before` to `after` may change the warning of any application.

@@ -13,6 +13,7 @@ cloudflare:
 cloudflareAccount:
   create: false
   name: main
+  spec: {}
 ingressClass:
   create: true
   name: cloudflare-tunnel
@@ -21,6 +22,7 @@ ingressClass:
 requireAccess: false
 dnsCommentTemplate: "managed by cloudflare-tunnel-ingress-controller, tunnel [{{.TunnelName}}]"
 clusterDomain: cluster.local
+trustedNamespaces: []
 hostOwnership: shared
 domainFilters: []
 ownerID: ""

@@ -45,6 +45,7 @@ that a flag in extraArgs overrides a value instead of repeating a flag.
     "CLOUDFLARE_RATE_LIMIT" (int $v.cloudflareRateLimit | toString)
     "MAX_CONCURRENT_RECONCILES" (int $v.maxConcurrentReconciles | toString)
     "LEADER_ELECTION_ID" (ternary "" $v.resolved.lease (eq $v.resolved.lease (include "kflare.sharedLease" .)))
+    "TRUSTED_NAMESPACES" (join "," $v.trustedNamespaces)
     "WATCH_NAMESPACES" (join "," $v.watchNamespaces)
     "WATCH_SELECTOR" $v.watchSelector
     "SECRET_NAMESPACES" (join "," $v.resolved.secretNamespaces)

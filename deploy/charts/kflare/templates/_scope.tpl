@@ -11,6 +11,7 @@ What a release watches and may change. Adds to .Values.resolved:
 {{- $resolved := $v.resolved -}}
 {{- include "kflare.readScopeFlags" . -}}
 {{- $_ := set $v "watchNamespaces" (toStrings $v.watchNamespaces | compact | uniq) -}}
+{{- $_ = set $v "trustedNamespaces" (toStrings $v.trustedNamespaces | compact | uniq) -}}
 {{- $_ = set $resolved "scoped" (not (empty (or $v.watchNamespaces $v.watchSelector))) -}}
 {{- $_ = set $resolved "roleNamespaces" (ternary $v.watchNamespaces list $v.rbac.namespaced) -}}
 
@@ -31,7 +32,7 @@ What a release watches and may change. Adds to .Values.resolved:
 
 {{- define "kflare.sharedLease" -}}a634e97e.kflare.dev{{- end -}}
 
-{{/* The roles, the Lease and the init container follow the values, so these settings in extraEnv and extraArgs become values. */}}
+{{/* The roles, the Lease, the account and the init container follow the values, so these settings in extraEnv and extraArgs become values. */}}
 {{- define "kflare.readScopeFlags" -}}
 {{- $v := .Values -}}
 {{- $arguments := join "\n" $v.extraArgs -}}
@@ -39,6 +40,7 @@ What a release watches and may change. Adds to .Values.resolved:
     "leaderElectionID" "leader-election-id"
     "observeOnly" "observe-only"
     "secretNamespaces" "secret-namespaces"
+    "trustedNamespaces" "trusted-namespaces"
     "watchNamespaces" "watch-namespaces"
     "watchSelector" "watch-selector" -}}
   {{- $given := list -}}

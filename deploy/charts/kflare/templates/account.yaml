@@ -2,6 +2,9 @@
 {{- include "kflare.resolve" . -}}
 {{- $v := .Values -}}
 {{- $c := $v.cloudflare -}}
+{{- if and $v.cloudflareAccount.spec (not $v.cloudflareAccount.create) -}}
+  {{- fail "cloudflareAccount.spec needs cloudflareAccount.create=true. Set that, or put the fields into your own CloudflareAccount." -}}
+{{- end -}}
 {{- if $v.cloudflareAccount.create -}}
 {{- /* Without a cluster, as in `helm template` and Argo CD, no Namespace is found and the CRD is assumed. */ -}}
 {{- $crd := lookup "apiextensions.k8s.io/v1" "CustomResourceDefinition" "" "cloudflareaccounts.kflare.dev" -}}
@@ -12,10 +15,23 @@
 {{- $name := $v.cloudflareAccount.name -}}
 {{- $secret := include "kflare.tokenSecret" . | fromJson -}}
 {{- $spec := dict "accountID" (toString $c.accountId | trim | lower) "tokenSecretRef" (set $secret "namespace" .Release.Namespace) -}}
+{{- if $v.trustedNamespaces -}}
+  {{- $trusted := append $v.trustedNamespaces .Release.Namespace | uniq -}}
+  {{- $_ := set $spec "allowedNamespaces" (dict "names" $trusted) -}}
+  {{- /* A restricted account lists the namespaces of these kinds a second time. */ -}}
+  {{- range list "identityProvider" "loadBalancer" "logpush" "notification" }}{{ $_ = set $spec (print . "Namespaces") $trusted }}{{ end -}}
+{{- end -}}
+{{- range $field, $value := $v.cloudflareAccount.spec -}}
+  {{- if has $field (list "accountID" "tokenSecretRef") -}}
+    {{- fail (printf "cloudflareAccount.spec.%s comes from the cloudflare values. Set it there." $field) -}}
+  {{- end -}}
+  {{- $_ := set $spec $field $value -}}
+{{- end -}}
 {{- /* Helm 3 takes over the hook below without comparing it, so a change in that upgrade would be lost silently. */ -}}
 {{- if and $crd (hasPrefix "v3" .Capabilities.HelmVersion.Version) -}}
   {{- $live := lookup "kflare.dev/v1alpha1" "CloudflareAccount" "" $name -}}
-  {{- if and (dig "metadata" "annotations" "helm.sh/hook" "" $live) (not (deepEqual $spec (pick $live.spec "accountID" "tokenSecretRef"))) -}}
+  {{- $before := dig "spec" dict $live -}}
+  {{- if and (dig "metadata" "annotations" "helm.sh/hook" "" $live) (ne (mergeOverwrite (deepCopy $before) $spec | toJson) (toJson $before)) -}}
     {{- $patch := dict "metadata" (dict "annotations" (dict "helm.sh/hook" nil)) "spec" $spec | toJson -}}
     {{- fail (printf "Helm 3 cannot change the CloudflareAccount that the first install created. Run this command, then try again: kubectl patch cloudflareaccount %s --type merge -p '%s'" $name $patch) -}}
   {{- end -}}

@@ -15,6 +15,7 @@ mod registry;
 mod report;
 mod roles;
 mod setup;
+mod tenants;
 #[cfg(test)]
 pub(crate) mod tests;
 mod token;
@@ -183,6 +184,7 @@ impl Check {
         }
         self.connectors(report).await;
         self.data_protection(report, &resources);
+        tenants::check(report, snapshot);
         causes::of_resources(report, snapshot, &resources);
         if !(ingresses.is_empty() && served.published.is_empty())
             && self.was_read(report, "Events", &[EVENT])

@@ -48,8 +48,11 @@ pub(super) fn notes(manifest: &Manifest) -> Vec<String> {
     let attempts: Vec<Attempt> = protective::attempts(&operator::cache::object::meta(metadata)).collect();
     let others = text.filter(|(name, _)| !attempts.iter().any(|attempt| attempt.key == *name));
     let said = others.filter_map(|(name, value)| {
-        let own = (manifest.object["kind"] == names::routing::PUBLISHER_KIND)
-            .then_some(names::gateway::ADOPT_HOSTS);
+        let own = match manifest.object["kind"].as_str().and_then(kinds::kind) {
+            Some(kind) if kind.name == names::routing::PUBLISHER_KIND => Some(names::gateway::ADOPT_HOSTS),
+            Some(kind) if kind.hooks.exposure.takes_host => Some(names::ALLOWED_NAMESPACES),
+            _ => None,
+        };
         let said = match UnknownAnnotation::check(name, names::ANNOTATIONS.iter().copied().chain(own)) {
             Some(unknown) => unknown.to_string(),
             None => format!("annotation {name} {}", invalid_value(name, value)?),

@@ -43,7 +43,8 @@ pub(super) fn config(arguments: &RunArguments, namespace: &str) -> anyhow::Resul
     }
     config.settings = Arc::new(Settings {
         events_expire: true,
-        has_tenants: arguments.ingress.host_ownership == "namespace",
+        has_tenants: arguments.ingress.has_host_owners(),
+        trusted: arguments.ingress.trusted(namespace),
         rename_grace: arguments.rename_grace_period,
         token_check_interval: arguments.token_check_interval,
         token_expiry_warning: arguments.token_expiry_warning,

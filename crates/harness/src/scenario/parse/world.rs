@@ -1,5 +1,7 @@
 //! Parses the options of the `world` and `cluster` commands.
 
+use plan::model::trusted::TrustedNamespaces;
+
 use super::super::error::Problem;
 use super::super::script::Setup;
 use super::one_of;
@@ -39,6 +41,9 @@ pub(super) fn setup(words: &mut Words) -> Result<Setup, Problem> {
                 (setup.connector, setup.owned, setup.pending) = (state > 0, state >= 2, state == 3);
             }
             Some(("hosts", mode)) => setup.own_hosts = one_of("value", mode, ["shared", "namespace"])? == 1,
+            Some(("trusted", list)) => {
+                settings.trusted = TrustedNamespaces::new(list.split(','), kinds::names::SECRET_NAMESPACE)
+            }
             Some(("domains", list)) => list.clone_into(&mut setup.domains),
             Some(("observe", state)) => settings.observes_only = is_on(state)?,
             Some(("owner", id)) => first.owner = Some(id.to_owned()),
@@ -74,6 +79,7 @@ pub(super) fn setup(words: &mut Words) -> Result<Setup, Problem> {
     if setup.gateway != GatewayApi::Off {
         setup.ingress.get_or_insert_default();
     }
+    setup.own_hosts |= setup.operator.settings.trusted.is_set();
     first.configure(&mut setup.operator);
     Ok(setup)
 }
@@ -112,7 +118,7 @@ pub(super) fn cluster(words: &mut Words) -> Result<ClusterSpec, Problem> {
 }
 
 /// The options of `world`, for suggestions in an error message.
-const WORLD_OPTIONS: [&str; 30] = [
+const WORLD_OPTIONS: [&str; 31] = [
     "empty",
     "stopped",
     "latency=",
@@ -124,6 +130,7 @@ const WORLD_OPTIONS: [&str; 30] = [
     "gateway=",
     "connector=",
     "hosts=",
+    "trusted=",
     "domains=",
     "observe=",
     "owner=",

@@ -153,13 +153,18 @@ impl Cluster<'_> {
     /// Returns true if one of this cluster's objects may take a host from another of them.
     fn may_take_from_own(&self, change: &Change, host: &str, victim: &Requester<'_>) -> bool {
         let is_shared = !self.world.options().own_hosts;
+        // The objects of a DNSPublisher can be guests of the one that shares the host.
+        let is_offered =
+            self.requesters(host).iter().filter(|other| other.rank == victim.rank).any(|other| {
+                other
+                    .recent(change, UNHEARD)
+                    .any(|version| !annotation(version, ALLOWED_NAMESPACES).is_empty())
+            });
         self.requesters(host).iter().any(|taker| {
             let has_permission = is_shared
                 || taker.rank == Rank::Record
                 || taker.namespace() == victim.namespace()
-                || victim
-                    .recent(change, UNHEARD)
-                    .any(|version| !annotation(version, ALLOWED_NAMESPACES).is_empty());
+                || is_offered;
             // The objects of a DNSPublisher share a host, and one's address replaces another's CNAME.
             let has_precedence =
                 taker.rank > victim.rank || taker.rank == Rank::Publisher && victim.rank == Rank::Publisher;

@@ -7,6 +7,7 @@ mod account;
 mod backoff;
 mod clusters;
 mod deletions;
+mod foreign_hosts;
 mod gateway_model;
 mod grants;
 mod hosts;
@@ -39,6 +40,7 @@ mod tests;
 
 use serde_json::Value;
 
+pub(super) use self::foreign_hosts::foreign_uses;
 pub(super) use self::gateway_model::OWN;
 pub(super) use self::grants::unsettled;
 pub(super) use self::hosts::taken_records;

@@ -167,7 +167,8 @@ impl Subject<'_> {
             _ => {}
         }
         let (namespace, _) = key(self.object);
-        self.world.kubernetes.get("Zone", Some(&namespace), text(self.object, "/spec/zoneRef/name"))
+        let namespace = self.object["spec"]["zoneRef"]["namespace"].as_str().unwrap_or(&namespace);
+        self.world.kubernetes.get("Zone", Some(namespace), text(self.object, "/spec/zoneRef/name"))
     }
 
     fn account(&self, zone: &Value) -> Option<Value> {

@@ -1,12 +1,12 @@
 //! Generates scenarios in which DNSRecords, routes, custom domains and a DNSPublisher ask for the same hosts, in three
 //! namespaces of two clusters with different owner IDs. Grants change, people add records in the dashboard, and the
-//! clusters have the faults and crashes of other seeds.
+//! clusters have the faults and crashes of other seeds. Most seeds also have the edits of `tenants`.
 
 use kinds::names::gateway::ADOPT_HOSTS;
 use kinds::names::{ADOPTION_POLICY, ALLOWED_NAMESPACES, API_VERSION, DELETION_POLICY, TAKE_FROM};
 use serde_json::{Value, json};
 
-use super::{GeneratedWorld, Generator, Group, SECOND_CLUSTER, SLOW_EVERY, objects};
+use super::{GeneratedWorld, Generator, Group, SECOND_CLUSTER, SLOW_EVERY, objects, tenants};
 use crate::random::Random;
 use crate::world::FIRST_CLUSTER;
 
@@ -35,6 +35,11 @@ const CLUSTERS: [Cluster; 2] = [
     Cluster { name: SECOND_CLUSTER, owner: "staging", other_owner: "prod", number: 2 },
 ];
 
+/// The other seeds spend all their events on the writers of records.
+const fn has_tenants(seed: u64) -> bool {
+    matches!(seed % 7, 1..=4)
+}
+
 pub(super) fn draw(seed: u64) -> GeneratedWorld {
     let groups = vec![Group::Crashes, Group::Faults];
     let mut base = Generator { random: Random::new(seed), groups, ..Generator::default() };
@@ -45,6 +50,9 @@ pub(super) fn draw(seed: u64) -> GeneratedWorld {
     for cluster in &CLUSTERS {
         base.line(format!("cluster {} owner={}", cluster.name, cluster.owner));
         base.lines.extend(cluster.first_manifests());
+        if has_tenants(seed) {
+            base.lines.extend(tenants::first_manifests(cluster.owner, &NAMESPACES));
+        }
         base.line("settle");
     }
     let takes_hosts = base.random.chance(25);
@@ -53,6 +61,14 @@ pub(super) fn draw(seed: u64) -> GeneratedWorld {
         if base.random.chance(35) {
             cluster = &CLUSTERS[base.random.below(CLUSTERS.len())];
             base.line(format!("cluster {}", cluster.name));
+        }
+        if has_tenants(seed) && base.random.chance(70) {
+            // Most concern one host, so that the namespaces meet.
+            let host = HOSTS[base.random.below(2) * base.random.below(HOSTS.len())];
+            let namespace = NAMESPACES[base.random.below(NAMESPACES.len())];
+            let lines = tenants::edit(&mut base.random, host, namespace);
+            base.lines.extend(lines);
+            base.time();
         }
         match base.random.below(10) {
             0..7 => {
@@ -77,7 +93,9 @@ fn world(base: &mut Generator, seed: u64) -> String {
     if seed % SLOW_EVERY == 1 {
         world += " latency=500ms";
     }
-    if base.random.chance(50) {
+    if has_tenants(seed) && base.random.chance(60) {
+        world += " trusted=default";
+    } else if has_tenants(seed) || base.random.chance(50) {
         world += " hosts=namespace";
     }
     world
@@ -196,11 +214,7 @@ impl Edit<'_> {
         let annotations = self.annotations(ADOPTION_POLICY, "adopt");
         let metadata =
             json!({ "namespace": namespace, "name": &host[..2], "annotations": self.shared(annotations) });
-        let backend = json!({ "service": { "name": &host[..2], "port": { "number": 80 } } });
-        let path = json!({ "path": format!("/{namespace}"), "pathType": "Prefix", "backend": backend });
-        let spec =
-            json!({ "ingressClassName": "a", "rules": [{ "host": host, "http": { "paths": [path] } }] });
-        apply("networking.k8s.io/v1", "Ingress", &metadata, &spec)
+        tenants::ingress(&metadata, host)
     }
 
     fn record(&mut self, host: &str) -> String {

@@ -16,6 +16,7 @@ mod products;
 mod publisher;
 mod rules;
 mod settings;
+pub(super) mod tenants;
 mod value;
 mod weave;
 

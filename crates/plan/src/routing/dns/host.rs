@@ -12,7 +12,7 @@ use crate::dns::owner_record::{self, OwnerRecord};
 use crate::dns::permit::Permit;
 use crate::dns::{
     Action, Cause, Conflict, DesiredRecord, Holder, Holders, HostOutcome, HostPlan, LiveRecord,
-    PermitRequest, RecordWrite, Refusal, Standby, Writer, tunnel_target,
+    PermitRequest, RecordWrite, Refusal, Standby, Writer, permit, tunnel_target,
 };
 use crate::model::host_proof::{CnameTarget, HostProof, Ownership};
 use crate::routing::model::RecordAttributes;
@@ -136,21 +136,21 @@ impl<'a> HostPlanner<'a> {
         let action = if action == Action::Change && self.moving().is_some() { Action::Move } else { action };
         let request = PermitRequest {
             has_host: self.is_owned(),
-            namespace: others
-                .claimants
-                .as_ref()
-                .map(|all| all.get(host).map_or("", |route| &route.namespace)),
+            namespace: match &others.claimants {
+                Some(all) if !others.permitted_hosts.contains(host) => {
+                    Some(all.get(host).map_or("", |route| &route.namespace))
+                }
+                _ => None,
+            },
             take_from: others.take_from.get(host).map(String::as_str),
             tunnels: Some(self.tunnel_ids),
             ..PermitRequest::new(Writer::Route, action, host, kind)
         };
-        let holders = Holders {
-            zone: &self.standing.zone,
-            publishers: &others.publishers,
-            balancers: &others.balancers,
-            registry: others.registry,
-        };
-        holders.permit(&request, records)
+        let holders =
+            Holders { zone: &self.standing.zone, publishers: &others.publishers, registry: others.registry };
+        let mut holders = holders.find(&request, records);
+        holders.extend(others.foreign_hosts.get(host).cloned().map(Holder::OtherNamespace));
+        permit(&request, &holders)
     }
 
     /// Returns the update of a served host's record, unless there are no fields to change.

@@ -10,6 +10,7 @@ use crate::dns::zone::{Zone, is_deeper_than_certificate, zone_of};
 use crate::dns::{Conflict, HostOutcome};
 use crate::limits::NOTE_HOSTS_BYTES_MAX;
 use crate::model::finding::Scope;
+use crate::model::trusted::TrustedNamespaces;
 use crate::routing::model::{Notice, Severity};
 
 /// Returns the DNS warnings for each route, given the planned outcome of each host.
@@ -17,6 +18,7 @@ use crate::routing::model::{Notice, Severity};
 pub fn host_notices<'p>(
     desired_hosts: &DesiredHosts,
     zones: &[Zone],
+    trusted: &TrustedNamespaces,
     outcome: impl Fn(&Zone, &str) -> Option<&'p HostOutcome>,
 ) -> Vec<(RouteKey, Notice)> {
     let served = desired_hosts
@@ -31,6 +33,13 @@ pub fn host_notices<'p>(
             let (kind, host) = (key.kind, host.clone());
             let notice = match (zone, outcome) {
                 (None, _) => Notice::NoZone { host },
+                (_, Some(HostOutcome::Conflict(Conflict { why, is_adoptable: true })))
+                    if trusted.is_tenant(&key.namespace) =>
+                {
+                    let why =
+                        format!("{why}; use another host, or ask an administrator to delete the record");
+                    Notice::DnsRefused { host, why }
+                }
                 (_, Some(HostOutcome::Conflict(Conflict { why, is_adoptable: true }))) => {
                     Notice::DnsConflict { kind, host, why: why.clone() }
                 }

@@ -7,7 +7,7 @@ use kinds::names::routing as names;
 use super::desired::{DesiredHosts, TunnelName};
 use crate::RouteKey;
 use crate::dns::zone::{Zone, zone_of};
-use crate::dns::{Balancers, LiveRecord, Publishers, Standby, ZoneRecords};
+use crate::dns::{LiveRecord, Publishers, Standby, ZoneRecords};
 use crate::model::host_proof::CnameTarget;
 use crate::registry::Registry;
 use crate::routing::model::comment::Template;
@@ -62,10 +62,13 @@ impl ZoneScope<'_> {
 pub(crate) struct OtherWriters<'a> {
     pub(crate) registry: Option<&'a Registry>,
     pub(crate) publishers: Publishers,
-    pub(crate) balancers: Balancers,
+    /// The hosts that another namespace holds, each with the cause.
+    pub(crate) foreign_hosts: BTreeMap<String, String>,
+    /// The hosts that their holders share with routes.
+    pub(crate) permitted_hosts: BTreeSet<String>,
     /// The value of `kflare.dev/take-from` for each host that has one.
     pub(crate) take_from: BTreeMap<&'a str, String>,
-    /// The route whose namespace has each host, if `--host-ownership` applies and there are DNSPublishers or LoadBalancers.
+    /// The route whose namespace has each host, if `--host-ownership` applies and there are DNSPublishers.
     pub(crate) claimants: Option<BTreeMap<&'a str, &'a RouteKey>>,
     /// For each host that external-dns or a DNSPublisher has: how a route takes it over, or why it cannot.
     pub(crate) takeovers: BTreeMap<&'a str, Result<Takeover<'a>, String>>,

@@ -1,63 +1,22 @@
-//! Connects routes and Access applications: the routes to reconcile when an application changes, and the hosts that an
-//! application may not cover.
+//! Connects routes and Access applications: the routes to reconcile when an application changes, and the paths that become
+//! public.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
+use kinds::names::ACCESS;
 use kinds::names::routing::APPLICATION_KIND;
-use kinds::names::{ACCESS, ALLOWED_NAMESPACES};
 use kinds::{Key, Reason};
 use serde_json::Value;
 
 use super::store::Row;
 use super::{Index, TunnelSource};
-use crate::dns::AllowedNamespaces;
-use crate::dns::host::matches_pattern;
 use crate::model::finding::Scope;
-use crate::routing::model::{
-    Application, HostOwnership, Notice, Resources, Role, RouteIdentity, RouteState, Severity, Wakes,
-    account_kind, covering,
-};
+use crate::routing::model::{Application, Notice, Resources, Role, Severity, Wakes, account_kind, covering};
 use crate::routing::source::gateway::GATEWAYS;
 use crate::routing::source::member_of;
 use crate::routing::tunnel::opened::{Opened, checked, opened, protected};
 use crate::routing::tunnel::rules::Rule;
 use crate::{MemberId, RouteKey};
-
-/// With `--host-ownership=namespace`: each host of a route, with its oldest route and the namespaces that may use it.
-#[derive(Debug, Default)]
-pub struct ForeignHosts(BTreeMap<String, (RouteIdentity, AllowedNamespaces)>);
-
-impl ForeignHosts {
-    /// Adds a host of a DNSPublisher. Unless its object `holds` it, a route or an earlier object comes first.
-    pub(crate) fn add(&mut self, host: &str, route: RouteIdentity, grants: &AllowedNamespaces, holds: bool) {
-        if holds || !self.0.contains_key(host) {
-            let mut allowed = grants.clone();
-            allowed.add(&route.key.namespace);
-            self.0.insert(host.to_owned(), (route, allowed));
-        }
-    }
-
-    /// The hosts that have a route.
-    pub(crate) fn hosts(&self) -> impl Iterator<Item = &str> {
-        self.0.keys().map(String::as_str)
-    }
-
-    /// The reason why a namespace may not have an application for this host, which may contain wildcards.
-    #[must_use]
-    pub fn refusal(&self, namespace: &str, host: &str) -> Option<String> {
-        let matched = self.0.keys().filter(|one| host.contains('*') && matches_pattern(host, one, '.'));
-        matched.map(String::as_str).chain([host]).find_map(|host| {
-            let (route, allowed) = covering(host).filter_map(|name| self.0.get(&name)).min()?;
-            let is_allowed_exactly = self.0.get(host).is_some_and(|(_, own)| own.includes(namespace));
-            (!allowed.includes(namespace) && !is_allowed_exactly).then(|| {
-                format!(
-                    "host {host:?} belongs to {}; use another host, or ask that namespace to list {namespace} in annotation {ALLOWED_NAMESPACES}",
-                    route.key.member()
-                )
-            })
-        })
-    }
-}
 
 fn read(member: &MemberId, cache: &dyn Resources) -> Option<Application> {
     let account = cache.references(member).iter().find(|(kind, _)| *kind == account_kind());
@@ -171,36 +130,5 @@ impl Index {
                 Reason::AccessNotReady | Reason::AccessTokenRefused | Reason::ObjectKept
             )
         })
-    }
-
-    /// The hosts that belong to a namespace. `None` until the routes have been listed.
-    #[must_use]
-    pub fn foreign_hosts(&self) -> Option<ForeignHosts> {
-        let mut hosts = ForeignHosts::default();
-        if self.config.host_ownership == HostOwnership::Shared {
-            return Some(hosts);
-        }
-        let view = self.view()?;
-        for one in view.exposed.iter().map(|one| &one.exposed).filter(|one| one.standing != RouteState::Going)
-        {
-            for host in one.named_hosts() {
-                let claimant = one.claimant(host);
-                let (oldest, allowed) = hosts
-                    .0
-                    .entry(host.to_owned())
-                    .or_insert_with(|| (claimant.clone(), AllowedNamespaces::default()));
-                *oldest = claimant.min(oldest).clone();
-                if let Some(listed) = view.grants.get(&claimant.key) {
-                    allowed.add_all(listed);
-                }
-                allowed.add(&claimant.key.namespace);
-                allowed.add(&one.route.key.namespace);
-                // The application of a Gateway protects the hosts of its routes.
-                if let Some(namespace) = one.access.as_ref().and_then(|access| access.namespace.as_deref()) {
-                    allowed.add(namespace);
-                }
-            }
-        }
-        Some(hosts)
     }
 }

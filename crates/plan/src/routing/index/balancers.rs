@@ -10,9 +10,14 @@ use serde_json::Value;
 
 use crate::routing::model::Resources;
 
-/// The origins of the LoadBalancers, each with the host that it gets.
+/// Where the LoadBalancers send their requests.
 #[derive(Debug, Default)]
-pub(super) struct TunnelOrigins(pub(super) BTreeSet<(Origin, String)>);
+pub(super) struct TunnelOrigins {
+    /// Each origin, with the host that it gets.
+    pub(super) origins: BTreeSet<(Origin, String)>,
+    /// The hosts that the requests of the enabled LoadBalancers have, each with the host that the visitors asked for.
+    pub(super) hosts: BTreeSet<(String, String)>,
+}
 
 /// The ways in which a pool can name a tunnel.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -31,13 +36,17 @@ impl TunnelOrigins {
             let balancer = cache.get(id.kind, &id.key);
             let Some(balancer) = balancer.found() else { continue };
             let (pools, host) = (pools_of(balancer, cache), canonical(text(&balancer.spec, "name")));
+            if is_enabled(balancer) {
+                let rewritten = pools.iter().flat_map(|pool| origins(pool, &host)).map(|(_, sent)| sent);
+                all.hosts.extend(rewritten.chain([host.clone()]).map(|sent| (sent, host.clone())));
+            }
             if !pools.iter().chain([balancer]).all(is_in_sync) {
-                all.0.extend(
+                all.origins.extend(
                     pools.iter().flat_map(|pool| origins(pool, &host)).map(|(_, host)| (Origin::Any, host)),
                 );
-                all.0.insert((Origin::Any, host));
+                all.origins.insert((Origin::Any, host));
             } else if is_enabled(balancer) {
-                all.0.extend(
+                all.origins.extend(
                     pools.iter().filter(|pool| is_enabled(pool)).flat_map(|pool| origins(pool, &host)),
                 );
             }

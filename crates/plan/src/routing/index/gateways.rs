@@ -105,7 +105,7 @@ impl Index {
         }
     }
 
-    pub(super) fn changed_everywhere(&mut self, wakes: &mut Wakes) {
+    pub(crate) fn changed_everywhere(&mut self, wakes: &mut Wakes) {
         self.changed(Role::Class, GATEWAY.kind, &Key::default(), wakes);
         self.wake_marker(wakes);
     }

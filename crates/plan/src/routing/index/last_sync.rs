@@ -15,6 +15,7 @@ use crate::model::Lookup;
 use crate::routing::dns::audit::SyncedHosts;
 use crate::routing::dns::desired::{DesiredHost, DesiredHosts, TunnelName};
 use crate::routing::dns::failover::Connection;
+use crate::routing::model::ca_files::CaFiles;
 use crate::routing::model::{Moment, Notice};
 use crate::routing::tunnel::handover::{LeavingHost, PendingHost, RoutedRules};
 use crate::routing::tunnel::host_ownership::Served;
@@ -78,6 +79,8 @@ pub(crate) struct LastRulesSync {
     pub(crate) routed: Option<RoutedRules>,
     /// The hosts that the tunnel serves, with `--host-ownership=namespace`. `None` until the rules have been read.
     pub(crate) served_hosts: Option<Served>,
+    /// The files in `kflare.dev/ca-pool` that may not be used.
+    pub(crate) ca_files: CaFiles,
     /// The rules about to be removed, kept so that their routes are still known if the write fails.
     pub(crate) going: RoutedRules,
     /// The hosts whose handovers the retained rules are waiting for.

@@ -13,6 +13,7 @@ mod desired;
 mod gateways;
 mod grace;
 mod handover;
+pub mod holders;
 pub mod host_rules;
 pub(crate) mod last_sync;
 mod marks;
@@ -26,9 +27,11 @@ mod resolve;
 mod still_served;
 pub(crate) mod store;
 mod stored_marks;
+mod tenants;
 mod token;
 pub(crate) mod tunnels;
 pub mod view;
+mod wakes;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -37,7 +40,6 @@ use std::time::Duration;
 use kinds::names::routing::{APPLICATION_KIND, BALANCER_KIND, PARAMETERS_KIND, PUBLISHER_KIND};
 use kinds::{Key, Resource};
 
-pub use self::applications::ForeignHosts;
 pub use self::connector::ConnectorNeed;
 pub use self::gateways::GatewayApi;
 pub(crate) use self::last_sync::{
@@ -51,10 +53,12 @@ pub use self::token::{CachedToken, TunnelToken};
 pub(crate) use self::tunnels::ManagedTunnel;
 pub use self::tunnels::TunnelSource;
 pub(crate) use self::view::Routed;
-use super::model::{KnownRules, Moment, Notice, Objects, Resources, Role, RoutingConfig, Wakes, Watched};
+use super::model::{
+    HostOwnership, KnownRules, Moment, Notice, Objects, Resources, Role, RoutingConfig, Wakes, Watched,
+};
 use super::source::gateway::objects::HTTP_ROUTE;
-use super::source::{RouteSource, SOURCES, Topology, member_of};
-use crate::model::{MemberId, Projection, RouteKey, Source};
+use super::source::{RouteSource, SOURCES, Topology};
+use crate::model::{MemberId, RouteKey, Source};
 use crate::protective::{Attempt, on_namespace};
 
 /// The state shared by all routing reconciles.
@@ -122,6 +126,8 @@ pub struct Index {
     /// See [`Self::take_new_offer`].
     has_new_offer: bool,
     balancers: balancers::TunnelOrigins,
+    /// The holders of hosts other than routes.
+    pub holders: holders::OtherHolders,
     /// The routes whose zones are to be listed again because of `kflare.dev/reconcile-at`.
     rechecks: BTreeSet<RouteKey>,
     pub(crate) marks: stored_marks::GatewayMarks,
@@ -174,6 +180,7 @@ impl Index {
             last_copies: BTreeMap::new(),
             has_new_offer: false,
             balancers: balancers::TunnelOrigins::default(),
+            holders: holders::OtherHolders::default(),
             rechecks: BTreeSet::new(),
             marks: stored_marks::GatewayMarks::default(),
             waiting_units: BTreeMap::new(),
@@ -224,6 +231,7 @@ impl Index {
                 .iter()
                 .all(|kind| !cache.watches(kind) || cache.is_ready_for(kind))
             && knows_tunnels
+            && (self.config.host_ownership == HostOwnership::Shared || cache.has_listed_holders())
             && (self.topology.applications.is_some() || !cache.watches(APPLICATION_KIND))
     }
 
@@ -317,6 +325,7 @@ impl Index {
         let from = RouteSource::of(of.kind);
         if let Some(from) = from {
             (from.correct)(&mut object.metadata, self.deletion_guards);
+            self.ignore_adoption(&mut object.metadata);
         }
         let key = object.key();
         if object.is_deleting() && self.keep_last_copy(of, &key, Some(&object.metadata.uid), wakes) {
@@ -373,8 +382,9 @@ impl Index {
             labels.into_iter().flat_map(|labels| on_namespace(name, labels)).collect();
         self.topology.namespaces.remove(name);
         self.topology.namespaces.extend(labels.map(|labels| (name.to_owned(), labels.clone())));
-        let is_selected =
-            self.is_selected_by_label(name) || self.topology.publishers.reads_namespace_labels();
+        let is_selected = self.is_selected_by_label(name)
+            || self.topology.publishers.reads_namespace_labels()
+            || self.topology.network_grants.iter().any(|grant| !grant["namespaces"]["selector"].is_null());
         if self.namespaces.remove(name).unwrap_or_default() != attempts || is_selected {
             self.changed(Role::Class, "Namespace", &Key::new("", name), wakes);
         }
@@ -445,54 +455,5 @@ impl Index {
         if self.is_synced() {
             self.wake_rules(wakes);
         }
-    }
-
-    /// Queues every tunnel. Its reconcile in turn queues its zones, rules and connector.
-    pub fn wake_tunnels(&self, wakes: &mut Wakes) {
-        // Nothing can be reconciled before the caches are synced, and the sync queues all tunnels anyway.
-        if self.is_synced() {
-            self.served.keys().for_each(|source| self.wake_tunnel(source, wakes));
-        }
-    }
-
-    /// Queues the rules of all tunnels.
-    pub fn wake_rules(&self, wakes: &mut Wakes) {
-        self.served.keys().for_each(|source| self.wake_rules_of(source, wakes));
-    }
-
-    /// Queues the tunnels that may retain rules for routes waiting on another tunnel, which may have become usable.
-    pub(crate) fn wake_retaining_tunnels(&self, wakes: &mut Wakes) {
-        let holding = self.served.iter().filter(|(_, served)| served.may_hold);
-        holding.for_each(|(source, _)| self.wake_rules_of(source, wakes));
-    }
-
-    pub(crate) fn wake_rules_of(&self, source: &TunnelSource, wakes: &mut Wakes) {
-        if let Some(tunnel) = self.of(source).and_then(|served| served.tunnel.as_ref()) {
-            wakes.push(Projection::TunnelRules.member(Key::new("", tunnel.id.clone())));
-        }
-    }
-
-    /// Queues a tunnel's connector, if kflare owns the tunnel and runs cloudflared.
-    pub fn wake_connector(&self, source: &TunnelSource, wakes: &mut Wakes) {
-        let ours = self.of(source).and_then(ManagedTunnel::ours);
-        if let (Some(tunnel), Some(_)) = (ours, &self.config.connector) {
-            wakes.push(Projection::Connector.member(Key::new("", tunnel.id.clone())));
-        }
-    }
-
-    /// Queues every route that is not known to be in sync, plus those in `others`.
-    pub(crate) fn wake_routes(&self, others: impl IntoIterator<Item = RouteKey>, wakes: &mut Wakes) {
-        let open = self.routes().filter_map(|(from, key, row)| {
-            let key = from.key(key.clone());
-            let settled = self.reported.get(&key).and_then(|reported| reported.settled);
-            (settled < Some(row.changed.max(self.classes_changed))).then_some(key)
-        });
-        let open: BTreeSet<RouteKey> = open.chain(others).collect();
-        wakes.extend(open.iter().filter_map(member_of));
-    }
-
-    /// Queues every route, for changes that can affect all of them, such as the set of tunnels.
-    pub(crate) fn wake_every_route(&self, wakes: &mut Wakes) {
-        wakes.extend(self.routes().map(|(from, key, _)| from.member(key)));
     }
 }

@@ -22,17 +22,14 @@ use crate::routing::source::gateway::GATEWAYS;
 use crate::routing::source::gateway::objects::GATEWAY;
 use crate::routing::source::interface::Inputs;
 use crate::routing::source::{RouteSource, Topology};
-use crate::routing::tunnel::host_ownership;
 
 impl Index {
     /// Assigns every route to a tunnel. Returns `None` until the caches are synced.
     pub fn view(&self) -> Option<RoutingView> {
         let mut view = self.view_without_host_ownership()?;
         if self.config.host_ownership == HostOwnership::Namespace {
-            let served: Vec<_> =
-                self.served.values().filter_map(|one| one.rules.served_hosts.as_ref()).collect();
-            let mut all: Vec<_> = view.exposed.iter_mut().map(|one| &mut one.exposed).collect();
-            host_ownership::restrict(&mut all, &view.grants, &served);
+            self.apply_host_ownership(&mut view);
+            self.mark_foreign_rules(&mut view);
         }
         Some(view)
     }
@@ -58,7 +55,15 @@ impl Index {
     /// the route itself, its Services and the flags.
     fn shared_inputs(&self) -> DefaultHasher {
         let tunnels = self.served.iter().map(|(source, one)| {
-            (source, &one.account, &one.tunnel, one.ours(), one.is_going, one.blocking_notice())
+            (
+                source,
+                &one.account,
+                &one.tunnel,
+                one.ours(),
+                one.is_going,
+                one.blocking_notice(),
+                &one.rules.ca_files,
+            )
         });
         let Topology {
             settings,
@@ -69,6 +74,7 @@ impl Index {
             namespaces,
             parameters,
             applications,
+            network_grants,
             // Only Gateways read them, whose results are never reused.
             publishers: _,
         } = &self.topology;
@@ -85,6 +91,7 @@ impl Index {
             namespaces,
             parameters,
             applications,
+            network_grants,
         );
         let mut hasher = DefaultHasher::new();
         format!("{:?}", (topology, &self.namespaces, &self.leads, Vec::from_iter(tunnels))).hash(&mut hasher);
@@ -219,6 +226,7 @@ impl Index {
             services: &services,
             connector: self.config.connector.as_ref(),
             cluster_domain: &self.config.cluster_domain,
+            may_reach: &|namespace, name| self.may_reach(namespace, name),
             compiles: &|expression| {
                 PathExpression::parse(expression).map(drop).map_err(|error| error.to_string())
             },

@@ -116,14 +116,15 @@ impl Index {
     /// Reads the LoadBalancers and their pools again, and queues the tunnels if one may no longer need a rule.
     pub fn refresh_balancers(&mut self, cache: &dyn Resources, wakes: &mut Wakes) {
         let before = self.balanced_hosts();
-        self.balancers = TunnelOrigins::read(cache);
+        let previous = std::mem::replace(&mut self.balancers, TunnelOrigins::read(cache));
+        let guards_other_hosts = self.config.trusted.is_set() && previous.hosts != self.balancers.hosts;
         let after = self.balanced_hosts();
         // A rule is only ever kept, so nothing changes until a host is no longer sent to a tunnel that has kept one.
         let has_lost = |source: &TunnelSource, hosts: &BTreeSet<String>| {
             after.get(source).is_none_or(|now| !hosts.is_subset(now))
                 && self.of(source).is_some_and(|served| served.rules.keeps_for_balancers)
         };
-        if before.iter().any(|(source, hosts)| has_lost(source, hosts)) {
+        if guards_other_hosts || before.iter().any(|(source, hosts)| has_lost(source, hosts)) {
             self.changes += 1;
             self.wake_rules(wakes);
         }
@@ -132,7 +133,7 @@ impl Index {
     /// The hosts whose requests a LoadBalancer may send to each managed tunnel.
     pub(super) fn balanced_hosts(&self) -> BTreeMap<TunnelSource, BTreeSet<String>> {
         let mut hosts = BTreeMap::<_, BTreeSet<_>>::new();
-        for (origin, host) in &self.balancers.0 {
+        for (origin, host) in &self.balancers.origins {
             for (source, served) in &self.served {
                 let Some(tunnel) = served.ours() else { continue };
                 let is_origin = match origin {

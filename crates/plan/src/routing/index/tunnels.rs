@@ -161,6 +161,7 @@ impl Index {
         self.load_applications(cache);
         self.refresh_parameters(cache, wakes);
         self.refresh_publishers(cache, wakes);
+        self.refresh_network_grants(cache, wakes);
         if !has_kinds || !cache.is_ready_for(PARAMETERS_KIND) {
             self.leads = (!has_kinds).then(BTreeMap::new);
             woken.iter().for_each(|source| self.wake_tunnel(source, wakes));

@@ -66,6 +66,10 @@ pub struct RoutingView {
     pub(crate) awaited: BTreeSet<String>,
     /// The value of `kflare.dev/allowed-namespaces` for the routes that set it.
     pub(super) grants: BTreeMap<RouteKey, AllowedNamespaces>,
+    /// The hosts that another namespace holds against their routes, each with the cause. They get no new record.
+    pub(crate) foreign_hosts: BTreeMap<String, String>,
+    /// The hosts whose holder, which is no route, permits a route.
+    pub(crate) permitted_hosts: BTreeSet<String>,
     /// The hosts whose requests a LoadBalancer may send to each tunnel.
     pub(crate) balanced: BTreeMap<TunnelSource, BTreeSet<String>>,
     /// The content of a CNAME to each tunnel.
@@ -136,6 +140,9 @@ impl RoutingView {
         let account = tunnel.and_then(|tunnel| tunnel.account.as_deref());
         let mut exposed = (from.expose)(object, assignment, &Inputs { account, ..*inputs });
         exposed.check_applications(inputs.topology);
+        if let Some(tunnel) = tunnel {
+            tunnel.rules.ca_files.hold_if_refused(&mut exposed, &index.config.trusted);
+        }
         shrink(&mut exposed);
         self.awaited.extend(exposed.awaited_hosts.iter().cloned());
         self.withdrawn.extend(exposed.withdrawn_hosts.iter().cloned());

@@ -7,6 +7,7 @@ use kinds::{Key, Resource};
 use serde::Deserialize;
 use serde_json::Value;
 
+use super::restrictions::Ungranted;
 use super::watched::{Role, Watched};
 use crate::dns::host::is_dns_name;
 use crate::model::snapshot::Lookup;
@@ -135,6 +136,18 @@ pub enum Unavailable {
     NoName(Key),
 }
 
+/// Whether an ExternalName Service may be used. cloudflared can reach far more than the Service's namespace may.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Permission {
+    /// Its namespace is no tenant, or it is another type of Service.
+    #[default]
+    NotNeeded,
+    /// An account grants the tenant its target.
+    Granted,
+    /// None does.
+    Missing,
+}
+
 /// The host and port to connect to.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Origin {
@@ -143,6 +156,10 @@ pub(crate) struct Origin {
     /// Whether the port probably expects TLS.
     pub(crate) looks_like_tls: bool,
     pub(crate) app_protocol: String,
+    /// Whether an account grants a tenant this host.
+    pub(crate) is_granted: bool,
+    /// Set if only a live rule may lead here.
+    pub(crate) ungranted: Option<Ungranted>,
 }
 
 impl Origin {
@@ -163,7 +180,13 @@ pub(crate) enum Resolved {
 }
 
 /// Resolves a port of the Service with this key.
-pub(crate) fn resolve(key: Key, wanted: &BackendPort, services: &Services, cluster_domain: &str) -> Resolved {
+pub(crate) fn resolve(
+    key: Key,
+    wanted: &BackendPort,
+    services: &Services,
+    cluster_domain: &str,
+    may_reach: &dyn Fn(&str, &str) -> Permission,
+) -> Resolved {
     let service = match services.get(&key) {
         Some(Lookup::Found(service)) => service,
         Some(Lookup::Missing) => return Resolved::Unavailable(Unavailable::ServiceMissing(key)),
@@ -176,6 +199,12 @@ pub(crate) fn resolve(key: Key, wanted: &BackendPort, services: &Services, clust
         Some(name) => name.to_ascii_lowercase(),
         None => format!("{}.{}.svc.{cluster_domain}", key.name, key.namespace),
     };
+    // The name says nothing about where it leads, because outside DNS can point anywhere.
+    let permission = if service.external_name().is_some() {
+        may_reach(&key.namespace, &host)
+    } else {
+        Permission::NotNeeded
+    };
     match port(&key, service, wanted) {
         Err(why) => Resolved::Unavailable(why),
         Ok(_) if !is_dns_name(&host) => Resolved::Unavailable(Unavailable::NoName(key)),
@@ -183,7 +212,13 @@ pub(crate) fn resolve(key: Key, wanted: &BackendPort, services: &Services, clust
             let app_protocol = listed.and_then(|one| one.app_protocol.clone()).unwrap_or_default();
             let looks_like_tls =
                 port == 443 || app_protocol == "https" || listed.is_some_and(|one| one.name == "https");
-            Resolved::Reached(Origin { host, port, looks_like_tls, app_protocol })
+            let ungranted = (permission == Permission::Missing).then(|| Ungranted {
+                service: key,
+                target: host.clone(),
+                is_foreign: false,
+            });
+            let is_granted = permission == Permission::Granted;
+            Resolved::Reached(Origin { host, port, looks_like_tls, app_protocol, is_granted, ungranted })
         }
     }
 }

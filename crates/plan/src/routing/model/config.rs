@@ -6,6 +6,7 @@ use super::comment::Template;
 use super::domain_filter::DomainFilter;
 use super::sources::SourceSettings;
 use crate::connector::ConnectorConfig;
+use crate::model::trusted::TrustedNamespaces;
 
 /// The routing configuration.
 #[derive(Clone, Debug)]
@@ -31,6 +32,8 @@ pub struct RoutingConfig {
     pub domains: DomainFilter,
     /// Which namespaces may use a host.
     pub host_ownership: HostOwnership,
+    /// The namespaces that are no tenants.
+    pub trusted: TrustedNamespaces,
     /// Settings for cloudflared. If `None`, kflare does not run it.
     pub connector: Option<ConnectorConfig>,
 }
@@ -66,6 +69,6 @@ pub enum HostOwnership {
     /// Every namespace may add paths to every host.
     #[default]
     Shared,
-    /// A host belongs to the namespace of the oldest route that names it, or a wildcard that covers it.
+    /// A host belongs to one namespace, as `dns::namespaces` decides.
     Namespace,
 }

@@ -47,6 +47,10 @@ impl Notice {
             Self::DnsNotChanged { host, .. } | Self::HostElsewhere { host, .. } | Self::MoveWaits(host) => {
                 Finding { impact: Impact::Waits, ..usual(Scope::host(host)) }
             }
+            // It is served for the other namespace.
+            Self::RecordOfOtherNamespace { host, .. } => {
+                Finding { impact: Impact::Advice, ..usual(Scope::host(host)) }
+            }
             Self::ZoneFull { hosts, .. } => usual(Scope::Hosts(hosts.clone())),
             Self::TagsIgnored(zone) => usual(Scope::Zone(zone.clone())),
             Self::ZoneInactive(zone) => {

@@ -11,11 +11,13 @@ use jiff::Timestamp;
 use kinds::{Key, Reason, names};
 
 use super::access::Access;
-use super::backend::{Origin, Services, Unavailable};
+use super::backend::{Origin, Permission, Services};
 use super::marks::MarkRules;
 use super::notice::{Notice, Severity};
 use super::options::{OptOut, Options, OriginSettings};
 use super::path::{Compiles, Path};
+use super::path_report::PathReport;
+use super::restrictions::{Restrictions, Ungranted};
 use crate::RouteKey;
 use crate::connector::ConnectorConfig;
 use crate::dns::host::covers;
@@ -31,6 +33,8 @@ pub struct ExposureContext<'a> {
     pub cluster_domain: &'a str,
     /// Checks whether cloudflared accepts a regular expression.
     pub compiles: Compiles<'a>,
+    /// Says whether the ExternalName Services of a namespace may lead to a name.
+    pub may_reach: &'a dyn Fn(&str, &str) -> Permission,
     /// The settings of cloudflared, if kflare runs it.
     pub connector: Option<&'a ConnectorConfig>,
 }
@@ -154,32 +158,6 @@ pub struct DefaultBackend {
     pub origin: Arc<OriginSettings>,
 }
 
-/// The result of resolving one path of a route.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum PathOutcome {
-    /// The path is routed to this URL.
-    Leads(String),
-    /// The path returns 503.
-    Unavailable(Unavailable),
-    /// The path returns 500.
-    Failed(String),
-    /// The path is invalid and reaches no backend.
-    Refused(String),
-    /// The Service lookup failed, so the existing rule is kept.
-    Unknown(String),
-}
-
-/// One path of a route and its outcome.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct PathReport {
-    /// The host as written in the manifest.
-    pub host: String,
-    /// The path as written in the manifest.
-    pub path: String,
-    /// The result of resolving the path.
-    pub outcome: PathOutcome,
-}
-
 /// The origin hostnames of a route. Used to attribute a live rule that points outside the cluster to that route.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ExternalTargets {
@@ -233,6 +211,7 @@ pub struct Exposed {
     pub(crate) mark_rules: Option<Box<MarkRules>>,
     /// The hosts, or all for `None`, whose paths return 503 unless the tunnel already serves them, each with its Warning.
     pub(crate) withheld: Vec<(Option<String>, Option<Notice>)>,
+    pub(crate) restrictions: Option<Box<Restrictions>>,
     pub(crate) reach: Reach,
     pub(crate) access: Option<Box<Access>>,
     /// Its candidate for the tunnel's last rule: a rule that matches every request, or its default backend if it names
@@ -278,6 +257,7 @@ impl Exposed {
             without_dns: BTreeMap::new(),
             mark_rules: None,
             withheld: Vec::new(),
+            restrictions: None,
             reach: Reach::Namespace,
             access: None,
             catch_all: None,
@@ -344,7 +324,16 @@ impl Exposed {
             ),
             scheme => (scheme, all),
         };
-        (format!("{scheme}://{}:{}", to.host, to.port), origin)
+        let url = format!("{scheme}://{}:{}", to.host, to.port);
+        if let Some(ungranted) = &to.ungranted {
+            self.restrictions.get_or_insert_default().ungranted.insert(url.clone(), ungranted.clone());
+        }
+        (url, origin)
+    }
+
+    /// Its ExternalName Services that lack a grant.
+    pub fn ungranted(&self) -> impl Iterator<Item = &Ungranted> {
+        self.restrictions.iter().flat_map(|restrictions| restrictions.ungranted.values())
     }
 
     /// Whether it was last served through the tunnel with this ID. This is read from its status, so it survives a
@@ -479,18 +468,6 @@ impl Exposed {
             self.standing = RouteState::Held(HoldReason::LookupFailed);
         }
         self
-    }
-}
-
-impl fmt::Display for PathOutcome {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Leads(url) => write!(f, "-> {url}"),
-            Self::Unavailable(why) => write!(f, "503: {why}"),
-            Self::Failed(why) => write!(f, "500: {why}"),
-            Self::Refused(why) => write!(f, "skipped: {why}"),
-            Self::Unknown(why) => write!(f, "unknown, existing rules are kept: {why}"),
-        }
     }
 }
 

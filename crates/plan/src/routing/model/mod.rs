@@ -3,6 +3,7 @@
 pub mod access;
 mod attributes;
 pub mod backend;
+pub(crate) mod ca_files;
 pub mod comment;
 pub mod config;
 pub mod domain_filter;
@@ -14,8 +15,10 @@ pub mod options;
 pub(crate) mod overlap;
 pub(crate) mod parse;
 pub mod path;
+mod path_report;
 pub(crate) mod protection;
 pub mod recorded_tunnels;
+mod restrictions;
 pub mod sources;
 pub mod wakes;
 pub mod watched;
@@ -24,11 +27,11 @@ pub(crate) use self::access::Refusal;
 pub(crate) use self::access::{Access, Application, Requirement, TokenCheck, forwards, warning};
 pub use self::attributes::RecordAttributes;
 pub(crate) use self::backend::{BackendPort, Origin, Resolved, resolve};
-pub use self::backend::{FAILED, NOT_FOUND, SERVICE, Services, UNAVAILABLE, Unavailable};
+pub use self::backend::{FAILED, NOT_FOUND, Permission, SERVICE, Services, UNAVAILABLE, Unavailable};
 pub use self::config::{DefaultTunnel, DefaultTunnelAccess, HostOwnership, RoutingConfig};
 pub use self::exposure::{
-    DefaultBackend, Exposed, Exposure, ExposureContext, ExternalTargets, HoldReason, PathOutcome, PathReport,
-    RouteIdentity, RouteState,
+    DefaultBackend, Exposed, Exposure, ExposureContext, ExternalTargets, HoldReason, RouteIdentity,
+    RouteState,
 };
 pub(crate) use self::exposure::{KnownRules, Precedence, Reach, RuleId};
 pub use self::notice::{Notice, Severity};
@@ -36,7 +39,9 @@ pub(crate) use self::options::OptOut;
 pub(crate) use self::options::{Options, OriginSettings};
 pub(crate) use self::path::is_incomparable;
 pub use self::path::{Matching, Path, PathKind, matches_all};
+pub use self::path_report::{PathOutcome, PathReport};
 pub(crate) use self::protection::{is_frozen, is_observed};
+pub use self::restrictions::Ungranted;
 pub(crate) use self::sources::{ANY_ROUTE, ANY_ROUTES, CLASS, CLASSES, SourceSettings, key};
 pub use self::wakes::{Moment, Wakes};
 pub use self::watched::{Assignment, Objects, Role, Selection, WatchScope, Watched};

@@ -252,6 +252,14 @@ pub enum Notice {
         /// A route of another namespace that would lose a host.
         other: RouteKey,
     },
+    /// A holder in another namespace has the host's record, or answers in its place.
+    #[error("host {host:?} gets no DNS record, because {holder} answers for it; use another host")]
+    RecordOfOtherNamespace {
+        /// The host.
+        host: String,
+        /// The kind, namespace and name of the holder.
+        holder: String,
+    },
     /// The host is outside the domains that kflare serves.
     #[error(
         "host {host:?} is not served because it is outside --domain-filter; use another host, or add its domain to the flag"
@@ -387,6 +395,7 @@ impl Notice {
             | Self::DnsNotChanged { .. }
             | Self::ZoneFull { .. }
             | Self::HostClaimed { .. }
+            | Self::RecordOfOtherNamespace { .. }
             | Self::HostElsewhere { .. } => Reason::DNSRecordConflict,
             Self::CertificateDepth { .. } => Reason::CertificateNotCovering,
             Self::ForeignRules(_) | Self::TunnelInUse(_) | Self::RulesOverwritten => {

@@ -12,6 +12,9 @@ use crate::protective::{Attempt, Protection};
 /// Starts the keys that hold the Warnings. No real annotation can contain a space.
 pub(crate) const WARNING: &str = "warning ";
 
+/// Starts the keys that hold the Warnings about a tenant's annotations that have no effect.
+pub(crate) const IGNORED: &str = "ignored ";
+
 /// Applies an attempt on the route's Namespace or class. Only routes that ask for it themselves are compared
 /// with Cloudflare, so an attempt to observe pauses.
 pub(crate) fn inherit(metadata: &mut Meta, attempt: &Attempt, deletion_guards: bool) {

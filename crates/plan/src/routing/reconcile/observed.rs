@@ -92,6 +92,8 @@ pub enum ClusterQuery {
     ManagedFields,
     /// Whether this Secret exists and holds a certificate and its key. Null if kflare may not read it.
     HasCertificate(kinds::Key),
+    /// The keys of the ConfigMap or Secret of this kind. False if it does not exist, and null if kflare may not read it.
+    Keys(&'static str, kinds::Key),
 }
 
 /// The answer to a [`Query`].

@@ -188,7 +188,7 @@ impl Index {
         {
             let conflict = |zone: &Zone, host: &str| self.records.get(&zone.id)?.conflicts.get(host);
             let names = self.zone_names(account);
-            let reported = host_notices(&desired_hosts, &names, conflict);
+            let reported = host_notices(&desired_hosts, &names, &self.config.trusted, conflict);
             let tags = one
                 .options
                 .as_ref()

@@ -95,6 +95,14 @@ pub(super) fn begin(
     };
     let mistakes = metadata.annotations.iter().filter(|(key, _)| key.starts_with(protection::WARNING));
     let mut notices: Vec<Notice> = mistakes.map(|(_, text)| Notice::Misplaced(text.clone())).collect();
+    for (_, text) in metadata.annotations.iter().filter(|(key, _)| key.starts_with(protection::IGNORED)) {
+        notices.push(Notice::of_source(
+            Severity::Advisory,
+            Reason::AnnotationNotEnforced,
+            Scope::All,
+            text.clone(),
+        ));
+    }
     if is_deleting && standing == RouteState::Held(HoldReason::Paused) {
         let is_paused = metadata.raw_annotation(PAUSED) == Some("true");
         let key = if is_paused { PAUSED } else { MANAGEMENT_POLICY };
@@ -264,6 +272,7 @@ fn checked<'m>(
 /// Whether the presence or value of an annotation can change a route's rules, records or Events.
 pub(super) fn is_relevant(key: &str) -> bool {
     key.starts_with(protection::WARNING)
+        || key.starts_with(protection::IGNORED)
         || key == access::MISTAKE
         || unknown_annotation::has_known_prefix(key, known_with_strrl_prefix())
 }

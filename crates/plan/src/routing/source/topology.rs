@@ -26,6 +26,8 @@ pub struct Topology {
     pub(crate) parameters: Option<BTreeMap<(&'static str, Key), Meta>>,
     /// The applications that can protect routes. `None` if their kind is not watched, or not listed yet.
     pub(crate) applications: Option<BTreeMap<Key, Application>>,
+    /// The `networkGrants` of all CloudflareAccounts, if there are tenants.
+    pub(crate) network_grants: Vec<serde_json::Value>,
     /// The filters of the DNSPublishers, which published Gateways follow.
     pub(crate) publishers: RouteFilters,
 }

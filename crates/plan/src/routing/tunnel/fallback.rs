@@ -8,10 +8,11 @@ use std::sync::Arc;
 
 use serde_json::Value;
 
+use super::dot_segments::is_guard;
 use super::live::LiveRule;
 use super::order::Candidate;
 use crate::RouteKey;
-use crate::dns::host::{is_wildcard, parents};
+use crate::dns::host::{covers, is_wildcard, parents};
 use crate::routing::model::{Exposed, NOT_FOUND, RouteState, covering, matches_all};
 
 /// The destination of a guard rule.
@@ -59,6 +60,7 @@ pub(crate) fn guards<'a>(
         return BTreeMap::new();
     }
     let wanted = Coverage::of(rules.iter().map(|rule| rule.host.as_deref()));
+    let shielded = shielded_hosts(all, live);
     let live = live.iter().map(LiveRule::read).filter(|rule| !rule.is_last() || rule.service != NOT_FOUND);
     let last_service = live.clone().find(LiveRule::is_last).map(|rule| rule.service);
     let is_closing = |rule: &LiveRule<'_>| {
@@ -85,6 +87,13 @@ pub(crate) fn guards<'a>(
             hosts.map(|host| (host, (is_applied || !closed.contains(host)).then_some(&one.route.key))),
         );
     }
+    for (host, route) in shielded {
+        let nearest = covering(host).find(|name| name != host && wanted.hosts.contains(&**name));
+        let is_caught = rules.iter().any(|rule| rule.host == nearest && rule.route.key == *route);
+        if is_caught || nearest.is_none() && last == Some(route) {
+            named.push((host, None));
+        }
+    }
     let shares_namespace = |key: &RouteKey| last.is_some_and(|last| last.namespace == key.namespace);
     let served_by_last: BTreeSet<&str> =
         named.iter().filter(|(_, key)| key.is_some_and(shares_namespace)).map(|(host, _)| *host).collect();
@@ -94,6 +103,28 @@ pub(crate) fn guards<'a>(
         false => (wanted.catches(host) || last.is_some()).then_some((host, Guard::NotFound)),
     };
     named.iter().map(|(host, _)| *host).filter(|host| !whole.contains(host)).filter_map(guard).collect()
+}
+
+/// The hosts of other namespaces that a route must not catch, each with that route. It keeps those that it catches already.
+fn shielded_hosts<'a>(all: &'a [Arc<Exposed>], live: &[Value]) -> Vec<(&'a str, &'a RouteKey)> {
+    let mut shielded = Vec::new();
+    for one in all {
+        let Some(restrictions) = &one.restrictions else { continue };
+        let own_services = format!(".{}.svc.", one.route.key.namespace);
+        let is_its = |rule: LiveRule<'_>| {
+            rule.service.contains(&own_services)
+                || one.has_default_backend(rule.service)
+                || one.named().iter().any(|path| rule.is_of(path) && rule.service == path.service)
+        };
+        let is_kept = |rule: LiveRule<'_>| !(restrictions.is_tenant && rule.host.is_none()) && is_its(rule);
+        for host in &restrictions.shielded_hosts {
+            let mut rules = live.iter().map(LiveRule::read).filter(|rule| !is_guard(rule));
+            if !rules.find(|rule| covers(rule.host, host)).is_some_and(is_kept) {
+                shielded.push((host.as_str(), &one.route.key));
+            }
+        }
+    }
+    shielded
 }
 
 /// The hosts for which one of `rules` matches every path.

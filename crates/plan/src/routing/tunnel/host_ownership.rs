@@ -15,6 +15,7 @@ use super::dot_segments;
 use super::live::{LiveRule, namespace_of};
 use crate::RouteKey;
 use crate::dns::AllowedNamespaces;
+use crate::model::trusted::TrustedNamespaces;
 use crate::routing::model::{
     Exposed, Exposure, FAILED, NOT_FOUND, Notice, Reach, RouteIdentity, RouteState, covering,
 };
@@ -23,19 +24,29 @@ use crate::routing::source::DEFAULT_SOURCE;
 /// The hosts that a tunnel serves, each with a route that it serves there.
 pub(crate) type Served = BTreeSet<(String, RouteKey)>;
 
-/// Removes from each route the hosts that belong to another namespace, with a warning for each. `grants` has the value of
-/// `kflare.dev/allowed-namespaces` for the routes that set it.
-pub(crate) fn restrict(
-    all: &mut [&mut Arc<Exposed>],
-    grants: &BTreeMap<RouteKey, AllowedNamespaces>,
-    tunnels: &[&Served],
-) {
+/// The route that last held each host that several namespaces name.
+pub(crate) type LastHolders = BTreeMap<String, RouteKey>;
+
+/// A route's claim to a host. The order of the fields is the order of precedence.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+struct Claim {
+    /// Whether no tunnel serves the host for the route yet.
+    is_new: bool,
+    /// Whether the host is served for it only because another namespace shares it.
+    is_guest: bool,
+    created: Timestamp,
+    key: RouteKey,
+    host: String,
+}
+
+fn claims(all: &[&mut Arc<Exposed>], tunnels: &[&Served]) -> Vec<Claim> {
     let mut claims = Vec::new();
     for exposed in all.iter().filter(|exposed| exposed.standing != RouteState::Going) {
         for host in exposed.named_hosts() {
             let RouteIdentity { created, key, .. } = exposed.claimant(host).clone();
-            let claim = (host.to_owned(), key);
-            claims.push((!tunnels.iter().any(|served| served.contains(&claim)), created, claim.1, claim.0));
+            let entry = (host.to_owned(), key);
+            let is_new = !tunnels.iter().any(|served| served.contains(&entry));
+            claims.push(Claim { is_new, is_guest: false, created, key: entry.1, host: entry.0 });
         }
     }
     for (host, key) in tunnels.iter().copied().flatten().filter(|(_, key)| key.name == OF_OTHER_CLUSTERS) {
@@ -45,26 +56,92 @@ pub(crate) fn restrict(
             is_its && one.named_hosts().any(|named| named == host)
         };
         let back = all.iter().filter(is_back).map(|one| one.claimant(host)).min();
-        claims.push((false, Timestamp::MIN, back.map_or(key, |it| &it.key).clone(), host.clone()));
+        // If several namespaces have rules, those do not say which of them has the host.
+        let mut routes = tunnels.iter().flat_map(|served| routes_of(served, host));
+        let is_shared = routes
+            .any(|(_, other)| other.namespace != key.namespace && back.is_none_or(|back| back.key != *other));
+        let created =
+            if is_shared { back.map_or(Timestamp::MAX, |route| route.created) } else { Timestamp::MIN };
+        let key = back.map_or(key, |route| &route.key).clone();
+        claims.push(Claim { is_new: false, is_guest: false, created, key, host: host.clone() });
     }
+    claims
+}
+
+/// Marks the guests of the hosts that several namespaces name, because a rebuild loses the order of their routes. The annotations
+/// decide only while the last holder is unknown, or a guest could keep its share by listing the holder. For the same reason, a
+/// tenant's annotation never makes a guest of a trusted namespace.
+fn mark_guests(
+    claims: &mut [Claim],
+    grants: &BTreeMap<RouteKey, AllowedNamespaces>,
+    trusted: &TrustedNamespaces,
+    last: &mut LastHolders,
+) {
+    let before = std::mem::take(last);
+    claims.sort_by(|one, other| one.host.cmp(&other.host));
+    for rivals in claims.chunk_by_mut(|one, other| one.host == other.host) {
+        if rivals.iter().all(|claim| claim.key.namespace == rivals[0].key.namespace) {
+            continue;
+        }
+        let served =
+            Vec::from_iter(rivals.iter().filter(|claim| !claim.is_new).map(|claim| claim.key.clone()));
+        let lists = |namespace: &str, other: &str| {
+            let mut own = served.iter().filter(|key| key.namespace == namespace);
+            own.any(|key| grants.get(key).is_some_and(|list| list.includes(other)))
+        };
+        let holder = before.get(&rivals[0].host).filter(|holder| served.contains(holder));
+        for claim in rivals.iter_mut().filter(|claim| !claim.is_new) {
+            let own = &*claim.key.namespace;
+            claim.is_guest = match holder {
+                Some(holder) => holder.namespace != own,
+                None => {
+                    let mut sharers = served
+                        .iter()
+                        .filter(|other| trusted.is_tenant(own) || !trusted.is_tenant(&other.namespace));
+                    sharers.any(|other| lists(&other.namespace, own) && !lists(own, &other.namespace))
+                }
+            };
+        }
+        if let Some(first) = rivals.iter().min().filter(|first| !first.is_new)
+            && served.iter().all(|key| key.name != OF_OTHER_CLUSTERS)
+        {
+            last.insert(first.host.clone(), first.key.clone());
+        }
+    }
+}
+
+/// Removes from each route the hosts that belong to another namespace, with a warning for each. `grants` has the value of
+/// `kflare.dev/allowed-namespaces` for the routes that set it. `permitted` has the hosts that a holder of a higher rank
+/// lets a namespace use.
+pub(crate) fn restrict(
+    all: &mut [&mut Arc<Exposed>],
+    grants: &BTreeMap<RouteKey, AllowedNamespaces>,
+    tunnels: &[&Served],
+    permitted: &BTreeSet<(String, String)>,
+    trusted: &TrustedNamespaces,
+    last: &mut LastHolders,
+) {
+    let mut claims = claims(all, tunnels);
+    mark_guests(&mut claims, grants, trusted, last);
     claims.sort();
     let mut holders: BTreeMap<&str, (usize, &RouteKey)> = BTreeMap::new();
     let mut granted: BTreeMap<(String, &str), AllowedNamespaces> = BTreeMap::new();
     let mut too_late: BTreeMap<(&RouteKey, &str), &RouteKey> = BTreeMap::new();
-    for (rank, (is_new, created, key, host)) in claims.iter().enumerate() {
+    for (rank, Claim { is_new, created, key, host, .. }) in claims.iter().enumerate() {
         // Once it is served, the older route would own the host and everything that it covers.
         let is_ours =
             |host: &str| holder_of(host, &holders).is_some_and(|route| route.namespace == key.namespace);
-        let mut served = claims.iter().take_while(|(is_other_new, ..)| *is_new && !is_other_new);
-        if let Some((.., evicted, _)) = served.find(|(_, since, other, theirs)| {
+        let mut served = claims.iter().take_while(|other| *is_new && !other.is_new);
+        if let Some(evicted) = served.find(|other| {
+            let theirs = &other.host;
             let is_covered =
                 || theirs == host || host.strip_prefix('*').is_some_and(|suffix| theirs.ends_with(suffix));
-            (since, other) > (created, key)
-                && other.namespace != key.namespace
+            (&other.created, &other.key) > (created, key)
+                && other.key.namespace != key.namespace
                 && is_covered()
                 && !is_ours(theirs)
         }) {
-            too_late.insert((key, host), evicted);
+            too_late.insert((key, host), &evicted.key);
             continue;
         }
         holders.entry(host).or_insert((rank, key));
@@ -74,6 +151,9 @@ pub(crate) fn restrict(
     }
     for exposed in all {
         let deny = |host: &str, key: &RouteKey| {
+            if !permitted.is_empty() && permitted.contains(&(host.to_owned(), key.namespace.to_string())) {
+                return None;
+            }
             if let Some(other) = too_late.get(&(key, host)) {
                 let (host, other) = (host.to_owned(), (*other).clone());
                 return Some(Notice::HostAddedTooLate { kind: key.kind, host, other });
@@ -89,6 +169,15 @@ pub(crate) fn restrict(
             Arc::make_mut(exposed).deny_hosts(deny);
         }
     }
+}
+
+/// The entries of one host.
+pub(crate) fn routes_of<'s>(
+    served: &'s Served,
+    host: &'s str,
+) -> impl Iterator<Item = &'s (String, RouteKey)> {
+    let first = (host.to_owned(), RouteKey { kind: "", ..DEFAULT_SOURCE.key(Key::default()) });
+    served.range(first..).take_while(move |(name, _)| name == host)
 }
 
 /// The first of the routes that name a host or a wildcard above it.
@@ -164,7 +253,10 @@ pub(crate) fn served_by(all: &[Arc<Exposed>]) -> Served {
 /// The warnings about hosts of other namespaces, each with its route.
 pub(crate) fn notices(all: &[Arc<Exposed>]) -> impl Iterator<Item = (RouteKey, Notice)> {
     all.iter().filter(|one| !one.is_elsewhere).flat_map(|one| {
-        let denied = one.notices.iter().filter(|notice| notice.reason() == kinds::Reason::HostNotAllowed);
+        let denied = one.notices.iter().filter(|notice| {
+            notice.reason() == kinds::Reason::HostNotAllowed
+                || matches!(notice, Notice::RecordOfOtherNamespace { .. })
+        });
         denied.map(|notice| (one.route.key.clone(), notice.clone()))
     })
 }

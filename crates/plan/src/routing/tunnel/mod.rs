@@ -16,4 +16,5 @@ pub(crate) mod order;
 pub(crate) mod retained;
 pub mod rules;
 pub(crate) mod shared;
+pub(crate) mod ungranted;
 mod withheld;

@@ -14,7 +14,7 @@ use super::handover::{RetainReason, RetainedRules, RoutedRules};
 use super::live::LiveRule;
 use super::order::{Candidate, Shadowed, SortKey, settle};
 use super::retained::{LastRule, Retained, kept, kept_for_rejected};
-use super::{dot_segments, withheld};
+use super::{dot_segments, ungranted, withheld};
 use crate::limits::NAMES_SHOWN;
 use crate::model::RouteKey;
 use crate::routing::model::{
@@ -96,7 +96,9 @@ fn assemble_with(
     Retained { rules: kept_rules, last: kept_last }: Retained,
 ) -> Assembled {
     let mut notices = Vec::new();
-    let all = &withheld::closed(all, live, &mut notices)[..];
+    let mut all = withheld::closed(all, live, &mut notices);
+    ungranted::close(&mut all, live, &mut notices);
+    let all = &all[..];
     let wanted = all.iter().flat_map(|one| one.served().iter().map(|exposure| Candidate::of(one, exposure)));
     let mut candidates =
         Vec::with_capacity(all.iter().map(|one| one.served().len()).sum::<usize>() + kept_rules.len());

@@ -14,8 +14,8 @@ use crate::model::followed::IGNORES_CONTENT;
 use crate::model::secret_content;
 use crate::model::{
     Adoption, ApplyTask, Hold, Intent, Member, MemberId, Observed, ReadFault, Snapshot, Step, full_key,
-    hidden_without_permission, hold_from_fault, hosts, is_below, is_id_of, lag, listed, loose_key, policy,
-    shortened,
+    hidden_without_permission, hold_from_fault, host_claims, hosts, is_below, is_id_of, lag, listed,
+    loose_key, policy, shortened,
 };
 use crate::ownership::claim::is_known_by_id;
 use crate::ownership::{adopt, conflict, ensure_no_conflict, read_only};
@@ -282,6 +282,7 @@ fn adopt_by_key(task: &ApplyTask<'_>, free: &[&Value], adoption: Adoption) -> Re
 fn adopt_safely(member: &Member, object: &Value, external: &str) -> Result<Option<Step>, Hold> {
     let Some(object) = &sub_resource::with_hosts(member, object)? else { return Ok(Some(Step::Reading)) };
     hosts::ensure_may_take(member, object)?;
+    host_claims::ensure_free(member, object)?;
     match (member.kind.hooks.checks.unsafe_to_adopt)(&member.object.spec, object) {
         Some(why) => Err(Hold::new(Reason::AlreadyExists, why)),
         None => Ok(Some(adopt(member, external))),

@@ -12,8 +12,8 @@ use super::rename::check_rename;
 use super::{balancing, opening, parent_read, sub_resource};
 use crate::limits;
 use crate::model::{
-    ApplyTask, CreateIntent, Hold, Observed, Proof, Step, access, hold_from_fault, hosts, policy,
-    recently_written,
+    ApplyTask, CreateIntent, Hold, Observed, Proof, Step, access, hold_from_fault, host_claims, hosts,
+    policy, recently_written,
 };
 use crate::ownership::claim::{self, ensure_owned, named};
 use crate::ownership::creating::renew_after_clock_change;
@@ -54,6 +54,10 @@ fn owned(task: &ApplyTask<'_>, live: &Value, external: &str) -> Result<Step, Hol
     match sub_resource::with_hosts(member, live)? {
         Some(live) => access::ensure_host_granted(member, &live)?,
         None => return Ok(Step::Reading),
+    }
+    // An ID in a label gives no more right to a host than an adoption does.
+    if member.kind.hosts.is_none() && !member.progress.create.has_begun() {
+        host_claims::ensure_free(member, live)?;
     }
     if upload::is_replaced(member, live) {
         return adopt_replacement(member, external);

@@ -15,8 +15,8 @@ use crate::model::lag::no_create_in_flight;
 use crate::model::request::request;
 use crate::model::{
     ApplyTask, CreateIntent, Hold, Intent, Member, Observed, Planned, Proof, Step, Write, awaited,
-    create_body, full_key, hold_from_fault, hosts, is_set, policy, private_network, remove, request_body,
-    secret_input, unusable_id,
+    create_body, full_key, hold_from_fault, host_claims, hosts, is_set, policy, private_network, remove,
+    request_body, secret_input, unusable_id,
 };
 use crate::ownership::creating::{await_create, duplicates, take_back_create_intent};
 use crate::ownership::fingerprint::fingerprint_of_create;
@@ -60,6 +60,9 @@ pub(crate) fn acquire(task: &ApplyTask<'_>) -> Result<Step, Hold> {
         && let Some(step) = registration::reclaim(task, candidates)?
     {
         return Ok(step);
+    }
+    if member.kind.hosts.is_some() && member.live.seen().is_none() {
+        host_claims::ensure_free(member, &Value::Null)?;
     }
     let over = |intent: &CreateIntent| only_refused || began.is_some_and(|began| intent.is_over(began));
     let mut standing = singleton::adoption_candidates(member, desired, candidates);
@@ -120,6 +123,7 @@ fn create(
     if let Some(missing) = (member.kind.hooks.checks.uncreatable)(&desired.body) {
         return Err(Hold::new(Reason::InvalidSpec, missing.to_string()));
     }
+    host_claims::ensure_free(member, &Value::Null)?;
     awaited::ensure_in_place(member, &desired.canonical, &Value::Null, &context.parents)?;
     private_network::ensure_may_publish(member, &desired.canonical, &Value::Null)?;
     private_network::ensure_nothing_is_diverted(member)?;

@@ -17,7 +17,7 @@ use crate::model::progress::describe_record;
 use crate::model::request::fill;
 use crate::model::{
     Adoption, ApplyTask, Context, FieldDiff, Hold, Member, Observed, Planned, Proof, ReadTarget, Snapshot,
-    Step, Write, hold_from_record_read, policy, unexpected_response,
+    Step, Write, hold_from_record_read, host_claims, policy, unexpected_response,
 };
 use crate::ownership::{registration, take_back_create_intent};
 use crate::registry;
@@ -80,17 +80,12 @@ pub(super) fn step(task: &ApplyTask<'_>) -> Result<Option<Step>, Hold> {
     }
 
     let request = dns::PermitRequest {
-        namespace: member.settings.has_tenants.then_some(&member.object.metadata.namespace),
+        namespace: host_claims::confined_namespace(member, host),
         take_from: registration::take_from(member),
         ..dns::PermitRequest::new(Writer::CustomDomain, Action::Change, host, "CNAME")
     };
     let publishers = Publishers::new(snapshot.publishers.clone());
-    let holders = Holders {
-        zone: &zone,
-        publishers: &publishers,
-        balancers: dns::Balancers::NONE,
-        registry: member.registry.as_deref(),
-    };
+    let holders = Holders { zone: &zone, publishers: &publishers, registry: member.registry.as_deref() };
     let permit = match holders.permit(&request, &in_the_way) {
         Ok(permit) => permit,
         Err(refusal) => {

@@ -7,11 +7,10 @@ use kinds::table::Surroundings;
 use kinds::{Reason, names};
 
 use super::surroundings::Reads;
+use crate::dns::namespaces::Extent;
 use crate::dns::zone::Zone;
-use crate::dns::{
-    self, Action, Balancers, Holder, Holders, LiveRecord, Publishers, Writer, ZoneRecords, parse_record,
-};
-use crate::model::{Adoption, Hold, Lookup, Member, holder, policy};
+use crate::dns::{self, Action, Holder, Holders, LiveRecord, Publishers, Writer, ZoneRecords, parse_record};
+use crate::model::{Adoption, Hold, Member, holder, host_claims, policy};
 use crate::ownership::registration;
 use crate::registry::Situation;
 
@@ -25,18 +24,19 @@ pub(super) fn ensure_may_override(reads: &mut Reads<'_>, host: &str, is_served: 
     let zone = Zone { id: context.parent.to_owned(), name };
     let zone = ZoneRecords::new(&zone, &live);
     let (records, publishers) = (zone.addresses(host), Publishers::new(snapshot.publishers.clone()));
-    let namespace = &member.object.metadata.namespace;
     let request = dns::PermitRequest {
-        namespace: member.settings.has_tenants.then_some(namespace),
+        namespace: host_claims::confined_namespace(member, host),
         take_from: registration::take_from(member),
         ..dns::PermitRequest::new(Writer::LoadBalancer, Action::Serve, host, "CNAME")
     };
     let registry = member.registry.as_deref();
-    let mut holders = Vec::from_iter(other_namespace(member, host, &records).map(Holder::OtherNamespace));
-    holders.extend(
-        Holders { zone: &zone, publishers: &publishers, balancers: Balancers::NONE, registry }
-            .find(&request, &records),
-    );
+    let other_namespace = if member.settings.has_tenants {
+        host_claims::refusal(member, host, Extent::Name)?.map(|refusal| refusal.message)
+    } else {
+        foreign_record(member, &records)
+    };
+    let mut holders = Vec::from_iter(other_namespace.map(Holder::OtherNamespace));
+    holders.extend(Holders { zone: &zone, publishers: &publishers, registry }.find(&request, &records));
     let has_route = reads.own_rules(host).iter().flatten().any(|rule| rule["hostname"] == host);
     let refuse = |reason, why: &str| Hold {
         may_clear: true,
@@ -76,13 +76,9 @@ pub(super) fn ensure_may_override(reads: &mut Reads<'_>, host: &str, is_served: 
     }
 }
 
-/// Says which route or DNSRecord of another namespace has the host.
-fn other_namespace(member: &Member, host: &str, records: &[&LiveRecord]) -> Option<String> {
-    let namespace = &member.object.metadata.namespace;
+/// Says which DNSRecord of another namespace the member would override. That is refused even while hosts are shared.
+fn foreign_record(member: &Member, records: &[&LiveRecord]) -> Option<String> {
     let mut managers = records.iter().filter_map(|record| holder(member.bound_claims.get(&record.id)?));
-    if let Some(other) = managers.find(|manager| manager.key.namespace != **namespace) {
-        return Some(format!("{other} has this name; put both into one namespace"));
-    }
-    let Lookup::Found(routes) = &member.host_owners.routes else { return None };
-    routes.refusal(namespace, host)
+    let other = managers.find(|manager| manager.key.namespace != *member.object.metadata.namespace)?;
+    Some(format!("{other} has this name; put both into one namespace"))
 }

@@ -20,8 +20,8 @@ use crate::model::former_holders::HostRequest;
 use crate::model::host_proof::HostProof;
 use crate::model::request::request;
 use crate::model::{
-    ApplyTask, Context, DeleteTask, Hold, Member, Planned, Proof, Snapshot, Step, Write, context, is_guarded,
-    policy,
+    ApplyTask, Context, DeleteTask, Hold, Member, Planned, Proof, Snapshot, Step, Write, context,
+    host_claims, is_guarded, policy,
 };
 use crate::registry::RegistryRequest;
 
@@ -125,7 +125,7 @@ pub(super) fn deletions(task: &ApplyTask<'_>) -> Result<Replacement, Hold> {
 
     let mut former = holders.leaving.find(&zone.name, &live);
     former.retain(|former| former.host == host && is_address(kind));
-    let namespace = member.settings.has_tenants.then_some(member.object.metadata.namespace.as_str());
+    let namespace = host_claims::confined_namespace(member, &host);
     let is_in_the_way = |record: &&&LiveRecord| match kind {
         _ if record.kind != kind => {
             collide(&record.kind, kind) && excludes(&record.kind, kind, host == zone.name)

@@ -6,10 +6,11 @@ use kinds::table::{Paging, Surroundings};
 use kinds::{Kind, Reason};
 use serde_json::Value;
 
+use crate::dns::namespaces::Extent;
 use crate::model::request::request;
 use crate::model::{
     Context, Hold, Lookup, Member, NEEDS_PERMISSION, ReadFault, ReadResponse, Snapshot, hold_from_other_read,
-    is_placeholder_id, unexpected_response,
+    host_claims, is_placeholder_id, unexpected_response,
 };
 use crate::shape::inventory::{ObjectList, ensure_permitted};
 
@@ -111,7 +112,7 @@ impl Surroundings for Reads<'_> {
     }
 
     fn host_refusal(&self, host: &str) -> Option<String> {
-        self.member.host_owners.routes.found()?.refusal(&self.member.object.metadata.namespace, host)
+        Some(host_claims::refusal(self.member, host, Extent::Name).ok()??.message)
     }
 
     fn own_rules(&mut self, host: &str) -> Vec<Vec<Value>> {

@@ -78,6 +78,7 @@ impl World {
     pub(super) fn exposed(&self) -> Vec<Arc<Exposed>> {
         let services = self.services();
         let around = ExposureContext {
+            may_reach: &|_, _| crate::routing::model::Permission::NotNeeded,
             services: &services,
             cluster_domain: "cluster.local",
             connector: None,

@@ -6,8 +6,9 @@ use proptest::prelude::*;
 use serde_json::{Value, json};
 
 use super::harness::{compiles, expose, service, told};
+use crate::routing::model::PathOutcome;
 use crate::routing::model::backend::Services;
-use crate::routing::model::exposure::{Exposed, ExposureContext, HoldReason, PathOutcome, RouteState};
+use crate::routing::model::exposure::{Exposed, ExposureContext, HoldReason, RouteState};
 use crate::routing::tunnel::handover::RetainedRules;
 use crate::routing::tunnel::rules::assemble;
 
@@ -16,6 +17,7 @@ fn exposed(object: &Value) -> Arc<Exposed> {
     expose(
         object,
         &ExposureContext {
+            may_reach: &|_, _| crate::routing::model::Permission::NotNeeded,
             services: &services,
             cluster_domain: "cluster.local",
             connector: None,

@@ -129,6 +129,7 @@ fn exposed(all: &[Made], unknown: &[(&str, &str)]) -> Vec<Arc<Exposed>> {
         }
     }
     let around = ExposureContext {
+        may_reach: &|_, _| crate::routing::model::Permission::NotNeeded,
         services: &services,
         cluster_domain: "cluster.local",
         connector: None,

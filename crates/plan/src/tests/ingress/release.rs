@@ -230,6 +230,7 @@ fn while_an_ingress_cannot_be_read_nothing_of_anyone_goes() {
 
     let services = Services::new();
     let around = ExposureContext {
+        may_reach: &|_, _| crate::routing::model::Permission::NotNeeded,
         services: &services,
         cluster_domain: "cluster.local",
         connector: None,

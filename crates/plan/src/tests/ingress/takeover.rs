@@ -86,6 +86,7 @@ impl Situation {
             }
         }
         let around = ExposureContext {
+            may_reach: &|_, _| crate::routing::model::Permission::NotNeeded,
             services: &services,
             cluster_domain: "cluster.local",
             connector: None,

@@ -218,8 +218,11 @@ fn check_zone(scope: &ZoneScope<'_>, all: &[LiveRecord]) -> Vec<HostPlan> {
 }
 
 fn said(desired_hosts: &DesiredHosts, zones: &[Zone], plans: &[HostPlan]) -> Vec<String> {
-    let notices = host_notices(desired_hosts, zones, |_, host| {
-        Some(&plans.iter().find(|plan| plan.host == host)?.outcome)
-    });
+    let notices = host_notices(
+        desired_hosts,
+        zones,
+        &crate::model::trusted::TrustedNamespaces::default(),
+        |_, host| Some(&plans.iter().find(|plan| plan.host == host)?.outcome),
+    );
     notices.iter().map(|(key, notice)| format!("{key} {}: {notice}\n", notice.reason().name())).collect()
 }

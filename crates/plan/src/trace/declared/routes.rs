@@ -10,16 +10,17 @@ use serde_json::Value;
 use super::directory::Resources;
 use super::unserved;
 use crate::dns::tunnel_target;
-use crate::model::finding::{Impact, Step};
+use crate::model::finding::{Impact, Scope, Step};
 use crate::model::{Event, MemberId, RouteKey};
 use crate::routing::index::view::{Routed, RoutingView};
 use crate::routing::index::{Index, TunnelSource};
 use crate::routing::model::{
     Exposed, HoldReason, HostOwnership, Notice, Objects, Path, PathOutcome, Role, RouteState, RoutingConfig,
-    SERVICE, WatchScope,
+    SERVICE, Severity, WatchScope,
 };
 use crate::routing::source::{RouteSource, Topology, was_served};
 use crate::routing::tunnel::rules::assemble;
+use crate::routing::tunnel::ungranted::close_reported;
 use crate::trace::facts::{self, Connector, Facts, HostRoute, Route, Rule, push};
 use crate::trace::health::NOT_RECONCILED;
 use crate::trace::resource::{Details, WrittenRule};
@@ -128,6 +129,9 @@ pub(super) fn add(facts: &mut Facts, routes: Routes, all: &Resources<'_>) {
         let of_class = view.class_tunnels.get(&exposed.route.key).cloned();
         let tunnel = source.get_or_insert(of_class.map_or(TunnelSource::Default, TunnelSource::Tunnel));
         tunnels.insert(tunnel.clone());
+        if exposed.restrictions.is_some() {
+            apply_restrictions(facts, Arc::make_mut(exposed));
+        }
         add_route(facts, exposed, tunnel, &blocked_hosts);
         // Only Cloudflare has the rules of a held route, so those of its manifest are shown. Whether a path is withheld
         // depends on the live rules too, and so is left to the operator's Warning.
@@ -168,6 +172,25 @@ pub(super) fn add(facts: &mut Facts, routes: Routes, all: &Resources<'_>) {
             unserved::add(facts, source, &object, &topology);
         }
     }
+}
+
+/// Leaves a route with the rules that visitors can reach. Which restrictions apply depends on the live rules, so the operator's
+/// Warnings decide.
+fn apply_restrictions(facts: &Facts, route: &mut Exposed) {
+    let id = route.route.key.member();
+    let is_closed = |host: &str| {
+        facts.reports(&id, host).iter().any(|warning| warning.reason == Reason::BackendUnavailable)
+    };
+    close_reported(route, is_closed);
+    let idle = route.restrictions.take().map(|restrictions| restrictions.idle_hosts).unwrap_or_default();
+    route.deny_hosts(|host, _| {
+        Some(Notice::of_source(
+            Severity::Blocking,
+            Reason::HostNotAllowed,
+            Scope::host(host),
+            idle.get(host)?.clone(),
+        ))
+    });
 }
 
 /// The first route of a host decides its tunnel. That is the oldest, unless the operator reports that it waits for another.

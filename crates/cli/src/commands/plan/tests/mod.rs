@@ -135,6 +135,7 @@ fn with_ingresses(config: Config, is_asked_for: bool) -> Config {
         adopts_configuration: false,
         domains: Default::default(),
         host_ownership: Default::default(),
+        trusted: Default::default(),
         connector: None,
     });
     ingress.flags = ingress.flags.or_else(|| is_asked_for.then(unsaid));

@@ -353,11 +353,11 @@ impl Subject<'_> {
     ) -> Vec<Value> {
         let mut zones = self.world.kubernetes.list("Zone");
         zones.retain(|zone| covers(text(zone, "/spec/name")) && !named_ids("Zone", zone).is_empty());
-        if zones.iter().any(|zone| key(zone).0 == key(self.object).0 && admits(zone)) {
-            Vec::new()
-        } else {
-            zones
-        }
+        let is_usable = |zone: &Value| {
+            key(zone).0 == key(self.object).0
+                || text(zone, "/spec/allowedReferences/0/namespaces/from") == "All"
+        };
+        if zones.iter().any(|zone| is_usable(zone) && admits(zone)) { Vec::new() } else { zones }
     }
 
     fn parent(&self, is_zone: bool) -> Option<Value> {

@@ -7,7 +7,7 @@ use kinds::Key;
 use super::external_dns::takeovers;
 use super::placement::{Placements, Placer};
 use super::{Answers, Flow, Records, UnitContext};
-use crate::dns::{Balancers, HostOutcome, HostPlan, Publishers, list_publishers};
+use crate::dns::{HostOutcome, HostPlan, Publishers, list_publishers};
 use crate::model::unit::Projection;
 use crate::registry::Registry;
 use crate::routing::dns::{LiveRecords, OtherWriters, ZoneScope, plan_zone};
@@ -29,7 +29,6 @@ impl Records {
         let marks = &|registry: &Registry| self.mark_objects(index, registry);
         let hosts = ZoneHosts { account, zone, desired, tunnels, index, resources, marks };
         let publishers = Publishers::new(list_publishers(resources));
-        let balancers = Balancers::of(resources);
         let has_tenants = index.config.host_ownership == HostOwnership::Namespace;
         let registry = hosts.registry(seen)?;
         let mut placements = Placements::default();
@@ -51,12 +50,12 @@ impl Records {
         let others = OtherWriters {
             registry,
             take_from: hosts.take_from_by_host(),
-            claimants: (has_tenants && !(publishers.is_empty() && balancers.is_empty()))
-                .then(|| self.view.claimants()),
+            claimants: (has_tenants && !publishers.is_empty()).then(|| self.view.claimants()),
             takeovers: takeovers(desired, &standing.zone, &publishers, index),
             placements: std::mem::take(&mut placements.hosts),
             publishers,
-            balancers,
+            foreign_hosts: self.view.foreign_hosts.clone(),
+            permitted_hosts: self.view.permitted_hosts.clone(),
         };
         let mut plans = plan_zone(scope, standing, &others);
         plans.retain(|plan| index.config.domains.includes(&plan.host));

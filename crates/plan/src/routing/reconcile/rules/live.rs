@@ -32,8 +32,10 @@ impl Rules {
         );
         for (at, rule) in self.live_rules().iter().enumerate() {
             let file = rule["originRequest"]["caPool"].as_str().filter(|file| !file.is_empty());
-            let lacks_file =
-                file.zip(index.config.connector.as_ref()).is_some_and(|(file, it)| !it.may_have_file(file));
+            let lacks_file = file.zip(index.config.connector.as_ref()).is_some_and(|(file, connector)| {
+                !connector.may_have_file(file)
+                    || index.of(&self.source).is_some_and(|tunnel| tunnel.rules.ca_files.is_missing(file))
+            });
             if (lacks_file || left.contains(&at))
                 && let Some(Value::Object(rule)) = rules.to_mut().get_mut(at)
             {

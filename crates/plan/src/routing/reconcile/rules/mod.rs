@@ -2,6 +2,7 @@
 //!
 //! Cloudflare does not say which rule it rejects, so a rejected list is followed by shorter ones.
 
+mod ca_files;
 mod live;
 mod other_clusters;
 mod served_hosts;
@@ -86,6 +87,7 @@ impl Unit for Rules {
         if self.write.is_none() {
             self.read(seen, cx)?;
             self.learn_served_hosts(cx)?;
+            self.check_ca_files(seen, cx)?;
             self.keep_for_balancers(cx);
         }
         let registry = TunnelRegistry::of(&self.source, &self.tunnel.id, seen, cx)?;

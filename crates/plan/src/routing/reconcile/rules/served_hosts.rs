@@ -1,7 +1,10 @@
 //! Tracks which hosts a tunnel serves for which namespace, for `--host-ownership=namespace`.
 
+use cf_api::budget::Class;
+
 use super::Rules;
 use crate::NextCheck;
+use crate::limits::PUBLISHERS_WAIT;
 use crate::routing::index::Index;
 use crate::routing::index::tunnels::ManagedTunnel;
 use crate::routing::model::config::HostOwnership;
@@ -13,7 +16,7 @@ impl Rules {
     /// With `--host-ownership=namespace`, the snapshot is valid only once it is known which hosts every tunnel serves.
     pub(super) fn learn_served_hosts(
         &mut self,
-        UnitContext { index, wakes, .. }: &mut UnitContext<'_>,
+        UnitContext { index, wakes, resources, now, .. }: &mut UnitContext<'_>,
     ) -> Flow<()> {
         if index.config.host_ownership != HostOwnership::Namespace {
             return Ok(());
@@ -37,7 +40,17 @@ impl Rules {
                 && one.rules.failure.is_none()
                 && !one.was_never_ours()
         };
-        if index.served.values().any(is_unread) { end(NextCheck::Wait) } else { Ok(()) }
+        if index.served.values().any(is_unread) {
+            return end(NextCheck::Wait);
+        }
+        // A restart must not give a route the host that it was refused before.
+        let left = index
+            .first_reconcile
+            .map_or(PUBLISHERS_WAIT, |first| (first + PUBLISHERS_WAIT).saturating_sub(*now));
+        if !left.is_zero() && index.awaits_publishers(&self.view, *resources) {
+            return end(NextCheck::After(left, Class::Retry));
+        }
+        Ok(())
     }
 
     /// Returns the hosts of rules that are in sync, including those that stay for another cluster.

@@ -267,6 +267,7 @@ fn origin(
             &BackendPort { name: name.to_owned(), number: port },
             around.services,
             around.cluster_domain,
+            around.may_reach,
         )
     };
     let found = match find("") {

@@ -59,6 +59,9 @@ fn warning(gateway: &Resource, written: &str, value: &str) -> Option<(String, Re
     if written.starts_with(protection::WARNING) {
         return Some((value.to_owned(), Reason::UnknownAnnotation));
     }
+    if written.starts_with(protection::IGNORED) {
+        return Some((value.to_owned(), Reason::AnnotationNotEnforced));
+    }
     let mut known = annotations::known().chain(gateway::ANNOTATIONS.iter().copied());
     let Some(key) = known.find(|key| *key == keys::canonical(written)) else {
         let unknown = annotations::unknown(written, gateway::ANNOTATIONS)?;

@@ -257,10 +257,11 @@ fn backend(
         return Ok(Err(problem));
     }
     let port = BackendPort { name: String::new(), number: reference["port"].as_i64().unwrap_or_default() };
-    Ok(match resolve(key.clone(), &port, around.services, around.cluster_domain) {
+    Ok(match resolve(key.clone(), &port, around.services, around.cluster_domain, around.may_reach) {
         Resolved::Reached(origin)
-            if namespace_of(&origin.host, around.cluster_domain)
-                .is_some_and(|other| other != key.namespace) =>
+            if !origin.is_granted
+                && namespace_of(&origin.host, around.cluster_domain)
+                    .is_some_and(|other| other != key.namespace) =>
         {
             let fix = "reference that Service directly, with a ReferenceGrant";
             Err(Problem(

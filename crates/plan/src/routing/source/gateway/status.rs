@@ -250,14 +250,21 @@ fn parent_conditions(
         "Accepted",
         refusal.as_ref().or(unsupported.as_ref().filter(|_| dropped.len() == rules.len())),
     );
-    conditions.check("ResolvedRefs", rules.iter().find_map(|rule| rule.unresolved.as_ref()));
+    let synced = (results.synced)(class::select(gateway, topology));
+    // Only the tunnel's reconcile knows whether a live rule keeps such a backend.
+    let is_closed =
+        matches!(&synced, Progress::Blocked(notice) if notice.reason() == Reason::BackendUnavailable);
+    let ungranted = rules.iter().find_map(|rule| rule.origin.as_ref()?.ungranted.as_ref());
+    let ungranted = ungranted.and_then(|why| is_closed.then(|| Problem("RefNotPermitted", why.to_string())));
+    conditions
+        .check("ResolvedRefs", rules.iter().find_map(|rule| rule.unresolved.as_ref()).or(ungranted.as_ref()));
     if let Some(refusal) = refusal {
         return report.notices.push(warning(&refusal));
     }
     if let Some(Problem(reason, message)) = unsupported.filter(|_| dropped.len() < rules.len()) {
         conditions.set("PartiallyInvalid", "True", reason, &message);
     }
-    match (results.synced)(class::select(gateway, topology)) {
+    match synced {
         Progress::Done => conditions.set(SYNCED, "True", Notice::Synced.reason().name(), ""),
         Progress::Blocked(notice) => {
             conditions.set(SYNCED, "False", notice.reason().name(), &notice.to_string())

@@ -240,7 +240,13 @@ impl<'a> ExposureBuilder<'a> {
     fn backend(&mut self, backend: &Backend) -> PathOutcome {
         let Some(service) = &backend.service else { return PathOutcome::Unavailable(Unavailable::NoService) };
         let key = Key::new(&self.exposed.route.key.namespace, &service.name);
-        match resolve(key, &service.port, self.around.services, self.around.cluster_domain) {
+        match resolve(
+            key,
+            &service.port,
+            self.around.services,
+            self.around.cluster_domain,
+            self.around.may_reach,
+        ) {
             Resolved::Unavailable(why) => PathOutcome::Unavailable(why),
             Resolved::Unknown(why) => {
                 self.unknown.get_or_insert_with(|| why.clone());

@@ -1,0 +1,158 @@
+# shellcheck shell=bash
+# Tries each row of the table in SECURITY.md as a tenant, after the quick start and the one command of docs/shared-clusters.md.
+# Sourced by .ci/kube-apiserver.
+# shellcheck disable=SC2154 # The caller sets scratch.
+
+TENANT=team
+
+as_tenant() { quietly --as "$TENANT" -n "$TENANT" "$@"; }
+# resource KIND NAME SPEC [ANNOTATIONS]: prints a manifest of one of kflare's kinds.
+resource() {
+    printf '%s\n' --- 'apiVersion: kflare.dev/v1alpha1' "kind: $1" "metadata: {name: $2, annotations: {${4:-}}}" "spec: {$3}"
+}
+# route NAME RULE [ANNOTATION...]: applies an Ingress of the tenant.
+route() {
+    local annotation flags=()
+    for annotation in "${@:3}"; do flags+=(--annotation "$annotation"); done
+    as_tenant create ingress "$1" --class cloudflare-tunnel --rule "$2" "${flags[@]}"
+}
+has_warning() { k get events -n "$TENANT" --field-selector "involvedObject.name=$1,reason=$2,type=Warning" -o name | grep .; } # NAME REASON
+is_refused() { # OBJECT REASON
+    eventually "$1 is refused with $2" field_is '{.status.conditions[?(@.type=="Ready")].reason}' "$2" -n "$TENANT" "$1"
+}
+# services_of HOST: the services of the host's tunnel rules.
+services_of() {
+    control GET state | "$(.ci/tool jq)" --raw-output --arg host "$1" '.. | objects | select(.hostname? == $host and has("service")) | .service'
+}
+leads_to() { services_of "$1" | grep -F -- "$2"; } # HOST TEXT
+has_no_rule_at() { ! leads_to "$1" ".$TENANT.svc." >/dev/null || fail "the tenant has a rule for $1"; }
+
+# row TEXT: the row of the table that begins with this text holds.
+row() {
+    grep -qF "| $1" "$scratch/table" || fail "SECURITY.md has no row: $1"
+    echo "| $1" >>"$scratch/tried"
+    holds "SECURITY.md: $1"
+}
+
+separate_tenants() {
+    local role
+    sed -n '/^| A tenant tries to/,/^$/p' SECURITY.md | tail -n +3 | grep . >"$scratch/table"
+    quietly create service clusterip blog --tcp 80
+    with_kubelet follow "$QUICK_START" '^# ' '^## Next steps'
+    with_kubelet follow docs/shared-clusters.md '^# ' '^Every other namespace'
+    quietly create namespace "$TENANT"
+    # This control plane does not aggregate roles, so the tenant gets the parts of `edit`.
+    for role in $(for part in edit view; do k get clusterroles -l "rbac.authorization.k8s.io/aggregate-to-$part" -o name; done | sort -u); do
+        quietly create rolebinding "${role#*/}" -n "$TENANT" --clusterrole "${role#*/}" --user "$TENANT"
+    done
+    eventually "the tenant may edit its namespace" k auth can-i --as "$TENANT" -n "$TENANT" create zones.kflare.dev
+    as_tenant create service clusterip web --tcp 80
+    ready accessidentityprovider/pin accessapplication/blog
+}
+
+tenant_publishes_its_own_service() {
+    route own 'own.example.com/*=web:80'
+    eventually "the tenant's host is served" leads_to own.example.com "web.$TENANT.svc."
+    eventually "the tenant's host has a record" has_record own.example.com
+    row "Publish its own Service"
+}
+
+tenant_cannot_use_the_account() {
+    local account='accountRef: {name: main}' adopt='kflare.dev/adoption-policy: adopt' tunnels
+    resource Zone zone "$account, name: example.com" "$adopt" | as_tenant apply -f -
+    resource KVNamespace data "$account, title: data" | as_tenant apply -f -
+    is_refused zone/zone NamespaceNotAllowed
+    is_refused kvnamespace/data AccountNotAllowed
+    row "Use the CloudflareAccount"
+
+    resource Tunnel default "$account, name: my-cluster" "$adopt" | as_tenant apply -f -
+    resource Tunnel own "$account, name: own, cloudflared: {managed: true}" | as_tenant apply -f -
+    is_refused tunnel/default NamespaceNotAllowed
+    is_refused tunnel/own NamespaceNotAllowed
+    tunnels=$(k get secrets,deployments -n "$TENANT" -o name)
+    [ -z "$tunnels" ] || fail "the tenant got $tunnels"
+    row "Adopt the default tunnel"
+
+    resource APIToken dns "$account, zones: [{name: example.com, permissions: [DNS Write]}]" | as_tenant apply -f -
+    is_refused apitoken/dns AccountNotAllowed
+    row "Get an APIToken"
+}
+
+tenant_gets_no_foreign_host() {
+    local account='accountRef: {name: main}' zone='zoneRef: {name: example-com}' pool='{poolRef: {name: servers}}' host
+    local grant="allowedReferences: [{namespaces: {names: [$TENANT]}, hostnames: ['*.example.com']}]"
+    control POST tokens --data "{\"secret\": \"$TOKEN\", \"account_id\": \"$ACCOUNT_ID\"}" >/dev/null
+    {
+        resource Zone example-com "$account, name: example.com, $grant" 'kflare.dev/adoption-policy: adopt'
+        resource LoadBalancerPool servers "$account, name: servers, checkRegions: [WEU], origins: [{name: a, address: 192.0.2.1}]"
+        resource LoadBalancer shop "$zone, name: shop.example.com, defaultPools: [$pool], fallbackPool: $pool"
+        resource DNSRecord mail "$zone, name: mail, type: A, content: 192.0.2.2"
+    } | quietly apply -f -
+    ready loadbalancer/shop dnsrecord/mail
+    for host in blog shop mail; do
+        route "$host" "$host.example.com/admin*=web:80"
+        eventually "the tenant is refused $host.example.com" has_warning "$host" HostNotAllowed
+        has_no_rule_at "$host.example.com"
+    done
+    row "Add a path to another namespace's host"
+
+    for host in blog shop mail; do
+        resource AccessApplication "$host" "$account, domain: $host.example.com/admin" | as_tenant apply -f -
+        is_refused "accessapplication/$host" HostNotAllowed
+    done
+    ! cloudflare_has example.com/admin >/dev/null || fail "the tenant has an application"
+    row "Put an Access application"
+}
+
+tenant_reaches_no_foreign_service() {
+    as_tenant create service externalname outside --external-name blog.default
+    route outside 'outside.example.com/*=outside:80'
+    eventually "the ExternalName Service is refused" has_warning outside BackendUnavailable
+    [ "$(services_of outside.example.com | sort -u)" = http_status:503 ] || fail "the rules lead to $(services_of outside.example.com)"
+    kflare check >"$scratch/check.log" 2>&1 || true
+    check_said "Ingress $TENANT/outside.*networkGrants" || fail "kflare check does not list the route without a grant"
+    row "Publish another namespace's Service"
+}
+
+tenant_replaces_no_record() {
+    local zone
+    zone=$(k get zone/example-com -o 'jsonpath={.status.cloudflareMetadata.zoneID}')
+    control POST "zones/$zone/dns_records" --data '{"type": "A", "name": "old", "content": "192.0.2.99"}' >/dev/null
+    route old 'old.example.com/*=web:80' kflare.dev/adoption-policy=adopt
+    eventually "the adoption has no effect" has_warning old AnnotationNotEnforced
+    eventually "the record is in the way" has_warning old DNSRecordConflict
+    cloudflare_has 192.0.2.99 >/dev/null || fail "the tenant has replaced the record"
+    row "Replace a DNS record"
+}
+
+tenant_breaks_no_tunnel() {
+    local https=kflare.dev/backend-protocol=https
+    route unmounted 'unmounted.example.com/*=web:80' "$https" kflare.dev/ca-pool=/etc/none/ca.crt
+    eventually "a file in no volume is refused" has_warning unmounted TransformFailed
+    # An administrator mounts a CA, as docs/ingress.md says.
+    quietly create configmap origin-ca -n kflare-system --from-literal ca.crt=certificate
+    steps_of docs/ingress.md '^Mount it with these chart values' '^Once cloudflared has restarted' | grep -v EOF >"$scratch/ca.yaml"
+    with_kubelet helm_runs upgrade kflare deploy/charts/kflare --reuse-values --values "$scratch/ca.yaml"
+    stop_operator
+    start_charts_operator
+    route typo 'typo.example.com/*=web:80' "$https" kflare.dev/ca-pool=/etc/origin-ca/ca.pem
+    eventually "a file that is no key is refused" has_warning typo TransformFailed
+    route verified 'verified.example.com/*=web:80' "$https" kflare.dev/ca-pool=/etc/origin-ca/ca.crt
+    eventually "a file that is a key is used" cloudflare_has /etc/origin-ca/ca.crt
+    ! cloudflare_has ca.pem >/dev/null && ! cloudflare_has /etc/none >/dev/null || fail "a rule names a missing file"
+    quietly patch configmap origin-ca -n kflare-system --patch '{"data": {"ca.pem": "certificate"}}'
+    eventually "the added key is used" cloudflare_has /etc/origin-ca/ca.pem
+    row "Make cloudflared reject"
+}
+
+security_table_holds() {
+    local untried
+    separate_tenants
+    tenant_publishes_its_own_service
+    tenant_cannot_use_the_account
+    tenant_gets_no_foreign_host
+    tenant_reaches_no_foreign_service
+    tenant_replaces_no_record
+    tenant_breaks_no_tunnel
+    if untried=$(grep -vFf "$scratch/tried" "$scratch/table"); then fail "add a test for these rows of SECURITY.md: $untried"; fi
+}
