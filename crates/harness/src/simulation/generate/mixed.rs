@@ -66,7 +66,7 @@ pub(super) fn draw(seed: u64) -> GeneratedWorld {
             // Most concern one host, so that the namespaces meet.
             let host = HOSTS[base.random.below(2) * base.random.below(HOSTS.len())];
             let namespace = NAMESPACES[base.random.below(NAMESPACES.len())];
-            let lines = tenants::edit(&mut base.random, host, namespace);
+            let lines = tenants::edit(&mut base.random, cluster.owner, host, namespace);
             base.lines.extend(lines);
             base.time();
         }

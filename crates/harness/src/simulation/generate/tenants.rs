@@ -38,7 +38,7 @@ pub(super) fn first_manifests(owner: &str, namespaces: &[&str]) -> Vec<String> {
 }
 
 /// Draws one edit of a namespace that concerns a host.
-pub(super) fn edit(random: &mut Random, host: &str, namespace: &str) -> Vec<String> {
+pub(super) fn edit(random: &mut Random, owner: &str, host: &str, namespace: &str) -> Vec<String> {
     let name = &host[..2];
     let mut metadata = json!({ "namespace": namespace, "name": name, "annotations": {} });
     if random.chance(15) {
@@ -48,7 +48,7 @@ pub(super) fn edit(random: &mut Random, host: &str, namespace: &str) -> Vec<Stri
         |spec: Value| apply("v1", "Service", &json!({ "namespace": namespace, "name": name }), &spec);
     match random.below(12) {
         0..3 => vec![balancer(&metadata, host, random.chance(85))],
-        3..5 => vec![application(&metadata, host)],
+        3..5 => vec![application(&metadata, owner, host)],
         5..8 => vec![service(json!({ "ports": [{ "port": 80 }] })), ingress(&metadata, host)],
         8 => vec![
             service(json!({ "type": "ExternalName", "externalName": EXTERNAL_NAME })),
@@ -70,9 +70,10 @@ fn balancer(metadata: &Value, host: &str, is_enabled: bool) -> String {
     apply(API_VERSION, "LoadBalancer", metadata, &spec)
 }
 
-fn application(metadata: &Value, host: &str) -> String {
+/// Cloudflare gives an address to one application, so each owner has its own path.
+fn application(metadata: &Value, owner: &str, host: &str) -> String {
     let namespace = metadata["namespace"].as_str().unwrap_or_default();
-    let spec = json!({ "accountRef": { "name": "main" }, "domain": format!("{host}/{namespace}/admin") });
+    let spec = json!({ "accountRef": { "name": "main" }, "domain": format!("{host}/{namespace}/{owner}") });
     apply(
         API_VERSION,
         "AccessApplication",

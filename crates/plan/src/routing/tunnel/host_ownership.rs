@@ -3,6 +3,7 @@
 //! The oldest route decides. An old route can be edited, though, so one that adds a host may not take it from a
 //! namespace that is already being served.
 
+use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
@@ -200,7 +201,14 @@ pub(crate) fn served_by_rules<'e>(
         .filter(|rule| rule.service != NOT_FOUND && !dot_segments::is_guard(rule))
     {
         let Some((host, naming)) = rule.host.and_then(|host| naming.get_key_value(host)) else { continue };
-        let oldest = || naming.iter().map(|one| &one.route).min().map(|route| &*route.key.namespace);
+        // An ExternalName Service or a fixed status names no namespace, and the oldest route may have been refused.
+        let closest = || {
+            let distance = |one: &&&Exposed| {
+                let paths = one.named().iter().filter(|path| rule.is_by(path));
+                (Reverse(paths.map(|path| path.service == rule.service).max()), one.route.clone())
+            };
+            naming.iter().min_by_key(distance).map(|one| &*one.route.key.namespace)
+        };
         // The origin of an HTTPRoute or Gateway need not be in its own namespace.
         let is_origin_of = |one: &&&Exposed| {
             one.reach != Reach::Namespace
@@ -214,7 +222,7 @@ pub(crate) fn served_by_rules<'e>(
         let named =
             namespace.filter(|namespace| naming.iter().any(|one| one.route.key.namespace == *namespace));
         let namespace =
-            named.or(declaring.map(|one| &*one.route.key.namespace)).or(namespace).or_else(oldest);
+            named.or(declaring.map(|one| &*one.route.key.namespace)).or(namespace).or_else(closest);
         let mut its: Vec<_> =
             naming.iter().filter(|one| Some(&*one.route.key.namespace) == namespace).collect();
         if host.starts_with("*.") {

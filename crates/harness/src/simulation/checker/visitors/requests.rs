@@ -90,6 +90,11 @@ impl Host {
         all.filter(|request| request.is_required).map(|request| request.path.as_str())
     }
 
+    /// Whether an object of another namespace than this one asks for the host.
+    pub(super) fn has_other_namespace(&self, namespace: &str) -> bool {
+        self.paths.iter().chain(&self.wholes).any(|request| key(&request.object).0 != namespace)
+    }
+
     pub(super) fn requests(&self) -> impl Iterator<Item = &Request> {
         // A host is served if one of its records is. The paths then show the rest of the way.
         let is_present = self.wholes.iter().any(|request| request.backend == Backend::Host);

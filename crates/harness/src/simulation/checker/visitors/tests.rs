@@ -8,6 +8,7 @@ use super::super::exemption_tests::{resource, zone};
 use super::{Expects, Verdicts, compare, prepare, run_watched};
 use crate::edge::Entry;
 use crate::scenario::{Mode, Runner, Script, simulate};
+use crate::simulation::excuses::{Excuse, counted};
 
 const HOST: &str = "web.example.com";
 
@@ -24,8 +25,11 @@ const SERVED: &str = "world ingress=on
 
 /// What the comparison finds after these steps, if kflare says this about every host.
 fn found(steps: &str, is_down: bool, entry: Option<Entry>) -> String {
-    let script =
-        Script::parse("test", Path::new("../../scenarios/ingress"), &format!("{SERVED}\n{steps}")).unwrap();
+    found_in(&format!("{SERVED}\n{steps}"), is_down, entry)
+}
+
+fn found_in(scenario: &str, is_down: bool, entry: Option<Entry>) -> String {
+    let script = Script::parse("test", Path::new("../../scenarios/ingress"), scenario).unwrap();
     simulate(async {
         let mut runner = Runner::new(script, Mode::default()).unwrap();
         runner.run().await.unwrap();
@@ -111,6 +115,26 @@ fn a_pause_is_an_excuse_only_while_the_zone_is_not_managed() {
         &format!("{steps}\nannotate zone/it kflare.dev/adoption-policy=adopt"),
         "404 no-record",
     );
+}
+
+#[test]
+fn a_missing_rule_is_excused_only_for_the_route_that_was_refused() {
+    // The older route adds the host too late, which only its Warning tells.
+    let contested = r#"world ingress=on hosts=namespace
+        cf create zone example.com status=active
+        apply ../tenants/base.yaml ../tenants/shop.yaml
+        patch ingress/shop {"spec": {"rules": [{"host": "old.example.com"}]}}
+        advance 1m
+        apply ../tenants/team_blog.yaml
+        settle
+        apply ../tenants/shop.yaml
+        settle"#;
+    let (found, excuses) = counted(|| found_in(contested, false, PUBLIC));
+    assert_eq!((found.as_str(), Vec::from_iter(excuses)), ("", vec![Excuse::RefusedRoute]));
+    let emptied = r#"cf set tunnel edge config="{\"ingress\":[{\"service\":\"http_status:404\"}]}""#;
+    let holder_first = contested.replace("old.example.com", "shop.example.com");
+    let found = found_in(&format!("{holder_first}\n{emptied}"), false, PUBLIC);
+    assert!(found.contains("Ingress default/shop ends as 404"), "{found}");
 }
 
 /// The interruptions that these steps cause.
