@@ -34,11 +34,19 @@ row() {
     holds "SECURITY.md: $1"
 }
 
+preview_shows_the_restricted_account() {
+    steps_of docs/shared-clusters.md '^## Preview' '^Everything else' >"$scratch/preview"
+    # A plan with changes exits with 2.
+    env -C "$scratch" bash -o pipefail preview >"$scratch/preview.log" 2>&1 || [ $? -eq 2 ] || fail "the preview fails"
+    grep -q 'CloudflareAccount main' "$scratch/preview.log" || fail "the preview lacks the account"
+}
+
 separate_tenants() {
     local role
     sed -n '/^| A tenant tries to/,/^$/p' SECURITY.md | tail -n +3 | grep . >"$scratch/table"
     quietly create service clusterip blog --tcp 80
     with_kubelet follow "$QUICK_START" '^# ' '^## Next steps'
+    preview_shows_the_restricted_account
     with_kubelet follow docs/shared-clusters.md '^# ' '^Every other namespace'
     quietly create namespace "$TENANT"
     # This control plane does not aggregate roles, so the tenant gets the parts of `edit`.
