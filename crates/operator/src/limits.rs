@@ -89,6 +89,10 @@ pub const MAX_CONCURRENT_STATUS_PATCHES: usize = 16;
 /// Maximum concurrent reads of Secrets in one reconcile. A reconcile rarely needs more than one.
 pub const MAX_CONCURRENT_SECRET_READS: usize = 8;
 
+/// Maximum lists and watches that begin at once if several namespaces are watched. The API server queues a few hundred
+/// requests for one ServiceAccount, so this leaves nearly all room to the reconciles and the Lease.
+pub const MAX_CONCURRENT_LISTS: usize = 8;
+
 /// Page size of Kubernetes lists, the same as in client-go. It bounds how much is decoded at once.
 pub const KUBERNETES_PAGE: u32 = 500;
 

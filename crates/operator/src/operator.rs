@@ -39,6 +39,7 @@ use crate::state::Shared;
 use crate::state::connector::ConnectorWatch;
 use crate::telemetry::metrics::Metrics;
 use crate::timings::deadline::Parked;
+use crate::watch::pace::paced;
 use crate::watch::timeout::bounded;
 use crate::watch::{gateways, informer, sources, token_file};
 
@@ -109,7 +110,7 @@ impl Operator {
             config.leader.clone().map(|leader| campaign(&thread, leader, &config, &shared, &mut others));
         let lease = leadership.clone().map_or(Lease::unneeded(), Lease::of);
         let old_lease = hold_predecessor_lease(&thread, &config, &shared, &lease, &mut others);
-        watch_all(&kube, &config, &shared, &mut others);
+        watch_all(&paced(&kube, &config), &config, &shared, &mut others);
         let (stop, stopping) = watch::channel(false);
         let (mut dispatcher, mut events) = (JoinSet::new(), JoinSet::new());
         let publisher = publisher(&kube, &config, &shared, &mut events);

@@ -14,6 +14,7 @@ mod host_check;
 mod ingresses;
 mod large_ingress;
 mod latency;
+mod namespaces;
 mod objects;
 mod process;
 mod registry;
@@ -233,6 +234,10 @@ async fn measured(
             let is_largest = index + 1 == sizes.len();
             table.take(one_size(&place, *records, is_largest, order, tell).await?);
         }
+    }
+    if !is_sandbox && order.wants(&[namespaces::NAME]) {
+        tell("starting with many watched namespaces".to_owned());
+        table.rows.push(namespaces::measure(order.server).await?);
     }
     // Last, because removing its records from a real API server takes minutes.
     if order.rows.iter().any(|row| row == scale::NAME) {

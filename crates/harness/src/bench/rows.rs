@@ -67,6 +67,7 @@ pub const ROWS: &[&str] = &[
     "memory",
     "ingress-memory",
     "config-maps",
+    "namespaces",
     "zone-file",
     "binary",
     "curve",

@@ -23,15 +23,7 @@ pub(super) fn setup(words: &mut Words) -> Result<Setup, Problem> {
                 setup.replicas = if one_of("number", count, ["1", "2"])? == 0 { 1 } else { 2 };
             }
             Some(("election", state)) => setup.election = is_on(state)?,
-            Some(("ingress", state)) => {
-                let known = [
-                    None,
-                    Some(DefaultTunnelFlags::Token),
-                    Some(DefaultTunnelFlags::Account),
-                    Some(DefaultTunnelFlags::None),
-                ];
-                setup.ingress = known[one_of("value", state, ["off", "on", "account", "classes"])?];
-            }
+            Some(("ingress", state)) => setup.ingress = default_tunnel(state)?,
             Some(("gateway", state)) => {
                 let known = [GatewayApi::Off, GatewayApi::Later, GatewayApi::On];
                 setup.gateway = known[one_of("value", state, ["off", "later", "on"])?];
@@ -82,6 +74,16 @@ pub(super) fn setup(words: &mut Words) -> Result<Setup, Problem> {
     setup.own_hosts |= setup.operator.settings.trusted.is_set();
     first.configure(&mut setup.operator);
     Ok(setup)
+}
+
+fn default_tunnel(state: &str) -> Result<Option<DefaultTunnelFlags>, Problem> {
+    let known = [
+        None,
+        Some(DefaultTunnelFlags::Token),
+        Some(DefaultTunnelFlags::Account),
+        Some(DefaultTunnelFlags::None),
+    ];
+    Ok(known[one_of("value", state, ["off", "on", "account", "classes"])?])
 }
 
 pub(super) fn cluster(words: &mut Words) -> Result<ClusterSpec, Problem> {

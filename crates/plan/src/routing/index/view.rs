@@ -109,6 +109,13 @@ fn shrink(exposed: &mut Exposed) {
 }
 
 impl RoutingView {
+    fn add_unrouted(&mut self, route: Exposed) {
+        if !route.is_paused() {
+            // Without hosts, it neither claims one nor confirms its removal.
+            self.unrouted.push(Exposed { hosts: Some(BTreeSet::new()), ..route.elsewhere() });
+        }
+    }
+
     pub(super) fn add(
         &mut self,
         from: &RouteSource,
@@ -125,10 +132,7 @@ impl RoutingView {
         if (is_class_gone || !is_prepared && matches!(destination, Destination::Nowhere(_)))
             && declared(object).is_some()
         {
-            let exposed = Some((from.expose)(object, assignment, inputs)).filter(|one| !one.is_paused());
-            // Without hosts, it neither claims one nor confirms its removal.
-            self.unrouted
-                .extend(exposed.map(|one| Exposed { hosts: Some(BTreeSet::new()), ..one.elsewhere() }));
+            self.add_unrouted((from.expose)(object, assignment, inputs));
         }
         // Unless the class selects kflare, only the finalizer shows that kflare manages the route.
         if !is_prepared && !matches!(destination, Destination::To(_) | Destination::Nowhere(_)) {
@@ -182,9 +186,8 @@ impl RoutingView {
                 self.release(exposed, object.is_deleting());
             }
             Destination::Nowhere(why) => {
-                self.apart.extend(
-                    why.map(|why| (exposed.route.key.clone(), Notice::NoTunnel(from.route.kind, why))),
-                );
+                let notice = why.map(|why| Notice::NoTunnel(from.route.kind, why));
+                self.apart.extend(notice.map(|notice| (exposed.route.key.clone(), notice)));
                 if is_prepared && object.is_deleting() {
                     self.release(exposed, true);
                 } else if is_prepared {
