@@ -22,6 +22,7 @@ is_refused() { # OBJECT REASON
 }
 # services_of HOST: the services of the host's tunnel rules.
 services_of() {
+    # shellcheck disable=SC2016 # $host is a variable of jq.
     control GET state | "$(.ci/tool jq)" --raw-output --arg host "$1" '.. | objects | select(.hostname? == $host and has("service")) | .service'
 }
 leads_to() { services_of "$1" | grep -F -- "$2"; } # HOST TEXT
@@ -147,7 +148,9 @@ tenant_breaks_no_tunnel() {
     eventually "a file that is no key is refused" has_warning typo TransformFailed
     route verified 'verified.example.com/*=web:80' "$https" kflare.dev/ca-pool=/etc/origin-ca/ca.crt
     eventually "a file that is a key is used" cloudflare_has /etc/origin-ca/ca.crt
-    ! cloudflare_has ca.pem >/dev/null && ! cloudflare_has /etc/none >/dev/null || fail "a rule names a missing file"
+    if cloudflare_has ca.pem >/dev/null || cloudflare_has /etc/none >/dev/null; then
+        fail "a rule names a missing file"
+    fi
     quietly patch configmap origin-ca -n kflare-system --patch '{"data": {"ca.pem": "certificate"}}'
     eventually "the added key is used" cloudflare_has /etc/origin-ca/ca.pem
     row "Make cloudflared reject"
