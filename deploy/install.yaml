@@ -11774,7 +11774,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/dns_record.toml (sha256 65c2a12d16855ca97e50fdcaf119760f068fe01a660790a3b7c93211243733bc)
+    kflare.dev/generated-from: Generated from kinds/dns_record.toml (sha256 4044bfc87a4e10350254558f2b6b8fac0c9810e7247c2d82f9f54d2403c014d6)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -20490,7 +20490,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/tunnel_configuration.toml (sha256
-      db24dd452561310d723f0ca210b835d7897b9a0de8d7b8db5ce86defec57b78a) by kindgen,
+      0893556d5f90845f1048b6ff2c15de7fc88462f21053c44fd69107b51d99b52a) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -20903,7 +20903,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/tunnel_hostname_route.toml (sha256
-      06298f5994a6af4abd73d7119dc744ba06a06db1ba0d89cc847656209354055d) by kindgen,
+      d9ee0d002952859371f83eb12fc4cd35e152ed888081b3c83c9b6f2020c83662) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -21100,7 +21100,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/tunnel_route.toml (sha256 5742b93b83e8ed54407492dc784d9157bd6dea70e0686dd33a095cd953888ecb)
+    kflare.dev/generated-from: Generated from kinds/tunnel_route.toml (sha256 8daeabc5cb5d680f527971526275ed927fe86fb26595cdd667629ba5e19993fb)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:

@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 e9955e7394360e7c71f46b8a6baf180abd5dde33d4935294b3d2a9fc9aca0fb0) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 ef8f400bb4c30c9259793b451d629eec2cf3c007d52fbdf9f602234214139f1d) by kindgen, do not edit.
 # Argo CD health checks for kflare's resources. Merge them into the existing ConfigMap:
 #   kubectl -n argocd patch configmap argocd-cm --patch-file deploy/argocd/argocd-cm.yaml
 apiVersion: v1

@@ -1,10 +1,10 @@
-# Generated from kinds/dns_record.toml (sha256 65c2a12d16855ca97e50fdcaf119760f068fe01a660790a3b7c93211243733bc) by kindgen, do not edit.
+# Generated from kinds/dns_record.toml (sha256 4044bfc87a4e10350254558f2b6b8fac0c9810e7247c2d82f9f54d2403c014d6) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/dns_record.toml (sha256 65c2a12d16855ca97e50fdcaf119760f068fe01a660790a3b7c93211243733bc) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/dns_record.toml (sha256 4044bfc87a4e10350254558f2b6b8fac0c9810e7247c2d82f9f54d2403c014d6) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: dnsrecords.kflare.dev
 spec:

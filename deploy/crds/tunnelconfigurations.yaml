@@ -1,10 +1,10 @@
-# Generated from kinds/tunnel_configuration.toml (sha256 db24dd452561310d723f0ca210b835d7897b9a0de8d7b8db5ce86defec57b78a) by kindgen, do not edit.
+# Generated from kinds/tunnel_configuration.toml (sha256 0893556d5f90845f1048b6ff2c15de7fc88462f21053c44fd69107b51d99b52a) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/tunnel_configuration.toml (sha256 db24dd452561310d723f0ca210b835d7897b9a0de8d7b8db5ce86defec57b78a) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/tunnel_configuration.toml (sha256 0893556d5f90845f1048b6ff2c15de7fc88462f21053c44fd69107b51d99b52a) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: tunnelconfigurations.kflare.dev
 spec:

@@ -1,4 +1,4 @@
-# Generated from kinds/tunnel_hostname_route.toml (sha256 06298f5994a6af4abd73d7119dc744ba06a06db1ba0d89cc847656209354055d) by kindgen, do not edit.
+# Generated from kinds/tunnel_hostname_route.toml (sha256 d9ee0d002952859371f83eb12fc4cd35e152ed888081b3c83c9b6f2020c83662) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: TunnelHostnameRoute
 metadata:

@@ -1,4 +1,4 @@
-# Generated from kinds/tunnel_route.toml (sha256 5742b93b83e8ed54407492dc784d9157bd6dea70e0686dd33a095cd953888ecb) by kindgen, do not edit.
+# Generated from kinds/tunnel_route.toml (sha256 8daeabc5cb5d680f527971526275ed927fe86fb26595cdd667629ba5e19993fb) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: TunnelRoute
 metadata:

@@ -276,8 +276,11 @@ reasons! {
     StandbyReady => None,
     /// Event on a route: the same, but that cluster could not take over. The message says what it lacks.
     StandbyNotReady => None,
-    /// Event on a route: kflare has moved a host's CNAME between the tunnels of two clusters. The message says why.
+    /// Event on a route, a DNSRecord or a private route: kflare has moved its traffic between the tunnels of two clusters. The
+    /// message says why.
     HostMoved => None,
+    /// Event on a route: its Gateway's tunnel has the same name in another cluster, so both get visitors. Give each its own tunnel.
+    TunnelShared => None,
     /// The ownership registry cannot be read or written, so kflare neither takes an existing object nor deletes one. Beside
     /// another cluster of its owner, it changes none either. The message names the cause.
     RegistryUnavailable => Fault,

@@ -10,6 +10,7 @@ use kube::Api;
 use kube::api::ListParams;
 use plan::registry::{Cluster, Identity, Registry, UNWRITTEN};
 use plan::routing::model::{DefaultTunnelAccess, account_kind};
+use serde_json::Value;
 use tokio::time::Instant;
 
 use crate::cache::object::{self, Object};
@@ -123,7 +124,10 @@ impl Opened {
             let time = &ReconcileTimer::start(self.timeout, Parked::default());
             let client = Client { cloudflare: &self.cloudflare, token, cred: &flag_token(), time };
             if let Ok(tunnels) = client.tunnels(&self.registry.account).await {
-                return tunnels;
+                let name = |tunnel: Value| {
+                    Some((tunnel["id"].as_str()?.to_owned(), tunnel["name"].as_str()?.to_owned()))
+                };
+                return tunnels.iter().filter_map(name).collect();
             }
         }
         BTreeMap::new()

@@ -41,6 +41,7 @@ pub mod audit;
 pub mod connector;
 pub mod decide;
 pub mod dns;
+pub mod failover;
 pub mod limits;
 pub mod model;
 pub mod observe;

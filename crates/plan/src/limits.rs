@@ -298,7 +298,7 @@ pub const REGISTRY_NAME_MAX: usize = 48;
 /// The entries in one record of the registry. With the longest names, they stay within the 2,048 characters of a TXT record.
 pub(crate) const REGISTRY_ENTRIES_PER_RECORD: usize = 72;
 
-/// The same for a cluster's first record, which has four more fields.
+/// The same for a cluster's first record, which has five more fields.
 pub(crate) const REGISTRY_ENTRIES_IN_FIRST_RECORD: usize = 68;
 
 /// How long a conflict counts as healthy for Argo CD. A sync sees that within seconds, and a conflict that no prune

@@ -5,6 +5,7 @@ use std::borrow::Cow;
 use kinds::{Reason, names};
 use serde_json::Value;
 
+use crate::dns::{Served, Standby};
 use crate::model::finding::Remark;
 use crate::model::{
     Event, FieldDiff, Hold, Member, Snapshot, context, followed, host_claims, policy, private_network,
@@ -43,6 +44,16 @@ pub(crate) fn of_warnings(member: &Member) -> Remark {
         Remark::RegistryUnwritable
     } else {
         Remark::Advice
+    }
+}
+
+/// Returns what the state of a standby means. If the member has other warnings, they decide for one that is ready.
+pub(crate) fn of_standby(state: &Standby, has_other_warnings: bool) -> Remark {
+    match (state.served, state.reason) {
+        (Served::Nowhere(_), _) => Remark::TunnelDown,
+        (_, Reason::StandbyReady) if has_other_warnings => Remark::Advice,
+        (_, Reason::StandbyReady) => Remark::StandbyReady,
+        _ => Remark::StandbyNotReady,
     }
 }
 

@@ -179,12 +179,21 @@ fn final_report(snapshot: &Snapshot, member: &Member, hold: Option<Hold>, now: T
     let suffix = stored_form::suffix(&stored);
     secret_content::hide_in_diffs(member, &mut stored);
     let remark = hold.is_none().then(|| remarks::of(snapshot, member, &stored)).flatten().map(hide);
+    let standby = hold.is_none().then(|| shape::failover::state(snapshot, member)).flatten();
+    let has_others = remark.is_some() || policy::attempts(member).next().is_some();
+    let meaning = standby.as_ref().map(|state| remarks::of_standby(state, has_others));
+    let remarks = standby.iter().map(|state| state.text.clone()).chain(remark);
+    let remark = remarks.reduce(|one, other| format!("{one}{BEFORE_WARNING}{other}"));
     let unreported = hold.filter(|hold| stays_ready(member, hold));
     let (reason, event) = match unreported {
         Some(hold) => (hold.reason, record_wait(member, hold, &mut status, now)),
-        None => {
-            record_conditions(member, hold, (remark.as_deref(), snapshot.deletion_default), &mut status, now)
-        }
+        None => record_conditions(
+            member,
+            hold,
+            (remark.as_deref(), meaning, snapshot.deletion_default),
+            &mut status,
+            now,
+        ),
     };
     shape::record_filters(member, &mut status, |state| {
         transition_time(old, names::FILTERS_APPLIED, state, now)
@@ -201,6 +210,7 @@ fn final_report(snapshot: &Snapshot, member: &Member, hold: Option<Hold>, now: T
         event,
         notice: attempt_warning(member, &status)
             .or_else(|| member.progress.secret.event.as_deref().cloned())
+            .or_else(|| shape::failover::event(member))
             .or_else(|| account::token_warning(member, now))
             .or_else(|| successor::event(member))
             .or_else(|| remarks::replaced(member))
@@ -212,6 +222,9 @@ fn final_report(snapshot: &Snapshot, member: &Member, hold: Option<Hold>, now: T
         unreported: unreported.cloned().map(Box::new),
         next: match next(member, hold, now) {
             NextCheck::Resync if has_deadline => NextCheck::After(limits::AWAITING_PRUNE_MAX, Class::Drift),
+            NextCheck::Drift if let Some(state) = &standby => {
+                NextCheck::Unsettled(shape::failover::recheck(member, state))
+            }
             next => next,
         },
         status: (status != old.status).then_some(status),
@@ -283,7 +296,7 @@ fn record_object(member: &Member, hold: Option<&Hold>, status: &mut Value) {
 fn record_conditions(
     member: &Member,
     hold: Option<&Hold>,
-    (remark, deletion): (Option<&str>, Deletion),
+    (remark, standby, deletion): (Option<&str>, Option<Remark>, Deletion),
     status: &mut Value,
     now: Timestamp,
 ) -> (Reason, Option<Event>) {
@@ -322,13 +335,13 @@ fn record_conditions(
             "lastTransitionTime": transition_time(old, name, state, now),
         })
     };
-    let others = other_conditions(member, hold, &warnings, now, |name| condition(name, "True"));
+    let others = other_conditions(member, hold, (&warnings, standby), now, |name| condition(name, "True"));
     set_conditions(status, condition(names::READY, ready), others);
     let old_message = old.condition().and_then(|old| old["message"].as_str());
     let is_new_remark = remark
         .zip(old_message)
         .is_some_and(|(remark, old)| old != message && remark.split("; ").any(|it| !old.contains(it)));
-    let normal = ready == "True" && remark.is_none()
+    let normal = ready == "True" && (remark.is_none() || standby == Some(Remark::StandbyReady))
         || hold.is_some_and(|hold| hold.awaits_peer)
         || matches!(
             reason,
@@ -344,7 +357,7 @@ fn record_conditions(
 fn other_conditions(
     member: &Member,
     hold: Option<&Hold>,
-    warnings: &[String],
+    (warnings, standby): (&[String], Option<Remark>),
     now: Timestamp,
     like_ready: impl Fn(&str) -> Value,
 ) -> [(&'static str, Option<Value>); 7] {
@@ -369,7 +382,9 @@ fn other_conditions(
     let finding = match hold {
         Some(hold) => remarks::of_hold(member, hold).map(|remark| (remark, hold.message.clone())),
         None if warnings.is_empty() => None,
-        None => Some((remarks::of_warnings(member), warnings.join(BEFORE_WARNING))),
+        None => {
+            Some((standby.unwrap_or_else(|| remarks::of_warnings(member)), warnings.join(BEFORE_WARNING)))
+        }
     };
     let finding = finding.map(|(remark, message)| finding_condition(&member.object, remark, &message, now));
     let when = |applies: bool, name| (name, applies.then(|| like_ready(name)));
@@ -404,8 +419,8 @@ fn synced(member: &Member, remark: Option<&str>, deletion: Deletion) -> String {
 #[must_use]
 pub fn warning(resource: &Resource) -> Option<&str> {
     let is_synced = resource.ready() == Some("True") && !resource.has_reason(Reason::Paused);
-    let (_, message) = finding::of_resource(resource)?;
-    is_synced.then_some(message)
+    let (remark, message) = finding::of_resource(resource)?;
+    (is_synced && remark != Remark::StandbyReady).then_some(message)
 }
 
 fn next(member: &Member, hold: Option<&Hold>, now: Timestamp) -> NextCheck {

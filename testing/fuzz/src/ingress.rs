@@ -5,9 +5,9 @@ use std::sync::Arc;
 
 use kinds::cloudflared::{Configuration, PathExpression};
 use kinds::{Key, Resource};
+use plan::model::path::PathKind;
 use plan::routing::model::backend::Services;
 use plan::routing::model::exposure::{Exposed, ExposureContext};
-use plan::routing::model::path::PathKind;
 use plan::routing::source::ingress::expose;
 use plan::routing::tunnel::handover::RetainedRules;
 use plan::routing::tunnel::rules::{Rule, assemble};

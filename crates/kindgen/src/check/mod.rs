@@ -65,7 +65,9 @@ fn references(kind: &Kind, kinds: &[Kind]) -> Result<(), TableError> {
             return Err(TableError::Misplaced { file, place, extra: "optional", fix });
         }
         spec_path(kind, &place, &format!("/{}/name", reference.field))?;
-        reference.by_name.iter().try_for_each(|field| spec_path(kind, &place, &format!("/{field}")))?;
+        for field in reference.by_name.iter().chain(&reference.fails_over) {
+            spec_path(kind, &place, &format!("/{field}"))?;
+        }
         if let Some(grants) = &reference.grants {
             spec_path(kind, &place, &format!("/{}/namespace", reference.field))?;
             let mut targets = kinds.iter().filter(|other| other.table.kind == reference.kind);

@@ -229,6 +229,8 @@ pub struct Reference {
     /// The field beside it that gives the ID instead. It follows from that field's `or_reference`.
     #[serde(skip)]
     pub by_id: Option<String>,
+    /// For a reference to a Tunnel: the field whose value it decides, which moves between the tunnels of two clusters.
+    pub fails_over: Option<String>,
     /// The reason while the object does not exist.
     pub not_found: String,
     /// The reason while the object is not Ready.

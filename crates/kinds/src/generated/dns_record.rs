@@ -1,4 +1,4 @@
-// Generated from kinds/dns_record.toml (sha256 65c2a12d16855ca97e50fdcaf119760f068fe01a660790a3b7c93211243733bc) by kindgen, do not edit.
+// Generated from kinds/dns_record.toml (sha256 4044bfc87a4e10350254558f2b6b8fac0c9810e7247c2d82f9f54d2403c014d6) by kindgen, do not edit.
 //! The metadata of DNSRecord.
 
 use crate::Reason;
@@ -24,6 +24,7 @@ pub(crate) static KIND: Kind = Kind {
             grants: Some("allowedReferences"),
             by_name: None,
             by_id: None,
+            fails_over: None,
             not_found: Reason::ZoneNotFound,
             not_ready: Reason::ZoneNotReady,
             tolerates: &[],
@@ -38,6 +39,7 @@ pub(crate) static KIND: Kind = Kind {
             grants: None,
             by_name: None,
             by_id: None,
+            fails_over: Some("content"),
             not_found: Reason::TunnelNotFound,
             not_ready: Reason::TunnelNotReady,
             tolerates: &[],

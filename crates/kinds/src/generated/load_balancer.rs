@@ -24,6 +24,7 @@ pub(crate) static KIND: Kind = Kind {
             grants: Some("allowedReferences"),
             by_name: None,
             by_id: None,
+            fails_over: None,
             not_found: Reason::ZoneNotFound,
             not_ready: Reason::ZoneNotReady,
             tolerates: &[],
@@ -38,6 +39,7 @@ pub(crate) static KIND: Kind = Kind {
             grants: Some("allowedNamespaces"),
             by_name: None,
             by_id: Some("id"),
+            fails_over: None,
             not_found: Reason::LoadBalancerPoolNotFound,
             not_ready: Reason::LoadBalancerPoolNotReady,
             tolerates: &[
@@ -57,6 +59,7 @@ pub(crate) static KIND: Kind = Kind {
             grants: Some("allowedNamespaces"),
             by_name: None,
             by_id: Some("id"),
+            fails_over: None,
             not_found: Reason::LoadBalancerPoolNotFound,
             not_ready: Reason::LoadBalancerPoolNotReady,
             tolerates: &[

@@ -23,6 +23,7 @@ pub(crate) static KIND: Kind = Kind {
         grants: None,
         by_name: None,
         by_id: None,
+        fails_over: None,
         not_found: Reason::ZoneNotFound,
         not_ready: Reason::ZoneNotReady,
         tolerates: &[],

@@ -1,4 +1,4 @@
-// Generated from kinds/tunnel_configuration.toml (sha256 db24dd452561310d723f0ca210b835d7897b9a0de8d7b8db5ce86defec57b78a) by kindgen, do not edit.
+// Generated from kinds/tunnel_configuration.toml (sha256 0893556d5f90845f1048b6ff2c15de7fc88462f21053c44fd69107b51d99b52a) by kindgen, do not edit.
 //! The metadata of TunnelConfiguration.
 
 use crate::Reason;
@@ -23,6 +23,7 @@ pub(crate) static KIND: Kind = Kind {
         grants: None,
         by_name: None,
         by_id: None,
+        fails_over: None,
         not_found: Reason::TunnelNotFound,
         not_ready: Reason::TunnelNotReady,
         tolerates: &[],

@@ -13,3 +13,5 @@ pub const OWNER: &str = "kflare.dev/owner-uid";
 pub const VERSION: &str = "kflare.dev/secret-version";
 /// Annotation on the Secret, with the `spec.rotation.request` that the credential satisfies.
 pub const REQUEST: &str = "kflare.dev/rotation-request";
+/// Status field with the highest `spec.rotation.request` that needs no further rotation.
+pub const LAST_REQUEST: &str = "lastRotationRequest";

@@ -65,7 +65,7 @@ pub const TUNNEL_TAKEN: &str = "kflare.dev/tunnel-taken";
 /// Annotation on kflare's Lease with the default tunnel's name from the flags and its ID, as `NAME=ID`.
 pub const DEFAULT_TUNNEL: &str = "kflare.dev/default-tunnel";
 
-/// Annotation beside [`TUNNEL_TAKEN`] with the hosts that the tunnel serves only because another cluster holds them,
+/// Annotation beside [`TUNNEL_TAKEN`] with the hosts that stay public only because another cluster holds them,
 /// separated by commas.
 pub const KEPT_HOSTS: &str = "kflare.dev/kept-hosts";
 
@@ -74,6 +74,9 @@ pub const FINDING: &str = "kflare.dev/finding";
 
 /// Annotation on kflare's Lease with the summary of the last host check, as JSON.
 pub const HOST_CHECK: &str = "kflare.dev/host-check";
+
+/// Begins an annotation on kflare's Lease that says when this cluster last wrote to an ownership registry, as JSON.
+pub const REGISTRATION_PREFIX: &str = "kflare.dev/registration.";
 
 /// All annotations: first those that users set, then those that kflare sets.
 pub const ANNOTATIONS: &[&str] = &[

@@ -179,6 +179,12 @@ impl Kind {
         self.references.iter().find(|reference| reference.parent)
     }
 
+    /// The reference to a Tunnel that [fails over](Reference::fails_over), and the field that has the tunnel.
+    #[must_use]
+    pub fn tunnel_target(&self) -> Option<(&'static Reference, &'static Field)> {
+        self.references.iter().find_map(|reference| Some((reference, self.field(reference.fails_over?)?)))
+    }
+
     /// The parent's kind if its ID is a name, which other accounts and partitions can have too.
     #[must_use]
     pub fn named_parent(&self) -> Option<&'static Self> {

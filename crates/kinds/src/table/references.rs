@@ -32,6 +32,8 @@ pub struct Reference {
     pub by_name: Option<&'static str>,
     /// A field beside a nested reference that gives the ID of the Cloudflare object instead.
     pub by_id: Option<&'static str>,
+    /// For a reference to a Tunnel: the field whose value it decides. That value moves between the tunnels of two clusters.
+    pub fails_over: Option<&'static str>,
     /// The reason reported while the referenced resource does not exist.
     pub not_found: Reason,
     /// The reason reported while the referenced resource is not Ready or has no ID.

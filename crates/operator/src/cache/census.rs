@@ -98,6 +98,14 @@ impl Cache {
         stores.flat_map(|store| store.rows.keys().map(|key| MemberId::new(store.kind, key.clone())))
     }
 
+    /// Returns the resources whose objects may move between the tunnels of two clusters.
+    pub(crate) fn pointing_at_tunnels(&self) -> impl Iterator<Item = MemberId> {
+        self.stores.values().filter(|store| store.kind.tunnel_target().is_some()).flat_map(|store| {
+            let rows = store.rows.iter().filter(|(_, row)| row.points_at_tunnel(store.kind));
+            rows.map(|(key, _)| MemberId::new(store.kind, key.clone()))
+        })
+    }
+
     /// Returns each account, and where its API token is stored.
     #[must_use]
     pub fn account_tokens(&self) -> Vec<(Resource, CredId)> {

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use kinds::names::issued::LAST_REQUEST;
 use kinds::{Key, Kind, Resource};
 use plan::MemberId;
 use plan::model::resources::account_kind;
@@ -27,7 +28,7 @@ impl Cache {
 
     /// Returns what the resources of a registry's account hold.
     pub(crate) fn holdings(&self, registry: &Registry) -> Holdings {
-        let (mut recorded, mut unsettled) = (Vec::new(), BTreeSet::new());
+        let (mut recorded, mut unsettled, mut targets) = (Vec::new(), BTreeSet::new(), BTreeSet::new());
         for store in self.stores.values().filter(|store| store.kind.parent().is_some()) {
             let kind = store.kind;
             for (key, row) in &store.rows {
@@ -38,13 +39,18 @@ impl Cache {
                 }
                 let entry = registry.entry(kind, key);
                 let id = row.seen.claim.as_deref();
+                if let Some(id) = id.filter(|_| row.points_at_tunnel(kind)) {
+                    targets.insert(registry.target_notes(registry.object(kind, "", id)));
+                }
                 let id =
                     id.filter(|id| row.recorded.as_deref() == Some(id) || row.role == Some(Role::Refers));
                 let Some((id, role)) = id.zip(row.role).filter(|_| account.is_some() && !row.going) else {
                     unsettled.insert((entry.holder, entry.name));
                     continue;
                 };
-                let is_needed = !kind.routes.headers.is_empty() || kind.traits().has_opaque_content;
+                let is_needed = !kind.routes.headers.is_empty()
+                    || kind.traits().has_opaque_content
+                    || kind.once().is_some();
                 let resource = is_needed
                     .then(|| self.get(kind.name, key).found().cloned())
                     .flatten()
@@ -53,6 +59,12 @@ impl Cache {
                 recorded.push(Entry { role, is_taken: row.takes, ..entry });
                 // This one remains if another owner manages the object.
                 recorded.extend(kind.is_shared().then_some(Entry { role: Role::Refers, ..entry }));
+                let rotated = kind.once().and_then(|_| resource.status[LAST_REQUEST].as_u64());
+                recorded.extend(
+                    rotated
+                        .filter(|request| *request > 0)
+                        .map(|request| registry.rotation(entry.object, request)),
+                );
                 let balanced = self.balanced_host(kind, key).map(|host| registry.balanced(&host));
                 let notes = upload(registry, kind, &resource, id).into_iter().chain(balanced);
                 recorded.extend(notes.map(|object| Entry { object, role: Role::Refers, ..entry }));
@@ -60,6 +72,7 @@ impl Cache {
         }
         Holdings {
             recorded,
+            targets,
             unsettled: Some(unsettled).filter(|_| self.is_synced() && self.unlisted.is_empty()),
             ..Holdings::default()
         }

@@ -62,6 +62,14 @@ impl Row {
         claim.into_iter().chain(recorded)
     }
 
+    /// Whether the object names the Tunnel of its kind's [`Kind::tunnel_target`].
+    pub(super) fn points_at_tunnel(&self, kind: &Kind) -> bool {
+        let target = kind.tunnel_target();
+        target.is_some_and(|(reference, _)| {
+            self.seen.references.iter().any(|(kind, _)| *kind == reference.kind)
+        })
+    }
+
     pub(super) fn object(&self, example: Option<&[u8]>) -> Result<Resource, String> {
         let parse = |json: &[u8]| serde_json::from_slice(json).map_err(|error| error.to_string());
         let Some(example) = example.filter(|_| self.is_compressed) else { return parse(&self.bytes) };

@@ -2,11 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use k8s_openapi::api::coordination::v1::Lease;
 use kinds::resource::Meta;
 use kinds::{Key, Reason, Resource, names};
 use kube::core::ApiResource;
-use kube::{Api, ResourceExt};
 use plan::model::{Event, MemberId};
 use plan::publisher::sources;
 use plan::routing::model::Watched;
@@ -15,10 +13,10 @@ use plan::trace::{Checked, HostCheck};
 use tokio::time::{Instant, timeout};
 
 use crate::cache::object::{api_resource, watched_resource};
-use crate::limits::{HOST_CHECK_REPEAT, LEASE_CONFLICTS_MAX};
+use crate::limits::HOST_CHECK_REPEAT;
 use crate::reconcile::Context;
 use crate::reconcile::events::Publisher;
-use crate::reconcile::send::post_params;
+use crate::reconcile::lease::annotate;
 use crate::state::State;
 use crate::telemetry::error_chain::ErrorChain;
 
@@ -44,8 +42,11 @@ impl<'r> Reporter<'r> {
         let (Some(summary), true) = (&checked.summary, self.context.sender.lease.may_send()) else { return };
         self.log(summary);
         self.publish(checked, events_expire);
-        let written =
-            timeout(self.context.sender.kubernetes_timeout, self.annotate(summary.to_annotation())).await;
+        let written = timeout(
+            self.context.sender.kubernetes_timeout,
+            annotate(&self.context.sender.kubernetes, self.lease, names::HOST_CHECK, summary.to_annotation()),
+        )
+        .await;
         match written {
             Ok(Ok(())) => {}
             Ok(Err(error)) => {
@@ -105,28 +106,6 @@ impl<'r> Reporter<'r> {
                 }
                 self.events.publish_as(&of, &object, event);
                 self.published.insert(finding.clone(), (of, object));
-            }
-        }
-    }
-
-    /// Uses `update`, which the roles of every release allow.
-    async fn annotate(&self, value: String) -> kube::Result<()> {
-        let api: Api<Lease> = Api::namespaced(self.context.sender.kubernetes.clone(), &self.lease.namespace);
-        let mut conflicts = 0;
-        loop {
-            let found = api.get_opt(&self.lease.name).await?;
-            let (exists, mut lease) = (found.is_some(), found.unwrap_or_default());
-            lease.metadata.name = Some(self.lease.name.to_string());
-            lease.annotations_mut().insert(names::HOST_CHECK.to_owned(), value.clone());
-            let written = match exists {
-                true => api.replace(&self.lease.name, &post_params(), &lease).await,
-                false => api.create(&post_params(), &lease).await,
-            };
-            match written {
-                Err(kube::Error::Api(status)) if status.code == 409 && conflicts < LEASE_CONFLICTS_MAX => {
-                    conflicts += 1
-                }
-                written => return written.map(drop),
             }
         }
     }

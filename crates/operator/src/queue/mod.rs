@@ -13,6 +13,7 @@
 mod detached;
 mod due;
 mod entries;
+mod retries;
 mod schedule;
 pub mod triggers;
 

@@ -106,11 +106,11 @@ impl Context {
         time: &ReconcileTimer,
     ) -> ReadResponse {
         let response = self.sender.read(read, account, tokens, time).await;
-        if self.registrar.is_none()
-            && read.request.route.ends_with("/dns_records")
+        if read.request.route.ends_with("/dns_records")
             && let ReadResponse::Many { items, .. } = &response
         {
-            let warning = plan::registry::ignored_warning(items);
+            let own_zone = self.registrar.as_ref().map(|registrar| registrar.zone(self, account));
+            let warning = plan::registry::ignored_warning(items, own_zone.as_deref());
             self.shared.lock().note_ignored_registry(account, read.request.uri(), warning);
             self.shared.notify();
         }

@@ -15,6 +15,7 @@ pub mod drift;
 pub mod effects;
 pub mod events;
 pub mod gather;
+pub(crate) mod lease;
 pub(crate) mod overlay;
 mod portions;
 mod publisher;
@@ -206,15 +207,13 @@ impl<'c> Reconcile<'c> {
         for member in
             self.snapshot.members.values_mut().filter(|it| matches!(it.credential, Credential::Usable(_)))
         {
-            match (account_id(member), &self.context.registrar) {
-                (Some(account), Some(registrar)) => {
-                    member.registry = Some(registrar.cached(self.context, account, &self.time).await);
-                }
-                (Some(account), None) if member.kind.secret.is_some() => {
-                    member.ignored_registry =
-                        self.context.shared.lock().ignored_registry(account).map(Box::from);
-                }
-                _ => {}
+            let Some(account) = account_id(member).map(str::to_owned) else { continue };
+            if let Some(registrar) = &self.context.registrar {
+                member.registry = Some(registrar.cached(self.context, &account, &self.time).await);
+            }
+            if member.kind.secret.is_some() {
+                member.ignored_registry =
+                    self.context.shared.lock().ignored_registry(&account).map(Box::from);
             }
         }
     }

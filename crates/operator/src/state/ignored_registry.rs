@@ -1,4 +1,4 @@
-//! Remembers that an operator without an owner ID has seen a registry in its zones, so that its accounts can say so.
+//! Remembers that the operator has seen a registry which it does not use, so that its accounts can say so.
 
 use plan::model::resources::account_kind;
 

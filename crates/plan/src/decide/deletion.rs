@@ -69,7 +69,7 @@ fn object_step(task: &DeleteTask<'_>) -> Result<Step, Hold> {
     if sharing::share(id, member, snapshot.deletion_default)? == DeletionOwner::Others {
         return Ok(release(member));
     }
-    if let Some(step) = registration::before_deletion(member)? {
+    if let Some(step) = shape::failover::before_deletion(task, context.as_ref().ok())? {
         return Ok(step);
     }
     if context.is_ok()

@@ -11,6 +11,7 @@ use crate::model::{
     ApplyTask, Hold, Member, MemberId, Observed, Snapshot, Step, Upkeep, Write, context, policy,
 };
 use crate::ownership::{registration, synced};
+use crate::registry::RegistryRequest;
 use crate::shape::{self, renewal};
 
 /// Whether a member with this step is being deleted, but its object stays because something uses it.
@@ -74,7 +75,7 @@ pub(crate) fn step(task: &ApplyTask<'_>, upkeep: Upkeep) -> Result<Step, Hold> {
         let message = "the resource has not claimed its object, and cannot while it is being deleted";
         return Err(Hold::new(Reason::UpdateBlocked, message));
     }
-    registration::guard(task, step)
+    registration::guard(task, step, RegistryRequest::default())
 }
 
 /// Returns the hold to report for a member, given that of its last step. A waiting deletion keeps its reason and its next

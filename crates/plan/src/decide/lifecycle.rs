@@ -105,7 +105,9 @@ fn apply(snapshot: &Snapshot, id: &MemberId, member: &Member, now: Timestamp) ->
     if let Some((_, upkeep)) = member.progress.held_deletion {
         return held_deletion::step(&task, upkeep);
     }
-    let step = registration::guard(&task, (driver.apply)(&task))?;
+    let step = (driver.apply)(&task);
+    let notes = shape::failover::notes(&task, &step);
+    let step = registration::guard(&task, step, notes)?;
     match step {
         _ if policy::is_observed(member) => Ok(step),
         Step::Cloudflare(..) => synced::ensure_nothing_vanished(member).map(|()| step),

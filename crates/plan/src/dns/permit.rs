@@ -42,7 +42,8 @@ pub(crate) enum Action {
     Serve,
     /// Update or replace existing records, in order to serve the host.
     Change,
-    /// Point a route's records at the tunnel of another cluster of this owner, or back. `routing::dns::failover` decides that.
+    /// Point a route's records at the tunnel of a peer or back, or delete them although a peer holds the host. `failover`
+    /// decides both.
     Move,
     /// Delete a record of its own that it no longer needs.
     Delete,

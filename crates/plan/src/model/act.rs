@@ -267,6 +267,8 @@ pub enum Proof {
     LateDuplicate(String),
     /// The name of the token with this ID shows that it was made for the resource, or for one that it replaces.
     TokenName(String),
+    /// The resource holds the object, whose traffic moves between the tunnels of two clusters for this cause.
+    Failover(String),
     /// The proof for a DNS record of a route's host.
     Host(crate::model::host_proof::HostProof),
     /// This tunnel is recorded as managed by kflare, so kflare owns its whole configuration.
@@ -374,6 +376,7 @@ impl fmt::Display for Proof {
             Self::OwnerReference(uid) => write!(f, "owned by the resource with UID {uid}"),
             Self::LateDuplicate(id) => write!(f, "{id} is a duplicate from a delayed create"),
             Self::TokenName(id) => write!(f, "the name of {id} has the resource's tag"),
+            Self::Failover(cause) => write!(f, "it moves between clusters, because {cause}"),
             Self::Host(proof) => proof.fmt(f),
             Self::ManagedTunnel(id) => write!(f, "tunnel {id} is managed by kflare"),
         }

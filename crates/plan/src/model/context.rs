@@ -142,7 +142,10 @@ fn lacks_only_its_secret(reference: &Reference, resource: &Resource) -> bool {
     let Some(kind) = kinds::kind(reference.kind).filter(|_| !resource.is_deleting()) else { return false };
     let inputs = kind.inputs.iter().filter(|input| input.wire.is_some());
     let mut reasons = inputs.flat_map(|input| [input.not_found, input.key_missing]).chain(
-        kind.once().and(kind.issued).into_iter().flat_map(|row| [row.conflict, Reason::TokenDisabled]),
+        kind.once()
+            .and(kind.issued)
+            .into_iter()
+            .flat_map(|row| [row.conflict, Reason::TokenDisabled, Reason::Standby]),
     );
     has_managed(kind, resource) && reasons.any(|reason| resource.has_reason(reason))
 }

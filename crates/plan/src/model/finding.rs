@@ -227,11 +227,25 @@ pub enum Remark {
     Collision,
     /// It is Ready, but this cluster cannot write the ownership registry of its account.
     RegistryUnwritable,
+    /// Its object points at the tunnel of another cluster, and this one could take over. That is no warning.
+    StandbyReady,
+    /// The same, but this cluster could not take over.
+    StandbyNotReady,
+    /// Its object points at the tunnel of another cluster, which is down.
+    TunnelDown,
 }
 
 impl Remark {
-    const ALL: [Self; 5] =
-        [Self::Advice, Self::ZonePaused, Self::RateLimited, Self::Collision, Self::RegistryUnwritable];
+    const ALL: [Self; 8] = [
+        Self::Advice,
+        Self::ZonePaused,
+        Self::RateLimited,
+        Self::Collision,
+        Self::RegistryUnwritable,
+        Self::StandbyReady,
+        Self::StandbyNotReady,
+        Self::TunnelDown,
+    ];
 
     /// The reason of the condition.
     #[must_use]
@@ -242,6 +256,9 @@ impl Remark {
             Self::RateLimited => "RateLimited",
             Self::Collision => "Collision",
             Self::RegistryUnwritable => "RegistryUnwritable",
+            Self::StandbyReady => "StandbyReady",
+            Self::StandbyNotReady => "StandbyNotReady",
+            Self::TunnelDown => "TunnelDown",
         }
     }
 }

@@ -29,6 +29,8 @@ pub(crate) mod merge_patch;
 pub mod message;
 pub mod namesakes;
 pub mod namespace_owner;
+mod overlap;
+pub mod path;
 pub mod phase;
 pub mod policy;
 pub mod private_network;

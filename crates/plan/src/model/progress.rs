@@ -205,6 +205,8 @@ pub(crate) struct RegistryProgress {
     pub(crate) is_fresh: bool,
     /// This reconcile has asked to add or remove the member's entry.
     pub(crate) has_asked: bool,
+    /// Why this reconcile has moved the member's object to another cluster's tunnel, or back.
+    pub(crate) moved_because: Option<Box<str>>,
     /// The listed objects with another key than the spec's that a lost cluster may have held for this resource.
     pub(crate) former_objects: Vec<serde_json::Value>,
 }

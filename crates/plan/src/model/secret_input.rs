@@ -1,12 +1,16 @@
 //! Puts values of Secrets into the JSON body of a write. Cloudflare returns few of them, so hashes in the status take the
 //! place of a comparison.
 
+use std::time::Duration;
+
 use cf_api::request::{Form, Request};
+use jiff::Timestamp;
 use kinds::Reason;
 use kinds::json::put;
 use kinds::secret_input::{SecretValue, digest};
 use serde_json::{Map, Value};
 
+use crate::limits::PEER_SILENT_AFTER;
 use crate::model::act::{FieldDiff, HIDDEN};
 use crate::model::hold::Hold;
 use crate::model::snapshot::Member;
@@ -34,11 +38,38 @@ fn receipt(member: &Member, secret: &SecretValue) -> Option<String> {
     let stored =
         member.live.seen().filter(|_| secret.is_returned).and_then(|it| it.pointer(&secret.wire)?.as_str());
     let Some(stored) = stored else {
-        return if is_sent { Some(secret.hash.clone()) } else { recorded.map(str::to_owned) };
+        let is_current = is_sent || recorded.is_some_and(|recorded| !may_be_overwritten(member, recorded));
+        return is_current.then(|| stamped(member, &secret.hash, recorded));
     };
     // Cloudflare may store another form of the value, such as a webhook's URL without its key.
     let receipt = secret.hash_with(stored);
     (is_sent || stored == digest(&secret.value) || recorded == Some(&receipt)).then_some(receipt)
+}
+
+/// Returns the time after the `@` of a receipt, which is the cluster's `up` when the secret was last known to be its own.
+fn stamp(receipt: &str) -> Option<Timestamp> {
+    receipt.split_once('@')?.1.parse().ok()
+}
+
+fn stamped(member: &Member, hash: &str, recorded: Option<&str>) -> String {
+    let up =
+        member.registry.as_deref().filter(|registry| registry.read_at.is_some()).map(|registry| registry.up);
+    match up.max(recorded.and_then(stamp)) {
+        Some(up) => format!("{hash}@{up:.0}"),
+        None => hash.to_owned(),
+    }
+}
+
+/// Whether this cluster has been away since the receipt, so that a peer may have become the writer and sent its own secret.
+fn may_be_overwritten(member: &Member, receipt: &str) -> bool {
+    let (Some(registry), Some(id), Some(stamp)) =
+        (member.registry.as_deref(), member.external_id(), stamp(receipt))
+    else {
+        return false;
+    };
+    let object = registry.object(member.kind, &member.kind.partition(&member.object), id);
+    registry.up.duration_since(stamp).try_into().is_ok_and(|gap: Duration| gap >= PEER_SILENT_AFTER)
+        && registry.is_listed_by_sibling(object)
 }
 
 /// Returns a difference for each secret that Cloudflare may not have.
@@ -75,8 +106,10 @@ pub(crate) fn attach(member: &Member, mut call: Request) -> Request {
 }
 
 /// Records the hashes. That of a changed secret is dropped until a write succeeds, as a failed one may have been applied.
-pub(crate) fn record(member: &Member, status: &mut Value) {
+/// A standby drops those that it cannot compare, so that it sends them if it becomes the writer.
+pub(crate) fn record(member: &Member, is_standby: bool, status: &mut Value) {
     let Some(secrets) = values(member).ok().filter(|secrets| !secrets.is_empty()) else { return };
-    let applied = secrets.iter().filter_map(|it| Some((it.wire.clone(), receipt(member, it)?.into())));
+    let known = secrets.iter().filter(|secret| secret.is_returned || !is_standby);
+    let applied = known.filter_map(|it| Some((it.wire.clone(), receipt(member, it)?.into())));
     status[APPLIED] = Map::from_iter(applied).into();
 }

@@ -10,7 +10,7 @@ use serde_json::Value;
 
 use crate::model::{
     Claim, Context, CreateIntent, Desired, Hold, Labelled, Member, MemberId, Proof, Snapshot, context,
-    holder, is_below, is_id_of, loose_key, policy, reading_context,
+    holder, is_id_of, loose_key, policy, reading_context,
 };
 use crate::ownership::registration;
 
@@ -28,7 +28,7 @@ pub(crate) fn ensure_owned(
     if !needs_verification(member, external) {
         return Ok(());
     }
-    if has_key(member, context, desired, live) && is_below(member.kind, live, context.parent) {
+    if has_key(member, context, desired, live) && registration::is_in_reach(member, context, live) {
         return Ok(());
     }
     let is = loose_key(member, live, &context.parents);
@@ -109,7 +109,7 @@ pub(crate) fn matches_spec(member: &Member, live: &Value) -> Result<bool, Hold> 
     let is_same = |desired: &Desired| has_key(member, &context, desired, live);
     let has_name =
         member.kind.name_id(&member.object).is_none_or(|name| member.kind.id_of(live) == Some(name));
-    Ok(is_below(member.kind, live, context.parent)
+    Ok(registration::is_in_reach(member, &context, live)
         && context::desired(member, &context).map_or(has_name, is_same))
 }
 

@@ -77,8 +77,8 @@ impl Registry {
             true => entry::digest(desired),
             false => entry::digest(&(desired - &unplaced)),
         };
-        let header =
-            Some(Header { priority: self.identity.priority, since: self.since, up: self.up, digest });
+        let (priority, fails_over) = (self.identity.priority, Some(self.identity.fails_over));
+        let header = Some(Header { priority, since: self.since, up: self.up, digest, fails_over });
         if !changes.is_empty() || !self.is_up_to_date(first, header) || self.renewal_in().is_zero() {
             changes.push(self.write(first, header));
         }

@@ -83,6 +83,12 @@ impl Cluster {
         self.header.map_or(0, |header| header.priority)
     }
 
+    /// Its `--failover`. `None` if it runs a release that does not publish that.
+    #[must_use]
+    pub fn fails_over(&self) -> Option<bool> {
+        self.header?.fails_over
+    }
+
     pub(crate) fn entries_for(&self, object: u64) -> impl Iterator<Item = &Entry> {
         entry::for_object(&self.entries, object)
     }

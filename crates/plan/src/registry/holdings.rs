@@ -60,6 +60,8 @@ pub struct Holdings {
     /// The resources that an earlier process registered, and that this one has never seen. They keep their objects, because
     /// a cluster that was restored from a snapshot lacks resources that nobody has deleted.
     pub absent: BTreeSet<(u64, u32)>,
+    /// The [`Registry::target_notes`] of the objects that point at a tunnel.
+    pub targets: BTreeSet<u64>,
 }
 
 impl Holdings {
@@ -79,6 +81,8 @@ impl Holdings {
     fn keeps(&self, entry: &Entry, registry: &Registry) -> bool {
         if entry.is_route {
             self.routes.as_ref().is_none_or(|holders| holders.contains(&entry.holder))
+        } else if self.targets.contains(&entry.object) {
+            true
         } else {
             // A partner's entry serves a reclaim as well, and this cluster could never write for a resource that it lacks.
             let is_with_partner = || {

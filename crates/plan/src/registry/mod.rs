@@ -8,7 +8,9 @@
 //! | `situation` | Judges who holds an object, and who writes it. Start here |
 //! | `peers` | Judges whether another cluster is alive, and which of two is senior |
 //! | `predecessors` | Finds what lost clusters have left behind |
+//! | `rejoining` | Notices that this cluster was forgotten, and makes it the junior one |
 //! | `routes` | Names the entries for rules, logins and tunnels |
+//! | `notes` | Names the entries about the tunnels, rotations and deletions of resources |
 //! | `holdings` | Derives the entries that this cluster should have |
 //! | `changes` | Plans the writes to this cluster's records |
 //! | `reading` | Applies responses |
@@ -18,10 +20,12 @@ mod changes;
 mod cluster;
 mod entry;
 mod holdings;
+mod notes;
 mod peers;
 mod predecessors;
 mod reading;
 mod record;
+mod rejoining;
 mod routes;
 mod situation;
 #[cfg(test)]
@@ -36,8 +40,10 @@ pub use self::changes::Change;
 pub use self::cluster::{Cluster, Identity};
 pub use self::entry::{Entry, Role};
 pub use self::holdings::{Holdings, RegistryRequest};
+pub(crate) use self::notes::Note;
 pub use self::peers::Relation;
 pub use self::record::{Header, ignored_warning, is_valid_name};
+pub use self::rejoining::Registration;
 pub(crate) use self::situation::{Expiry, Query, Reclaimable, Situation};
 
 /// Begins the message for a failed write. The name of the zone follows.
@@ -82,6 +88,8 @@ pub struct Registry {
     pub up: Timestamp,
     /// Whether this process has seen records of this cluster. It then keeps its `since`, even while it holds nothing.
     pub was_registered: bool,
+    /// What this cluster keeps on its Lease.
+    pub registration: Registration,
     /// When this process last found that its first record had been deleted.
     pub vanished: Option<Timestamp>,
     /// The objects that peers managed within the last day and manage no more, each with the time when that was noticed.

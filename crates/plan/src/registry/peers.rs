@@ -95,6 +95,11 @@ impl Registry {
         self.relation(peer) == Relation::Partner && !self.is_silent(peer)
     }
 
+    /// Returns true if a peer that may be running has a release in which only the CNAMEs of routes fail over.
+    pub(crate) fn has_older_peer(&self) -> bool {
+        self.peers().any(|peer| peer.fails_over().is_none() && self.is_alive(peer) && !self.is_silent(peer))
+    }
+
     /// Returns true if a peer ranks above this cluster.
     pub(crate) fn is_senior(&self, peer: &Cluster) -> bool {
         peer.seniority() > (self.identity.priority, Reverse((self.since, &self.identity.id)))
@@ -171,7 +176,9 @@ impl Registry {
     pub fn unexpected_siblings(&self) -> impl Iterator<Item = &Cluster> {
         let holds_something = self.own_entries().next().is_some();
         self.siblings().filter(move |peer| {
-            let is_intended = self.identity.fails_over || peer.priority() != self.identity.priority;
+            let is_intended = self.identity.fails_over
+                || peer.fails_over() == Some(true)
+                || peer.priority() != self.identity.priority;
             let may_be_running =
                 self.is_running_partner(peer) || self.relation(peer) == Relation::Unconfirmed;
             holds_something && !(is_intended && may_be_running)
@@ -181,6 +188,9 @@ impl Registry {
     /// Returns the warning about another cluster of this owner.
     #[must_use]
     pub fn sibling_warning(&self) -> Option<String> {
+        if let Some(warning) = self.rejoined_warning() {
+            return Some(warning);
+        }
         let peer = self.unexpected_siblings().next()?;
         let state = match self.relation(peer) {
             Relation::OlderRelease => {

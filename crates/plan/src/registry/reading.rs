@@ -64,6 +64,7 @@ impl Registry {
         }
         records.extend(items(result, "patches").iter().chain(items(result, "posts")).map(Record::parse));
         self.set_records(records);
+        self.note_renewal();
     }
 
     /// Returns true if a list lacks all records of this cluster, although they are too old for a list that lags.
@@ -79,6 +80,7 @@ impl Registry {
         let is_first_read = self.read_at.replace(self.now).is_none();
         let Some(own) = self.own() else {
             self.up = now;
+            self.note_missing_records();
             if !self.was_registered {
                 self.since = now;
             }
@@ -86,6 +88,7 @@ impl Registry {
         };
         let (alive, header) = (own.alive, own.header);
         self.was_registered = true;
+        self.note_renewal();
         match header {
             Some(header) => (self.since, self.up) = (header.since, header.up.max(self.up)),
             None if is_first_read => (self.since, self.up) = (self.identity.created, self.identity.created),
@@ -142,8 +145,8 @@ impl Registry {
 fn is_renewal(old: &Record, new: &Record) -> bool {
     let lasting = |record: &Record| {
         let content = record.content.as_ref().ok()?;
-        let Header { priority, since, digest, .. } = content.header?;
-        Some((record.id.clone(), content.owner.clone(), content.cluster.clone(), priority, since, digest))
+        let header = Header { up: Timestamp::UNIX_EPOCH, ..content.header? };
+        Some((record.id.clone(), content.owner.clone(), content.cluster.clone(), header))
     };
     old == new || (lasting(old).is_some() && lasting(old) == lasting(new))
 }

@@ -28,16 +28,24 @@ pub fn is_valid_name(text: &str) -> bool {
         && text.bytes().all(is_allowed)
 }
 
-/// Returns the warning for an operator without an owner ID, if these DNS records of a zone show a registry.
+/// Returns a warning if these DNS records of a zone show a registry that the operator does not use. `own_zone` has its own
+/// registry, if it has an owner ID.
 #[must_use]
-pub fn ignored_warning(records: &Items) -> Option<String> {
+pub fn ignored_warning(records: &Items, own_zone: Option<&str>) -> Option<String> {
     const LABEL: &str = "._kflare.";
     let candidates = (0..records.len()).filter(|at| records.text(*at).is_some_and(|it| it.contains(LABEL)));
     let found = candidates.filter_map(|at| {
         let Record { name, content, .. } = Record::parse(&records.get(at)?);
         Some((name.split_once(LABEL)?.1.to_owned(), content.ok()?.owner))
     });
-    let (zone, owner) = found.min()?;
+    let (zone, owner) =
+        found.filter(|(zone, _)| own_zone.is_none_or(|own| !own.eq_ignore_ascii_case(zone))).min()?;
+    if let Some(own_zone) = own_zone {
+        return Some(format!(
+            "zone {zone} has the ownership registry of owner {owner}, but this operator uses the one in zone {own_zone}, and so \
+             may delete what other clusters hold; give every cluster the same --registry-zone (chart: registryZone)"
+        ));
+    }
     Some(format!(
         "zone {zone} has the ownership registry of owner {owner}, but this operator has no owner ID, and so may delete what \
          other clusters hold; set --owner-id and --registry-zone (chart: ownerID and registryZone)"
@@ -73,6 +81,8 @@ pub struct Header {
     pub up: Timestamp,
     /// A hash of the entries in all of its records.
     pub(super) digest: u64,
+    /// The value of `--failover`. `None` if the cluster runs a release in which only the CNAMEs of routes fail over.
+    pub fails_over: Option<bool>,
 }
 
 impl Header {
@@ -82,6 +92,7 @@ impl Header {
             since: fields.get("since")?.parse().ok()?,
             up: fields.get("up")?.parse().ok()?,
             digest: u64::from_str_radix(fields.get("digest")?, 16).ok()?,
+            fails_over: fields.get("failover").and_then(|value| value.parse().ok()),
         })
     }
 }
@@ -138,8 +149,9 @@ impl Content {
 
     pub(super) fn render(&self) -> String {
         let Self { owner, cluster, alive, header, entries } = self;
-        let header = header.map_or_else(String::new, |Header { priority, since, up, digest }| {
-            format!("priority={priority};since={since:.0};up={up:.0};digest={digest:016x};")
+        let header = header.map_or_else(String::new, |Header { priority, since, up, digest, fails_over }| {
+            let failover = fails_over.map(|value| format!("failover={value};")).unwrap_or_default();
+            format!("priority={priority};since={since:.0};up={up:.0};digest={digest:016x};{failover}")
         });
         let entries = STANDARD.encode(Vec::from_iter(entries.iter().flat_map(|entry| entry.encode())));
         let text = format!(

@@ -36,6 +36,12 @@ impl Registry {
         self.hash(&["peer tunnel", tunnel])
     }
 
+    /// Returns the start of the comment with which a cluster of this owner that has no room for its records marks the
+    /// ownership TXT record of a host on its tunnel. Its priority follows.
+    pub(crate) fn unregistered_mark(&self, tunnel: &str) -> String {
+        format!("kflare={:016x};priority=", self.hash(&["unregistered", &self.identity.owner, tunnel]))
+    }
+
     /// Returns the [`Entry::object`] which says that a published Gateway has a mark.
     pub(crate) fn gateway_mark(&self, gateway: &Key, mark: &str) -> u64 {
         self.hash(&["gateway mark", &gateway.namespace, &gateway.name, mark])
@@ -49,8 +55,7 @@ impl Registry {
     /// Returns true if a cluster's routes use the tunnel with this ID.
     #[must_use]
     pub fn has_tunnel(&self, cluster: &Cluster, tunnel: &str) -> bool {
-        let object = self.object_of_kind(kinds::names::routing::PARAMETERS_KIND, tunnel);
-        cluster.entries_for(object).any(|entry| entry.is_route)
+        cluster.entries_for(self.tunnel(tunnel)).any(|entry| entry.is_route)
     }
 
     /// Returns a peer that has a backend for a rule. The entries of an older release do not tell, so any of them counts.

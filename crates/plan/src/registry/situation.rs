@@ -12,6 +12,9 @@
 //! | `Unknown` | Waits | Yes | Waits |
 //! | `OutOfTouch` | Waits | Waits, except to add a login or to fail over | Waits |
 //!
+//! A resource is released to a peer only once that has renewed its record since the deletion began. What points at this
+//! cluster's own tunnel is judged by `failover` instead.
+//!
 //! An object that does not exist yet has no entry, so its creation is not judged. A host is judged by its name, so none is
 //! created under `OtherOwner`.
 //!

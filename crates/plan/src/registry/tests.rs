@@ -53,7 +53,7 @@ fn format_version_1_does_not_change() {
     assert_eq!((&stored.clusters[0].entries, stored.read_error()), (&entries(1..2), None));
 
     // Earlier releases skip the fields that they do not know.
-    let header = "priority=0;since=2026-01-01T00:00:00Z;up=2026-01-01T00:00:00Z;digest=ac9e13ddff3e9ea5;";
+    let header = "priority=0;since=2026-01-01T00:00:00Z;up=2026-01-01T00:00:00Z;digest=ac9e13ddff3e9ea5;failover=false;";
     let content = VERSION_1.replace("entries=", &format!("{header}entries="));
     let records = written(&registry("0123"), &entries(1..2));
     assert_eq!((&records[0]["name"], &records[0]["content"]), (&json!(name), &json!(content)));

@@ -11,13 +11,15 @@ use serde_json::{Value, json};
 use crate::model::difference::{remove, set_fields};
 use crate::model::request::reading_context;
 use crate::model::{FieldDiff, context, lag, merge_patch, policy, secret_input};
-use crate::ownership::stored_form;
-use crate::shape::object::{parent_read, sub_resource};
+use crate::ownership::{registration, stored_form};
+use crate::shape::object::{parent_read, rotation, sub_resource};
 use crate::shape::{self, reading, settings, switches, token, upload};
 use crate::{Hold, Member, Observed, Snapshot, limits};
 
 pub(crate) fn record_object(member: &Member, hold: Option<&Hold>, status: &mut Value) {
+    // With these two holds, the object itself is in sync.
     let hold = hold.filter(|hold| parent_read::finish(member).err().as_ref() != Some(hold));
+    let hold = hold.filter(|hold| rotation::ensure_served(member).err().as_ref() != Some(hold));
     if member.kind.traits().has_settings {
         // A spec that names no setting reads nothing, but still holds its parent.
         if let Some(parent) = member.label().filter(|_| hold.is_none()) {
@@ -46,7 +48,7 @@ pub(crate) fn record_object(member: &Member, hold: Option<&Hold>, status: &mut V
     {
         mirror_object(member, status);
     }
-    secret_input::record(member, status);
+    secret_input::record(member, registration::writer(member).is_some(), status);
     merge_patch::record(member, hold, status);
     if hold.is_none() {
         record_applied_fields(member, status);
@@ -72,7 +74,11 @@ pub(crate) fn stored_forms(member: &Member) -> Vec<FieldDiff> {
             &context.parents,
         ))
     };
-    may_have_some.then(find).flatten().unwrap_or_default()
+    let mut diffs = may_have_some.then(find).flatten().unwrap_or_default();
+    if let Some(pointer) = member.live.seen().and_then(|live| registration::Pointer::of(member, live)) {
+        diffs.retain(|diff| diff.field != pointer.field.name);
+    }
+    diffs
 }
 
 /// Whether the first update of an adopted object was rejected. Its label proves ownership only until the key is edited, so

@@ -164,8 +164,13 @@ fn of_records(facts: &Facts, host: &str, named: &HostFacts, records: &[&Record])
             );
         }
         if way.tunnels.is_empty() {
-            let instead = (record.standing == Standing::Standby).then_some(Instead::Cluster);
+            let is_elsewhere = record.standing == Standing::Standby || record.standby.is_some();
+            let instead = is_elsewhere.then_some(Instead::Cluster);
             way.tunnels.extend(tunnel.map(|tunnel| Through { instead, ..Through::only(tunnel) }));
+        }
+        if let Some(standby) = &record.standby {
+            way.links.push(Step::Cluster.link("another cluster", standby.health.clone()));
+            way.standby_problem = standby.has_problem.then(|| standby.health.message.clone());
         }
     }
     let contents = Vec::from_iter(records.iter().map(|record| record.content.as_str()));
@@ -190,7 +195,9 @@ fn record_link(facts: &Facts, named: &HostFacts, record: &Record, tunnel: Option
         }
         None => State::Ok.because("not proxied"),
     };
-    Link { object: passed.cloned(), ..Step::DNS.link(&record.id, health.or_worse([record.health.clone()])) }
+    // The link of the cluster has the message of a standby.
+    let remark = record.standby.is_none().then(|| record.health.clone());
+    Link { object: passed.cloned(), ..Step::DNS.link(&record.id, health.or_worse(remark)) }
 }
 
 /// Judges a record that sends its host past the tunnel of a route. Visitors get the record's target, and no error.

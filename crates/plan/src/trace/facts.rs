@@ -7,7 +7,7 @@ use ipnet::IpNet;
 use kinds::{Key, Kind, Reason};
 
 use super::checked::{ACTIVE, Findings, PAUSED};
-use super::health::Standing;
+use super::health::{Standby, Standing};
 use super::policies::Admission;
 use super::result::{Health, Link, State};
 use super::services::{Backend, Backends};
@@ -167,6 +167,7 @@ pub(super) struct Record {
     pub(super) health: Health,
     /// Unless it is in sync, the record in Cloudflare may differ from the rest of these facts.
     pub(super) standing: Standing,
+    pub(super) standby: Option<Box<Standby>>,
     pub(super) zone: Option<Key>,
     pub(super) is_proxied: bool,
     /// The tunnel that it references.
@@ -349,6 +350,7 @@ pub(super) struct Rule {
 pub(super) struct PrivateRoute {
     pub(super) id: MemberId,
     pub(super) health: Health,
+    pub(super) standby: Option<Box<Standby>>,
     /// Its network or hostname.
     pub(super) address: String,
     pub(super) network: Option<IpNet>,

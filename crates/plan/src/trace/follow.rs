@@ -152,7 +152,7 @@ impl Visit<'_> {
             }
         }
         if named.is_kept {
-            let why = "the tunnel still serves paths that no route here asks for, because another cluster holds them; if that \
+            let why = "it stays public with paths that no route here asks for, because another cluster holds them; if that \
                        cluster is gone, see `kflare clusters` and forget it";
             if !is_served {
                 host.paths.clear();

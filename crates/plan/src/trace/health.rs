@@ -89,6 +89,28 @@ impl Problem {
     }
 }
 
+/// The state of a resource whose object points at the tunnel of another cluster.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Standby {
+    /// What visitors get there.
+    pub(super) health: Health,
+    /// Whether this cluster could not take over.
+    pub(super) has_problem: bool,
+}
+
+impl Standby {
+    pub(super) fn of(resource: &Resource) -> Option<Self> {
+        let (remark, message) = finding::of_resource(resource).filter(|_| is_in_sync(resource))?;
+        let health = match remark {
+            Remark::StandbyReady => State::Ok.because(message),
+            Remark::StandbyNotReady => State::Warning.because(message),
+            Remark::TunnelDown => Health::down(Reason::TunnelDown, message),
+            _ => return None,
+        };
+        Some(Self { health, has_problem: remark == Remark::StandbyNotReady })
+    }
+}
+
 fn standing(kind: &Kind, resource: &Resource) -> Standing {
     const HARMLESS: [Reason; 2] = [Reason::DriftDetected, Reason::RateLimited];
     let remark = finding::of_resource(resource).map(|(remark, _)| remark);

@@ -7,7 +7,7 @@ use kinds::hooks::domain_name::is_below;
 
 use super::facts::{Facts, PrivateRoute};
 use super::origin::{connector_link, tunnel_link};
-use super::result::{Access, Link, Outcome, Trace};
+use super::result::{Access, Health, Link, Outcome, Trace};
 use crate::model::finding::{Entry, Step};
 
 impl PrivateRoute {
@@ -48,8 +48,11 @@ pub(super) fn traces(facts: &Facts, name: &str) -> Vec<Trace> {
 
 fn trace(facts: &Facts, route: &PrivateRoute) -> Trace {
     let name = format!("{} for {}", route.id, route.address);
-    let mut links = vec![Link { name, ..Step::Route.link_of(&route.id, route.health.clone()) }];
-    if let Some(tunnel) = &route.tunnel {
+    let health = if route.standby.is_some() { Health::OK } else { route.health.clone() };
+    let mut links = vec![Link { name, ..Step::Route.link_of(&route.id, health) }];
+    if let Some(standby) = &route.standby {
+        links.push(Step::Cluster.link("another cluster", standby.health.clone()));
+    } else if let Some(tunnel) = &route.tunnel {
         links.extend([tunnel_link(facts, tunnel), connector_link(facts, tunnel)]);
     }
     let path = match &route.virtual_network {

@@ -14,7 +14,7 @@ use kinds::{Key, Kind, Reason, Resource, names};
 use serde_json::Value;
 
 use super::facts::{Zone, ZoneState, is_custom_domain};
-use super::health::{Problem, Standing};
+use super::health::{Problem, Standby, Standing};
 use super::policies::{Login, Policy, Reference, Rules};
 use crate::model::MemberId;
 use crate::model::finding::{self, Remark};
@@ -26,6 +26,7 @@ use crate::model::resources::zone_kind;
 pub struct ResourceFacts {
     pub(super) id: MemberId,
     pub(super) problem: Option<Box<Problem>>,
+    pub(super) standby: Option<Box<Standby>>,
     pub(super) details: Details,
 }
 
@@ -205,7 +206,12 @@ impl ResourceFacts {
             None => return None,
         };
         let problem = Problem::of(kind, resource).map(Box::new);
-        Some(Self { id: MemberId::new(kind, key.clone()), problem, details })
+        Some(Self {
+            id: MemberId::new(kind, key.clone()),
+            problem,
+            standby: Standby::of(resource).map(Box::new),
+            details,
+        })
     }
 
     /// Whether a write to its object may change what the visitors of a host get.

@@ -95,9 +95,8 @@ impl Check {
                     Served { account: None, default_tunnel, resources, routes, is_sandbox }
                         .check(report, &check)
                         .await;
-                    if config.registry.is_none() {
-                        check.ignored_registry(report, routes).await;
-                    }
+                    let own_zone = config.registry.as_ref().map(|registry| registry.zone.as_str());
+                    check.ignored_registry(report, routes, own_zone).await;
                 }
                 if self.operator().deployment.is_some() && config.token_reload_file.is_none() {
                     report.add(Verdict::Skipped, DEFAULT_TUNNEL, RESTART);

@@ -19,8 +19,14 @@ const ADVICE: &str = "set --owner-id and --registry-zone (chart: ownerID and reg
                       its objects back and no second cluster deletes them";
 
 impl TokenCheck {
-    /// Warns if a zone of these routes has a registry. For the token of a CloudflareAccount, its condition says that.
-    pub(super) async fn ignored_registry(&self, report: &mut Report, routes: &[(Selection, Resource)]) {
+    /// Warns if a zone of these routes has a registry, other than the one in `own_zone`. For the token of a
+    /// CloudflareAccount, its condition says that.
+    pub(super) async fn ignored_registry(
+        &self,
+        report: &mut Report,
+        routes: &[(Selection, Resource)],
+        own_zone: Option<&str>,
+    ) {
         let zones = match self.objects(ZONE).await {
             Ok(zones) => zones,
             Err(fault) => return not_checked(report, SUBJECT, "list the zones", &fault),
@@ -31,7 +37,7 @@ impl TokenCheck {
             {
                 continue;
             }
-            match self.registry_records(id, name).await.map(|records| ignored_warning(&records)) {
+            match self.registry_records(id, name).await.map(|records| ignored_warning(&records, own_zone)) {
                 Ok(None) => {}
                 Ok(Some(warning)) => return report.add(Verdict::Warning, SUBJECT, warning),
                 Err(fault) => not_checked(report, SUBJECT, &format!("look for one in zone {name}"), &fault),

@@ -201,7 +201,7 @@ async fn listed(all: &[Opened], output: Format) -> String {
                 "lastSeen": it.alive.to_string(), "alive": registry.has_written_recently(it),
                 "current": it.id == registry.identity.id, "entries": it.entries.len(),
                 "priority": it.priority(), "state": state, "writer": role.starts_with("writer"), "tunnels": tunnels,
-                "tunnelsUnread": tunnels_unread,
+                "tunnelsUnread": tunnels_unread, "failover": it.fails_over(),
             })
         };
         return format::json(
@@ -212,15 +212,26 @@ async fn listed(all: &[Opened], output: Format) -> String {
         let tunnels = if *tunnels_unread { "(could not be read)".to_owned() } else { tunnels.join(", ") };
         let (seen, priority, entries) =
             (it.alive.to_string(), it.priority().to_string(), it.entries.len().to_string());
-        [&*registry.zone, &it.name, &it.owner, &priority, &seen, state, role, &tunnels, &entries]
+        let failover = it.fails_over().map_or("unknown", |is_on| if is_on { "yes" } else { "no" });
+        [&*registry.zone, &it.name, &it.owner, &priority, failover, &seen, state, role, &tunnels, &entries]
             .map(Cell::from)
     };
     match Vec::from_iter(rows.iter().map(cells)) {
         rows if rows.is_empty() && all.iter().any(|it| it.registry.unread.is_some()) => String::new(),
         rows if rows.is_empty() => "The ownership registry lists no cluster.\n".to_owned(),
         rows => {
-            let heading =
-                ["ZONE", "CLUSTER", "OWNER", "PRIORITY", "LAST SEEN", "STATE", "ROLE", "TUNNELS", "ENTRIES"];
+            let heading = [
+                "ZONE",
+                "CLUSTER",
+                "OWNER",
+                "PRIORITY",
+                "FAILOVER",
+                "LAST SEEN",
+                "STATE",
+                "ROLE",
+                "TUNNELS",
+                "ENTRIES",
+            ];
             table::lines(heading, &rows, TableStyle::default()).join("\n") + "\n"
         }
     }

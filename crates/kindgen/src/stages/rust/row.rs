@@ -94,7 +94,7 @@ fn paging(routes: &Routes) -> Option<Code> {
 
 fn reference(reference: &Reference) -> Code {
     literal!(reference => Reference {
-        field, kind, parent, optional, same_account, blocks_deletion, grants, by_name, by_id,
+        field, kind, parent, optional, same_account, blocks_deletion, grants, by_name, by_id, fails_over,
         not_found: reason(&reference.not_found),
         not_ready: reason(&reference.not_ready),
         tolerates: Code::Slice(reference.tolerates.iter().map(|it| reason(it)).collect()),

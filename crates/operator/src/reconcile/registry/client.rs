@@ -1,7 +1,5 @@
 //! Reads and writes the records of one ownership registry with one token.
 
-use std::collections::BTreeMap;
-
 use cf_api::budget::Class;
 use cf_api::request::{Method, Request};
 use cf_api::token::Secret;
@@ -61,13 +59,10 @@ impl Client<'_> {
         })
     }
 
-    /// Lists the names of an account's tunnels by their ID.
-    pub(crate) async fn tunnels(&self, account: &str) -> Result<BTreeMap<String, String>, String> {
+    /// Lists an account's tunnels.
+    pub(crate) async fn tunnels(&self, account: &str) -> Result<cf_api::items::Items, String> {
         let request = Request::new(Method::Get, TUNNELS, &[account]).map_err(|error| error.to_string())?;
-        let listed = self.list(request.query("is_deleted", "false"), ALL_TUNNELS_PAGE).await?;
-        let name =
-            |tunnel: Value| Some((tunnel["id"].as_str()?.to_owned(), tunnel["name"].as_str()?.to_owned()));
-        Ok(listed.iter().filter_map(name).collect())
+        self.list(request.query("is_deleted", "false"), ALL_TUNNELS_PAGE).await
     }
 
     /// Reads the records. See [`Registry::fold`] for `keeps_own`.

@@ -9,6 +9,7 @@ use plan::registry::{Change, Entry, Holdings, Registry, RegistryRequest};
 use tokio::time::Instant;
 
 use super::client::{self, Client};
+use super::registration::{LeaseClient, Stored};
 
 /// The pause after a token was refused a write. Every reconcile that needs an entry would otherwise send the same write again.
 const FORBIDDEN_PAUSE: Duration = Duration::from_secs(5);
@@ -40,6 +41,7 @@ pub(super) struct Ledger {
     forbidden: BTreeMap<CredId, (Instant, String)>,
     /// The position of the token that worked last.
     pub(super) token: usize,
+    pub(super) stored: Stored,
 }
 
 impl Ledger {
@@ -71,7 +73,7 @@ impl Ledger {
     /// in the registry.
     pub(super) async fn exchange(
         &mut self,
-        client: &Client<'_>,
+        (client, lease): (&Client<'_>, LeaseClient<'_>),
         registry: &mut Registry,
         holdings: &mut Holdings,
         request: &RegistryRequest,
@@ -94,7 +96,10 @@ impl Ledger {
         self.known = self.wanted(registry, holdings, request);
         let has_others = registry.others().next().is_some();
         registry.unsettled = holdings.unsettled.iter().filter(|_| has_others).flatten().copied().collect();
+        // Once the records exist again, only the Lease shows that this cluster was forgotten.
+        self.stored.save(lease, registry).await;
         registry.unwritten = self.write(client, registry).await.err();
+        self.stored.save(lease, registry).await;
         registry.is_full = registry.unwritten.is_none() && self.lacks_entries(registry);
 
         // Another cluster may be giving up the same objects right now, and one of the two must see that nobody is left.

@@ -5,7 +5,9 @@
 
 pub(crate) mod client;
 mod ledger;
+mod registration;
 pub(crate) mod sources;
+mod tunnels;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
@@ -15,12 +17,14 @@ use std::time::Duration;
 use cf_api::budget::Class;
 use plan::limits::{POLL_INTERVAL_MAX, REGISTRY_POLL_INTERVAL, REGISTRY_RENEWAL, RENEWAL_OVERDUE};
 use plan::registry::{Cluster, Identity, Registry, RegistryRequest};
-use plan::{MemberId, NextCheck};
+use plan::{MemberId, NextCheck, failover};
 use tokio::sync::OnceCell;
 use tokio::time::Instant;
 
 use self::client::Client;
 use self::ledger::{Ledger, Reading};
+use self::registration::LeaseClient;
+use self::tunnels::TunnelPoll;
 use crate::config::RegistryConfig;
 use crate::queue::{Requeue, Slice};
 use crate::reconcile::Context;
@@ -35,6 +39,7 @@ pub struct Registrar {
     is_read_only: bool,
     identity: OnceCell<Identity>,
     ledgers: Mutex<BTreeMap<String, Arc<tokio::sync::Mutex<Ledger>>>>,
+    tunnel_polls: tokio::sync::Mutex<BTreeMap<String, TunnelPoll>>,
     /// The registries as last seen, by account ID. Reading one never waits for a request.
     seen: Mutex<BTreeMap<String, Arc<Registry>>>,
 }
@@ -45,8 +50,13 @@ fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
 
 impl Registrar {
     pub(crate) fn new(config: RegistryConfig, is_read_only: bool) -> Self {
-        let (identity, ledgers, seen) = Default::default();
-        Self { config, is_read_only, identity, ledgers, seen }
+        let (identity, ledgers, tunnel_polls, seen) = Default::default();
+        Self { config, is_read_only, identity, ledgers, tunnel_polls, seen }
+    }
+
+    /// Returns the name of the zone that has an account's registry.
+    pub(crate) fn zone(&self, context: &Context, account: &str) -> String {
+        sources::zone(&context.shared.lock().cache, account).unwrap_or_else(|| self.config.zone.clone())
     }
 
     /// Returns an account's registry as last seen. Reads it only the first time.
@@ -105,32 +115,43 @@ impl Registrar {
             is_simulated: self.is_read_only,
             ..Registry::clone(&before)
         };
-        let zone = {
-            let cache = &context.shared.lock().cache;
-            registry.had_peers = sources::had_peers(cache, account);
-            sources::zone(cache, account).unwrap_or_else(|| self.config.zone.clone())
-        };
-        if std::mem::replace(&mut registry.zone, zone) != registry.zone {
+        registry.had_peers = sources::had_peers(&context.shared.lock().cache, account);
+        if std::mem::replace(&mut registry.zone, self.zone(context, account)) != registry.zone {
             (registry.zone_id, ledger.read) = (None, None);
         }
-        match self
-            .identity
-            .get_or_try_init(|| sources::identity(&context.sender.kubernetes, &self.config))
-            .await
-        {
-            Ok(identity) => {
-                registry.identity = identity.clone();
+        let (kubernetes, timeout) = (&context.sender.kubernetes, context.sender.kubernetes_timeout);
+        let lease = LeaseClient { kubernetes, lease: &self.config.lease, timeout };
+        match Box::pin(self.identify(lease, &mut ledger, &mut registry)).await {
+            Ok(()) => {
                 let reading = reading(&ledger);
-                Box::pin(update(context, (&mut ledger, &mut registry), request, reading, time)).await;
+                Box::pin(update((context, lease), (&mut ledger, &mut registry), request, reading, time))
+                    .await;
             }
             Err(why) => registry.unread = Some(why),
         }
         let registry = Arc::new(registry);
         lock(&self.seen).insert(account.to_owned(), Arc::clone(&registry));
-        if news(&before) != news(&registry) && context.effects.overlay().is_none() {
+        let has_news = news(&before) != news(&registry) || was_away(&before, &registry);
+        if has_news && context.effects.overlay().is_none() {
             self.announce(context, &before, &registry);
         }
         registry
+    }
+
+    /// Tells a registry which cluster this is, and what that remembers about it.
+    async fn identify(
+        &self,
+        lease: LeaseClient<'_>,
+        ledger: &mut Ledger,
+        registry: &mut Registry,
+    ) -> Result<(), String> {
+        let identity =
+            self.identity.get_or_try_init(|| sources::identity(lease.kubernetes, &self.config)).await?;
+        // The key of the annotation depends on the identity, and the priority on the annotation.
+        registry.identify(identity);
+        ledger.stored.load(lease, registry).await?;
+        registry.identify(identity);
+        Ok(())
     }
 
     /// Reports a change in the other clusters or in the registry's health, and queues what depends on it.
@@ -148,13 +169,22 @@ impl Registrar {
 
         let mut state = context.shared.lock();
         let mut woken = BTreeSet::from_iter(sources::accounts(&state.cache, &registry.account));
-        if [before, registry].iter().any(|it| it.peers().next().is_some() || it.loss().is_some())
-            || before.read_error().is_some() && registry.read_error().is_none()
-        {
+        let has_peers = [before, registry].iter().any(|view| view.peers().next().is_some());
+        let has_recovered = before.read_error().is_some() && registry.read_error().is_none();
+        if has_peers || has_recovered || before.loss().is_some() || registry.loss().is_some() {
             woken.extend(state.cache.waiting_for_peers());
         }
+        if has_peers {
+            woken.extend(state.cache.pointing_at_tunnels());
+        }
+        if has_recovered && registry.identity.fails_over {
+            // Cloudflare's API is back, and no backoff may delay a failover.
+            state.queue.retry_failed(Instant::now());
+        }
         let senior = |registry: &Registry| registry.senior().map(|cluster| cluster.id.clone());
-        if before.peers().next().is_some() && senior(before) != senior(registry) {
+        if before.peers().next().is_some()
+            && (senior(before) != senior(registry) || was_away(before, registry))
+        {
             woken.extend(state.cache.with_secrets());
         }
         state.wake_all(woken);
@@ -168,24 +198,25 @@ impl Registrar {
 
 /// Reads and writes a registry with the first of the account's tokens that can, unless nothing has changed.
 async fn update(
-    context: &Context,
+    (context, lease): (&Context, LeaseClient<'_>),
     (ledger, registry): (&mut Ledger, &mut Registry),
     request: &RegistryRequest,
     reading: Reading,
     time: &ReconcileTimer,
 ) {
-    let (mut holdings, tokens) = sources::of_account(&context.shared.lock(), registry);
+    let mut holdings = sources::holdings(&context.shared.lock(), registry);
     let reading = ledger.prepare(registry, &mut holdings, request, reading);
     if reading == Reading::Nothing {
         return;
     }
     ledger.polled = Some(Instant::now());
+    let tokens = sources::tokens(&context.shared.lock(), &registry.account);
     let (mut unread, mut has_read) = (None, false);
     for at in (0..tokens.len()).map(|turn| (ledger.token + turn) % tokens.len()).collect::<Vec<_>>() {
         let attempt = async {
             let (cred, token) = &sources::token(context, &tokens[at]).await?;
             let client = Client { cloudflare: &context.sender.cloudflare, token, cred, time };
-            ledger.exchange(&client, registry, &mut holdings, request, reading).await
+            ledger.exchange((&client, lease), registry, &mut holdings, request, reading).await
         };
         match attempt.await {
             Ok(()) => has_read = true,
@@ -202,15 +233,22 @@ async fn update(
     registry.unread = (!has_read && !is_blip).then(|| unread.unwrap_or_else(|| NO_TOKEN.to_owned()));
 }
 
+/// Whether this cluster has been out of touch between two reads, so that a peer may have written in its place.
+fn was_away(before: &Registry, registry: &Registry) -> bool {
+    before.own().is_some() && before.up != registry.up && registry.peers().next().is_some()
+}
+
 /// Hashes what other units depend on.
 fn news(registry: &Registry) -> u64 {
-    let state_of_peer = |peer: &Cluster| (registry.relation(peer), registry.is_silent(peer), peer.priority());
+    let state_of_peer = |peer: &Cluster| {
+        (registry.relation(peer), registry.is_silent(peer), peer.priority(), peer.fails_over())
+    };
     let others = registry.others().map(|it| {
         let as_peer = (it.owner == registry.identity.owner).then(|| state_of_peer(it));
         (&it.name, registry.is_alive(it), registry.has_written_recently(it), as_peer, &it.entries)
     });
     let health = [registry.read_error(), registry.failure(), registry.loss()].map(|it| it.is_some());
-    let unexpected = registry.unexpected_siblings().count();
+    let unexpected = (registry.unexpected_siblings().count(), registry.has_rejoined());
     BuildHasherDefault::<DefaultHasher>::default().hash_one((Vec::from_iter(others), health, unexpected))
 }
 
@@ -245,6 +283,16 @@ pub(crate) async fn run(context: &Context, slice: &Slice) -> Vec<(MemberId, Requ
             let registry =
                 registrar.sync_reading(context, account, &RegistryRequest::default(), reading, &time).await;
             is_polled |= registry.has_peers() || (registry.unread.is_none() && registry.unwritten.is_none());
+            if registry.identity.fails_over && registry.unread.is_some() {
+                let interval =
+                    context.shared.lock().queue.timings().pause(failover::poll_interval(&registry));
+                (next_poll, is_polled) = (next_poll.min(interval), true);
+            }
+            let mut polls = registrar.tunnel_polls.lock().await;
+            let tunnels = polls.entry(account.clone()).or_default().run(context, &registry, &time);
+            if let Some(next) = Box::pin(tunnels).await {
+                (next_poll, is_polled) = (next_poll.min(next), true);
+            }
         }
     }
     let again = match is_polled || accounts.is_empty() {

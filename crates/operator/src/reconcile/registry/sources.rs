@@ -73,20 +73,22 @@ pub(super) fn account_ids(state: &State) -> BTreeSet<String> {
     ids.chain(of_flags(state).map(|(account, _)| account.clone())).collect()
 }
 
-/// Returns what this cluster holds in a registry's account, and the tokens that may reach the registry.
-pub(super) fn of_account(state: &State, registry: &Registry) -> (Holdings, Vec<TokenSource>) {
-    let (cache, id) = (&state.cache, &registry.account);
+/// Returns what this cluster holds in a registry's account.
+pub(super) fn holdings(state: &State, registry: &Registry) -> Holdings {
     let routes = state.routing.as_ref().map_or(Some(BTreeSet::new()), |index| index.route_holders(registry));
+    Holdings { routes, ..state.cache.holdings(registry) }
+}
+
+/// Returns the tokens that may reach the account with this ID.
+pub(super) fn tokens(state: &State, id: &str) -> Vec<TokenSource> {
+    let cache = &state.cache;
     let places =
         accounts(cache, id).filter_map(|it| gather::place(cache, kinds::kind(it.kind)?, &it.key).ok());
     let places = places.filter(|place| cache.settings.allows_secrets_in(&place.token.0.namespace));
     let flag = of_flags(state)
         .filter(|(account, _)| *account == id)
         .map(|(_, token)| TokenSource::Flag(token.clone()));
-    (
-        Holdings { routes, ..cache.holdings(registry) },
-        flag.into_iter().chain(places.map(TokenSource::Account)).collect(),
-    )
+    flag.into_iter().chain(places.map(TokenSource::Account)).collect()
 }
 
 pub(super) async fn token(context: &Context, source: &TokenSource) -> Result<(CredId, Secret), String> {

@@ -69,8 +69,13 @@ fn existing_id<'t>(task: &ApplyTask<'t>, step: &'t Result<Step, Hold>) -> Option
     }
 }
 
-/// Returns the member's next step, or in its place what the registry requires first.
-pub(crate) fn guard(task: &ApplyTask<'_>, step: Result<Step, Hold>) -> Result<Step, Hold> {
+/// Returns the member's next step, or in its place what the registry requires first. `notes` changes the entries about
+/// where its object points.
+pub(crate) fn guard(
+    task: &ApplyTask<'_>,
+    step: Result<Step, Hold>,
+    notes: RegistryRequest,
+) -> Result<Step, Hold> {
     let member = task.member;
     if policy::is_observed(member) || step == Ok(Step::Reading) {
         return step;
@@ -104,7 +109,11 @@ pub(crate) fn guard(task: &ApplyTask<'_>, step: Result<Step, Hold>) -> Result<St
         Situation::OtherOwner(_) => true,
         _ => hold.is_some() && query.is_some_and(|query| registry.is_newcomer(query)),
     };
-    match (register(registry, member, &target, &situation, only_refers)?, hold) {
+    let mut request = register(registry, member, &target, &situation, only_refers)?;
+    if notes != RegistryRequest::default() && !member.progress.registry.has_asked {
+        request.get_or_insert_default().merge(notes);
+    }
+    match (request, hold) {
         (Some(request), _) => Ok(Step::Registry(request)),
         (None, Some(hold)) => Err(hold),
         (None, None) => step,
@@ -167,7 +176,9 @@ fn register(
     if only_refers {
         entry = entry.referring();
     }
-    let is_missing = target.is_used && !registry.has(&entry);
+    let has_withdrawn = member.object.is_deleting()
+        && registry.own_entries_for(registry.withdrawal(entry.object)).next().is_some();
+    let is_missing = target.is_used && !registry.has(&entry) && !has_withdrawn;
     let has_asked = member.progress.registry.has_asked;
     let failure = match situation {
         Situation::Unknown(why) | Situation::OutOfTouch(why) => Some(why.clone()),

@@ -1,19 +1,30 @@
 //! Applies the registry to a resource that is being deleted. Its object stays if another cluster holds it, and the deletion
 //! waits if that cluster may be lost.
 
+use std::time::Duration;
+
 use kinds::{Kind, Reason, names};
 
 use super::lookup;
+use super::pointer::Pointer;
 use crate::dns::{Action, Cause};
-use crate::limits::POLL_INTERVAL_MAX;
+use crate::limits::{POLL_INTERVAL_MAX, POLL_INTERVAL_MIN};
 use crate::model::create_intent::CreateIntent;
 use crate::model::step::Step;
 use crate::ownership::patches::release;
 use crate::registry::{Cluster, Entry, Expiry, Query, Registry, RegistryRequest, Situation};
 use crate::{Event, Hold, Member};
 
+/// Whether the peers that hold an object keep it from being deleted.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Peers {
+    Protect,
+    /// It points at this cluster's tunnel, and none of them could serve it.
+    CannotServe,
+}
+
 /// Returns the step that must come before the member's object is deleted, or in its place. `None` allows the deletion.
-pub(crate) fn before_deletion(member: &Member) -> Result<Option<Step>, Hold> {
+pub(crate) fn before_deletion(member: &Member, peers: Peers) -> Result<Option<Step>, Hold> {
     let Some(registry) = member.registry.as_deref() else { return Ok(None) };
     let may_have_object =
         ids_to_delete(member).next().is_some() || CreateIntent::of(&member.object).is_some();
@@ -23,19 +34,16 @@ pub(crate) fn before_deletion(member: &Member) -> Result<Option<Step>, Hold> {
     if !member.progress.registry.is_fresh {
         return Ok(Some(Step::Registry(RegistryRequest::fresh())));
     }
-    match verdict(registry, member) {
+    match verdict(registry, member, peers) {
         Verdict::Delete => {
             ensure_registry_survives(registry, member)?;
             Ok(None)
         }
         Verdict::Keep(_) => Ok(Some(withdraw(registry, member))),
-        Verdict::Postpone(why) => {
-            let message = format!(
-                "the deletion waits, because {why}; to keep the object instead, annotate the resource with {}: retain",
-                names::DELETION_POLICY
-            );
-            Err(Hold { retry_after: Some(POLL_INTERVAL_MAX), ..Hold::new(Reason::InUse, message) })
+        Verdict::AwaitRenewal(why, object) => {
+            announce(registry, member, object).map(Some).ok_or_else(|| postponed(&why, POLL_INTERVAL_MIN))
         }
+        Verdict::Postpone(why) => Err(postponed(&why, POLL_INTERVAL_MAX)),
         Verdict::Wait(why) => {
             let message = format!(
                 "{why}; the deletion waits, unless you annotate the resource with {}: retain",
@@ -46,18 +54,43 @@ pub(crate) fn before_deletion(member: &Member) -> Result<Option<Step>, Hold> {
     }
 }
 
+fn postponed(why: &str, retry_after: Duration) -> Hold {
+    let message = format!(
+        "the deletion waits, because {why}; to keep the object instead, annotate the resource with {}: retain",
+        names::DELETION_POLICY
+    );
+    Hold { retry_after: Some(retry_after), ..Hold::new(Reason::InUse, message) }
+}
+
+/// Returns the step that withdraws the member's entries while its deletion waits for a renewal. A peer that deletes its
+/// resource too then deletes the object at once.
+fn announce(registry: &Registry, member: &Member, object: u64) -> Option<Step> {
+    let entry = registry.entry(member.kind, &member.object.key());
+    let note = Entry { object: registry.withdrawal(object), ..entry }.referring();
+    if registry.has(&note) || member.progress.registry.has_asked {
+        return None;
+    }
+    Some(Step::Registry(RegistryRequest {
+        release: vec![entry.resource()],
+        add: vec![note],
+        ..RegistryRequest::fresh()
+    }))
+}
+
 /// What happens to the object of a deleted resource.
 enum Verdict {
     Delete,
     /// It stays for another cluster, as this warning says.
     Keep(String),
+    /// A peer holds the object with this hash, but has yet to show that it still runs, as this text says.
+    AwaitRenewal(String, u64),
     /// Only a peer that may be lost holds it, as this text says. Nobody would be left to delete it later.
     Postpone(String),
     /// The registry cannot be read, for this reason.
     Wait(String),
 }
 
-fn verdict(registry: &Registry, member: &Member) -> Verdict {
+fn verdict(registry: &Registry, member: &Member, peers: Peers) -> Verdict {
     let mut objects = Vec::from_iter(ids_to_delete(member).map(|id| lookup::object(registry, member, id)));
     if objects.is_empty() {
         // A create got no response. No cluster can have registered an unknown ID, but the registry must still be readable.
@@ -72,12 +105,19 @@ fn verdict(registry: &Registry, member: &Member) -> Verdict {
         } else {
             registry.before_deletion(query)
         };
+        // A newcomer has never had the object, so it does not wait to delete it.
+        let may_wait = !has_withdrawn && (member.recorded_id().is_some() || !registry.is_newcomer(query));
         match situation {
             Situation::Nobody | Situation::ThisCluster => {}
-            // A newcomer has never had the object, so it does not wait to delete it.
-            Situation::MayBeLost(peer)
-                if !has_withdrawn && (member.recorded_id().is_some() || !registry.is_newcomer(query)) =>
-            {
+            Situation::MayBeLost(_) | Situation::SameOwner(_) if peers == Peers::CannotServe => {}
+            Situation::SameOwner(peer) if may_wait && !is_confirmed(registry, member, object) => {
+                let why = format!(
+                    "{peer} holds the object too, and has a few minutes to show that it still runs; {}",
+                    peer.how_to_forget()
+                );
+                return Verdict::AwaitRenewal(why, object);
+            }
+            Situation::MayBeLost(peer) if may_wait => {
                 return Verdict::Postpone(format!("{peer} holds the object too; {}", peer.how_to_forget()));
             }
             Situation::MayBeLost(other)
@@ -98,6 +138,16 @@ fn verdict(registry: &Registry, member: &Member) -> Verdict {
         Err(refusal) if refusal.cause == Cause::MayBeNeeded => Verdict::Postpone(refusal.message),
         Err(refusal) => Verdict::Keep(refusal.message),
     }
+}
+
+/// Whether an object may be left to the peers that hold it. One that was lost a moment ago would never delete it.
+fn is_confirmed(registry: &Registry, member: &Member, object: u64) -> bool {
+    let began = member.object.metadata.deletion_timestamp;
+    // A release without standbys renews only every six hours.
+    let has_renewed = |peer: &Cluster| peer.header.is_none() || began.is_some_and(|began| peer.alive > began);
+    registry.is_simulated
+        || Pointer::has_peer_tunnel(member)
+        || registry.peers().any(|peer| peer.holds(object) && has_renewed(peer))
 }
 
 fn ids_to_delete(member: &Member) -> impl Iterator<Item = &str> {
@@ -192,6 +242,8 @@ pub(crate) fn event(member: &Member) -> Option<Event> {
     if !member.progress.registry.is_fresh || member.progress.delete.done {
         return None;
     }
-    let Verdict::Keep(note) = verdict(member.registry.as_deref()?, member) else { return None };
+    let Verdict::Keep(note) = verdict(member.registry.as_deref()?, member, Peers::Protect) else {
+        return None;
+    };
     Some(Event { normal: false, reason: Reason::ObjectKept, note, finding: None })
 }

@@ -7,7 +7,7 @@ use crate::Member;
 use crate::dns::{self, Action, PermitRequest, Refusal, Writer};
 use crate::model::request::reading_context;
 use crate::model::{access, context, policy};
-use crate::registry::{Entry, Expiry, Query, Reclaimable, Registry, Role};
+use crate::registry::{Cluster, Entry, Expiry, Query, Reclaimable, Registry, Role};
 
 /// Returns the owner in `kflare.dev/take-from`, if the member's namespace may use the account.
 pub(crate) fn take_from(member: &Member) -> Option<&str> {
@@ -60,6 +60,26 @@ pub(super) fn check_host(registry: &Registry, member: &Member, action: Action) -
 pub(crate) fn reclaimable(member: &Member, external: &str) -> Option<Reclaimable> {
     let registry = member.registry.as_deref()?;
     registry.reclaimable(&entry(registry, member, external))
+}
+
+/// Returns the peer that manages the member's object too and has written last.
+pub(crate) fn other_manager(member: &Member) -> Option<&Cluster> {
+    let registry = member.registry.as_deref()?;
+    let object = object(registry, member, member.external_id()?);
+    registry
+        .peers()
+        .filter(|peer| peer.manages(object) && registry.may_be_serving(peer))
+        .max_by_key(|peer| peer.alive)
+}
+
+/// Returns the highest rotation request that the registry shows as served, if it tells.
+pub(crate) fn rotated_by_peers(member: &Member) -> Option<u64> {
+    let registry = member.registry.as_deref()?;
+    let object = object(registry, member, member.external_id()?);
+    let mut holders = registry.peers().filter(|peer| peer.manages(object)).peekable();
+    // An older release registers no rotation, so its lack of an entry says nothing.
+    let has_served_none = holders.peek().is_some() && holders.all(|peer| peer.fails_over().is_some());
+    registry.rotated_by_peers(object).or(has_served_none.then_some(0))
 }
 
 /// Returns true if another living cluster, or another owner, holds an object too.

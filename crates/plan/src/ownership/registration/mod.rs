@@ -2,19 +2,21 @@
 //! reserved names has an effect.
 //!
 //! `reclaim` finds a resource's object again, `apply` registers it, `standby` leaves changes to a peer that writes them, and
-//! `deletion` keeps the objects that another cluster holds. All act on the situation that `registry` reports.
+//! `deletion` keeps the objects that another cluster holds. `pointer` says whose tunnel an object points at. All act on the situation that `registry` reports.
 
 mod apply;
 mod deletion;
 mod lookup;
+mod pointer;
 mod reclaim;
 mod standby;
 
 pub(crate) use self::apply::guard;
 pub(crate) use self::deletion::{
-    before_deletion, event, has_other_clusters, holder_of_affected, last_update, withdraw_entries,
+    Peers, before_deletion, event, has_other_clusters, holder_of_affected, last_update, withdraw_entries,
 };
-pub(crate) use self::lookup::{is_shared, reclaimable, take_from};
+pub(crate) use self::lookup::{is_shared, other_manager, reclaimable, rotated_by_peers, take_from};
+pub(crate) use self::pointer::{Pointer, Serving, is_in_reach, lists_all_parents};
 pub(crate) use self::reclaim::{former_objects, is_left_behind, is_own_with_other_key, left_beside, reclaim};
 pub(crate) use self::standby::{await_senior, guard_move, writer};
 use crate::Member;
@@ -28,7 +30,9 @@ pub(crate) fn remark(account: &Member) -> Option<String> {
     // Other kinds share the registry, but only the kind with the token reports on it.
     account.kind.secret?;
     match registry.failure().or_else(|| registry.loss()) {
-        None if !account.settings.observes_only => registry.sibling_warning(),
+        None if !account.settings.observes_only => {
+            registry.sibling_warning().or_else(|| account.ignored_registry.as_deref().map(str::to_owned))
+        }
         failure => failure,
     }
 }

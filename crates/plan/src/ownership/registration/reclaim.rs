@@ -13,6 +13,7 @@ use kinds::{Reason, names};
 use serde_json::Value;
 
 use super::lookup::{self, reclaimable};
+use super::pointer::is_at_peer;
 use crate::limits::POLL_INTERVAL_MIN;
 use crate::model::request::{full_key, reading_context};
 use crate::model::step::{ApplyTask, Step};
@@ -57,7 +58,9 @@ fn candidate<'c>(task: &ApplyTask<'_>, object: &'c Value) -> Option<Candidate<'c
             return None;
         }
     }
-    let has_same_key = full_key(member, object, &context.parents) == desired.key;
+    // A DNS record's key includes its target, which differs between the clusters of a pair.
+    let has_same_key =
+        full_key(member, object, &context.parents) == desired.key || is_at_peer(member, object);
     Some(Candidate { has_same_name: held.has_same_name, has_same_key, id, is_created: held.is_created })
 }
 

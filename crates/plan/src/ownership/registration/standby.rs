@@ -28,7 +28,7 @@ pub(super) fn changes<'s>(member: &Member, step: &'s Result<Step, Hold>) -> Vec<
     let is_change = |call: &&Planned| match call.write {
         // Creating a part of a parent, such as a tunnel's configuration, overwrites what is there.
         Write::Create(_) => member.kind.traits().is_part_of_parent,
-        _ => !matches!(call.proof, Proof::LateDuplicate(_)),
+        _ => !matches!(call.proof, Proof::LateDuplicate(_) | Proof::Failover(_)),
     };
     match step {
         Ok(Step::Cloudflare(_, calls)) if !is_own => calls.iter().filter(is_change).collect(),

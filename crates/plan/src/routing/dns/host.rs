@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use kinds::Reason;
+use kinds::names::routing::RECORD_KIND;
 use serde_json::{Map, Value};
 
 use super::desired::{DesiredHost, TunnelName};
@@ -12,9 +13,10 @@ use crate::dns::owner_record::{self, OwnerRecord};
 use crate::dns::permit::Permit;
 use crate::dns::{
     Action, Cause, Conflict, DesiredRecord, Holder, Holders, HostOutcome, HostPlan, LiveRecord,
-    PermitRequest, RecordWrite, Refusal, Standby, Writer, permit, tunnel_target,
+    PermitRequest, RecordWrite, Refusal, Standby, Writer, host_object, permit, tunnel_target,
 };
 use crate::model::host_proof::{CnameTarget, HostProof, Ownership};
+use crate::registry::{Note, Registry};
 use crate::routing::model::RecordAttributes;
 use crate::routing::model::comment::{Variables, truncated};
 use crate::routing::model::watched::Watched;
@@ -72,7 +74,7 @@ impl<'a> HostPlanner<'a> {
                 Some(Placement::Give(to, standby)) => {
                     self.outcome(HostOutcome::Standby(standby.clone()), self.serve(to, None))
                 }
-                Some(Placement::Take) | None => {
+                Some(Placement::Take | Placement::Abandon) | None => {
                     self.outcome(HostOutcome::Served, self.serve(tunnel, adopter.as_ref()))
                 }
             },
@@ -133,7 +135,11 @@ impl<'a> HostPlanner<'a> {
     /// Asks for permission to write a record of this type, as far as these records are concerned.
     fn permit(&self, action: Action, kind: &str, records: &[&LiveRecord]) -> Result<Permit, Refusal> {
         let (host, others) = (self.host.as_str(), self.others);
-        let action = if action == Action::Change && self.moving().is_some() { Action::Move } else { action };
+        let action = match (action, self.placement()) {
+            (Action::Change, Some(Placement::Take | Placement::Give(..)))
+            | (Action::Delete, Some(Placement::Abandon)) => Action::Move,
+            _ => action,
+        };
         let request = PermitRequest {
             has_host: self.is_owned(),
             namespace: match &others.claimants {
@@ -175,9 +181,18 @@ impl<'a> HostPlanner<'a> {
         self.addresses.iter().copied().find(|record| record.kind == "CNAME")
     }
 
+    /// Whether a record points at the tunnel, or would after a failover.
     fn leads_to(&self, tunnel: &TunnelName) -> bool {
         let id = tunnel.id.to_ascii_lowercase();
-        self.addresses.iter().any(|record| record.tunnel().as_deref() == Some(&id))
+        let stands_by = |record: &LiveRecord, registry: &Registry| {
+            let object = registry.object_of_kind(RECORD_KIND, &record.id);
+            let note = registry.note(object, Note::OwnTunnel, registry.tunnel(&id));
+            registry.own().is_some_and(|own| own.entries.contains(&note))
+        };
+        self.addresses.iter().any(|record| {
+            record.tunnel().as_deref() == Some(&id)
+                || self.others.registry.is_some_and(|registry| stands_by(record, registry))
+        })
     }
 
     fn owner_records(&self) -> &[(&'a LiveRecord, OwnerRecord)] {
@@ -292,7 +307,7 @@ impl<'a> HostPlanner<'a> {
         let hashed = self.scope.hashes_wildcards && self.host.starts_with("*.");
         let name = owner_record::name(self.host, &self.scope.zone.name, hashed);
         let content = owner_record::content(&name, self.host, &tunnel.name);
-        let comment = self.comment(tunnel, &name);
+        let comment = self.unregistered_mark(tunnel).or_else(|| self.comment(tunnel, &name));
         let wanted = DesiredRecord {
             kind: "TXT",
             name,
@@ -319,6 +334,15 @@ impl<'a> HostPlanner<'a> {
             writes.push(self.delete(Action::Change, duplicate, HostProof::OwnerRecord)?);
         }
         Ok(writes)
+    }
+
+    /// Returns the comment by which a peer knows this cluster's tunnel although the zone has no room to register it. The host
+    /// could otherwise never move back.
+    fn unregistered_mark(&self, tunnel: &TunnelName) -> Option<String> {
+        let registry = self.others.registry.filter(|registry| registry.is_full)?;
+        let is_unknown = registry.clusters.iter().all(|cluster| !registry.has_tunnel(cluster, &tunnel.id));
+        (is_unknown && registry.is_listed_by_sibling(host_object(registry, self.host)))
+            .then(|| format!("{}{}", registry.unregistered_mark(&tunnel.id), registry.identity.priority))
     }
 
     fn delete_owner_records(&self, action: Action) -> Result<Vec<RecordWrite>, Refusal> {

@@ -6,7 +6,6 @@
 
 pub(crate) mod audit;
 pub mod desired;
-pub(crate) mod failover;
 mod host;
 mod notices;
 mod scope;

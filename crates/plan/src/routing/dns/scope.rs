@@ -84,6 +84,8 @@ pub(crate) enum Placement {
     Take,
     /// It moves to a peer's tunnel, after which the routes are told this.
     Give(TunnelName, Standby),
+    /// This cluster has given it up, and no peer that holds it could serve it.
+    Abandon,
 }
 
 /// A route's take-over of a host from external-dns or a DNSPublisher.

@@ -11,12 +11,12 @@ use serde_json::Value;
 use super::Routed;
 use crate::dns::batches::{FullZone, HostRejection};
 use crate::dns::{HostOutcome, HostPlan, RecentWrites, ZoneInfo};
+use crate::failover::Connection;
 use crate::model::Lookup;
 use crate::routing::dns::audit::SyncedHosts;
 use crate::routing::dns::desired::{DesiredHost, DesiredHosts, TunnelName};
-use crate::routing::dns::failover::Connection;
 use crate::routing::model::ca_files::CaFiles;
-use crate::routing::model::{Moment, Notice};
+use crate::routing::model::{Moment, Notice, forwards};
 use crate::routing::tunnel::handover::{LeavingHost, PendingHost, RoutedRules};
 use crate::routing::tunnel::host_ownership::Served;
 use crate::routing::tunnel::live::Url;
@@ -109,6 +109,8 @@ pub(crate) struct LastRulesSync {
     pub(crate) left: Option<LeftRules>,
     /// The hosts that this cluster no longer serves in full, and that a peer holds on another tunnel.
     pub(crate) leaving: BTreeMap<String, Leaving>,
+    /// The hosts that this cluster has given up, and that stay in DNS for a peer with another tunnel.
+    pub(crate) withdrawn: BTreeSet<String>,
     /// Whether a route has a backend. `None` until the rules have been assembled.
     pub(crate) has_backend: Option<bool>,
     /// The value of `kflare.dev/kept-hosts` that this process has last read or written. Empty if there is none.
@@ -120,8 +122,10 @@ pub(crate) struct LastRulesSync {
 pub(crate) enum Leaving {
     /// It has not decided yet.
     Asked,
-    /// The CNAME still points at this tunnel, and the peer cannot take it yet.
+    /// They stay as they are, because the host may still be needed in this tunnel.
     Stays,
+    /// They stay closed, because a peer would serve the host without their login.
+    Closed,
     /// They may.
     Free,
 }
@@ -153,6 +157,16 @@ impl KeptBecause {
 }
 
 impl LastRulesSync {
+    /// Whether the rules of a host that is `leaving` have yet to become what its zone decides.
+    pub(crate) fn is_leaving(&self, host: &str) -> bool {
+        let serves = |rule: &Rule| rule.host.as_deref() == Some(host) && forwards(&rule.service);
+        match self.leaving.get(host) {
+            Some(Leaving::Asked | Leaving::Free) => true,
+            Some(Leaving::Closed) => self.synced.iter().flatten().any(serves),
+            Some(Leaving::Stays) | None => false,
+        }
+    }
+
     /// Whether the tunnel may have a rule of this route.
     pub(crate) fn may_have(&self, route: &RouteKey) -> bool {
         self.synced.as_ref().is_none_or(|rules| rules.iter().any(|rule| rule.route() == Some(route)))

@@ -15,10 +15,10 @@ use super::backend::UNAVAILABLE;
 use super::exposure::Exposure;
 use super::notice::{Notice, Severity};
 use super::options::OriginSettings;
-use super::path::Path;
 use crate::RouteKey;
 use crate::model::awaited;
 use crate::model::finding::{Finding, Scope};
+use crate::model::path::Path;
 
 /// The `originRequest.access` setting of a tunnel rule.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]

@@ -15,7 +15,6 @@ use super::backend::{Origin, Permission, Services};
 use super::marks::MarkRules;
 use super::notice::{Notice, Severity};
 use super::options::{OptOut, Options, OriginSettings};
-use super::path::{Compiles, Path};
 use super::path_report::PathReport;
 use super::restrictions::{Restrictions, Ungranted};
 use crate::RouteKey;
@@ -23,6 +22,7 @@ use crate::connector::ConnectorConfig;
 use crate::dns::host::covers;
 use crate::dns::tunnel_target;
 use crate::model::finding::Scope;
+use crate::model::path::{Compiles, Path};
 
 /// The inputs for resolving a route, other than the route itself.
 #[derive(Clone, Copy)]

@@ -1,4 +1,4 @@
-//! The data types of routing: hosts, paths, exposures, notices and the configuration.
+//! The data types of routing: hosts, exposures, notices and the configuration.
 
 pub mod access;
 mod attributes;
@@ -12,9 +12,7 @@ pub mod exposure;
 pub(crate) mod marks;
 pub mod notice;
 pub mod options;
-pub(crate) mod overlap;
 pub(crate) mod parse;
-pub mod path;
 mod path_report;
 pub(crate) mod protection;
 pub mod recorded_tunnels;
@@ -37,8 +35,6 @@ pub(crate) use self::exposure::{KnownRules, Precedence, Reach, RuleId};
 pub use self::notice::{Notice, Severity};
 pub(crate) use self::options::OptOut;
 pub(crate) use self::options::{Options, OriginSettings};
-pub(crate) use self::path::is_incomparable;
-pub use self::path::{Matching, Path, PathKind, matches_all};
 pub use self::path_report::{PathOutcome, PathReport};
 pub(crate) use self::protection::{is_frozen, is_observed};
 pub use self::restrictions::Ungranted;
@@ -46,4 +42,6 @@ pub(crate) use self::sources::{ANY_ROUTE, ANY_ROUTES, CLASS, CLASSES, SourceSett
 pub use self::wakes::{Moment, Wakes};
 pub use self::watched::{Assignment, Objects, Role, Selection, WatchScope, Watched};
 pub use crate::dns::host::{covering, is_dns_name};
+pub(crate) use crate::model::path::is_incomparable;
+pub use crate::model::path::{Matching, Path, PathKind, matches_all};
 pub use crate::model::resources::{Resources, account_kind, zone_kind};

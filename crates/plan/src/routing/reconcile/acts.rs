@@ -64,7 +64,7 @@ impl Writer {
     pub(crate) fn configuration(
         &self,
         owned: &OwnedTunnel,
-        config: &NewConfig<'_>,
+        config: &NewConfig<'_, impl serde::Serialize>,
         is_preview: bool,
     ) -> Result<Act, PathError> {
         let tunnel = owned.id();

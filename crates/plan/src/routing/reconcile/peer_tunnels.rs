@@ -13,11 +13,10 @@ use super::step::Flow;
 use super::unit::{Unit, UnitContext};
 use super::{Answers, Endpoint, ReconcileError};
 use crate::NextCheck;
-use crate::limits::{FAILOVER_POLL_INTERVAL, POLL_INTERVAL_MIN};
+use crate::failover::{Connection, poll_interval};
 use crate::model::unit::Projection;
 use crate::registry::RegistryRequest;
 use crate::routing::dns::desired::TunnelName;
-use crate::routing::dns::failover::Connection;
 use crate::routing::index::TunnelSource;
 
 /// Lists the account's tunnels by their ID.
@@ -62,10 +61,9 @@ impl Unit for PeerTunnels {
             return Ok(NextCheck::Forget);
         };
         let registry = seen.registry(&self.account, RegistryStage::Cached, RegistryRequest::default())?;
-        let interval = if registry.identity.fails_over { FAILOVER_POLL_INTERVAL } else { POLL_INTERVAL_MIN };
         // A drift check would be postponed when the call budget is low.
         self.next = NextCheck::After(
-            interval,
+            poll_interval(registry),
             if registry.identity.fails_over { Class::Retry } else { Class::Drift },
         );
         let tunnels = list(source, self.now, seen)?;

@@ -9,7 +9,7 @@ use kinds::hooks::domain_name::is_below;
 use crate::dns::zone::{Zone, zone_of};
 use crate::model::finding::Scope;
 use crate::routing::dns::host_notices;
-use crate::routing::index::last_sync::{AccountZones, Leaving};
+use crate::routing::index::last_sync::AccountZones;
 use crate::routing::index::tunnels::ManagedTunnel;
 use crate::routing::index::view::RoutingView;
 use crate::routing::index::{Index, TunnelSource};
@@ -33,11 +33,9 @@ impl Index {
         since: u64,
     ) -> bool {
         let is_gone = |served: &ManagedTunnel| {
-            let is_moving =
-                |host| served.rules.leaving.get(host).is_some_and(|state| *state != Leaving::Stays);
             let is_seen = served.rules.at >= Some(since)
                 && self.records_in_sync(served, hosts, since)
-                && !hosts.iter().any(is_moving);
+                && !hosts.iter().any(|host| served.rules.is_leaving(host));
             served.was_never_ours() || is_seen && !self.records.values().any(|seen| seen.may_keep(hosts))
         };
         match source {

@@ -8,8 +8,9 @@ use kinds::{Key, Reason};
 use super::Topology;
 use crate::dns::host::matches_pattern;
 use crate::model::finding::Scope;
+use crate::model::path;
 use crate::routing::model::{
-    Application, Exposed, Exposure, Notice, Path, PathKind, Refusal, Severity, forwards, path, warning,
+    Application, Exposed, Exposure, Notice, Path, PathKind, Refusal, Severity, forwards, warning,
 };
 
 impl Exposed {

@@ -15,10 +15,11 @@ use super::rules::{Assembled, Rule, Source};
 use crate::RouteKey;
 use crate::dns::host::covers;
 use crate::model::finding::Scope;
+use crate::model::path;
 use crate::routing::model::access::unprotected_warning;
 use crate::routing::model::{
     Exposed, ExternalTargets, FAILED, HoldReason, Notice, Path, PathKind, Precedence, Refusal, RouteState,
-    UNAVAILABLE, covering, forwards, matches_all, path, warning,
+    UNAVAILABLE, covering, forwards, matches_all, warning,
 };
 use crate::routing::source::gateway::objects::GATEWAY;
 

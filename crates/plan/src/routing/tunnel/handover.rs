@@ -13,8 +13,8 @@ use super::live::{LiveRule, Url};
 use super::rules::{Rule, Source};
 use crate::RouteKey;
 use crate::dns::{HostPlan, LiveRecord, tunnel_target};
+use crate::model::path::covers;
 use crate::routing::dns::desired::{DesiredHost, DesiredHosts, TunnelName};
-use crate::routing::model::path::covers;
 use crate::routing::model::{Exposed, Exposure, NOT_FOUND, RouteIdentity, is_incomparable};
 
 /// The rules of one tunnel that have a host, keyed by host and path.

@@ -9,7 +9,7 @@ use super::live::LiveRule;
 use super::rules::Rule;
 use crate::RouteKey;
 use crate::dns::host;
-use crate::routing::model::path::covers;
+use crate::model::path::covers;
 use crate::routing::model::{Path, covering, forwards, is_incomparable};
 
 /// The host, path expression and service of a rule that is protected.

@@ -9,7 +9,9 @@ use serde_json::Value;
 
 use super::rejection::{deleted, record_unknown_rename, refused, unanswered};
 use super::{losses, rotation, sub_resource};
-use crate::model::{Act, Hold, Member, Observed, Outcome, Part, Reply, Request, Snapshot, Write, batch, lag};
+use crate::model::{
+    Act, Hold, Member, Observed, Outcome, Part, Proof, Reply, Request, Snapshot, Write, batch, lag,
+};
 use crate::shape::{switches, upload};
 
 pub(crate) fn absorb(snapshot: &mut Snapshot, act: &Act, outcome: Outcome, now: Timestamp) {
@@ -86,6 +88,11 @@ fn done(snapshot: &mut Snapshot, part: &Part, mut result: Value, now: Timestamp)
         },
         Write::Update(..) => {
             member.progress.update.fields.extend(part.why.iter().map(|diff| diff.field));
+            if let Proof::Failover(cause) = &part.proof {
+                // The notes about the object must follow the move.
+                let progress = &mut member.progress.registry;
+                (progress.moved_because, progress.has_asked) = (Some(cause.as_str().into()), false);
+            }
             if is_upload {
                 upload::written(member, part);
             }

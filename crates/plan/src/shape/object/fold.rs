@@ -10,9 +10,9 @@ use super::listing::{exists, note_former_objects};
 use super::sub_resource;
 use crate::model::{
     CreateIntent, Hold, Member, Observed, Read, ReadFault, ReadResponse, ReadTarget, STAND_IN, Snapshot,
-    context, full_key, is_below, lag, loose_key, reading_context, tunnel_names, unexpected_response,
+    context, full_key, lag, loose_key, reading_context, tunnel_names, unexpected_response,
 };
-use crate::ownership::issued_secret;
+use crate::ownership::{issued_secret, registration};
 use crate::shape::object::listing::List;
 use crate::shape::reading::shared_read_failed;
 use crate::shape::switches;
@@ -169,7 +169,7 @@ fn lookup_seen(member: &Member, answer: &ReadResponse, began: Timestamp) -> Obse
             let matching: Vec<Value> = items
                 .iter()
                 .filter(|item| exists(member.kind, item))
-                .filter(|item| is_below(member.kind, item, context.parent) && is_wanted(item))
+                .filter(|item| is_wanted(item) && registration::is_in_reach(member, &context, item))
                 .collect();
             if matching.is_empty() { Observed::Absent(began) } else { Observed::Seen(matching, began) }
         }

@@ -207,9 +207,12 @@ impl List {
             self.by_id.0.contains(&(hash(member.kind.id_of(&item).unwrap_or_default()), at)).then_some(item)
         };
         let keys = former.iter().chain([&desired.loose_key]);
-        let matching = Vec::from_iter(
+        let mut matching = Vec::from_iter(
             keys.flat_map(|key| self.by_key.candidates(key).filter_map(|at| current(key, at))),
         );
+        if member.kind.tunnel_target().is_some() {
+            matching.retain(|item| registration::is_in_reach(member, &context, item));
+        }
         let intent = CreateIntent::of(&member.object).map(|intent| intent.key);
         let exact = matching.iter().any(|item| {
             let key = full_key(member, item, &context.parents);

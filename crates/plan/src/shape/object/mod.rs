@@ -9,6 +9,7 @@ mod create;
 mod delete;
 mod displace;
 pub(super) mod entries;
+pub(crate) mod failover;
 pub(super) mod fold;
 mod identical;
 mod left_behind;
@@ -25,7 +26,7 @@ pub(super) mod rejection;
 mod rename;
 pub(crate) mod renewal;
 pub(super) mod replace;
-mod rotation;
+pub(super) mod rotation;
 pub(super) mod sub_resource;
 mod surroundings;
 pub(super) mod update;
@@ -41,6 +42,7 @@ use crate::model::{Member, Snapshot, tunnel_names};
 pub(crate) fn pending_checks(snapshot: &Snapshot, member: &Member) -> Vec<(Request, Option<Paging>)> {
     let mut reads = balancing::pending(snapshot, member);
     reads.extend(replace::pending(snapshot, member));
+    reads.extend(failover::pending(snapshot, member));
     reads
 }
 

@@ -11,13 +11,14 @@ use super::adoption::replaces_own;
 use super::listing::{filtered, of_parent};
 use super::need::Need;
 use super::rename::is_renaming;
-use super::{balancing, delete, displace, entries, identical, losses, parent_read, sub_resource};
+use super::{balancing, delete, displace, entries, failover, identical, losses, parent_read, sub_resource};
 use crate::limits;
 use crate::model::request::request;
 use crate::model::{
     Adoption, Context, CreateIntent, Desired, Intent, Member, Observed, Read, ReadTarget, Snapshot, UnitKey,
     access, context, followed, hosts, is_id_of, loose_key, policy, reading_context,
 };
+use crate::ownership::registration::{Pointer, lists_all_parents};
 use crate::ownership::{claim, ensure_no_conflict, issued_secret};
 use crate::shape::reading::{id_to_refresh, is_idle};
 use crate::shape::{singleton, upload};
@@ -118,6 +119,7 @@ pub(crate) fn is_readable(snapshot: &Snapshot, member: &Member) -> bool {
         || parent_read::of(snapshot, member).is_some()
         || !losses::losses(snapshot, member).pending.is_empty()
         || !balancing::pending(snapshot, member).is_empty()
+        || !failover::pending(snapshot, member).is_empty()
 }
 
 /// The page size of a lookup, such as for the records with one name and type. Every list endpoint allows 50.
@@ -140,8 +142,9 @@ fn shared_list(snapshot: &Snapshot, single: &[Read]) -> Option<Read> {
     let reader = single.iter().find(|read| !snapshot.refused.contains(&read.cred))?;
     let member = snapshot.members.get(reader.members.first()?)?;
     let context = reading_context(member).ok()?;
+    let all = request(Method::Get, kind.routes.collection, &context, "")?;
     let request =
-        of_parent(request(Method::Get, kind.routes.collection, &context, "")?, kind, context.parent);
+        if lists_all_parents(member) { filtered(all, kind) } else { of_parent(all, kind, context.parent) };
     Some(Read {
         cred: reader.cred.clone(),
         members: snapshot.members.keys().cloned().collect(),
@@ -347,6 +350,7 @@ fn deletion_need(snapshot: &Snapshot, member: &Member) -> Need {
     let is_shared_zone = access::depends_on_object(member) && !member.progress.delete.done;
     let to_verify = claim::id_to_verify(member).or(member.external_id().filter(|_| is_shared_zone));
     let to_verify = to_verify.or_else(|| losses::guarded_for_others(snapshot, member));
+    let to_verify = to_verify.or_else(|| Pointer::has_peer_tunnel(member).then(|| member.external_id())?);
     if let (Some(external), Observed::Unread) = (to_verify, &member.live)
         && is_id_of(member.kind, external)
     {
@@ -383,6 +387,7 @@ fn lookup_request(member: &Member, context: &Context<'_>) -> Option<Request> {
     for (parameter, pointer) in routes.lookup {
         let value = match pointer.strip_prefix('/') {
             Some(name) => parts.get(name)?.clone(),
+            None if lists_all_parents(member) => continue,
             None => context.parent.to_owned(),
         };
         call = call.query(*parameter, value);

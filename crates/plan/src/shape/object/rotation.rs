@@ -5,6 +5,7 @@ use cf_api::request::Method;
 use cf_api::token::Secret;
 use kinds::Reason;
 use kinds::json::put;
+use kinds::names::issued::LAST_REQUEST;
 use serde_json::{Value, json};
 
 use super::{predict, renewal};
@@ -14,13 +15,11 @@ use crate::model::{
     ApplyTask, CreateIntent, Event, FieldDiff, Hold, Member, OneTimeSecret, Part, Step, Write, at_seconds,
     ensure_update_applied, policy, unusable_id,
 };
-use crate::ownership::{issued_secret, only_copy, proof_of, registration};
+use crate::ownership::{claim, issued_secret, only_copy, proof_of, registration};
 use crate::registry::RegistryRequest;
 
 /// The field under which plans and logs show a rotation.
 const FIELD: &str = "secret";
-/// The status field with the highest request that needs no further rotation.
-const LAST_REQUEST: &str = "lastRotationRequest";
 
 /// The state of the stored credential.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -58,13 +57,38 @@ fn requested(member: &Member) -> u64 {
     member.object.spec["rotation"]["request"].as_u64().unwrap_or_default()
 }
 
-/// Without any record, the manifest may come from another namespace or cluster, where its request was already served. An
-/// outdated Secret may come from an older backup, so it is no record by itself.
+/// Without any record, not even in the registry, the manifest may come from another namespace or cluster, where its request
+/// was already served. An outdated Secret may come from an older backup, so it is no record by itself.
 fn last_request(member: &Member) -> u64 {
     let stored = only_copy::stored(member).and_then(|(_, stored)| stored.request);
     let recorded = member.object.status[LAST_REQUEST].as_u64();
     let stored = stored.filter(|_| recorded.is_some() || Stored::of(member) == Stored::Current);
-    stored.max(recorded).unwrap_or_else(|| requested(member))
+    stored.max(recorded).max(registration::rotated_by_peers(member)).unwrap_or_else(|| requested(member))
+}
+
+/// Whether a writer that registers no rotations has probably served the request: the Secret is not current, and the writer
+/// has renewed its record since this resource began to wait.
+fn is_served_by_older_writer(member: &Member) -> bool {
+    let Some(writer) = registration::writer(member).filter(|writer| writer.fails_over().is_none()) else {
+        return false;
+    };
+    let condition = member.object.condition().filter(|_| member.object.has_reason(Reason::Standby));
+    let since = condition.and_then(|condition| claim::time(condition["lastTransitionTime"].as_str()));
+    Stored::of(member) != Stored::Current && since.is_some_and(|since| writer.alive > since)
+}
+
+/// Fails while a standby has a request that no cluster has served. The writer may be lost, and the secret may have leaked.
+pub(crate) fn ensure_served(member: &Member) -> Result<(), Hold> {
+    let Some(writer) = member.kind.once().and_then(|_| registration::writer(member)) else { return Ok(()) };
+    if requested(member) <= last_request(member) || is_served_by_older_writer(member) {
+        return Ok(());
+    }
+    let message = format!(
+        "spec.rotation.request {} is not served yet, so the old secret still works; {}",
+        requested(member),
+        writer.writes("this object")
+    );
+    Err(Hold::new(Reason::Standby, message))
 }
 
 /// Whether this resource once had the credential of an object that kflare created. An ID label alone does not show that:
@@ -88,13 +112,13 @@ pub(super) fn step(task: &ApplyTask<'_>, external: &str) -> Result<Option<Step>,
     let new = snapshot.memory.unstored.get(id).filter(|new| issued_secret::id(member) == Some(&new.id));
     let step = only_copy::step(member, new);
     if registration::writer(member).is_some() {
-        // A new request is left to the writer for good, so the registry must show that it still is the writer.
-        let is_new_request =
-            requested(member) > last_request(member) && Stored::of(member) != Stored::Current;
-        if is_new_request && !member.progress.registry.is_fresh && matches!(step, Ok(None)) {
+        if !matches!(step, Ok(None)) {
+            return step;
+        }
+        if requested(member) > last_request(member) && !member.progress.registry.is_fresh {
             return Ok(Some(Step::Registry(RegistryRequest::fresh())));
         }
-        return step;
+        return ensure_served(member).map(|()| None);
     }
     let step = match step {
         Ok(None) => rotate(task, external),
@@ -189,11 +213,9 @@ pub(super) fn predict(member: &Member, part: &Part, result: &mut Value, placehol
 /// Records the request in the status too, so that deleting the Secret does not repeat it.
 pub(super) fn record(member: &Member, status: &mut Value) {
     if member.kind.once().is_some() {
-        // A standby whose Secret is no longer current has seen the writer serve the request, if the writer runs.
-        let writer = registration::writer(member).zip(member.registry.as_deref());
-        let is_served = writer.is_some_and(|(writer, registry)| registry.is_running_partner(writer))
-            && Stored::of(member) != Stored::Current;
-        status[LAST_REQUEST] = last_request(member).max(if is_served { requested(member) } else { 0 }).into();
+        let served = if is_served_by_older_writer(member) { requested(member) } else { 0 };
+        // The status field has 32 bits, and a peer's entry may have more.
+        status[LAST_REQUEST] = i32::try_from(last_request(member).max(served)).unwrap_or(i32::MAX).into();
     }
 }
 
@@ -209,10 +231,7 @@ pub(super) fn remark(member: &Member) -> Option<String> {
     if let Some(writer) = registration::writer(member) {
         let name = &writer.name;
         return match stored {
-            Stored::Current if requested(member) <= last_request(member) => None,
-            Stored::Current => {
-                Some(format!("only cluster {name} rotates the secret, so raise spec.rotation.request there"))
-            }
+            Stored::Current => None,
             Stored::Outdated | Stored::Missing => Some(format!(
                 "the credentials in Secret {key} are {}, and Cloudflare shows them only once: copy that Secret from cluster \
                  {name}, which rotates them",
@@ -221,12 +240,20 @@ pub(super) fn remark(member: &Member) -> Option<String> {
         };
     }
     (stored != Stored::Current).then(|| {
+        let restore = match registration::other_manager(member) {
+            Some(peer) => format!("copy that Secret from cluster {}, which holds this token too", peer.name),
+            None => {
+                format!(
+                    "create that Secret anew with the keys {} and {}",
+                    row.id_key.unwrap_or_default(),
+                    row.key
+                )
+            }
+        };
         format!(
-            "the credentials in Secret {key} are {}, and Cloudflare shows them only once: create that Secret anew with \
-             the keys {} and {}, or set spec.rotation.request to {} to replace the secret that clients use now",
+            "the credentials in Secret {key} are {}, and Cloudflare shows them only once: {restore}, or set \
+             spec.rotation.request to {} to replace the secret that clients use now",
             stored.name(),
-            row.id_key.unwrap_or_default(),
-            row.key,
             last_request(member).saturating_add(1)
         )
     })

@@ -1,6 +1,7 @@
 //! Answers a hook's questions about other objects, from the responses that have arrived, and collects the reads that are
 //! missing.
 
+use cf_api::error::Class as ErrorClass;
 use cf_api::request::{Method, Request};
 use kinds::table::{Paging, Surroundings};
 use kinds::{Kind, Reason};
@@ -50,6 +51,19 @@ impl<'s> Reads<'s> {
 
     fn fail(&mut self, kind: &Kind, fault: &ReadFault) {
         self.failed.get_or_insert_with(|| hold_from_other_read(self.member, fault, kind));
+    }
+
+    /// Like [`Surroundings::get`], for one object that may not exist. It is then null.
+    pub(super) fn find(&mut self, path: &'static str, id: &str) -> Value {
+        let kind = self.member.kind;
+        match self.response(kind, request(Method::Get, path, self.context, id).map(|call| (call, None))) {
+            Some(ReadResponse::One(result)) => return result,
+            Some(ReadResponse::Failed(ReadFault::Api(error))) if error.class() == ErrorClass::NotFound => {}
+            Some(ReadResponse::Failed(fault)) => self.fail(kind, &fault),
+            Some(ReadResponse::Many { .. }) => self.fail(kind, &unexpected_response()),
+            None => {}
+        }
+        Value::Null
     }
 
     /// Returns the objects of a list, or none while a response is missing. Fails if the list hides them from the token.

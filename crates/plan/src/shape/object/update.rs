@@ -8,13 +8,13 @@ use kinds::table::{FieldUpdate, OwnCall, OwnMethod, Sent, Update};
 use kinds::upload::Upload;
 use serde_json::{Value, json};
 
-use super::{balancing, entries, renewal, rotation, sub_resource};
+use super::{balancing, entries, failover, renewal, rotation, sub_resource};
 use crate::model::difference::{replacement_body, update_body};
 use crate::model::request::request;
 use crate::model::snapshot::has_managed;
 use crate::model::{
-    ApplyTask, FieldDiff, Hold, Member, Planned, Step, Write, awaited, differences, ensure_update_applied,
-    merge_patch, policy, private_network, remove, request_body, secret_input,
+    ApplyTask, FieldDiff, Hold, Member, Planned, Proof, Step, Write, awaited, differences,
+    ensure_update_applied, merge_patch, policy, private_network, remove, request_body, secret_input,
 };
 use crate::ownership::{issued_secret, proof_of, registration, sharing, stored_form};
 use crate::shape::{singleton, switches, upload};
@@ -53,6 +53,16 @@ pub(crate) fn step(task: &ApplyTask<'_>, live: &Value, external: &str) -> Result
     let mut diffs = differences(member.kind, &member.object, applied, desired, &compared, &context.parents);
     stored_form::tolerate(member, &mut diffs);
     diffs.retain(|diff| !sub_resource::is_stored_form(member, diff));
+    match failover::select(task, &mut diffs) {
+        failover::Update::Reading => return Ok(Step::Reading),
+        failover::Update::Move(cause) if !diffs.is_empty() => {
+            ensure_update_applied(member, &diffs)?;
+            let mut planned = updates(task, live, external, diffs)?;
+            planned.iter_mut().for_each(|call| call.proof = Proof::Failover(cause.clone()));
+            return Ok(Step::Cloudflare(context.cred.clone(), planned));
+        }
+        failover::Update::Move(_) | failover::Update::Fields => {}
+    }
     // Cloudflare does not return secrets, and a standby assumes that the writer has sent the same.
     diffs.extend(secret_input::differences(member).filter(|_| registration::writer(member).is_none()));
     let secret = match member.kind.once() {

@@ -16,13 +16,13 @@ ingresses:
 - {name: team/b, age: 1, default: 'web:80', rules: [{host: b.example.com, paths: [Prefix /b web:80]}]}
 - {name: shop/c, age: 2, rules: [{host: c.example.com, paths: [Prefix /c web:80]}]}",
         &expect![[r#"
-            a.example.com [/\\]\.\.([/\\]|$) -> http_status:400 (guard)
+            a.example.com ([/\\]|%2[fF]|%5[cC])(\.|%2[eE]){2}([/\\;]|%2[fF]|%5[cC]|$) -> http_status:400 (guard)
             a.example.com ^/a(/|$) -> http://web-a.apps.svc.cluster.local:80 (apps/a)
             a.example.com  -> http://web-b.apps.svc.cluster.local:80 (apps/a)
-            b.example.com [/\\]\.\.([/\\]|$) -> http_status:400 (guard)
+            b.example.com ([/\\]|%2[fF]|%5[cC])(\.|%2[eE]){2}([/\\;]|%2[fF]|%5[cC]|$) -> http_status:400 (guard)
             b.example.com ^/b(/|$) -> http://web.team.svc.cluster.local:80 (team/b)
             b.example.com  -> http://web.team.svc.cluster.local:80 (team/b)
-            c.example.com [/\\]\.\.([/\\]|$) -> http_status:400 (guard)
+            c.example.com ([/\\]|%2[fF]|%5[cC])(\.|%2[eE]){2}([/\\;]|%2[fF]|%5[cC]|$) -> http_status:400 (guard)
             c.example.com ^/c(/|$) -> http://web.shop.svc.cluster.local:80 (shop/c)
             *  -> http_status:404 (last)
         "#]],
@@ -69,16 +69,16 @@ ingresses:
 - {name: team/web, rules: [{host: a.example.com, paths: [Prefix /a web:80]}, {host: bare.example.com},
     {host: refused.example.com, paths: ['ImplementationSpecific /( web:80']}, {host: '*.example.org', paths: [Prefix /a web:80]}]}",
         &expect![[r#"
-            a.example.com [/\\]\.\.([/\\]|$) -> http_status:400 (guard)
+            a.example.com ([/\\]|%2[fF]|%5[cC])(\.|%2[eE]){2}([/\\;]|%2[fF]|%5[cC]|$) -> http_status:400 (guard)
             a.example.com ^/a(/|$) -> http://web.team.svc.cluster.local:80 (team/web)
             a.example.com  -> http_status:404 (guard)
             bare.example.com  -> http_status:404 (guard)
-            own.example.com [/\\]\.\.([/\\]|$) -> http_status:400 (guard)
+            own.example.com ([/\\]|%2[fF]|%5[cC])(\.|%2[eE]){2}([/\\;]|%2[fF]|%5[cC]|$) -> http_status:400 (guard)
             own.example.com ^/a(/|$) -> http://web-b.apps.svc.cluster.local:80 (apps/own)
-            refused.example.com [/\\]\.\.([/\\]|$) -> http_status:400 (guard)
+            refused.example.com ([/\\]|%2[fF]|%5[cC])(\.|%2[eE]){2}([/\\;]|%2[fF]|%5[cC]|$) -> http_status:400 (guard)
             refused.example.com ^/.+ -> http_status:503 (team/web)
             refused.example.com  -> http_status:404 (guard)
-            *.example.org [/\\]\.\.([/\\]|$) -> http_status:400 (guard)
+            *.example.org ([/\\]|%2[fF]|%5[cC])(\.|%2[eE]){2}([/\\;]|%2[fF]|%5[cC]|$) -> http_status:400 (guard)
             *.example.org ^/a(/|$) -> http://web.team.svc.cluster.local:80 (team/web)
             *.example.org  -> http_status:404 (guard)
             *  -> http://web-a.apps.svc.cluster.local:80 (apps/last)
@@ -97,10 +97,10 @@ ingresses:
 - {name: team/web, rules: [{host: a.b.example.com, paths: [Prefix /a web:80]},
     {host: refused.example.com, paths: ['ImplementationSpecific /( web:80']}]}",
         &expect![[r#"
-            a.b.example.com [/\\]\.\.([/\\]|$) -> http_status:400 (guard)
+            a.b.example.com ([/\\]|%2[fF]|%5[cC])(\.|%2[eE]){2}([/\\;]|%2[fF]|%5[cC]|$) -> http_status:400 (guard)
             a.b.example.com ^/a(/|$) -> http://web.team.svc.cluster.local:80 (team/web)
             a.b.example.com  -> http_status:404 (guard)
-            refused.example.com [/\\]\.\.([/\\]|$) -> http_status:400 (guard)
+            refused.example.com ([/\\]|%2[fF]|%5[cC])(\.|%2[eE]){2}([/\\;]|%2[fF]|%5[cC]|$) -> http_status:400 (guard)
             refused.example.com ^/.+ -> http_status:503 (team/web)
             refused.example.com  -> http_status:404 (guard)
             *.example.com  -> http://web-a.apps.svc.cluster.local:80 (apps/wild)
@@ -145,7 +145,7 @@ ingresses:
 - {name: team/b, rules: [{host: b.example.com, paths: [Prefix /b web:80]}]}",
         &expect![[r#"
             a.example.com ^/a(/|$) -> http://web-b.apps.svc.cluster.local:80 (kept for apps/a)
-            b.example.com [/\\]\.\.([/\\]|$) -> http_status:400 (guard)
+            b.example.com ([/\\]|%2[fF]|%5[cC])(\.|%2[eE]){2}([/\\;]|%2[fF]|%5[cC]|$) -> http_status:400 (guard)
             b.example.com ^/b(/|$) -> http://web.team.svc.cluster.local:80 (team/b)
             b.example.com  -> http_status:404 (guard)
             *  -> http://web-a.apps.svc.cluster.local:80 (apps/a)

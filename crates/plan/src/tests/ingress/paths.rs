@@ -10,7 +10,7 @@ fn a_final_slash_counts_for_exact_alone() {
         "ingresses: [{name: apps/web, rules: [{host: app.example.com, paths:
           [Prefix /foo/ web-a:80, Exact /bar/ web-b:80]}]}]",
         &expect![[r#"
-            app.example.com [/\\]\.\.([/\\]|$) -> http_status:400 (guard)
+            app.example.com ([/\\]|%2[fF]|%5[cC])(\.|%2[eE]){2}([/\\;]|%2[fF]|%5[cC]|$) -> http_status:400 (guard)
             app.example.com ^/bar/$ -> http://web-b.apps.svc.cluster.local:80 (apps/web)
             app.example.com ^/foo(/|$) -> http://web-a.apps.svc.cluster.local:80 (apps/web)
             *  -> http_status:404 (last)
@@ -29,12 +29,12 @@ fn characters_with_a_meaning_are_escaped_and_no_other_host_suffers() {
              'ImplementationSpecific /(unclosed web-a:80', 'ImplementationSpecific /v[0-9]+/.* web-a:80',
              ImplementationSpecific - web-b:80]}]}",
         &expect![[r#"
-            app.example.com [/\\]\.\.([/\\]|$) -> http_status:400 (guard)
+            app.example.com ([/\\]|%2[fF]|%5[cC])(\.|%2[eE]){2}([/\\;]|%2[fF]|%5[cC]|$) -> http_status:400 (guard)
             app.example.com ^/files\[v1(/|$) -> http://web-a.apps.svc.cluster.local:80 (apps/web)
             app.example.com ^/v1\.0(/|$) -> http://web-a.apps.svc.cluster.local:80 (apps/web)
             app.example.com ^/a\+b(/|$) -> http://web-a.apps.svc.cluster.local:80 (apps/web)
             other.example.com / -> http://web-b.apps.svc.cluster.local:80 (apps/web)
-            own.example.com [/\\]\.\.([/\\]|$) -> http_status:400 (guard)
+            own.example.com ([/\\]|%2[fF]|%5[cC])(\.|%2[eE]){2}([/\\;]|%2[fF]|%5[cC]|$) -> http_status:400 (guard)
             own.example.com ^/v[0-9]+/.* -> http://web-a.apps.svc.cluster.local:80 (apps/own)
             own.example.com ^/.+ -> http_status:503 (apps/own)
             own.example.com  -> http://web-b.apps.svc.cluster.local:80 (apps/own)
@@ -54,7 +54,7 @@ fn a_star_for_every_path_is_a_slash() {
            {host: deep.example.com, paths: [Prefix /deep/* web-a:80]}]}]",
         &expect![[r#"
             app.example.com / -> http://web-a.apps.svc.cluster.local:80 (apps/web)
-            deep.example.com [/\\]\.\.([/\\]|$) -> http_status:400 (guard)
+            deep.example.com ([/\\]|%2[fF]|%5[cC])(\.|%2[eE]){2}([/\\;]|%2[fF]|%5[cC]|$) -> http_status:400 (guard)
             deep.example.com ^/deep(/|$) -> http://web-a.apps.svc.cluster.local:80 (apps/web)
             own.example.com /* -> http://web-a.apps.svc.cluster.local:80 (apps/web)
             *  -> http_status:404 (last)
@@ -102,7 +102,7 @@ ingresses:
     [Prefix / web-a:80, Prefix /new missing:80, Prefix /headless headless:80, Prefix /bucket Bucket]}]}
 - {name: apps/other, rules: [{host: other.example.com, paths: [Prefix / missing:80]}]}",
         &expect![[r#"
-            app.example.com [/\\]\.\.([/\\]|$) -> http_status:400 (guard)
+            app.example.com ([/\\]|%2[fF]|%5[cC])(\.|%2[eE]){2}([/\\;]|%2[fF]|%5[cC]|$) -> http_status:400 (guard)
             app.example.com ^/headless(/|$) -> http://headless.apps.svc.cluster.local:80 (apps/web)
             app.example.com ^/bucket(/|$) -> http_status:503 (apps/web)
             app.example.com ^/new(/|$) -> http_status:503 (apps/web)
@@ -144,7 +144,7 @@ fn an_external_name_is_dialled_by_itself() {
 ingresses: [{name: apps/vault, annotations: {backend-protocol: https}, rules: [
   {host: vault.example.com, paths: [Prefix / vault:443, Prefix /named vault:https, Prefix /odd odd:80]}]}]",
         &expect![[r#"
-            vault.example.com [/\\]\.\.([/\\]|$) -> http_status:400 (guard)
+            vault.example.com ([/\\]|%2[fF]|%5[cC])(\.|%2[eE]){2}([/\\;]|%2[fF]|%5[cC]|$) -> http_status:400 (guard)
             vault.example.com ^/named(/|$) -> http_status:503 (apps/vault)
             vault.example.com ^/odd(/|$) -> http_status:503 (apps/vault)
             vault.example.com / -> https://vault.internal.example.net:443 {"noTLSVerify":true} (apps/vault)
@@ -162,7 +162,7 @@ fn plain_http_to_a_port_of_tls_is_told() {
 ingresses: [{name: kubernetes-dashboard/dashboard, tls: true, rules: [
   {host: dashboard.example.com, paths: [Prefix / proxy:443, Prefix /named proxy:https]}]}]",
         &expect![[r#"
-            dashboard.example.com [/\\]\.\.([/\\]|$) -> http_status:400 (guard)
+            dashboard.example.com ([/\\]|%2[fF]|%5[cC])(\.|%2[eE]){2}([/\\;]|%2[fF]|%5[cC]|$) -> http_status:400 (guard)
             dashboard.example.com ^/named(/|$) -> http://proxy.kubernetes-dashboard.svc.cluster.local:8443 (kubernetes-dashboard/dashboard)
             dashboard.example.com / -> http://proxy.kubernetes-dashboard.svc.cluster.local:443 (kubernetes-dashboard/dashboard)
             *  -> http_status:404 (last)
@@ -221,11 +221,11 @@ fn an_expression_is_anchored_unless_the_annotation_says_anywhere() {
     ImplementationSpecific /api web-b:80, Prefix /app web-a:80]}]}
 - {name: apps/typo, annotations: {own/path-match: everywhere}}",
         &expect![[r#"
-            a.example.com [/\\]\.\.([/\\]|$) -> http_status:400 (guard)
+            a.example.com ([/\\]|%2[fF]|%5[cC])(\.|%2[eE]){2}([/\\;]|%2[fF]|%5[cC]|$) -> http_status:400 (guard)
             a.example.com ^/api -> http://web-b.apps.svc.cluster.local:80 (apps/start)
             a.example.com ^/.+ -> http_status:503 (apps/start)
             a.example.com / -> http://web-a.apps.svc.cluster.local:80 (apps/start)
-            b.example.com [/\\]\.\.([/\\]|$) -> http_status:400 (guard)
+            b.example.com ([/\\]|%2[fF]|%5[cC])(\.|%2[eE]){2}([/\\;]|%2[fF]|%5[cC]|$) -> http_status:400 (guard)
             b.example.com /api -> http://web-b.apps.svc.cluster.local:80 (apps/anywhere)
             b.example.com ^/app(/|$) -> http://web-a.apps.svc.cluster.local:80 (apps/anywhere)
             *  -> http_status:404 (last)
@@ -246,13 +246,13 @@ fn prefixes_are_expressions_with_the_annotations_of_ingress_nginx() {
 - {name: apps/literal, annotations: {nginx/use-regex: 'false'}, rules: [{host: c.example.com, paths: [
     'Prefix /?(.*) web-a:80', 'Exact /v[12] web-a:80', Prefix /$metadata web-a:80]}]}",
         &expect![[r#"
-            a.example.com [/\\]\.\.([/\\]|$) -> http_status:400 (guard)
+            a.example.com ([/\\]|%2[fF]|%5[cC])(\.|%2[eE]){2}([/\\;]|%2[fF]|%5[cC]|$) -> http_status:400 (guard)
             a.example.com (?i)^/api/?(.*) -> http://web-b.apps.svc.cluster.local:80 (apps/regex)
             a.example.com ^/a\.b$ -> http://web-c.apps.svc.cluster.local:80 (apps/regex)
             a.example.com /?(.*) -> http://web-a.apps.svc.cluster.local:80 (apps/regex)
-            b.example.com [/\\]\.\.([/\\]|$) -> http_status:400 (guard)
+            b.example.com ([/\\]|%2[fF]|%5[cC])(\.|%2[eE]){2}([/\\;]|%2[fF]|%5[cC]|$) -> http_status:400 (guard)
             b.example.com (?i)^/api(/|$)(.*) -> http://web-b.apps.svc.cluster.local:80 (apps/rewrite)
-            c.example.com [/\\]\.\.([/\\]|$) -> http_status:400 (guard)
+            c.example.com ([/\\]|%2[fF]|%5[cC])(\.|%2[eE]){2}([/\\;]|%2[fF]|%5[cC]|$) -> http_status:400 (guard)
             c.example.com ^/\$metadata(/|$) -> http://web-a.apps.svc.cluster.local:80 (apps/literal)
             c.example.com ^/\?\(\.\*\)(/|$) -> http://web-a.apps.svc.cluster.local:80 (apps/literal)
             c.example.com ^/v\[12\]$ -> http://web-a.apps.svc.cluster.local:80 (apps/literal)
@@ -273,7 +273,7 @@ fn a_headless_service_is_reached_at_its_target_port() {
 ingresses: [{name: apps/web, rules: [{host: a.example.com, paths: [
   Prefix /a db:80, Prefix /b db:b, Prefix /c db:82, Prefix /d db:83]}]}]",
         &expect![[r#"
-            a.example.com [/\\]\.\.([/\\]|$) -> http_status:400 (guard)
+            a.example.com ([/\\]|%2[fF]|%5[cC])(\.|%2[eE]){2}([/\\;]|%2[fF]|%5[cC]|$) -> http_status:400 (guard)
             a.example.com ^/a(/|$) -> http://db.apps.svc.cluster.local:80 (apps/web)
             a.example.com ^/b(/|$) -> http://db.apps.svc.cluster.local:8081 (apps/web)
             a.example.com ^/c(/|$) -> http://db.apps.svc.cluster.local:82 (apps/web)
@@ -308,7 +308,7 @@ ingresses:
     'ImplementationSpecific /?(.*) web-a:80', Prefix /a dns:53, Exact /b dns:54]}]}
 - {name: apps/typo, annotations: {kflare.dev/allowed-namespaces: 'a;b'}}",
         &expect![[r#"
-            a.example.com [/\\]\.\.([/\\]|$) -> http_status:400 (guard)
+            a.example.com ([/\\]|%2[fF]|%5[cC])(\.|%2[eE]){2}([/\\;]|%2[fF]|%5[cC]|$) -> http_status:400 (guard)
             a.example.com ^/a(/|$) -> http_status:503 (apps/web)
             a.example.com ^/b$ -> http://dns.apps.svc.cluster.local:54 (apps/web)
             a.example.com /?(.*) -> http://web-a.apps.svc.cluster.local:80 (apps/web)

@@ -42,7 +42,7 @@ fn who_wants_more_keeps_its_rules_and_none_that_a_neighbour_of_its_host_withdraw
         &BIG.replace("Prefix / web-a:80", "Prefix / web-b:80, Prefix /more web-a:80"),
         &NEIGHBOUR.replace("Prefix /admin web-a:80, ", ""),
         &expect![[r#"
-            a.example.com [/\\]\.\.([/\\]|$) -> http_status:400 (guard)
+            a.example.com ([/\\]|%2[fF]|%5[cC])(\.|%2[eE]){2}([/\\;]|%2[fF]|%5[cC]|$) -> http_status:400 (guard)
             a.example.com ^/shop(/|$) -> http://web-a.apps.svc.cluster.local:80 (apps/near)
             a.example.com / -> http://web-a.apps.svc.cluster.local:80 (kept for apps/big)
             *  -> http_status:404 (last)
@@ -70,14 +70,14 @@ fn who_wants_more_is_suspected_before_who_wants_another_backend() {
         &BIG.replace("Prefix / web-a:80", "Prefix / web-a:80, Prefix /more web-a:80"),
         &NEIGHBOUR.replace("/shop web-a", "/shop web-b"),
         &expect![[r#"
-            a.example.com [/\\]\.\.([/\\]|$) -> http_status:400 (guard)
+            a.example.com ([/\\]|%2[fF]|%5[cC])(\.|%2[eE]){2}([/\\;]|%2[fF]|%5[cC]|$) -> http_status:400 (guard)
             a.example.com ^/admin(/|$) -> http://web-a.apps.svc.cluster.local:80 (apps/near)
             a.example.com ^/shop(/|$) -> http://web-b.apps.svc.cluster.local:80 (apps/near)
             a.example.com / -> http://web-a.apps.svc.cluster.local:80 (kept for apps/big)
             *  -> http_status:404 (last)
             apps/big Warning CloudflareSyncFailed: refused
             or
-            a.example.com [/\\]\.\.([/\\]|$) -> http_status:400 (guard)
+            a.example.com ([/\\]|%2[fF]|%5[cC])(\.|%2[eE]){2}([/\\;]|%2[fF]|%5[cC]|$) -> http_status:400 (guard)
             a.example.com ^/admin(/|$) -> http://web-a.apps.svc.cluster.local:80 (kept for apps/near)
             a.example.com ^/shop(/|$) -> http://web-a.apps.svc.cluster.local:80 (kept for apps/near)
             a.example.com / -> http://web-a.apps.svc.cluster.local:80 (kept for apps/big)
@@ -101,7 +101,7 @@ fn a_rejected_default_backend_fails_alone() {
         &for_a_host,
         &neighbour,
         &expect![[r#"
-            a.example.com [/\\]\.\.([/\\]|$) -> http_status:400 (guard)
+            a.example.com ([/\\]|%2[fF]|%5[cC])(\.|%2[eE]){2}([/\\;]|%2[fF]|%5[cC]|$) -> http_status:400 (guard)
             a.example.com ^/shop(/|$) -> http://web-a.apps.svc.cluster.local:80 (apps/near)
             a.example.com / -> http://web-a.apps.svc.cluster.local:80 (kept for apps/big)
             *  -> http_status:404 (last)
@@ -113,7 +113,7 @@ fn a_rejected_default_backend_fails_alone() {
         &hostless,
         &neighbour,
         &expect![[r#"
-            a.example.com [/\\]\.\.([/\\]|$) -> http_status:400 (guard)
+            a.example.com ([/\\]|%2[fF]|%5[cC])(\.|%2[eE]){2}([/\\;]|%2[fF]|%5[cC]|$) -> http_status:400 (guard)
             a.example.com ^/shop(/|$) -> http://web-a.apps.svc.cluster.local:80 (apps/near)
             a.example.com / -> http://web-a.apps.svc.cluster.local:80 (apps/big)
             *  -> http_status:404 (last)

@@ -91,7 +91,7 @@ ingresses:
 - {name: apps/prefix, age: 2, annotations: {own/paused: 'true'}, rules: [
     {host: app.example.com, paths: [Prefix / web-a:80]}]}",
         &expect![[r#"
-            app.example.com [/\\]\.\.([/\\]|$) -> http_status:400 (guard)
+            app.example.com ([/\\]|%2[fF]|%5[cC])(\.|%2[eE]){2}([/\\;]|%2[fF]|%5[cC]|$) -> http_status:400 (guard)
             app.example.com ^/$ -> http://web-b.apps.svc.cluster.local:80 (apps/exact)
             app.example.com / -> http://web-a.apps.svc.cluster.local:80 (kept for apps/prefix)
             *  -> http_status:404 (last)
@@ -111,7 +111,7 @@ ingresses:
 - {{name: team/web, age: 2, rules: [{{host: app.example.com, paths: [Prefix / web:80, Prefix /team web:80]}}]}}"
         ),
         &expect![[r#"
-            app.example.com [/\\]\.\.([/\\]|$) -> http_status:400 (guard)
+            app.example.com ([/\\]|%2[fF]|%5[cC])(\.|%2[eE]){2}([/\\;]|%2[fF]|%5[cC]|$) -> http_status:400 (guard)
             app.example.com ^/team(/|$) -> http://web.team.svc.cluster.local:80 (team/web)
             app.example.com /api -> http://old.apps.svc.cluster.local:80 (kept for apps/web)
             app.example.com / -> http://web-a.apps.svc.cluster.local:80 {"later":1} (kept for apps/web)

@@ -17,7 +17,7 @@ fn exact_stands_before_prefix_and_longer_before_shorter() {
            Prefix / web-a:80, Prefix /login web-a:80, Exact /login web-b:80, Exact /install.sh web-b:80,
            ImplementationSpecific /login web-c:80, Prefix /log/ web-c:80, Exact /log web-b:80]}]}]",
         &expect![[r#"
-            app.example.com [/\\]\.\.([/\\]|$) -> http_status:400 (guard)
+            app.example.com ([/\\]|%2[fF]|%5[cC])(\.|%2[eE]){2}([/\\;]|%2[fF]|%5[cC]|$) -> http_status:400 (guard)
             app.example.com ^/install\.sh$ -> http://web-b.apps.svc.cluster.local:80 (apps/web)
             app.example.com ^/login$ -> http://web-b.apps.svc.cluster.local:80 (apps/web)
             app.example.com ^/login(/|$) -> http://web-a.apps.svc.cluster.local:80 (apps/web)
@@ -33,7 +33,7 @@ fn exact_stands_before_prefix_and_longer_before_shorter() {
 #[test]
 fn exact_comes_first_on_the_same_path_in_whatever_order_they_are_written() {
     let rules = expect![[r#"
-        app.example.com [/\\]\.\.([/\\]|$) -> http_status:400 (guard)
+        app.example.com ([/\\]|%2[fF]|%5[cC])(\.|%2[eE]){2}([/\\;]|%2[fF]|%5[cC]|$) -> http_status:400 (guard)
         app.example.com ^/login$ -> http://web-b.apps.svc.cluster.local:80 (apps/web)
         app.example.com ^/login(/|$) -> http://web-a.apps.svc.cluster.local:80 (apps/web)
         *  -> http_status:404 (last)
@@ -55,7 +55,7 @@ ingresses:
 - {name: apps/main, rules: [{host: app.example.com, paths: [Prefix / web-a:80]}]}
 - {name: other/api, age: 1, rules: [{host: app.example.com, paths: [Prefix /api web-b:80]}]}",
         &expect![[r#"
-            app.example.com [/\\]\.\.([/\\]|$) -> http_status:400 (guard)
+            app.example.com ([/\\]|%2[fF]|%5[cC])(\.|%2[eE]){2}([/\\;]|%2[fF]|%5[cC]|$) -> http_status:400 (guard)
             app.example.com ^/api(/|$) -> http://web-b.other.svc.cluster.local:80 (other/api)
             app.example.com / -> http://web-a.apps.svc.cluster.local:80 (apps/main)
             *  -> http_status:404 (last)
@@ -70,7 +70,7 @@ fn a_longer_path_that_is_added_later_stands_first() {
          - {name: apps/main, rules: [{host: app.example.com, paths: [Prefix / web-a:80]}]}
          - {name: apps/api, age: 1, rules: [{host: app.example.com, paths: [Prefix /ui/v2/login web-b:80]}]}",
         &expect![[r#"
-            app.example.com [/\\]\.\.([/\\]|$) -> http_status:400 (guard)
+            app.example.com ([/\\]|%2[fF]|%5[cC])(\.|%2[eE]){2}([/\\;]|%2[fF]|%5[cC]|$) -> http_status:400 (guard)
             app.example.com ^/ui/v2/login(/|$) -> http://web-b.apps.svc.cluster.local:80 (apps/api)
             app.example.com / -> http://web-a.apps.svc.cluster.local:80 (apps/main)
             *  -> http_status:404 (last)
@@ -103,12 +103,12 @@ fn what_a_hosts_paths_leave_does_not_fall_to_a_wildcard() {
            {host: '*.deep.example.com', paths: [Exact /x web-c:80]},
            {host: '*.example.com', paths: [Prefix / web-b:80]}]}]",
         &expect![[r#"
-            app.example.com [/\\]\.\.([/\\]|$) -> http_status:400 (guard)
+            app.example.com ([/\\]|%2[fF]|%5[cC])(\.|%2[eE]){2}([/\\;]|%2[fF]|%5[cC]|$) -> http_status:400 (guard)
             app.example.com ^/api(/|$) -> http://web-a.apps.svc.cluster.local:80 (apps/web)
             app.example.com  -> http_status:404 (guard)
-            app.example.org [/\\]\.\.([/\\]|$) -> http_status:400 (guard)
+            app.example.org ([/\\]|%2[fF]|%5[cC])(\.|%2[eE]){2}([/\\;]|%2[fF]|%5[cC]|$) -> http_status:400 (guard)
             app.example.org ^/api(/|$) -> http://web-a.apps.svc.cluster.local:80 (apps/web)
-            *.deep.example.com [/\\]\.\.([/\\]|$) -> http_status:400 (guard)
+            *.deep.example.com ([/\\]|%2[fF]|%5[cC])(\.|%2[eE]){2}([/\\;]|%2[fF]|%5[cC]|$) -> http_status:400 (guard)
             *.deep.example.com ^/x$ -> http://web-c.apps.svc.cluster.local:80 (apps/web)
             *.deep.example.com  -> http_status:404 (guard)
             *.example.com / -> http://web-b.apps.svc.cluster.local:80 (apps/web)
@@ -126,7 +126,7 @@ ingresses:
 - {name: team-a/web, age: 1, rules: [{host: app.example.com, paths: [Prefix / web:80]}]}
 - {name: team-c/web, age: 2, rules: [{host: app.example.com, paths: [ImplementationSpecific / web:80, Prefix / web:80]}]}",
         &expect![[r#"
-            app.example.com [/\\]\.\.([/\\]|$) -> http_status:400 (guard)
+            app.example.com ([/\\]|%2[fF]|%5[cC])(\.|%2[eE]){2}([/\\;]|%2[fF]|%5[cC]|$) -> http_status:400 (guard)
             app.example.com ^/b(/|$) -> http://web.team-b.svc.cluster.local:80 (team-b/web)
             app.example.com / -> http://web.team-a.svc.cluster.local:80 (team-a/web)
             *  -> http_status:404 (last)
@@ -143,10 +143,10 @@ fn a_rule_without_a_host_stands_behind_all_others() {
            {paths: [Prefix / web-a:80, Exact /x web-c:80]},
            {host: app.example.com, paths: [Prefix /app web-b:80]}]}]",
         &expect![[r#"
-            app.example.com [/\\]\.\.([/\\]|$) -> http_status:400 (guard)
+            app.example.com ([/\\]|%2[fF]|%5[cC])(\.|%2[eE]){2}([/\\;]|%2[fF]|%5[cC]|$) -> http_status:400 (guard)
             app.example.com ^/app(/|$) -> http://web-b.apps.svc.cluster.local:80 (apps/web)
             app.example.com  -> http_status:404 (guard)
-            * [/\\]\.\.([/\\]|$) -> http_status:400 (guard)
+            * ([/\\]|%2[fF]|%5[cC])(\.|%2[eE]){2}([/\\;]|%2[fF]|%5[cC]|$) -> http_status:400 (guard)
             * ^/x$ -> http://web-c.apps.svc.cluster.local:80 (apps/web)
             * / -> http://web-a.apps.svc.cluster.local:80 (apps/web)
             *  -> http_status:404 (last)
@@ -164,7 +164,7 @@ fn the_oldest_default_backend_ends_the_list_with_its_settings() {
          - {name: apps/web, age: 3, rules: [{host: app.example.com, paths: [Prefix /app web-b:80]},
              {host: '*.example.com', paths: [Prefix / web-b:80]}]}",
         &expect![[r#"
-            app.example.com [/\\]\.\.([/\\]|$) -> http_status:400 (guard)
+            app.example.com ([/\\]|%2[fF]|%5[cC])(\.|%2[eE]){2}([/\\;]|%2[fF]|%5[cC]|$) -> http_status:400 (guard)
             app.example.com ^/app(/|$) -> http://web-b.apps.svc.cluster.local:80 (apps/web)
             app.example.com  -> https://web-a.apps.svc.cluster.local:80 {"noTLSVerify":true,"originServerName":"dash.internal"} (guard)
             *.example.com / -> http://web-b.apps.svc.cluster.local:80 (apps/web)

@@ -67,11 +67,11 @@ fn without_an_account_the_rules_are_shown_and_nothing_is_compared() {
             &findings,
             &expect![[r#"
                 Rules of the default tunnel, in match order (not compared with Cloudflare)
-                    #  HOST             PATH                INGRESS       SERVICE
-                    1  app.example.com  [/\\]\.\.([/\\]|$)  (path guard)  http_status:400
-                    2  app.example.com  ^/api(/|$)          default/app   http://api.default.svc.cluster.local:8080
-                    3  app.example.com  /                   default/app   http://web.default.svc.cluster.local:80
-                    4  *                                    (catch-all)   http_status:404
+                    #  HOST             PATH                                                         INGRESS       SERVICE
+                    1  app.example.com  ([/\\]|%2[fF]|%5[cC])(\.|%2[eE]){2}([/\\;]|%2[fF]|%5[cC]|$)  (path guard)  http_status:400
+                    2  app.example.com  ^/api(/|$)                                                   default/app   http://api.default.svc.cluster.local:8080
+                    3  app.example.com  /                                                            default/app   http://web.default.svc.cluster.local:80
+                    4  *                                                                             (catch-all)   http_status:404
 
                 DNS records
                     NAME             TYPE   ZONE  DETAILS
@@ -125,11 +125,11 @@ fn a_new_ingress_and_then_what_a_run_makes_of_it() {
             &findings,
             &expect![[r#"
                 Rules of tunnel edge, in match order (new tunnel)
-                     #  HOST             PATH                INGRESS       SERVICE
-                  +  1  app.example.com  [/\\]\.\.([/\\]|$)  (path guard)  http_status:400
-                  +  2  app.example.com  ^/api(/|$)          default/app   http://api.default.svc.cluster.local:8080
-                  +  3  app.example.com  /                   default/app   http://web.default.svc.cluster.local:80
-                  +  4  *                                    (catch-all)   http_status:404
+                     #  HOST             PATH                                                         INGRESS       SERVICE
+                  +  1  app.example.com  ([/\\]|%2[fF]|%5[cC])(\.|%2[eE]){2}([/\\;]|%2[fF]|%5[cC]|$)  (path guard)  http_status:400
+                  +  2  app.example.com  ^/api(/|$)                                                   default/app   http://api.default.svc.cluster.local:80…
+                  +  3  app.example.com  /                                                            default/app   http://web.default.svc.cluster.local:80
+                  +  4  *                                                                             (catch-all)   http_status:404
 
                 DNS records
                      NAME                           TYPE   ZONE         DETAILS
@@ -174,14 +174,14 @@ fn an_edit_moves_rules_and_records_of_hosts() {
             &findings,
             &expect![[r#"
                 Rules of tunnel edge, in match order
-                     #  HOST              PATH                INGRESS       SERVICE
-                  +  1  shop.example.com  [/\\]\.\.([/\\]|$)  (path guard)  http_status:400
-                  +  2  shop.example.com  ^/v2(/|$)           default/app   http://api.default.svc.cluster.local:8080
-                  +  3  shop.example.com  /                   default/app   http://web.default.svc.cluster.local:80
-                     4  *                                     (catch-all)   http_status:404
-                  -     app.example.com   [/\\]\.\.([/\\]|$)                http_status:400
-                  -     app.example.com   ^/api(/|$)                        http://api.default.svc.cluster.local:8080
-                  -     app.example.com   /                                 http://web.default.svc.cluster.local:80
+                     #  HOST              PATH                                                         INGRESS       SERVICE
+                  +  1  shop.example.com  ([/\\]|%2[fF]|%5[cC])(\.|%2[eE]){2}([/\\;]|%2[fF]|%5[cC]|$)  (path guard)  http_status:400
+                  +  2  shop.example.com  ^/v2(/|$)                                                    default/app   http://api.default.svc.cluster.local:8…
+                  +  3  shop.example.com  /                                                            default/app   http://web.default.svc.cluster.local:80
+                     4  *                                                                              (catch-all)   http_status:404
+                  -     app.example.com   ([/\\]|%2[fF]|%5[cC])(\.|%2[eE]){2}([/\\;]|%2[fF]|%5[cC]|$)                http_status:400
+                  -     app.example.com   ^/api(/|$)                                                                 http://api.default.svc.cluster.local:8…
+                  -     app.example.com   /                                                                          http://web.default.svc.cluster.local:80
 
                 DNS records
                      NAME                            TYPE   ZONE         DETAILS
@@ -235,11 +235,11 @@ fn a_deletion_takes_rules_and_records_along() {
             &findings,
             &expect![[r#"
                 Rules of tunnel edge, in match order
-                     #  HOST             PATH                INGRESS      SERVICE
-                     1  *                                    (catch-all)  http_status:404
-                  -     app.example.com  [/\\]\.\.([/\\]|$)               http_status:400
-                  -     app.example.com  ^/api(/|$)                       http://api.default.svc.cluster.local:8080
-                  -     app.example.com  /                                http://web.default.svc.cluster.local:80
+                     #  HOST             PATH                                                         INGRESS      SERVICE
+                     1  *                                                                             (catch-all)  http_status:404
+                  -     app.example.com  ([/\\]|%2[fF]|%5[cC])(\.|%2[eE]){2}([/\\;]|%2[fF]|%5[cC]|$)               http_status:400
+                  -     app.example.com  ^/api(/|$)                                                                http://api.default.svc.cluster.local:8080
+                  -     app.example.com  /                                                                         http://web.default.svc.cluster.local:80
 
                 DNS records
                      NAME                           TYPE   ZONE         DETAILS
@@ -270,12 +270,12 @@ fn what_is_left_out_is_told_path_by_path() {
             &findings,
             &expect![[r#"
                 Rules of tunnel edge, in match order (new tunnel)
-                     #  HOST             PATH                INGRESS       SERVICE
-                  +  1  app.example.com  [/\\]\.\.([/\\]|$)  (path guard)  http_status:400
-                  +  2  app.example.com  ^/api(/|$)          default/app   http_status:503
-                  +  3  app.example.com  ^/.+                default/app   http_status:503
-                  +  4  app.example.com  /                   default/app   http://web.default.svc.cluster.local:80
-                  +  5  *                                    (catch-all)   http_status:404
+                     #  HOST             PATH                                                         INGRESS       SERVICE
+                  +  1  app.example.com  ([/\\]|%2[fF]|%5[cC])(\.|%2[eE]){2}([/\\;]|%2[fF]|%5[cC]|$)  (path guard)  http_status:400
+                  +  2  app.example.com  ^/api(/|$)                                                   default/app   http_status:503
+                  +  3  app.example.com  ^/.+                                                         default/app   http_status:503
+                  +  4  app.example.com  /                                                            default/app   http://web.default.svc.cluster.local:80
+                  +  5  *                                                                             (catch-all)   http_status:404
 
                 DNS records
                      NAME             TYPE  ZONE         DETAILS

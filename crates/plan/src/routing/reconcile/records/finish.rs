@@ -5,9 +5,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use cf_api::budget::Class;
 use kinds::hooks::domain_name::is_below;
 
-use super::{Answers, Batches, Flow, Planned, Records, UnitContext};
+use super::{Answers, Batches, Flow, Placements, Planned, Records, UnitContext};
 use crate::dns::batches::HostRejection;
-use crate::dns::{HostOutcome, HostPlan, Standby};
+use crate::dns::{HostOutcome, HostPlan};
 use crate::limits::{MOVE_RECHECK, NEW_CONFLICT_RECHECK, POLL_INTERVAL_MAX};
 use crate::routing::index::last_sync::LastRecordsSync;
 use crate::routing::model::notice::Notice;
@@ -59,11 +59,7 @@ impl Records {
                 last.in_sync_except(&self.elsewhere, self.view.at);
             }
         }
-        let news = self.store_conflicts(
-            last,
-            plans.iter().map(|plan| (plan, rejection(plan))),
-            &placements.standbys,
-        );
+        let news = self.store_conflicts(last, plans.iter().map(|plan| (plan, rejection(plan))), &placements);
         // No event signals that a conflicting record was deleted in the dashboard, so poll.
         let polls = has_unknown_tunnels
             || !placements.connections.is_empty()
@@ -103,7 +99,7 @@ impl Records {
         &self,
         last: &mut LastRecordsSync,
         plans: impl Iterator<Item = (&'p HostPlan, Option<&'p HostRejection>)>,
-        standbys: &BTreeMap<String, Standby>,
+        placements: &Placements,
     ) -> Vec<RouteKey> {
         let addresses = self.live.iter().flatten().filter(|record| record.is_address());
         let resolving = BTreeSet::from_iter(addresses.map(|record| &record.name));
@@ -139,7 +135,7 @@ impl Records {
         for (key, notice) in self.blocked_notices() {
             beaten.entry(key).or_default().push(notice);
         }
-        for (host, standby) in standbys {
+        for (host, standby) in placements.standbys.iter().chain(&placements.unregistered) {
             for key in self.desired.named_by.get(host).into_iter().flatten() {
                 beaten.entry(key.clone()).or_default().push(Notice::of_standby(host, standby));
             }

@@ -2,15 +2,17 @@
 
 use std::collections::BTreeMap;
 
-use kinds::Key;
+use kinds::{Key, Reason};
 
 use super::external_dns::takeovers;
 use super::placement::{Placements, Placer};
 use super::{Answers, Flow, Records, UnitContext};
-use crate::dns::{HostOutcome, HostPlan, Publishers, list_publishers};
+use crate::dns::{HostOutcome, HostPlan, Publishers, Standby, host_object, list_publishers};
+use crate::failover::Withdrawal;
 use crate::model::unit::Projection;
 use crate::registry::Registry;
 use crate::routing::dns::{LiveRecords, OtherWriters, ZoneScope, plan_zone};
+use crate::routing::index::last_sync::Leaving;
 use crate::routing::model::{HostOwnership, Notice};
 use crate::routing::reconcile::registration::ZoneHosts;
 use crate::routing::source::member_of;
@@ -45,7 +47,7 @@ impl Records {
                 rules: BTreeMap::new(),
                 result: placements,
             };
-            placements = placer.place_all()?;
+            placements = placer.place_all(&self.leaving)?;
         }
         let others = OtherWriters {
             registry,
@@ -59,8 +61,8 @@ impl Records {
         };
         let mut plans = plan_zone(scope, standing, &others);
         plans.retain(|plan| index.config.domains.includes(&plan.host));
-        placements.has_kept_entries =
-            hosts.register(&plans, &others.take_from, &placements.serving_tunnels, seen)?;
+        placements.has_kept_entries = hosts.register(&plans, &others.take_from, &placements.notes, seen)?;
+        placements.unregistered = registry.map(|registry| unregistered(registry, &plans)).unwrap_or_default();
         Ok((plans, placements))
     }
 
@@ -93,20 +95,41 @@ impl Records {
         }
         let mut answered = self.leaving.clone();
         answered.retain(|host| is_written && !self.elsewhere.contains(host));
-        let mut staying = BTreeMap::new();
+        let mut answers = BTreeMap::new();
         for plan in plans.iter().filter(|plan| self.leaving.contains(&plan.host)) {
             if plan.outcome == HostOutcome::Waiting {
                 answered.remove(&plan.host);
-            } else if matches!(plan.outcome, HostOutcome::LetGo { .. }) && plan.is_refused_by_registry() {
-                staying.insert(plan.host.as_str(), None);
+            } else if matches!(plan.outcome, HostOutcome::LetGo { .. }) {
+                let answer = match placements.withdrawals.get(&plan.host) {
+                    Some(Withdrawal::Close) => Leaving::Closed,
+                    None if plan.is_refused_by_registry() => Leaving::Stays,
+                    Some(Withdrawal::Keep | Withdrawal::Delete) | None => Leaving::Free,
+                };
+                answers.insert(plan.host.as_str(), (answer, None));
             }
         }
         for record in self.live.iter().flatten().filter(|record| record.is_address()) {
-            staying.entry(&record.name).and_modify(|tunnel| *tunnel = record.tunnel());
+            answers.entry(&record.name).and_modify(|(_, tunnel)| *tunnel = record.tunnel());
         }
-        let stays = |host: &str, tunnel: &str| {
-            staying.get(host).into_iter().flatten().any(|at: &String| at.eq_ignore_ascii_case(tunnel))
+        // Only the tunnel that the CNAME points at keeps rules.
+        let answer = |host: &str, tunnel: &str| match answers.get(host) {
+            Some((answer, Some(at))) if at.eq_ignore_ascii_case(tunnel) => *answer,
+            _ => Leaving::Free,
         };
-        cx.index.answer_leaving(&answered, stays, cx.wakes);
+        cx.index.answer_leaving(&answered, answer, &placements.kept, cx.wakes);
     }
+}
+
+/// Returns a Warning for each host that a peer holds and this cluster has failed to register.
+fn unregistered(registry: &Registry, plans: &[HostPlan]) -> BTreeMap<String, Standby> {
+    let Some(why) = registry.failure().filter(|_| registry.read_error().is_none()) else {
+        return BTreeMap::new();
+    };
+    let is_unprotected = |plan: &&HostPlan| {
+        let object = host_object(registry, &plan.host);
+        registry.is_listed_by_sibling(object) && registry.own_entries_for(object).next().is_none()
+    };
+    let text = format!("is not registered, so another cluster may delete it: {why}");
+    let warning = Standby::new(Reason::RegistryUnavailable, text);
+    plans.iter().filter(is_unprotected).map(|plan| (plan.host.clone(), warning.clone())).collect()
 }

@@ -60,7 +60,7 @@ pub(super) struct Records {
     began: Moment,
     /// The same by the clock.
     time: Timestamp,
-    /// The hosts whose rules wait for this reconcile to move them to a peer.
+    /// The hosts whose rules wait for this reconcile to move them to a peer, and those that are listed as kept for one.
     leaving: BTreeSet<String>,
     /// Without the `former` ones.
     live: Option<Vec<LiveRecord>>,
@@ -217,7 +217,7 @@ impl Records {
             time,
             leaving: index
                 .within(account)
-                .flat_map(|(_, served)| served.rules.leaving.keys().cloned())
+                .flat_map(|(_, served)| served.rules.leaving.keys().chain(&served.rules.withdrawn).cloned())
                 .collect(),
             view,
             source,

@@ -1,4 +1,4 @@
-//! Finds the hosts of a zone that several clusters of this owner hold on different tunnels, and reads what `dns::failover`
+//! Finds the hosts of a zone that several clusters of this owner hold on different tunnels, and reads what `failover`
 //! needs to decide where each is served.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -6,20 +6,19 @@ use std::collections::{BTreeMap, BTreeSet};
 use cf_api::budget::Class;
 use jiff::Timestamp;
 use kinds::Reason;
-use kinds::names::ADOPTION_POLICY;
 
-use crate::dns::{Served, Standby, host_object};
-use crate::registry::{Cluster, Registry, Relation};
+use crate::dns::{Standby, host_object};
+use crate::failover::{
+    Connection, Move, Notes, Rule, Rules, Site, Tunnel, Withdrawal, lack, readiness, reason_to_move,
+    standby_state, withdrawal,
+};
+use crate::registry::{Cluster, Expiry, Query, Registry, Situation};
 use crate::routing::dns::desired::{DesiredHost, TunnelName};
-use crate::routing::dns::failover::{Connection, HostRules, Move, Site, lack, reason_to_move};
 use crate::routing::dns::{LiveRecords, Placement, ZoneScope};
 use crate::routing::index::TunnelSource;
-use crate::routing::model::{NOT_FOUND, forwards};
 use crate::routing::reconcile::step::Flow;
 use crate::routing::reconcile::{Answers, Endpoint, peer_tunnels};
-use crate::routing::tunnel::dot_segments;
-use crate::routing::tunnel::live::{LiveRule, namespace_of};
-use crate::routing::tunnel::rules::live_rules;
+use crate::routing::tunnel::live::namespace_of;
 
 /// What follows for a zone from the tunnels of its peers.
 #[derive(Default)]
@@ -31,8 +30,14 @@ pub(super) struct Placements {
     pub(super) moves: BTreeMap<String, Standby>,
     /// The tunnels that the decisions depend on.
     pub(super) connections: BTreeMap<String, Connection>,
-    /// The IDs of the peers' tunnels that serve hosts.
-    pub(super) serving_tunnels: BTreeSet<String>,
+    /// The objects to register: the peers' tunnels that serve hosts, and the Services without which this cluster took some.
+    pub(super) notes: BTreeSet<u64>,
+    /// What becomes of the hosts on this cluster's tunnels that it has given up, and that no standby takes now.
+    pub(super) withdrawals: BTreeMap<String, Withdrawal>,
+    /// Those of the hosts that are leaving which stay in DNS for a peer.
+    pub(super) kept: BTreeSet<String>,
+    /// The Warning for each host that a peer may delete, because this cluster could not register it.
+    pub(super) unregistered: BTreeMap<String, Standby>,
     /// Whether the registry still lists hosts that the plans delete.
     pub(super) has_kept_entries: bool,
 }
@@ -57,12 +62,13 @@ pub(super) struct Placer<'a> {
     pub(super) tenants_domain: Option<&'a str>,
     pub(super) tunnels: Option<BTreeMap<String, (TunnelName, Connection)>>,
     /// The rules of each tunnel by host.
-    pub(super) rules: BTreeMap<String, BTreeMap<String, HostRules>>,
+    pub(super) rules: BTreeMap<String, BTreeMap<String, Rules>>,
     pub(super) result: Placements,
 }
 
 impl<'a> Placer<'a> {
-    pub(super) fn place_all(mut self) -> Flow<Placements> {
+    /// Places all hosts, and finds out which of the `leaving` ones are kept.
+    pub(super) fn place_all(mut self, leaving: &BTreeSet<String>) -> Flow<Placements> {
         let (scope, standing) = (self.scope, self.standing);
         let wanted = scope.desired_hosts.hosts.keys();
         for host in
@@ -97,7 +103,16 @@ impl<'a> Placer<'a> {
                 _ => {}
             }
         }
+        self.result.kept = leaving.iter().filter(|host| self.is_kept(host)).cloned().collect();
         Ok(self.result)
+    }
+
+    fn is_kept(&self, host: &str) -> bool {
+        let desired = self.scope.desired_hosts.hosts.get(host);
+        !matches!(desired, Some(DesiredHost::Serve { .. } | DesiredHost::Freeze))
+            && self.result.withdrawals.get(host) != Some(&Withdrawal::Delete)
+            && self.standing.zone.addresses(host).iter().any(|record| record.tunnel().is_some())
+            && self.registry.peers_at_host(host_object(self.registry, host)).next().is_some()
     }
 
     fn is_own(&self, tunnel: &str) -> bool {
@@ -107,19 +122,25 @@ impl<'a> Placer<'a> {
     /// Decides about a host whose CNAME points at this cluster's tunnel.
     fn place_served(&mut self, host: &str, tunnel: &str, has_given_up: bool) -> Flow<()> {
         let registry = self.registry;
+        if registry.peers().next().is_none() {
+            return Ok(());
+        }
         let own_names = Vec::from_iter(self.scope.tunnels.iter().map(|own| registry.name(&own.id)));
-        let mut peers = Vec::from_iter(
-            registry.peers_at_host(host_object(registry, host)).filter(|(_, name)| !own_names.contains(name)),
-        );
+        let holders = Vec::from_iter(registry.peers_at_host(host_object(registry, host)));
+        let mut peers = Vec::from_iter(holders.iter().filter(|(_, name)| !own_names.contains(name)));
+        if peers.is_empty() {
+            return Ok(());
+        }
         peers.sort_by_key(|(peer, _)| std::cmp::Reverse(peer.seniority()));
         // A peer that shares this tunnel goes on serving the host.
-        let is_shared = registry
-            .peers_at_host(host_object(registry, host))
-            .any(|(_, name)| name == registry.name(tunnel));
+        let is_shared = holders.iter().any(|(_, name)| *name == registry.name(tunnel));
+        let mut serving = self.own_site(host, tunnel)?;
+        serving.has_given_up = has_given_up && !is_shared;
+        self.result.notes.extend(serving.registered_missing_services());
+        let mut standbys = Vec::new();
         for (peer, name) in peers {
-            let Some(theirs) = self.tunnel_of(peer, name)? else { continue };
-            let serving = Site { has_given_up: has_given_up && !is_shared, ..self.own_site(host, tunnel)? };
-            let standby = self.site(host, &theirs.id, Some(peer))?;
+            let Some(theirs) = self.tunnel_of(peer, *name)? else { continue };
+            let standby = self.peer_site(host, &theirs.id, Some(peer))?;
             if let Some(why) = reason_to_move(&serving, &standby, false).filter(|why| why.is_handover()) {
                 let text = format!(
                     "has moved to tunnel {:?} of cluster {}, because {}",
@@ -128,22 +149,40 @@ impl<'a> Placer<'a> {
                     why.cause()
                 );
                 self.result.moves.insert(host.to_owned(), Standby::new(Reason::HostMoved, text));
-                let state = self.as_standby(&served_by(peer, &theirs), &standby, &serving);
+                let state = standby_state(registry, &standby, &serving);
                 self.result.hosts.insert(host.to_owned(), Placement::Give(theirs, state));
                 self.result.standbys.remove(host);
                 return Ok(());
             }
-            let state = readiness(
-                &format!("is served by this cluster; its standby, cluster {},", peer.name),
-                &serving,
-                &standby,
-            );
+            let subject = format!("is served by this cluster; its standby, cluster {},", peer.name);
+            let state = readiness(&subject, &serving, &standby);
             let known = self.result.standbys.entry(host.to_owned()).or_insert_with(|| state.clone());
             if known.reason != Reason::StandbyReady {
                 *known = state;
             }
+            standbys.push(standby);
+        }
+        if has_given_up && self.is_held_only_by_standbys(host, tunnel) {
+            let withdrawal = withdrawal(&serving, &standbys);
+            if withdrawal == Withdrawal::Delete {
+                self.result.hosts.insert(host.to_owned(), Placement::Abandon);
+            }
+            self.result.withdrawals.insert(host.to_owned(), withdrawal);
         }
         Ok(())
+    }
+
+    /// Whether nothing keeps a host from being deleted but the routes of peers with other tunnels than this one.
+    fn is_held_only_by_standbys(&self, host: &str, tunnel: &str) -> bool {
+        let (registry, object) = (self.registry, host_object(self.registry, host));
+        // What this cluster has never held stays for a predecessor, whose routes may still be applied here.
+        let was_own = registry.own_entries_for(object).next().is_some();
+        let counts =
+            |peer: &&Cluster| if was_own { registry.may_be_serving(peer) } else { registry.is_alive(peer) };
+        let mut entries = registry.peers().filter(counts).flat_map(|peer| peer.entries_for(object));
+        let situation = registry.before_deletion(Query::new(object, Expiry::WithRoutes));
+        matches!(situation, Situation::SameOwner(_) | Situation::MayBeLost(_))
+            && entries.all(|entry| entry.is_route && entry.name != registry.name(tunnel))
     }
 
     /// Decides about a host that this cluster wants on its own tunnel, and whose CNAME points at another.
@@ -153,27 +192,34 @@ impl<'a> Placer<'a> {
         let peer =
             users.max_by_key(|peer| (peer.manages(object), registry.may_be_serving(peer), peer.seniority()));
         let was_of_peer = registry.own_entries_for(registry.peer_tunnel(tunnel)).next().is_some();
-        if peer.is_none() && !was_of_peer {
+        let unregistered = if peer.is_none() { self.unregistered_priority(host, tunnel) } else { None };
+        if peer.is_none() && !was_of_peer && unregistered.is_none() {
             return Ok(());
         }
-        self.result.serving_tunnels.insert(tunnel.to_owned());
-        let (serving, standby) = (self.site(host, tunnel, peer)?, self.own_site(host, &own.id)?);
-        // Without the registry, only the tunnels can be trusted.
-        let is_trusted = registry.read_error().is_none() && registry.loss().is_none();
-        let serving = match is_trusted {
-            true => serving,
-            false => Site { priority: i32::MAX, has_given_up: false, is_replaced: false, ..serving },
-        };
-        if let Some(why) = reason_to_move(&serving, &standby, registry.identity.fails_over) {
-            self.take(host, why);
-            return Ok(());
+        self.result.notes.insert(registry.peer_tunnel(tunnel));
+        let (mut serving, standby) = (self.peer_site(host, tunnel, peer)?, self.own_site(host, &own.id)?);
+        if let Some(priority) = unregistered {
+            (serving.priority, serving.cluster) = (priority, "a cluster that is not registered".to_owned());
         }
-        let name = self.tunnels()?.get(tunnel).map_or(tunnel, |(listed, _)| &listed.name).to_owned();
-        let cluster =
-            peer.map_or_else(|| "a forgotten cluster".to_owned(), |peer| format!("cluster {}", peer.name));
-        let state = self.as_standby(&format!("{cluster} through tunnel {name:?}"), &serving, &standby);
-        self.result.hosts.insert(host.to_owned(), Placement::Elsewhere(state));
+        match reason_to_move(&serving, &standby, registry.identity.fails_over) {
+            Some(why) => {
+                self.result.notes.extend(standby.missing_services_beyond(&serving));
+                self.take(host, why);
+            }
+            None => {
+                let state = standby_state(registry, &serving, &standby);
+                self.result.hosts.insert(host.to_owned(), Placement::Elsewhere(state));
+            }
+        }
         Ok(())
+    }
+
+    /// Returns the priority of a peer that has taken a host from this cluster, and has no room for its records.
+    fn unregistered_priority(&self, host: &str, tunnel: &str) -> Option<i32> {
+        self.registry.own_entries_for(host_object(self.registry, host)).next()?;
+        let mark = self.registry.unregistered_mark(tunnel);
+        let mut txts = self.standing.zone.route_txts(host).iter();
+        txts.find_map(|(record, _)| record.comment.strip_prefix(&mark)?.parse().ok())
     }
 
     /// Decides about a peer's host whose CNAME was deleted. A standby that is not ready leaves the repair to a peer that can
@@ -183,9 +229,9 @@ impl<'a> Placer<'a> {
         for (peer, name) in registry.peers_at_host(host_object(registry, host)) {
             let Some(theirs) = self.tunnel_of(peer, name)? else { continue };
             let (serving, standby) =
-                (self.site(host, &theirs.id, Some(peer))?, self.own_site(host, &own.id)?);
+                (self.peer_site(host, &theirs.id, Some(peer))?, self.own_site(host, &own.id)?);
             if lack(&serving, &standby).is_some() {
-                let state = self.as_standby(&served_by(peer, &theirs), &serving, &standby);
+                let state = standby_state(registry, &serving, &standby);
                 self.result.hosts.insert(host.to_owned(), Placement::Elsewhere(state));
                 return Ok(());
             }
@@ -207,69 +253,37 @@ impl<'a> Placer<'a> {
         self.result.hosts.insert(host.to_owned(), Placement::Take);
     }
 
-    fn as_standby(&self, served_by: &str, serving: &Site, standby: &Site) -> Standby {
-        let is_down = if serving.connection < Connection::Up { ", which is down" } else { "" };
-        let mut state = readiness(
-            &format!("is served by {served_by}{is_down}; this cluster, its standby,"),
-            serving,
-            standby,
-        );
-        state.served = if serving.connection < Connection::Up {
-            Served::Nowhere(Reason::TunnelDown)
-        } else if serving.rules.served.is_empty() || !serving.rules.failing.is_empty() {
-            Served::Nowhere(Reason::BackendUnavailable)
-        } else {
-            Served::Elsewhere
-        };
-        if serving.adopts && standby.adopts && serving.priority == standby.priority {
-            state.text += &format!(
-                "; both routes have annotation {ADOPTION_POLICY}, so remove it there to move the host"
-            );
-        } else if serving.connection < Connection::Up && !self.registry.identity.fails_over {
-            state.text += "; to move the host, set --failover or a higher --cluster-priority here, or forget that cluster";
-        }
-        state
-    }
-
     fn own_site(&mut self, host: &str, tunnel: &str) -> Flow<Site> {
-        let adopts = matches!(
-            self.scope.desired_hosts.hosts.get(host),
-            Some(DesiredHost::Serve { adopter: Some(_), .. })
-        );
-        let site = self.site(host, tunnel, None)?;
-        Ok(Site { adopts, is_replaced: false, ..site })
+        let registry = self.registry;
+        let desired = self.scope.desired_hosts.hosts.get(host);
+        let notes = Notes {
+            adopts: matches!(desired, Some(DesiredHost::Serve { adopter: Some(_), .. })),
+            has_missing_service: &|note| registry.own_entries_for(note).next().is_some(),
+        };
+        Ok(Site::own(registry, self.tunnel(host, tunnel)?, &notes))
     }
 
-    /// Describes a peer's tunnel. Without a `peer`, it is that of a forgotten one, which counts as an equal.
-    fn site(&mut self, host: &str, tunnel: &str, peer: Option<&Cluster>) -> Flow<Site> {
-        let (registry, tunnel) = (self.registry, &tunnel.to_ascii_lowercase());
-        let connection = match self.tunnels()?.get(tunnel).map(|(_, connection)| *connection) {
-            Some(connection) => connection,
-            None if self.seen.is_deleted(self.source, tunnel)? => Connection::Deleted,
-            None => Connection::Down,
+    /// Without a `peer`, the tunnel is that of a forgotten one.
+    fn peer_site(&mut self, host: &str, tunnel: &str, peer: Option<&Cluster>) -> Flow<Site> {
+        let registry = self.registry;
+        let has_note = |note| peer.is_some_and(|peer| peer.holds(note));
+        let notes = Notes { adopts: has_note(registry.adoption(host)), has_missing_service: &has_note };
+        Ok(Site::of_peer(registry, (peer, host_object(registry, host)), self.tunnel(host, tunnel)?, &notes))
+    }
+
+    fn tunnel(&mut self, host: &str, id: &str) -> Flow<Tunnel> {
+        let id = id.to_ascii_lowercase();
+        let (name, connection) = match self.tunnels()?.get(&id).cloned() {
+            Some((listed, connection)) => (listed.name, connection),
+            None if self.seen.is_deleted(self.source, &id)? => (id.clone(), Connection::Deleted),
+            None => (id.clone(), Connection::Down),
         };
-        self.result.connections.insert(tunnel.clone(), connection);
-        if connection != Connection::Deleted && !self.rules.contains_key(tunnel) {
-            self.rules.insert(tunnel.clone(), self.read_rules(tunnel)?);
+        self.result.connections.insert(id.clone(), connection);
+        if connection != Connection::Deleted && !self.rules.contains_key(&id) {
+            self.rules.insert(id.clone(), self.read_rules(&id)?);
         }
-        // A cluster for which a full zone has no record cannot ask whether a peer runs, so it goes by the tunnel.
-        let is_unseen = registry.is_full && registry.own().is_none();
-        // An older release would take the host back, so no priority counts against it.
-        let priority =
-            peer.and_then(|peer| peer.header).map_or(registry.identity.priority, |header| header.priority);
-        Ok(Site {
-            connection,
-            rules: self.rules.get(tunnel).and_then(|rules| rules.get(host)).cloned().unwrap_or_default(),
-            priority,
-            adopts: peer.is_some_and(|peer| peer.holds(registry.adoption(host))),
-            has_given_up: peer
-                .is_some_and(|peer| !peer.manages(host_object(registry, host)) && !registry.is_silent(peer)),
-            is_replaced: peer.is_none_or(|peer| {
-                !registry.is_alive(peer)
-                    || registry.relation(peer) == Relation::Predecessor
-                    || (is_unseen && connection == Connection::LongDown)
-            }),
-        })
+        let rules = self.rules.get(&id).and_then(|rules| rules.get(host)).cloned().unwrap_or_default();
+        Ok(Tunnel { id, name, connection, rules })
     }
 
     fn tunnels(&mut self) -> Flow<&BTreeMap<String, (TunnelName, Connection)>> {
@@ -280,51 +294,21 @@ impl<'a> Placer<'a> {
         Ok(self.tunnels.insert(tunnels))
     }
 
-    fn read_rules(&self, tunnel: &str) -> Flow<BTreeMap<String, HostRules>> {
-        let registry = self.registry;
-        let answer = self.seen.get(
-            self.source,
-            Endpoint::Configuration(tunnel.to_owned()),
-            "read the rules of a tunnel",
-        )?;
-        let mut by_host: BTreeMap<String, HostRules> = BTreeMap::new();
-        for rule in answer.iter().flat_map(|answer| live_rules(&answer["config"])).map(LiveRule::read) {
-            let is_guard = dot_segments::is_guard(&rule) || rule.service == NOT_FOUND;
-            let Some(host) = rule.host.filter(|_| !is_guard) else { continue };
-            let (rules, path) =
-                (by_host.entry(host.to_owned()).or_default(), rule.path.unwrap_or_default().to_owned());
-            let login = registry.login(tunnel, rule.host, rule.path);
-            if rule.has_check()
-                || (!forwards(rule.service) && registry.clusters.iter().any(|it| it.holds(login)))
-            {
-                rules.protected.insert(path.clone());
-            }
-            if forwards(rule.service) && !registry.lacks_backend(registry.rule(tunnel, rule.host, rule.path))
-            {
-                rules.served.insert(path);
-            } else {
-                rules.failing.insert(path);
-            }
+    fn read_rules(&self, tunnel: &str) -> Flow<BTreeMap<String, Rules>> {
+        let endpoint = Endpoint::Configuration(tunnel.to_owned());
+        let answer = self.seen.get(self.source, endpoint, "read the rules of a tunnel")?;
+        let mut by_host: BTreeMap<String, Rules> = BTreeMap::new();
+        for (rule, service) in
+            answer.iter().flat_map(|answer| Rule::read_all(self.registry, tunnel, &answer["config"]))
+        {
+            let Some(host) = rule.host.clone() else { continue };
+            let rules = by_host.entry(host).or_default();
+            rules.list.push(rule);
             if let Some(domain) = self.tenants_domain {
-                rules
-                    .namespaces
-                    .get_or_insert_default()
-                    .extend(namespace_of(rule.service, domain).map(str::to_owned));
+                let namespace = namespace_of(service, domain).map(str::to_owned);
+                rules.namespaces.get_or_insert_default().extend(namespace);
             }
         }
         Ok(by_host)
-    }
-}
-
-fn served_by(peer: &Cluster, tunnel: &TunnelName) -> String {
-    format!("cluster {} through tunnel {:?}", peer.name, tunnel.name)
-}
-
-fn readiness(subject: &str, serving: &Site, standby: &Site) -> Standby {
-    match lack(serving, standby) {
-        None => Standby::new(Reason::StandbyReady, format!("{subject} is ready")),
-        Some(lack) => {
-            Standby::new(Reason::StandbyNotReady, format!("{subject} is not ready, because {lack}"))
-        }
     }
 }

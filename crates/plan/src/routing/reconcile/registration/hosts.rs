@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use kinds::names::TAKE_FROM;
 
 use super::entries::{self, register};
+use crate::dns::batches::deletes;
 use crate::dns::{HostOutcome, HostPlan, host_entry, host_object};
 use crate::model::access;
 use crate::registry::{Entry, Expiry, Query, Registry, RegistryRequest, Situation};
@@ -73,7 +74,7 @@ impl<'a> ZoneHosts<'a> {
         registry: &Registry,
         plans: &[HostPlan],
         take_from: &BTreeMap<&str, String>,
-        peer_tunnels: &BTreeSet<String>,
+        notes: &BTreeSet<u64>,
     ) -> Vec<Entry> {
         let holder = registry.routes_holder(self.zone);
         let mut entries = Vec::new();
@@ -98,7 +99,7 @@ impl<'a> ZoneHosts<'a> {
                 _ => {}
             }
         }
-        entries.extend(peer_tunnels.iter().map(|tunnel| note(registry.peer_tunnel(tunnel))));
+        entries.extend(notes.iter().copied().map(note));
         entries.extend((self.marks)(registry).into_iter().map(note));
         // After a start, some tunnels are known before others. The plans say nothing about the hosts of the rest.
         if self.index.served.values().any(|served| self.is_unplanned(served)) {
@@ -128,14 +129,14 @@ impl<'a> ZoneHosts<'a> {
         }
     }
 
-    /// Registers the hosts that this cluster holds and the `peer_tunnels` that serve some of them, and reads the registry if the
+    /// Registers the hosts that this cluster holds and the `notes` about where they are served, and reads the registry if the
     /// plans depend on it. After either, the caller runs again and plans with the new registry. Returns true if a host keeps its
     /// entry although the plans delete it.
     pub(crate) fn register(
         &self,
         plans: &[HostPlan],
         take_from: &BTreeMap<&str, String>,
-        peer_tunnels: &BTreeSet<String>,
+        notes: &BTreeSet<u64>,
         answers: &Answers,
     ) -> Flow<bool> {
         let Some(registry) = self.registry(answers)? else { return Ok(false) };
@@ -148,13 +149,7 @@ impl<'a> ZoneHosts<'a> {
         }
         let needs_read = !is_contested
             && plans.iter().any(|plan| plan.changes_a_record() || plan.is_refused_by_registry());
-        register(
-            answers,
-            registry,
-            self.zone,
-            self.entries(registry, plans, take_from, peer_tunnels),
-            needs_read,
-        )?;
+        register(answers, registry, self.zone, self.entries(registry, plans, take_from, notes), needs_read)?;
         let is_deleted =
             |plan: &&HostPlan| matches!(plan.outcome, HostOutcome::LetGo { .. }) && !plan.writes.is_empty();
         let holder = registry.routes_holder(self.zone);
@@ -169,8 +164,8 @@ fn given_up(registry: &Registry, holder: u64, plan: &HostPlan) -> Option<Entry> 
     let object = host_object(registry, &plan.host);
     let entry = registry.own_entries_for(object).find(|entry| entry.holder == holder)?;
     let is_pending = !plan.writes.is_empty() || plan.refusal.is_some();
-    let is_left_to_peer =
-        matches!(registry.last_known(Query::new(object, Expiry::WithRoutes)), Situation::SameOwner(_));
+    let is_left_to_peer = !deletes(plan)
+        && matches!(registry.last_known(Query::new(object, Expiry::WithRoutes)), Situation::SameOwner(_));
     (is_pending && !is_left_to_peer && registry.others().any(|other| other.holds(object)))
         .then(|| entry.referring())
 }

@@ -46,21 +46,28 @@ impl Index {
         self.wake_records(account, wakes);
     }
 
-    /// Queues the tunnels that hold back a rule of one of these hosts, if their zone's reconcile has decided about it. `stays`
-    /// says whether the host's CNAME must go on pointing at the tunnel with an ID.
+    /// Stores what a zone's reconcile has decided about these hosts, and queues the tunnels that have work to do. `answer`
+    /// concerns a host's rules in the tunnel with an ID. The `kept` hosts stay in DNS for a peer.
     pub(super) fn answer_leaving(
         &mut self,
         hosts: &BTreeSet<String>,
-        stays: impl Fn(&str, &str) -> bool,
+        answer: impl Fn(&str, &str) -> Leaving,
+        kept: &BTreeSet<String>,
         wakes: &mut Wakes,
     ) {
         let mut changed = BTreeSet::new();
         for (source, served) in &mut self.served {
-            let Some(tunnel) = &served.tunnel else { continue };
-            for (host, state) in served.rules.leaving.iter_mut().filter(|(host, _)| hosts.contains(*host)) {
-                *state = if stays(host, &tunnel.id) { Leaving::Stays } else { Leaving::Free };
-                changed.extend((*state == Leaving::Free).then(|| source.clone()));
+            let (Some(tunnel), rules) = (&served.tunnel, &mut served.rules) else { continue };
+            let mut has_work = false;
+            for host in hosts {
+                if let Some(state) = rules.leaving.get_mut(host) {
+                    let before = std::mem::replace(state, answer(host, &tunnel.id));
+                    has_work |= *state == Leaving::Free || (*state == Leaving::Closed && before != *state);
+                    has_work |= kept.contains(host) && rules.withdrawn.insert(host.clone());
+                }
+                has_work |= !kept.contains(host) && rules.withdrawn.remove(host);
             }
+            changed.extend(has_work.then(|| source.clone()));
         }
         changed.iter().for_each(|source| self.wake_rules_of(source, wakes));
     }

@@ -33,6 +33,9 @@ pub(crate) struct Left<'l> {
 
 impl TunnelRegistry<'_> {
     fn object(&self, host: Option<&str>, path: Option<&str>) -> u64 {
+        // Every release must give a guard the same entry.
+        let path =
+            if path == Some(dot_segments::EXPRESSION) { Some(dot_segments::FORMER_EXPRESSION) } else { path };
         self.registry.rule(&self.tunnel_id, host, path)
     }
 
@@ -41,7 +44,7 @@ impl TunnelRegistry<'_> {
     }
 
     /// Returns a peer that holds a host on a tunnel of its own.
-    fn standby_for(&self, host: &str) -> Option<&Cluster> {
+    pub(crate) fn standby_for(&self, host: &str) -> Option<&Cluster> {
         let mut peers = self.registry.peers_at_host(host_object(self.registry, host));
         peers.find(|(_, tunnel)| *tunnel != self.registry.name(&self.tunnel_id)).map(|(peer, _)| peer)
     }
@@ -208,8 +211,9 @@ impl TunnelRegistry<'_> {
                             own.host == rule.host && own.is_protected && !own.is_of_other_cluster()
                         })
                     };
+                    let is_leaving = host.is_some_and(|host| left.leaving.contains(host));
                     !forwards(&rule.service)
-                        && (rule.is_protected || (self.holds(login()) && is_beside_login()))
+                        && (rule.is_protected || (self.holds(login()) && (is_leaving || is_beside_login())))
                 }
                 Source::Kept(_) => self.holds(login()) || (rule.is_protected && !forwards(&rule.service)),
                 Source::Declared(_) | Source::Last(_) | Source::Guard => wants_login(rule, exposed),

@@ -122,6 +122,11 @@ impl<'a> TunnelRegistry<'a> {
         self.sharing_peers().next().is_some()
     }
 
+    /// Returns a peer that uses the tunnel too, and has shown that it runs.
+    pub(crate) fn sharing_partner(&self) -> Option<&Cluster> {
+        self.sharing_peers().find(|peer| self.registry.is_running_partner(peer))
+    }
+
     /// Returns true if a senior peer uses the tunnel, and so decides the order of its rules.
     pub(crate) fn is_junior(&self) -> bool {
         self.sharing_peers().any(|peer| !self.registry.is_silent(peer) && self.registry.is_senior(peer))

@@ -1,6 +1,7 @@
 //! Reads a tunnel's live rules, and notices that the tunnel was deleted.
 
 use std::borrow::Cow;
+use std::sync::Arc;
 
 use cf_api::budget::Class;
 use serde_json::{Value, json};
@@ -13,6 +14,9 @@ use crate::routing::reconcile::step::{Flow, end};
 use crate::routing::reconcile::unit::UnitContext;
 use crate::routing::reconcile::{Answers, Endpoint};
 use crate::routing::tunnel::attribution;
+use crate::routing::tunnel::dot_segments::{
+    EXPRESSION, FORMER_EXPRESSION, has_expression, replace_expression,
+};
 use crate::routing::tunnel::handover::RetainedRules;
 use crate::routing::tunnel::rules::assemble;
 use crate::{Lookup, NextCheck};
@@ -60,6 +64,14 @@ impl Rules {
             return end(NextCheck::Wait);
         };
         self.live = seen.objects.get(&endpoint).filter(|_| answer["config"].is_object()).cloned();
+        self.has_wide_guard = self.live_rules().iter().any(|rule| has_expression(rule, EXPRESSION));
+        // A guard with the former expression counts as in sync, so that an upgrade causes no write.
+        if self.live_rules().iter().any(|rule| has_expression(rule, FORMER_EXPRESSION))
+            && let Some(answer) = &mut self.live
+            && let Value::Array(rules) = &mut Arc::make_mut(answer)["config"]["ingress"]
+        {
+            replace_expression(rules, FORMER_EXPRESSION, EXPRESSION);
+        }
         self.version = answer["version"].as_i64().unwrap_or_default();
         if let Some(predicted) = &mut cx.index.predicted {
             let copy =

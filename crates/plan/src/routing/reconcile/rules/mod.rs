@@ -31,6 +31,7 @@ use crate::routing::index::{Index, LastRulesSync, OwnedTunnel, Removal, Routed, 
 use crate::routing::model::{Exposed, HoldReason, Notice, RouteState};
 use crate::routing::tunnel::audit::{TunnelState, rule_changes};
 use crate::routing::tunnel::change::{Change, NewConfig, change, derived, differs};
+use crate::routing::tunnel::dot_segments::{EXPRESSION, FORMER_EXPRESSION, replace_expression};
 use crate::routing::tunnel::handover::{RetainedRules, RoutedRules, live_routed_rules, routed, routed_rules};
 use crate::routing::tunnel::host_ownership;
 use crate::routing::tunnel::rules::{Assembled, Rule, assemble, assemble_without_suspects, live_rules};
@@ -51,6 +52,10 @@ pub(super) struct Rules {
     /// The response with the live configuration, if the tunnel has one.
     live: Option<Arc<Value>>,
     version: i64,
+    /// Whether it has a guard against `..` that an older release does not know.
+    has_wide_guard: bool,
+    /// Whether a peer runs such a release.
+    has_older_peer: bool,
     /// The live rules to retain for handovers.
     staying: RetainedRules,
     /// When to reconcile again if the rules end up in sync.
@@ -91,6 +96,8 @@ impl Unit for Rules {
             self.keep_for_balancers(cx);
         }
         let registry = TunnelRegistry::of(&self.source, &self.tunnel.id, seen, cx)?;
+        self.has_older_peer =
+            registry.as_ref().is_some_and(|own| own.registry.peers().any(|peer| peer.fails_over().is_none()));
         let is_registered =
             registry.as_ref().map_or(Ok(false), |it| it.ensure_free(self.live_rules(), cx))?;
         let tunnel = (&self.source, &*self.tunnel.id, is_registered);
@@ -108,8 +115,21 @@ impl Unit for Rules {
         }
         write.removal = None;
         cx.wait_for_predecessor(seen)?;
-        let config = NewConfig::new(self.live.as_ref().map(|it| &it["config"]), &write.assembled.rules);
-        send(seen.writer(&self.source)?.configuration(&owned, &config, cx.index.is_preview())?)
+        let (live, writer) = (self.live.as_ref().map(|answer| &answer["config"]), seen.writer(&self.source)?);
+        if self.has_older_peer {
+            let mut rules = Vec::from_iter(write.assembled.rules.iter().map(Rule::to_json));
+            replace_expression(&mut rules, EXPRESSION, FORMER_EXPRESSION);
+            return send(writer.configuration(
+                &owned,
+                &NewConfig::new(live, &rules),
+                cx.index.is_preview(),
+            )?);
+        }
+        send(writer.configuration(
+            &owned,
+            &NewConfig::new(live, &write.assembled.rules),
+            cx.index.is_preview(),
+        )?)
     }
 
     fn absorb(&mut self, outcome: Outcome, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<()> {
@@ -196,6 +216,8 @@ impl Rules {
             is_noting: false,
             live: None,
             version: 0,
+            has_wide_guard: false,
+            has_older_peer: false,
             staying: RetainedRules::new(),
             next: NextCheck::Drift,
             write: None,
@@ -319,6 +341,7 @@ impl Rules {
             Change::Nothing if self.live.is_none() && cx.index.config.connector.is_some() => {
                 (Vec::new(), 0..1)
             }
+            Change::Nothing if self.has_wide_guard && self.has_older_peer => (Vec::new(), 0..1),
             Change::Nothing => return self.in_sync(assembled, seen, cx),
             Change::Unknown(why) => {
                 return Err(ReconcileError::fault(format!("cannot read the tunnel's rules: {why}")).into());

@@ -1,18 +1,22 @@
 //! Assembles a tunnel's rules with regard to the other clusters, and reports what stays public for them.
 
+use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 
 use cf_api::budget::Class;
 use kinds::Reason;
 use kinds::listing::abridged;
 use kinds::names::KEPT_HOSTS;
+use kinds::names::gateway::TUNNEL_LABEL;
+use kinds::names::routing::PARAMETERS_KIND;
+use serde_json::Value;
 
 use super::Rules;
 use crate::limits::{KEPT_HOSTS_NOTED_MAX, NAMES_SHOWN, READS_MAY_LAG};
 use crate::model::finding::Scope;
-use crate::routing::index::LeftRules;
 use crate::routing::index::last_sync::{KeptBecause, Leaving, SharedRules};
-use crate::routing::model::{Notice, RouteState, Severity, forwards};
+use crate::routing::index::{LastRulesSync, LeftRules, TunnelSource};
+use crate::routing::model::{Notice, RouteState, Severity, UNAVAILABLE, forwards};
 use crate::routing::reconcile::registration::{Left, TunnelRegistry};
 use crate::routing::reconcile::step::{Flow, send};
 use crate::routing::reconcile::unit::UnitContext;
@@ -44,9 +48,10 @@ impl Rules {
         seen: &Answers,
         cx: &mut UnitContext<'_>,
     ) -> Flow<Assembled> {
-        let (live, domain) = (self.keepable_rules(cx.index), &cx.index.config.cluster_domain);
+        let (mut live, domain) = (self.keepable_rules(cx.index), &cx.index.config.cluster_domain);
         let leaving =
             cx.index.of(&self.source).map(|served| served.rules.leaving.clone()).unwrap_or_default();
+        close(&mut live, &leaving);
         let mut whole = assemble(&self.exposed, &live, &self.staying, domain);
         let has_backend = whole.rules.iter().any(|rule| rule.route().is_some() && forwards(&rule.service));
         let differs = self.differs(&whole.rules);
@@ -62,11 +67,12 @@ impl Rules {
         let sharing = registry.sharing(&whole.rules, &self.exposed, &live, &leaving, &mut left);
         registry.register(&whole.rules, &self.exposed, &live, &left, differs)?;
 
-        let (notices, public_hosts) = (self.still_public(&left), public_hosts(&left));
+        let (mut notices, public_hosts) = (self.still_public(&left), public_hosts(&left));
+        notices.extend(self.shared_by_accident(registry, cx));
         let hosts = left.rules.iter().filter_map(|(rule, _)| rule.host.map(str::to_owned)).collect();
         let kept = left.rules.first().map(|(_, why)| LeftRules { hosts, why: why.clone() });
         let leaving = left.leaving;
-        self.note_kept_hosts(public_hosts, seen, cx)?;
+        self.note_kept_hosts(public_hosts, registry, seen, cx)?;
         self.store_for_other_units(leaving, has_backend, cx);
         let has_peers = registry.registry.peers().next().is_some();
         (self.exposed, self.others) =
@@ -107,15 +113,62 @@ impl Rules {
         notices
     }
 
-    /// Keeps `kflare.dev/kept-hosts` up to date. A deleted route leaves no other trace in the cluster.
-    fn note_kept_hosts(&mut self, hosts: String, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<()> {
+    /// Returns a Warning for each route if a peer runs the tunnel too, although kflare has chosen its name.
+    fn shared_by_accident(
+        &self,
+        registry: &TunnelRegistry<'_>,
+        cx: &UnitContext<'_>,
+    ) -> Vec<(RouteKey, Notice)> {
+        let (TunnelSource::Tunnel(key), Some(peer)) = (&self.source, registry.sharing_partner()) else {
+            return Vec::new();
+        };
+        if cx
+            .resources
+            .get(PARAMETERS_KIND, key)
+            .found()
+            .is_none_or(|tunnel| tunnel.label(TUNNEL_LABEL).is_none())
+        {
+            return Vec::new();
+        }
+        let text = format!(
+            "cluster {} uses tunnel {:?} too, so both clusters get visitors and neither is a standby; let the GatewayClass \
+             reference a Tunnel with another name in each cluster, or remove its parametersRef to use each cluster's default tunnel",
+            peer.name, self.tunnel.name
+        );
+        let notice = Notice::of_source(Severity::Advisory, Reason::TunnelShared, Scope::All, text);
+        let served = self.exposed.iter().filter(|one| one.standing == RouteState::Served);
+        served.map(|one| (one.route.key.clone(), notice.clone())).collect()
+    }
+
+    /// Keeps `kflare.dev/kept-hosts` up to date, given the hosts of the rules that stay. A deleted route leaves no other trace
+    /// in the cluster.
+    fn note_kept_hosts(
+        &mut self,
+        mut hosts: BTreeSet<String>,
+        registry: &TunnelRegistry<'_>,
+        seen: &Answers,
+        cx: &mut UnitContext<'_>,
+    ) -> Flow<()> {
         if cx.index.is_preview() || self.others.has_noted {
             return Ok(());
         }
-        let noted = match self.last(cx.index).and_then(|last| last.noted_hosts.clone()) {
-            Some(noted) => noted,
-            None => takeover::annotation(&self.source, KEPT_HOSTS, seen, cx)?.unwrap_or_default(),
+        let (noted, is_first) = match self.last(cx.index).and_then(|last| last.noted_hosts.clone()) {
+            Some(noted) => (noted, false),
+            None => (takeover::annotation(&self.source, KEPT_HOSTS, seen, cx)?.unwrap_or_default(), true),
         };
+        if let Some(LastRulesSync { withdrawn, .. }) = self.last(cx.index) {
+            if is_first {
+                withdrawn.extend(noted.split(',').filter(|host| !host.is_empty()).map(str::to_owned));
+            }
+            withdrawn.retain(|host| {
+                registry.standby_for(host).is_some() || registry.registry.read_error().is_some()
+            });
+            hosts.extend(withdrawn.iter().cloned());
+            if is_first && !withdrawn.is_empty() {
+                self.wake_zones_of_account(cx);
+            }
+        }
+        let hosts = Vec::from_iter(hosts.into_iter().take(KEPT_HOSTS_NOTED_MAX)).join(",");
         let value = Some(hosts.as_str()).filter(|hosts| !hosts.is_empty());
         let act = if noted == hosts {
             None
@@ -186,7 +239,8 @@ impl Rules {
     pub(super) fn after_write(&mut self, cx: &mut UnitContext<'_>) {
         if self.others.has_peers {
             self.recheck_soon();
-            if cx.index.records.values().any(|zone| !zone.connections.is_empty()) {
+            // A zone that is due may be judging its first host right now, by the rules before this write.
+            if cx.index.records.values().any(|zone| !zone.connections.is_empty() || zone.due_for.is_some()) {
                 self.wake_zones_of_account(cx);
             }
         }
@@ -201,11 +255,22 @@ impl Rules {
     }
 }
 
-/// Returns the value of `kflare.dev/kept-hosts`.
-fn public_hosts(left: &Left<'_>) -> String {
+/// Takes the backends from the rules of the hosts that stay closed. Their logins stay, for the standby to see.
+fn close(live: &mut Cow<'_, [Value]>, leaving: &BTreeMap<String, Leaving>) {
+    let is_closed = |rule: &Value| {
+        let rule = LiveRule::read(rule);
+        forwards(rule.service) && rule.host.is_some_and(|host| leaving.get(host) == Some(&Leaving::Closed))
+    };
+    if !leaving.is_empty() && live.iter().any(is_closed) {
+        for rule in live.to_mut().iter_mut().filter(|rule| is_closed(rule)) {
+            rule["service"] = UNAVAILABLE.into();
+        }
+    }
+}
+
+/// Returns the hosts that the tunnel serves only for another cluster.
+fn public_hosts(left: &Left<'_>) -> BTreeSet<String> {
     let is_public =
         |(rule, why): &&(LiveRule<'_>, KeptBecause)| forwards(rule.service) && why.warning().is_some();
-    let hosts = left.rules.iter().filter(is_public).filter_map(|(rule, _)| rule.host);
-    let hosts = BTreeSet::from_iter(hosts);
-    Vec::from_iter(hosts.into_iter().take(KEPT_HOSTS_NOTED_MAX)).join(",")
+    left.rules.iter().filter(is_public).filter_map(|(rule, _)| rule.host.map(str::to_owned)).collect()
 }

@@ -13,10 +13,10 @@ use serde_json::Value;
 use super::conditions::Problem;
 use super::grant;
 use super::objects::{HTTP_ROUTE, text};
+use crate::model::path::{Compiles, Matching, Path, PathKind, SPECIAL, decoded};
 use crate::routing::model::backend::{BackendPort, Origin, Resolved, SERVICE, Unavailable, resolve};
 use crate::routing::model::exposure::Precedence;
 use crate::routing::model::parse;
-use crate::routing::model::path::{Compiles, Matching, Path, PathKind, SPECIAL, decoded};
 use crate::routing::source::interface::Inputs;
 
 /// Regular expressions that match the whole of every path.

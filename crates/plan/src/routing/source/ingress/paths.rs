@@ -1,6 +1,6 @@
 //! Interprets the `pathType` and `path` of an Ingress rule.
 
-use crate::routing::model::path::{Compiles, Matching, Path, PathKind, SPECIAL, decoded};
+use crate::model::path::{Compiles, Matching, Path, PathKind, SPECIAL, decoded};
 
 /// The annotations of an Ingress that determine how its paths are read.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

@@ -1,0 +1,37 @@
+//! Reads and writes the annotations of the operator's Lease.
+
+use k8s_openapi::api::coordination::v1::Lease;
+use kinds::Key;
+use kube::{Api, Client, ResourceExt};
+
+use super::send::post_params;
+use crate::limits::LEASE_CONFLICTS_MAX;
+
+/// Returns an annotation, if the Lease exists and has it.
+pub(crate) async fn annotation(client: &Client, lease: &Key, key: &str) -> kube::Result<Option<String>> {
+    let found = Api::<Lease>::namespaced(client.clone(), &lease.namespace).get_opt(&lease.name).await?;
+    Ok(found.and_then(|lease| lease.annotations().get(key).cloned()))
+}
+
+/// Sets an annotation. It uses `update`, which the roles of every release allow.
+pub(crate) async fn annotate(client: &Client, lease: &Key, key: &str, value: String) -> kube::Result<()> {
+    let api: Api<Lease> = Api::namespaced(client.clone(), &lease.namespace);
+    let mut conflicts = 0;
+    loop {
+        let found = api.get_opt(&lease.name).await?;
+        let (exists, mut object) = (found.is_some(), found.unwrap_or_default());
+        object.metadata.name = Some(lease.name.to_string());
+        object.annotations_mut().insert(key.to_owned(), value.clone());
+        let written = if exists {
+            api.replace(&lease.name, &post_params(), &object).await
+        } else {
+            api.create(&post_params(), &object).await
+        };
+        match written {
+            Err(kube::Error::Api(status)) if status.code == 409 && conflicts < LEASE_CONFLICTS_MAX => {
+                conflicts += 1
+            }
+            written => return written.map(drop),
+        }
+    }
+}

@@ -1,0 +1,202 @@
+//! Reduces a tunnel's rules to what decides a move, and compares the logins of two tunnels.
+
+use std::collections::BTreeSet;
+
+use kinds::json::{items, text};
+use serde_json::Value;
+
+use crate::dns::host;
+use crate::model::path::{Path, PathKind, covers};
+use crate::registry::Registry;
+
+/// The host and the path expression of a rule. `None` matches all.
+pub(crate) type Place<'r> = (Option<&'r str>, Option<&'r str>);
+
+/// What a rule answers with.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Answer {
+    Backend,
+    /// An error, because it has no backend.
+    Failure,
+    /// An error on purpose, such as the 404 for a path that no route has.
+    Refusal,
+}
+
+/// One rule of a tunnel.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Rule {
+    pub(crate) host: Option<String>,
+    path: Option<String>,
+    answer: Answer,
+    /// Whether it needs a login, is closed until that exists, or forbids its requests.
+    is_protected: bool,
+}
+
+impl Rule {
+    /// Reads the rules of the configuration of the tunnel with this ID, each with its service.
+    pub(crate) fn read_all<'c>(
+        registry: &'c Registry,
+        tunnel: &'c str,
+        config: &'c Value,
+    ) -> impl Iterator<Item = (Self, &'c str)> {
+        items(config, "ingress").iter().map(move |json| {
+            let field = |name| Some(text(json, name)).filter(|value| !value.is_empty());
+            let (host, path, service) =
+                (field("hostname").filter(|host| *host != "*"), field("path"), text(json, "service"));
+            let status = service.strip_prefix("http_status:");
+            let answer = match status {
+                None if !registry.lacks_backend(registry.rule(tunnel, host, path)) => Answer::Backend,
+                None | Some("500" | "503") => Answer::Failure,
+                Some(_) => Answer::Refusal,
+            };
+            let access = json.pointer("/originRequest/access").or(config.pointer("/originRequest/access"));
+            let awaits_login = || {
+                let login = registry.login(tunnel, host, path);
+                registry.clusters.iter().any(|cluster| cluster.holds(login))
+            };
+            let is_protected = match status {
+                Some("401" | "403") => true,
+                _ if answer == Answer::Refusal => false,
+                _ => {
+                    access.is_some_and(|access| access["required"] == true)
+                        || (status.is_some() && awaits_login())
+                }
+            };
+            (
+                Self { host: host.map(str::to_owned), path: path.map(str::to_owned), answer, is_protected },
+                service,
+            )
+        })
+    }
+
+    fn place(&self) -> Place<'_> {
+        (self.host.as_deref(), self.path.as_deref())
+    }
+
+    /// Whether it matches every request that the other matches. If in doubt, it does not.
+    fn covers(&self, other: &Self) -> bool {
+        self.covers_host(other)
+            && (self.path == other.path || covers(self.path.as_deref(), other.path.as_deref()))
+    }
+
+    fn covers_host(&self, other: &Self) -> bool {
+        host::covers(self.host.as_deref(), other.host.as_deref().unwrap_or_default())
+    }
+
+    /// Whether a request may match both. If in doubt, one may.
+    fn may_overlap(&self, other: &Self) -> bool {
+        if !self.covers_host(other) && !other.covers_host(self) {
+            return false;
+        }
+        let (one, two) = (self.path.as_deref(), other.path.as_deref());
+        let paths = [one, two].map(Path::of_expression);
+        if paths.iter().all(|path| path.kind != PathKind::Expression) {
+            return one == two || covers(one, two) || covers(two, one);
+        }
+        // A dot in an expression may stand for any character, and the expression may ignore case.
+        let [one, two] =
+            paths.map(|path| path.literal_start().split('.').next().unwrap_or_default().to_lowercase());
+        one.starts_with(&two) || two.starts_with(&one)
+    }
+}
+
+/// The rules of one tunnel for the traffic that moves together, in cloudflared's order.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Rules {
+    pub(crate) list: Vec<Rule>,
+    /// The namespaces of the backends. `None` unless hosts belong to namespaces.
+    pub(crate) namespaces: Option<BTreeSet<String>>,
+}
+
+impl Rules {
+    /// Stands for traffic that no rule decides, such as that of a private route.
+    pub(crate) fn unneeded() -> Self {
+        let all = Rule { host: None, path: None, answer: Answer::Backend, is_protected: false };
+        Self { list: vec![all], namespaces: None }
+    }
+
+    fn with(&self, answer: Answer) -> BTreeSet<Place<'_>> {
+        self.list.iter().filter(|rule| rule.answer == answer).map(Rule::place).collect()
+    }
+
+    /// The places that have a backend.
+    pub(crate) fn served(&self) -> BTreeSet<Place<'_>> {
+        self.with(Answer::Backend)
+    }
+
+    /// The places that should have one.
+    pub(crate) fn failing(&self) -> BTreeSet<Place<'_>> {
+        self.with(Answer::Failure)
+    }
+
+    /// Whether these rules may answer a request without the login that the `serving` ones ask for. A failing rule counts,
+    /// because its Service can appear at any time.
+    pub(crate) fn lack_login_of(&self, serving: &Self) -> bool {
+        if self.list == serving.list {
+            return false;
+        }
+        let is_public = |rule: &Rule| rule.answer != Answer::Refusal && !rule.is_protected;
+        for (position, protected) in serving.list.iter().enumerate().filter(|(_, rule)| rule.is_protected) {
+            for (own_position, public) in self.list.iter().enumerate() {
+                // An earlier rule of either tunnel that gets all of their common requests is judged in its own turn.
+                let mut earlier = serving.list[..position].iter().chain(&self.list[..own_position]);
+                if is_public(public)
+                    && public.may_overlap(protected)
+                    && !earlier.any(|rule| rule.covers(protected) || rule.covers(public))
+                {
+                    return true;
+                }
+            }
+        }
+        false
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    /// Reads rules such as `a.test/admin!`, where `!` stands for a login and `~` begins an expression.
+    fn rules(text: &str) -> Rules {
+        let rule = |word: &str| {
+            let (host, path) = word.split_at(word.find(['/', '~']).unwrap());
+            let path = path.trim_end_matches('!');
+            let prefix = || Path::new(PathKind::Prefix, path).expression().unwrap();
+            let path = path.strip_prefix('~').map_or_else(prefix, str::to_owned);
+            let origin = json!({ "access": { "required": word.ends_with('!') } });
+            json!({ "hostname": host, "path": path, "service": "http://web", "originRequest": origin })
+        };
+        let (config, registry) =
+            (json!({ "ingress": Vec::from_iter(text.split(' ').map(rule)) }), Registry::default());
+        Rules {
+            list: Rule::read_all(&registry, "t", &config).map(|(rule, _)| rule).collect(),
+            namespaces: None,
+        }
+    }
+
+    #[test]
+    fn logins_are_compared_by_the_requests_that_they_cover() {
+        for (serving, standby, lacks_login) in [
+            ("/admin! /", "/reports /admin! /", false),
+            ("/admin! /", "/!", false),
+            ("/admin!", "/admin! /", false),
+            ("/admin/ping /admin! /", "/admin/ping /reports /admin! /", false),
+            ("/admin! /", "/", true),
+            ("/admin! /", "/admin/ping /admin! /", true),
+            ("/admin! /", "/admin/users! /", true),
+            ("/admin! /", "/ /admin!", true),
+            ("/!", "/hooks /!", true),
+            ("/admin! /", "~^/api/v[0-9]+ /admin! /", false),
+            ("/admin! /", "~(?i)^/ADMIN/x /admin! /", true),
+            ("/admin! /", "~[.]png$ /admin! /", true),
+            ("a.test/! b.test/", "b.test/", false),
+            ("a.test/! *.test/", "*.test/", true),
+            ("*.test/!", "a.test/ *.test/!", true),
+            ("a.test/!", "/", true),
+        ] {
+            assert_eq!(rules(standby).lack_login_of(&rules(serving)), lacks_login, "{serving} -> {standby}");
+        }
+    }
+}

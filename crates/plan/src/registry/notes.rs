@@ -1,0 +1,85 @@
+//! Names the entries that say more about a resource's object than who holds it. All have the role `Refers`.
+
+use kinds::names::routing::PARAMETERS_KIND;
+
+use super::{Cluster, Entry, Registry, Role};
+
+/// What a cluster notes about an object that points at a tunnel. It is the [`Entry::name`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Note {
+    /// The tunnel that its resource names.
+    OwnTunnel = 1,
+    /// The peer's tunnel at which the object points.
+    ServingTunnel = 2,
+    /// Its resource has an adoption policy.
+    Adoption = 3,
+    /// A [`Registry::missing_service`].
+    MissingService = 4,
+}
+
+impl Registry {
+    fn about(&self, topic: &str, object: u64) -> u64 {
+        self.hash(&[topic, &format!("{object:016x}")])
+    }
+
+    /// Returns the [`Entry::object`] of the tunnel with this ID.
+    pub(crate) fn tunnel(&self, id: &str) -> u64 {
+        self.object_of_kind(PARAMETERS_KIND, id)
+    }
+
+    /// Returns the [`Entry::object`] of all notes about where an object points.
+    #[must_use]
+    pub fn target_notes(&self, object: u64) -> u64 {
+        self.about("target", object)
+    }
+
+    pub(crate) fn note(&self, object: u64, note: Note, value: u64) -> Entry {
+        let (object, name) = (self.target_notes(object), note as u32);
+        Entry { object, holder: value, name, role: Role::Refers, ..Entry::default() }
+    }
+
+    /// Returns the values of a cluster's notes of one type.
+    pub(crate) fn noted<'c>(
+        &self,
+        cluster: &'c Cluster,
+        object: u64,
+        note: Note,
+    ) -> impl Iterator<Item = u64> + use<'c> {
+        let entries = cluster.entries_for(self.target_notes(object));
+        entries.filter(move |entry| entry.name == note as u32).map(|entry| entry.holder)
+    }
+
+    /// Returns the values of this cluster's notes of one type, about all objects.
+    pub(crate) fn all_noted(&self, note: Note) -> impl Iterator<Item = u64> {
+        let notes = self.own_entries().filter(|entry| !entry.manages() && !entry.is_route);
+        notes.filter(move |entry| entry.name == note as u32).map(|entry| entry.holder)
+    }
+
+    /// Returns the hash which says that a tunnel got its traffic although this rule had no backend.
+    pub(crate) fn missing_service(&self, tunnel: &str, host: Option<&str>, path: Option<&str>) -> u64 {
+        self.hash(&["missing service", tunnel, host.unwrap_or_default(), path.unwrap_or_default()])
+    }
+
+    /// Returns the entry which says that the rotation requests of an object are served up to this number.
+    #[must_use]
+    pub fn rotation(&self, object: u64, request: u64) -> Entry {
+        Entry {
+            object: self.about("rotation", object),
+            holder: request,
+            role: Role::Refers,
+            ..Entry::default()
+        }
+    }
+
+    /// Returns the highest rotation request that a peer has registered for an object.
+    pub(crate) fn rotated_by_peers(&self, object: u64) -> Option<u64> {
+        let rotations = self.about("rotation", object);
+        self.peers().flat_map(|peer| peer.entries_for(rotations)).map(|entry| entry.holder).max()
+    }
+
+    /// Returns the [`Entry::object`] that replaces a resource's entries while its deletion waits for a peer's renewal. Peers
+    /// renew often only while they see a record of this cluster.
+    pub(crate) fn withdrawal(&self, object: u64) -> u64 {
+        self.about("withdrawal", object)
+    }
+}
