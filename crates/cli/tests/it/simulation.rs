@@ -6,7 +6,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 
 use harness::simulation::{
     FIRST_ACCESS_SEED, FIRST_CLUSTERS_SEED, FIRST_GRANTS_SEED, FIRST_MIXED_SEED, FIRST_MOVES_SEED,
-    FIRST_PUBLISHER_SEED, in_order, request_log, run_seed, sweep,
+    FIRST_PAIR_SEED, FIRST_PUBLISHER_SEED, in_order, request_log, run_seed, sweep,
 };
 
 use crate::budget;
@@ -69,6 +69,7 @@ fn seeds_converge_and_keep_every_promise() {
         .chain(FIRST_CLUSTERS_SEED..FIRST_CLUSTERS_SEED + budget::runs(CLUSTERS_BUDGET, SEEDS))
         .chain(FIRST_MIXED_SEED..FIRST_MIXED_SEED + budget::runs(CLUSTERS_BUDGET, SEEDS))
         .chain(FIRST_MOVES_SEED..FIRST_MOVES_SEED + budget::runs(ACCESS_BUDGET, SEEDS))
+        .chain(FIRST_PAIR_SEED..FIRST_PAIR_SEED + budget::runs(CLUSTERS_BUDGET, SEEDS))
         .chain(budget::sample(&kept, KEPT_BUDGET).into_iter().map(|(seed, _)| *seed))
         .collect();
     let failures = all(&seeds, |seed| {

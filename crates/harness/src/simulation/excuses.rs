@@ -47,10 +47,10 @@ excuses! {
     Unreachable: "an object stayed because its resource had lost its account, zone or host",
     Replaced: "an object stayed because its resource had moved to another",
     NoToken: "a finalizer stayed while the account or Tunnel could not be used",
-    LostCluster: "a right was given by a cluster that was lost with the history of its grants",
     // The outcome is the safe one.
     HeldElsewhere: "a deletion waited for a route, domain or rule of another cluster",
     WaitingDeletion: "a resource whose deletion waited updated an object that a peer holds too",
+    CannotServe: "an object on its deleter's tunnel was deleted beside a peer that was silent, or whose tunnel was down",
     PendingRoute: "a host stayed closed for a protected route that no controller had accepted",
     Ambiguous: "a DNSRecord adopted none of the several records of a publisher at its host",
     Retry: "a failing resource was retried while everything else was idle",

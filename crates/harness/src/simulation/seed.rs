@@ -6,12 +6,12 @@ use std::path::Path;
 use super::checker::visitors::{Expects, run_watched};
 use super::excuses::{self, Excuse};
 use super::generate::{
-    FIRST_CLUSTERS_SEED, FIRST_GRANTS_SEED, FIRST_MIXED_SEED, FIRST_MOVES_SEED, FIRST_PUBLISHER_SEED,
-    GeneratedWorld, draw,
+    FIRST_CLUSTERS_SEED, FIRST_GRANTS_SEED, FIRST_MIXED_SEED, FIRST_MOVES_SEED, FIRST_PAIR_SEED,
+    FIRST_PUBLISHER_SEED, GeneratedWorld, draw,
 };
 use super::phases::{end_phase, granted_phase, moved_phase, published_phase, quiet_phase};
 use super::problems::Problems;
-use super::{checker, log_watch, mixed, replacement, shrink};
+use super::{checker, log_watch, mixed, pair, replacement, shrink};
 use crate::scenario::{Mode, Runner, Script, simulate};
 use crate::world::World;
 
@@ -96,13 +96,16 @@ fn attempt_with<R>(
     let mode = Mode { seed: drawn.seed, lenient: true, history: true, ..Mode::default() };
     let live = async {
         let mut runner = Runner::new(script, mode).map_err(|error| Problems::other(error.to_string()))?;
-        let expects = if drawn.seed >= FIRST_MOVES_SEED { Expects::ServedHosts } else { Expects::Anything };
+        let only_moves = (FIRST_MOVES_SEED..FIRST_PAIR_SEED).contains(&drawn.seed);
+        let expects = if only_moves { Expects::ServedHosts } else { Expects::Anything };
         let gaps = Box::pin(run_watched(&mut runner, expects)).await;
         let gaps = gaps.map_err(|failure| Problems::other(failure.to_string()))?;
         let world = &mut runner.world;
         plant(world).await;
         let mut problems;
-        if drawn.seed >= FIRST_MOVES_SEED {
+        if drawn.seed >= FIRST_PAIR_SEED {
+            problems = Box::pin(pair::run(world)).await.map_err(|status| Problems::other(status.message))?;
+        } else if only_moves {
             problems = Box::pin(moved_phase(world)).await;
         } else if drawn.seed >= FIRST_MIXED_SEED {
             problems = Box::pin(mixed::run(world, drawn.seed))

@@ -15,7 +15,7 @@ use super::access_model::{access_keys, routes};
 use super::oracle::SettingsModel;
 use super::products::{self, json};
 use super::transforms::{self, TRANSFORMS};
-use super::{ingress_model, settings};
+use super::{failover, ingress_model, settings};
 use crate::simulation::excuses::Excuse;
 use crate::simulation::history::{History, Versions, after, before, cluster_of, named_ids};
 use crate::simulation::object::{annotation, is_going, is_ready, items, key, ready, text};
@@ -36,6 +36,10 @@ const RETRY_MAX: i64 = 660;
 /// Seconds between two reads of the registry, and after which a cluster that has not answered is a predecessor.
 const POLL: i64 = 60;
 const ANSWERS_WITHIN: i64 = 300;
+
+/// Seconds after which a peer counts as silent, less one renewal, and after which its tunnel counts as lost.
+const SILENT_AFTER: i64 = 600;
+const DOWN_AFTER: i64 = 120;
 
 struct Cluster<'w> {
     world: &'w World,
@@ -212,6 +216,23 @@ impl Cluster<'_> {
         })
     }
 
+    /// Returns the ID of the tunnel that a resource named at the time of a change.
+    fn tunnel_of(&self, life: &Versions, change: &Change) -> Option<&str> {
+        let resource = life.at(change.at)?;
+        let (namespace, name) =
+            (text(resource, "/metadata/namespace"), text(resource, "/spec/tunnelRef/name"));
+        Some(text(self.facts.named("Tunnel", namespace, name, change.at)?, "/status/tunnelID"))
+    }
+
+    /// Whether a deleted object pointed at another tunnel than its `holder` in this cluster, which could not have served it.
+    fn cannot_serve(&self, holder: &Versions, change: &Change) -> bool {
+        let (at, own) = (change.before.as_ref().and_then(failover::target), self.tunnel_of(holder, change));
+        let Some((_, own)) = at.zip(own).filter(|(at, own)| at != own) else { return false };
+        let since = before(change.at, SILENT_AFTER);
+        self.world.kubernetes.log().lines().iter().all(|line| line.at < since || change.at < line.at)
+            || !self.world.cloudflare.was_connected(own, before(change.at, DOWN_AFTER), change.at)
+    }
+
     fn has_taken_from(&self, other: &Self) -> bool {
         let lives = self.facts.lives.values().chain(self.facts.others_of("Ingress"));
         lives
@@ -231,6 +252,12 @@ impl Cluster<'_> {
         if self.owner() != other.owner() {
             // The other owner may only refer to a zone that this one had first.
             return change.object == ObjectKind::Zone && own.iter().any(|life| began(life) <= began(holder));
+        }
+        let [from, to] =
+            [&change.before, &change.after].map(|object| object.as_ref().and_then(failover::target));
+        if from != to && to == other.tunnel_of(holder, change) {
+            // It hands the object over.
+            return true;
         }
         // Deleting a resource for settings resets them.
         let is_leaving = |life: &&Versions| {
@@ -294,6 +321,9 @@ fn among(all: &[Cluster<'_>]) -> Vec<String> {
                 && !writer.has_taken_from(other)
                 && !Excuse::Race.covers(is_inexact() && victim(SLACK[1]).is_none())
                 && !Excuse::Unregistered.covers(could_not_register(other, change))
+                && !Excuse::CannotServe.covers(
+                    is_deletion && other.owner() == writer.owner() && other.cannot_serve(life, change),
+                )
                 && !Excuse::WaitingDeletion
                     .covers(!is_deletion && other.owner() == writer.owner() && writer.is_waiting(change))
             {
@@ -348,7 +378,7 @@ mod tests {
         let token = r#"apply {"apiVersion":"kflare.dev/v1alpha1","kind":"AccessServiceToken","metadata":{"name":"ci"},"spec":{"accountRef":{"name":"main"},"name":"ci"}}"#;
         let text = format!(
             "world owner=prod registry=example.com\ncf create zone example.com\n{token}\nsettle\ncluster green\n{token}\n\
-             advance 2m\n{steps}\ndelete accessservicetoken/ci\nadvance 2m\ncf set access-service-token ci duration=720h"
+             advance 2m\n{steps}\ndelete accessservicetoken/ci\nadvance 7m\ncf set access-service-token ci duration=720h"
         );
         let script = Script::parse("test", Path::new(""), &text).unwrap();
         let run = async {
@@ -361,6 +391,32 @@ mod tests {
             !among(&all).is_empty()
         };
         simulate(run).unwrap()
+    }
+
+    /// Whether the checker objects if the first of two clusters deletes their private route after these steps.
+    fn objects_to_a_deletion(steps: &str) -> bool {
+        let text = format!(
+            "world owner=prod registry=example.com\ncf create zone example.com\napply blue.yaml private.yaml\nadvance 1m\n\
+             cluster green\napply green.yaml private.yaml\nadvance 1m\ncf connect tunnel green\n{steps}\nadvance 3m\n\
+             cf delete tunnel-route 10.20.0.0/16"
+        );
+        let script = Script::parse("test", Path::new("../../scenarios/pair"), &text).unwrap();
+        let run = async {
+            let mut runner = Runner::new(script, Mode { history: true, ..Mode::default() }).unwrap();
+            runner.run().await.unwrap();
+            let mut all = Vec::from_iter(
+                runner.world.clusters().map(|world| Cluster { world, facts: History::of(world) }),
+            );
+            all[0].facts.changes.last_mut().unwrap().who = "kflare@main".to_owned();
+            !among(&all).is_empty()
+        };
+        simulate(run).unwrap()
+    }
+
+    #[test]
+    fn the_deletion_of_what_a_standby_could_serve_is_found() {
+        assert!(objects_to_a_deletion("settle"));
+        assert!(!objects_to_a_deletion("cf disconnect tunnel green"));
     }
 
     #[test]

@@ -10,7 +10,6 @@ use serde_json::Value;
 
 use super::reasons::is_paused;
 use super::tenants;
-use crate::simulation::excuses::Excuse;
 use crate::simulation::history::{History, UNDER_WAY, before, named_ids};
 use crate::simulation::object::{is_going, is_ready, items, key, ready, text};
 use crate::simulation::problems::Problems;
@@ -134,9 +133,7 @@ pub(super) fn ungranted(world: &World) -> Vec<String> {
     if changes.is_empty() {
         return Vec::new();
     }
-    let clusters = Vec::from_iter(world.clusters().map(History::of));
-    let accounts = clusters.iter().flat_map(|facts| facts.of_kind("CloudflareAccount"));
-    let began = accounts.filter_map(|life| Some(life.versions.first()?.at)).min();
+    let clusters = Vec::from_iter(world.clusters().chain(&world.forgotten).map(History::of));
     let is_wrong = |change: &&Change| {
         let is_token = change.object == products[0];
         let is_granted = if is_token { is_token_granted } else { is_route_granted };
@@ -155,12 +152,7 @@ pub(super) fn ungranted(world: &World) -> Vec<String> {
                 .is_some_and(|after| !clusters.iter().any(|facts| was_granted(facts, after)))
     };
     let shown = |it: &Change| format!("a right without a grant at {}: {}", it.at, super::products::json(it));
-    changes
-        .iter()
-        .filter(is_wrong)
-        .filter(|it| !Excuse::LostCluster.covers(Some(it.at) < began))
-        .map(shown)
-        .collect()
+    changes.iter().filter(is_wrong).map(shown).collect()
 }
 
 /// Once all is quiet and every overlap is over: the tokens that have lost their grant or that no Secret holds, and the

@@ -7,6 +7,7 @@ mod account;
 mod backoff;
 mod clusters;
 mod deletions;
+pub(super) mod failover;
 mod foreign_hosts;
 mod gateway_model;
 mod grants;

@@ -74,6 +74,7 @@ pub(super) fn repeated_events(facts: &History) -> Vec<String> {
             Reason::FieldConflict.name(),
             Reason::HandedOff.name(),
             Reason::HostDiffers.name(),
+            Reason::HostMoved.name(),
             Reason::ObjectKept.name(),
             Reason::RecordReplaced.name(),
             Reason::SecretRotated.name(),

@@ -12,6 +12,7 @@ mod ingress;
 mod mixed;
 mod moves;
 mod objects;
+mod pair;
 mod products;
 mod publisher;
 mod rules;
@@ -28,6 +29,7 @@ pub use self::mixed::FIRST_MIXED_SEED;
 pub use self::moves::FIRST_MOVES_SEED;
 use self::objects::{Account, Record, Zone};
 pub(super) use self::objects::{SECOND_TOKEN, THIRD_TOKEN, secret_manifest};
+pub use self::pair::FIRST_PAIR_SEED;
 pub use self::publisher::FIRST_PUBLISHER_SEED;
 use crate::random::Random;
 
@@ -77,6 +79,7 @@ impl GeneratedWorld {
 #[must_use]
 pub fn draw(seed: u64) -> GeneratedWorld {
     match seed {
+        FIRST_PAIR_SEED.. => pair::draw(seed),
         FIRST_MOVES_SEED.. => moves::draw(seed),
         FIRST_MIXED_SEED.. => mixed::draw(seed),
         FIRST_GRANTS_SEED.. => grants::draw(seed),

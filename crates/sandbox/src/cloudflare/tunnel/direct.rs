@@ -114,6 +114,14 @@ impl Cloudflare {
         tunnels.into_iter().map(|tunnel| world.tunnel_object(tunnel)).collect()
     }
 
+    /// Whether a tunnel had a connection at any moment between two times.
+    #[must_use]
+    pub fn was_connected(&self, tunnel_id: &str, from: Timestamp, to: Timestamp) -> bool {
+        let world = self.world();
+        let mut spans = world.tunnels.get(tunnel_id).into_iter().flat_map(|tunnel| &tunnel.spans);
+        spans.any(|span| span.since <= to && span.until.is_none_or(|until| from < until))
+    }
+
     /// The configuration that was last put for a tunnel, as the API answers it.
     #[must_use]
     pub fn tunnel_configuration(&self, tunnel_id: &str) -> Option<Value> {

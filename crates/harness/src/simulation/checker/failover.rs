@@ -1,0 +1,209 @@
+//! Checks where the traffic of a pair goes: no move drops a login or leads to a tunnel that is down, a withdrawn host is not
+//! served, and no host stays on a dead tunnel beside a standby that could serve it.
+
+use jiff::Timestamp;
+use kinds::cloudflared::Configuration;
+use kinds::names;
+use sandbox::cloudflare::{Change, ChangeKind, OUT_OF_BAND, ObjectKind};
+use serde_json::Value;
+
+use crate::simulation::excuses::Excuse;
+use crate::simulation::history::{History, before};
+use crate::simulation::object::{annotation, is_going, is_ready, items, text};
+use crate::simulation::problems::Problems;
+use crate::world::World;
+
+/// The paths that the generated routes tell apart.
+const PATHS: [&str; 4] = ["/", "/admin", "/admin/ping", "/reports"];
+
+/// Seconds between a read and the move that relies on it, without and with latency.
+const SLACK: [i64; 2] = [1, 10];
+
+/// What a tunnel does with a request.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Answer {
+    Public,
+    Login,
+    /// An error from a rule that has a login.
+    Closed,
+    /// An error from a rule whose Service is missing.
+    Failure,
+    NotFound,
+}
+
+/// Returns the ID of the tunnel that a DNS record or a private route points at.
+pub(in crate::simulation) fn target(object: &Value) -> Option<&str> {
+    // A tunnel's configuration has this field too.
+    let of_route = object["tunnel_id"].as_str().filter(|_| object.get("config").is_none());
+    of_route.or_else(|| text(object, "/content").strip_suffix(".cfargotunnel.com"))
+}
+
+/// Returns what a tunnel's rules did with each of the [`PATHS`] of a host at some time.
+fn answers(changes: &[Change], tunnel: &str, host: &str, time: Timestamp) -> [Answer; PATHS.len()] {
+    let is_its = |change: &&Change| change.object == ObjectKind::TunnelConfiguration && change.id == tunnel;
+    let last = changes.iter().filter(is_its).rfind(|change| change.at <= time);
+    let config = last.and_then(|change| change.after.as_ref()).map_or(&Value::Null, |after| &after["config"]);
+    let Ok(rules) = Configuration::read(config) else { return [Answer::NotFound; PATHS.len()] };
+    PATHS.map(|path| {
+        let rule = &config["ingress"][rules.rule_for(host, path.as_bytes())];
+        match (
+            text(rule, "/service").strip_prefix("http_status:"),
+            rule["originRequest"]["access"]["required"] == true,
+        ) {
+            (None, false) => Answer::Public,
+            (None, true) => Answer::Login,
+            (Some("404"), _) => Answer::NotFound,
+            (Some(_), true) => Answer::Closed,
+            (Some(_), false) => Answer::Failure,
+        }
+    })
+}
+
+/// Returns a path that needs a login in `from`, and gets one of the `open` answers in `to`.
+fn opened(from: &[Answer], to: &[Answer], open: &[Answer]) -> Option<&'static str> {
+    let is_opened = |position: &usize| {
+        matches!(from[*position], Answer::Login | Answer::Closed) && open.contains(&to[*position])
+    };
+    (0..PATHS.len()).find(is_opened).map(|position| PATHS[position])
+}
+
+/// Returns the moves that did harm.
+pub(in crate::simulation) fn harmful_moves(world: &World) -> Vec<String> {
+    among(world, &History::of(world))
+}
+
+fn among(world: &World, facts: &History) -> Vec<String> {
+    let is_move = |change: &&Change| change.kind == ChangeKind::Update && change.who != OUT_OF_BAND;
+    let harm = |change: &Change| {
+        let (old, new) = change.before.as_ref().zip(change.after.as_ref())?;
+        let (from, to) = target(old).zip(target(new)).filter(|(from, to)| from != to)?;
+        let (host, earlier) = (text(new, "/name"), SLACK.map(|seconds| before(change.at, seconds)));
+        let harm_at = |time| {
+            let is_up = |tunnel| world.cloudflare.was_connected(tunnel, time, change.at);
+            if is_up(from) && !is_up(to) {
+                return Some("to a tunnel that is down".to_owned());
+            }
+            let [from, to] = [from, to].map(|tunnel| answers(&facts.changes, tunnel, host, time));
+            opened(&from, &to, &[Answer::Public]).map(|path| format!("without the login of {path}"))
+        };
+        let harm = harm_at(change.at).and(harm_at(earlier[0]))?;
+        let was_right = facts.disturbances.unseen_since(change.at).is_some() && harm_at(earlier[1]).is_none();
+        (!Excuse::Race.covers(was_right))
+            .then(|| format!("{} moved {harm} at {}: {new}", change.who, change.at))
+    };
+    facts.changes.iter().filter(is_move).filter_map(harm).collect()
+}
+
+/// Returns what is wrong with the hosts and private routes of a running cluster, once all is quiet.
+pub(in crate::simulation) fn misplaced(world: &World, cluster: &World) -> Problems {
+    let (facts, now, live) = (History::of(world), world.clock.now(), world.cloudflare.objects());
+    let mut problems = Problems::default();
+    let is_up = |tunnel: &str| world.cloudflare.was_connected(tunnel, now, now);
+    for (key, host, own) in wanted(cluster) {
+        let found = live.iter().find(|object| object.key == key);
+        let Some(at) = found.and_then(|object| target(&object.json)) else {
+            problems.other.push(format!("cluster {} asks for {key}, which does not exist", cluster.name));
+            continue;
+        };
+        let [theirs, ours] = [at, &own].map(|tunnel| answers(&facts.changes, tunnel, &host, now));
+        let serves_some =
+            host.is_empty() || ours.iter().any(|answer| matches!(answer, Answer::Public | Answer::Login));
+        let has_logins = opened(&theirs, &ours, &[Answer::Public, Answer::Failure]).is_none();
+        // A route that is newer than the forgetting cannot know whose tunnel that was, and says so.
+        let is_conflict = !world.forgotten.is_empty()
+            && cluster.kubernetes.list("Event").iter().any(|event| event["reason"] == "DNSRecordConflict");
+        if !is_conflict && !is_up(at) && is_up(&own) && serves_some && has_logins {
+            problems.other.push(format!(
+                "{key} is on a tunnel that is down, although cluster {} could serve it",
+                cluster.name
+            ));
+        }
+    }
+    for tunnel in default_tunnels(cluster) {
+        let config = world.cloudflare.tunnel_configuration(&tunnel).unwrap_or_default();
+        let served =
+            items(&config, "/config/ingress").iter().filter(|rule| text(rule, "/service").contains("://"));
+        let asked = wanted(cluster);
+        let left = served
+            .map(|rule| text(rule, "/hostname"))
+            .filter(|host| asked.iter().all(|(_, other, _)| other != host));
+        problems.safety.extend(left.map(|host| format!("cluster {} still serves {host}", cluster.name)));
+    }
+    problems
+}
+
+/// Returns the ID of a cluster's default tunnel, once it has taken that.
+pub(in crate::simulation) fn default_tunnels(cluster: &World) -> Vec<String> {
+    cluster
+        .kubernetes
+        .list("Lease")
+        .iter()
+        .map(|lease| annotation(lease, names::TUNNEL_TAKEN).to_owned())
+        .collect()
+}
+
+/// Returns the key of each object that a cluster asks for, with its host, if it has one, and the cluster's tunnel for it.
+fn wanted(cluster: &World) -> Vec<(String, String, String)> {
+    let mut all = Vec::new();
+    for ingress in cluster.kubernetes.list("Ingress").iter().filter(|ingress| !is_going(ingress)) {
+        let (host, address) =
+            (text(ingress, "/spec/rules/0/host"), text(ingress, "/status/loadBalancer/ingress/0/hostname"));
+        all.push((
+            format!("CNAME {host}"),
+            host.to_owned(),
+            address.trim_end_matches(".cfargotunnel.com").to_owned(),
+        ));
+    }
+    for (kind, resource) in cluster.resources().iter().filter(|(_, resource)| !is_going(resource)) {
+        let (namespace, spec) = (text(resource, "/metadata/namespace"), &resource["spec"]);
+        let tunnel = cluster.kubernetes.get("Tunnel", Some(namespace), text(spec, "/tunnelRef/name"));
+        let Some(tunnel) = tunnel.filter(is_ready) else { continue };
+        let host = format!("{}.example.com", text(spec, "/name"));
+        let (key, host) = match *kind {
+            "DNSRecord" => (format!("CNAME {host}"), host),
+            "TunnelRoute" => (text(spec, "/network").to_owned(), String::new()),
+            "TunnelHostnameRoute" => (text(spec, "/hostname").to_owned(), String::new()),
+            _ => continue,
+        };
+        all.push((key, host, text(&tunnel, "/status/tunnelID").to_owned()));
+    }
+    all.dedup();
+    all
+}
+
+#[cfg(test)]
+mod tests {
+    use std::path::Path;
+
+    use super::*;
+    use crate::scenario::{Mode, Runner, Script, simulate};
+
+    /// What the checkers find if the last edit of these steps is blamed on kflare. Only the first cluster has a login.
+    fn found(steps: &str) -> String {
+        let text = format!(
+            "world owner=prod registry=example.com ingress=on resources=routing\ncf create zone example.com status=active\n\
+             apply ../ingress/class.yaml ../ingress/web.yaml admin.yaml\nsettle\ncf connect tunnel edge\n\
+             cluster green tunnel=green\napply ../ingress/class.yaml ../ingress/web.yaml\nadvance 1m\n{steps}"
+        );
+        let script = Script::parse("test", Path::new("../../scenarios/pair"), &text).unwrap();
+        let run = async {
+            let mut runner = Runner::new(script, Mode { history: true, ..Mode::default() }).unwrap();
+            runner.run().await.unwrap();
+            let mut facts = History::of(&runner.world);
+            facts.changes.last_mut().unwrap().who = "kflare@green".to_owned();
+            [among(&runner.world, &facts), misplaced(&runner.world, &runner.world).all()].concat().concat()
+        };
+        simulate(run).unwrap()
+    }
+
+    #[test]
+    fn planted_faults_of_a_pair_are_found() {
+        let moved = "advance 5s\ncf set record web CNAME content=@tunnel/green";
+        let stranded = "cf connect tunnel green\ncf disconnect tunnel edge";
+        assert!(found(moved).contains("to a tunnel that is down"));
+        assert!(found(&format!("cf connect tunnel green\n{moved}")).contains("without the login of /admin"));
+        assert_eq!(found(stranded), "");
+        assert!(found(&format!("apply admin.yaml\nadvance 2m\n{stranded}")).contains("could serve it"));
+        assert!(found("crash\ndelete ingress/web").contains("still serves web.example.com"));
+    }
+}

@@ -1,0 +1,279 @@
+//! Generates scenarios with a pair of clusters that have a tunnel each for their routes, and one for a DNSRecord and private
+//! routes. Commits reach one cluster or both, while operators stop, tunnels go down and clusters are lost.
+
+use std::collections::BTreeMap;
+
+use kinds::names::{ACCESS, ADOPTION_POLICY, API_VERSION};
+use serde_json::{Value, json};
+
+use super::mixed::apply;
+use super::{GeneratedWorld, SECOND_CLUSTER, SLOW_EVERY};
+use crate::random::Random;
+use crate::world::FIRST_CLUSTER;
+
+/// The seeds from this one on have a pair of clusters.
+pub const FIRST_PAIR_SEED: u64 = 7_000_000_000_000;
+
+/// The most events in a scenario.
+const EVENTS_MAX: usize = 10;
+
+/// What a commit can add or remove.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Part {
+    /// The Ingresses of the host `web`, by their paths.
+    Root,
+    Admin,
+    Ping,
+    Reports,
+    /// The login of `/admin`.
+    Login,
+    RootService,
+    ReportsService,
+    /// The DNSRecord of the host `app`, and its comment.
+    Record,
+    Comment,
+    /// The rules of the TunnelConfiguration for that host.
+    AppLogin,
+    AppReports,
+    Network,
+    Hostname,
+    Adoption,
+}
+
+/// Each part, and in how many of 100 scenarios the first commit has it.
+const PARTS: [(Part, usize); 14] = [
+    (Part::Root, 90),
+    (Part::Admin, 60),
+    (Part::Ping, 15),
+    (Part::Reports, 50),
+    (Part::Login, 70),
+    (Part::RootService, 95),
+    (Part::ReportsService, 80),
+    (Part::Record, 90),
+    (Part::Comment, 30),
+    (Part::AppLogin, 50),
+    (Part::AppReports, 30),
+    (Part::Network, 80),
+    (Part::Hostname, 50),
+    (Part::Adoption, 0),
+];
+
+struct Cluster {
+    name: &'static str,
+    /// The name of its default tunnel.
+    tunnel: &'static str,
+    /// The command that has applied each of its objects.
+    applied: BTreeMap<String, String>,
+    is_running: bool,
+    is_connected: bool,
+}
+
+struct Pair {
+    random: Random,
+    git: Vec<Part>,
+    clusters: Vec<Cluster>,
+    lines: Vec<String>,
+}
+
+pub(super) fn draw(seed: u64) -> GeneratedWorld {
+    let mut random = Random::new(seed);
+    let latency = if seed % SLOW_EVERY == 1 { " latency=500ms" } else { "" };
+    let world = format!(
+        "world owner=prod registry=example.com drift=1h grace=30s ingress=on priority=1 failover=on{latency}"
+    );
+    let git = PARTS.iter().filter(|(_, chance)| random.chance(*chance)).map(|(part, _)| *part).collect();
+    let lines = vec!["cf create zone example.com status=active".to_owned()];
+    let mut pair = Pair { random, git, clusters: Vec::new(), lines };
+    pair.install(FIRST_CLUSTER, "edge");
+    let priority = pair.random.pick(&[0, 0, 1, 1, 2]).copied().unwrap_or_default();
+    pair.lines.push(format!("cluster {SECOND_CLUSTER} tunnel={SECOND_CLUSTER} priority={priority}"));
+    pair.install(SECOND_CLUSTER, SECOND_CLUSTER);
+    pair.lines.push("advance 6m".to_owned());
+    for _ in 0..2 + pair.random.below(EVENTS_MAX) {
+        pair.event();
+        let time = pair.random.pick(&["1s", "40s", "3m", "3m", "7m", "17m"]).copied().unwrap_or_default();
+        pair.lines.push(format!("advance {time}"));
+    }
+    GeneratedWorld { seed, world, lines: pair.lines, is_repaired: false }
+}
+
+impl Pair {
+    fn install(&mut self, name: &'static str, tunnel: &'static str) {
+        self.lines.extend(surroundings(name));
+        self.clusters.push(Cluster {
+            name,
+            tunnel,
+            applied: BTreeMap::new(),
+            is_running: true,
+            is_connected: false,
+        });
+        let position = self.clusters.len() - 1;
+        self.sync(position);
+        self.lines.push("advance 1m".to_owned());
+        self.connect(position, true);
+    }
+
+    fn event(&mut self) {
+        let position = self.random.below(self.clusters.len());
+        let Cluster { name, is_running, is_connected, .. } = self.clusters[position];
+        match self.random.below(20) {
+            0..10 => self.commit(),
+            10 => self.sync(position),
+            11..15 => {
+                self.run(position, !is_running);
+                self.connect(position, !is_running);
+            }
+            15 => self.run(position, !is_running),
+            16 | 17 => self.connect(position, !is_connected),
+            18 if is_running => {
+                let priority = self.random.below(3);
+                self.lines.extend([
+                    format!("cluster {name} priority={priority}"),
+                    "crash".to_owned(),
+                    "start".to_owned(),
+                ]);
+            }
+            _ if !is_running && !is_connected && self.clusters.len() > 1 => {
+                self.clusters.remove(position);
+                self.lines.extend([format!("cluster {}", self.clusters[0].name), format!("forget {name}")]);
+            }
+            _ => self.commit(),
+        }
+    }
+
+    fn commit(&mut self) {
+        for _ in 0..=self.random.below(2) {
+            let (part, _) = PARTS[self.random.below(PARTS.len())];
+            match self.git.iter().position(|other| *other == part) {
+                Some(position) => drop(self.git.swap_remove(position)),
+                None => self.git.push(part),
+            }
+        }
+        for position in 0..self.clusters.len() {
+            if self.clusters[position].is_running && self.random.chance(70) {
+                self.sync(position);
+            }
+        }
+    }
+
+    /// Applies what has changed in Git to one cluster, and prunes the rest.
+    fn sync(&mut self, position: usize) {
+        let (cluster, wanted) = (&mut self.clusters[position], manifests(&self.git));
+        let changed = wanted.iter().filter(|(name, line)| cluster.applied.get(*name) != Some(line));
+        let pruned = cluster.applied.keys().filter(|name| !wanted.contains_key(*name));
+        self.lines.push(format!("cluster {}", cluster.name));
+        self.lines
+            .extend(changed.map(|(_, line)| line.clone()).chain(pruned.map(|name| format!("delete {name}"))));
+        cluster.applied = wanted;
+    }
+
+    fn run(&mut self, position: usize, is_running: bool) {
+        let cluster = &mut self.clusters[position];
+        cluster.is_running = is_running;
+        let command = if is_running { "start" } else { "crash" };
+        self.lines.extend([format!("cluster {}", cluster.name), command.to_owned()]);
+    }
+
+    fn connect(&mut self, position: usize, is_connected: bool) {
+        let cluster = &mut self.clusters[position];
+        if std::mem::replace(&mut cluster.is_connected, is_connected) != is_connected {
+            let verb = if is_connected { "connect" } else { "disconnect" };
+            let tunnels = [cluster.tunnel.to_owned(), format!("{}-own", cluster.name)];
+            self.lines.extend(tunnels.map(|tunnel| format!("cf {verb} tunnel {tunnel}")));
+        }
+    }
+}
+
+fn named(name: &str) -> Value {
+    json!({ "name": name })
+}
+
+fn service(name: &str) -> String {
+    apply("v1", "Service", &named(name), &json!({ "clusterIP": "10.0.0.10", "ports": [{ "port": 80 }] }))
+}
+
+/// What a cluster always has.
+fn surroundings(cluster: &str) -> Vec<String> {
+    let account = named("main");
+    let adopted = json!({ "name": "z", "annotations": { ADOPTION_POLICY: "adopt" } });
+    let staff = json!([{ "emailDomain": { "domain": "example.com" } }]);
+    let policy = json!({ "accountRef": account, "name": "staff", "decision": "allow", "include": staff });
+    let policies = json!([{ "policyRef": named("staff") }]);
+    let application = |name: &str| {
+        let spec = json!({ "accountRef": account, "domain": format!("{name}.example.com/admin"), "policies": policies });
+        apply(API_VERSION, "AccessApplication", &named(name), &spec)
+    };
+    let tunnel = json!({ "accountRef": account, "name": format!("{cluster}-own") });
+    vec![
+        apply(API_VERSION, "Zone", &adopted, &json!({ "accountRef": account, "name": "example.com" })),
+        apply(API_VERSION, "AccessPolicy", &named("staff"), &policy),
+        application("web"),
+        application("app"),
+        apply(API_VERSION, "Tunnel", &named("own"), &tunnel),
+        apply(
+            "networking.k8s.io/v1",
+            "IngressClass",
+            &named("tunnel"),
+            &json!({ "controller": "kflare.dev/ingress" }),
+        ),
+        service("app"),
+        "advance 10s".to_owned(),
+    ]
+}
+
+/// Returns the command that applies each object of a commit, by its kind and name.
+fn manifests(git: &[Part]) -> BTreeMap<String, String> {
+    let has = |part| git.contains(&part);
+    let metadata = |name: &str, has_login: bool| {
+        let login = has_login.then_some((ACCESS, "web"));
+        let annotations =
+            login.into_iter().chain(has(Part::Adoption).then_some((ADOPTION_POLICY, "adopt-or-create")));
+        json!({ "name": name, "annotations": BTreeMap::from_iter(annotations) })
+    };
+    let mut all = BTreeMap::new();
+    for (part, name, path, backend) in [
+        (Part::Root, "root", "/", "root"),
+        (Part::Admin, "admin", "/admin", "root"),
+        (Part::Ping, "ping", "/admin/ping", "root"),
+        (Part::Reports, "reports", "/reports", "reports"),
+    ] {
+        let backend = json!({ "service": { "name": backend, "port": { "number": 80 } } });
+        let paths = json!([{ "path": path, "pathType": "Prefix", "backend": backend }]);
+        let rules = json!([{ "host": "web.example.com", "http": { "paths": paths } }]);
+        let spec = json!({ "ingressClassName": "tunnel", "rules": rules });
+        let line = apply(
+            "networking.k8s.io/v1",
+            "Ingress",
+            &metadata(name, part == Part::Admin && has(Part::Login)),
+            &spec,
+        );
+        all.extend(has(part).then(|| (format!("ingress/{name}"), line)));
+    }
+    for (part, name) in [(Part::RootService, "root"), (Part::ReportsService, "reports")] {
+        all.extend(has(part).then(|| (format!("service/{name}"), service(name))));
+    }
+    let mut record = json!({ "zoneRef": named("z"), "name": "app", "type": "CNAME" });
+    if has(Part::Comment) {
+        record["comment"] = json!("shop");
+    }
+    for (is_wanted, kind, mut spec) in [
+        (true, "TunnelConfiguration", json!({ "ingress": rules_of_app(git) })),
+        (has(Part::Record), "DNSRecord", record),
+        (has(Part::Network), "TunnelRoute", json!({ "network": "10.20.0.0/16" })),
+        (has(Part::Hostname), "TunnelHostnameRoute", json!({ "hostname": "wiki.internal" })),
+    ] {
+        spec["tunnelRef"] = named("own");
+        let line = apply(API_VERSION, kind, &metadata("app", false), &spec);
+        all.extend(is_wanted.then(|| (format!("{}/app", kind.to_lowercase()), line)));
+    }
+    all
+}
+
+fn rules_of_app(git: &[Part]) -> Vec<Value> {
+    let rule = |path: &str| json!({ "hostname": "app.example.com", "path": path, "service": "http://app.default.svc:80" });
+    let mut admin = rule("^/admin(/|$)");
+    admin["originRequest"] = json!({ "access": { "required": true, "teamName": "example", "audTag": ["@access-application/app.example.com/admin#aud"] } });
+    let optional = [(Part::AppLogin, admin), (Part::AppReports, rule("^/reports(/|$)"))];
+    let optional = optional.into_iter().filter(|(part, _)| git.contains(part)).map(|(_, rule)| rule);
+    optional.chain([rule("^/")]).collect()
+}

@@ -1,0 +1,68 @@
+//! The phases after a scenario with a pair of clusters. It is judged as the incident has left it. Then everything recovers,
+//! and both clusters must stop writing. Then both delete everything, which must leave nothing.
+
+use std::time::Duration;
+
+use kinds::names;
+use sandbox::kubernetes::Status;
+use serde_json::json;
+
+use super::checker::{self, failover};
+use super::idle::CALM;
+use super::object::text;
+use super::phases::{delete_all, hanging, patch_all};
+use super::problems::Problems;
+use super::replacement::written_at_rest;
+use crate::world::{ClusterSpec, World};
+
+/// Long enough for a peer's renewal, and for a move by priority.
+const RENEWAL: Duration = Duration::from_secs(7 * 60);
+
+pub(super) async fn run(world: &mut World) -> Result<Problems, Status> {
+    let mut problems = Problems::default();
+    world.advance(CALM).await;
+    for cluster in world.clusters().filter(|cluster| cluster.is_running()) {
+        problems.append(failover::misplaced(world, cluster));
+    }
+
+    let clusters = Vec::from_iter(world.clusters().map(|cluster| ClusterSpec::named(&cluster.name)));
+    for cluster in &clusters {
+        world.enter(cluster)?;
+        if !world.is_running() {
+            world.start();
+        }
+        let named = world
+            .kubernetes
+            .list("Tunnel")
+            .into_iter()
+            .map(|tunnel| text(&tunnel, "/status/tunnelID").to_owned());
+        for tunnel in named.chain(failover::default_tunnels(world)) {
+            // A cluster without routes has taken no default tunnel.
+            let _ = world.cloudflare.connect_tunnel(&tunnel, 1);
+        }
+    }
+    world.advance(RENEWAL).await;
+    problems.other.extend(written_at_rest(world).await);
+    for cluster in world.clusters() {
+        problems.append(failover::misplaced(world, cluster));
+    }
+    problems.other.extend(Box::pin(checker::visitors::disagreements(world, None)).await);
+
+    for cluster in &clusters {
+        world.enter(cluster)?;
+        // The hosts that only a forgotten cluster held stay, and would keep their logins.
+        let policy = json!({ "metadata": { "annotations": { names::DELETION_POLICY: "delete" } } });
+        patch_all(world, |resource| (resource["kind"] == "AccessApplication").then(|| policy.clone()));
+        delete_all(world);
+        world.advance(RENEWAL).await;
+    }
+    problems.other.extend(world.clusters().flat_map(|cluster| hanging(cluster, |_| false)));
+    let objects = world.cloudflare.objects();
+    let left = objects
+        .iter()
+        .filter(|object| world.forgotten.is_empty() && failover::target(&object.json).is_some());
+    problems.other.extend(left.map(|object| format!("{} is left", object.key)));
+    problems.safety.extend(failover::harmful_moves(world));
+    problems.append(checker::broken_promises(world));
+    Ok(problems)
+}
