@@ -289,6 +289,9 @@ pub const REGISTRY_ALIVE: Duration = Duration::from_hours(24);
 /// The most retained tunnels of Gateways that kflare's Lease records. Every renewal sends them, at about 110 bytes each.
 pub(crate) const RETAINED_TUNNELS_MAX: usize = 250;
 
+/// The most rules that a standby notes at once as lacking a login. One stops a move, and each takes room in the registry.
+pub(crate) const MISSING_LOGINS_MAX: usize = 4;
+
 /// The most hosts that the annotation `kflare.dev/kept-hosts` lists. They take at most a tenth of what Kubernetes allows.
 pub(crate) const KEPT_HOSTS_NOTED_MAX: usize = 100;
 

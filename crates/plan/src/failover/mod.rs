@@ -36,6 +36,8 @@ pub(crate) struct Site {
     pub(crate) adopts: bool,
     /// The [`Registry::missing_service`] of each failing place, and whether the cluster has registered it.
     missing_services: Vec<(u64, bool)>,
+    /// Whether the cluster has noted that it lacks a login, which the serving tunnel's rules may no longer show.
+    pub(crate) has_missing_login: bool,
     /// Whether the cluster is known to have given the host up.
     pub(crate) has_given_up: bool,
     /// Whether the cluster is a predecessor or forgotten.
@@ -63,6 +65,7 @@ impl Site {
             priority: registry.identity.priority,
             // The annotation may be from before the cluster was forgotten.
             adopts: notes.adopts && !registry.has_rejoined(),
+            has_missing_login: false,
             has_given_up: false,
             is_replaced: false,
             is_silent: false,
@@ -97,6 +100,10 @@ impl Site {
 
     pub(crate) fn is_down(&self) -> bool {
         self.tunnel.connection < Connection::Up
+    }
+
+    fn lacks_login_of(&self, serving: &Self) -> bool {
+        self.has_missing_login || self.tunnel.rules.lack_login_of(&serving.tunnel.rules)
     }
 
     /// The failing places, except those with which the cluster took the host.
@@ -200,7 +207,7 @@ fn obstacle(serving: &Site, standby: &Site) -> Option<Lack> {
     if own.served().is_empty() || (!serving.is_down() && !own.failing().is_subset(&theirs.failing())) {
         return Some(Lack::Backend);
     }
-    if own.lack_login_of(theirs) {
+    if standby.lacks_login_of(serving) {
         return Some(Lack::Login);
     }
     let (holders, claimants) = theirs.namespaces.as_ref().zip(own.namespaces.as_ref())?;
@@ -258,7 +265,7 @@ pub(crate) enum Withdrawal {
 }
 
 pub(crate) fn withdrawal(serving: &Site, standbys: &[Site]) -> Withdrawal {
-    if standbys.iter().any(|standby| standby.tunnel.rules.lack_login_of(&serving.tunnel.rules)) {
+    if standbys.iter().any(|standby| standby.lacks_login_of(serving)) {
         Withdrawal::Close
     } else if standbys
         .iter()

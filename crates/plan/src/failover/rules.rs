@@ -6,6 +6,7 @@ use kinds::json::{items, text};
 use serde_json::Value;
 
 use crate::dns::host;
+use crate::limits::MISSING_LOGINS_MAX;
 use crate::model::path::{Path, PathKind, covers};
 use crate::registry::Registry;
 
@@ -69,6 +70,10 @@ impl Rule {
         })
     }
 
+    fn is_public(&self) -> bool {
+        self.answer != Answer::Refusal && !self.is_protected
+    }
+
     fn place(&self) -> Place<'_> {
         (self.host.as_deref(), self.path.as_deref())
     }
@@ -129,26 +134,41 @@ impl Rules {
         self.with(Answer::Failure)
     }
 
-    /// Whether these rules may answer a request without the login that the `serving` ones ask for. A failing rule counts,
+    /// Returns the rules that may answer a request without the login that the `serving` ones ask for. A failing rule counts,
     /// because its Service can appear at any time.
-    pub(crate) fn lack_login_of(&self, serving: &Self) -> bool {
-        if self.list == serving.list {
-            return false;
-        }
-        let is_public = |rule: &Rule| rule.answer != Answer::Refusal && !rule.is_protected;
-        for (position, protected) in serving.list.iter().enumerate().filter(|(_, rule)| rule.is_protected) {
-            for (own_position, public) in self.list.iter().enumerate() {
+    fn without_login_of(&self, serving: &Self) -> impl Iterator<Item = &Rule> {
+        let protected = Vec::from_iter(serving.list.iter().enumerate().filter(|(_, rule)| rule.is_protected));
+        let candidates = if self.list == serving.list { &[] } else { self.list.as_slice() };
+        let opens = move |(own_position, public): &(usize, &Rule)| {
+            protected.iter().any(|(position, protected)| {
                 // An earlier rule of either tunnel that gets all of their common requests is judged in its own turn.
-                let mut earlier = serving.list[..position].iter().chain(&self.list[..own_position]);
-                if is_public(public)
-                    && public.may_overlap(protected)
+                let mut earlier = serving.list[..*position].iter().chain(&self.list[..*own_position]);
+                public.may_overlap(protected)
                     && !earlier.any(|rule| rule.covers(protected) || rule.covers(public))
-                {
-                    return true;
-                }
-            }
+            })
+        };
+        candidates.iter().enumerate().filter(|(_, rule)| rule.is_public()).filter(opens).map(|(_, rule)| rule)
+    }
+
+    pub(crate) fn lack_login_of(&self, serving: &Self) -> bool {
+        self.without_login_of(serving).next().is_some()
+    }
+
+    /// Returns the [`Registry::missing_login`] of each rule that lacks a login of the `serving` ones. One that is `noted` still
+    /// counts after the serving tunnel has withdrawn its requests, until these rules get another login.
+    pub(crate) fn missing_logins(&self, serving: &Self, registry: &Registry, noted: &[u64]) -> BTreeSet<u64> {
+        let protected = self.list.iter().filter(|rule| rule.is_protected).map(Rule::place);
+        let logins = BTreeSet::from_iter(protected);
+        let hash =
+            |rule: &Rule| registry.missing_login([rule.place()].into_iter().chain(logins.iter().copied()));
+        let mut missing =
+            BTreeSet::from_iter(self.without_login_of(serving).take(MISSING_LOGINS_MAX).map(hash));
+        for rule in self.list.iter().filter(|rule| !noted.is_empty() && rule.is_public()) {
+            let is_served =
+                || serving.list.iter().any(|other| other.answer == Answer::Backend && other.covers(rule));
+            missing.extend(Some(hash(rule)).filter(|hash| noted.contains(hash) && !is_served()));
         }
-        false
+        missing
     }
 }
 

@@ -15,6 +15,8 @@ pub(crate) enum Note {
     Adoption = 3,
     /// A [`Registry::missing_service`].
     MissingService = 4,
+    /// A [`Registry::missing_login`].
+    MissingLogin = 5,
 }
 
 impl Registry {
@@ -58,6 +60,16 @@ impl Registry {
     /// Returns the hash which says that a tunnel got its traffic although this rule had no backend.
     pub(crate) fn missing_service(&self, tunnel: &str, host: Option<&str>, path: Option<&str>) -> u64 {
         self.hash(&["missing service", tunnel, host.unwrap_or_default(), path.unwrap_or_default()])
+    }
+
+    /// Returns the hash which says that a rule lacks a login. `places` has its host and path, and then those of the rules
+    /// that have one.
+    pub(crate) fn missing_login<'p>(
+        &self,
+        places: impl Iterator<Item = (Option<&'p str>, Option<&'p str>)>,
+    ) -> u64 {
+        let parts = places.flat_map(|(host, path)| [host.unwrap_or_default(), path.unwrap_or_default()]);
+        self.hash(&Vec::from_iter(["missing login"].into_iter().chain(parts)))
     }
 
     /// Returns the entry which says that the rotation requests of an object are served up to this number.

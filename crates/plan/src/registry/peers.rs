@@ -97,7 +97,12 @@ impl Registry {
 
     /// Returns true if a peer that may be running has a release in which only the CNAMEs of routes fail over.
     pub(crate) fn has_older_peer(&self) -> bool {
-        self.peers().any(|peer| peer.fails_over().is_none() && self.is_alive(peer) && !self.is_silent(peer))
+        self.older_peers().any(|peer| !self.is_silent(peer))
+    }
+
+    /// Returns the living peers whose release does not publish its `--failover`.
+    pub(crate) fn older_peers(&self) -> impl Iterator<Item = &Cluster> {
+        self.peers().filter(|peer| peer.fails_over().is_none() && self.is_alive(peer))
     }
 
     /// Returns true if a peer ranks above this cluster.

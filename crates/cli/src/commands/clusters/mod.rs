@@ -298,6 +298,19 @@ mod tests {
     }
 
     #[test]
+    fn the_list_shows_who_fails_over() {
+        beside_serving_cluster(&STANDBY.replace("tunnel=green", "tunnel=green failover=on"), async |world| {
+            let (client, cloudflare, config) = world.ways();
+            let all =
+                Opened::all(&client, &cloudflare, &config, config.registry.as_ref().unwrap()).await.unwrap();
+            let text = listed(&all, Format::Text).await;
+            for (name, failover) in [(" main-", " no "), (" green-", " yes ")] {
+                assert!(text.lines().any(|line| line.contains(name) && line.contains(failover)), "{text}");
+            }
+        });
+    }
+
+    #[test]
     fn each_cluster_is_listed_with_its_state_role_and_tunnel() {
         let senior_standby = STANDBY.replace("tunnel=green", "tunnel=green priority=1");
         for (steps, expected) in [

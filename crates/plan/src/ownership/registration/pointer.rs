@@ -1,13 +1,16 @@
 //! Says whose tunnel an object points at, for the kinds that fail over. `shape::object::failover` decides the moves.
 
+use kinds::Reason;
 use kinds::names::routing::TUNNEL_DOMAIN;
 use kinds::table::Field;
 use serde_json::Value;
 
 use super::lookup;
-use crate::Member;
+use crate::limits::POLL_INTERVAL_MIN;
+use crate::model::finding::{self, Remark};
 use crate::model::{Context, context, full_key, is_below, policy};
 use crate::registry::{Cluster, Note, Registry};
+use crate::{Hold, Member};
 
 /// An object whose resource points it at a tunnel of this cluster.
 pub(crate) struct Pointer<'m> {
@@ -113,6 +116,26 @@ impl<'m> Pointer<'m> {
             peer => Serving::Peer(peer),
         }
     }
+}
+
+/// Fails if the member's missing object was on the tunnel of a peer that still holds it, unless this cluster was ready to take
+/// over. It would get the traffic without a login or a connection, and the traffic would not move back.
+pub(crate) fn ensure_may_recreate(member: &Member) -> Result<(), Hold> {
+    let (Some((registry, _)), Some(id)) = (own_tunnel(member), member.recorded_id()) else { return Ok(()) };
+    let object = lookup::object(registry, member, id);
+    let was_standby =
+        registry.own().is_some_and(|own| registry.noted(own, object, Note::ServingTunnel).next().is_some());
+    let Some(peer) = registry.peers().find(|peer| peer.manages(object)) else { return Ok(()) };
+    if !was_standby || finding::has_remark(&member.object, Remark::StandbyReady) {
+        return Ok(());
+    }
+    let message = format!(
+        "the object was deleted in Cloudflare, and this standby was not ready to take over, so it waits until cluster {} has \
+         created it again; {}",
+        peer.name,
+        peer.how_to_forget()
+    );
+    Err(Hold { retry_after: Some(POLL_INTERVAL_MIN), ..Hold::new(Reason::Standby, message) })
 }
 
 /// Returns true if the object points at a peer's tunnel, and this owner holds it for the member's kind and namespace.

@@ -126,6 +126,8 @@ pub(crate) enum Leaving {
     Stays,
     /// They stay closed, because a peer would serve the host without their login.
     Closed,
+    /// The host is still asked for. Its rules may lose backends and paths, but not all go.
+    Served,
     /// They may.
     Free,
 }
@@ -161,10 +163,19 @@ impl LastRulesSync {
     pub(crate) fn is_leaving(&self, host: &str) -> bool {
         let serves = |rule: &Rule| rule.host.as_deref() == Some(host) && forwards(&rule.service);
         match self.leaving.get(host) {
-            Some(Leaving::Asked | Leaving::Free) => true,
+            Some(Leaving::Asked | Leaving::Served | Leaving::Free) => true,
             Some(Leaving::Closed) => self.synced.iter().flatten().any(serves),
             Some(Leaving::Stays) | None => false,
         }
+    }
+
+    /// Drops the zones' answers that the rules now follow.
+    pub(crate) fn forget_answers(&mut self) {
+        self.leaving.retain(|host, answer| match answer {
+            Leaving::Free => false,
+            Leaving::Served => self.left.as_ref().is_some_and(|left| left.hosts.contains(host)),
+            Leaving::Asked | Leaving::Stays | Leaving::Closed => true,
+        });
     }
 
     /// Whether the tunnel may have a rule of this route.

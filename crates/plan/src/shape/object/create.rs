@@ -146,6 +146,7 @@ fn create(
         return Err(hold);
     }
     if intent.is_none() {
+        registration::ensure_may_recreate(member)?;
         registration::await_senior(task)?;
     }
     let fresh = CreateIntent::for_create(desired.key.clone(), expected, now);

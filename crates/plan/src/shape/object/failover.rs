@@ -147,12 +147,18 @@ impl<'s> Sites<'s> {
 
     fn place_standby(&mut self, peer: Option<&Cluster>) -> Placement {
         let (registry, at) = (self.pointer.registry, self.pointer.at.clone());
-        let (serving, standby) = (self.peer(peer, &at), self.own());
+        let (serving, mut standby) = (self.peer(peer, &at), self.own());
+        let noted = self.pointer.noted(registry.own(), Note::MissingLogin);
         let mut notes = self.own_notes();
         notes.push((Note::ServingTunnel, registry.tunnel(&at)));
         if !self.is_read() {
+            notes.extend(noted.into_iter().map(|note| (Note::MissingLogin, note)));
             return Placement { target: Target::Peer, notes: Some(notes), state: None };
         }
+        // The rules belong to another resource, so kflare cannot keep them closed when the host is withdrawn.
+        let missing_logins = standby.tunnel.rules.missing_logins(&serving.tunnel.rules, registry, &noted);
+        standby.has_missing_login = !missing_logins.is_empty();
+        notes.extend(missing_logins.into_iter().map(|note| (Note::MissingLogin, note)));
         let why = failover::reason_to_move(&serving, &standby, registry.identity.fails_over);
         if why.is_some() {
             notes.extend(
@@ -196,7 +202,10 @@ impl<'s> Sites<'s> {
         let mut standbys = Vec::new();
         for (peer, tunnel) in holders.into_iter().zip(tunnels) {
             let id = listed.iter().map(|listed| text(listed, "id")).find(|id| registry.tunnel(id) == tunnel);
-            standbys.extend(id.map(|id| self.peer(Some(peer), id)));
+            let Some(id) = id else { continue };
+            let mut standby = self.peer(Some(peer), id);
+            standby.has_missing_login = !self.pointer.noted(Some(peer), Note::MissingLogin).is_empty();
+            standbys.push(standby);
         }
         let is_ready =
             |standby: &Site| failover::reason_to_move(&serving, standby, false) == Some(Move::GivenUp);

@@ -5,6 +5,7 @@ mod balancers;
 mod findings;
 mod host_check;
 mod marks;
+mod pair;
 mod renamed;
 mod stories;
 mod tenants;

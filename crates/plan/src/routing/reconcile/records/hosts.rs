@@ -106,6 +106,8 @@ impl Records {
                     Some(Withdrawal::Keep | Withdrawal::Delete) | None => Leaving::Free,
                 };
                 answers.insert(plan.host.as_str(), (answer, None));
+            } else if !matches!(plan.outcome, HostOutcome::Standby(_) | HostOutcome::Claimed { .. }) {
+                answers.insert(plan.host.as_str(), (Leaving::Served, None));
             }
         }
         for record in self.live.iter().flatten().filter(|record| record.is_address()) {

@@ -62,7 +62,8 @@ impl Index {
             for host in hosts {
                 if let Some(state) = rules.leaving.get_mut(host) {
                     let before = std::mem::replace(state, answer(host, &tunnel.id));
-                    has_work |= *state == Leaving::Free || (*state == Leaving::Closed && before != *state);
+                    has_work |= *state == Leaving::Free
+                        || (matches!(state, Leaving::Closed | Leaving::Served) && before != *state);
                     has_work |= kept.contains(host) && rules.withdrawn.insert(host.clone());
                 }
                 has_work |= !kept.contains(host) && rules.withdrawn.remove(host);

@@ -90,7 +90,12 @@ impl TunnelRegistry<'_> {
                     false => self.standby_for(host),
                 };
                 left.leaving.extend(standby.map(|_| host.to_owned()));
-                holder = standby.filter(|_| leaving.get(host) != Some(&Leaving::Free));
+                let may_go = match leaving.get(host) {
+                    Some(Leaving::Free) => true,
+                    Some(Leaving::Served) => is_path,
+                    Some(Leaving::Asked | Leaving::Stays | Leaving::Closed) | None => false,
+                };
+                holder = if may_go { None } else { standby };
                 // The zone tells from this entry that the path has no backend any more.
                 left.given_up.extend(holder.filter(|_| is_path).map(|_| object));
             }
@@ -139,7 +144,7 @@ impl TunnelRegistry<'_> {
                 && let Some(standby) = standby(host)
             {
                 left.leaving.insert(host.to_owned());
-                if leaving.get(host) != Some(&Leaving::Free) {
+                if !matches!(leaving.get(host), Some(Leaving::Served | Leaving::Free)) {
                     peers.served_because =
                         Some(format!("the host may move to cluster {} first", standby.name));
                 }

@@ -24,7 +24,7 @@ use crate::limits::{CATCH_UP_DELAY, OVERWRITES_REPORTED};
 use crate::model::unit::Projection;
 use crate::routing::dns::desired::TunnelName;
 use crate::routing::index::attribution::{of_served, unwatched, warning};
-use crate::routing::index::last_sync::{Leaving, TunnelOwnership};
+use crate::routing::index::last_sync::TunnelOwnership;
 use crate::routing::index::tunnels::ManagedTunnel;
 use crate::routing::index::view::RoutingView;
 use crate::routing::index::{Index, LastRulesSync, OwnedTunnel, Removal, Routed, TunnelSource};
@@ -97,7 +97,7 @@ impl Unit for Rules {
         }
         let registry = TunnelRegistry::of(&self.source, &self.tunnel.id, seen, cx)?;
         self.has_older_peer =
-            registry.as_ref().is_some_and(|own| own.registry.peers().any(|peer| peer.fails_over().is_none()));
+            registry.as_ref().is_some_and(|own| own.registry.older_peers().next().is_some());
         let is_registered =
             registry.as_ref().map_or(Ok(false), |it| it.ensure_free(self.live_rules(), cx))?;
         let tunnel = (&self.source, &*self.tunnel.id, is_registered);
@@ -464,7 +464,7 @@ impl Rules {
             synced: Some(assembled.rules.into()),
             ..std::mem::take(last)
         };
-        last.leaving.retain(|_, state| *state != Leaving::Free);
+        last.forget_answers();
         cx.effects.warnings.extend(kept);
         let UnitContext { index, wakes, .. } = cx;
         // If a delayed removal was cancelled and is later planned again, its delay starts over.
