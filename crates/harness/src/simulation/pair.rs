@@ -50,9 +50,9 @@ pub(super) async fn run(world: &mut World) -> Result<Problems, Status> {
 
     for cluster in &clusters {
         world.enter(cluster)?;
-        // The hosts that only a forgotten cluster held stay, and would keep their logins.
+        // Otherwise adopted objects would stay, and so would the logins of hosts that only a forgotten cluster held.
         let policy = json!({ "metadata": { "annotations": { names::DELETION_POLICY: "delete" } } });
-        patch_all(world, |resource| (resource["kind"] == "AccessApplication").then(|| policy.clone()));
+        patch_all(world, |_| Some(policy.clone()));
         delete_all(world);
         world.advance(RENEWAL).await;
     }

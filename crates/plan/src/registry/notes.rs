@@ -17,6 +17,8 @@ pub(crate) enum Note {
     MissingService = 4,
     /// A [`Registry::missing_login`].
     MissingLogin = 5,
+    /// A standby's tunnel. That cluster may take the object and be forgotten while this one is down.
+    StandbyTunnel = 6,
 }
 
 impl Registry {

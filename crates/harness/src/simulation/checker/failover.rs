@@ -19,6 +19,9 @@ const PATHS: [&str; 4] = ["/", "/admin", "/admin/ping", "/reports"];
 /// Seconds between a read and the move that relies on it, without and with latency.
 const SLACK: [i64; 2] = [1, 10];
 
+/// The reasons of a route or resource whose object points at an unknown tunnel.
+const CONFLICTS: [&str; 3] = ["DNSRecordConflict", "RouteConflict", "AlreadyExists"];
+
 /// What a tunnel does with a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Answer {
@@ -109,9 +112,13 @@ pub(in crate::simulation) fn misplaced(world: &World, cluster: &World) -> Proble
         let serves_some =
             host.is_empty() || ours.iter().any(|answer| matches!(answer, Answer::Public | Answer::Login));
         let has_logins = opened(&theirs, &ours, &[Answer::Public, Answer::Failure]).is_none();
-        // A route that is newer than the forgetting cannot know whose tunnel that was, and says so.
+        // A route or resource that is newer than the forgetting cannot know whose tunnel that was, and says so.
         let is_conflict = !world.forgotten.is_empty()
-            && cluster.kubernetes.list("Event").iter().any(|event| event["reason"] == "DNSRecordConflict");
+            && cluster
+                .kubernetes
+                .list("Event")
+                .iter()
+                .any(|event| CONFLICTS.contains(&text(event, "/reason")));
         if !is_conflict && !is_up(at) && is_up(&own) && serves_some && has_logins {
             problems.other.push(format!(
                 "{key} is on a tunnel that is down, although cluster {} could serve it",

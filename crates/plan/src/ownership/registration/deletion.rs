@@ -21,6 +21,8 @@ pub(crate) enum Peers {
     Protect,
     /// It points at this cluster's tunnel, and none of them could serve it.
     CannotServe,
+    /// The same, unless a tunnel that has just gone down comes back.
+    Undecided,
 }
 
 /// Returns the step that must come before the member's object is deleted, or in its place. `None` allows the deletion.
@@ -43,6 +45,7 @@ pub(crate) fn before_deletion(member: &Member, peers: Peers) -> Result<Option<St
         Verdict::AwaitRenewal(why, object) => {
             announce(registry, member, object).map(Some).ok_or_else(|| postponed(&why, POLL_INTERVAL_MIN))
         }
+        Verdict::AwaitTunnel(why) => Err(postponed(&why, POLL_INTERVAL_MIN)),
         Verdict::Postpone(why) => Err(postponed(&why, POLL_INTERVAL_MAX)),
         Verdict::Wait(why) => {
             let message = format!(
@@ -84,6 +87,8 @@ enum Verdict {
     Keep(String),
     /// A peer holds the object with this hash, but has yet to show that it still runs, as this text says.
     AwaitRenewal(String, u64),
+    /// A peer's tunnel has just gone down, as this text says.
+    AwaitTunnel(String),
     /// Only a peer that may be lost holds it, as this text says. Nobody would be left to delete it later.
     Postpone(String),
     /// The registry cannot be read, for this reason.
@@ -110,6 +115,11 @@ fn verdict(registry: &Registry, member: &Member, peers: Peers) -> Verdict {
         match situation {
             Situation::Nobody | Situation::ThisCluster => {}
             Situation::MayBeLost(_) | Situation::SameOwner(_) if peers == Peers::CannotServe => {}
+            Situation::MayBeLost(peer) | Situation::SameOwner(peer) if peers == Peers::Undecided => {
+                return Verdict::AwaitTunnel(format!(
+                    "the tunnel of {peer} has two minutes to reconnect and take the object over"
+                ));
+            }
             Situation::SameOwner(peer) if may_wait && !is_confirmed(registry, member, object) => {
                 let why = format!(
                     "{peer} holds the object too, and has a few minutes to show that it still runs; {}",

@@ -101,7 +101,9 @@ impl<'m> Pointer<'m> {
         if registry.own_entries_for(at).next().is_some() {
             return Serving::Unknown;
         }
-        let was_noted = self.noted(registry.own(), Note::ServingTunnel).contains(&at);
+        let was_noted = [Note::ServingTunnel, Note::StandbyTunnel]
+            .into_iter()
+            .any(|note| self.noted(registry.own(), note).contains(&at));
         let is_its = |peer: &&Cluster| match self.noted(Some(peer), Note::OwnTunnel).pop() {
             Some(noted) if noted == at => true,
             // A cluster notes nothing while it is alone.

@@ -126,6 +126,8 @@ impl<'s> Sites<'s> {
             return Some(Vec::new());
         }
         let mut notes = self.own_notes();
+        let standbys = self.pointer.holders().filter_map(|peer| self.pointer.tunnel_of(peer));
+        notes.extend(standbys.map(|tunnel| (Note::StandbyTunnel, tunnel)));
         if !self.pointer.noted(self.pointer.registry.own(), Note::MissingService).is_empty() {
             notes.extend(self.own().registered_missing_services().map(|note| (Note::MissingService, note)));
         }
@@ -213,6 +215,9 @@ impl<'s> Sites<'s> {
             Some(position) => Ok(standbys.swap_remove(position)),
             None if failover::withdrawal(&serving, &standbys) == Withdrawal::Delete => {
                 Err(Peers::CannotServe)
+            }
+            None if standbys.iter().any(|standby| standby.tunnel.connection == Connection::Down) => {
+                Err(Peers::Undecided)
             }
             None => Err(Peers::Protect),
         }

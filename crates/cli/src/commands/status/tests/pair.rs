@@ -53,6 +53,6 @@ fn the_host_of_a_dns_record_has_the_verdict_of_the_tunnel_that_it_points_at() {
 fn the_check_fails_in_a_cluster_that_a_full_zone_keeps_from_registering() {
     beside_serving_cluster(&format!("cf switch record-quota=3\n{STANDBY}"), async |world| {
         let (failures, text) = checked(world).await;
-        assert!(failures > 0 && text.contains("not registered"), "{text}");
+        assert!(failures > 0 && text.contains("not fully registered"), "{text}");
     });
 }
