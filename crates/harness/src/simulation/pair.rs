@@ -52,7 +52,7 @@ pub(super) async fn run(world: &mut World) -> Result<Problems, Status> {
         world.enter(cluster)?;
         // Otherwise adopted objects would stay, and so would the logins of hosts that only a forgotten cluster held.
         let policy = json!({ "metadata": { "annotations": { names::DELETION_POLICY: "delete" } } });
-        patch_all(world, |_| Some(policy.clone()));
+        patch_all(world, |resource| (resource["kind"] != "Zone").then(|| policy.clone()));
         delete_all(world);
         world.advance(RENEWAL).await;
     }
