@@ -270,7 +270,7 @@ pub(super) enum Update {
     Reading,
     /// The differences are written as usual.
     Fields,
-    /// Only the target differs now, and it is written whoever the writer is, for this cause.
+    /// This cluster writes only the target, for this cause, even if it is a standby.
     Move(String),
 }
 
