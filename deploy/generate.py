@@ -26,7 +26,8 @@ ORIGIN = f"Generated from {CHART} by deploy/generate.py, do not edit."
 # What `@schema NAME` stands for. A number may be quoted, as the charts of both predecessors allowed.
 NAMED_SCHEMAS: dict[str, dict[str, Any]] = {
     "count": {"type": ["integer", "string"], "minimum": 0, "pattern": "^[0-9]+$"},
-    "duration": {"type": ["string", "integer"], "maximum": 0, "pattern": r"^(0|([0-9.]+(ns|us|ms|s|m|h))*)$"},
+    # The template kflare.checkFormats checks the text, because a schema's error would only show a regular expression.
+    "duration": {"type": ["string", "integer"]},
     "namespaces": {"items": {"type": "string", "pattern": "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"}},
     "port": {"type": ["integer", "string"], "minimum": 1, "maximum": 65535, "pattern": "^([0-9]+|auto)$"},
 }

@@ -261,7 +261,7 @@ spec:
                 description: Limits the cookie to the application's path.
                 type: boolean
               policies:
-                description: The policies, in order of precedence. Each refers to a reusable one, or has the fields of an [AccessPolicy](access-policy.md) and belongs to this application alone. Without any, every request is denied.
+                description: The policies, in order of precedence. Each refers to a reusable one, or has the fields of an AccessPolicy (docs/reference/access-policy.md) and belongs to this application alone. Without any, every request is denied.
                 items:
                   properties:
                     approvalGroups:

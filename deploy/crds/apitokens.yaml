@@ -48,7 +48,7 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: An APIToken gives an application [a Cloudflare token or S3 keys](../api-tokens.md) with only the rights that it names. The account's `spec.tokenGrants` must grant each of them to the namespace. `Ready` is true when the Secret holds a token that matches the spec.
+        description: An APIToken gives an application a Cloudflare token or S3 keys (docs/api-tokens.md) with only the rights that it names. The account's `spec.tokenGrants` must grant each of them to the namespace. `Ready` is true when the Secret holds a token that matches the spec.
         properties:
           apiVersion:
             description: "`kflare.dev/v1alpha1`."

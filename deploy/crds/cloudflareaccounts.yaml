@@ -171,7 +171,7 @@ spec:
                 type: array
                 x-kubernetes-list-type: set
               networkGrants:
-                description: The [private networks](../private-networks.md#share-the-account-between-teams) and hostnames that namespaces may route. If several entries contain a route, the narrowest decides. Routes need a grant once this list has an entry, or `allowedNamespaces` restricts the account. A tenant also needs one for the target of an [ExternalName Service](../shared-clusters.md#allow-an-externalname-service).
+                description: The private networks (docs/private-networks.md#share-the-account-between-teams) and hostnames that namespaces may route. If several entries contain a route, the narrowest decides. Routes need a grant once this list has an entry, or `allowedNamespaces` restricts the account. A tenant also needs one for the target of an ExternalName Service (docs/shared-clusters.md#allow-an-externalname-service).
                 items:
                   properties:
                     cloudflared:
@@ -313,7 +313,7 @@ spec:
                 - message: "registryZone: must be a domain such as example.com; use lower case and punycode, without a trailing dot"
                   rule: self.matches('^([a-z0-9]([a-z0-9-]*[a-z0-9])?[.])+[a-z][a-z0-9-]*$')
               tokenGrants:
-                description: The rights that [APITokens](../api-tokens.md) may have. One entry must have the namespace, the zone or bucket, and the permission. Without a grant an APIToken is refused, and withdrawing a grant revokes the tokens that need it. `allowedNamespaces` applies too.
+                description: The rights that APITokens (docs/api-tokens.md) may have. One entry must have the namespace, the zone or bucket, and the permission. Without a grant an APIToken is refused, and withdrawing a grant revokes the tokens that need it. `allowedNamespaces` applies too.
                 items:
                   properties:
                     accountPermissions:

@@ -48,7 +48,7 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: A DNSPublisher replaces one instance of external-dns. It publishes the hosts of Kubernetes objects without a tunnel, reads the annotations of external-dns, and keeps its TXT registry, so that either can take over from the other. Deleting a DNSPublisher deletes no record. See [Move from external-dns](../external-dns.md), and the [annotations and differences](external-dns.md).
+        description: A DNSPublisher replaces one instance of external-dns. It publishes the hosts of Kubernetes objects without a tunnel, reads the annotations of external-dns, and keeps its TXT registry, so that either can take over from the other. Deleting a DNSPublisher deletes no record. See Move from external-dns (docs/external-dns.md), and the annotations and differences (docs/reference/external-dns.md).
         properties:
           apiVersion:
             description: "`kflare.dev/v1alpha1`."
@@ -218,7 +218,7 @@ spec:
                 description: The kinds of object to publish. None is on by default, and `{}` selects every object of a kind.
                 properties:
                   configMaps:
-                    description: The [lists of records](../computed-records.md) that another tool writes into ConfigMaps.
+                    description: The lists of records (docs/computed-records.md) that another tool writes into ConfigMaps.
                     items:
                       properties:
                         key:

@@ -84,7 +84,7 @@ spec:
                 minLength: 1
                 type: string
               contentFrom:
-                description: Takes the content from elsewhere, and follows its changes. Set exactly one field. While the source is missing, the record stays as it is. See [Let a record follow an address](../dynamic-dns.md).
+                description: Takes the content from elsewhere, and follows its changes. Set exactly one field. While the source is missing, the record stays as it is. See Let a record follow an address (docs/dynamic-dns.md).
                 maxProperties: 1
                 minProperties: 1
                 properties:

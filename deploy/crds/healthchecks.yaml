@@ -44,7 +44,7 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: A HealthCheck probes an address from Cloudflare's network, so that [a notification](../notifications.md) can report an outage. It needs a Pro zone. `Ready` is true when the check matches the spec, whether or not the server is healthy.
+        description: A HealthCheck probes an address from Cloudflare's network, so that a notification (docs/notifications.md) can report an outage. It needs a Pro zone. `Ready` is true when the check matches the spec, whether or not the server is healthy.
         properties:
           apiVersion:
             description: "`kflare.dev/v1alpha1`."

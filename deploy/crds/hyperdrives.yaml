@@ -44,7 +44,7 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: A Hyperdrive connects [Workers](../hyperdrive.md) to a PostgreSQL or MySQL database, and caches its queries. Cloudflare logs in to the database when the settings change. `Ready` is true when it matches the spec.
+        description: A Hyperdrive connects Workers (docs/hyperdrive.md) to a PostgreSQL or MySQL database, and caches its queries. Cloudflare logs in to the database when the settings change. `Ready` is true when it matches the spec.
         properties:
           apiVersion:
             description: "`kflare.dev/v1alpha1`."

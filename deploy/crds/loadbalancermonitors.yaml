@@ -44,7 +44,7 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: A LoadBalancerMonitor describes the request with which Cloudflare probes the origins of [a load balancer's](../load-balancers.md) pools. `Ready` is true when the monitor matches the spec.
+        description: A LoadBalancerMonitor describes the request with which Cloudflare probes the origins of a load balancer's (docs/load-balancers.md) pools. `Ready` is true when the monitor matches the spec.
         properties:
           apiVersion:
             description: "`kflare.dev/v1alpha1`."

@@ -44,7 +44,7 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: A LoadBalancerPool groups the origins to which [a load balancer](../load-balancers.md) sends requests. `Ready` is true when the pool matches the spec, whether or not it is healthy.
+        description: A LoadBalancerPool groups the origins to which a load balancer (docs/load-balancers.md) sends requests. `Ready` is true when the pool matches the spec, whether or not it is healthy.
         properties:
           apiVersion:
             description: "`kflare.dev/v1alpha1`."

@@ -41,7 +41,7 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: A [LoadBalancer](../load-balancers.md) answers for a hostname in place of its DNS records, and sends the requests to its pools. It needs Load Balancing, a paid add-on. `Ready` is true when it matches the spec, whether or not its pools are healthy.
+        description: A LoadBalancer (docs/load-balancers.md) answers for a hostname in place of its DNS records, and sends the requests to its pools. It needs Load Balancing, a paid add-on. `Ready` is true when it matches the spec, whether or not its pools are healthy.
         properties:
           apiVersion:
             description: "`kflare.dev/v1alpha1`."

@@ -41,7 +41,7 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: A NotificationPolicy tells Cloudflare [whom to notify](../notifications.md) of an event, such as a tunnel that goes down. `Ready` is true when the policy matches the spec.
+        description: A NotificationPolicy tells Cloudflare whom to notify (docs/notifications.md) of an event, such as a tunnel that goes down. `Ready` is true when the policy matches the spec.
         properties:
           apiVersion:
             description: "`kflare.dev/v1alpha1`."

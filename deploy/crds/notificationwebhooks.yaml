@@ -41,7 +41,7 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: A NotificationWebhook is a destination for [notifications](../notifications.md), such as a Slack channel. Cloudflare posts a test message when it is created. `Ready` is true when it matches the spec.
+        description: A NotificationWebhook is a destination for notifications (docs/notifications.md), such as a Slack channel. Cloudflare posts a test message when it is created. `Ready` is true when it matches the spec.
         properties:
           apiVersion:
             description: "`kflare.dev/v1alpha1`."

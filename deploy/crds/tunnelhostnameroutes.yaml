@@ -48,7 +48,7 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: A TunnelHostnameRoute sends the traffic of [enrolled devices for a hostname](../private-networks.md) through a tunnel, whose cloudflared resolves the name. It needs cloudflared 2025.7 and the Gateway proxy. `Ready` is true when the route exists and matches the spec.
+        description: A TunnelHostnameRoute sends the traffic of enrolled devices for a hostname (docs/private-networks.md) through a tunnel, whose cloudflared resolves the name. It needs cloudflared 2025.7 and the Gateway proxy. `Ready` is true when the route exists and matches the spec.
         properties:
           apiVersion:
             description: "`kflare.dev/v1alpha1`."

@@ -48,7 +48,7 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: A TunnelRoute sends the traffic of [enrolled devices for a private network](../private-networks.md) through a tunnel. `Ready` is true when the route exists and matches the spec.
+        description: A TunnelRoute sends the traffic of enrolled devices for a private network (docs/private-networks.md) through a tunnel. `Ready` is true when the route exists and matches the spec.
         properties:
           apiVersion:
             description: "`kflare.dev/v1alpha1`."

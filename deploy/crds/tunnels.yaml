@@ -79,7 +79,7 @@ spec:
                 description: The cloudflared that connects the tunnel to Cloudflare.
                 properties:
                   managed:
-                    description: "Whether kflare [runs cloudflared](../cloudflared.md#run-cloudflared-for-a-tunnel) in the Tunnel's namespace. If the account has `allowedNamespaces`, this needs an entry with `cloudflared: true` in its `networkGrants`. A Tunnel that serves Ingresses or Gateways gets cloudflared without this field."
+                    description: "Whether kflare runs cloudflared (docs/cloudflared.md#run-cloudflared-for-a-tunnel) in the Tunnel's namespace. If the account has `allowedNamespaces`, this needs an entry with `cloudflared: true` in its `networkGrants`. A Tunnel that serves Ingresses or Gateways gets cloudflared without this field."
                     type: boolean
                 type: object
               credentialsSecretRef:

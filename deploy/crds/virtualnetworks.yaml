@@ -45,7 +45,7 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: A VirtualNetwork lets [private networks](../private-networks.md) with the same addresses exist side by side. A device uses one at a time. kflare never changes which one is the account's default. `Ready` is true when it exists and matches the spec.
+        description: A VirtualNetwork lets private networks (docs/private-networks.md) with the same addresses exist side by side. A device uses one at a time. kflare never changes which one is the account's default. `Ready` is true when it exists and matches the spec.
         properties:
           apiVersion:
             description: "`kflare.dev/v1alpha1`."

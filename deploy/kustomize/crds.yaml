@@ -294,7 +294,7 @@ spec:
                 type: boolean
               policies:
                 description: The policies, in order of precedence. Each refers to
-                  a reusable one, or has the fields of an [AccessPolicy](access-policy.md)
+                  a reusable one, or has the fields of an AccessPolicy (docs/reference/access-policy.md)
                   and belongs to this application alone. Without any, every request
                   is denied.
                 items:
@@ -7070,10 +7070,10 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: An APIToken gives an application [a Cloudflare token or S3 keys](../api-tokens.md)
-          with only the rights that it names. The account's `spec.tokenGrants` must
-          grant each of them to the namespace. `Ready` is true when the Secret holds
-          a token that matches the spec.
+        description: An APIToken gives an application a Cloudflare token or S3 keys
+          (docs/api-tokens.md) with only the rights that it names. The account's `spec.tokenGrants`
+          must grant each of them to the namespace. `Ready` is true when the Secret
+          holds a token that matches the spec.
         properties:
           apiVersion:
             description: '`kflare.dev/v1alpha1`.'
@@ -9627,11 +9627,11 @@ spec:
                 type: array
                 x-kubernetes-list-type: set
               networkGrants:
-                description: The [private networks](../private-networks.md#share-the-account-between-teams)
+                description: The private networks (docs/private-networks.md#share-the-account-between-teams)
                   and hostnames that namespaces may route. If several entries contain
                   a route, the narrowest decides. Routes need a grant once this list
                   has an entry, or `allowedNamespaces` restricts the account. A tenant
-                  also needs one for the target of an [ExternalName Service](../shared-clusters.md#allow-an-externalname-service).
+                  also needs one for the target of an ExternalName Service (docs/shared-clusters.md#allow-an-externalname-service).
                 items:
                   properties:
                     cloudflared:
@@ -9805,7 +9805,7 @@ spec:
                     lower case and punycode, without a trailing dot'
                   rule: self.matches('^([a-z0-9]([a-z0-9-]*[a-z0-9])?[.])+[a-z][a-z0-9-]*$')
               tokenGrants:
-                description: The rights that [APITokens](../api-tokens.md) may have.
+                description: The rights that APITokens (docs/api-tokens.md) may have.
                   One entry must have the namespace, the zone or bucket, and the permission.
                   Without a grant an APIToken is refused, and withdrawing a grant
                   revokes the tokens that need it. `allowedNamespaces` applies too.
@@ -11290,8 +11290,9 @@ spec:
         description: A DNSPublisher replaces one instance of external-dns. It publishes
           the hosts of Kubernetes objects without a tunnel, reads the annotations
           of external-dns, and keeps its TXT registry, so that either can take over
-          from the other. Deleting a DNSPublisher deletes no record. See [Move from
-          external-dns](../external-dns.md), and the [annotations and differences](external-dns.md).
+          from the other. Deleting a DNSPublisher deletes no record. See Move from
+          external-dns (docs/external-dns.md), and the annotations and differences
+          (docs/reference/external-dns.md).
         properties:
           apiVersion:
             description: '`kflare.dev/v1alpha1`.'
@@ -11482,7 +11483,7 @@ spec:
                   and `{}` selects every object of a kind.
                 properties:
                   configMaps:
-                    description: The [lists of records](../computed-records.md) that
+                    description: The lists of records (docs/computed-records.md) that
                       another tool writes into ConfigMaps.
                     items:
                       properties:
@@ -11871,7 +11872,7 @@ spec:
               contentFrom:
                 description: Takes the content from elsewhere, and follows its changes.
                   Set exactly one field. While the source is missing, the record stays
-                  as it is. See [Let a record follow an address](../dynamic-dns.md).
+                  as it is. See Let a record follow an address (docs/dynamic-dns.md).
                 maxProperties: 1
                 minProperties: 1
                 properties:
@@ -13101,7 +13102,7 @@ spec:
     schema:
       openAPIV3Schema:
         description: A HealthCheck probes an address from Cloudflare's network, so
-          that [a notification](../notifications.md) can report an outage. It needs
+          that a notification (docs/notifications.md) can report an outage. It needs
           a Pro zone. `Ready` is true when the check matches the spec, whether or
           not the server is healthy.
         properties:
@@ -13438,7 +13439,7 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: A Hyperdrive connects [Workers](../hyperdrive.md) to a PostgreSQL
+        description: A Hyperdrive connects Workers (docs/hyperdrive.md) to a PostgreSQL
           or MySQL database, and caches its queries. Cloudflare logs in to the database
           when the settings change. `Ready` is true when it matches the spec.
         properties:
@@ -14170,8 +14171,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: A LoadBalancerMonitor describes the request with which Cloudflare
-          probes the origins of [a load balancer's](../load-balancers.md) pools. `Ready`
-          is true when the monitor matches the spec.
+          probes the origins of a load balancer's (docs/load-balancers.md) pools.
+          `Ready` is true when the monitor matches the spec.
         properties:
           apiVersion:
             description: '`kflare.dev/v1alpha1`.'
@@ -14453,9 +14454,9 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: A LoadBalancerPool groups the origins to which [a load balancer](../load-balancers.md)
-          sends requests. `Ready` is true when the pool matches the spec, whether
-          or not it is healthy.
+        description: A LoadBalancerPool groups the origins to which a load balancer
+          (docs/load-balancers.md) sends requests. `Ready` is true when the pool matches
+          the spec, whether or not it is healthy.
         properties:
           apiVersion:
             description: '`kflare.dev/v1alpha1`.'
@@ -14873,7 +14874,7 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: A [LoadBalancer](../load-balancers.md) answers for a hostname
+        description: A LoadBalancer (docs/load-balancers.md) answers for a hostname
           in place of its DNS records, and sends the requests to its pools. It needs
           Load Balancing, a paid add-on. `Ready` is true when it matches the spec,
           whether or not its pools are healthy.
@@ -15535,7 +15536,7 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: A LogpushJob [sends the logs](../logpush.md) of a zone or the
+        description: A LogpushJob sends the logs (docs/logpush.md) of a zone or the
           account to a destination. Cloudflare bills it by volume. `Ready` is true
           when the job matches the spec, and its message says if Cloudflare cannot
           deliver.
@@ -16821,7 +16822,7 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: A NotificationPolicy tells Cloudflare [whom to notify](../notifications.md)
+        description: A NotificationPolicy tells Cloudflare whom to notify (docs/notifications.md)
           of an event, such as a tunnel that goes down. `Ready` is true when the policy
           matches the spec.
         properties:
@@ -17147,7 +17148,7 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: A NotificationWebhook is a destination for [notifications](../notifications.md),
+        description: A NotificationWebhook is a destination for notifications (docs/notifications.md),
           such as a Slack channel. Cloudflare posts a test message when it is created.
           `Ready` is true when it matches the spec.
         properties:
@@ -20956,8 +20957,8 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: A TunnelHostnameRoute sends the traffic of [enrolled devices
-          for a hostname](../private-networks.md) through a tunnel, whose cloudflared
+        description: A TunnelHostnameRoute sends the traffic of enrolled devices for
+          a hostname (docs/private-networks.md) through a tunnel, whose cloudflared
           resolves the name. It needs cloudflared 2025.7 and the Gateway proxy. `Ready`
           is true when the route exists and matches the spec.
         properties:
@@ -21153,8 +21154,8 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: A TunnelRoute sends the traffic of [enrolled devices for a private
-          network](../private-networks.md) through a tunnel. `Ready` is true when
+        description: A TunnelRoute sends the traffic of enrolled devices for a private
+          network (docs/private-networks.md) through a tunnel. `Ready` is true when
           the route exists and matches the spec.
         properties:
           apiVersion:
@@ -21412,7 +21413,7 @@ spec:
                 description: The cloudflared that connects the tunnel to Cloudflare.
                 properties:
                   managed:
-                    description: 'Whether kflare [runs cloudflared](../cloudflared.md#run-cloudflared-for-a-tunnel)
+                    description: 'Whether kflare runs cloudflared (docs/cloudflared.md#run-cloudflared-for-a-tunnel)
                       in the Tunnel''s namespace. If the account has `allowedNamespaces`,
                       this needs an entry with `cloudflared: true` in its `networkGrants`.
                       A Tunnel that serves Ingresses or Gateways gets cloudflared
@@ -21872,7 +21873,7 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: A VirtualNetwork lets [private networks](../private-networks.md)
+        description: A VirtualNetwork lets private networks (docs/private-networks.md)
           with the same addresses exist side by side. A device uses one at a time.
           kflare never changes which one is the account's default. `Ready` is true
           when it exists and matches the spec.

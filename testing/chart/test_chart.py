@@ -234,7 +234,7 @@ class Account(unittest.TestCase):
         cases = {
             "customResources=false": "needs customResources=true",
             "cloudflare.accountRef=main": "Set either it or",
-            "cloudflare.accountId=": "needs the ID",
+            "cloudflare.accountId=": "cloudflare.accountId is empty",
             "cloudflare.accountId=12345,cloudflare.tunnelName=": "32 hexadecimal",
             "cloudflare.secretRef.name=token,cloudflare.secretRef.accountIDKey=id": "accountIDKey",
             "cloudflare.apiToken=": "needs an API token",
@@ -578,6 +578,9 @@ class Errors(unittest.TestCase):
             "clusterPriority=high": "clusterPriority",
             "failover=true": "ownerID",
             "watchNamespaces={Team_A}": "watchNamespaces",
+            "driftCheckInterval=1d": "24h for a day",
+            "renameGracePeriod=30": "renameGracePeriod",
+            "cloudflared.protocol=h2": "Use auto, quic or http2",
             "cloudflareRateLimit=many": "cloudflareRateLimit",
             "cloudflare.apiToken=t,cloudflare.accountId=a": "set cloudflare.tunnelName",
             "cloudflare.apiToken=t,cloudflare.tunnelName=home": "set cloudflare.accountId",

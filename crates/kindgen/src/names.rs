@@ -9,6 +9,25 @@ pub(crate) fn paragraphs(text: &str) -> String {
     text.trim().split("\n\n").map(joined).collect::<Vec<_>>().join("\n\n")
 }
 
+/// Like [`paragraphs`], for `kubectl explain`, which shows no Markdown. A link becomes its text and the path of its page.
+pub(crate) fn plain_text(text: &str) -> String {
+    let text = paragraphs(text);
+    let (mut plain, mut rest) = (String::new(), text.as_str());
+    while let Some((before, after)) = rest.split_once("](")
+        && let Some((before, label)) = before.rsplit_once('[')
+        && let Some((target, after)) = after.split_once(')')
+    {
+        let page = match target.strip_prefix("../") {
+            Some(guide) => format!("docs/{guide}"),
+            None if target.contains("://") => target.to_owned(),
+            None => format!("docs/reference/{target}"),
+        };
+        plain += &format!("{before}{label} ({page})");
+        rest = after;
+    }
+    plain + rest
+}
+
 /// Converts a camelCase name whose acronyms are at its end, such as `statusCodeTTL`.
 pub(crate) fn snake_case(name: &str) -> String {
     let mut snake = String::new();
@@ -38,5 +57,13 @@ mod tests {
     #[test]
     fn paragraphs_lose_their_line_breaks_only() {
         assert_eq!(paragraphs("one\ntwo\n\nthree\n"), "one two\n\nthree");
+    }
+
+    #[test]
+    fn a_link_becomes_its_text_and_a_path() {
+        assert_eq!(
+            plain_text("[a\nb](../a.md#c) or [d](d.md)."),
+            "a b (docs/a.md#c) or d (docs/reference/d.md)."
+        );
     }
 }

@@ -2,7 +2,7 @@
 
 use serde_json::{Map, Value, json};
 
-use crate::names::paragraphs;
+use crate::names::plain_text;
 use crate::project::{Kind, Project};
 use crate::table::{Field, Lifecycle, ListType, Rule, Table, Type};
 
@@ -25,7 +25,7 @@ pub(super) fn of(project: &Project, kind: &Kind) -> Value {
     }
     json!({
         "type": "object",
-        "description": paragraphs(&table.purpose),
+        "description": plain_text(&table.purpose),
         "required": ["spec"],
         "properties": {
             "apiVersion": {
@@ -162,7 +162,7 @@ fn property(field: &Field, name: &str, cost: &str) -> Value {
         }
     };
     set("type", type_name(field.type_).map(|name| json!(name)));
-    set("description", (!field.doc.trim().is_empty()).then(|| json!(paragraphs(&field.doc))));
+    set("description", (!field.doc.trim().is_empty()).then(|| json!(plain_text(&field.doc))));
     set("default", field.default.as_ref().map(|default| json!(default)));
     set("enum", (!field.values.is_empty()).then(|| json!(field.values)));
     set("minimum", field.min.map(|bound| json!(bound)));

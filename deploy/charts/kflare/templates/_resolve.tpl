@@ -18,6 +18,7 @@ Completes .Values in place, once. Every template includes this first. Afterwards
   {{- include "kflare.fillDefaults" (list .Values $defaults) -}}
   {{- include "kflare.findRelease" . -}}
   {{- include "kflare.resolveAuto" . -}}
+  {{- include "kflare.checkFormats" . -}}
   {{- include "kflare.checkAccount" . -}}
   {{- include "kflare.checkRegistry" . -}}
   {{- include "kflare.resolveTunnel" . -}}
@@ -140,12 +141,28 @@ values files for STRRL's chart carry keys for other tools. Maps that are in $ope
   {{- fail "cloudflareAccount.create needs customResources=true." -}}
 {{- else if $c.accountRef -}}
   {{- fail "cloudflare.accountRef names an account that you create yourself. Set either it or cloudflareAccount.create." -}}
-{{- else if or (not $c.accountId) (and $c.secretRef.name $c.secretRef.accountIDKey) -}}
+{{- else if and $c.secretRef.name $c.secretRef.accountIDKey -}}
   {{- fail "cloudflareAccount.create needs the ID in cloudflare.accountId, and cannot read it from cloudflare.secretRef.accountIDKey." -}}
+{{- else if not $c.accountId -}}
+  {{- fail "cloudflare.accountId is empty, and cloudflareAccount.create needs the ID. If you pass a shell variable, check that it is set. `kflare init` finds the ID." -}}
 {{- else if not (or $c.secretRef.name $c.apiToken) -}}
   {{- fail "cloudflareAccount.create needs an API token: set cloudflare.secretRef.name or cloudflare.apiToken." -}}
 {{- else if and $v.crds.enabled (not $v.crds.keep) -}}
   {{- fail "cloudflareAccount.create needs crds.keep=true, because the account's finalizer would block the deletion of its CRD." -}}
+{{- end -}}
+{{- end -}}
+
+{{- /* The operator would refuse these values only when it starts. */ -}}
+{{- define "kflare.checkFormats" -}}
+{{- range list "driftCheckInterval" "hostCheckInterval" "reconcileTimeout" "renameGracePeriod" "tokenCheckInterval" "tokenExpiryWarning" -}}
+  {{- $duration := toString (get $.Values .) -}}
+  {{- if not (regexMatch "^(0|([0-9.]+(ns|us|ms|s|m|h))*)$" $duration) -}}
+    {{- fail (printf "%s: %q is not a duration. Use the units s, m and h, such as 30s, 5m, or 24h for a day." . $duration) -}}
+  {{- end -}}
+{{- end -}}
+{{- $isUsed := and .Values.serveIngresses (not (contains "--protocol" (toString .Values.cloudflared.extraArgs))) -}}
+{{- if and $isUsed (not (has .Values.cloudflared.protocol (list "" "auto" "quic" "http2" "h2mux"))) -}}
+  {{- fail (printf "cloudflared.protocol: cloudflared has no protocol %q. Use auto, quic or http2." .Values.cloudflared.protocol) -}}
 {{- end -}}
 {{- end -}}
 
