@@ -128,6 +128,21 @@ ingresses:
 }
 
 #[test]
+fn an_annotation_that_asks_for_more_than_cloudflare_allows_gets_the_limit() {
+    check(
+        "ingresses:
+- {name: apps/above, annotations: {nginx.ingress.kubernetes.io/proxy-body-size: 50000m, nginx.ingress.kubernetes.io/proxy-read-timeout: '600'}}
+- {name: apps/unlimited, annotations: {nginx.ingress.kubernetes.io/proxy-body-size: '0'}}
+- {name: apps/within, annotations: {nginx.ingress.kubernetes.io/proxy-body-size: 100M, nginx.ingress.kubernetes.io/proxy-read-timeout: 2m}}",
+        &expect![[r#"
+            *  -> http_status:404 (last)
+            apps/above Warning AnnotationNotEnforced: not enforced: the upload size (Cloudflare refuses more than 100 MB on Free and Pro), the response timeout (Cloudflare gives up after 125 s, with error 524); remove these annotations if the limits are enough: nginx.ingress.kubernetes.io/proxy-body-size, nginx.ingress.kubernetes.io/proxy-read-timeout
+            apps/unlimited Warning AnnotationNotEnforced: not enforced: the upload size (Cloudflare refuses more than 100 MB on Free and Pro); remove these annotations if the limits are enough: nginx.ingress.kubernetes.io/proxy-body-size
+        "#]],
+    );
+}
+
+#[test]
 fn only_annotations_with_an_effect_are_relevant() {
     for (key, is_relevant) in [
         ("kubernetes.io/ingress.class", true),
@@ -136,7 +151,8 @@ fn only_annotations_with_an_effect_are_relevant() {
         ("nginx.ingress.kubernetes.io/use-regex", true),
         ("nginx.ingress.kubernetes.io/rewrite-target", true),
         ("nginx.ingress.kubernetes.io/canary", true),
-        ("nginx.ingress.kubernetes.io/proxy-body-size", false),
+        ("nginx.ingress.kubernetes.io/proxy-body-size", true),
+        ("nginx.ingress.kubernetes.io/proxy-buffer-size", false),
         ("kubectl.kubernetes.io/last-applied-configuration", false),
         ("note", false),
     ] {

@@ -1,7 +1,8 @@
 //! Recognizes the annotations of other ingress controllers, which charts often set by default.
 //!
 //! kflare reads ingress-nginx's annotations for regular expressions and canaries. It does not implement the others,
-//! and warns about those that restrict access or change routing. Those that only tune a proxy are ignored.
+//! and warns about those that restrict access, change routing or ask for more than Cloudflare allows. Those that only tune a
+//! proxy are ignored.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -35,6 +36,12 @@ const OTHERS: [&str; 14] = [
 const USE_REGEX: &str = "use-regex";
 const CANARY: &str = "canary";
 
+/// The largest request that Cloudflare accepts on the Free and Pro plans.
+const UPLOAD_MEGABYTES_MAX: u64 = 100;
+
+/// How long Cloudflare waits for a response before it answers with error 524.
+const RESPONSE_SECONDS_MAX: u64 = 125;
+
 /// The values that switch a feature off.
 const OFF: [&str; 3] = ["", "false", "off"];
 
@@ -59,11 +66,13 @@ enum Feature {
     Affinity,
     Headers,
     Routing,
+    LargeUploads,
+    SlowResponses,
 }
 
 /// The annotation names of each feature, without their prefix and separated by spaces. A leading or trailing `*`
 /// matches any text. The first match counts.
-const FEATURES: [(Feature, &str); 18] = [
+const FEATURES: [(Feature, &str); 20] = [
     (
         Feature::Authentication,
         "auth-* auth.* oauth* basic-auth-* jwt-* satisfy client-ca router.tls.options mutual-authentication policies \
@@ -120,6 +129,8 @@ const FEATURES: [(Feature, &str); 18] = [
         "server-alias* default-backend custom-http-errors error-pages mirror-target mirror-uri router.priority \
          router.pathmatcher route-acl path-type http-header-match* allowed-hosts actions.* conditions.*",
     ),
+    (Feature::LargeUploads, "proxy-body-size client-max-body-size"),
+    (Feature::SlowResponses, "proxy-read-timeout"),
 ];
 
 /// The annotations of one Ingress that kflare does not enforce, by feature.
@@ -214,6 +225,13 @@ fn feature_of(key: &str) -> Option<Feature> {
     FEATURES.iter().find(|(_, names)| names.split(' ').any(matches)).map(|(feature, _)| *feature)
 }
 
+/// Parses a number with one of these units, each of which comes with its factor.
+fn quantity(value: &str, units: &[(&str, u64)]) -> Option<u64> {
+    let digits = value.trim_end_matches(char::is_alphabetic);
+    let (_, factor) = units.iter().find(|(unit, _)| *unit == &value[digits.len()..])?;
+    Some(digits.parse::<u64>().ok()?.saturating_mul(*factor))
+}
+
 impl Feature {
     /// Whether visitors already get what an annotation with this lowercase value asks for.
     fn is_satisfied(self, value: &str, options: &Options) -> bool {
@@ -235,6 +253,13 @@ impl Feature {
                     value.split(',').all(|name| matches!(name.trim(), "web" | "websecure" | "http" | "https"))
                 }
                 (Self::Rewrites | Self::Routing, "pathprefix") => true,
+                // To nginx, a size of 0 means no limit.
+                (Self::LargeUploads, _) => {
+                    quantity(value, &[("", 1), ("k", 1 << 10), ("m", 1 << 20), ("g", 1 << 30)])
+                        .is_none_or(|bytes| (1..=UPLOAD_MEGABYTES_MAX << 20).contains(&bytes))
+                }
+                (Self::SlowResponses, _) => quantity(value, &[("", 1), ("s", 1), ("m", 60), ("h", 3_600)])
+                    .is_none_or(|seconds| seconds <= RESPONSE_SECONDS_MAX),
                 _ => false,
             }
     }
@@ -259,6 +284,8 @@ impl Feature {
             Self::Affinity => "session affinity",
             Self::Headers => "CORS and custom headers",
             Self::Routing => "custom routing",
+            Self::LargeUploads => "the upload size",
+            Self::SlowResponses => "the response timeout",
         }
     }
 
@@ -276,6 +303,12 @@ impl Feature {
             Self::BackendCertificate => Some(format!("set {} to verify the backend", key::CA_POOL)),
             Self::HostHeader => Some(format!("set {}", key::HTTP_HOST_HEADER)),
             Self::HttpsRedirect => Some("turn on Always Use HTTPS for the zone".to_owned()),
+            Self::LargeUploads => {
+                Some(format!("Cloudflare refuses more than {UPLOAD_MEGABYTES_MAX} MB on Free and Pro"))
+            }
+            Self::SlowResponses => {
+                Some(format!("Cloudflare gives up after {RESPONSE_SECONDS_MAX} s, with error 524"))
+            }
             _ => None,
         }
     }
@@ -290,12 +323,13 @@ impl fmt::Display for Unenforced {
         };
         let features: Vec<String> = self.0.keys().map(feature).collect();
         let keys: Vec<&str> = self.0.values().flatten().map(String::as_str).collect();
-        write!(
-            f,
-            "not enforced: {}; route the tunnel to the ingress controller that implements these annotations, \
-             or remove them if you can do without: {}",
-            features.join(", "),
-            keys.join(", ")
-        )
+        // No ingress controller can lift a limit of Cloudflare.
+        let is_limit = |feature: &Feature| matches!(feature, Feature::LargeUploads | Feature::SlowResponses);
+        let advice = if self.0.keys().all(is_limit) {
+            "remove these annotations if the limits are enough"
+        } else {
+            "route the tunnel to the ingress controller that implements these annotations, or remove them if you can do without"
+        };
+        write!(f, "not enforced: {}; {advice}: {}", features.join(", "), keys.join(", "))
     }
 }
