@@ -3,15 +3,15 @@
 # shellcheck disable=SC2154 # The caller sets scratch, cloudflare_url and operator.
 
 QUICK_START=docs/quick-start.md
-COMMANDS_MAX=5
-YAML_LINES_MAX=30
+COMMANDS_MAX=6
+YAML_LINES_MAX=20
 
-# What the pages take for granted: an active zone, and a token with exactly the permissions that the quick start lists.
+# What the pages take for granted: an active zone, and a token with exactly the permissions that the manual lists.
 prepare_new_user() {
     local zone permissions
     export CLOUDFLARE_API_URL=$cloudflare_url REGISTRY=registry.example.com TOKEN=token-with-the-listed-permissions-000000
-    export ACCOUNT_ID=0123456789abcdef0123456789abcdef OWNER=production
-    permissions=$(sed -En 's/, which [^|]* \|/ |/; s/^\| (Account|Zone) \| (.*) \| (Read|Edit) \|$/"\2 \3"/p' "$QUICK_START" | paste -sd, -)
+    ACCOUNT_ID=0123456789abcdef0123456789abcdef
+    permissions=$(sed -En 's/, which [^|]* \|/ |/; s/^\| (Account|Zone) \| (.*) \| (Read|Edit) \|$/"\2 \3"/p' docs/install.md | paste -sd, -)
     control POST tokens --data "{\"secret\": \"$TOKEN\", \"account_id\": \"$ACCOUNT_ID\", \"permissions\": [$permissions]}" >/dev/null
     zone=$(control POST zones --data "{\"name\": \"example.com\", \"account_id\": \"$ACCOUNT_ID\"}" | grep -oE '[0-9a-f]{32}')
     control POST "zones/$zone/activate" >/dev/null
@@ -31,6 +31,10 @@ use_manuals_programs() {
     ln -s "$PWD/deploy" "$scratch/deploy"
     PATH=$scratch/bin:$PATH
 }
+
+# Variables answer the questions of `kflare init`, because there is no terminal.
+follow_with_answers() { CLOUDFLARE_API_TOKEN=$TOKEN OWNER_ID=production KFLARE_IMAGE=$REGISTRY/kflare follow "$@"; }
+run_quick_start() { with_kubelet follow_with_answers "$QUICK_START" '^# ' '^## Add a login method'; }
 
 # Runs kflare with the ServiceAccount, variables and file that the chart gives to its Pod.
 start_charts_operator() {
@@ -104,7 +108,7 @@ finds_the_operator() { kflare "$@" >"$scratch/$1.log" 2>&1 && grep -q 'kflare-sy
 
 quick_start_is_short() {
     local lines commands
-    steps_of "$QUICK_START" '^# ' '^## Next steps' >"$scratch/steps"
+    steps_of "$QUICK_START" '^# ' '^## Add a login method' >"$scratch/steps"
     lines=$(sed -n '/<<.*EOF/,/^EOF$/p' "$scratch/steps" | grep -vc EOF)
     # A line that is continued is not counted, but each command of a pipeline or a list is.
     commands=$(sed '/<<.*EOF/,/^EOF$/{/<<.*EOF/!d}' "$scratch/steps" | sed -E 's/&&|[;|]|\$\(/\n/g' | grep -c '[^\]$')
@@ -116,11 +120,12 @@ quick_start_is_short() {
 
 quick_start_ends_at_a_login() {
     quietly create service clusterip blog --tcp 80
-    with_kubelet follow "$QUICK_START" '^# ' '^## Next steps'
+    run_quick_start
     start_workloads
     eventually "the host refuses a request without a token" is_behind_login /
-    product_has access-identity-provider '{"type": "onetimepin"}' >/dev/null || fail "the account has no login method"
     holds "after the quick start, the host refuses a request without an Access token"
+    follow "$QUICK_START" '^## Add a login method' '^## '
+    product_has access-identity-provider '{"type": "onetimepin"}' >/dev/null || fail "the account has no login method"
     eventually "kflare plan --all finds the operator and no change" finds_the_operator plan --all
     # A plan that left out the default tunnel would find no change either.
     kflare plan --url https://blog.example.com/ >"$scratch/trace.log" 2>&1 || fail "kflare plan --url"
@@ -128,6 +133,30 @@ quick_start_ends_at_a_login() {
     eventually "kflare check finds the operator and no failure" finds_the_operator check
     eventually "kflare status finds the operator and no failure" finds_the_operator status
     holds "kflare plan --all, check and status pass without a flag"
+}
+
+init_refuses_the_running_names() {
+    local init=(env CLOUDFLARE_API_TOKEN="$TOKEN" kflare init --output "$scratch/second.yaml")
+    ! "${init[@]}" --owner-id production >"$scratch/init.log" 2>&1 || fail "a second environment got the first one's owner ID"
+    grep -q -e --reuse "$scratch/init.log" || fail "kflare init does not name --reuse"
+    "${init[@]}" --owner-id staging >"$scratch/init.log" 2>&1 || fail "kflare init for a second environment"
+    holds "kflare init gives a second environment other names"
+}
+
+# The unit tests check who gets in. Here a real API server validates the files, and the page's commands run.
+recipes_print_their_values() {
+    local recipe
+    quietly create namespace monitoring
+    quietly create namespace argocd
+    control POST tokens --data "{\"secret\": \"$TOKEN\", \"account_id\": \"$ACCOUNT_ID\"}" >/dev/null
+    follow docs/recipes.md '^# ' '^## '
+    for recipe in home-assistant immich n8n argocd; do quietly apply -f "deploy/recipes/$recipe.yaml"; done
+    follow docs/dns.md '^## Adopt your domain' '^## '
+    follow docs/recipes.md '^## Require a client' '^## '
+    ready cloudflare -A --all
+    follow docs/recipes.md '^## Copy the values' '^## '
+    [ "$(grep -cE '^(TEAM=|AUD=|CF-Access-Client-(Id|Secret): )[[:alnum:]]' "$scratch/steps.log")" = 4 ] || fail "a recipe's value is missing"
+    holds "the recipes become Ready, and their page prints each value to copy"
 }
 
 helm_runs() { helm "$@" --namespace kflare-system --wait --timeout "${DEADLINE}s" >"$scratch/helm.log" 2>&1; }
@@ -150,7 +179,7 @@ account_outlives_the_release() {
 guides_work_in_order() {
     control POST objects/access-identity-provider --data "{\"scope\": \"$ACCOUNT_ID\", \"json\": {\"name\": \"PIN\"}}" >/dev/null
     with_kubelet follow docs/install.md '^## Install with Helm' '^## '
-    with_kubelet follow docs/install.md '^## Connect your account' '^## '
+    ACCOUNT_ID=$ACCOUNT_ID with_kubelet follow_with_answers docs/install.md '^## Connect your account' '^## '
     follow docs/ingress.md '^## Expose a Service' '^## '
     start_workloads
     eventually "the host is public" edge_answers 200 /

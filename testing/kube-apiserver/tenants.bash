@@ -46,7 +46,7 @@ separate_tenants() {
     local role
     sed -n '/^| A tenant tries to/,/^$/p' SECURITY.md | tail -n +3 | grep . >"$scratch/table"
     quietly create service clusterip blog --tcp 80
-    with_kubelet follow "$QUICK_START" '^# ' '^## Next steps'
+    run_quick_start
     preview_shows_the_restricted_account
     with_kubelet follow docs/shared-clusters.md '^# ' '^Every other namespace'
     quietly create namespace "$TENANT"
@@ -56,7 +56,7 @@ separate_tenants() {
     done
     eventually "the tenant may edit its namespace" k auth can-i --as "$TENANT" -n "$TENANT" create zones.kflare.dev
     as_tenant create service clusterip web --tcp 80
-    ready accessidentityprovider/pin accessapplication/blog
+    ready accessapplication/blog
 }
 
 tenant_publishes_its_own_service() {
@@ -74,7 +74,7 @@ tenant_cannot_use_the_account() {
     is_refused kvnamespace/data AccountNotAllowed
     row "Use the CloudflareAccount"
 
-    resource Tunnel default "$account, name: my-cluster" "$adopt" | as_tenant apply -f -
+    resource Tunnel default "$account, name: production" "$adopt" | as_tenant apply -f -
     resource Tunnel own "$account, name: own, cloudflared: {managed: true}" | as_tenant apply -f -
     is_refused tunnel/default NamespaceNotAllowed
     is_refused tunnel/own NamespaceNotAllowed

@@ -35,20 +35,25 @@ function createRules(name, ingress) {
 
 test("the page marks protection and the first broken link, and filters hosts", () =>
   withPage(async (page, texts) => {
-    assert.deepEqual(await texts("h2"), ["shop.example.com", "grafana.example.com", "www.example.com"]);
+    assert.deepEqual(await texts("h3"), ["shop.example.com", "grafana.example.com", "www.example.com"]);
     assert.match((await texts("h1"))[0], /status of \S*sandbox/);
     assert.doesNotMatch(await page.locator("main").innerText(), /`/);
-    assert.deepEqual(await texts("header .badge"), ["Public", "Behind Access", "Partly public"]);
+    assert.deepEqual(await texts("summary .badge"), ["Public", "Behind Access", "Partly public"]);
     assert.deepEqual(await texts(".first .name"), ["default/shop:80"]);
     assert.match((await texts(".problem")).join(), /^First broken link: Service no ready endpoints/);
+    assert.match((await texts("#verdict")).join(), /1 of 3 hosts broken/);
+    assert.match((await texts(".cause")).join(), /shop\.example\.com.*no ready endpoints/);
+    assert.deepEqual(await texts(".host[open] h3"), ["shop.example.com"]);
     if (SCREENSHOT) await page.screenshot({ path: SCREENSHOT, fullPage: true });
+    await page.getByRole("heading", { name: "grafana.example.com" }).click();
+    await page.getByText("default/grafana:80").waitFor();
     for (const [words, hosts] of [["https://WWW.example.com/a", ["www.example.com"]], ["ingress probes", ["shop.example.com"]], [".*", []]]) {
       await page.fill("#filter", words);
-      assert.deepEqual(await texts("h2"), hosts);
+      assert.deepEqual(await texts("h3"), hosts);
     }
     await page.fill("#filter", "");
     await page.getByRole("button", { name: "Behind Access" }).click();
-    assert.deepEqual(await texts("h2"), ["grafana.example.com"]);
+    assert.deepEqual(await texts("h3"), ["grafana.example.com"]);
   }));
 
 test("hostile text stays text, and fits a narrow screen", async () => {
@@ -58,7 +63,8 @@ test("hostile text stays text, and fits a narrow screen", async () => {
     { hostname: "b.example.com", service: "http://me:hunter2@origin.example.com" },
   ]);
   await withPage(async (page, texts) => {
-    assert.ok((await texts("h3 code")).includes(`${hostile} (regex)`));
+    await page.fill("#filter", "a.example.com unix:");
+    assert.ok((await texts("h4 code")).includes(`${hostile} (regex)`));
     assert.ok((await texts(".name")).includes(`unix:/${hostile}`));
     assert.equal(await page.locator("img, main script").count(), 0);
     await page.setViewportSize({ width: 360, height: 700 });
@@ -70,11 +76,14 @@ test("hostile text stays text, and fits a narrow screen", async () => {
 test("5,000 hosts are drawn a page at a time, and the filter finds any", async () => {
   createRules("many", Array.from({ length: 5000 }, (_, at) => ({ hostname: `many-${at}.example.com`, service: "http://grafana.default.svc" })));
   await withPage(async (page, texts) => {
-    assert.equal((await texts("h2")).length, 100);
+    assert.equal((await texts("h3")).length, 300);
+    await page.setViewportSize({ width: 360, height: 700 });
+    const summary = await page.locator("#summary").boundingBox();
+    assert.ok(summary.y + summary.height <= 700, "the verdict and the causes fit a phone's first screen");
     await page.fill("#filter", "many-");
     await page.click("#more");
-    assert.deepEqual(await texts("#count"), ["Showing 200 of 5000"]);
+    assert.deepEqual(await texts("#count"), ["Showing 600 of 5000"]);
     await page.fill("#filter", "many-4999");
-    assert.deepEqual(await texts("h2"), ["many-4999.example.com"]);
+    assert.deepEqual(await texts("h3"), ["many-4999.example.com"]);
   });
 });

@@ -146,6 +146,9 @@ pub const PENDING_RECHECK_SHARE: u32 = 2;
 pub const REFUSAL_RETRIES: [Duration; 3] =
     [Duration::from_mins(2), Duration::from_mins(10), Duration::from_mins(40)];
 
+/// The most resources that are parsed to suggest one for a missing reference. A suggestion must not slow a reconcile down.
+pub const SUGGESTIONS_READ_MAX: usize = 100;
+
 /// Number of unused unit schedules that may accumulate before expired ones are removed.
 pub const SCHEDULES_SLACK: usize = 256;
 

@@ -411,8 +411,9 @@ fn synced(member: &Member, remark: Option<&str>, deletion: Deletion) -> String {
         }
         // It is the default, and so not a warning.
         _ if let Some(loss) = policy::unprotected_data(member, deletion) => format!(
-            "{} is in sync with Cloudflare (deleting this resource destroys {loss}: see protectData and ownerID in docs/deletion.md)",
-            member.kind.name
+            "{} is in sync with Cloudflare (deleting this resource destroys {loss}: see {} in docs/deletion.md)",
+            member.kind.name,
+            if member.registry.is_some() { "protectData" } else { "protectData and ownerID" }
         ),
         _ => format!("{} is in sync with Cloudflare", member.kind.name),
     };

@@ -1,6 +1,8 @@
 //! Reads Cloudflare for the commands: the token, the lists, and the errors of an unreachable API.
 
 pub(crate) mod calls;
+pub(crate) mod first_token;
+pub(crate) mod token_form;
 
 use kinds::hooks::domain_name;
 use kinds::table::Paging;

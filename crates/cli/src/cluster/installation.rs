@@ -36,7 +36,6 @@ pub struct OperatorArguments {
     /// Namespace of the operator
     ///
     /// Defaults to kflare-system, or to that of the cluster's only kflare Deployment. It does not filter the output.
-    /// The Scope and Ingress flags default to the Deployment's settings.
     #[arg(long, short, env = "NAMESPACE", value_name = "NAME", value_parser = namespace)]
     pub namespace: Option<String>,
 

@@ -8,7 +8,7 @@ use clap::error::{ContextKind, ContextValue, ErrorKind};
 use clap::{Arg, CommandFactory, FromArgMatches, Parser, Subcommand};
 
 use crate::commands::{
-    check, clusters, completions, crds, export, plan, run, sandbox, selftest, status, uninstall,
+    check, clusters, completions, crds, export, init, plan, run, sandbox, selftest, status, uninstall,
 };
 use crate::export::arguments::ExportArguments;
 use crate::failure::{FAILED, failed};
@@ -29,6 +29,9 @@ Examples:
   # try kflare without a cluster or a Cloudflare account
   kflare sandbox
 
+  # get from an API token to the commands that install kflare
+  kflare init
+
   # show what a manifest would change, or what has drifted
   kflare plan -f record.yaml
   kflare plan --all
@@ -48,6 +51,8 @@ Run `kflare COMMAND --help` for a command's flags and examples. The manual is in
 pub enum Command {
     /// Run kflare against a simulated Kubernetes and a simulated Cloudflare
     Sandbox(Box<sandbox::SandboxArguments>),
+    /// Check an API token, and write the values that install kflare with Helm
+    Init(Box<init::InitArguments>),
     /// Run the operator against a cluster
     ///
     /// Most flags can also be set with the environment variable shown next to them. The flag takes precedence.
@@ -85,7 +90,8 @@ impl Command {
     fn answers(&self) -> bool {
         match self {
             Self::Sandbox(arguments) => arguments.command.is_some() || arguments.serve.once,
-            Self::Run(_)
+            Self::Init(_)
+            | Self::Run(_)
             | Self::Plan(_)
             | Self::Check(_)
             | Self::Status(_)
@@ -112,6 +118,7 @@ pub fn main() -> ExitCode {
     let answers = line.command.answers();
     let outcome = match line.command {
         Command::Sandbox(arguments) => sandbox::execute(&arguments),
+        Command::Init(arguments) => init::execute(&arguments).map(|()| ExitCode::SUCCESS),
         Command::Run(arguments) => run::execute(&arguments),
         Command::Plan(arguments) => {
             let checked = crate::flags::cloudflare_url::check(&arguments.cloudflare_api_url);
@@ -151,8 +158,16 @@ fn command_line() -> Result<Cli, ExitCode> {
     })
 }
 
-/// Adds a tip for `-f *.yaml`. The shell expands the pattern, and only the first file belongs to the flag.
+/// Adds a tip for `kflare install`, and for `-f *.yaml`. The shell expands that pattern, and only the first file belongs to
+/// the flag.
 fn with_tip(mut error: clap::Error) -> clap::Error {
+    if matches!(error.get(ContextKind::InvalidSubcommand), Some(ContextValue::String(name)) if name == "install")
+    {
+        // The most similar command is `uninstall`.
+        error.remove(ContextKind::SuggestedSubcommand);
+        let tip = StyledStr::from("Helm installs kflare: run `kflare init`, or see docs/quick-start.md");
+        error.insert(ContextKind::Suggested, ContextValue::StyledStrs(vec![tip]));
+    }
     let Some(ContextValue::String(argument)) = error.get(ContextKind::InvalidArg) else { return error };
     let is_file = [".yaml", ".yml", ".json"].iter().any(|end| argument.ends_with(end));
     if error.kind() == ErrorKind::UnknownArgument && is_file {

@@ -5,6 +5,7 @@ pub mod clusters;
 pub mod completions;
 pub mod crds;
 pub mod export;
+pub mod init;
 pub mod plan;
 pub mod run;
 pub mod sandbox;

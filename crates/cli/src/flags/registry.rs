@@ -17,7 +17,7 @@ pub struct RegistryArguments {
     ///
     /// A cluster that is rebuilt with the same ID gets its objects back, and no cluster deletes what another holds. Use
     /// the same ID in clusters that replace each other, and different IDs in production and staging.
-    #[arg(long, hide_short_help = true, help_heading = OWNERSHIP, env = "OWNER_ID", value_name = "ID", requires = "registry_zone", value_parser = |text: &str| name(text, REGISTRY_NAME_MAX))]
+    #[arg(long, hide_short_help = true, help_heading = OWNERSHIP, env = "OWNER_ID", value_name = "ID", requires = "registry_zone", value_parser = owner_id)]
     pub owner_id: Option<String>,
 
     /// Zone that stores the registry's TXT records, such as example.com
@@ -63,6 +63,10 @@ fn name(text: &str, most: usize) -> Result<String, String> {
             "use 1 to {most} letters, digits, dots, hyphens and underscores, and begin with a letter or digit"
         )),
     }
+}
+
+pub(crate) fn owner_id(text: &str) -> Result<String, String> {
+    name(text, REGISTRY_NAME_MAX)
 }
 
 pub(crate) fn zone(text: &str) -> Result<String, String> {

@@ -1,6 +1,6 @@
 //! Lays out the results of `kflare check` and `kflare status` for a terminal.
 
-use std::io;
+use std::io::{self, IsTerminal};
 
 use super::terminal::{self, Tone, harmless, width};
 
@@ -24,20 +24,24 @@ pub(crate) fn counted<T>(alike: &[T]) -> impl Iterator<Item = &[T]> {
 }
 
 /// Text that is wrapped as it is added.
+#[derive(Clone)]
 pub(crate) struct Page {
     pub(crate) text: String,
     pub(crate) colour: bool,
     columns: usize,
+    /// The rows of the terminal. A pipe or a file has room for any number.
+    pub(crate) rows: Option<usize>,
 }
 
 impl Page {
     pub(crate) fn of_stdout() -> Self {
         let columns = terminal::size().map_or(COLUMNS_MAX, |(columns, _)| columns.min(COLUMNS_MAX));
-        Self { colour: terminal::wants_colour(&io::stdout()), ..Self::plain(columns) }
+        let rows = if io::stdout().is_terminal() { terminal::size().map(|(_, rows)| rows) } else { None };
+        Self { colour: terminal::wants_colour(&io::stdout()), rows, ..Self::plain(columns) }
     }
 
     pub(crate) const fn plain(columns: usize) -> Self {
-        Self { text: String::new(), colour: false, columns }
+        Self { text: String::new(), colour: false, columns, rows: None }
     }
 
     pub(crate) fn heading(&mut self, text: &str) {
@@ -45,6 +49,12 @@ impl Page {
             self.text += &format!("\n{}", Tone::Strong.paint(&line, self.colour));
         }
         self.text.push('\n');
+    }
+
+    pub(crate) fn paragraph(&mut self, text: &str) {
+        for line in terminal::wrapped(&harmless(text), self.columns) {
+            self.text += &format!("{line}\n");
+        }
     }
 
     /// Adds a result. `prefix` is a tree's branch or a column, which further lines continue.

@@ -1,5 +1,6 @@
 //! Gives `plan::trace` what a command has read, and arranges its results for `kflare status` and `kflare check`.
 
+pub(crate) mod causes;
 mod facts;
 pub(crate) mod host_check;
 pub(crate) mod other_tunnels;

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use plan::trace::{Health, Host, State};
+use plan::trace::{Access, Entry, Health, Host, State};
 use serde::Serialize;
 
 use super::host_check::LastCheck;
@@ -28,14 +28,84 @@ pub(crate) struct Report {
     /// The hosts that point at a tunnel which is not this cluster's, by its address.
     #[serde(rename = "otherTunnels")]
     pub(crate) other_tunnels: BTreeMap<String, Vec<String>>,
+    /// Whether the cluster has no operator, none of the CRDs and no host.
+    #[serde(skip)]
+    pub(crate) lacks_kflare: bool,
+}
+
+/// Says who gets in.
+pub(crate) const fn words(access: Access, entry: Entry) -> &'static str {
+    match access {
+        Access::Partial if matches!(entry, Entry::Anybody) => "anybody can log in",
+        Access::Public => "public",
+        Access::Partial => "partly public",
+        Access::Protected => "behind Access",
+        Access::Private => "private",
+        Access::Unknown => "protection unknown",
+    }
 }
 
 impl Report {
     pub(crate) fn exit_code(&self) -> u8 {
-        if self.tree.iter().any(Node::is_broken) || self.hosts.iter().any(|it| it.state == State::Broken) {
-            return BROKEN;
+        match self.state() {
+            State::Broken => BROKEN,
+            _ if self.lacks_kflare || !self.unread.is_empty() => FAILED,
+            _ => 0,
         }
-        if self.unread.is_empty() { 0 } else { FAILED }
+    }
+
+    /// The worst state of anything in the report.
+    pub(crate) fn state(&self) -> State {
+        if self.hosts_in(State::Broken) + self.resources_in(State::Broken) > 0 {
+            State::Broken
+        } else if self.lacks_kflare || !self.unread.is_empty() || self.hosts_in(State::Unknown) > 0 {
+            State::Unknown
+        } else if self.warnings() > 0 {
+            State::Warning
+        } else {
+            State::Ok
+        }
+    }
+
+    /// Sums the report up in a way that agrees with the exit code.
+    pub(crate) fn verdict(&self) -> String {
+        if self.lacks_kflare {
+            return "Found no operator, no CRD of kflare and no host. Is this the right cluster? Choose another with \
+                    --context, or install kflare with `kflare init`."
+                .to_owned();
+        }
+        let count = |number: usize, one: &str, many: &str| match number {
+            0 => None,
+            1 => Some(format!("1 {one}")),
+            _ => Some(format!("{number} {many}")),
+        };
+        let hosts = match self.hosts.len() {
+            0 => "No hosts found".to_owned(),
+            all => format!("{} of {all} hosts broken", self.hosts_in(State::Broken)),
+        };
+        let parts = [
+            Some(hosts),
+            count(self.hosts_in(State::Unknown), "unknown", "unknown"),
+            count(self.resources_in(State::Broken), "resource failed", "resources failed"),
+            count(self.warnings(), "warning", "warnings"),
+            count(self.unread.len(), "kind not read", "kinds not read"),
+        ];
+        Vec::from_iter(parts.into_iter().flatten()).join(", ") + "."
+    }
+
+    fn hosts_in(&self, state: State) -> usize {
+        self.hosts.iter().filter(|host| host.state == state).count()
+    }
+
+    fn resources_in(&self, state: State) -> usize {
+        self.tree.iter().map(|node| node.count(state)).sum()
+    }
+
+    fn warnings(&self) -> usize {
+        let own = [&self.operator, &self.host_check.health]
+            .into_iter()
+            .filter(|health| health.state == State::Warning);
+        self.hosts_in(State::Warning) + self.resources_in(State::Warning) + own.count()
     }
 }
 
@@ -63,7 +133,9 @@ impl Node {
         below.sum::<usize>() + if is_healthy { self.names.len() } else { 0 }
     }
 
-    fn is_broken(&self) -> bool {
-        self.health.state == State::Broken || self.children.iter().any(Self::is_broken)
+    /// Counts itself and its descendants, as far as they are in this state.
+    fn count(&self, state: State) -> usize {
+        let own = if self.health.state == state { self.names.len() } else { 0 };
+        own + self.children.iter().map(|child| child.count(state)).sum::<usize>()
     }
 }

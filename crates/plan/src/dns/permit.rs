@@ -175,7 +175,7 @@ fn check(request: &PermitRequest<'_>, holder: &Holder<'_>) -> Result<(), Refusal
             }
             let message = format!(
                 "a LoadBalancer in {other} answers for it; delete that, or, {}",
-                other.how_to_forget()
+                other.how_to_give_up()
             );
             refuse(Cause::OtherOwner, message)
         }
@@ -306,10 +306,10 @@ fn other_owner_message(request: &PermitRequest<'_>, other: &Cluster) -> String {
             "{other} holds it; use another host, or take it with the annotations {TAKE_FROM}: {} and {ADOPTION_POLICY}: adopt, \
              from a namespace that may use the account; {}",
             other.owner,
-            other.how_to_forget()
+            other.how_to_give_up()
         ),
         (Writer::Route | Writer::CustomDomain | Writer::Publisher | Writer::LoadBalancer, take_from) => {
-            format!("{other} holds it; {}; {}", other.how_to_take(take_from), other.how_to_forget())
+            format!("{other} holds it; {}; {}", other.how_to_take(take_from), other.how_to_give_up())
         }
     }
 }

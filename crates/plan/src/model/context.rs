@@ -312,9 +312,16 @@ fn named<'m>(
     match member.references.get_key_value(place) {
         Some((place, Lookup::Found(resource))) => Ok((place, resource)),
         Some((_, Lookup::Missing)) => {
-            let message =
-                format!("{} {key} does not exist: create it, or correct spec.{place}", reference.kind);
-            Err(Hold::new(reference.not_found, message))
+            let advice = match member.meant.get(place) {
+                Some(name) => format!("did you mean {name}? If so, correct spec.{place}"),
+                None if reference.kind == names::routing::PARAMETERS_KIND => format!(
+                    "create it, or correct spec.{place}; the default tunnel needs a Tunnel too, with its name in spec.name \
+                     and the annotation {}: adopt",
+                    names::ADOPTION_POLICY
+                ),
+                None => format!("create it, or correct spec.{place}"),
+            };
+            Err(Hold::new(reference.not_found, format!("{} {key} does not exist: {advice}", reference.kind)))
         }
         other => Err(unread(reference, other.map(|(_, lookup)| lookup))),
     }

@@ -226,6 +226,8 @@ pub struct Member {
     pub parent_namespace: Lookup<BTreeMap<String, String>>,
     /// A resource outside the operator's scope that this one references, directly or through its parent.
     pub unwatched: Option<Box<MemberId>>,
+    /// For each missing reference, the name of the resource that was probably meant.
+    pub meant: BTreeMap<Cow<'static, str>, String>,
     /// The operator's flags.
     pub settings: Arc<Settings>,
     /// The ownership registry of the member's account. `None` without `--owner-id`, and without a usable token.
@@ -318,6 +320,7 @@ impl Member {
             namespace: Lookup::Unread,
             parent_namespace: Lookup::Unread,
             unwatched: None,
+            meant: BTreeMap::new(),
             settings: Arc::default(),
             registry: None,
             credential: Credential::Unread,

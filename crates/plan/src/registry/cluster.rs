@@ -115,6 +115,14 @@ impl Cluster {
         format!("if that cluster is gone, run `kflare clusters forget {}`", self.name)
     }
 
+    /// The same for a user of another owner. A rebuild cannot reclaim the objects of a cluster that was forgotten.
+    pub(crate) fn how_to_give_up(&self) -> String {
+        format!(
+            "if that cluster is gone and nobody will rebuild it, run `kflare clusters forget {}`",
+            self.name
+        )
+    }
+
     /// Tells the user how to take an object from this cluster's owner, given the present value of `kflare.dev/take-from`.
     pub(crate) fn how_to_take(&self, take_from: Option<&str>) -> String {
         let owner = &self.owner;
@@ -129,7 +137,7 @@ impl Cluster {
 
     /// The message for a resource whose object belongs to this cluster's owner.
     pub(crate) fn holds_object(&self, take_from: Option<&str>) -> String {
-        let (take, forget) = (self.how_to_take(take_from), self.how_to_forget());
+        let (take, forget) = (self.how_to_take(take_from), self.how_to_give_up());
         format!("{self} holds this object, so nothing is written; {take}; {forget}")
     }
 

@@ -14,7 +14,7 @@ objects:
   spec: {zoneRef: {name: example-com}, name: app, type: CNAME, ttl: 1, tunnelRef: {name: edge}}
 ",
         &expect![[r#"
-            status: DNSRecord apps/app Ready=False TunnelNotFound: Tunnel apps/edge does not exist: create it, or correct spec.tunnelRef
+            status: DNSRecord apps/app Ready=False TunnelNotFound: Tunnel apps/edge does not exist: create it, or correct spec.tunnelRef; the default tunnel needs a Tunnel too, with its name in spec.name and the annotation kflare.dev/adoption-policy: adopt
             next: DNSRecord apps/app Wait
         "#]],
     );

@@ -305,7 +305,7 @@ fn without_record(facts: &Facts, host: &str, named: &HostFacts) -> Health {
         Some(_) => State::Warning
             .because("give each public host a record; a wildcard record would publish all of them"),
         None => State::Warning.because(
-            "if the host should be public, create a DNSRecord, unless the record is managed elsewhere",
+            "if the host should be public, create a route or a DNSRecord, unless the record is managed elsewhere",
         ),
     }
 }

@@ -14,6 +14,22 @@ use crate::model::finding::{Entry, Step};
 pub(super) const SHARED: [Reason; 4] =
     [Reason::ZoneNotActive, Reason::ConnectorUnavailable, Reason::TunnelDown, Reason::NoHealthyPool];
 
+/// A zone without a Zone and the default tunnel have no status to read. A record and a rule that kflare has written in them
+/// show that both exist.
+fn confirm_undeclared(links: &mut [Link]) {
+    let is_ok = |step: Step| links.iter().any(|link| link.step == step && link.health.state == State::Ok);
+    if !is_ok(Step::DNS) || !is_ok(Step::Route) {
+        return;
+    }
+    for link in links.iter_mut().filter(|link| link.health == Health::UNCHECKED) {
+        match link.step {
+            Step::Zone => (link.name, link.health) = ("found in the account".to_owned(), Health::OK),
+            Step::Tunnel => link.health = Health::OK,
+            _ => {}
+        }
+    }
+}
+
 /// Says what a visitor gets at one path of a host, or at all of them, and who may enter.
 #[must_use]
 pub fn follow(facts: &Facts, name: &str, path: Option<&str>) -> Host {
@@ -125,6 +141,7 @@ impl Visit<'_> {
             {
                 note(&mut host.standbys, self.host, object, Reason::StandbyNotReady, why);
             }
+            confirm_undeclared(&mut trace.links);
             self.facts.checked.mark_unconfirmed(self.host, &mut trace.links);
             host.paths.push(trace);
         }

@@ -145,7 +145,9 @@ pub(super) fn backend_link(facts: &Facts, backend: &Backend) -> Link {
         Backend::Status(status) => Step::Origin.link(format!("HTTP {status}"), Health::UNCHECKED),
         Backend::Failing(status, health) => match facts.unknown(&[SERVICE.kind]) {
             Some(unknown) => Step::Service.link("backend", unknown),
-            None => Step::Service.link(format!("HTTP {status}"), Health::clone(health)),
+            None => {
+                Step::Service.link(format!("unavailable, so visitors get {status}"), Health::clone(health))
+            }
         },
         Backend::Service(key, Some(port)) => {
             Step::Service.link(format!("{key}:{port}"), service_health(facts, key, Some(*port)))

@@ -259,13 +259,19 @@ impl Host {
     /// Describes the first link that is as bad as the host. Of a healthy host, only where it is served is worth saying.
     #[must_use]
     pub fn cause(&self) -> Option<String> {
+        self.causing_link().map(Link::cause)
+    }
+
+    /// Returns the link that [`Self::cause`] describes.
+    #[must_use]
+    pub fn causing_link(&self) -> Option<&Link> {
         let is_shown = |link: &&Link| match self.state {
             State::Unchecked | State::Ok => link.step == Step::Cluster,
             state => link.health.state == state,
         };
         let links = self.paths.iter().flat_map(|trace| &trace.links).filter(is_shown);
         // A pending zone or a rate limit says less than a remark on who may enter.
-        links.min_by_key(|link| self.state != State::Warning || link.step != Step::Access).map(Link::cause)
+        links.min_by_key(|link| self.state != State::Warning || link.step != Step::Access)
     }
 }
 

@@ -296,6 +296,7 @@ pub(super) async fn alone(report: &mut Report, mut token: TokenCheck) {
     } else if sees_no_zone {
         report.add(Verdict::Warning, &token.subject, "it sees no zone; DNS and Ingresses need Zone: Read");
     }
-    traffic::zones(report, &token.subject, &Vec::from_iter(zones.into_iter().map(|it| (it, false))));
+    traffic::zones(report, &token.subject, &Vec::from_iter(zones.iter().map(|zone| (zone.clone(), false))));
+    token.first_steps(report, &zones).await;
     report.add(Verdict::Skipped, "Writes", WRITES);
 }

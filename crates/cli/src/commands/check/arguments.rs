@@ -6,12 +6,15 @@ use clap::Args;
 use clap::builder::BoolishValueParser;
 
 use crate::cluster::installation::OperatorArguments;
-use crate::flags::{ClusterArguments, ManifestArguments, Overrides, OwnershipArguments, trimmed};
+use crate::flags::{
+    ClusterArguments, ManifestArguments, Overrides, OwnershipArguments, operator_flags, trimmed,
+};
 use crate::output::format::Format;
 
 /// Arguments of `kflare check`.
 #[derive(Args, Debug)]
-#[command(after_help = EXAMPLES, mut_arg("cloudflare_account_id", |flag| flag.alias("account-id")))]
+#[command(after_help = operator_flags::noted(EXAMPLES), mut_arg("cloudflare_account_id", |flag| flag.alias("account-id")))]
+#[command(mut_args(|flag| operator_flags::hide(flag, &["cloudflare_account_id"])))]
 pub struct CheckArguments {
     /// The flags that were given.
     #[command(flatten)]

@@ -17,6 +17,7 @@ use serde_json::{Value, json};
 use super::report::FORMAT_VERSION;
 use super::{Resources, ZONE, ancestors, parameters, parent, traffic, zone_of};
 use crate::cloudflare::is_in_zone;
+use crate::cloudflare::token_form::TokenForm;
 use crate::cluster::installation::OperatorArguments;
 use crate::cluster::snapshot::{selection, targets};
 use crate::manifest::{Admission, Manifest, validation};
@@ -222,11 +223,30 @@ impl Needs {
                 TableStyle { columns: None, colour },
             );
             parts.push(format!("The token of {} needs:\n  {}\n", harmless(rows[0].0.0), lines.join("\n  ")));
+            parts.push(form(
+                rows.iter().flat_map(|((_, name), [places, _])| places.iter().map(|place| (*name, *place))),
+            ));
         }
         parts.extend(rows.is_empty().then(|| "These manifests need no permission.\n".to_owned()));
         parts.extend(self.notes.iter().map(|it| format!("note: {}\n", harmless(it))));
         parts.join("\n")
     }
+}
+
+/// Returns the link to a token with these permissions, each of which comes with a place.
+fn form<'p>(permissions: impl Iterator<Item = (&'p str, &'p str)>) -> String {
+    let on = |(name, place)| (name, if place == ACCOUNT { GrantedOn::Account } else { GrantedOn::Zone });
+    let mut permissions = Vec::from_iter(permissions.map(on));
+    permissions.dedup();
+    let TokenForm { url, by_hand } = TokenForm::of(permissions);
+    let rest = if by_hand.is_empty() {
+        String::new()
+    } else {
+        format!("It cannot select {}.\n", by_hand.join(", or "))
+    };
+    format!(
+        "This link fills in the token's form. Compare it with the table, and narrow its zones:\n{url}\n{rest}"
+    )
 }
 
 /// Validates kflare's resources, because a misspelled kind or field would hide its permission.

@@ -18,7 +18,7 @@ use serde_json::Value;
 
 use super::ZONE;
 use super::report::{Report, Verdict};
-use crate::cloudflare::{ensure_not_filtered, objects};
+use crate::cloudflare::{ensure_not_filtered, first_token, objects};
 
 /// How long before its expiry a token gets a warning. It is the operator's default too.
 const EXPIRY_WARNING: SignedDuration = SignedDuration::from_hours(14 * 24);
@@ -155,6 +155,28 @@ impl TokenCheck {
         let ids =
             zones.as_array().into_iter().flatten().map(|zone| as_text(&zone["account"]["id"]).to_owned());
         Ok(Vec::from_iter(BTreeSet::from_iter(ids)))
+    }
+
+    /// Says whether the token, which sees these zones, is enough for the quick start.
+    pub(super) async fn first_steps(&self, report: &mut Report, zones: &[Value]) {
+        let probe = match first_token::probe(&self.reader, &self.account, zones).await {
+            Ok(probe) => probe,
+            Err(fault) => return not_checked(report, &self.subject, "read what Ingresses need", &fault),
+        };
+        let (verdict, said) = match probe.login.obstacle() {
+            _ if !probe.missing.is_empty() => (
+                Verdict::Skipped,
+                format!(
+                    "it is not enough for the quick start, which needs {}",
+                    first_token::joined(&probe.missing)
+                ),
+            ),
+            Some(obstacle) => {
+                (Verdict::Skipped, format!("it is enough for Ingresses, but not for a login: {obstacle}"))
+            }
+            None => (Verdict::Passed, "it is enough for Ingresses and a login".to_owned()),
+        };
+        report.add(verdict, &self.subject, said);
     }
 
     /// Lists the account's objects of one kind.

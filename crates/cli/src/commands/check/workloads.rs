@@ -81,7 +81,7 @@ impl Check {
             ListParams::default().labels(&labels),
         );
         let pods = timed_request(&self.server, "pods".to_owned(), api.list(&params)).await;
-        let cause = (*wanted == 0).then(|| "scale it up".to_owned());
+        let cause = (*wanted == 0).then(|| how_to_scale_up(object).to_owned());
         let cause = cause.or_else(|| condition(object, "ReplicaFailure", "True"));
         let cause = cause.or_else(|| pods.into_iter().flatten().find_map(|pod| pod_problem(&json!(pod))));
         let cause =
@@ -91,6 +91,16 @@ impl Check {
             subject,
             format!("{state}; {cause}"),
         );
+    }
+}
+
+/// kflare would undo a `kubectl scale` of a cloudflared, so this names the setting.
+fn how_to_scale_up(deployment: &Value) -> &'static str {
+    let labels = &deployment["metadata"]["labels"];
+    if labels[names::TUNNEL_LABEL].is_string() || labels[names::connector::CONNECTOR_LABEL].is_string() {
+        "raise the chart's cloudflared.replicaCount (--cloudflared-replica-count), or scale it up if that is external"
+    } else {
+        "scale it up, or raise the chart's replicaCount"
     }
 }
 

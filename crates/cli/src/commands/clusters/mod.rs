@@ -17,7 +17,7 @@ use plan::registry::{Cluster, Identity, Registry, Relation};
 use serde_json::json;
 
 use crate::cluster::installation::{Installation, OperatorArguments, Secrets};
-use crate::flags::{ClusterArguments, cloudflare_url, trimmed};
+use crate::flags::{ClusterArguments, cloudflare_url, operator_flags, trimmed};
 use crate::output::{Cell, Format, Progress, TableStyle, confirmed, format, harmless, print, table};
 
 /// The version of the JSON output. It changes only if a member is removed or changes its meaning.
@@ -25,7 +25,8 @@ const FORMAT_VERSION: u32 = 1;
 
 /// Arguments of `kflare clusters`.
 #[derive(Args, Debug)]
-#[command(after_help = EXAMPLES, mut_arg("cloudflare_account_id", |flag| flag.alias("account-id")))]
+#[command(after_help = operator_flags::noted(EXAMPLES), mut_arg("cloudflare_account_id", |flag| flag.alias("account-id")))]
+#[command(mut_args(|flag| operator_flags::hide(flag, &["cloudflare_account_id", "registry_zone"])))]
 pub struct ClustersArguments {
     /// What to do instead of listing the clusters
     #[arg(value_name = "ACTION", requires = "name")]

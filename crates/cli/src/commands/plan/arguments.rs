@@ -9,12 +9,13 @@ use url::Url;
 
 use crate::flags::{
     DeletionPolicy, IngressArguments, ManifestArguments, Overrides, OwnershipArguments, ScopeArguments,
-    trimmed,
+    operator_flags, trimmed,
 };
 
 /// Arguments of `kflare plan`.
 #[derive(Args, Debug)]
-#[command(after_help = EXAMPLES, override_usage = USAGE)]
+#[command(after_help = operator_flags::noted(EXAMPLES), override_usage = USAGE)]
+#[command(mut_args(|flag| operator_flags::hide(flag, &["adopt_identical", "deletion_guards", "protect_data"])))]
 pub struct PlanArguments {
     /// The flags that were given.
     #[command(flatten)]

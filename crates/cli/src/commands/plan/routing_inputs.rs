@@ -18,7 +18,7 @@ use crate::preview::inventory::Inventory;
 use crate::preview::routing_objects::{Live, kind_of};
 
 /// The name of the chart's GatewayClass.
-pub(super) const CHART_CLASS: &str = "cloudflare-tunnel";
+pub(crate) const CHART_CLASS: &str = "cloudflare-tunnel";
 
 /// Whether an object of Gateway API has the class, the controller name, an annotation or the finalizer of kflare.
 fn mentions_kflare(object: &Value) -> bool {

@@ -94,6 +94,10 @@ pub struct ServeArguments {
     #[arg(long, short, env = "KFLARE_OUTPUT", value_name = "FORMAT", default_value = "text")]
     pub output: Output,
 
+    /// Print each object and each change, and the state of the simulated Cloudflare
+    #[arg(long, short, env = "KFLARE_VERBOSE", value_parser = BoolishValueParser::new())]
+    pub verbose: bool,
+
     /// Level of the operator's log on standard error
     ///
     /// Redirect the log with 2>FILE, because it disturbs the live table.

@@ -6,10 +6,13 @@ use sandbox::cloudflare::Cloudflare;
 use serde_json::{Value, json};
 
 use super::products::{self, Summary};
-use crate::output::{Cell, TableStyle, Tone, lines};
+use crate::output::{Cell, TableStyle, Tone, lines, terminal};
 
 /// The maximum number of records printed, which is enough for the samples. The rest can be fetched with curl.
 const RECORDS_SHOWN: usize = 40;
+
+/// The width at which a record's content is cut. That of the ownership registry is Base64 of any length.
+const CONTENT_COLUMNS_MAX: usize = 100;
 
 /// The maximum numbers of tunnels and tunnel rules printed.
 const TUNNELS_SHOWN: usize = 20;
@@ -166,6 +169,7 @@ fn record_table(records: &[(String, Value)], style: TableStyle) -> Vec<String> {
         // MX, SRV and URI records have a priority that is not part of their content.
         let priority = record["priority"].as_u64().map(|priority| format!("{priority} ")).unwrap_or_default();
         let content = format!("{priority}{}", record["content"].as_str().unwrap_or_default());
+        let content = terminal::shortened(&content, CONTENT_COLUMNS_MAX).into_owned();
         [word(record, "/name"), word(record, "/type"), ttl.into(), proxied.into(), content.into()]
     };
     let rows: Vec<_> = records.iter().take(RECORDS_SHOWN).map(row).collect();
@@ -228,8 +232,7 @@ mod tests {
             shown.extend(record_table(&records, style));
             // A heading and a row of each table, and an empty line between two of them.
             assert_eq!(shown.len(), 7, "{shown:#?}");
-            let steered =
-                shown.iter().find(|line| line.contains(crate::output::terminal::is_terminal_control));
+            let steered = shown.iter().find(|line| line.contains(terminal::is_terminal_control));
             assert_eq!(steered, None, "{columns:?}");
         }
     }

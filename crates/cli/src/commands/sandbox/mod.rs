@@ -18,6 +18,7 @@ mod screen;
 mod seeds;
 mod session;
 mod setup;
+mod summary;
 mod welcome;
 
 use std::cell::RefCell;

@@ -1,17 +1,18 @@
-//! Prints the sandbox's progress: a live screen on a terminal, one line per change in a pipe or file, or JSON and YAML events.
+//! Prints the sandbox's progress and result: as text, which is redrawn on a terminal, or as JSON and YAML events.
 
 use std::collections::BTreeMap;
 use std::io::{self, Stdout, Write};
 use std::time::Duration;
 
 use clap::ValueEnum;
-use sandbox::cloudflare::Cloudflare;
+use harness::world::World;
 use serde_json::{Value, json};
 
 use super::inventory::{self, Calls};
 use super::row::{self, Row};
 use super::screen::Screen;
-use super::welcome::Welcome;
+use super::summary::{self, HostRow, Summary};
+use super::welcome::{SIMULATED, Welcome};
 use crate::output::{Region, TableStyle, Tone, format, terminal};
 
 /// The size assumed for a terminal that does not report one.
@@ -23,7 +24,7 @@ const OBJECTS_SHOWN: usize = 100;
 /// The output format.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub enum Output {
-    /// A live table on a terminal, otherwise one line per change
+    /// The hosts, what failed, and the verdict
     Text,
     /// One JSON event per line
     Json,
@@ -38,6 +39,17 @@ enum Form {
     Yaml,
 }
 
+/// How much the text output shows.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Detail {
+    /// The hosts and the verdict, with next steps for a newcomer.
+    Demo,
+    /// The hosts and the verdict.
+    Summary,
+    /// Each object and each change, and the state of the simulated Cloudflare.
+    Everything,
+}
+
 /// Why the sandbox stopped changing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Outcome {
@@ -50,10 +62,15 @@ pub(crate) enum Outcome {
 /// Writes the sandbox's output in the chosen format.
 pub(crate) struct Reporter {
     form: Form,
+    detail: Detail,
+    /// The hosts when the sandbox last stopped changing. They stay on the screen while it works again.
+    hosts: Option<Vec<HostRow>>,
     out: Stdout,
     colour: bool,
     /// The connection commands at the top of the live screen. Empty with `--once`, which serves nothing.
     header: Vec<String>,
+    /// Whether a pipe has been told that everything is simulated.
+    is_introduced: bool,
     /// The terminal's size when the live screen was last drawn.
     size: (usize, usize),
     known: BTreeMap<(&'static str, String), Row>,
@@ -61,7 +78,7 @@ pub(crate) struct Reporter {
 
 impl Reporter {
     /// Uses the live screen for text output if standard output is a terminal.
-    pub(crate) fn new(output: Output) -> Self {
+    pub(crate) fn new(output: Output, detail: Detail) -> Self {
         let out = io::stdout();
         let form = match output {
             Output::Json => Form::Json,
@@ -70,7 +87,17 @@ impl Reporter {
             Output::Text => Form::Lines,
         };
         let colour = terminal::wants_colour(&out);
-        Self { form, out, colour, header: Vec::new(), size: size(), known: BTreeMap::new() }
+        Self {
+            form,
+            detail,
+            hosts: None,
+            out,
+            colour,
+            header: Vec::new(),
+            is_introduced: false,
+            size: size(),
+            known: BTreeMap::new(),
+        }
     }
 
     /// Whether the output is a screen that is redrawn in place.
@@ -83,6 +110,11 @@ impl Reporter {
         self.is_live() && self.size != size()
     }
 
+    /// Whether the result on standard output describes each failure, so that no error needs to.
+    pub(crate) fn summarizes(&self) -> bool {
+        self.detail != Detail::Everything && !self.is_for_programs()
+    }
+
     /// Whether the output is JSON or YAML.
     fn is_for_programs(&self) -> bool {
         matches!(self.form, Form::Json | Form::Yaml)
@@ -92,6 +124,10 @@ impl Reporter {
     pub(crate) fn welcome(&mut self, welcome: &Welcome) -> io::Result<()> {
         match self.form {
             Form::Json | Form::Yaml => self.event(&welcome.facts()),
+            Form::Lines if self.summarizes() => {
+                self.is_introduced = true;
+                writeln!(self.out, "{}", welcome.lines(false).join("\n"))
+            }
             Form::Lines => writeln!(self.out, "{}", welcome.text()),
             Form::Live(_) => {
                 self.header = welcome.lines(self.colour);
@@ -102,8 +138,14 @@ impl Reporter {
 
     /// Shows the current state of the objects.
     pub(crate) fn progress(&mut self, rows: &[Row], calls: Calls, since: Duration) -> io::Result<()> {
+        let ready = rows.iter().filter(|row| row.is_ready()).count();
+        if self.summarizes() {
+            // Most objects wait for another at first, which is no failure.
+            let verdict = format!("Working: {ready} of {} objects are Ready.", rows.len());
+            let verdict = Tone::Faint.paint(&verdict, self.colour);
+            return if self.is_live() { self.summarize(&[], verdict, false) } else { Ok(()) };
+        }
         if self.is_live() {
-            let ready = rows.iter().filter(|row| row.is_ready()).count();
             let summary =
                 format!("{ready} of {} Ready · {} · {} s", rows.len(), calls.sentence(), since.as_secs());
             return self.draw(rows, Vec::new(), &summary, Tone::Faint);
@@ -136,12 +178,8 @@ impl Reporter {
     }
 
     /// Shows the result once the sandbox has stopped changing.
-    pub(crate) fn finished(
-        &mut self,
-        outcome: Outcome,
-        rows: &[Row],
-        cloudflare: &Cloudflare,
-    ) -> io::Result<()> {
+    pub(crate) fn finished(&mut self, outcome: Outcome, rows: &[Row], world: &World) -> io::Result<()> {
+        let cloudflare = &world.cloudflare;
         let calls = Calls::of(cloudflare);
         let ready = rows.iter().filter(|row| row.is_ready()).count();
         if self.is_for_programs() {
@@ -160,6 +198,10 @@ impl Reporter {
             (Outcome::Retrying, all) => format!("{ready} of {all} objects are Ready; retrying the others."),
         };
         let tone = if ready == rows.len() { Tone::Good } else { Tone::Bad };
+        if self.summarizes() {
+            self.hosts = Some(summary::hosts(world));
+            return self.summarize(rows, tone.paint(&heading, self.colour), true);
+        }
         if self.is_live() && !self.header.is_empty() {
             let summary = format!("{heading} Cloudflare API calls: {}.", calls.reads + calls.writes);
             return self.draw(rows, inventory::tables(cloudflare, self.style()), &summary, tone);
@@ -181,16 +223,50 @@ impl Reporter {
         self.out.flush()
     }
 
+    fn summarize(&mut self, rows: &[Row], verdict: String, is_result: bool) -> io::Result<()> {
+        let (columns, height) = if self.is_live() { size() } else { SIZE_UNKNOWN };
+        let mut lines = self.header.clone();
+        if lines.is_empty() && !self.is_introduced {
+            lines.extend([SIMULATED.to_owned(), String::new()]);
+        }
+        // One row is for the cursor.
+        let room = height.saturating_sub(terminal::height(&lines, columns) + 1);
+        let is_demo = self.detail == Detail::Demo;
+        let mut body = match &self.hosts {
+            Some(hosts) => Summary { hosts, rows, verdict, is_demo }.lines((columns, room), self.colour),
+            None => vec![verdict],
+        };
+        if is_result && self.header.is_empty() {
+            self.redraw(Vec::new())?;
+            lines.extend(body);
+            writeln!(self.out, "{}", lines.join("\n"))?;
+            return self.out.flush();
+        }
+        // Lines that have scrolled away cannot be redrawn, and the end has the verdict.
+        while body.len() > 1 && terminal::height(&body, columns) > room {
+            body.remove(0);
+        }
+        lines.extend(body);
+        while lines.len() > 1 && terminal::height(&lines, columns) >= height {
+            lines.remove(lines.len() - 2);
+        }
+        self.redraw(lines)
+    }
+
     fn draw(&mut self, rows: &[Row], inventory: Vec<String>, summary: &str, tone: Tone) -> io::Result<()> {
-        let (size, style) = (size(), self.style());
+        let summary = tone.paint(&terminal::shortened(summary, size().0.saturating_sub(1)), self.colour);
+        self.redraw(Screen { header: &self.header, rows, inventory, summary }.lines(size(), self.style()))
+    }
+
+    /// Replaces the live screen, if there is one.
+    fn redraw(&mut self, lines: Vec<String>) -> io::Result<()> {
+        let size = size();
         let Form::Live(region) = &mut self.form else { return Ok(()) };
         if std::mem::replace(&mut self.size, size) != size {
             // The terminal may have scrolled or rewrapped the old lines, so none of them can be kept.
             region.draw(&mut self.out, Vec::new(), size.0)?;
         }
-        let summary = tone.paint(&terminal::shortened(summary, size.0.saturating_sub(1)), self.colour);
-        let screen = Screen { header: &self.header, rows, inventory, summary };
-        region.draw(&mut self.out, screen.lines(size, style), size.0)
+        region.draw(&mut self.out, lines, size.0)
     }
 
     /// Prints one line of text, unless the output is JSON or YAML.

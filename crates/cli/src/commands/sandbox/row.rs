@@ -15,6 +15,7 @@ use plan::MemberId;
 use plan::trace::{Affected, Summary};
 use serde_json::{Value, json};
 
+use crate::commands::plan::routing_inputs::CHART_CLASS;
 use crate::output::table::{Cell, TableStyle, least, lines};
 use crate::output::terminal::{Tone, harmless};
 
@@ -23,6 +24,10 @@ const INGRESS: &str = "Ingress";
 
 /// The value of every condition field before the first reconcile.
 const NO_CONDITION: &str = "";
+
+/// The sandbox runs no Pods, so it cannot tell whether a tunnel would be connected. These reasons take no host down.
+pub(super) const WITHOUT_PODS: [Reason; 3] =
+    [Reason::ConnectorUnavailable, Reason::NoHealthyPool, Reason::TunnelDown];
 
 const HEADING: [&str; 5] = ["KIND", "NAME", "READY", "REASON", "MESSAGE"];
 
@@ -91,13 +96,22 @@ impl Row {
         row
     }
 
-    /// Builds the row of an Ingress whose class is missing and resembles one that exists. Other missing classes are usually
-    /// installed with their controllers.
-    fn with_mistyped_class(object: &Value, classes: &[Value]) -> Option<Self> {
+    /// Builds the row of an Ingress whose class is missing, and is the chart's or resembles one that exists. Other missing
+    /// classes are usually installed with their controllers.
+    fn with_missing_class(object: &Value, classes: &[Value]) -> Option<Self> {
         let name = object["spec"]["ingressClassName"].as_str().filter(|_| !is_served(object))?;
         let names = || classes.iter().filter_map(|class| class["metadata"]["name"].as_str());
-        let meant = kinds::spelling::nearest(name, names()).filter(|_| names().all(|it| it != name))?;
-        let message = format!("IngressClass {name} does not exist; did you mean {meant}?");
+        if names().any(|known| known == name) {
+            return None;
+        }
+        let advice = match kinds::spelling::nearest(name, names()) {
+            Some(meant) => format!("did you mean {meant}?"),
+            None if name == CHART_CLASS => {
+                "the sandbox installs no chart, so see docs/sandbox.md#test-your-own-manifests".to_owned()
+            }
+            None => return None,
+        };
+        let message = format!("IngressClass {name} does not exist; {advice}");
         Some(Self { ready: "False".to_owned(), message, ..Self::new(INGRESS, object) })
     }
 
@@ -190,7 +204,7 @@ pub(crate) fn all(world: &World) -> Vec<Row> {
         rows.extend(ingresses.iter().filter(|one| is_served(one)).map(|one| Row::ingress(one, &events)));
     }
     let classes = world.kubernetes.list("IngressClass");
-    rows.extend(ingresses.iter().filter_map(|one| Row::with_mistyped_class(one, &classes)));
+    rows.extend(ingresses.iter().filter_map(|one| Row::with_missing_class(one, &classes)));
     let classes = world.kubernetes.list("GatewayClass");
     let is_our_class = |name: &Value| {
         classes
@@ -211,11 +225,8 @@ pub(crate) fn all(world: &World) -> Vec<Row> {
 
 /// Makes each object with a host that is down not Ready, and adds it if only a DNSPublisher serves it.
 fn mark_down(rows: &mut Vec<Row>, world: &World) {
-    const WITHOUT_PODS: [Reason; 3] =
-        [Reason::ConnectorUnavailable, Reason::NoHealthyPool, Reason::TunnelDown];
     let Some(operator) = world.operator() else { return };
     let mut down = Summary::of(&operator.shared().facts(true)).down;
-    // The sandbox runs no Pods, so it cannot tell whether a tunnel would be connected.
     down.retain(|host| !WITHOUT_PODS.contains(&host.reason));
     let id = |row: &Row| MemberId { kind: row.kind, key: Key::new(&row.namespace, &row.name) };
     let positions = BTreeMap::from_iter(rows.iter().map(id).zip(0..));

@@ -7,10 +7,14 @@ use harness::world::{SECRET_NAMESPACE, TOKEN_KEY};
 use serde_json::{Value, json};
 
 use crate::manifest::Manifest;
+use crate::output::shell::quoted;
 use crate::output::terminal::Tone;
 
 /// The base path of the Cloudflare API, the same as in the real one.
 pub(crate) const API_PATH: &str = "/client/v4";
+
+/// The first words of the text output.
+pub(super) const SIMULATED: &str = "Everything here is simulated: Kubernetes and Cloudflare.";
 
 /// The sandbox's addresses and files.
 #[derive(Clone, Debug)]
@@ -38,8 +42,7 @@ impl Welcome {
         let kubeconfig = quoted(&self.kubeconfig.display().to_string());
         let (base, program) = (self.cloudflare_url(), quoted(&self.program));
         let mut lines = vec![
-            "Simulated Kubernetes and Cloudflare APIs are running. Press Ctrl-C to stop.".to_owned(),
-            String::new(),
+            format!("{SIMULATED} Press Ctrl-C to stop."),
             strong("Connect from another terminal:"),
             format!("  export KUBECONFIG={kubeconfig}"),
             format!("  export CLOUDFLARE_API_URL={base}"),
@@ -114,30 +117,12 @@ pub(crate) fn token_line(manifests: &[Manifest]) -> Option<String> {
     Some(format!("kubectl get secret -n {} {} -o go-template={template}", quoted(namespace), quoted(name)))
 }
 
-/// Quotes a word for a POSIX shell.
-fn quoted(word: &str) -> String {
-    let is_plain = |c: char| c.is_ascii_alphanumeric() || "_-./:@%+,=".contains(c);
-    if !word.is_empty() && word.chars().all(is_plain) {
-        return word.to_owned();
-    }
-    let harmless = crate::output::terminal::harmless(word);
-    format!("'{}'", harmless.replace('\'', r"'\''"))
-}
-
 #[cfg(test)]
 mod tests {
     use expect_test::expect;
 
     use super::*;
     use crate::manifest;
-
-    #[test]
-    fn words_are_quoted_for_a_shell() {
-        assert_eq!(quoted("./a-b.yaml"), "./a-b.yaml");
-        assert_eq!(quoted("a b"), "'a b'");
-        assert_eq!(quoted("it's; rm $x"), r"'it'\''s; rm $x'");
-        assert_eq!(quoted(""), "''");
-    }
 
     #[test]
     fn the_welcome_names_everything_and_no_secret() {
@@ -151,8 +136,7 @@ mod tests {
             has_operator: false,
         };
         expect![[r#"
-            Simulated Kubernetes and Cloudflare APIs are running. Press Ctrl-C to stop.
-
+            Everything here is simulated: Kubernetes and Cloudflare. Press Ctrl-C to stop.
             Connect from another terminal:
               export KUBECONFIG='/tmp/it is/kflare-sandbox.kubeconfig'
               export CLOUDFLARE_API_URL=http://127.0.0.1:2/client/v4

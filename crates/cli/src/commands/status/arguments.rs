@@ -3,16 +3,19 @@
 use std::net::IpAddr;
 
 use anyhow::Context;
+use clap::builder::BoolishValueParser;
 use clap::{Args, ValueEnum};
 use ipnet::IpNet;
 use kinds::hooks::domain_name;
 
 use crate::cluster::installation::OperatorArguments;
 use crate::flags::cluster::ClusterArguments;
+use crate::flags::operator_flags;
 
 /// Arguments of `kflare status`.
 #[derive(Args, Debug)]
-#[command(after_help = EXAMPLES)]
+#[command(after_help = operator_flags::noted(EXAMPLES))]
+#[command(mut_args(|flag| operator_flags::hide(flag, &[])))]
 pub struct StatusArguments {
     /// Hostname, URL or private address to trace
     #[arg(env = "KFLARE_HOST")]
@@ -21,6 +24,10 @@ pub struct StatusArguments {
     /// Output format
     #[arg(long, short, env = "KFLARE_OUTPUT", value_name = "FORMAT", default_value = "text")]
     pub output: Format,
+
+    /// Read the cluster again every few seconds, until Ctrl-C
+    #[arg(long, short, env = "KFLARE_WATCH", value_parser = BoolishValueParser::new())]
+    pub watch: bool,
 
     /// The cluster to read.
     #[command(flatten)]
@@ -31,7 +38,7 @@ pub struct StatusArguments {
     pub operator: OperatorArguments,
 }
 
-#[derive(Clone, Copy, Debug, ValueEnum)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub enum Format {
     Text,
     Json,
@@ -40,8 +47,8 @@ pub enum Format {
 }
 
 const EXAMPLES: &str = "\
-Reads only the cluster, and no Secret. Exits with 2 if something is broken, and otherwise with 1 if the host is unknown
-or something could not be read.
+Reads only the cluster, and no Secret. Exits with 2 if something is broken, and otherwise with 1 if the host is unknown,
+something could not be read, or the cluster has no kflare.
 
 Examples:
   # list the hosts, and the resources that fail
@@ -49,6 +56,9 @@ Examples:
 
   # find the first broken link on the way of a request
   kflare status https://shop.example.com/cart
+
+  # follow a rollout
+  kflare status --watch
 
   # write a page with a diagram of every host
   kflare status -o html > status.html";

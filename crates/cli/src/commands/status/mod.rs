@@ -7,9 +7,9 @@ mod html;
 #[cfg(test)]
 mod tests;
 mod text;
+mod watch;
 
 use std::collections::BTreeMap;
-use std::io::{self, Write};
 use std::process::ExitCode;
 
 use anyhow::Context;
@@ -25,7 +25,7 @@ pub use self::arguments::StatusArguments;
 use self::arguments::{Format, Request};
 use crate::cluster::{Installation, JUST_STARTED, Secrets, Snapshot};
 use crate::flags::controllers::Controller;
-use crate::output::{Page, Progress, format};
+use crate::output::{Page, Progress, format, print};
 use crate::trace::report::Report;
 use crate::trace::{self, tree};
 
@@ -33,29 +33,43 @@ use crate::trace::{self, tree};
 /// Fails if the cluster cannot be reached, or if nothing in it names the requested host.
 pub fn execute(arguments: &StatusArguments) -> anyhow::Result<ExitCode> {
     log::begin(log::Level::Error, log::Format::Text);
+    if arguments.watch && arguments.output != Format::Text {
+        anyhow::bail!("--watch prints only text; leave out -o, or KFLARE_OUTPUT");
+    }
     let request = arguments.host.as_deref().map(Request::parse).transpose()?;
     let runtime = tokio::runtime::Runtime::new().context("cannot start the runtime")?;
+    let exit_code = runtime.block_on(Box::pin(show(arguments, request.as_ref())));
+    // A lookup in the system's DNS resolver cannot be cancelled, so do not wait for it.
+    runtime.shutdown_background();
+    Ok(exit_code?.into())
+}
+
+async fn show(arguments: &StatusArguments, request: Option<&Request>) -> anyhow::Result<u8> {
     let progress = Progress::begin("reading the cluster");
-    let report = runtime.block_on(async {
-        let (client, server) = arguments.cluster.connect().await?;
+    let (client, server) = arguments.cluster.connect().await?;
+    let read = async || {
         let installation = Installation::find(&client, &server, &arguments.operator, Secrets::Skip).await?;
         let snapshot =
             Snapshot::read(&client, &server, installation).await?.with_health(&client, &server).await?;
-        let cluster = arguments.cluster.context_name().unwrap_or(server);
-        anyhow::Ok(Report { cluster, ..report(&snapshot, request.as_ref())? })
-    });
+        let cluster = arguments.cluster.context_name().unwrap_or_else(|| server.clone());
+        anyhow::Ok(Report { cluster, ..report(&snapshot, request)? })
+    };
+    let report = read().await?;
     drop(progress);
-    // A lookup in the system's DNS resolver cannot be cancelled, so do not wait for it.
-    runtime.shutdown_background();
-    let report = report?;
+    if arguments.watch {
+        return watch::run(report, read, request.is_some()).await;
+    }
     let text = match arguments.output {
         Format::Text => text::render(&report, request.is_some(), Page::of_stdout()),
         Format::Json => serde_json::to_string_pretty(&report)? + "\n",
         Format::Yaml => format::yaml(&serde_json::to_value(&report)?)?,
         Format::Html => html::render(&report)?,
     };
-    io::stdout().lock().write_all(text.as_bytes()).context("cannot write to standard output")?;
-    Ok(report.exit_code().into())
+    print(&text)?;
+    if report.lacks_kflare && arguments.output != Format::Text {
+        eprintln!("{}", report.verdict());
+    }
+    Ok(report.exit_code())
 }
 
 /// Returns what `kflare status` says about the hosts of a scenario's cluster.
@@ -76,7 +90,15 @@ pub fn verdicts(cluster: &World) -> LocalBoxFuture<'_, anyhow::Result<Verdicts>>
 
 fn report(snapshot: &Snapshot, request: Option<&Request>) -> anyhow::Result<Report> {
     let facts = trace::declared(snapshot).into_facts();
+    let installation = &snapshot.installation;
+    let lacks_kflare = installation.deployment.is_none()
+        && !installation.is_elsewhere
+        && snapshot.missing.len() == kinds::KINDS.len()
+        && facts.names().next().is_none();
     let (tree, hosts) = match request {
+        Some(_) if lacks_kflare => anyhow::bail!(
+            "found no operator, no CRD of kflare and no host; if this is the wrong cluster, choose another with --context"
+        ),
         Some(Request { host, .. }) if !facts.knows(host) && snapshot.unread.is_empty() => {
             let advice = kinds::spelling::nearest(host, facts.names())
                 .map_or("`kflare status` lists all hosts".to_owned(), |it| format!("did you mean {it}?"));
@@ -104,5 +126,16 @@ fn report(snapshot: &Snapshot, request: Option<&Request>) -> anyhow::Result<Repo
         trace::other_tunnels::of(&facts, &hosts)
     };
     let cluster = String::new();
-    Ok(Report { version: 1, time, cluster, operator, host_check, unread, tree, hosts, other_tunnels })
+    Ok(Report {
+        version: 1,
+        time,
+        cluster,
+        operator,
+        host_check,
+        unread,
+        tree,
+        hosts,
+        other_tunnels,
+        lacks_kflare,
+    })
 }

@@ -1,59 +1,79 @@
 //! Prints the hosts and the resources that fail, or the links of one host, for a terminal.
 
-use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
+use kinds::listing::abridged;
 use plan::model::message::listed;
-use plan::trace::{Access, Entry, Health, Host, Link, State, Trace};
+use plan::trace::{Health, Host, Link, State, Trace};
 
 use crate::output::{OTHERS_IN_JSON, Page, Tone, counted, reason};
-use crate::trace::report::{Node, Report};
+use crate::trace::causes::{self, Affected, Cause};
+use crate::trace::report::{Node, Report, words};
 
 /// The width up to which hostnames are padded. One long name would otherwise push every cause off the screen.
 const NAME_COLUMNS_MAX: usize = 36;
 
+/// The hosts that are named for each cause and label on a terminal that is too small for all.
+const HOSTS_NAMED: usize = 6;
+
+/// How much of the hosts is printed.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Detail {
+    All,
+    /// The healthy hosts are only counted.
+    Problems,
+    /// Of each cause, only the first hosts are named, too.
+    Causes,
+}
+
 pub(super) fn render(report: &Report, is_trace: bool, page: Page) -> String {
-    let mut out = Text(page);
     if is_trace {
+        let mut out = Text(page);
         out.cluster(report);
-        report.hosts.iter().for_each(|it| out.host(it));
+        report.hosts.iter().for_each(|host| out.host(host));
         out.other_tunnels(report);
-    } else {
-        out.hosts(&report.hosts);
-        out.other_tunnels(report);
+        out.unread(report);
+        return out.finish();
+    }
+    let causes = causes::of(&report.hosts);
+    for detail in [Detail::All, Detail::Problems] {
+        let text = overview(report, &causes, detail, page.clone());
+        // One row is for the shell's prompt.
+        if page.rows.is_none_or(|rows| text.lines().count() < rows) {
+            return text;
+        }
+    }
+    overview(report, &causes, Detail::Causes, page)
+}
+
+/// Prints the worst last, where it stays on the screen.
+fn overview(report: &Report, causes: &[Cause<'_>], detail: Detail, page: Page) -> String {
+    let mut out = Text(page);
+    let width =
+        report.hosts.iter().map(|host| host.name.len()).max().unwrap_or_default().min(NAME_COLUMNS_MAX);
+    let (broken, others): (Vec<_>, Vec<_>) =
+        causes.iter().rev().partition(|cause| cause.state == State::Broken);
+    out.healthy_hosts(&report.hosts, detail, width);
+    out.other_tunnels(report);
+    out.causes("Hosts with a warning", &others, detail, width);
+    if !report.lacks_kflare {
         out.0.heading("Resources");
         out.nodes(&report.tree, None);
         let healthy: usize = report.tree.iter().map(Node::healthy_resources).sum();
         out.line("", &format!("{healthy} healthy"), &Health::OK);
-        out.cluster(report);
     }
-    if let Some(error) = report.unread.values().next() {
-        let kinds = listed(&Vec::from_iter(report.unread.keys().map(ToString::to_string)));
-        out.0.heading("The status is incomplete");
-        out.line("", &format!("cannot read {kinds}"), &State::Unknown.because(error));
+    out.cluster(report);
+    out.causes("Broken hosts", &broken, detail, width);
+    out.unread(report);
+    out.0.text.push('\n');
+    if !causes.is_empty() {
+        out.0.paragraph("Trace a host with `kflare status HOST`.");
     }
-    if !is_trace && !report.hosts.is_empty() {
-        let broken = report.hosts.iter().filter(|it| it.state == State::Broken).count();
-        out.0.text += &format!(
-            "\n{broken} of {} hosts broken. Trace one with `kflare status HOST`.\n",
-            report.hosts.len()
-        );
-    }
-    out.0.text.trim_start_matches('\n').to_owned()
+    out.0.paragraph(&report.verdict());
+    out.finish()
 }
 
 struct Text(Page);
-
-const fn words(access: Access, entry: Entry) -> &'static str {
-    match access {
-        Access::Partial if matches!(entry, Entry::Anybody) => "anybody can log in",
-        Access::Public => "public",
-        Access::Partial => "partly public",
-        Access::Protected => "behind Access",
-        Access::Private => "private",
-        Access::Unknown => "protection unknown",
-    }
-}
 
 impl Text {
     fn line(&mut self, branch: &str, subject: &str, Health { state, message, .. }: &Health) {
@@ -112,21 +132,69 @@ impl Text {
         }
     }
 
-    /// Prints one line for each host, the worst first.
-    fn hosts(&mut self, hosts: &[Host]) {
-        self.0.heading(if hosts.is_empty() { "Hosts: none found" } else { "Hosts" });
-        let mut sorted = Vec::from_iter(hosts);
-        sorted.sort_by_key(|it| Reverse(it.state.max(State::Ok)));
-        let width = hosts.iter().map(|it| it.name.len()).max().unwrap_or_default().min(NAME_COLUMNS_MAX);
-        let mut first_with = BTreeMap::new();
-        for host in sorted {
-            let cause = host.cause().map(|cause| {
-                let first = *first_with.entry(cause.replace(&host.name, "")).or_insert(&host.name);
-                if *first != host.name && host.state > State::Ok { format!("as for {first}") } else { cause }
-            });
-            let health = host.state.because(cause.unwrap_or_default());
-            self.line(&format!("{:<width$}  ", host.name), words(host.access, host.entry), &health);
+    fn healthy_hosts(&mut self, hosts: &[Host], detail: Detail, width: usize) {
+        let healthy = Vec::from_iter(hosts.iter().filter(|host| host.state <= State::Ok));
+        if healthy.is_empty() {
+            return;
         }
+        self.0.heading("Hosts");
+        if detail == Detail::All || healthy.len() == 1 {
+            for host in healthy {
+                self.host_line(host, &host.cause().unwrap_or_default(), width);
+            }
+            return;
+        }
+        let mut labels = BTreeMap::<_, usize>::new();
+        for host in &healthy {
+            *labels.entry(words(host.access, host.entry)).or_default() += 1;
+        }
+        let labels =
+            Vec::from_iter(labels.iter().map(|(label, count)| format!("{count} {label}"))).join(", ");
+        let health = State::Ok.because(format!("{labels}; `kflare status | less` lists them"));
+        self.line("", &format!("{} healthy", healthy.len()), &health);
+    }
+
+    fn host_line(&mut self, host: &Host, cause: &str, width: usize) {
+        self.line(
+            &format!("{:<width$}  ", host.name),
+            words(host.access, host.entry),
+            &host.state.because(cause),
+        );
+    }
+
+    fn causes(&mut self, heading: &str, causes: &[&Cause<'_>], detail: Detail, width: usize) {
+        if !causes.is_empty() {
+            self.0.heading(heading);
+        }
+        for Cause { state, message, hosts } in causes {
+            if let [only] = hosts.as_slice() {
+                self.host_line(only.host, message, width);
+                continue;
+            }
+            self.line("", &format!("{} hosts", hosts.len()), &state.because(message));
+            let mut labels = BTreeMap::<_, Vec<String>>::new();
+            for Affected { name, link, host } in hosts {
+                let title = link.map_or_else(|| (*name).to_owned(), |link| format!("{name} ({link})"));
+                labels.entry(words(host.access, host.entry)).or_default().push(title);
+            }
+            for (label, titles) in labels {
+                let most = if detail == Detail::Causes { HOSTS_NAMED } else { titles.len() };
+                let titles = abridged(titles.iter(), most, ", ");
+                self.0.line((Tone::Plain, "    "), "  ", &format!("{label}: {titles}"));
+            }
+        }
+    }
+
+    fn unread(&mut self, report: &Report) {
+        if let Some(error) = report.unread.values().next() {
+            let kinds = listed(&Vec::from_iter(report.unread.keys().map(ToString::to_string)));
+            self.0.heading("The status is incomplete");
+            self.line("", &format!("cannot read {kinds}"), &State::Unknown.because(error));
+        }
+    }
+
+    fn finish(self) -> String {
+        self.0.text.trim_start_matches('\n').to_owned()
     }
 
     fn host(&mut self, host: &Host) {

@@ -11,6 +11,7 @@ use plan::ownership::successor::Successors;
 use super::name_claims;
 use crate::cache::Cache;
 use crate::limits::CHAIN_MAX;
+use crate::limits::SUGGESTIONS_READ_MAX;
 
 /// Whether a resource has its parent in another namespace.
 pub(super) fn has_foreign_parent(cache: &Cache, id: &MemberId) -> bool {
@@ -24,6 +25,7 @@ pub(super) fn has_foreign_parent(cache: &Cache, id: &MemberId) -> bool {
 pub(super) struct CacheView<'c> {
     cache: &'c Cache,
     objects: BTreeMap<(&'static str, Key), Lookup<Arc<Resource>>>,
+    meant: BTreeMap<(&'static str, Key), Option<String>>,
     zones: BTreeMap<&'static str, Arc<[HostZone]>>,
     lists: BTreeMap<MemberId, Option<Arc<Member>>>,
     awaited: BTreeMap<&'static str, Arc<[Member]>>,
@@ -35,6 +37,7 @@ impl<'c> CacheView<'c> {
         Self {
             cache,
             objects: BTreeMap::new(),
+            meant: BTreeMap::new(),
             zones: BTreeMap::new(),
             lists: BTreeMap::new(),
             awaited: BTreeMap::new(),
@@ -63,6 +66,21 @@ impl<'c> CacheView<'c> {
         entry.or_insert_with(|| cache.get(kind, key).map(Arc::new)).clone()
     }
 
+    /// Returns the resource that a missing reference names by its `spec.name`, as in `zoneRef: {name: example.com}`.
+    fn meant(&mut self, kind: &'static str, missing: &Key) -> Option<String> {
+        let cache = self.cache;
+        let search = || {
+            let neighbours = cache.all(kind).filter(|id| id.key.namespace == missing.namespace);
+            let has_name = |id: &MemberId| {
+                let resource = cache.get(kind, &id.key);
+                let name = resource.found().and_then(|resource| resource.spec_str("/name"));
+                name.is_some_and(|name| name.eq_ignore_ascii_case(&missing.name))
+            };
+            neighbours.take(SUGGESTIONS_READ_MAX).find(has_name).map(|id| id.key.name.to_string())
+        };
+        self.meant.entry((kind, missing.clone())).or_insert_with(search).clone()
+    }
+
     pub(super) fn fill(&mut self, member: &mut Member) {
         for reference in member.kind.references {
             for (place, key) in reference.targets(&member.object) {
@@ -75,6 +93,11 @@ impl<'c> CacheView<'c> {
                     if member.kind.traits().has_bindings && kind.name_id(named).is_none() {
                         member.bound_claims.extend(self.cache.claims(kind.name, kind.shown_id(named)));
                     }
+                }
+                // Another namespace's names are not for this one to see.
+                let is_own = key.namespace.is_empty() || key.namespace == member.object.metadata.namespace;
+                if named == Lookup::Missing && is_own {
+                    member.meant.extend(self.meant(reference.kind, &key).map(|name| (place.clone(), name)));
                 }
                 if named == Lookup::Missing && member.unwatched.is_none() {
                     let target = MemberId { kind: reference.kind, key };

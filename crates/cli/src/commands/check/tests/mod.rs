@@ -196,6 +196,7 @@ fn a_token_alone_shows_what_it_may_read() {
         let (_, api, config) = world.ways();
         for (token, account, failures, said) in [
             (TOKEN, "", 0, "in example.com, it may read DNSRecord\n"),
+            (TOKEN, "", 0, "it is not enough for the quick start"),
             (TOKEN, &zone, 1, "is the zone ID"),
             (&"x".repeat(40), "", 1, "rejected the token"),
         ] {
@@ -206,6 +207,21 @@ fn a_token_alone_shows_what_it_may_read() {
                 "{report:#?}"
             );
         }
+    });
+}
+
+#[test]
+fn a_token_alone_says_that_it_is_enough_for_the_quick_start() {
+    in_world(Options::default(), async |world| {
+        world.cloudflare.activate_zone(&world.cloudflare.add_zone(
+            ACCOUNT_ID,
+            "example.com",
+            Default::default(),
+        ));
+        let (_, api, config) = world.ways();
+        let (mut report, token) = (Report::default(), Secret::parse(TOKEN.as_bytes()).unwrap());
+        accounts::alone(&mut report, TokenCheck::new("Token", "", token, &api, &config)).await;
+        assert!(report.render(UNWRAPPED).contains("it is enough for Ingresses and a login"), "{report:#?}");
     });
 }
 
@@ -394,6 +410,9 @@ fn permissions_follow_policies_and_fields() {
           Zone Settings: Edit         example.com  ZoneSettings
           Zone: Read                  example.com  Zone
 
+        This link fills in the token's form. Compare it with the table, and narrow its zones:
+        https://dash.cloudflare.com/profile/api-tokens?permissionGroupKeys=%5B%7B%22key%22%3A%22account_settings%22%2C%22type%22%3A%22read%22%7D%2C%7B%22key%22%3A%22queues%22%2C%22type%22%3A%22read%22%7D%2C%7B%22key%22%3A%22ssl_and_certificates%22%2C%22type%22%3A%22edit%22%7D%2C%7B%22key%22%3A%22zone_settings%22%2C%22type%22%3A%22edit%22%7D%2C%7B%22key%22%3A%22zone%22%2C%22type%22%3A%22read%22%7D%5D&accountId=*&zoneId=all&name=kflare
+
         The token of CloudflareAccount other needs:
           PERMISSION              ON           FOR
           Account Settings: Read  the account  CloudflareAccount
@@ -401,17 +420,26 @@ fn permissions_follow_policies_and_fields() {
           DNS: Read               example.org  Zone
           Zone: Edit              all zones    Zone
 
+        This link fills in the token's form. Compare it with the table, and narrow its zones:
+        https://dash.cloudflare.com/profile/api-tokens?permissionGroupKeys=%5B%7B%22key%22%3A%22account_settings%22%2C%22type%22%3A%22read%22%7D%2C%7B%22key%22%3A%22billing%22%2C%22type%22%3A%22edit%22%7D%2C%7B%22key%22%3A%22dns%22%2C%22type%22%3A%22read%22%7D%2C%7B%22key%22%3A%22zone%22%2C%22type%22%3A%22edit%22%7D%5D&accountId=*&zoneId=all&name=kflare
+
         The token of Zone default/c needs:
           PERMISSION              ON                          FOR
           Account Settings: Read  the account                 CloudflareAccount
           DNS: Edit               the zone of Zone default/c  DNSRecord
           Zone: Read              the zone of Zone default/c  Zone
 
+        This link fills in the token's form. Compare it with the table, and narrow its zones:
+        https://dash.cloudflare.com/profile/api-tokens?permissionGroupKeys=%5B%7B%22key%22%3A%22account_settings%22%2C%22type%22%3A%22read%22%7D%2C%7B%22key%22%3A%22dns%22%2C%22type%22%3A%22edit%22%7D%2C%7B%22key%22%3A%22zone%22%2C%22type%22%3A%22read%22%7D%5D&accountId=*&zoneId=all&name=kflare
+
         The token of the default tunnel needs:
           PERMISSION                                               ON           FOR
           Cloudflare Tunnel: Edit (or Argo Tunnel (Legacy): Edit)  the account  Ingress
           DNS: Edit                                                example.com  Ingress
           Zone: Read                                               example.com  Ingress
+
+        This link fills in the token's form. Compare it with the table, and narrow its zones:
+        https://dash.cloudflare.com/profile/api-tokens?permissionGroupKeys=%5B%7B%22key%22%3A%22argotunnel%22%2C%22type%22%3A%22edit%22%7D%2C%7B%22key%22%3A%22dns%22%2C%22type%22%3A%22edit%22%7D%2C%7B%22key%22%3A%22zone%22%2C%22type%22%3A%22read%22%7D%5D&accountId=*&zoneId=all&name=kflare
     "#]]
     .assert_eq(&needs(&text).unwrap().render(false));
     let class = include_str!("../../../../../../scenarios/ingress/class.yaml");

@@ -303,7 +303,7 @@ fn a_plan_for_routes_announces_what_the_edge_then_shows() {
     expect![[r#"
         Ingress, change the tunnel:
         Ingress, delete it: Down: Route (Ingress default/shop): IngressClass blue does not exist; set spec.ingressClassName to cloudflare-tunnel
-        Ingress, drop the rule: Down: Service (HTTP 503): Service default/typo does not exist; correct the Ingress or the Service
+        Ingress, drop the rule: Down: Service (unavailable, so visitors get 503): Service default/typo does not exist; correct the Ingress or the Service
         Ingress, drop the login: Down: Access (no application): requests return 503, because AccessApplication default/shop does not exist; create it, or correct annotation kflare.dev/access
         Ingress, widen it: AdmitsMore: its policy "Staff" admits anybody with a mail address
         Ingress, unproxy:

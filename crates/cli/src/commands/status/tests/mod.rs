@@ -5,7 +5,9 @@ mod balancers;
 mod findings;
 mod host_check;
 mod marks;
+mod overview;
 mod pair;
+mod recipes;
 mod renamed;
 mod stories;
 mod tenants;
@@ -88,32 +90,6 @@ fn each_broken_route_is_named_with_its_fix() {
         assert_eq!(all.exit_code(), 2);
         expect![[r#"
             Hosts
-            FAIL  far.example.net       public: Zone (no Zone resource): ZoneNotFound: host "far.example.net"
-                                          is not in any zone that the API token can access, so no DNS record is
-                                          created; correct the host, or add the zone to the account and the
-                                          token
-            FAIL  gone.example.com      public: Service (HTTP 503): Service default/gone does not exist;
-                                          correct the Ingress or the Service
-            FAIL  listener.example.com  public: Route (HTTPRoute default/listener): NoMatchingParent: no
-                                          listener of Gateway default/edge has the sectionName and port in
-                                          spec.parentRefs; remove them, or use one of http (port 80)
-            FAIL  login.example.com     protection unknown: Access (no application): requests return 503,
-                                          because AccessApplication default/gone does not exist; create it, or
-                                          correct annotation kflare.dev/access
-            FAIL  parent.example.com    public: Route (HTTPRoute default/parent): Gateway default/egde does
-                                          not exist; create it, or correct spec.parentRefs
-            FAIL  paused.example.com    public: Route (Ingress default/paused): paused or observed, so changes
-                                          are not applied; remove annotation kflare.dev/paused or
-                                          kflare.dev/management-policy
-            FAIL  port.example.com      public: Service (HTTP 503): Service default/origin has no port 81;
-                                          correct the Ingress or the Service
-            FAIL  taken.example.com     public: DNS (CNAME to the tunnel): DNSRecordConflict: cannot create
-                                          the DNS record for host "taken.example.com": it has a record of type A
-                                          that kflare did not create; use another host, or, if the record is no
-                                          longer needed, set annotation kflare.dev/adoption-policy to "adopt",
-                                          which replaces it for good
-            FAIL  typo.example.com      public: Route (Ingress default/typo): IngressClass cloudflare-tunel
-                                          does not exist; set spec.ingressClassName to cloudflare-tunnel
             ok    *.example.com         public
             ok    shop.example.com      public
             ok    web.example.com       public
@@ -121,7 +97,36 @@ fn each_broken_route_is_named_with_its_fix() {
             Resources
             ok    1 healthy
 
-            9 of 12 hosts broken. Trace one with `kflare status HOST`.
+            Broken hosts
+            FAIL  typo.example.com      public: Route (Ingress default/typo): IngressClass cloudflare-tunel
+                                          does not exist; set spec.ingressClassName to cloudflare-tunnel
+            FAIL  taken.example.com     public: DNS (CNAME to the tunnel): DNSRecordConflict: cannot create
+                                          the DNS record for host "taken.example.com": it has a record of type A
+                                          that kflare did not create; use another host, or, if the record is no
+                                          longer needed, set annotation kflare.dev/adoption-policy to "adopt",
+                                          which replaces it for good
+            FAIL  port.example.com      public: Service (unavailable, so visitors get 503): Service
+                                          default/origin has no port 81; correct the Ingress or the Service
+            FAIL  paused.example.com    public: Route (Ingress default/paused): paused or observed, so changes
+                                          are not applied; remove annotation kflare.dev/paused or
+                                          kflare.dev/management-policy
+            FAIL  parent.example.com    public: Route (HTTPRoute default/parent): Gateway default/egde does
+                                          not exist; create it, or correct spec.parentRefs
+            FAIL  login.example.com     protection unknown: Access (no application): requests return 503,
+                                          because AccessApplication default/gone does not exist; create it, or
+                                          correct annotation kflare.dev/access
+            FAIL  listener.example.com  public: Route (HTTPRoute default/listener): NoMatchingParent: no
+                                          listener of Gateway default/edge has the sectionName and port in
+                                          spec.parentRefs; remove them, or use one of http (port 80)
+            FAIL  gone.example.com      public: Service (unavailable, so visitors get 503): Service
+                                          default/gone does not exist; correct the Ingress or the Service
+            FAIL  far.example.net       public: Zone (no Zone resource): ZoneNotFound: host "far.example.net"
+                                          is not in any zone that the API token can access, so no DNS record is
+                                          created; correct the host, or add the zone to the account and the
+                                          token
+
+            Trace a host with `kflare status HOST`.
+            9 of 12 hosts broken.
         "#]].assert_eq(&text::render(&all, false, Page::plain(100)));
         assert!(
             traced(&snapshot, "far.exampel.net").unwrap_err().to_string().ends_with("mean far.example.net?")
@@ -142,17 +147,17 @@ fn a_trace_shows_the_first_broken_link_and_what_could_not_be_read() {
         let urls = ["https://me:secret@A.example.com:443/%61pi/v1?secret", "shop.example.com"];
         expect![[r#"
             a.example.com/api/v1 (public)
-            -     Zone       no Zone resource
+            ok    Zone       found in the account
             ok    DNS        *.example.com, CNAME to the tunnel
-            -     Tunnel     edge (default tunnel)
+            ok    Tunnel     edge (default tunnel)
             FAIL  Connector  kflare-system/controlled-cloudflared-connector: cloudflared has no available Pod: MinimumReplicasUnavailable: Deployment does not have minimum availability; check the Events and logs of its Pods
                   ^ first broken link
             ok    Route      Ingress default/any
             FAIL  Service    default/origin:80: no ready endpoints; start its Pods, or correct its spec.selector
             shop.example.com/ (public)
-            -     Zone       no Zone resource
+            ok    Zone       found in the account
             ok    DNS        CNAME to the tunnel
-            -     Tunnel     edge (default tunnel)
+            ok    Tunnel     edge (default tunnel)
             FAIL  Connector  kflare-system/controlled-cloudflared-connector: cloudflared has no available Pod: MinimumReplicasUnavailable: Deployment does not have minimum availability; check the Events and logs of its Pods
                   ^ first broken link
             ok    Route      Gateway default/proxy
@@ -215,11 +220,7 @@ fn each_host_of_a_gateway_is_judged_by_its_own_state() {
         let is_broken = |host: &str| traced(&snapshot, host).unwrap().contains("DNSRecordConflict");
         assert!(!is_broken(&hosts[0]) && hosts[1..].iter().all(|it| is_broken(it)));
         let text = text::render(&report(&snapshot, None).unwrap(), false, Page::plain(usize::MAX));
-        assert!(
-            text.matches("DNSRecordConflict").count() == 1
-                && text.matches("as for h1.example.com").count() == 6,
-            "{text}"
-        );
+        assert!(text.matches("DNSRecordConflict").count() == 1 && text.contains("7 hosts: DNS"), "{text}");
     });
 }
 
@@ -288,24 +289,14 @@ fn a_host_is_behind_access_only_if_every_request_needs_a_login() {
             assert_eq!(followed(&snapshot, &format!("{host}.example.com"), None).access, access, "{host}");
         }
         expect![[r#"
-            Hosts
-            FAIL  typo.example.com      protection unknown: DNS (DNSRecord default/r7):
-                                          AccessApplicationNotReady: typo.example.com would be public without
-                                          its login, so it waits for AccessApplication default/stuff7: see its
-                                          Ready condition
-            FAIL  whole.example.com     behind Access: Worker (WorkerRoute default/api): WorkerScriptNotFound:
-                                          WorkerScript default/gone does not exist: create it, or correct
-                                          spec.workerScriptRef
-            warn  *.dev.example.com     partly public: Zone (example.com): initializing, which the sandbox
-                                          ignores; for a real zone, set its name servers at the registrar to
-                                          dan.ns.cloudflare.com, iris.ns.cloudflare.com
-            warn  a.b.dev.example.com   public: as for *.dev.example.com
-            warn  admin.example.com     partly public: as for *.dev.example.com
+            Hosts with a warning
             warn  direct.example.com    public: Access (AccessApplication default/staff6): visitors of
                                           direct.example.com do not pass the login, because the host is not
                                           proxied; set proxied to true on its record or load balancer
-            warn  hook.example.com      partly public: as for *.dev.example.com
-            warn  open.dev.example.com  public: as for *.dev.example.com
+            warn  5 hosts: Zone (example.com): initializing, which the sandbox ignores; for a real zone, set
+                    its name servers at the registrar to dan.ns.cloudflare.com, iris.ns.cloudflare.com
+                    partly public: *.dev.example.com, admin.example.com, hook.example.com
+                    public: a.b.dev.example.com, open.dev.example.com
 
             Resources
             ok    CloudflareAccount main
@@ -322,7 +313,17 @@ fn a_host_is_behind_access_only_if_every_request_needs_a_login() {
                           exist: create it, or correct spec.workerScriptRef
             ok    16 healthy
 
-            2 of 8 hosts broken. Trace one with `kflare status HOST`.
+            Broken hosts
+            FAIL  whole.example.com     behind Access: Worker (WorkerRoute default/api): WorkerScriptNotFound:
+                                          WorkerScript default/gone does not exist: create it, or correct
+                                          spec.workerScriptRef
+            FAIL  typo.example.com      protection unknown: DNS (DNSRecord default/r7):
+                                          AccessApplicationNotReady: typo.example.com would be public without
+                                          its login, so it waits for AccessApplication default/stuff7: see its
+                                          Ready condition
+
+            Trace a host with `kflare status HOST`.
+            2 of 8 hosts broken, 3 resources failed, 8 warnings.
         "#]]
         .assert_eq(&text::render(&report(&snapshot, None).unwrap(), false, Page::plain(100)));
         let admin = followed(&snapshot, "admin.example.com", Some("/admin"));

@@ -213,7 +213,7 @@ fn a_private_address_is_traced_through_its_narrowest_route() {
             FAIL  Connector  cloudflared: the tunnel was inactive at its last check; set the Tunnel's spec.cloudflared.managed, or run cloudflared with the token in its Secret
                   ^ first broken link
             10.1.2.3 for enrolled devices (private)
-            FAIL  Route      TunnelRoute default/all for 10.0.0.0/8: TunnelNotFound: Tunnel default/typo does not exist: create it, or correct spec.tunnelRef
+            FAIL  Route      TunnelRoute default/all for 10.0.0.0/8: TunnelNotFound: Tunnel default/typo does not exist: create it, or correct spec.tunnelRef; the default tunnel needs a Tunnel too, with its name in spec.name and the annotation kflare.dev/adoption-policy: adopt
                   ^ first broken link
             FAIL  Tunnel     default/typo: it does not exist; create it, or correct the reference
             -     Connector  cloudflared

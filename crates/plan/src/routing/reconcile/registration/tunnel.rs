@@ -88,7 +88,7 @@ impl<'a> TunnelRegistry<'a> {
         match situation {
             Situation::OtherOwner(other) => {
                 let notice =
-                    Notice::TunnelOfOwner { other: other.to_string(), forget: other.how_to_forget() };
+                    Notice::TunnelOfOwner { other: other.to_string(), forget: other.how_to_give_up() };
                 cx.index.set_ownership(&self.source, TunnelOwnership::No(notice), cx.wakes);
                 end(NextCheck::After(POLL_INTERVAL_MAX, Class::Drift))
             }

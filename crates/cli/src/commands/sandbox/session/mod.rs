@@ -19,7 +19,7 @@ use super::arguments::ServeArguments;
 use super::connectors::Connectors;
 use super::inventory::Calls;
 use super::kubeconfig::KubeconfigFile;
-use super::reporter::{Outcome, Reporter};
+use super::reporter::{Detail, Outcome, Reporter};
 use super::row::{self, Row};
 use super::setup;
 use super::welcome::{self, Welcome};
@@ -80,7 +80,15 @@ pub(crate) async fn run(arguments: &ServeArguments) -> anyhow::Result<ExitCode> 
         }
         world
     };
-    let mut reporter = Reporter::new(arguments.output);
+    // Only the sandbox's own operator knows the hosts.
+    let detail = if arguments.verbose || arguments.no_operator {
+        Detail::Everything
+    } else if is_demo {
+        Detail::Demo
+    } else {
+        Detail::Summary
+    };
+    let mut reporter = Reporter::new(arguments.output, detail);
     let serving =
         if arguments.once { None } else { Some(serve(arguments, &world, &manifests, &mut reporter).await?) };
     let _second = match &arguments.second_kubeconfig {
@@ -270,11 +278,16 @@ async fn follow(
                 watch.idle_polls = 0;
             } else if settled || is_late {
                 let outcome = if settled { Outcome::Settled } else { Outcome::Retrying };
-                reporter.finished(outcome, &watch.rows, &world.cloudflare).context(WRITE_FAILED)?;
-                return verdict(&watch.rows);
+                reporter.finished(outcome, &watch.rows, world).context(WRITE_FAILED)?;
+                return match verdict(&watch.rows) {
+                    Err(_) if reporter.summarizes() && reporter.is_live() => Ok(ExitCode::FAILURE),
+                    // A script may have discarded the summary, which has the causes.
+                    Err(_) if reporter.summarizes() => bail!("not every object is Ready"),
+                    verdict => verdict,
+                };
             }
         } else if let Some(outcome) = watch.outcome().filter(|_| !watch.reported && !arguments.no_operator) {
-            reporter.finished(outcome, &watch.rows, &world.cloudflare).context(WRITE_FAILED)?;
+            reporter.finished(outcome, &watch.rows, world).context(WRITE_FAILED)?;
             watch.reported = true;
         }
     }
@@ -290,208 +303,4 @@ fn verdict(rows: &[Row]) -> anyhow::Result<ExitCode> {
 }
 
 #[cfg(test)]
-mod tests {
-    use harness::scenario::simulate;
-    use sandbox::cloudflare::Plan;
-    use serde_json::json;
-
-    use super::setup::apply;
-    use super::*;
-    use crate::commands::sandbox::{inventory, registration};
-    use crate::output::table::TableStyle;
-
-    fn world() -> World {
-        World::new(Options { empty: true, ..Options::default() }).unwrap()
-    }
-
-    /// A user's own account and token, in a namespace that the manifests do not create.
-    const OWN: &str = "
-apiVersion: v1
-kind: Secret
-metadata: {name: token, namespace: app}
-stringData: {TOKEN: a-token-of-my-own}
----
-apiVersion: kflare.dev/v1alpha1
-kind: CloudflareAccount
-metadata: {name: prod}
-spec:
-  accountID: fedcba9876543210fedcba9876543210
-  tokenSecretRef: {name: token, namespace: app, key: TOKEN}
----
-apiVersion: kflare.dev/v1alpha1
-kind: Zone
-metadata: {name: org, namespace: app}
-spec: {name: example.org, accountRef: {name: prod}}
----
-apiVersion: kflare.dev/v1alpha1
-kind: DNSRecord
-metadata: {name: www, namespace: app}
-spec: {zoneRef: {name: org}, name: www, type: A, content: 192.0.2.1}
-";
-
-    #[test]
-    fn any_manifest_works_as_it_is() {
-        let rows = simulate(async {
-            let mut world = world();
-            let manifests = manifest::parse("own.yaml", OWN).unwrap();
-            registration::register(&world.cloudflare, &manifests, Plan::Pro);
-            apply(&world, &manifests, &Progress::default()).unwrap();
-            world.start();
-            world.settle().await;
-            assert_eq!(world.cloudflare.zones()[0]["plan"]["legacy_id"], "pro");
-            row::all(&world)
-        });
-        let rows = rows.unwrap();
-        assert_eq!(rows.len(), 3);
-        assert!(verdict(&rows).is_ok(), "{rows:#?}");
-    }
-
-    #[test]
-    fn resources_copied_from_a_cluster_become_ready_and_unknown_kinds_are_skipped() {
-        let run = async |text: &str| {
-            let mut world = world();
-            let mut manifests = manifest::parse("own.yaml", text).unwrap();
-            let notes = setup::load(&world, &mut manifests, Plan::Free, &Progress::default()).unwrap();
-            world.start();
-            world.settle().await;
-            assert_eq!((row::all(&world).len(), verdict(&row::all(&world)).is_ok()), (3, true), "{text}");
-            (notes, Vec::from_iter(world.resources().into_iter().map(|(_, object)| object)))
-        };
-        simulate(async {
-            let autoscaler =
-                "---\napiVersion: autoscaling/v2\nkind: HorizontalPodAutoscaler\nmetadata: {name: h}\n";
-            let (notes, items) = run(&format!("{OWN}{autoscaler}")).await;
-            assert_eq!(notes, ["skipped 1 object of an unrelated kind: HorizontalPodAutoscaler h"]);
-            let (notes, _) =
-                run(&json!({ "apiVersion": "v1", "kind": "List", "items": items }).to_string()).await;
-            assert!(notes[0].starts_with("3 objects were copied from a cluster"), "{notes:?}");
-        })
-        .unwrap();
-    }
-
-    #[test]
-    fn the_token_of_the_samples_is_not_to_blame_for_an_account_that_does_not_exist() {
-        let condition = simulate(async {
-            let mut world = world();
-            let mut manifests = manifest::samples().unwrap();
-            registration::register(&world.cloudflare, &manifests, Plan::Free);
-            registration::replace_placeholder(&mut manifests);
-            apply(&world, &manifests, &Progress::default()).unwrap();
-            let account = manifests.iter().find(|manifest| manifest.object["kind"] == "CloudflareAccount");
-            let mut wrong = account.unwrap().object.clone();
-            wrong["metadata"]["name"] = json!("wrong");
-            wrong["spec"]["accountID"] = json!("11111111111111111111111111111111");
-            world.kubernetes.apply(wrong).unwrap();
-            world.start();
-            world.settle().await;
-            let of =
-                |name: &str| world.kubernetes.get("CloudflareAccount", None, name).unwrap()["status"].clone();
-            (of("main")["conditions"][0].clone(), of("wrong")["conditions"][0].clone())
-        });
-        let (right, wrong) = condition.unwrap();
-        assert_eq!(right["status"], "True", "{right}");
-        assert_eq!(wrong["status"], "False", "{wrong}");
-        assert!(!wrong["message"].as_str().unwrap().contains("placeholder"), "{wrong}");
-    }
-
-    #[test]
-    fn all_samples_become_ready_and_the_inventory_shows_no_secret() {
-        simulate(async {
-            let mut world = World::new(options(1)).unwrap();
-            let manifests = setup::samples(true).unwrap();
-            registration::register(&world.cloudflare, &manifests, Plan::Free);
-            apply(&world, &manifests, &Progress::default()).unwrap();
-            world.start();
-            let mut watch = Watch::new();
-            while watch.outcome().is_none() {
-                tokio::time::sleep(POLL_INTERVAL).await;
-                watch.poll(&world);
-            }
-            let kinds = kinds::KINDS.iter().map(|kind| kind.name).chain(gateway::KINDS);
-            let absent: Vec<_> =
-                kinds.filter(|kind| watch.rows.iter().all(|row| row.kind != *kind)).collect();
-            assert_eq!(absent, ["CustomErrorRule", "LogFieldsRule"], "only these need a paid plan");
-            verdict(&watch.rows).unwrap();
-            let secret = "replace-with-a-random-key";
-            assert!(world.cloudflare.objects().iter().any(|it| it.json.to_string().contains(secret)));
-            let tables = inventory::tables(&world.cloudflare, TableStyle::default()).join("\n");
-            for shown in [tables, inventory::facts(&world.cloudflare).to_string()] {
-                assert!(shown.contains("bindings: API_KEY") && !shown.contains(secret), "{shown}");
-            }
-        })
-        .unwrap();
-    }
-
-    #[test]
-    fn only_manifests_whose_hosts_would_work_pass() {
-        let ingress =
-            include_str!("../../../../../deploy/samples/ingress.yaml").replace("example.com", "example.org");
-        let ingress = format!("---\n{}", ingress.replace("name: main", "name: prod"));
-        let service = "---\napiVersion: v1\nkind: Service\nmetadata: {name: lb, namespace: app}\nspec: {type: LoadBalancer, ports: [{port: 80}]}\n";
-        for (text, error) in [
-            (OWN.replace("content: 192.0.2.1", "contentFrom: {publicIP: {}}") + &ingress, None),
-            (OWN.replace("content: 192.0.2.1", "contentFrom: {serviceRef: {name: lb}}") + service, None),
-            (
-                OWN.replace("name: www, type", "name: shop, type") + &ingress,
-                Some("default/shop: Ready=False"),
-            ),
-            (OWN.to_owned() + &ingress.replace("number: 80", "number: 81"), Some("BackendUnavailable")),
-            (
-                OWN.to_owned() + &ingress.replace("Name: cloudflare-tunnel", "Name: cloudflare-tunel"),
-                Some("did you mean"),
-            ),
-        ] {
-            let rows = simulate(async {
-                let mut world = World::new(options(1)).unwrap();
-                let mut manifests = manifest::parse("own.yaml", &text).unwrap();
-                setup::load(&world, &mut manifests, Plan::Free, &Progress::default()).unwrap();
-                world.start();
-                world.settle().await;
-                row::all(&world)
-            });
-            let found = verdict(&rows.unwrap()).err().map(|it| it.to_string());
-            assert!(
-                found.is_some() == error.is_some() && found.iter().zip(error).all(|(a, b)| a.contains(b)),
-                "{found:?}"
-            );
-        }
-    }
-
-    #[test]
-    fn what_is_refused_is_named_with_its_place() {
-        let text = format!("{OWN}---\napiVersion: v1\nkind: Sekret\nmetadata: {{name: x}}\n");
-        let text = text.replace("content: 192.0.2.1", "content: 192.0.2.1, tll: 300");
-        let refused = simulate(async {
-            apply(&world(), &manifest::parse("own.yaml", &text).unwrap(), &Progress::default())
-        });
-        let refused = refused.unwrap().unwrap_err().to_string();
-        let lines: Vec<_> = refused.lines().collect();
-        assert_eq!(lines.len(), 2, "{refused}");
-        assert_eq!(
-            lines[0],
-            "own.yaml: document 4 (line 22): DNSRecord app/www: unknown field spec.tll; did you mean ttl?"
-        );
-        assert_eq!(
-            lines[1],
-            "own.yaml: document 5 (line 25): unknown kind Sekret in v1; did you mean Secret?"
-        );
-    }
-
-    #[test]
-    fn what_is_not_ready_is_listed_with_its_reason() {
-        let rows = simulate(async {
-            let mut world = world();
-            let orphan = OWN.split("---").last().unwrap_or_default();
-            apply(&world, &manifest::parse("own.yaml", orphan).unwrap(), &Progress::default()).unwrap();
-            world.start();
-            world.settle().await;
-            row::all(&world)
-        });
-        let error = verdict(&rows.unwrap()).unwrap_err().to_string();
-        assert_eq!(
-            error,
-            "1 of 1 objects are not Ready:\nDNSRecord app/www: Ready=False ZoneNotFound: Zone app/org does not exist: \
-             create it, or correct spec.zoneRef"
-        );
-    }
-}
+mod tests;
