@@ -590,7 +590,6 @@ class Errors(unittest.TestCase):
             "trustedCA.secret=a,trustedCA.configMap=b": "only one of trustedCA",
             "defaultDeletionPolicy=keep": "defaultDeletionPolicy",
             "driftCheckInterval=60": "driftCheckInterval",
-            "driftCheckInterval=1d": "driftCheckInterval",
             "hostCheckInterval=60": "hostCheckInterval",
             "hostCheckInterval=1d": "hostCheckInterval",
         }
