@@ -22,7 +22,7 @@ const TABLES: [(&str, &str, Rows); 3] = [
     ),
     ("docs/rules.md", "| Kind | Phase |\n| --- | --- |\n", phase_row),
     (
-        "docs/terraform.md",
+        "docs/reference/terraform-types.md",
         "| Terraform type | Only in version 4 | Kind |\n| --- | --- | --- |\n",
         terraform_row,
     ),
@@ -47,8 +47,13 @@ pub(crate) fn files(root: &Path) -> Result<Vec<File>> {
     Ok(files)
 }
 
+/// A link to the kind's page, for a page in docs/.
 fn link(kind: &Kind) -> String {
-    format!("[{}](reference/{}.md)", kind.table.kind, kind.stem.replace('_', "-"))
+    link_into("reference/", kind)
+}
+
+fn link_into(folder: &str, kind: &Kind) -> String {
+    format!("[{}]({folder}{}.md)", kind.table.kind, kind.stem.replace('_', "-"))
 }
 
 fn permission_rows(kind: &Kind) -> String {
@@ -70,7 +75,7 @@ fn terraform_row(kind: &Kind) -> String {
     }
     let cell =
         |types: &[String]| Vec::from_iter(types.iter().map(|it| format!("`cloudflare_{it}`"))).join(", ");
-    format!("| {} | {} | {} |\n", cell(&table.terraform), cell(&table.terraform_v4), link(kind))
+    format!("| {} | {} | {} |\n", cell(&table.terraform), cell(&table.terraform_v4), link_into("", kind))
 }
 
 /// Lists the kinds' pages in alphabetical order at the start of the reference. The other lines are hand-written.
