@@ -1,10 +1,10 @@
-# Generated from kinds/notification_policy.toml (sha256 7a8e0331f8de246b7288aafcd14849bd8374fe33bcd11b4dcef36c14d9190db0) by kindgen, do not edit.
+# Generated from kinds/notification_policy.toml (sha256 5ddbd00fc563238465245704a5049b82d1a8dc996441a277f325e2b423250f74) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/notification_policy.toml (sha256 7a8e0331f8de246b7288aafcd14849bd8374fe33bcd11b4dcef36c14d9190db0) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/notification_policy.toml (sha256 5ddbd00fc563238465245704a5049b82d1a8dc996441a277f325e2b423250f74) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: notificationpolicies.kflare.dev
 spec:

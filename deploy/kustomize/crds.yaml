@@ -4190,7 +4190,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/access_identity_provider.toml
-      (sha256 d4783dfb1abc4b0b40d2aac90d99f18ed553b6b8bb3889342f237f7e7c223632) by
+      (sha256 23f5028c7a21234f2da0149209ab350e30348533e281ffa711383329fe78321f) by
       kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -4693,7 +4693,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/access_policy.toml (sha256 bdd31d18e587db8a037e7fab844377bc7a24968040532aa3bbf1e3b3dacf2457)
+    kflare.dev/generated-from: Generated from kinds/access_policy.toml (sha256 4cf45ab3032d26b6d166e1a4cb766112ae9e9258e90f1462413374cafee6e138)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -11237,7 +11237,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/dns_publisher.toml (sha256 7e2f28aac713e35d0bedbb3dd168c41e07e0ac90b595237b02d53430bf500766)
+    kflare.dev/generated-from: Generated from kinds/dns_publisher.toml (sha256 23f653b2fc7b8ac3c81333ef1c5fef95f830824279310b0f47b09de7284d151b)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -11774,7 +11774,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/dns_record.toml (sha256 83bb8dc15b9c77733c9538c6b78b5918fc23343281329f3c0a0133f4b72f289e)
+    kflare.dev/generated-from: Generated from kinds/dns_record.toml (sha256 5258c38bdc0d06e1368eeeee3af0ac848c03b5a55046bb1b228380d0aebae27d)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -12490,7 +12490,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/email_routing_rule.toml (sha256
-      a1bad99cfbc64b9e7eaf94035794d72340d4fc87c719c49c803ee97e41ace60c) by kindgen,
+      86f3d12c99fa2cb6622cc36a7366e784c0b0559c31d993df9f1c9dd6faf7a0cf) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -12781,7 +12781,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/email_routing.toml (sha256 e36dd1ccbcc0321f0d1feb9f96e7307d1a8f02de3b388070870c70222ce16863)
+    kflare.dev/generated-from: Generated from kinds/email_routing.toml (sha256 4a1bc06f2c53c641e59f285d94c18a9c5490ee7f021a6dba32e7e959ccad6f9a)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -13055,7 +13055,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/health_check.toml (sha256 0d9648f031701df69c9b1a64dacc16e0181be75f3305ef5011e1f5de98fbbd10)
+    kflare.dev/generated-from: Generated from kinds/health_check.toml (sha256 6518823d902e53ae432cce0a73e0a24633332ced3ded34e569a7ce15888d49d7)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -14408,7 +14408,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/load_balancer_pool.toml (sha256
-      be34ae5debd626d1a1b6b3cfe17ee9d0d7358b6c73fb1d92de2ae8f68d0cf4d2) by kindgen,
+      cda59b66f991e7db940a20a590cd0e58ef174805965f597367e762623ae67cd2) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -14831,7 +14831,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/load_balancer.toml (sha256 fe278ab3fbc0725fcb5d6be7bc522aec671dc8b25063822325c7d477b4cfbb2e)
+    kflare.dev/generated-from: Generated from kinds/load_balancer.toml (sha256 88bda455cd28395aba967fb99356a9676ac8dd2e4f8a56836e506a531b442a41)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -16779,7 +16779,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/notification_policy.toml (sha256
-      7a8e0331f8de246b7288aafcd14849bd8374fe33bcd11b4dcef36c14d9190db0) by kindgen,
+      5ddbd00fc563238465245704a5049b82d1a8dc996441a277f325e2b423250f74) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -17105,7 +17105,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/notification_webhook.toml (sha256
-      270e20655197e50fc6a69d57818939aed7eaa2e3af2095f9aa5bcbd87490da3f) by kindgen,
+      cbb56dcbd07b48e8ebabf10a78f8fa3f64935c7bfd49946f9288171559c8bcc5) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -17609,7 +17609,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/pages_domain.toml (sha256 2b2e6837a91546867614081d6e9e978a20352db9e1478a77379fc7593190f7c9)
+    kflare.dev/generated-from: Generated from kinds/pages_domain.toml (sha256 8a13056f8bb3c05c629586cf85f929fa28282e7a331640872d5d11963bfdefb6)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -19233,7 +19233,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/r2_custom_domain.toml (sha256
-      c4ea2af9324f0e41ae632530bf64a5eeb9f723caa85a557f27837e94ca6d3a4f) by kindgen,
+      bb54dc33a2b048dd80764750e9c37bb0493dc0bbeacaf98aeabb7a7e0941e616) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -20494,7 +20494,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/tunnel_configuration.toml (sha256
-      f950277e45783ef3aa0b1767d57ed52d749e3776ecf858aa03d2ddf5f5e1b6a2) by kindgen,
+      85031f5db97c880b1d76dceb850ff565ccf547b8f4048e08687bf14d70a75411) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -21324,7 +21324,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/tunnel.toml (sha256 f89859f1d5c62b50bb99000500571b21836ab229f9ee5488d90b9cfeb5f8c07a)
+    kflare.dev/generated-from: Generated from kinds/tunnel.toml (sha256 87ed24bef8ae2957ba727d0e65b2060f8ea1969c5a93ef2aaa103fcf932eccb1)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -22451,7 +22451,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/worker_custom_domain.toml (sha256
-      7b80657e53ca3c27f46ab46b83ef3b517437bdc2537718e6a9529838bd51ddb2) by kindgen,
+      01287abc6ae32f4f3745b1e2bd82d263e3c53d1f95db24108ac4ad512c19966a) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:

@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 e57e7c31b445d50ae1f8badb002fbc071927adf27601702fb3f7404be0d34857) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 3605b7a6d4659d646653ad6f83b709a9ca1bb59d0c1c0efd0130e5ee093ee222) by kindgen, do not edit.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

@@ -1,4 +1,4 @@
-# Generated from kinds/access_identity_provider.toml (sha256 d4783dfb1abc4b0b40d2aac90d99f18ed553b6b8bb3889342f237f7e7c223632) by kindgen, do not edit.
+# Generated from kinds/access_identity_provider.toml (sha256 23f5028c7a21234f2da0149209ab350e30348533e281ffa711383329fe78321f) by kindgen, do not edit.
 apiVersion: v1
 kind: Secret
 metadata:

@@ -1,4 +1,4 @@
-# Generated from kinds/worker_custom_domain.toml (sha256 7b80657e53ca3c27f46ab46b83ef3b517437bdc2537718e6a9529838bd51ddb2) by kindgen, do not edit.
+# Generated from kinds/worker_custom_domain.toml (sha256 01287abc6ae32f4f3745b1e2bd82d263e3c53d1f95db24108ac4ad512c19966a) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: WorkerCustomDomain
 metadata:

@@ -155,7 +155,8 @@ impl Reading<'_> {
 
     /// Clears the obstacle of each object that only seems to be unusable.
     async fn look_again(&mut self, kind: &Kind) -> anyhow::Result<()> {
-        let Some((path, is_usable)) = kind.hooks.checks.usable_if else { return Ok(()) };
+        let Some(path) = kind.second_read else { return Ok(()) };
+        let is_usable = kind.hooks.checks.is_usable;
         for object in self
             .inventory
             .objects

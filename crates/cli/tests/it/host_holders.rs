@@ -122,10 +122,7 @@ const _: () = {
     let mut at = 0;
     while at < kinds::KINDS.len() {
         let kind = kinds::KINDS[at];
-        assert!(
-            !kind.hooks.exposure.takes_host || has_party(kind.name),
-            "add the kind with `takes_host` to PARTIES"
-        );
+        assert!(!kind.takes_host || has_party(kind.name), "add the kind with `takes_host` to PARTIES");
         at += 1;
     }
 };

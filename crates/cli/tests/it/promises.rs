@@ -40,8 +40,10 @@ fn every_kind_has_each_check_or_an_exemption() {
                 "{path}: the kind has the hook `opens`; add promises.protects or an exemption"
             ));
         }
-        if exposure.after.map(|(kind, _)| kind) != table.promises.awaits.as_ref().map(|it| it.kind.as_str()) {
-            gaps.push(format!("{path}: promises.awaits must have the kind of the hook `after`"));
+        if table.after.as_ref().map(|after| &after.kind)
+            != table.promises.awaits.as_ref().map(|awaits| &awaits.kind)
+        {
+            gaps.push(format!("{path}: promises.awaits must have the kind of the key `after`"));
         }
         gaps.extend(list.gaps);
     }

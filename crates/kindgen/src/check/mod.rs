@@ -76,6 +76,13 @@ fn references(kind: &Kind, kinds: &[Kind]) -> Result<(), TableError> {
             targets.try_for_each(|target| spec_path(target, &place, &format!("/{grants}/{part}")))?;
         }
     }
+    if let Some(after) = &kind.table.after
+        && !kinds.iter().any(|other| other.table.kind == after.kind)
+    {
+        let known = kinds.iter().map(|other| other.table.kind.as_str()).collect::<Vec<_>>().join(", ");
+        let (file, field) = (kind.path.clone(), "after".to_owned());
+        return Err(TableError::UnknownKind { file, field, kind: after.kind.clone(), known });
+    }
     if let Some(hosts) = &kind.table.hosts {
         let target = kinds.iter().find(|other| other.table.kind == hosts.kind).unwrap_or(kind);
         spec_path(target, "hosts", &format!("/{}/hostnames", hosts.grants))?;
@@ -89,6 +96,7 @@ fn reasons(kind: &Kind, known: &[Reason]) -> Result<(), TableError> {
     let mut named = vec![("ready", &table.ready)];
     named.extend(references.flat_map(|it| [("references", &it.not_found), ("references", &it.not_ready)]));
     named.extend(table.identity.conflict.iter().map(|reason| ("identity.conflict", reason)));
+    named.extend(table.after.iter().map(|after| ("after", &after.reason)));
     named.extend(table.issued.iter().map(|issued| ("issued.conflict", &issued.conflict)));
     let inputs = table.inputs.iter();
     named.extend(inputs.flat_map(|it| [("inputs", &it.not_found), ("inputs", &it.key_missing)]));

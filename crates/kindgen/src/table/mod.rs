@@ -8,10 +8,10 @@ mod manager;
 mod permission;
 mod promises;
 mod routes;
+mod samples;
 mod settings;
 
 use serde::Deserialize;
-use serde_json::{Map, Value};
 
 pub use self::field::{
     Entries, Field, KeptMembers, ListType, Operation, OwnCall, OwnMethod, OwnRead, Sent, Type, Unset,
@@ -24,6 +24,7 @@ pub use self::routes::{
     ApiUse, Batch, BeforeDelete, Call, ErrorRule, List, ParentRead, ReadBy, Routes, Ruleset, Singleton,
     Update, Upload, Usage,
 };
+pub use self::samples::{Invalid, Sample, Scenarios, Selftest};
 pub use self::settings::Settings;
 
 const fn yes() -> bool {
@@ -95,6 +96,40 @@ pub struct Table {
     pub list_name: Option<String>,
     /// For a kind that only administrators may write: the account's spec field that lists their namespaces.
     pub restricted_to: Option<String>,
+    /// The location of a field whose empty value a create must send, because it means something or is required.
+    pub creates_empty: Option<String>,
+    /// A list in the spec whose items may have a `tunnelName`. `body` gets the `tunnelID` beside it, once that is known.
+    pub tunnel_names: Option<String>,
+    /// A path template that is read for an `unusable` object. The hook `is_usable` judges the response.
+    pub second_read: Option<String>,
+    /// Whether another tool can make an object `incompatible`. A deletion then reads it, and leaves it to that tool.
+    #[serde(default)]
+    pub may_be_taken_over: bool,
+    /// Whether something is lost for good while the object is missing, so that a move must not delete and recreate it.
+    #[serde(default)]
+    pub allows_no_gap: bool,
+    /// Whether Cloudflare answers the deletion of a missing object with a server error, so that it is read first.
+    #[serde(default)]
+    pub fails_if_absent: bool,
+    /// Whether `opens` is not shown the DNS records that deleted resources have left behind, so that a prune finishes.
+    #[serde(default)]
+    pub ignores_left_records: bool,
+    /// The kind whose resources may have to be in place first, and the reason to report until they are.
+    pub after: Option<After>,
+    /// Whether only one object, of any kind with this flag, can have a hostname.
+    #[serde(default)]
+    pub takes_host: bool,
+    /// Whether Cloudflare creates a DNS record for the hostname in the key, and refuses to replace another.
+    #[serde(default)]
+    pub brings_record: bool,
+    /// Whether the object answers for its host in place of the DNS records, which Cloudflare does not check.
+    #[serde(default)]
+    pub overrides_records: bool,
+    /// Set if a write can send a host's requests to other tunnels.
+    pub balancing: Option<Balancing>,
+    /// Whether the hook `record` writes `status.healthy`, which is also a metric.
+    #[serde(default)]
+    pub has_health: bool,
     /// One line for lists.
     pub summary: String,
     /// One paragraph: what it is and what `Ready` promises.
@@ -194,6 +229,26 @@ pub enum Grouping {
     ParentList,
     /// One document below each parent.
     ParentDocument,
+}
+
+/// The kind whose resources may have to be in place first.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct After {
+    /// Its name.
+    pub kind: String,
+    /// The reason to report until they are.
+    pub reason: String,
+}
+
+/// The part that a kind has in load balancing.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Balancing {
+    /// It has a host, and names pools.
+    Balancer,
+    /// It has origins.
+    Pool,
 }
 
 /// The kind whose resources admit hostnames.
@@ -412,73 +467,4 @@ pub struct Note {
     pub title: String,
     /// How.
     pub text: String,
-}
-
-/// A manifest that works.
-#[derive(Debug, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct Sample {
-    /// `metadata.name`.
-    pub name: String,
-    /// The token Secret and its namespace come before it.
-    #[serde(default)]
-    pub secret: bool,
-    /// It needs a paid plan, so it is only on the reference page.
-    #[serde(default)]
-    pub paid: bool,
-    /// YAML of other objects that it needs, such as a ConfigMap.
-    pub requires: Option<String>,
-    /// The spec.
-    pub spec: Map<String, Value>,
-}
-
-/// The facts for the stock scenarios that do not follow from the rest of the table.
-#[derive(Debug, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct Scenarios {
-    /// The sandbox's name for the kind's objects.
-    pub product: String,
-    /// Commands that create what the edit needs.
-    #[serde(default)]
-    pub setup: Vec<String>,
-    /// A merge patch for the spec of the last sample. A kind that is never updated has none.
-    #[serde(default)]
-    pub edit: Map<String, Value>,
-    /// Fields of Cloudflare's object before the edit. By default, the sample's values of the edited fields.
-    pub before: Option<Map<String, Value>>,
-    /// The same fields after the edit. By default, the values of the edit.
-    pub after: Option<Map<String, Value>>,
-}
-
-/// The changes that make a sample harmless in a production account.
-#[derive(Debug, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct Selftest {
-    /// The sample's name, if it is not the last one.
-    pub sample: Option<String>,
-    /// The kind whose test object this one uses, other than its parent.
-    pub needs: Option<String>,
-    /// Whether the object belongs to a paid product, so that it is created only on request.
-    #[serde(default)]
-    pub billed: bool,
-    /// Fields that replace the sample's.
-    #[serde(default)]
-    pub spec: Map<String, Value>,
-    /// The sample's fields to leave out.
-    #[serde(default)]
-    pub without: Vec<String>,
-    /// The fields to edit, instead of those of [`Scenarios::edit`].
-    pub edit: Option<Map<String, Value>>,
-}
-
-/// An edit of a sample that the API server must reject.
-#[derive(Debug, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct Invalid {
-    /// The sample's name, if it is not the last one.
-    pub sample: Option<String>,
-    /// A merge patch for the spec. It is JSON because TOML has no null.
-    pub patch: String,
-    /// A part of the error message.
-    pub message: String,
 }

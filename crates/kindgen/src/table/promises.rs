@@ -31,7 +31,7 @@ pub struct Promises {
     pub permissions: BTreeMap<String, String>,
     /// The optional fields whose checks need more than a derived value. A nested one has its path, such as `config.scopes`.
     pub fields: BTreeMap<String, FieldCase>,
-    /// For a kind with the hook `exposure.after`.
+    /// For a kind with the key `after`.
     pub awaits: Option<Awaits>,
     /// For a kind with the hook `exposure.opens`.
     pub protects: Option<Protects>,

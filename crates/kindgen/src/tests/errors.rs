@@ -207,10 +207,10 @@ fn silence_without_a_meaning() {
 #[test]
 fn clear_that_is_not_json() {
     check(
-        "clear = \"null\"",
+        "clear = \"[]\"",
         "clear = \"nothing\"",
         &expect![[
-            r#"kinds/red_widget.toml: spec.note: clear = 'nothing' is not JSON; quote strings twice: clear = '""'"#
+            r#"kinds/red_widget.toml: spec.tags: clear = 'nothing' is not JSON; quote strings twice: clear = '""'"#
         ]],
     );
 }

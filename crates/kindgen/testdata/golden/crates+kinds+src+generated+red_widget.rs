@@ -1,4 +1,4 @@
-// Generated from kinds/red_widget.toml (sha256 f2b3cae3a5fba7fee578a20ef15715eadff316b90998b34b40cb6299aa9e21dc) by kindgen, do not edit.
+// Generated from kinds/red_widget.toml (sha256 a97985efafeae88d74059adfeafed08fdb75e30e0bf08e97ce77540f4f2b1d4a) by kindgen, do not edit.
 //! The metadata of RedWidget.
 
 use crate::Reason;
@@ -123,22 +123,6 @@ pub(crate) static KIND: Kind = Kind {
             form: Form::Verbatim,
         },
         Field {
-            name: "note",
-            wire: "/note",
-            unset: WhenUnset::Unmanaged { clear: "null" },
-            initial: None,
-            immutable: false,
-            own_call: None,
-            sent: Sent::Always,
-            kept_members: None,
-            wire_in: None,
-            update_header: None,
-            write_only: false,
-            outcome: None,
-            listed: true,
-            form: Form::Verbatim,
-        },
-        Field {
             name: "grade",
             wire: "/grade",
             unset: WhenUnset::Kept,
@@ -189,5 +173,18 @@ pub(crate) static KIND: Kind = Kind {
     ready: Reason::Fine,
     original_reasons: false,
     restricted_to: None,
+    creates_empty: None,
+    tunnel_names: None,
+    second_read: None,
+    may_be_taken_over: false,
+    allows_no_gap: false,
+    fails_if_absent: false,
+    ignores_left_records: false,
+    after: None,
+    takes_host: false,
+    brings_record: false,
+    overrides_records: false,
+    balancing: None,
+    has_health: false,
     hooks: crate::hooks::derived::derived_hooks!(KIND),
 };

@@ -1,11 +1,11 @@
-# Generated from kinds/red_widget.toml (sha256 f2b3cae3a5fba7fee578a20ef15715eadff316b90998b34b40cb6299aa9e21dc) by kindgen, do not edit.
+# Generated from kinds/red_widget.toml (sha256 a97985efafeae88d74059adfeafed08fdb75e30e0bf08e97ce77540f4f2b1d4a) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
-    toys.example/generated-from: Generated from kinds/red_widget.toml (sha256 f2b3cae3a5fba7fee578a20ef15715eadff316b90998b34b40cb6299aa9e21dc) by kindgen, do not edit.
+    toys.example/generated-from: Generated from kinds/red_widget.toml (sha256 a97985efafeae88d74059adfeafed08fdb75e30e0bf08e97ce77540f4f2b1d4a) by kindgen, do not edit.
   name: redwidgets.toys.example
 spec:
   group: toys.example
@@ -61,9 +61,6 @@ spec:
                 description: How good.
                 format: int64
                 type: integer
-              note:
-                description: What is written on it.
-                type: string
               shape:
                 default: round
                 description: How it looks. Really.

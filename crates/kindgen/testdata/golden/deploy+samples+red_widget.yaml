@@ -1,4 +1,4 @@
-# Generated from kinds/red_widget.toml (sha256 f2b3cae3a5fba7fee578a20ef15715eadff316b90998b34b40cb6299aa9e21dc) by kindgen, do not edit.
+# Generated from kinds/red_widget.toml (sha256 a97985efafeae88d74059adfeafed08fdb75e30e0bf08e97ce77540f4f2b1d4a) by kindgen, do not edit.
 apiVersion: toys.example/v1
 kind: RedWidget
 metadata:

@@ -1,4 +1,4 @@
-// Generated from kinds/access_identity_provider.toml (sha256 d4783dfb1abc4b0b40d2aac90d99f18ed553b6b8bb3889342f237f7e7c223632) by kindgen, do not edit.
+// Generated from kinds/access_identity_provider.toml (sha256 23f5028c7a21234f2da0149209ab350e30348533e281ffa711383329fe78321f) by kindgen, do not edit.
 //! The metadata of AccessIdentityProvider.
 
 use crate::Reason;
@@ -232,5 +232,18 @@ pub(crate) static KIND: Kind = Kind {
     ready: Reason::Synced,
     original_reasons: false,
     restricted_to: Some("identityProviderNamespaces"),
+    creates_empty: Some("/name"),
+    tunnel_names: None,
+    second_read: None,
+    may_be_taken_over: false,
+    allows_no_gap: false,
+    fails_if_absent: false,
+    ignores_left_records: false,
+    after: None,
+    takes_host: false,
+    brings_record: false,
+    overrides_records: false,
+    balancing: None,
+    has_health: false,
     hooks: crate::hooks::access_identity_provider::HOOKS,
 };

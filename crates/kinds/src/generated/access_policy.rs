@@ -1,4 +1,4 @@
-// Generated from kinds/access_policy.toml (sha256 bdd31d18e587db8a037e7fab844377bc7a24968040532aa3bbf1e3b3dacf2457) by kindgen, do not edit.
+// Generated from kinds/access_policy.toml (sha256 4cf45ab3032d26b6d166e1a4cb766112ae9e9258e90f1462413374cafee6e138) by kindgen, do not edit.
 //! The metadata of AccessPolicy.
 
 use crate::Reason;
@@ -1407,5 +1407,18 @@ pub(crate) static KIND: Kind = Kind {
     ready: Reason::Synced,
     original_reasons: false,
     restricted_to: None,
+    creates_empty: Some("/session_duration"),
+    tunnel_names: None,
+    second_read: None,
+    may_be_taken_over: false,
+    allows_no_gap: false,
+    fails_if_absent: false,
+    ignores_left_records: false,
+    after: None,
+    takes_host: false,
+    brings_record: false,
+    overrides_records: false,
+    balancing: None,
+    has_health: false,
     hooks: crate::hooks::access_policy::HOOKS,
 };

@@ -1,4 +1,4 @@
-// Generated from kinds/dns_publisher.toml (sha256 7e2f28aac713e35d0bedbb3dd168c41e07e0ac90b595237b02d53430bf500766) by kindgen, do not edit.
+// Generated from kinds/dns_publisher.toml (sha256 23f653b2fc7b8ac3c81333ef1c5fef95f830824279310b0f47b09de7284d151b) by kindgen, do not edit.
 //! The metadata of DNSPublisher.
 
 use crate::Reason;
@@ -116,5 +116,18 @@ pub(crate) static KIND: Kind = Kind {
     ready: Reason::Synced,
     original_reasons: false,
     restricted_to: None,
+    creates_empty: None,
+    tunnel_names: None,
+    second_read: None,
+    may_be_taken_over: false,
+    allows_no_gap: false,
+    fails_if_absent: false,
+    ignores_left_records: false,
+    after: Some(("AccessApplication", Reason::AccessApplicationNotReady)),
+    takes_host: true,
+    brings_record: false,
+    overrides_records: false,
+    balancing: None,
+    has_health: false,
     hooks: crate::hooks::dns_publisher::HOOKS,
 };

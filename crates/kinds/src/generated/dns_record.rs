@@ -1,4 +1,4 @@
-// Generated from kinds/dns_record.toml (sha256 83bb8dc15b9c77733c9538c6b78b5918fc23343281329f3c0a0133f4b72f289e) by kindgen, do not edit.
+// Generated from kinds/dns_record.toml (sha256 5258c38bdc0d06e1368eeeee3af0ac848c03b5a55046bb1b228380d0aebae27d) by kindgen, do not edit.
 //! The metadata of DNSRecord.
 
 use crate::Reason;
@@ -347,5 +347,18 @@ pub(crate) static KIND: Kind = Kind {
     ready: Reason::Synced,
     original_reasons: true,
     restricted_to: None,
+    creates_empty: None,
+    tunnel_names: None,
+    second_read: None,
+    may_be_taken_over: false,
+    allows_no_gap: false,
+    fails_if_absent: false,
+    ignores_left_records: false,
+    after: Some(("AccessApplication", Reason::AccessApplicationNotReady)),
+    takes_host: true,
+    brings_record: false,
+    overrides_records: false,
+    balancing: None,
+    has_health: false,
     hooks: crate::hooks::dns_record::HOOKS,
 };

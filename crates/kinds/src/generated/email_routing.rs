@@ -1,4 +1,4 @@
-// Generated from kinds/email_routing.toml (sha256 e36dd1ccbcc0321f0d1feb9f96e7307d1a8f02de3b388070870c70222ce16863) by kindgen, do not edit.
+// Generated from kinds/email_routing.toml (sha256 4a1bc06f2c53c641e59f285d94c18a9c5490ee7f021a6dba32e7e959ccad6f9a) by kindgen, do not edit.
 //! The metadata of EmailRouting.
 
 use crate::Reason;
@@ -305,5 +305,18 @@ pub(crate) static KIND: Kind = Kind {
     ready: Reason::Synced,
     original_reasons: false,
     restricted_to: None,
+    creates_empty: None,
+    tunnel_names: None,
+    second_read: None,
+    may_be_taken_over: false,
+    allows_no_gap: false,
+    fails_if_absent: false,
+    ignores_left_records: false,
+    after: Some(("EmailRoutingRule", Reason::EmailRoutingRuleNotReady)),
+    takes_host: false,
+    brings_record: false,
+    overrides_records: false,
+    balancing: None,
+    has_health: false,
     hooks: crate::hooks::email_routing::HOOKS,
 };

@@ -1,4 +1,4 @@
-// Generated from kinds/email_routing_rule.toml (sha256 a1bad99cfbc64b9e7eaf94035794d72340d4fc87c719c49c803ee97e41ace60c) by kindgen, do not edit.
+// Generated from kinds/email_routing_rule.toml (sha256 86f3d12c99fa2cb6622cc36a7366e784c0b0559c31d993df9f1c9dd6faf7a0cf) by kindgen, do not edit.
 //! The metadata of EmailRoutingRule.
 
 use crate::Reason;
@@ -259,5 +259,18 @@ pub(crate) static KIND: Kind = Kind {
     ready: Reason::Synced,
     original_reasons: false,
     restricted_to: None,
+    creates_empty: None,
+    tunnel_names: None,
+    second_read: None,
+    may_be_taken_over: true,
+    allows_no_gap: true,
+    fails_if_absent: false,
+    ignores_left_records: false,
+    after: None,
+    takes_host: false,
+    brings_record: false,
+    overrides_records: false,
+    balancing: None,
+    has_health: false,
     hooks: crate::hooks::email_routing_rule::HOOKS,
 };

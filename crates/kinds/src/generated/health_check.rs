@@ -1,4 +1,4 @@
-// Generated from kinds/health_check.toml (sha256 0d9648f031701df69c9b1a64dacc16e0181be75f3305ef5011e1f5de98fbbd10) by kindgen, do not edit.
+// Generated from kinds/health_check.toml (sha256 6518823d902e53ae432cce0a73e0a24633332ced3ded34e569a7ce15888d49d7) by kindgen, do not edit.
 //! The metadata of HealthCheck.
 
 use crate::Reason;
@@ -430,5 +430,18 @@ pub(crate) static KIND: Kind = Kind {
     ready: Reason::Synced,
     original_reasons: false,
     restricted_to: None,
+    creates_empty: None,
+    tunnel_names: None,
+    second_read: None,
+    may_be_taken_over: false,
+    allows_no_gap: false,
+    fails_if_absent: false,
+    ignores_left_records: false,
+    after: None,
+    takes_host: false,
+    brings_record: false,
+    overrides_records: false,
+    balancing: None,
+    has_health: true,
     hooks: crate::hooks::health_check::HOOKS,
 };

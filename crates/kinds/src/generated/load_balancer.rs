@@ -1,4 +1,4 @@
-// Generated from kinds/load_balancer.toml (sha256 fe278ab3fbc0725fcb5d6be7bc522aec671dc8b25063822325c7d477b4cfbb2e) by kindgen, do not edit.
+// Generated from kinds/load_balancer.toml (sha256 88bda455cd28395aba967fb99356a9676ac8dd2e4f8a56836e506a531b442a41) by kindgen, do not edit.
 //! The metadata of LoadBalancer.
 
 use crate::Reason;
@@ -362,5 +362,18 @@ pub(crate) static KIND: Kind = Kind {
     ready: Reason::Synced,
     original_reasons: false,
     restricted_to: None,
+    creates_empty: None,
+    tunnel_names: None,
+    second_read: None,
+    may_be_taken_over: false,
+    allows_no_gap: false,
+    fails_if_absent: false,
+    ignores_left_records: false,
+    after: Some(("AccessApplication", Reason::AccessApplicationNotReady)),
+    takes_host: true,
+    brings_record: false,
+    overrides_records: true,
+    balancing: Some(Balancing::Balancer),
+    has_health: false,
     hooks: crate::hooks::load_balancer::HOOKS,
 };

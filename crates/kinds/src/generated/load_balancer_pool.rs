@@ -1,4 +1,4 @@
-// Generated from kinds/load_balancer_pool.toml (sha256 be34ae5debd626d1a1b6b3cfe17ee9d0d7358b6c73fb1d92de2ae8f68d0cf4d2) by kindgen, do not edit.
+// Generated from kinds/load_balancer_pool.toml (sha256 cda59b66f991e7db940a20a590cd0e58ef174805965f597367e762623ae67cd2) by kindgen, do not edit.
 //! The metadata of LoadBalancerPool.
 
 use crate::Reason;
@@ -328,5 +328,18 @@ pub(crate) static KIND: Kind = Kind {
     ready: Reason::Synced,
     original_reasons: false,
     restricted_to: Some("loadBalancerNamespaces"),
+    creates_empty: None,
+    tunnel_names: Some("origins"),
+    second_read: None,
+    may_be_taken_over: false,
+    allows_no_gap: false,
+    fails_if_absent: false,
+    ignores_left_records: false,
+    after: None,
+    takes_host: false,
+    brings_record: false,
+    overrides_records: false,
+    balancing: Some(Balancing::Pool),
+    has_health: true,
     hooks: crate::hooks::load_balancer_pool::HOOKS,
 };

@@ -1,4 +1,4 @@
-// Generated from kinds/notification_policy.toml (sha256 7a8e0331f8de246b7288aafcd14849bd8374fe33bcd11b4dcef36c14d9190db0) by kindgen, do not edit.
+// Generated from kinds/notification_policy.toml (sha256 5ddbd00fc563238465245704a5049b82d1a8dc996441a277f325e2b423250f74) by kindgen, do not edit.
 //! The metadata of NotificationPolicy.
 
 use crate::Reason;
@@ -317,5 +317,18 @@ pub(crate) static KIND: Kind = Kind {
     ready: Reason::Synced,
     original_reasons: false,
     restricted_to: Some("notificationNamespaces"),
+    creates_empty: None,
+    tunnel_names: Some("tunnels"),
+    second_read: None,
+    may_be_taken_over: false,
+    allows_no_gap: false,
+    fails_if_absent: false,
+    ignores_left_records: false,
+    after: None,
+    takes_host: false,
+    brings_record: false,
+    overrides_records: false,
+    balancing: None,
+    has_health: false,
     hooks: crate::hooks::notification_policy::HOOKS,
 };

@@ -1,4 +1,4 @@
-// Generated from kinds/notification_webhook.toml (sha256 270e20655197e50fc6a69d57818939aed7eaa2e3af2095f9aa5bcbd87490da3f) by kindgen, do not edit.
+// Generated from kinds/notification_webhook.toml (sha256 cbb56dcbd07b48e8ebabf10a78f8fa3f64935c7bfd49946f9288171559c8bcc5) by kindgen, do not edit.
 //! The metadata of NotificationWebhook.
 
 use crate::Reason;
@@ -177,5 +177,18 @@ pub(crate) static KIND: Kind = Kind {
     ready: Reason::Synced,
     original_reasons: false,
     restricted_to: Some("notificationNamespaces"),
+    creates_empty: None,
+    tunnel_names: None,
+    second_read: None,
+    may_be_taken_over: false,
+    allows_no_gap: false,
+    fails_if_absent: true,
+    ignores_left_records: false,
+    after: None,
+    takes_host: false,
+    brings_record: false,
+    overrides_records: false,
+    balancing: None,
+    has_health: false,
     hooks: crate::hooks::notification_webhook::HOOKS,
 };

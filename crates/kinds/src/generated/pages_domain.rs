@@ -1,4 +1,4 @@
-// Generated from kinds/pages_domain.toml (sha256 2b2e6837a91546867614081d6e9e978a20352db9e1478a77379fc7593190f7c9) by kindgen, do not edit.
+// Generated from kinds/pages_domain.toml (sha256 8a13056f8bb3c05c629586cf85f929fa28282e7a331640872d5d11963bfdefb6) by kindgen, do not edit.
 //! The metadata of PagesDomain.
 
 use crate::Reason;
@@ -140,5 +140,18 @@ pub(crate) static KIND: Kind = Kind {
     ready: Reason::Synced,
     original_reasons: false,
     restricted_to: None,
+    creates_empty: None,
+    tunnel_names: None,
+    second_read: None,
+    may_be_taken_over: false,
+    allows_no_gap: false,
+    fails_if_absent: false,
+    ignores_left_records: false,
+    after: Some(("AccessApplication", Reason::AccessApplicationNotReady)),
+    takes_host: true,
+    brings_record: false,
+    overrides_records: false,
+    balancing: None,
+    has_health: false,
     hooks: crate::hooks::pages_domain::HOOKS,
 };

@@ -1,4 +1,4 @@
-// Generated from kinds/r2_custom_domain.toml (sha256 c4ea2af9324f0e41ae632530bf64a5eeb9f723caa85a557f27837e94ca6d3a4f) by kindgen, do not edit.
+// Generated from kinds/r2_custom_domain.toml (sha256 bb54dc33a2b048dd80764750e9c37bb0493dc0bbeacaf98aeabb7a7e0941e616) by kindgen, do not edit.
 //! The metadata of R2CustomDomain.
 
 use crate::Reason;
@@ -232,5 +232,18 @@ pub(crate) static KIND: Kind = Kind {
     ready: Reason::Synced,
     original_reasons: false,
     restricted_to: None,
+    creates_empty: None,
+    tunnel_names: None,
+    second_read: None,
+    may_be_taken_over: false,
+    allows_no_gap: false,
+    fails_if_absent: false,
+    ignores_left_records: false,
+    after: Some(("AccessApplication", Reason::AccessApplicationNotReady)),
+    takes_host: true,
+    brings_record: true,
+    overrides_records: false,
+    balancing: None,
+    has_health: false,
     hooks: crate::hooks::r2_custom_domain::HOOKS,
 };

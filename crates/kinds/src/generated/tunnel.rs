@@ -1,4 +1,4 @@
-// Generated from kinds/tunnel.toml (sha256 f89859f1d5c62b50bb99000500571b21836ab229f9ee5488d90b9cfeb5f8c07a) by kindgen, do not edit.
+// Generated from kinds/tunnel.toml (sha256 87ed24bef8ae2957ba727d0e65b2060f8ea1969c5a93ef2aaa103fcf932eccb1) by kindgen, do not edit.
 //! The metadata of Tunnel.
 
 use crate::Reason;
@@ -154,5 +154,18 @@ pub(crate) static KIND: Kind = Kind {
     ready: Reason::Synced,
     original_reasons: true,
     restricted_to: None,
+    creates_empty: None,
+    tunnel_names: None,
+    second_read: Some("/accounts/{account}/cfd_tunnel/{id}/configurations"),
+    may_be_taken_over: false,
+    allows_no_gap: false,
+    fails_if_absent: false,
+    ignores_left_records: true,
+    after: None,
+    takes_host: false,
+    brings_record: false,
+    overrides_records: false,
+    balancing: None,
+    has_health: false,
     hooks: crate::hooks::tunnel::HOOKS,
 };

@@ -1,4 +1,4 @@
-// Generated from kinds/tunnel_configuration.toml (sha256 f950277e45783ef3aa0b1767d57ed52d749e3776ecf858aa03d2ddf5f5e1b6a2) by kindgen, do not edit.
+// Generated from kinds/tunnel_configuration.toml (sha256 85031f5db97c880b1d76dceb850ff565ccf547b8f4048e08687bf14d70a75411) by kindgen, do not edit.
 //! The metadata of TunnelConfiguration.
 
 use crate::Reason;
@@ -124,5 +124,18 @@ pub(crate) static KIND: Kind = Kind {
     ready: Reason::Synced,
     original_reasons: true,
     restricted_to: None,
+    creates_empty: None,
+    tunnel_names: None,
+    second_read: None,
+    may_be_taken_over: false,
+    allows_no_gap: false,
+    fails_if_absent: false,
+    ignores_left_records: false,
+    after: Some(("AccessApplication", Reason::AccessApplicationNotReady)),
+    takes_host: false,
+    brings_record: false,
+    overrides_records: false,
+    balancing: None,
+    has_health: false,
     hooks: crate::hooks::tunnel_configuration::HOOKS,
 };

@@ -1,4 +1,4 @@
-// Generated from kinds/worker_custom_domain.toml (sha256 7b80657e53ca3c27f46ab46b83ef3b517437bdc2537718e6a9529838bd51ddb2) by kindgen, do not edit.
+// Generated from kinds/worker_custom_domain.toml (sha256 01287abc6ae32f4f3745b1e2bd82d263e3c53d1f95db24108ac4ad512c19966a) by kindgen, do not edit.
 //! The metadata of WorkerCustomDomain.
 
 use crate::Reason;
@@ -218,5 +218,18 @@ pub(crate) static KIND: Kind = Kind {
     ready: Reason::Synced,
     original_reasons: false,
     restricted_to: None,
+    creates_empty: None,
+    tunnel_names: None,
+    second_read: None,
+    may_be_taken_over: false,
+    allows_no_gap: false,
+    fails_if_absent: false,
+    ignores_left_records: false,
+    after: Some(("AccessApplication", Reason::AccessApplicationNotReady)),
+    takes_host: true,
+    brings_record: true,
+    overrides_records: false,
+    balancing: None,
+    has_health: false,
     hooks: crate::hooks::worker_custom_domain::HOOKS,
 };

@@ -21,7 +21,6 @@ pub(crate) const HOOKS: Hooks = hooks! {
         canonical: |wire, _| canonical(wire),
         key,
         loose_key: key,
-        creates_empty: Some("/name"),
         preserve,
         export: rule::export,
     }

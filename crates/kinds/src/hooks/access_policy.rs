@@ -21,7 +21,6 @@ pub static HOOKS: Hooks = hooks! {
         body: |spec, parents| access_rules::body(&KIND, spec, parents).map(with_duration),
         canonical: |wire, _| canonical(wire),
         compared: |wire, body| Some([wire, body].map(|it| access_rules::canonical(&KIND, it))),
-        creates_empty: Some("/session_duration"),
         export,
     }
     checks { blocks: access_rules::blocks }

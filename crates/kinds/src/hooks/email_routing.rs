@@ -16,7 +16,7 @@ pub(crate) static HOOKS: Hooks = hooks! {
     settings_hooks!(KIND);
     conversion { body, canonical, export }
     checks { unsafe_to_turn_on, incompatible }
-    exposure { after: Some(("EmailRoutingRule", Reason::EmailRoutingRuleNotReady)), waits }
+    exposure { waits }
     messages { waits_for }
 };
 

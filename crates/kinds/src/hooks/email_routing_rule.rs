@@ -30,10 +30,8 @@ pub(crate) const HOOKS: Hooks = hooks! {
     adoption {
         described: |rule| Some(format!("{:?} with the actions {}", address(rule), rule["actions"])),
         ignores: |rule| is_catch_all(rule) && (rule["enabled"] == false || rule["actions"][0]["type"] == "drop"),
-        may_be_taken_over: true,
     }
     deletion {
-        allows_no_gap: true,
         binds,
         setting_of: |rule| is_catch_all(rule).then_some("EmailRouting"),
     }

@@ -14,7 +14,7 @@ use crate::table::{Hooks, Parents, SpecError};
 pub(crate) static HOOKS: Hooks = hooks! {
     derived_hooks!(KIND);
     conversion { body, canonical, preserve, record, export }
-    messages { has_health: true, recheck: |check| (check["suspended"] != true).then_some(HEALTH_RECHECK) }
+    messages { recheck: |check| (check["suspended"] != true).then_some(HEALTH_RECHECK) }
 };
 
 const HOST: &str = "/http_config/header/Host";

@@ -2,26 +2,20 @@
 
 use serde_json::{Value, json};
 
-use super::access_application::{AFTER_APPLICATION, awaited_login, is_protected_by};
+use super::access_application::awaited_login;
 use super::derived::{self, derived_hooks};
-use super::pool_tunnels::{self, TunnelOrigins};
 use super::{domain_name, hooks, nested};
 use crate::export::{Export, Exported};
 use crate::generated::load_balancer::KIND;
 use crate::json::{items, text};
-use crate::names::routing::{APPLICATION_KIND, POOL_KIND};
 use crate::table::hooks::Change;
-use crate::table::{Hooks, Parents, SpecError, Surroundings, invalid};
+use crate::table::{Hooks, Parents, SpecError, invalid};
 
 pub(crate) static HOOKS: Hooks = hooks! {
     derived_hooks!(KIND);
     conversion { body, canonical, export }
     exposure {
-        after: AFTER_APPLICATION,
         waits: |wanted, live, other| awaited_login(public_host(wanted), public_host(live), other),
-        takes_host: true,
-        overrides_records: true,
-        misroutes: Some(misroutes),
         stays_public: |spec| (spec["enabled"] != false).then(|| format!("{} is still served and billed", text(spec, "name"))),
     }
     tenancy {
@@ -73,44 +67,6 @@ fn export(wire: &Value, export: &Export<'_>) -> Result<Option<Exported>, String>
     fields["defaultPools"] = items(&fields, "defaultPools").iter().map(|id| json!({ "id": id })).collect();
     fields["fallbackPool"] = json!({ "id": fields["fallbackPool"] });
     Ok(Some(nested::spec(fields, export).into()))
-}
-
-fn misroutes(wanted: &Value, live: &Value, surroundings: &mut dyn Surroundings) -> Vec<String> {
-    let host = domain_name::canonical(public_host(wanted));
-    if host.is_empty() {
-        return Vec::new();
-    }
-    let pools = surroundings.list(POOL_KIND, None);
-    let origins_of = |balancer| -> TunnelOrigins {
-        pool_tunnels::pools_of(balancer, &pools).flat_map(pool_tunnels::of_pool).collect()
-    };
-    let (origins, serving) = (origins_of(wanted), origins_of(live));
-    let mut named = items(wanted, "default_pools").iter().chain([&wanted["fallback_pool"]]);
-    // In a dry run, a pool may only be planned, and the other checks still count.
-    let unknown = named.find(|id| pools.iter().all(|pool| pool["id"] != **id));
-    let mut problems =
-        Vec::from_iter(unknown.map(|id| format!("the account has no pool {id}; correct the ID")));
-    if wanted["proxied"] != true {
-        let was_unproxied = !public_host(live).is_empty() && live["proxied"] != true;
-        let mut joining =
-            origins.iter().filter(|(origin, _)| !(was_unproxied && serving.contains_key(*origin)));
-        if let Some((_, pool)) = joining.next() {
-            problems.push(format!(
-                "pool {pool} has a tunnel, which needs Cloudflare's proxy; set spec.proxied to true"
-            ));
-            return problems;
-        }
-        let doing = format!("check that spec.proxied: false bypasses no login of {host}");
-        let is_login = |application: &Value| is_protected_by(application, &host);
-        if !was_unproxied && surroundings.list_if_permitted(APPLICATION_KIND, &doing).iter().any(is_login) {
-            problems.push(format!("visitors would not pass the login of {host}; set spec.proxied to true"));
-        }
-    }
-    if problems.is_empty() {
-        pool_tunnels::problems(&host, &origins, &serving, surroundings)
-    } else {
-        problems
-    }
 }
 
 fn bills(spec: &Value, change: Change<'_>) -> Option<String> {

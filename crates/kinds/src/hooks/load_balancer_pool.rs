@@ -3,7 +3,6 @@
 use serde_json::{Value, json};
 
 use super::derived::{self, derived_hooks};
-use super::domain_name::canonical as canonical_name;
 use super::{hooks, host_header, pool_tunnels};
 use crate::export::{Export, Exported};
 use crate::generated::load_balancer_pool::KIND;
@@ -11,7 +10,7 @@ use crate::json::{as_items, items, put, text, without, without_nulls};
 use crate::limits::HEALTH_RECHECK;
 use crate::names::routing::{PARAMETERS_KIND, TUNNEL_DOMAIN};
 use crate::table::hooks::Change;
-use crate::table::{Hooks, Parents, SpecError, Surroundings};
+use crate::table::{Hooks, Parents, SpecError};
 
 pub(crate) static HOOKS: Hooks = hooks! {
     derived_hooks!(KIND);
@@ -20,19 +19,15 @@ pub(crate) static HOOKS: Hooks = hooks! {
         canonical: |wire, _| canonical(wire),
         compared,
         preserve,
-        tunnel_names: Some("origins"),
         record: |status, pool, _| record_health(status, pool["healthy"].as_bool()),
         export,
     }
-    exposure { misroutes: Some(misroutes) }
     tenancy { withdraws: |pool| pool["enabled"] == false }
-    messages { bills, has_health: true, recheck: |pool| (!text(pool, "monitor").is_empty()).then_some(HEALTH_RECHECK) }
+    messages { bills, recheck: |pool| (!text(pool, "monitor").is_empty()).then_some(HEALTH_RECHECK) }
 };
 
 /// Stands for Cloudflare's null, so that the most expensive choice has to be written down.
 const ALL_DATA_CENTERS: &str = "ALL_DATA_CENTERS";
-
-const REFERENCES: &str = "/accounts/{account}/load_balancers/pools/{id}/references";
 
 /// The members of an origin that the spec or Cloudflare sets.
 const KNOWN: [&str; 9] =
@@ -120,18 +115,6 @@ fn compared(pool: &Value, body: &Value) -> Option<[Value; 2]> {
 
 fn preserve(body: &mut Value, pool: &Value) {
     complete_origins(body, pool);
-}
-
-/// A pool that is drained, new or unchanged sends no request anywhere new.
-fn misroutes(wanted: &Value, live: &Value, surroundings: &mut dyn Surroundings) -> Vec<String> {
-    let (origins, serving) = (pool_tunnels::of_pool(wanted), pool_tunnels::of_pool(live));
-    if live.is_null() || origins.keys().all(|origin| serving.contains_key(origin)) {
-        return Vec::new();
-    }
-    let users = surroundings.get(REFERENCES, text(live, "id"));
-    let balancers = as_items(&users).iter().filter(|user| user["resource_type"] == "load_balancer");
-    let hosts = balancers.map(|balancer| canonical_name(text(balancer, "resource_name")));
-    hosts.flat_map(|host| pool_tunnels::problems(&host, &origins, &serving, surroundings)).collect()
 }
 
 fn export(wire: &Value, export: &Export<'_>) -> Result<Option<Exported>, String> {

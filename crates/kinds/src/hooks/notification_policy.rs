@@ -15,7 +15,7 @@ use crate::table::{Hooks, Parents, SpecError, invalid};
 
 pub(crate) static HOOKS: Hooks = hooks! {
     derived_hooks!(KIND);
-    conversion { body, canonical, preserve, tunnel_names: Some("tunnels"), export }
+    conversion { body, canonical, preserve, export }
     checks { uncreatable }
 };
 

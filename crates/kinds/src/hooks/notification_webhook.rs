@@ -10,5 +10,4 @@ pub(crate) static HOOKS: Hooks = hooks! {
     conversion {
         export: |wire, export| Ok(derived::export(wire, export)?.map(|it| it.with_secret(export, "urlSecretRef", "url"))),
     }
-    deletion { fails_if_absent: true }
 };

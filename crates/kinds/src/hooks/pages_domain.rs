@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use super::access_application::{AFTER_APPLICATION, awaited_login};
+use super::access_application::awaited_login;
 use super::derived::derived_hooks;
 use super::{domain_name, hooks};
 use crate::generated::pages_domain::KIND;
@@ -12,10 +12,8 @@ use crate::table::{Hooks, Parents};
 pub(crate) const HOOKS: Hooks = hooks! {
     derived_hooks!(KIND);
     exposure {
-        after: AFTER_APPLICATION,
         waits: |wanted, live, other| awaited_login(text(wanted, "name"), text(live, "name"), other),
         serves: |domain, _| vec![domain_name::canonical(text(&domain.spec, "name"))],
-        takes_host: true,
         stays_public: |spec| Some(format!("the site is still public at https://{}", text(spec, "name"))),
     }
     tenancy { hosts: |it| it["name"].as_str().map(domain_name::canonical).into_iter().collect() }

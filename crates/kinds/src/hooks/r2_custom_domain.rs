@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use serde_json::Value;
 
-use super::access_application::{AFTER_APPLICATION, awaited_login};
+use super::access_application::awaited_login;
 use super::derived::derived_hooks;
 use super::worker_custom_domain::host_in_zone;
 use super::{hooks, nested};
@@ -23,11 +23,8 @@ pub(crate) static HOOKS: Hooks = hooks! {
     conversion { export }
     checks { refused: |it, parents| host_in_zone(it, "domain", parents).err(), incomplete }
     exposure {
-        after: AFTER_APPLICATION,
         waits: |wanted, live, other| awaited_login(public_host(wanted), public_host(live), other),
         serves: |domain, _| vec![super::domain_name::canonical(text(&domain.spec, "domain"))],
-        takes_host: true,
-        brings_record: true,
         stays_public: |spec| {
             (spec["enabled"] == true).then(|| format!("the bucket is still public at https://{}", public_host(spec)))
         },

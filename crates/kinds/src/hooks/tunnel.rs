@@ -20,9 +20,9 @@ pub static HOOKS: Hooks = hooks! {
     checks {
         unusable,
         // Storing a configuration converts a tunnel that was created without `config_src`, as Terraform often does.
-        usable_if: Some(("/accounts/{account}/cfd_tunnel/{id}/configurations", |it| it["source"] == REMOTE)),
+        is_usable: |configuration| configuration["source"] == REMOTE,
     }
-    exposure { opens: Some(aliases), ignores_left_records: true }
+    exposure { opens: Some(aliases) }
     tenancy { asks_for_cloudflared: |spec| spec["cloudflared"]["managed"] == true }
     messages { recheck }
 };

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::access_application::{AFTER_APPLICATION, awaited_login};
+use super::access_application::awaited_login;
 use super::derived::{self, derived_hooks};
 use super::{domain_name, hooks};
 use crate::generated::worker_custom_domain::KIND;
@@ -19,11 +19,8 @@ pub static HOOKS: Hooks = hooks! {
     }
     adoption { described: |it| Some(format!("{} of the Worker {}", it["hostname"], it["service"])) }
     exposure {
-        after: AFTER_APPLICATION,
         waits: |wanted, live, other| awaited_login(text(wanted, "hostname"), text(live, "hostname"), other),
         serves: |domain, _| vec![domain_name::canonical(text(&domain.spec, "hostname"))],
-        takes_host: true,
-        brings_record: true,
         stays_public: |spec| Some(format!("the Worker is still public at https://{}", text(spec, "hostname"))),
     }
     tenancy { host: |it, _| domain_name::url_host(it["hostname"].as_str()?) }

@@ -7,9 +7,9 @@ use std::time::Duration;
 use jiff::Timestamp;
 use serde_json::{Map, Value};
 
+use crate::Resource;
 use crate::export::{Export, Exported};
 use crate::upload::{self, Existing, Inputs, Upload};
-use crate::{Reason, Resource};
 
 /// A spec validation error that the CRD's own validation cannot detect.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -70,26 +70,6 @@ pub struct Opened {
     pub unseen_hosts: Vec<String>,
 }
 
-/// What a hook may ask about, besides its own object. The caller discards the result while an answer is missing.
-pub trait Surroundings {
-    /// Like a [`Lister`].
-    fn list(&mut self, kind: &str, parent: Option<&str>) -> Vec<Value>;
-    /// Lists the account's objects of a kind that the token need not be able to read. Without the permission, a create
-    /// waits and an existing object gets a warning. In their message, `doing` follows "cannot".
-    fn list_if_permitted(&mut self, kind: &str, doing: &str) -> Vec<Value>;
-    /// Returns the result of a GET of this path template, whose `{id}` is that of the hook's object.
-    fn get(&mut self, path: &'static str, id: &str) -> Value;
-    /// Returns the rules of each tunnel through which this cluster's routes ask to serve a host.
-    fn own_rules(&mut self, host: &str) -> Vec<Vec<Value>>;
-    /// Returns a message if a host belongs to another namespace than that of the hook's resource.
-    fn host_refusal(&self, _host: &str) -> Option<String> {
-        None
-    }
-}
-
-/// Returns the problems of the object `wanted` that `live` does not have yet. `live` may be null.
-pub type Misroutes = fn(wanted: &Value, live: &Value, surroundings: &mut dyn Surroundings) -> Vec<String>;
-
 /// An update of one field, as its name and its normalized values before and after. `None` stands for a create.
 pub type Change<'c> = Option<(&'c str, &'c Value, &'c Value)>;
 
@@ -146,14 +126,10 @@ groups! {
         key: fn(canonical: &Value) -> BTreeMap<&'static str, String> = |_| BTreeMap::new(),
         /// Returns the key without the parts that adoption may change, such as a DNS record's content.
         loose_key: fn(canonical: &Value) -> BTreeMap<&'static str, String> = |_| BTreeMap::new(),
-        /// The location of a field whose empty value a create must send, because it means something or is required.
-        creates_empty: Option<&'static str> = None,
         /// Normalizes an object and a request body, in that order, if the meaning of the body depends on the object.
         compared: fn(wire: &Value, body: &Value) -> Option<[Value; 2]> = |_, _| None,
         /// Adds to the body of an update what the existing object has and no spec can express.
         preserve: fn(body: &mut Value, wire: &Value) = |_, _| (),
-        /// A list in the spec whose items may have a `tunnelName`. `body` gets the `tunnelID` beside it, once that is known.
-        tunnel_names: Option<&'static str> = None,
         /// For [`super::Update::Merge`]: returns JSON pointers to the entries of a body that are removed when the spec drops them.
         named_entries: fn(body: &Value) -> Vec<String> = |_| Vec::new(),
         /// Names a part of a field that the spec manages, for `status.appliedFields`.
@@ -196,8 +172,8 @@ groups! {
         unusable: fn(wire: &Value) -> Option<String> = |_| None,
         /// Returns a message if the spec's defaults would harm this existing object, so that it must not be adopted.
         unsafe_to_adopt: fn(spec: &Value, wire: &Value) -> Option<String> = |_, _| None,
-        /// A path template of the object, and whether its response shows that an `unusable` object can be used after all.
-        usable_if: Option<(&'static str, fn(&Value) -> bool)> = None,
+        /// Whether the response to [`super::Kind::second_read`] shows that an `unusable` object can be used after all.
+        is_usable: fn(response: &Value) -> bool = |_| false,
         /// Returns a message if a write would destroy data or widen access without the spec saying so.
         blocks: fn(update: &FieldUpdate<'_>) -> Option<String> = |_| None,
         /// Returns a message if Cloudflare has turned off a credential that matches its spec. The resource is not Ready.
@@ -216,8 +192,6 @@ groups! {
         may_overwrite: fn(canonical: &Value, wire: &Value) -> bool = |_, _| true,
         /// Summarizes an existing object that kflare did not create, to help the user decide whether to adopt it.
         described: fn(wire: &Value) -> Option<String> = |_| None,
-        /// Whether another tool can make an object [`Checks::incompatible`]. A deletion then reads it, and leaves it to that tool.
-        may_be_taken_over: bool = false,
         /// Whether an item of the kind's list only reflects a setting of its parent. It is not exported, and is no loss.
         ignores: fn(wire: &Value) -> bool = |_| false,
         /// Returns a warning, by ID, for each object that another tool has marked as its own. `list` has the JSON of all objects.
@@ -229,10 +203,6 @@ groups! {
         /// The kind whose objects, in any zone of the account, hold up a deletion while they [use](Self::binds) this one.
         /// That costs a read for each zone, so it may depend on the object.
         used_in_zones_by: fn(wire: &Value) -> Option<&'static str> = |_| None,
-        /// Whether something is lost for good while the object is missing, so that a move must not delete and recreate it.
-        allows_no_gap: bool = false,
-        /// Whether Cloudflare answers the deletion of a missing object with a server error, so that it is read first.
-        fails_if_absent: bool = false,
         /// Returns the ID of another object that created this one, and whose deletion removes it.
         made_by: fn(wire: &Value) -> Option<&str> = |_| None,
         /// The kind of a zone's settings that manages this listed object, such as a catch-all among email rules.
@@ -248,32 +218,20 @@ groups! {
 
     /// Keeps a write or a deletion from letting in visitors, or dropping mail, by accident.
     struct Exposure {
-        /// The kind whose resources may have to be in place first, and the reason to report until they are.
-        after: Option<(&'static str, Reason)> = None,
         /// Returns a message if the change from `live`, which is null for a create, to `wanted` must wait for `other`. That is
-        /// a resource of the kind in `after` which is not in sync. Both objects are normalized.
+        /// a resource of the kind in [`super::Kind::after`] which is not in sync. Both objects are normalized.
         waits: fn(wanted: &Value, live: &Value, other: &Resource) -> Option<String> = |_, _, _| None,
         /// Whether Cloudflare admits more people with the value that it `stored` than with the `wanted` one.
         widens: fn(field: &str, stored: &Value, wanted: &Value, spec: &Value) -> bool = |_, stored, _, _| *stored == true,
         /// Returns the hosts, or private networks, whose requests need the resource's object. `zone` may be empty.
         serves: fn(resource: &Resource, zone: &Resource) -> Vec<String> = |_, _| Vec::new(),
-        /// Whether only one object, of any kind with this flag, can have a hostname.
-        takes_host: bool = false,
-        /// Whether Cloudflare creates a DNS record for the hostname in the key, and refuses to replace another.
-        brings_record: bool = false,
-        /// Whether the object answers for its [`Tenancy::host`] in place of the DNS records, which Cloudflare does not check.
-        overrides_records: bool = false,
-        /// Finds the requests that a write would send to a tunnel without their rules, or past their login.
-        misroutes: Option<Misroutes> = None,
         /// Returns what would be left open to anyone by the deletion of a resource's object or, if the resource is not being
         /// deleted, by its update. It may list zones and their records.
         opens: Option<fn(resource: &Resource, list: &mut Lister<'_>) -> Opened> = None,
-        /// Whether `opens` is not shown the DNS records that deleted resources have left behind, so that a prune finishes.
-        ignores_left_records: bool = false,
         /// For a kind whose update can open something: returns the spec, extended to keep what the object protects now, except
         /// what one of the `successors` is to protect.
         keeps_closed: Option<fn(resource: &Resource, successors: &[&Resource]) -> Value> = None,
-        /// Whether a write for a spec may have to wait for the kind in `after`.
+        /// Whether a write for a spec may have to wait for the kind in [`super::Kind::after`].
         may_wait: fn(spec: &Value) -> bool = |_| true,
         /// Says what is still public if the object outlives its resource.
         stays_public: fn(spec: &Value) -> Option<String> = |_| None,
@@ -325,8 +283,6 @@ groups! {
         expires: fn(field: &str, from: &Value, to: &Value) -> Vec<String> = |_, _, _| Vec::new(),
         /// Says what Cloudflare charges for, if a write starts a bill or raises one.
         bills: fn(spec: &Value, change: Change<'_>) -> Option<String> = |_, _| None,
-        /// Whether [`Conversion::record`] writes `status.healthy`, which is also a metric.
-        has_health: bool = false,
         /// Returns a warning if creating or updating the object with these fields makes data public.
         publishes: fn(spec: &Value, written: &Value) -> Option<String> = |_, _| None,
     }

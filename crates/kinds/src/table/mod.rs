@@ -16,7 +16,7 @@ pub use self::field::{
     StatusField, WhenUnset,
 };
 pub(crate) use self::hooks::invalid;
-pub use self::hooks::{FieldUpdate, Hooks, Lister, Opened, Parents, SpecError, Surroundings};
+pub use self::hooks::{FieldUpdate, Hooks, Lister, Opened, Parents, SpecError};
 pub use self::permission::{ConditionalPermission, GrantedOn, Permission, Scope};
 pub use self::references::{Hosts, Input, IssuedSecret, Once, Reference, SecretReference, Source};
 pub use self::routes::{
@@ -109,6 +109,15 @@ pub struct Permissions {
     pub conditional: Option<ConditionalPermission>,
 }
 
+/// The part that a kind has in sending a host's requests to tunnels.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Balancing {
+    /// It has a host, and names pools.
+    Balancer,
+    /// It has origins, and gets the hosts of the load balancers that name it.
+    Pool,
+}
+
 /// The description of one custom resource kind, generated from its kind table.
 #[derive(Clone, Copy, Debug)]
 pub struct Kind {
@@ -170,6 +179,32 @@ pub struct Kind {
     pub original_reasons: bool,
     /// For a kind that only administrators may write: the account's spec field that lists their namespaces.
     pub restricted_to: Option<&'static str>,
+    /// The location of a field whose empty value a create must send, because it means something or is required.
+    pub creates_empty: Option<&'static str>,
+    /// A list in the spec whose items may have a `tunnelName`. `body` gets the `tunnelID` beside it, once that is known.
+    pub tunnel_names: Option<&'static str>,
+    /// A path template that is read for an `unusable` object. The hook `is_usable` judges the response.
+    pub second_read: Option<&'static str>,
+    /// Whether another tool can make an object `incompatible`. A deletion then reads it, and leaves it to that tool.
+    pub may_be_taken_over: bool,
+    /// Whether something is lost for good while the object is missing, so that a move must not delete and recreate it.
+    pub allows_no_gap: bool,
+    /// Whether Cloudflare answers the deletion of a missing object with a server error, so that it is read first.
+    pub fails_if_absent: bool,
+    /// Whether `opens` is not shown the DNS records that deleted resources have left behind, so that a prune finishes.
+    pub ignores_left_records: bool,
+    /// The kind whose resources may have to be in place first, and the reason to report until they are.
+    pub after: Option<(&'static str, Reason)>,
+    /// Whether only one object, of any kind with this flag, can have a hostname.
+    pub takes_host: bool,
+    /// Whether Cloudflare creates a DNS record for the hostname in the key, and refuses to replace another.
+    pub brings_record: bool,
+    /// Whether the object answers for its host in place of the DNS records, which Cloudflare does not check.
+    pub overrides_records: bool,
+    /// Set if a write can send a host's requests to other tunnels.
+    pub balancing: Option<Balancing>,
+    /// Whether the hook `record` writes `status.healthy`, which is also a metric.
+    pub has_health: bool,
     /// Kind-specific logic.
     pub hooks: Hooks,
 }

@@ -73,8 +73,7 @@ impl Cache {
 
     /// Returns what Cloudflare's probes have found, for each resource whose status has that.
     pub(crate) fn health(&self) -> Vec<(MemberId, bool)> {
-        let all =
-            self.kinds().filter(|kind| kind.hooks.messages.has_health).flat_map(|kind| self.all(kind.name));
+        let all = self.kinds().filter(|kind| kind.has_health).flat_map(|kind| self.all(kind.name));
         let is_healthy = |id: &MemberId| self.get(id.kind, &id.key).found()?.status["healthy"].as_bool();
         all.filter_map(|id| is_healthy(&id).map(|is_healthy| (id, is_healthy))).collect()
     }

@@ -17,7 +17,7 @@ impl Change {
     #[must_use]
     pub fn frees_host(&self) -> bool {
         let claim = |seen: &Option<ObjectSummary>| seen.as_ref().and_then(|seen| seen.claim.clone());
-        kinds::kind(self.member.kind).is_some_and(|kind| kind.hooks.exposure.takes_host)
+        kinds::kind(self.member.kind).is_some_and(|kind| kind.takes_host)
             && claim(&self.before).is_some_and(|before| claim(&self.after) != Some(before))
     }
 }
@@ -48,7 +48,7 @@ impl Cache {
         let mut woken = Vec::new();
         if change.before.as_ref().is_some_and(|seen| seen.is_awaited) && change.before != change.after {
             for kind in self.kinds() {
-                let after = kind.hooks.exposure.after.filter(|(name, _)| *name == change.member.kind);
+                let after = kind.after.filter(|(name, _)| *name == change.member.kind);
                 woken.extend(after.into_iter().flat_map(|(_, reason)| self.blocked(kind, reason)));
                 if kind.name == change.member.kind && kind.hooks.exposure.keeps_closed.is_some() {
                     woken.extend(self.blocked(kind, Reason::InUse).filter(|other| *other != change.member));
@@ -71,7 +71,7 @@ impl Cache {
         }
         // The resources that settings wait for say in their message whether those settings are on.
         let settings = kinds::kind(change.member.kind).filter(|kind| kind.traits().has_settings);
-        if let Some((other, _)) = settings.and_then(|kind| kind.hooks.exposure.after)
+        if let Some((other, _)) = settings.and_then(|kind| kind.after)
             && became(|seen| seen.ready_generation.is_some())
             && change.before.is_some()
         {
@@ -91,7 +91,7 @@ impl Cache {
     /// Returns the resources that wait for a tunnel's rules, and the load balancers of the hosts whose rules have changed.
     pub(crate) fn following_rules(&self, has_changed: impl Fn(&str) -> bool) -> Vec<MemberId> {
         let mut all = Vec::new();
-        for kind in self.kinds().filter(|kind| kind.hooks.exposure.misroutes.is_some()) {
+        for kind in self.kinds().filter(|kind| kind.balancing.is_some()) {
             all.extend(self.blocked(kind, Reason::HostNotServed));
             all.extend(
                 self.all(kind.name)
@@ -103,7 +103,7 @@ impl Cache {
 
     /// Returns the host that a resource answers for in place of its records.
     pub(super) fn balanced_host(&self, kind: &Kind, key: &Key) -> Option<String> {
-        let resource = kind.hooks.exposure.overrides_records.then(|| self.get(kind.name, key))?;
+        let resource = kind.overrides_records.then(|| self.get(kind.name, key))?;
         let spec = Some(&resource.found()?.spec).filter(|spec| !(kind.hooks.tenancy.withdraws)(spec))?;
         (kind.hooks.tenancy.host)(spec, &Resource::default())
     }
@@ -111,9 +111,7 @@ impl Cache {
     /// Returns the resources whose hostname is taken, and the deletions that wait for a DNS record to go. A deleted record
     /// wakes the other records of its zone by itself, and there may be thousands.
     pub(crate) fn waiting_for_a_host(&self, is_record: bool) -> Vec<MemberId> {
-        let taking = self
-            .kinds()
-            .filter(|it| it.hooks.exposure.takes_host && !(is_record && it.routes.batch.is_some()));
+        let taking = self.kinds().filter(|it| it.takes_host && !(is_record && it.routes.batch.is_some()));
         let taking = taking.flat_map(|it| {
             self.blocked(it, it.identity.conflict).chain(self.blocked(it, Reason::AlreadyExists))
         });
@@ -135,7 +133,7 @@ impl Cache {
         holders: &HolderTable,
     ) -> BTreeSet<MemberId> {
         let mut affected = self.refused_a_host();
-        let taking = self.kinds().filter(|kind| kind.hooks.exposure.takes_host);
+        let taking = self.kinds().filter(|kind| kind.takes_host);
         let is_foreign =
             |key: &Key| changed.values().flatten().any(|namespace| **namespace != *key.namespace);
         affected.extend(

@@ -414,8 +414,7 @@ impl Cache {
                 above.extend(needed.filter(|it| self.stores.contains_key(it)));
             }
         }
-        let awaited =
-            self.stores.get(kind).and_then(|store| self.stores.get(store.kind.hooks.exposure.after?.0));
+        let awaited = self.stores.get(kind).and_then(|store| self.stores.get(store.kind.after?.0));
         self.namespaces_synced
             && awaited.is_none_or(|store| store.synced)
             && looked_at.into_iter().chain(self.kinds_sharing(kind)).all(synced)

@@ -31,9 +31,7 @@ impl Cache {
     /// Returns the resources that have this `tunnelName`.
     pub(crate) fn naming_tunnel(&self, name: &str) -> Vec<MemberId> {
         let mut users = Vec::new();
-        for (kind, list) in
-            self.kinds().filter_map(|kind| Some((kind.name, kind.hooks.conversion.tunnel_names?)))
-        {
+        for (kind, list) in self.kinds().filter_map(|kind| Some((kind.name, kind.tunnel_names?))) {
             let names_it =
                 |user: &Resource| items(&user.spec, list).iter().any(|item| item["tunnelName"] == name);
             users.extend(

@@ -181,11 +181,10 @@ pub fn is_blocked_by_cloudflare(kind: &Kind, resource: &Resource) -> bool {
         Reason::AwaitingSuccessor,
         Reason::HostNotAllowed,
     ];
-    let exposure = &kind.hooks.exposure;
     let waits = [
-        exposure.after.map(|(_, reason)| reason),
-        exposure.opens.map(|_| Reason::InUse),
-        exposure.misroutes.map(|_| Reason::HostNotServed),
+        kind.after.map(|(_, reason)| reason),
+        kind.hooks.exposure.opens.map(|_| Reason::InUse),
+        kind.balancing.map(|_| Reason::HostNotServed),
     ];
     odds.into_iter().chain(waits.into_iter().flatten()).any(|odds| resource.has_reason(odds))
 }

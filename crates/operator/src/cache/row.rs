@@ -133,7 +133,7 @@ impl Row {
                     .name_id(resource)
                     .or_else(|| kind.named_reference()?.plain_name(resource))
                     .map(Box::from),
-                awaits: kind.hooks.exposure.after.is_some_and(|(_, reason)| resource.has_reason(reason))
+                awaits: kind.after.is_some_and(|(_, reason)| resource.has_reason(reason))
                     || resource.has_reason(Reason::HostNotAllowed),
                 is_awaited: plan::model::awaited::is_expected(resource) && !is_in_place,
                 reconcile_at: resource.annotation(names::RECONCILE_AT).map(|value| object::digest(&value)),

@@ -204,7 +204,7 @@ pub async fn preview_with_end(
 fn retry_unserved(shared: &Shared, reconciles: &ReconcileCounts, retried: &mut BTreeSet<MemberId>) -> bool {
     let mut state = shared.lock();
     let is_waiting = |member: &&MemberId| {
-        kinds::kind(member.kind).is_some_and(|kind| kind.hooks.exposure.misroutes.is_some())
+        kinds::kind(member.kind).is_some_and(|kind| kind.balancing.is_some())
             && !retried.contains(*member)
             && state
                 .cache

@@ -22,7 +22,7 @@ impl Reconcile<'_> {
     /// Gives the members the current resources that they may have to wait for. If the cache is behind, it defers them.
     pub(super) async fn confirm_awaited(&mut self) {
         let Some(member) = self.snapshot.members.values().next() else { return };
-        let awaited = member.kind.hooks.exposure.after.and_then(|(name, _)| kinds::kind(name));
+        let awaited = member.kind.after.and_then(|(name, _)| kinds::kind(name));
         let is_watched =
             |kind: &&Kind| self.context.shared.lock().cache.kinds().any(|it| it.name == kind.name);
         let Some(awaited) = awaited.filter(is_watched).filter(|_| self.context.effects.overlay().is_none())
@@ -78,7 +78,7 @@ impl Reconcile<'_> {
 
 fn may_wait(member: &Member) -> bool {
     let exposure = &member.kind.hooks.exposure;
-    exposure.after.is_some() && (exposure.may_wait)(&member.object.spec) && !member.object.is_deleting()
+    member.kind.after.is_some() && (exposure.may_wait)(&member.object.spec) && !member.object.is_deleting()
 }
 
 fn has_spec(cache: &Cache, kind: &'static Kind, listed: &Resource) -> bool {

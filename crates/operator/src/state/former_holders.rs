@@ -22,7 +22,7 @@ impl State {
     pub(crate) fn add_former_holders(&self, snapshot: &mut Snapshot, is_dry_run: bool) {
         let is_record = |member: &Member| member.kind.name == RECORD_KIND;
         let needs_holders = |member: &Member| match member.object.is_deleting() {
-            true => member.kind.hooks.exposure.ignores_left_records,
+            true => member.kind.ignores_left_records,
             false => is_record(member) && member.object.ready() != Some("True"),
         };
         if snapshot.members.values().any(needs_holders) {

@@ -60,7 +60,7 @@ impl State {
 
     /// Reads all resources of a kind, once it has been listed.
     pub(crate) fn load_holders(&mut self, kind: &'static kinds::Kind) {
-        if self.cache.settings.has_tenants && kind.hooks.exposure.takes_host {
+        if self.cache.settings.has_tenants && kind.takes_host {
             self.update_holders(&Vec::from_iter(self.cache.all(kind.name)));
         }
     }
@@ -69,7 +69,7 @@ impl State {
     pub(super) fn update_holders(&mut self, members: &[MemberId]) {
         let mut changed: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
         for member in members.iter().take_while(|_| self.cache.settings.has_tenants) {
-            let Some(kind) = kinds::kind(member.kind).filter(|kind| kind.hooks.exposure.takes_host) else {
+            let Some(kind) = kinds::kind(member.kind).filter(|kind| kind.takes_host) else {
                 continue;
             };
             let now = self

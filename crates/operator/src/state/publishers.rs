@@ -87,6 +87,5 @@ impl State {
 
 /// Returns true if a resource of this kind can take a host from a publisher, or give it a zone.
 fn affects_records(kind: &str) -> bool {
-    [RECORD_KIND, zone_kind()].contains(&kind)
-        || kinds::kind(kind).is_some_and(|kind| kind.hooks.exposure.brings_record)
+    [RECORD_KIND, zone_kind()].contains(&kind) || kinds::kind(kind).is_some_and(|kind| kind.brings_record)
 }

@@ -57,8 +57,8 @@ pub(crate) fn allowed(member: &Member, account: &Resource) -> Result<(), Hold> {
 pub(crate) fn depends_on_object(member: &Member) -> bool {
     parent_namespace(member).is_some()
         || member.kind.hosts.is_some()
-        || member.kind.hooks.adoption.may_be_taken_over
-        || member.kind.hooks.deletion.fails_if_absent
+        || member.kind.may_be_taken_over
+        || member.kind.fails_if_absent
 }
 
 /// Fails unless the account allows the member's namespace. If the parent is in another namespace, that one counts.

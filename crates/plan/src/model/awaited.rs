@@ -43,7 +43,7 @@ pub(crate) fn ensure_in_place(
     parents: &Parents<'_>,
 ) -> Result<(), Hold> {
     let hooks = &member.kind.hooks;
-    let Some((kind, reason)) = hooks.exposure.after.filter(|_| !member.awaited.is_empty()) else {
+    let Some((kind, reason)) = member.kind.after.filter(|_| !member.awaited.is_empty()) else {
         return Ok(());
     };
     let live = if live.is_null() { Value::Null } else { (hooks.conversion.canonical)(live, parents) };

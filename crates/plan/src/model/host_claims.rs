@@ -20,10 +20,9 @@ use crate::registry::Entry;
 
 /// Returns `None` for a kind whose objects hold no host.
 fn rank(kind: &Kind) -> Option<Rank> {
-    let exposure = &kind.hooks.exposure;
     match kind.name {
-        _ if !exposure.takes_host => None,
-        _ if exposure.overrides_records => Some(Rank::Balancer),
+        _ if !kind.takes_host => None,
+        _ if kind.overrides_records => Some(Rank::Balancer),
         RECORD_KIND => Some(Rank::Record),
         // The objects that it publishes hold its hosts.
         PUBLISHER_KIND => None,
@@ -33,7 +32,7 @@ fn rank(kind: &Kind) -> Option<Rank> {
 
 /// Whether it is a custom domain that needs a record from elsewhere.
 fn is_pages_domain(kind: &Kind) -> bool {
-    rank(kind) == Some(Rank::CustomDomain) && !kind.hooks.exposure.brings_record
+    rank(kind) == Some(Rank::CustomDomain) && !kind.brings_record
 }
 
 /// Returns where a DNSRecord leads, if that is a tunnel or another name.
@@ -101,7 +100,7 @@ pub fn needed_holders(member: &Member) -> NeededHolders {
         _ if !member.settings.has_tenants => NeededHolders::None,
         Some(Rank::Record) if !is_tenant => NeededHolders::Resources,
         Some(_) => NeededHolders::All,
-        None if kind.hosts.is_some() || kind.hooks.exposure.misroutes.is_some() => NeededHolders::All,
+        None if kind.hosts.is_some() || kind.balancing.is_some() => NeededHolders::All,
         None if is_tenant && kind.parent().is_some_and(|parent| parent.grants.is_some()) => {
             NeededHolders::All
         }
@@ -201,8 +200,7 @@ fn is_registered(member: &Member, live: &Value) -> bool {
 pub(crate) fn ensure_free(member: &Member, live: &Value) -> Result<(), Hold> {
     let kind = member.kind;
     // A load balancer is checked when it is enabled or renamed, together with the records that it overrides.
-    let is_exempt =
-        kind.hosts.is_none() && (kind.hooks.exposure.overrides_records || policy::is_observed(member));
+    let is_exempt = kind.hosts.is_none() && (kind.overrides_records || policy::is_observed(member));
     if is_exempt || needed_holders(member) == NeededHolders::None {
         return Ok(());
     }
@@ -225,10 +223,8 @@ pub(crate) fn ensure_free(member: &Member, live: &Value) -> Result<(), Hold> {
 fn hold(kind: &Kind, HostRefusal { rank: holder, message }: HostRefusal) -> Hold {
     let is_in_the_way = match holder {
         Rank::Balancer => false,
-        Rank::Record | Rank::CustomDomain => kind.hooks.exposure.takes_host,
-        Rank::PublishedAddress | Rank::Route | Rank::Published => {
-            kind.hooks.exposure.brings_record && kind.hosts.is_none()
-        }
+        Rank::Record | Rank::CustomDomain => kind.takes_host,
+        Rank::PublishedAddress | Rank::Route | Rank::Published => kind.brings_record && kind.hosts.is_none(),
     };
     if is_in_the_way {
         Hold { may_clear: true, ..Hold::new(kind.identity.conflict, message) }

@@ -17,7 +17,7 @@ pub trait Resources {
     fn is_ready_for(&self, kind: &'static str) -> bool;
     /// Whether every watched kind that can hold a host has been listed.
     fn has_listed_holders(&self) -> bool {
-        let mut holders = kinds::KINDS.iter().filter(|kind| kind.hooks.exposure.takes_host);
+        let mut holders = kinds::KINDS.iter().filter(|kind| kind.takes_host);
         holders.all(|kind| !self.watches(kind.name) || self.is_ready_for(kind.name))
     }
     /// All resources of a kind.

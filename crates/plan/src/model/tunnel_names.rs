@@ -22,7 +22,7 @@ pub(crate) fn listed_kind(member: &Member) -> Option<&'static Kind> {
 
 /// Returns each name with its place in the spec.
 fn names(member: &Member) -> impl Iterator<Item = (String, &str)> {
-    let field = member.kind.hooks.conversion.tunnel_names.unwrap_or_default();
+    let field = member.kind.tunnel_names.unwrap_or_default();
     let all = items(&member.object.spec, field).iter().enumerate();
     all.filter_map(move |(at, item)| Some((format!("{field}[{at}].{NAME}"), item[NAME].as_str()?)))
 }
@@ -40,7 +40,7 @@ fn find<'t>(tunnels: &'t [Value], name: &str) -> Option<&'t Value> {
 /// Adds the `tunnelID` beside each name whose tunnel is known.
 pub(crate) fn resolve<'s>(member: &Member, mut spec: Cow<'s, Value>) -> Cow<'s, Value> {
     let tunnels = tunnels(member);
-    if let Some(field) = member.kind.hooks.conversion.tunnel_names.filter(|_| !tunnels.is_empty()) {
+    if let Some(field) = member.kind.tunnel_names.filter(|_| !tunnels.is_empty()) {
         for item in spec.to_mut()[field].as_array_mut().into_iter().flatten() {
             if let Some(tunnel) = item[NAME].as_str().and_then(|name| find(tunnels, name)) {
                 item["tunnelID"] = tunnel["id"].clone();
@@ -70,7 +70,7 @@ pub(crate) fn listed(member: &mut Member, path: &str, placeholder: Option<&str>)
 
 /// Returns the names that need a tunnel and have none. An existing object, or one of its items, can be turned off without it.
 fn missing(member: &Member) -> impl Iterator<Item = (String, &str)> {
-    let (spec, field) = (&member.object.spec, member.kind.hooks.conversion.tunnel_names.unwrap_or_default());
+    let (spec, field) = (&member.object.spec, member.kind.tunnel_names.unwrap_or_default());
     let is_used = move |name: &str| {
         spec["enabled"] != false
             && items(spec, field).iter().any(|item| item[NAME] == name && item["enabled"] != false)

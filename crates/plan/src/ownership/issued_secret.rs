@@ -60,7 +60,8 @@ pub(crate) fn should_fetch(snapshot: &Snapshot, member: &Member, external: &str)
     let is_it = |live: &&Value| member.kind.id_of(live) == Some(external);
     let live = member.live.seen().filter(is_it);
     let checks = &member.kind.hooks.checks;
-    let is_usable = checks.usable_if.is_some_and(|(path, test)| member.detail(path).seen().is_some_and(test));
+    let is_usable =
+        member.kind.second_read.is_some_and(|path| member.detail(path).seen().is_some_and(checks.is_usable));
     let serves = live.is_some_and(|live| is_usable || (checks.unusable)(live).is_none());
     member.kind.issued.is_some_and(|row| row.once.is_none())
         && serves

@@ -43,7 +43,7 @@ impl Successors {
             is_observed: policy::is_observed(member),
             is_creating: member.kind.hands_over() && CreateIntent::of(object).is_some(),
             is_barred: is_barred(member) == Ok(true)
-                || member.kind.hooks.deletion.allows_no_gap && access::is_refused(member),
+                || member.kind.allows_no_gap && access::is_refused(member),
             lacks_parent: parent_id(member).is_none() || applied_list::is_awaited(member),
             omitted_sets: sets.filter(|name| object.spec[name].is_null()).collect(),
             needs_the_place: needs_the_place(member),
@@ -103,8 +103,8 @@ pub(crate) const fn is_irreplaceable(kind: &Kind) -> bool {
         || kind.issued.is_some()
         || kind.hosts.is_some() && kind.has_key()
         || kind.restricted_to.is_some()
-        || kind.hooks.deletion.allows_no_gap
-        || kind.hooks.exposure.overrides_records
+        || kind.allows_no_gap
+        || kind.overrides_records
 }
 
 /// A managed ruleset can be deployed only once, and a rejected rule may have found its phase full.

@@ -313,7 +313,7 @@ fn details(kind: &'static Kind, resource: &Resource) -> Option<Details> {
         name if name == zone_kind() => {
             Details::Zone(canonical(as_text(&spec["name"])), Box::new(zone(resource)))
         }
-        _ if kind.hooks.exposure.overrides_records => Details::Balancer(Box::new(balancer(resource))),
+        _ if kind.overrides_records => Details::Balancer(Box::new(balancer(resource))),
         name if name == WORKER_ROUTE_KIND || is_custom_domain(kind) => {
             Details::Attachment(Box::new(attachment(kind, resource, host()?)))
         }

@@ -327,8 +327,8 @@ fn of_resource(kind: &'static Kind, resource: &Resource, is_observed: bool) -> V
 
 /// Returns the other kinds that are read before a resource's object is written.
 fn consulted_kinds(kind: &Kind, resource: &Resource) -> impl Iterator<Item = &'static str> {
-    let is_balancer = kind.hooks.exposure.overrides_records;
-    let items = kind.hooks.conversion.tunnel_names.map_or(&[][..], |field| as_items(&resource.spec[field]));
+    let is_balancer = kind.overrides_records;
+    let items = kind.tunnel_names.map_or(&[][..], |field| as_items(&resource.spec[field]));
     // The pools of a load balancer may be outside the manifests, so any of them can have a tunnel.
     let reads_tunnels = is_balancer || items.iter().any(|item| item.get("tunnelName").is_some());
     let all = [

@@ -346,7 +346,7 @@ fn remark(member: &MemberId, after: &kinds::Resource, titles: Titles<'_>) -> Opt
     let targets = titles.targets(kind, after);
     let parents = targets.iter().map(|(at, target)| (at.as_ref(), *target)).collect();
     // A dry run shows a write that would wait for a tunnel or its rules, because the same manifests may bring them.
-    let may_wait = kind.hooks.exposure.misroutes.is_some() || kind.hooks.conversion.tunnel_names.is_some();
+    let may_wait = kind.balancing.is_some() || kind.tunnel_names.is_some();
     (kind.hooks.messages.remark)(
         &plan::model::followed::with_shown_content(after),
         &serde_json::Value::Null,

@@ -100,8 +100,8 @@ pub(super) fn forbidden(unlisted: &[Unlisted]) -> Option<String> {
 
 /// The warning that a load balancer or an application outside the manifests would get, such as that anybody can log in.
 pub(super) fn new_warning(member: &MemberId, after: &Resource, overlay: &Overlay) -> Option<String> {
-    let exposure = &kinds::kind(member.kind)?.hooks.exposure;
-    if exposure.misroutes.is_none() && exposure.keeps_closed.is_none() {
+    let kind = kinds::kind(member.kind)?;
+    if kind.balancing.is_none() && kind.hooks.exposure.keeps_closed.is_none() {
         return None;
     }
     let warning = plan::report::warning(after)?;

@@ -4,8 +4,8 @@ use super::code::{Code, ToCode, literal};
 use super::form;
 use crate::project::Kind;
 use crate::table::{
-    ErrorRule, Field, Input, Issued, List, ListType, OwnCall, Permission, Purpose, ReadBy, Reference, Routes,
-    Ruleset, Secret, Settings, Singleton, Table, Type, Unset,
+    After, ErrorRule, Field, Input, Issued, List, ListType, OwnCall, Permission, Purpose, ReadBy, Reference,
+    Routes, Ruleset, Secret, Settings, Singleton, Table, Type, Unset,
 };
 
 pub(super) fn of(kind: &Kind) -> String {
@@ -40,11 +40,20 @@ pub(super) fn of(kind: &Kind) -> String {
         fields: Code::Slice(table.spec.iter().filter_map(|it| field(table, it)).collect()),
         status: Code::Slice(table.status.iter().flat_map(|field| copied("", field)).collect()),
         ready: reason(&table.ready),
-        original_reasons, restricted_to,
+        original_reasons, restricted_to, creates_empty, tunnel_names, second_read,
+        may_be_taken_over, allows_no_gap, fails_if_absent, ignores_left_records,
+        after: Code::option(table.after.as_ref().map(after)),
+        takes_host, brings_record, overrides_records,
+        balancing: Code::option(table.balancing.map(|part| variant("Balancing", part))),
+        has_health,
         hooks: Code::atom(hooks),
     });
     let summary = table.summary.trim();
     format!("/// {summary}\n{};\n", row.after("pub(crate) static KIND: Kind = ", 0))
+}
+
+fn after(After { kind, reason }: &After) -> Code {
+    Code::atom(format!("({kind:?}, Reason::{reason})"))
 }
 
 fn reason(name: &str) -> Code {

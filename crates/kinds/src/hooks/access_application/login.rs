@@ -13,10 +13,6 @@ use crate::names::routing::{BALANCER_KIND, CONFIGURATION_KIND, POOL_KIND, RECORD
 use crate::table::{Lister, Opened};
 use crate::{Reason, Resource};
 
-/// What a kind that publishes a hostname waits for.
-pub(crate) const AFTER_APPLICATION: Option<(&str, Reason)> =
-    Some((crate::names::routing::APPLICATION_KIND, Reason::AccessApplicationNotReady));
-
 /// The domains whose hosts can have an application, although they are in no zone of the account.
 const CLOUDFLARE_DOMAINS: [&str; 3] = ["pages.dev", "workers.dev", "cloudflareaccess.com"];
 
@@ -47,12 +43,14 @@ pub fn overlaps(pattern: &str, host: &str) -> bool {
 }
 
 /// Whether an application in Cloudflare has an address on this host.
-pub(crate) fn is_protected_by(application: &Value, host: &str) -> bool {
+#[must_use]
+pub fn is_protected_by(application: &Value, host: &str) -> bool {
     application["type"] != "bookmark" && uris(application).iter().any(|uri| overlaps(split(uri).0, host))
 }
 
 /// Returns the name of an application that asks for a login at a path of `original`, but not at that of its `alias`.
-pub(crate) fn missing_login<'a>(alias: &str, original: &str, applications: &'a [Value]) -> Option<&'a str> {
+#[must_use]
+pub fn missing_login<'a>(alias: &str, original: &str, applications: &'a [Value]) -> Option<&'a str> {
     let is_missing = |application: &&Value| {
         let addresses = uris(application);
         let mut protected =

@@ -10,7 +10,8 @@ use serde_json::{Value, json};
 
 pub use self::addresses::{covers, split};
 use self::addresses::{is_private, is_public, normalized};
-pub(crate) use self::login::{AFTER_APPLICATION, awaited_login, is_protected_by, missing_login};
+pub(crate) use self::login::awaited_login;
+pub use self::login::{is_protected_by, missing_login};
 pub use self::login::{overlaps, unprotected_hosts};
 pub use self::policies::is_opaque;
 use super::derived::{self, derived_hooks};

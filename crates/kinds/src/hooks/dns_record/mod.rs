@@ -28,7 +28,7 @@ use std::collections::BTreeMap;
 use serde_json::Value;
 
 use self::record_type::RecordType;
-use super::access_application::{AFTER_APPLICATION, awaited_login};
+use super::access_application::awaited_login;
 use super::{external_dns, json_field};
 use crate::hooks::hooks;
 use crate::table::{self, Hooks, Parents, SpecError};
@@ -46,11 +46,9 @@ pub static HOOKS: Hooks = hooks! {
         rivals: |list, parents| external_dns::rivals(list, &zone_name(parents).unwrap_or_default()),
     }
     exposure {
-        after: AFTER_APPLICATION,
         waits: |wanted, live, other| awaited_login(proxied_name(wanted), proxied_name(live), other),
         may_wait: |spec| spec["proxied"] == true || spec["tunnelRef"].is_object(),
         serves,
-        takes_host: true,
     }
     deletion {
         made_by: |record| {

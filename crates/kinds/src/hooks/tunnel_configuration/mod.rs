@@ -14,7 +14,7 @@ use super::json_field::count;
 use crate::Resource;
 use crate::cloudflared::{Configuration, ValidationError, host_header_problem, is_beside_connector};
 use crate::export::{Export, Exported};
-use crate::hooks::access_application::{AFTER_APPLICATION, awaited_login};
+use crate::hooks::access_application::awaited_login;
 use crate::hooks::hooks;
 use crate::json::{items, present, text};
 use crate::listing::abridged;
@@ -30,7 +30,6 @@ pub static HOOKS: Hooks = hooks! {
     exposure {
         // Any other difference can send a request to another rule than the one that checks its token.
         widens: |_, _, wanted, _| wanted.to_string().contains("\"access\""),
-        after: AFTER_APPLICATION,
         serves: |configuration, _| {
             let hosts = items(&configuration.spec, "ingress").iter().filter_map(|rule| rule["hostname"].as_str());
             hosts.map(str::to_ascii_lowercase).collect()

@@ -208,8 +208,7 @@ pub fn claims_of_answer(cache: &Cache, snapshot: &mut Snapshot, answer: &ReadRes
         ReadResponse::Failed(_) => return,
     };
     claims_of(cache, snapshot, ids.iter().map(String::as_str));
-    let exposure = &kind.hooks.exposure;
-    let reads_records = exposure.brings_record || exposure.overrides_records || exposure.ignores_left_records;
+    let reads_records = kind.brings_record || kind.overrides_records || kind.ignores_left_records;
     if let (true, ReadResponse::Many { items, .. }) = (reads_records, answer) {
         let records = Vec::from_iter(items.iter().filter_map(|item| Some(item["id"].as_str()?.to_owned())));
         let claims = cache.claims(names::routing::RECORD_KIND, records.iter().map(String::as_str));

@@ -20,7 +20,7 @@ impl RouteHosts for OfIndex {
 }
 
 fn needs_rules(member: &Member) -> bool {
-    member.kind.hooks.exposure.misroutes.is_some()
+    member.kind.balancing.is_some()
 }
 
 fn listed<T>(value: Option<T>) -> Lookup<T> {

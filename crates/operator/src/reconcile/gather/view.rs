@@ -154,7 +154,7 @@ impl<'c> CacheView<'c> {
 
     /// Returns the [`Member::awaited`] for a kind.
     pub(super) fn awaited(&mut self, kind: &Kind) -> Arc<[Member]> {
-        let Some(kind) = kind.hooks.exposure.after.and_then(|(name, _)| kinds::kind(name)) else {
+        let Some(kind) = kind.after.and_then(|(name, _)| kinds::kind(name)) else {
             return Arc::default();
         };
         let all = self.awaited.remove(kind.name).unwrap_or_else(|| {

@@ -371,7 +371,7 @@ impl Inner {
     fn write(&mut self, snapshot: &Snapshot, part: &plan::model::act::Part, result: &Value) {
         let Some(member) = snapshot.members.get(&part.member) else { return };
         let Some(id) = result.pointer(member.kind.identity.wire).and_then(Value::as_str) else { return };
-        if matches!(part.write, Write::Displace(..)) && member.kind.hooks.exposure.brings_record {
+        if matches!(part.write, Write::Displace(..)) && member.kind.brings_record {
             // The record is not in the member's own collection.
             return;
         }

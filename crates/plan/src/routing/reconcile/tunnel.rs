@@ -102,14 +102,17 @@ impl Tunnel {
         };
         // Ownership records and comments keep the name from the flags, so that a rename changes none of them.
         let tunnel = TunnelName { id: id.clone(), name: name.to_string() };
-        let is_usable = kinds::kind(PARAMETERS_KIND).and_then(|kind| kind.hooks.checks.usable_if);
-        if let Some((_, is_usable)) = is_usable.filter(|_| unusable.is_some()) {
+        if unusable.is_some()
+            && let Some(kind) = kinds::kind(PARAMETERS_KIND)
+        {
             let stored = seen.get(
                 source,
                 Endpoint::Configuration(tunnel.id.clone()),
                 "read the tunnel's configuration",
             )?;
-            unusable = unusable.filter(|_| !stored.is_some_and(is_usable));
+            if stored.is_some_and(kind.hooks.checks.is_usable) {
+                unusable = None;
+            }
         }
         let recorded = takeover::recorded(source, seen, cx)?;
         let Some(served) = cx.index.served.get_mut(source) else { return Ok(NextCheck::Forget) };

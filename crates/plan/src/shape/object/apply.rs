@@ -77,10 +77,10 @@ fn owned(task: &ApplyTask<'_>, live: &Value, external: &str) -> Result<Step, Hol
         ensure_complete(member, live)?;
     }
     if let Some(why) = (member.kind.hooks.checks.unusable)(live) {
-        match member.kind.hooks.checks.usable_if.map(|(path, is_usable)| (member.detail(path), is_usable)) {
-            Some((Observed::Unread, _)) => return Ok(Step::Reading),
-            Some((Observed::Seen(response, _), is_usable)) if is_usable(response) => {}
-            Some((Observed::Failed(fault), _)) => {
+        match member.kind.second_read.map(|path| member.detail(path)) {
+            Some(Observed::Unread) => return Ok(Step::Reading),
+            Some(Observed::Seen(response, _)) if (member.kind.hooks.checks.is_usable)(response) => {}
+            Some(Observed::Failed(fault)) => {
                 return Err(hold_from_fault(member, fault, "read its configuration"));
             }
             _ => return Err(Hold::new(Reason::TerminalError, why)),

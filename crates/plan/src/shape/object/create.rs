@@ -186,7 +186,7 @@ fn send_create(task: &ApplyTask<'_>, mut planned: Vec<Planned>) -> Result<Step, 
 /// Removes the empty values with which an update clears the fields that the spec does not set. A new object has nothing
 /// to clear, and Cloudflare's own clients omit them.
 fn without_unset(member: &Member, mut body: Value) -> Value {
-    let meaningful = member.kind.hooks.conversion.creates_empty;
+    let meaningful = member.kind.creates_empty;
     for field in member.kind.fields.iter().filter(|field| Some(field.wire) != meaningful) {
         let is_unset = !is_set(&member.object, field.name) || field.unset == WhenUnset::Default(r#""""#);
         let is_empty = |value: &Value| *value == "" || value.as_array().is_some_and(Vec::is_empty);

@@ -197,7 +197,7 @@ fn delete_owned(task: &DeleteTask<'_>, context: &Context<'_>, external: &str) ->
     if member.live.seen().or(member.recorded.seen()).is_some_and(is_foreign) {
         return Ok(release(member));
     }
-    if let (Observed::Absent(began), true) = (&member.live, member.kind.hooks.deletion.fails_if_absent) {
+    if let (Observed::Absent(began), true) = (&member.live, member.kind.fails_if_absent) {
         return lag::recently_written(snapshot, id, *began).map(|()| release(member));
     }
     if let Some(step) = losses::ensure_nothing_else_is_lost(task)? {

@@ -25,7 +25,7 @@ use crate::registry;
 /// Whether the member asks to replace the records of its hostname.
 pub(super) fn is_wanted(member: &Member) -> bool {
     !(member.kind.hooks.tenancy.withdraws)(&member.object.spec)
-        && member.kind.hooks.exposure.brings_record
+        && member.kind.brings_record
         && policy::adoption(&member.object) == Ok(Adoption::AdoptOrCreate)
 }
 

@@ -11,10 +11,10 @@ use cf_api::request::{Method, Request};
 use kinds::Reason;
 use kinds::json::{put, text};
 use kinds::names::routing::PARAMETERS_KIND;
-use kinds::table::{Paging, Surroundings};
+use kinds::table::Paging;
 use serde_json::{Value, json};
 
-use super::surroundings::Reads;
+use super::reads::Reads;
 use crate::dns::{Served, Standby};
 use crate::failover::{self, Connection, Move, Notes, Rule, Rules, Site, Tunnel, Withdrawal};
 use crate::limits::{MOVE_RECHECK, POLL_INTERVAL_MAX};

@@ -15,7 +15,7 @@ pub(super) fn without(
     (kind, parent): (&Kind, Option<&str>),
     mut listed: Vec<Value>,
 ) -> Vec<Value> {
-    if !member.kind.hooks.exposure.ignores_left_records || kind.name != RECORD_KIND {
+    if !member.kind.ignores_left_records || kind.name != RECORD_KIND {
         return listed;
     }
     // The zone's name matters only for the hashed TXT records of routes, whose CNAMEs have a comment too.

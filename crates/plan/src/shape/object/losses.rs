@@ -170,12 +170,7 @@ impl Search<'_> {
             }
         }
         // If the email rules cannot be read, the records of Email Routing are the only sign that there may be some.
-        if self
-            .losses
-            .unread
-            .iter()
-            .filter_map(|(name, _)| kinds::kind(name))
-            .any(|kind| kind.hooks.deletion.allows_no_gap)
+        if self.losses.unread.iter().filter_map(|(name, _)| kinds::kind(name)).any(|kind| kind.allows_no_gap)
         {
             implied.iter().for_each(|(kind, object)| self.add(kind, object));
         }
@@ -219,7 +214,7 @@ impl Search<'_> {
         }
         // A pool has a tunnel's ID in an address, also if its spec has only the name.
         let can_refer = |other: &&&Kind| {
-            let has_origins = other.hooks.exposure.misroutes.is_some();
+            let has_origins = other.balancing.is_some();
             other.references.iter().any(|it| {
                 it.kind == kind.name && !it.parent && (it.by_id.is_some() || it.guards_target || has_origins)
             })

@@ -18,17 +18,16 @@ pub(super) mod losses;
 pub(super) mod lost;
 pub(super) mod need;
 mod opening;
-mod overriding;
 pub(super) mod parent_read;
 mod predict;
 pub(super) mod read;
+mod reads;
 pub(super) mod rejection;
 mod rename;
 pub(crate) mod renewal;
 pub(super) mod replace;
 pub(super) mod rotation;
 pub(super) mod sub_resource;
-mod surroundings;
 pub(super) mod update;
 
 use cf_api::request::Request;

@@ -285,10 +285,10 @@ fn detail_need(
 ) -> Option<Need> {
     let desired = context::desired(member, context).ok()?;
     let checks = &member.kind.hooks.checks;
-    let second_look = checks.usable_if.filter(|(path, _)| *member.detail(path) == Observed::Unread);
+    let second_look = member.kind.second_read.filter(|path| *member.detail(path) == Observed::Unread);
     let need = second_look
         .filter(|_| (checks.unusable)(live).is_some())
-        .map(|(path, _)| Need::Detail(path, external.to_owned(), None))
+        .map(|path| Need::Detail(path, external.to_owned(), None))
         .or_else(|| upload::need(member, desired, live, external))
         .or_else(|| sub_resource::need(member, external))
         .or_else(|| sub_resource::warning_need(snapshot, member, external))?;

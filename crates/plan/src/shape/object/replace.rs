@@ -8,11 +8,11 @@ use kinds::hooks::dns_record::coexistence::excludes;
 use kinds::hooks::domain_name::canonical;
 use kinds::json::text;
 use kinds::names::routing::RECORD_KIND;
-use kinds::table::{Paging, Surroundings as _};
+use kinds::table::Paging;
 use kinds::{Reason, Resource, names};
 use serde_json::Value;
 
-use super::surroundings::Reads;
+use super::reads::Reads;
 use crate::dns::zone::Zone;
 use crate::dns::{LiveRecord, ZoneRecords, collide, is_address, parse_record};
 use crate::limits;

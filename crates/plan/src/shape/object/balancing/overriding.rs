@@ -3,22 +3,41 @@
 use kinds::hooks::domain_name::{canonical, is_below};
 use kinds::json::text;
 use kinds::names::routing::RECORD_KIND;
-use kinds::table::Surroundings;
 use kinds::{Reason, names};
+use serde_json::Value;
 
-use super::surroundings::Reads;
 use crate::dns::namespaces::Extent;
 use crate::dns::zone::Zone;
 use crate::dns::{self, Action, Holder, Holders, LiveRecord, Publishers, Writer, ZoneRecords, parse_record};
-use crate::model::{Adoption, Hold, Member, holder, host_claims, policy};
+use crate::model::{Adoption, ApplyTask, Hold, Member, holder, host_claims, policy};
 use crate::ownership::registration;
 use crate::registry::Situation;
+use crate::shape::object::reads::Reads;
 
-/// Fails unless the member may have this host. If an object has it already, the records that it overrides need no adoption.
-pub(super) fn ensure_may_override(reads: &mut Reads<'_>, host: &str, is_served: bool) -> Result<(), Hold> {
-    let Reads { snapshot, member, context, .. } = *reads;
-    let listed = reads.list(RECORD_KIND, Some(context.parent));
-    let live = Vec::from_iter(listed.iter().filter_map(|item| parse_record(item, &member.bound_claims)));
+/// What is known about a host that a load balancer asks for.
+pub(super) struct HostFacts {
+    /// All records of the zone.
+    records: Vec<Value>,
+    /// Whether a route of this cluster has the host.
+    has_route: bool,
+}
+
+pub(super) fn read(reads: &mut Reads<'_>, host: &str) -> HostFacts {
+    let records = reads.list(RECORD_KIND, Some(reads.context.parent));
+    let has_route = reads.own_rules(host).iter().flatten().any(|rule| rule["hostname"] == host);
+    HostFacts { records, has_route }
+}
+
+/// Fails unless the member may have this host. If an object serves it already, the records that it overrides need no adoption.
+pub(super) fn ensure_may_override(
+    task: &ApplyTask<'_>,
+    host: &str,
+    facts: &HostFacts,
+    is_served: bool,
+) -> Result<(), Hold> {
+    let ApplyTask { snapshot, member, context, .. } = *task;
+    let live =
+        Vec::from_iter(facts.records.iter().filter_map(|item| parse_record(item, &member.bound_claims)));
     let parent = member.kind.parent().and_then(|parent| context.parents.get(parent.field));
     let name = canonical(parent.map_or("", |zone| text(&zone.spec, "name")));
     let zone = Zone { id: context.parent.to_owned(), name };
@@ -37,7 +56,6 @@ pub(super) fn ensure_may_override(reads: &mut Reads<'_>, host: &str, is_served: 
     };
     let mut holders = Vec::from_iter(other_namespace.map(Holder::OtherNamespace));
     holders.extend(Holders { zone: &zone, publishers: &publishers, registry }.find(&request, &records));
-    let has_route = reads.own_rules(host).iter().flatten().any(|rule| rule["hostname"] == host);
     let refuse = |reason, why: &str| Hold {
         may_clear: true,
         ..Hold::new(reason, format!("{host} is not free: {why}"))
@@ -59,7 +77,7 @@ pub(super) fn ensure_may_override(reads: &mut Reads<'_>, host: &str, is_served: 
     }
     let is_managed = holders.iter().any(|holder| match holder {
         Holder::Record => true,
-        Holder::Route => has_route,
+        Holder::Route => facts.has_route,
         Holder::RecordEntry(situation) | Holder::HostEntry(situation) => *situation != Situation::Nobody,
         _ => false,
     });

@@ -1,5 +1,27 @@
-//! Holds back a write that would give a load balancer someone else's host, or send a host's requests to a tunnel that cannot
-//! serve them. What is wrong with an object that is already in use is only a warning, so that it can be repaired.
+//! Decides when the write of a load balancer or a pool waits.
+//!
+//! A load balancer answers for its host in place of the DNS records, and Cloudflare reports no conflict for that. So it waits
+//! with `HostnameConflict` before it takes a host (`overriding`) if:
+//!
+//! - another namespace or another owner has the host, or a custom domain does;
+//! - the host has a record that kflare does not manage, and the resource does not ask to adopt;
+//! - it is a wildcard, and the record of a route below it would win.
+//!
+//! A load balancer or a pool waits with `HostNotServed` (`origins`) if:
+//!
+//! - the account lacks a pool that it names;
+//! - it would answer without Cloudflare's proxy, although it has a tunnel or its host has a login;
+//! - a tunnel joins a host, but lacks a path or an Access check that the host has elsewhere (`rules`);
+//! - a tunnel joins under another `Host`, which belongs to another namespace or has a login that the host lacks.
+//!
+//! What is wrong with an object that is already in use is only a warning, so that it can be repaired.
+//!
+//! Each check has two functions. `read` collects the facts, and lists the reads that are missing. The other decides from those
+//! facts, once all have arrived. The wait for a login that is not Ready is the same for all kinds, and is in `model::awaited`.
+
+mod origins;
+mod overriding;
+mod rules;
 
 use std::time::Duration;
 
@@ -9,17 +31,14 @@ use kinds::json::put;
 use kinds::table::Paging;
 use serde_json::Value;
 
-use super::overriding::ensure_may_override;
-use super::surroundings::Reads;
+use super::reads::Reads;
 use crate::limits;
-use crate::model::{
-    ApplyTask, Desired, Hold, Member, STAND_IN, Snapshot, Step, context, differences, policy,
-};
+use crate::model::{ApplyTask, Desired, Hold, Member, Snapshot, Step, context, differences, policy};
 use crate::registry;
 use crate::shape::reading::is_idle;
 
 fn applies(snapshot: &Snapshot, member: &Member) -> bool {
-    member.kind.hooks.exposure.misroutes.is_some()
+    member.kind.balancing.is_some()
         && !(member.is_in_teardown() || policy::is_observed(member) || is_idle(snapshot, member))
 }
 
@@ -48,14 +67,7 @@ fn taken_host(reads: &Reads<'_>, wanted: &Value, live: &Value) -> Option<String>
     let host = |object: &Value| (kind.hooks.tenancy.host)(object, zone);
     let is_off = kind.hooks.tenancy.withdraws;
     let is_new = live.is_null() || !is_off(wanted) && (is_off(live) || host(live) != host(wanted));
-    host(wanted).filter(|_| kind.hooks.exposure.overrides_records && is_new)
-}
-
-fn misroutes(reads: &mut Reads<'_>, wanted: &Value, live: &Value) -> Option<String> {
-    let mut problems = reads.member.kind.hooks.exposure.misroutes?(wanted, live, reads);
-    // A dry run cannot know the rules of what it has only pretended to create.
-    problems.retain(|problem| !problem.contains(STAND_IN));
-    problems.into_iter().next()
+    if kind.overrides_records && is_new { host(wanted) } else { None }
 }
 
 /// Returns the reads for the checks of the member's next write, or for its warning if it needs none.
@@ -67,53 +79,62 @@ pub(crate) fn pending(snapshot: &Snapshot, member: &Member) -> Vec<(Request, Opt
     let mut reads = Reads::new(snapshot, member, &context);
     let (wanted, live) = states(&reads, desired);
     if let Some(host) = taken_host(&reads, &wanted, &live) {
-        drop(ensure_may_override(&mut reads, &host, false));
+        overriding::read(&mut reads, &host);
     }
-    misroutes(&mut reads, &wanted, &live);
-    misroutes(&mut reads, &live, &Value::Null);
+    origins::read(&mut reads, &wanted, &live);
+    origins::read(&mut reads, &live, &Value::Null);
     reads.pending
 }
 
 /// Checks the adoption of an object. Returns a step if something must be read first.
 pub(super) fn before_adoption(task: &ApplyTask<'_>, object: &Value) -> Result<Option<Step>, Hold> {
-    check(task, |reads, wanted, live| {
-        let Some(host) = taken_host(reads, wanted, live) else { return Ok(()) };
-        ensure_may_override(reads, &host, !(task.member.kind.hooks.tenancy.withdraws)(object))
-    })
+    if !applies(task.snapshot, task.member) {
+        return Ok(None);
+    }
+    let is_served = !(task.member.kind.hooks.tenancy.withdraws)(object);
+    check_host(task, is_served)
 }
 
 /// Checks a create or an update in the same way.
 pub(super) fn before_write(task: &ApplyTask<'_>) -> Result<Option<Step>, Hold> {
-    check(task, |reads, wanted, live| {
-        if let Some(host) = taken_host(reads, wanted, live) {
-            ensure_may_override(reads, &host, false)?;
-        }
-        let problem = misroutes(reads, wanted, live);
-        // An object that exists stays manageable with the token that it has had so far, and gets a warning.
-        let skipped = if live.is_null() { reads.skipped.take() } else { None };
-        problem.or(skipped).map_or(Ok(()), |why| Err(Hold::new(Reason::HostNotServed, why)))
-    })
-}
-
-fn check(
-    task: &ApplyTask<'_>,
-    judge: impl Fn(&mut Reads<'_>, &Value, &Value) -> Result<(), Hold>,
-) -> Result<Option<Step>, Hold> {
-    let ApplyTask { snapshot, member, context, desired, .. } = *task;
-    if !applies(snapshot, member) {
+    if !applies(task.snapshot, task.member) {
         return Ok(None);
     }
+    match check_host(task, false)? {
+        Some(step) => Ok(Some(step)),
+        None => check_origins(task),
+    }
+}
+
+fn check_host(task: &ApplyTask<'_>, is_served: bool) -> Result<Option<Step>, Hold> {
+    let ApplyTask { snapshot, member, context, desired, .. } = *task;
     let mut reads = Reads::new(snapshot, member, context);
     let (wanted, live) = states(&reads, desired);
-    let needs_registry = member.registry.is_some() && !member.progress.registry.is_fresh;
-    if needs_registry && taken_host(&reads, &wanted, &live).is_some() {
+    let Some(host) = taken_host(&reads, &wanted, &live) else { return Ok(None) };
+    if member.registry.is_some() && !member.progress.registry.is_fresh {
         return Ok(Some(Step::Registry(registry::RegistryRequest::fresh())));
     }
-    let verdict = judge(&mut reads, &wanted, &live);
-    match reads.failed {
-        Some(hold) => Err(hold),
-        None if !reads.pending.is_empty() => Ok(Some(Step::Reading)),
-        None => verdict.map(|()| None),
+    let facts = overriding::read(&mut reads, &host);
+    if let Some(step) = reads.wait()? {
+        return Ok(Some(step));
+    }
+    overriding::ensure_may_override(task, &host, &facts, is_served)?;
+    Ok(None)
+}
+
+fn check_origins(task: &ApplyTask<'_>) -> Result<Option<Step>, Hold> {
+    let ApplyTask { snapshot, member, context, desired, .. } = *task;
+    let mut reads = Reads::new(snapshot, member, context);
+    let (wanted, live) = states(&reads, desired);
+    let facts = origins::read(&mut reads, &wanted, &live);
+    if let Some(step) = reads.wait()? {
+        return Ok(Some(step));
+    }
+    // An object that exists stays manageable with the token that it has had so far, and gets a warning.
+    let skipped = if live.is_null() { reads.skipped } else { None };
+    match origins::problem(member, &facts).or(skipped) {
+        Some(why) => Err(Hold::new(Reason::HostNotServed, why)),
+        None => Ok(None),
     }
 }
 
@@ -128,13 +149,15 @@ enum Warning {
 fn warning(snapshot: &Snapshot, member: &Member) -> Option<Warning> {
     let context = applies(snapshot, member).then(|| context::for_apply(member))?.ok()?;
     let mut reads = Reads::new(snapshot, member, &context);
-    let problem = misroutes(&mut reads, member.live.seen()?, &Value::Null);
+    let facts = origins::read(&mut reads, member.live.seen()?, &Value::Null);
     match reads.failed {
         Some(hold) if matches!(hold.reason, Reason::APIError | Reason::RateLimited) => {
             Some(Warning::Unread(hold.message))
         }
         Some(hold) => Some(Warning::Lasting(hold.message)),
-        None if reads.pending.is_empty() => problem.or(reads.skipped).map(Warning::Lasting),
+        None if reads.pending.is_empty() => {
+            origins::problem(member, &facts).or(reads.skipped).map(Warning::Lasting)
+        }
         None => None,
     }
 }

@@ -1,17 +1,15 @@
-//! Answers a hook's questions about other objects, from the responses that have arrived, and collects the reads that are
-//! missing.
+//! Gives a check the other objects that it needs, from the responses that have arrived, and collects the reads that are missing.
 
 use cf_api::error::Class as ErrorClass;
 use cf_api::request::{Method, Request};
-use kinds::table::{Paging, Surroundings};
+use kinds::table::Paging;
 use kinds::{Kind, Reason};
 use serde_json::Value;
 
-use crate::dns::namespaces::Extent;
 use crate::model::request::request;
 use crate::model::{
-    Context, Hold, Lookup, Member, NEEDS_PERMISSION, ReadFault, ReadResponse, Snapshot, hold_from_other_read,
-    host_claims, is_placeholder_id, unexpected_response,
+    Context, Hold, Lookup, Member, NEEDS_PERMISSION, ReadFault, ReadResponse, Snapshot, Step,
+    hold_from_other_read, is_placeholder_id, unexpected_response,
 };
 use crate::shape::inventory::{ObjectList, ensure_permitted};
 
@@ -53,7 +51,7 @@ impl<'s> Reads<'s> {
         self.failed.get_or_insert_with(|| hold_from_other_read(self.member, fault, kind));
     }
 
-    /// Like [`Surroundings::get`], for one object that may not exist. It is then null.
+    /// Like [`Self::get`], for one object that may not exist. It is then null.
     pub(super) fn find(&mut self, path: &'static str, id: &str) -> Value {
         let kind = self.member.kind;
         match self.response(kind, request(Method::Get, path, self.context, id).map(|call| (call, None))) {
@@ -78,10 +76,18 @@ impl<'s> Reads<'s> {
         }
         Ok(objects)
     }
-}
 
-impl Surroundings for Reads<'_> {
-    fn list(&mut self, kind: &str, parent: Option<&str>) -> Vec<Value> {
+    /// Returns the step to take while an answer is missing. Fails if a read has failed.
+    pub(super) fn wait(&mut self) -> Result<Option<Step>, Hold> {
+        match self.failed.take() {
+            Some(hold) => Err(hold),
+            None if self.pending.is_empty() => Ok(None),
+            None => Ok(Some(Step::Reading)),
+        }
+    }
+
+    /// Lists the objects of a kind, below the parent with this ID or else below the account.
+    pub(super) fn list(&mut self, kind: &str, parent: Option<&str>) -> Vec<Value> {
         let (account, mut objects) = (self.context.account, Vec::new());
         let Some(kind) = kinds::kind(kind) else { return objects };
         for list in ObjectList::all(kind, account, parent.unwrap_or(account)) {
@@ -93,7 +99,9 @@ impl Surroundings for Reads<'_> {
         objects
     }
 
-    fn list_if_permitted(&mut self, kind: &str, doing: &str) -> Vec<Value> {
+    /// Lists the account's objects of a kind that the token need not be able to read. Without the permission, `skipped` gets a
+    /// message in which `doing` follows "cannot".
+    pub(super) fn list_if_permitted(&mut self, kind: &str, doing: &str) -> Vec<Value> {
         let (account, mut objects) = (self.context.account, Vec::new());
         let Some(kind) = kinds::kind(kind) else { return objects };
         for list in ObjectList::all(kind, account, account) {
@@ -113,7 +121,8 @@ impl Surroundings for Reads<'_> {
         objects
     }
 
-    fn get(&mut self, path: &'static str, id: &str) -> Value {
+    /// Returns the result of a GET of this path template.
+    pub(super) fn get(&mut self, path: &'static str, id: &str) -> Value {
         let kind = self.member.kind;
         let read = request(Method::Get, path, self.context, id).map(|call| (call, Some(Paging::Single)));
         match self.response(kind, read) {
@@ -125,11 +134,8 @@ impl Surroundings for Reads<'_> {
         Value::Null
     }
 
-    fn host_refusal(&self, host: &str) -> Option<String> {
-        Some(host_claims::refusal(self.member, host, Extent::Name).ok()??.message)
-    }
-
-    fn own_rules(&mut self, host: &str) -> Vec<Vec<Value>> {
+    /// Returns the rules of each tunnel through which this cluster's routes ask to serve a host.
+    pub(super) fn own_rules(&mut self, host: &str) -> Vec<Vec<Value>> {
         match &self.member.host_owners.routes {
             Lookup::Found(routes) => return routes.rules(host),
             Lookup::Unknown(why) => {
