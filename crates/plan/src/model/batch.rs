@@ -8,7 +8,7 @@ use cf_api::error::{ApiError, Class, TransportFailure};
 use jiff::Timestamp;
 
 use crate::model::act::{Act, Outcome};
-use crate::model::progress::FailedBatch;
+use crate::model::progress::{FailedBatch, Split};
 use crate::model::snapshot::{Member, Memory, Snapshot};
 use crate::model::unit::MemberId;
 
@@ -52,35 +52,42 @@ pub(crate) fn has_hung(outcome: &Outcome) -> bool {
 pub(crate) fn record_failure(snapshot: &mut Snapshot, act: &Act, outcome: &Outcome, now: Timestamp) {
     let (size, has_hung) = (act.parts.len(), has_hung(outcome));
     let is_server_error = matches!(outcome, Outcome::Refused(error) if error.status >= 500);
-    for part in act.parts.iter().filter(|_| has_hung || is_server_error && size > 1) {
+    // A single write that fails at once has nothing to split.
+    let should_split = has_hung || (is_server_error && size > 1);
+    if !should_split {
+        return;
+    }
+    for part in &act.parts {
         let Some(member) = snapshot.members.get(&part.member) else { continue };
         if member.kind.routes.batch.is_none() {
             continue;
         }
-        let first = FailedBatch { generation: member.object.metadata.generation, size, splits: 1, at: now };
-        let failed = match failed(&snapshot.memory, &part.member, member) {
-            None => FailedBatch { splits: has_hung.into(), ..first },
-            Some(FailedBatch { splits: 0, .. }) => first,
-            Some(earlier) => FailedBatch { splits: 2, ..earlier },
+        let split = match current_split(&snapshot.memory, &part.member, member) {
+            None if !has_hung => Split::NotYet,
+            // A request that hangs takes too long to try it whole again.
+            None | Some(Split::NotYet) => Split::IntoParts { size, at: now },
+            Some(Split::IntoParts { size, at } | Split::IntoSingles { size, at }) => {
+                Split::IntoSingles { size, at }
+            }
         };
-        snapshot.memory.failed_batches.insert(part.member.clone(), failed);
+        let generation = member.object.metadata.generation;
+        snapshot.memory.failed_batches.insert(part.member.clone(), FailedBatch { generation, split });
     }
 }
 
-fn failed(memory: &Memory, id: &MemberId, member: &Member) -> Option<FailedBatch> {
-    memory
-        .failed_batches
-        .get(id)
-        .copied()
-        .filter(|failed| failed.generation == member.object.metadata.generation)
+/// Returns `None` unless the member's batch has failed since its last edit.
+fn current_split(memory: &Memory, id: &MemberId, member: &Member) -> Option<Split> {
+    let failed = memory.failed_batches.get(id)?;
+    (failed.generation == member.object.metadata.generation).then_some(failed.split)
 }
 
 /// The most writes that may share a batch with a member whose batch failed. Two splits isolate any write. The second
 /// needs proof that other writes succeed, or an outage would turn every batch into single requests.
 pub(crate) fn limit_after_failure(memory: &Memory, id: &MemberId, member: &Member) -> usize {
-    match failed(memory, id, member) {
-        None | Some(FailedBatch { splits: 0, .. }) => usize::MAX,
-        Some(FailedBatch { splits: 2, at, .. }) if memory.succeeded > Some(at) => 1,
-        Some(FailedBatch { size, .. }) => size.isqrt(),
+    match current_split(memory, id, member) {
+        None | Some(Split::NotYet) => usize::MAX,
+        Some(Split::IntoSingles { at, .. }) if memory.succeeded > Some(at) => 1,
+        // With the square root, this split and the next take about as many requests.
+        Some(Split::IntoParts { size, .. } | Split::IntoSingles { size, .. }) => size.isqrt(),
     }
 }

@@ -321,10 +321,27 @@ impl Memory {
 pub struct FailedBatch {
     /// The member's generation. An edit ends the suspicion.
     pub generation: i64,
-    /// The size of the batch that was split.
-    pub size: usize,
-    /// How often the member's batch is to be split, at most twice.
-    pub splits: u8,
-    /// The time of the failure that led to the first split.
-    pub at: Timestamp,
+    /// What follows for the member's next batch.
+    pub split: Split,
+}
+
+/// How far the batch of a failing write is split.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Split {
+    /// It has failed once, which may be chance, so it is sent whole again.
+    NotYet,
+    /// It is sent in smaller batches.
+    IntoParts {
+        /// The size of the batch that was split.
+        size: usize,
+        /// The time of the failure that led to the split.
+        at: Timestamp,
+    },
+    /// Its smaller batch has failed too, so it is sent alone if other writes succeed.
+    IntoSingles {
+        /// The size of the batch that was split first.
+        size: usize,
+        /// The time of the failure that led to the first split.
+        at: Timestamp,
+    },
 }

@@ -67,6 +67,15 @@ pub const fn takes_host_down(reason: Reason) -> bool {
     )
 }
 
+/// Why records stay as they are.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub enum WhyKept {
+    /// The user has asked for it, or another warning names the cause.
+    Known,
+    /// This cause gets a warning, if there is a record to keep.
+    Because(String),
+}
+
 /// What one object asks a DNSPublisher for at one host.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct PublishedHost {
@@ -79,7 +88,7 @@ pub struct PublishedHost {
     pub(crate) is_alias: bool,
     pub(crate) is_proxied: bool,
     /// Why its records are left as they are.
-    pub(crate) kept: Option<String>,
+    pub(crate) kept: Option<WhyKept>,
     /// What the publisher has against it.
     pub problem: Option<Box<HostProblem>>,
 }

@@ -11,13 +11,14 @@ use serde_json::Value;
 
 use super::annotations::{self, ATTRIBUTES, FilteredAnnotations, HostnameSource, attributes};
 use super::config_maps::ConfigMaps;
-use super::gateways::{Gateways, HostTargets};
+use super::gateways::{Gateways, HostTargets, RouteHosts};
 use super::listed;
 use super::settings::Settings;
 use super::source::Source;
 use super::sources::{DNS_ENDPOINT, Namespaces, Sources, addresses};
 use super::targets::Target;
 use crate::dns::publisher_filters::Filters;
+use crate::model::published::WhyKept;
 use crate::routing::model::SERVICE;
 use crate::routing::source::ingress::INGRESS;
 
@@ -37,7 +38,7 @@ pub(super) fn translate(
     namespaces: &Namespaces,
     filtered: &FilteredAnnotations,
 ) -> Vec<Source> {
-    if let Some(Ok(targets)) = config_maps.and_then(|it| it.default_targets.as_ref()) {
+    if let Some(Ok(targets)) = config_maps.and_then(|maps| maps.default_targets.as_ref()) {
         settings.spec.default_targets.clone_from(targets);
     }
     let (settings, gateways) = (&*settings, Gateways::new(sources, namespaces, filtered));
@@ -47,9 +48,9 @@ pub(super) fn translate(
         let selected = sources.all(watched.kind).filter(|object| translator.selects(object));
         all.extend(selected.map(|object| translator.translate(&object)));
     }
-    let lists = config_maps.into_iter().flat_map(|it| it.lists.values());
+    let lists = config_maps.into_iter().flat_map(|maps| maps.lists.values());
     all.extend(lists.map(|list| listed::translate(list, settings)));
-    all.sort_by(|one, other| (one.created, &one.key).cmp(&(other.created, &other.key)));
+    all.sort_by(|left, right| (left.created, &left.key).cmp(&(right.created, &right.key)));
     all
 }
 
@@ -88,19 +89,20 @@ impl Translator<'_> {
     /// Adds the hosts of a Service, an Ingress or a route.
     fn add_hosts(&self, source: &mut Source, object: &Resource) {
         let hostname_source = HostnameSource::of(self.kind, object);
-        let mut names = self.host_names(object, hostname_source.clone().unwrap_or(HostnameSource::Both));
+        let names = self.host_names(object, hostname_source.clone().unwrap_or(HostnameSource::Both));
         let found = if self.kind == INGRESS.kind || self.kind == SERVICE.kind {
             self.own_targets(object, &names)
         } else {
-            if names.is_empty() && hostname_source == Ok(HostnameSource::Both) {
-                // A route without hostnames has those of its listeners.
-                names.push(String::new());
-            }
-            self.gateways.attach(self.kind, object, &names, self.filters)
+            let names_none = names.is_empty() && hostname_source == Ok(HostnameSource::Both);
+            let hosts = if names_none { RouteHosts::OfListeners } else { RouteHosts::Named(&names) };
+            self.gateways.attach(self.kind, object, hosts, self.filters)
         };
         let attributes =
             attributes(|name| annotations::get(object, name), annotations::get(object, "ttl"), self.settings);
-        let attributes = attributes.and_then(|attributes| hostname_source.map(|_| attributes));
+        let attributes = match (attributes, hostname_source) {
+            (Err(why), _) | (Ok(_), Err(why)) => Err(why),
+            (Ok(attributes), Ok(_)) => Ok(attributes),
+        };
         for (host, targets) in &found.hosts {
             source.add(
                 self.settings,
@@ -110,30 +112,32 @@ impl Translator<'_> {
             );
         }
         if !found.misread.is_empty() {
+            // A misspelled annotation on a Gateway may have changed the targets of all its routes.
             source.problems.extend(found.misread);
             return source.freeze();
         }
         if source.hosts().next().is_some() {
             source.problems.extend(found.problems);
         }
+        // Without any target, kflare cannot tell which of the object's earlier hosts it still wants.
         let is_frozen = found.unresolved.is_some() || found.hosts.is_empty();
         let Some(why) = found.unresolved.or(found.rejected) else { return };
         for name in names {
             let has_targets = found.hosts.get(&name).is_some_and(|targets| !targets.is_empty());
-            if name.is_empty() || !self.settings.includes(&name) || has_targets {
+            if !self.settings.includes(&name) || has_targets {
                 continue;
             }
             // A route usually waits only for a moment, but nothing will give such a Service an address.
             if self.kind == SERVICE.kind {
                 let text = format!("it gets no record, and any that it has is kept, because {why}");
                 source.warn(&name, Reason::SourceUnavailable, &text);
-                source.kept.insert(name, String::new());
+                source.kept.insert(name, WhyKept::Known);
             } else {
-                source.kept.insert(name, why.clone());
+                source.kept.insert(name, WhyKept::Because(why.clone()));
             }
         }
         if is_frozen {
-            source.frozen = Some(why);
+            source.frozen = Some(WhyKept::Because(why));
         }
     }
 
@@ -227,8 +231,7 @@ impl Translator<'_> {
     /// Warns of annotations that have no effect, and freezes the object if ignoring one could do harm.
     fn check_annotations(&self, source: &mut Source, object: &Resource) {
         if let Some(why) = annotations::misspelling(self.kind, object) {
-            source.warn(
-                "",
+            source.warn_object(
                 Reason::TransformFailed,
                 &format!("its records are left as they are, because {why}"),
             );
@@ -237,11 +240,11 @@ impl Translator<'_> {
         let has_hosts = source.hosts().next().is_some();
         for text in annotations::unknown(object) {
             if has_hosts {
-                source.warn("", Reason::UnknownAnnotation, &text);
+                source.warn_object(Reason::UnknownAnnotation, &text);
             } else {
                 // It may have replaced the annotation that named the hosts.
                 let text = format!("{text}; any record of the object is kept until you correct or remove it");
-                source.warn("", Reason::UnknownAnnotation, &text);
+                source.warn_object(Reason::UnknownAnnotation, &text);
                 source.freeze();
             }
         }
@@ -253,14 +256,14 @@ impl Translator<'_> {
                 "annotation {key} has no effect on the records of a DNSPublisher for this {}; remove it, unless another controller reads it",
                 self.kind
             );
-            source.warn("", Reason::AnnotationNotEnforced, &message);
+            source.warn_object(Reason::AnnotationNotEnforced, &message);
         }
         if object.annotation(names::ACCESS).is_some() {
             let message = format!(
                 "it is not published, because only a tunnel enforces annotation {}; remove that, or use a class of kflare",
                 names::ACCESS
             );
-            source.warn("", Reason::AnnotationNotEnforced, &message);
+            source.warn_object(Reason::AnnotationNotEnforced, &message);
             source.freeze();
         }
     }
@@ -268,10 +271,8 @@ impl Translator<'_> {
 
 /// Returns the class of an Ingress.
 pub(super) fn class_of(ingress: &Resource) -> Option<&str> {
-    match text(&ingress.spec, "ingressClassName") {
-        "" => ingress.annotation(LEGACY_CLASS),
-        class => Some(class),
-    }
+    let field = ingress.spec["ingressClassName"].as_str().filter(|class| !class.is_empty());
+    field.or_else(|| ingress.annotation(LEGACY_CLASS))
 }
 
 /// Returns the one of [`ATTRIBUTES`] that the name of a `providerSpecific` property may stand for.
@@ -282,8 +283,10 @@ fn attribute_name(property: &str) -> String {
 
 /// Returns the value of an attribute. If it is given in several spellings, the newest one wins.
 fn property<'v>(properties: &'v [Value], attribute: &str) -> Option<&'v str> {
+    let newest_first = ["cloudflare/", PREFIXES[0]];
     let rank = |property: &&Value| {
-        ["cloudflare/", PREFIXES[0], ""].iter().position(|prefix| text(property, "name").starts_with(prefix))
+        let position = newest_first.iter().position(|prefix| text(property, "name").starts_with(prefix));
+        position.unwrap_or(newest_first.len())
     };
     let matching = properties.iter().filter(|property| attribute_name(text(property, "name")) == attribute);
     Some(text(matching.min_by_key(rank)?, "value"))

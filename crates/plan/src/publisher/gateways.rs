@@ -47,6 +47,24 @@ impl<'v> Parent<'v> {
     }
 }
 
+/// The hosts that a route asks for.
+#[derive(Clone, Copy)]
+pub(super) enum RouteHosts<'n> {
+    /// It names none, and so has those of its listeners.
+    OfListeners,
+    Named(&'n [String]),
+}
+
+impl<'n> RouteHosts<'n> {
+    /// Returns those that it gets at a listener with this hostname.
+    fn at(self, listener: Option<&'n str>) -> Vec<&'n str> {
+        match self {
+            Self::OfListeners => Vec::from_iter(listener),
+            Self::Named(names) => names.iter().filter_map(|name| narrower(name, listener)).collect(),
+        }
+    }
+}
+
 /// The Gateways of the cluster.
 pub(super) struct Gateways<'a> {
     all: BTreeMap<Key, Resource>,
@@ -64,12 +82,12 @@ impl<'a> Gateways<'a> {
         Self { all, namespaces, filtered }
     }
 
-    /// Intersects `names` with the listeners that have accepted the route. An empty name stands for the listener's own.
+    /// Intersects `hosts` with the listeners that have accepted the route.
     pub(super) fn attach(
         &self,
         kind: &str,
         route: &Resource,
-        names: &[String],
+        hosts: RouteHosts<'_>,
         filters: &Filters,
     ) -> HostTargets {
         let mut found = HostTargets::default();
@@ -112,7 +130,7 @@ impl<'a> Gateways<'a> {
                 if !is_accepted {
                     continue;
                 }
-                for host in names.iter().filter_map(|name| narrower(name, listener["hostname"].as_str())) {
+                for host in hosts.at(listener["hostname"].as_str()) {
                     found.hosts.entry(host.to_owned()).or_default().extend(targets.iter().cloned());
                 }
             }
@@ -202,8 +220,8 @@ fn refers_to(reference: &Value, listener: &Value) -> bool {
 /// Returns the more specific of a route's and a listener's hostname, if one covers the other.
 fn narrower<'h>(name: &'h str, listener: Option<&'h str>) -> Option<&'h str> {
     match listener {
-        Some(own) if name.is_empty() || covers(Some(name), own) => Some(own),
-        _ if !name.is_empty() && covers(listener, name) => Some(name),
+        Some(own) if covers(Some(name), own) => Some(own),
+        _ if covers(listener, name) => Some(name),
         _ => None,
     }
 }

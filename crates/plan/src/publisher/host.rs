@@ -21,7 +21,7 @@ use crate::dns::{
 };
 use crate::model::host_proof::HostProof;
 use crate::model::listed;
-use crate::model::published::Problem;
+use crate::model::published::{Problem, WhyKept};
 
 /// The plan for a host, with the object that it is for.
 pub(super) struct PlannedHost<'s> {
@@ -73,8 +73,7 @@ pub(super) struct HostPlanner<'a, 's> {
 /// Why the records of a host stay as they are.
 struct Kept<'s> {
     source: Option<&'s Source>,
-    /// Empty if it needs no warning.
-    why: String,
+    why: WhyKept,
 }
 
 /// The deletions for the types that a host no longer gets.
@@ -104,7 +103,7 @@ impl<'s> HostPlanner<'_, 's> {
             HostPlan { host, outcome: HostOutcome::Frozen, writes: Vec::new(), is_owned, refusal: None };
         let is_adopting = !is_owned && !self.live.records(self.host).is_empty();
         if let Some(Kept { source, why }) = self.kept() {
-            if !why.is_empty() {
+            if let WhyKept::Because(why) = why {
                 let (object, text) = (
                     source.map(|source| source.key.member()),
                     format!("its records are kept, because {why}"),
@@ -142,7 +141,7 @@ impl<'s> HostPlanner<'_, 's> {
         let would_expose = |set: &RecordSet| set.is_proxied_blank && !set.proxied && is_address(set.kind);
         if is_proxied && named.is_some_and(|source| source.sets_of(self.host).any(would_expose)) {
             let why = "its field proxied has no value, which would turn the proxy off; write true or false";
-            return Some(Kept { source: named, why: why.to_owned() });
+            return Some(Kept { source: named, why: WhyKept::Because(why.to_owned()) });
         }
         if let Some(source) = self.protector
             && let Some(why) = &source.frozen
@@ -155,10 +154,10 @@ impl<'s> HostPlanner<'_, 's> {
                 "it was made for {:?}, which is not among the sources; add that source, or delete the records",
                 txt.resource
             );
-            return Some(Kept { source: None, why });
+            return Some(Kept { source: None, why: WhyKept::Because(why) });
         }
         // The publisher has one warning for all such hosts.
-        self.is_hidden.then(|| Kept { source: deciding, why: String::new() })
+        self.is_hidden.then_some(Kept { source: deciding, why: WhyKept::Known })
     }
 
     /// Returns true if the publisher would see the object that a TXT record names.

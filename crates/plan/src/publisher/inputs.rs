@@ -24,6 +24,7 @@ use crate::dns::zone::Zone;
 use crate::dns::{Publishers, list_publishers};
 use crate::model::former_holders::Leaving;
 use crate::model::private_network::ensure_origin_granted;
+use crate::model::published::WhyKept;
 use crate::model::{Hold, Lookup, Member, RouteKey, access, policy};
 use crate::routing::index::Index;
 use crate::routing::model::{Moment, Resources, WatchScope};
@@ -300,6 +301,6 @@ fn check_private_origins(source: &mut Source, account: &Resource, labels: &Looku
             hold.reason,
             &format!("its records are left as they are, because {}", hold.message),
         );
-        source.kept.insert(host, String::new());
+        source.kept.insert(host, WhyKept::Known);
     }
 }

@@ -19,8 +19,7 @@ pub(super) fn translate(list: &RecordList, settings: &Settings) -> Source {
     let records = match &list.records {
         Ok(records) => records,
         Err(why) => {
-            source.warn(
-                "",
+            source.warn_object(
                 Reason::SourceUnavailable,
                 &format!("its records are left as they are, because {why}"),
             );

@@ -9,7 +9,7 @@ use super::config_maps::CONFIG_MAP;
 use super::settings::Settings;
 use super::targets::{Target, has_target, likely_mistake, normalized};
 use crate::dns::{AllowedNamespaces, LiveRecord, host, is_address, is_reserved_name};
-use crate::model::published::Problem;
+use crate::model::published::{Problem, WhyKept};
 use crate::model::{RouteKey, policy};
 use crate::routing::model::is_observed;
 
@@ -38,12 +38,12 @@ pub struct Source {
     pub key: RouteKey,
     /// The records that it asks for.
     pub sets: Vec<RecordSet>,
-    /// The hosts whose records stay as they are, each with the cause. That is empty if it needs no further warning.
-    pub kept: BTreeMap<String, String>,
+    /// The hosts whose records stay as they are, each with the cause.
+    pub kept: BTreeMap<String, WhyKept>,
     /// The names that should get requests, but are no hostnames, as they are written. Each counts as a host that is down.
     pub invalid_hosts: Vec<String>,
-    /// Why all records that were made for it stay, whichever hosts it names now. Empty if it is paused.
-    pub(super) frozen: Option<String>,
+    /// Why all records that were made for it stay, whichever hosts it names now.
+    pub(super) frozen: Option<WhyKept>,
     /// Whether it has a name that cannot be published. Its other hosts then keep the values that it no longer has.
     pub(super) has_unknown_name: bool,
     pub(super) created: Timestamp,
@@ -112,7 +112,7 @@ impl Source {
             Err(why) => return self.refuse(host, why),
         };
         if targets.is_empty() {
-            self.kept.insert(host.to_owned(), "it has no address or target".to_owned());
+            self.kept.insert(host.to_owned(), WhyKept::Because("it has no address or target".to_owned()));
             return;
         }
         // A list gives each record its own type, which the default targets must not replace.
@@ -120,7 +120,7 @@ impl Source {
         let targets = if is_forced { settings.default_targets() } else { targets };
         if targets.is_empty() {
             // The ConfigMap with the default targets is missing, which the publisher reports.
-            self.kept.insert(host.to_owned(), String::new());
+            self.kept.insert(host.to_owned(), WhyKept::Known);
             return;
         }
         let mut by_type: BTreeMap<&'static str, BTreeSet<String>> = BTreeMap::new();
@@ -163,7 +163,7 @@ impl Source {
 
     /// Deletes none of the object's records, because one of its names may be a typo for a name that has some.
     pub(super) fn keep_for_unknown_name(&mut self, why: String) {
-        self.frozen.get_or_insert(why);
+        self.frozen.get_or_insert(WhyKept::Because(why));
         self.has_unknown_name = true;
     }
 
@@ -222,16 +222,21 @@ impl Source {
         self.problems.push(self.problem(host, reason, text));
     }
 
+    /// Warns about the whole object.
+    pub(super) fn warn_object(&mut self, reason: Reason, text: &str) {
+        self.warn("", reason, text);
+    }
+
     /// Leaves all records of the object as they are. The caller gives the warning, if one is needed.
     pub(super) fn freeze(&mut self) {
-        self.kept.extend(self.sets.drain(..).map(|set| (set.host, String::new())));
+        self.kept.extend(self.sets.drain(..).map(|set| (set.host, WhyKept::Known)));
         self.invalid_hosts.clear();
-        self.frozen = Some(String::new());
+        self.frozen = Some(WhyKept::Known);
     }
 
     /// Leaves the records of one host as they are, with a warning.
     pub(super) fn refuse(&mut self, host: &str, why: &str) {
-        self.kept.insert(host.to_owned(), String::new());
+        self.kept.insert(host.to_owned(), WhyKept::Known);
         self.warn(host, Reason::TransformFailed, &format!("its records are left as they are, because {why}"));
     }
 }

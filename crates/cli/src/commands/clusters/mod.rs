@@ -1,8 +1,8 @@
 //! The `kflare clusters` command: lists the ownership registry, and deletes the records of a lost cluster.
 
 mod left_objects;
+mod list;
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use anyhow::{Context, bail};
@@ -13,15 +13,11 @@ use kinds::Key;
 use operator::Config;
 use operator::registry::Opened;
 use operator::telemetry::log;
-use plan::registry::{Cluster, Identity, Registry, Relation};
-use serde_json::json;
+use plan::registry::{Cluster, Identity, Registry};
 
 use crate::cluster::installation::{Installation, OperatorArguments, Secrets};
 use crate::flags::{ClusterArguments, cloudflare_url, operator_flags, trimmed};
-use crate::output::{Cell, Format, Progress, TableStyle, confirmed, format, harmless, print, table};
-
-/// The version of the JSON output. It changes only if a member is removed or changes its meaning.
-const FORMAT_VERSION: u32 = 1;
+use crate::output::{Format, Progress, confirmed, harmless, print};
 
 /// Arguments of `kflare clusters`.
 #[derive(Args, Debug)]
@@ -90,7 +86,7 @@ pub fn execute(arguments: &ClustersArguments) -> anyhow::Result<()> {
         let mut all = Box::pin(open(arguments)).await?;
         match &arguments.name {
             Some(name) => forget(&mut all, name, arguments.yes).await?,
-            None => print(&listed(&all, arguments.output).await)?,
+            None => print(&list::render(&all, arguments.output).await)?,
         }
         all.iter().find_map(|it| it.registry.read_error()).map_or(Ok(()), |why| bail!("{why}"))
     });
@@ -134,110 +130,6 @@ fn clusters(all: &[Opened]) -> impl Iterator<Item = (&Registry, &Cluster)> {
     all.iter().flat_map(|it| it.registry.clusters.iter().map(|cluster| (&it.registry, cluster)))
 }
 
-/// One cluster in one registry.
-struct Row<'r> {
-    registry: &'r Registry,
-    cluster: &'r Cluster,
-    state: &'static str,
-    role: &'static str,
-    /// The names of the tunnels that its routes use.
-    tunnels: Vec<String>,
-    /// Whether it has routes, but no tunnel could be listed. A token without the permission gets an empty list.
-    tunnels_unread: bool,
-}
-
-async fn rows(all: &[Opened]) -> Vec<Row<'_>> {
-    let mut rows = Vec::new();
-    for opened @ Opened { registry, .. } in all {
-        let has_routes = registry.clusters.iter().flat_map(|it| &it.entries).any(|entry| entry.is_route);
-        let tunnels = if has_routes { opened.tunnels().await } else { BTreeMap::new() };
-        for cluster in &registry.clusters {
-            let view = registry.view_of_owner(&cluster.owner);
-            let state = state(registry, &view, cluster);
-            let role = match state {
-                "this cluster" | "alive" if cluster.header.is_none() => "writer (older release)",
-                "this cluster" | "alive" if view.senior() == Some(cluster) => "writer",
-                "this cluster" | "alive" => "standby",
-                _ => "",
-            };
-            let used = tunnels.iter().filter(|(id, _)| registry.has_tunnel(cluster, id));
-            rows.push(Row {
-                registry,
-                cluster,
-                state,
-                role,
-                tunnels: used.map(|(_, name)| name.clone()).collect(),
-                tunnels_unread: tunnels.is_empty() && cluster.entries.iter().any(|entry| entry.is_route),
-            });
-        }
-    }
-    rows
-}
-
-/// `view` is the registry as a cluster of the same owner sees it.
-fn state(registry: &Registry, view: &Registry, cluster: &Cluster) -> &'static str {
-    if cluster.id == registry.identity.id {
-        "this cluster"
-    } else if cluster.owner.is_empty() {
-        "unreadable"
-    } else if !registry.has_written_recently(cluster) {
-        "not alive"
-    } else if cluster.id == view.identity.id {
-        "alive"
-    } else if view.relation(cluster) == Relation::Predecessor {
-        "predecessor"
-    } else if view.is_silent(cluster) {
-        "silent"
-    } else {
-        "alive"
-    }
-}
-
-async fn listed(all: &[Opened], output: Format) -> String {
-    let rows = rows(all).await;
-    if output == Format::Json {
-        let item = |Row { registry, cluster: it, state, role, tunnels, tunnels_unread }: &Row<'_>| {
-            json!({
-                "account": registry.account, "zone": registry.zone, "id": it.id, "name": it.name, "owner": it.owner,
-                "lastSeen": it.alive.to_string(), "alive": registry.has_written_recently(it),
-                "current": it.id == registry.identity.id, "entries": it.entries.len(),
-                "priority": it.priority(), "state": state, "writer": role.starts_with("writer"), "tunnels": tunnels,
-                "tunnelsUnread": tunnels_unread, "failover": it.fails_over(),
-            })
-        };
-        return format::json(
-            &json!({ "version": FORMAT_VERSION, "clusters": Vec::from_iter(rows.iter().map(item)) }),
-        );
-    }
-    let cells = |Row { registry, cluster: it, state, role, tunnels, tunnels_unread }: &Row<'_>| {
-        let tunnels = if *tunnels_unread { "(could not be read)".to_owned() } else { tunnels.join(", ") };
-        let (seen, priority, entries) =
-            (it.alive.to_string(), it.priority().to_string(), it.entries.len().to_string());
-        let failover = it.fails_over().map_or("unknown", |is_on| if is_on { "yes" } else { "no" });
-        [&*registry.zone, &it.name, &it.owner, &priority, failover, &seen, state, role, &tunnels, &entries]
-            .map(Cell::from)
-    };
-    match Vec::from_iter(rows.iter().map(cells)) {
-        rows if rows.is_empty() && all.iter().any(|it| it.registry.unread.is_some()) => String::new(),
-        rows if rows.is_empty() => "The ownership registry lists no cluster.\n".to_owned(),
-        rows => {
-            let heading = [
-                "ZONE",
-                "CLUSTER",
-                "OWNER",
-                "PRIORITY",
-                "FAILOVER",
-                "LAST SEEN",
-                "STATE",
-                "ROLE",
-                "TUNNELS",
-                "ENTRIES",
-            ];
-            table::lines(heading, &rows, TableStyle::default()).join("\n") + "\n"
-        }
-    }
-}
-
 async fn forget(all: &mut [Opened], name: &str, is_confirmed: bool) -> anyhow::Result<()> {
     if let Some(why) =
         all.iter().filter(|it| it.registry.unread.is_some()).find_map(|it| it.registry.read_error())
@@ -278,63 +170,4 @@ async fn forget(all: &mut [Opened], name: &str, is_confirmed: bool) -> anyhow::R
         opened.forget(&id).await.map_err(anyhow::Error::msg)?;
     }
     print("The cluster is forgotten.\n")
-}
-
-#[cfg(test)]
-mod tests {
-    use sandbox::fault::{Fault, Target};
-
-    use super::*;
-    use crate::commands::plan::tests::clusters::{STANDBY, beside_serving_cluster};
-
-    #[test]
-    fn tunnels_that_cannot_be_listed_are_not_shown_as_none() {
-        beside_serving_cluster(STANDBY, async |world| {
-            let (client, cloudflare, config) = world.ways();
-            let all =
-                Opened::all(&client, &cloudflare, &config, config.registry.as_ref().unwrap()).await.unwrap();
-            world.cloudflare.faults().arm(Fault::Forbidden, Target::default(), 0, u32::MAX);
-            assert_eq!(listed(&all, Format::Text).await.matches("(could not be read)").count(), 2);
-        });
-    }
-
-    #[test]
-    fn the_list_shows_who_fails_over() {
-        beside_serving_cluster(&STANDBY.replace("tunnel=green", "tunnel=green failover=on"), async |world| {
-            let (client, cloudflare, config) = world.ways();
-            let all =
-                Opened::all(&client, &cloudflare, &config, config.registry.as_ref().unwrap()).await.unwrap();
-            let text = listed(&all, Format::Text).await;
-            for (name, failover) in [(" main-", " no "), (" green-", " yes ")] {
-                assert!(text.lines().any(|line| line.contains(name) && line.contains(failover)), "{text}");
-            }
-        });
-    }
-
-    #[test]
-    fn each_cluster_is_listed_with_its_state_role_and_tunnel() {
-        let senior_standby = STANDBY.replace("tunnel=green", "tunnel=green priority=1");
-        for (steps, expected) in [
-            (STANDBY.to_owned(), ["0 alive writer edge", "0 this cluster standby green"]),
-            (senior_standby, ["0 alive standby edge", "1 this cluster writer green"]),
-            (format!("crash\n{STANDBY}\nadvance 5m"), ["0 predecessor  edge", "0 this cluster writer green"]),
-            (
-                format!("{STANDBY}\ncluster main\ncrash\ncluster green\nadvance 20m"),
-                ["0 silent  edge", "0 this cluster writer green"],
-            ),
-        ] {
-            beside_serving_cluster(&steps, async |world| {
-                let (client, cloudflare, config) = world.ways();
-                let all = Opened::all(&client, &cloudflare, &config, config.registry.as_ref().unwrap())
-                    .await
-                    .unwrap();
-                let mut rows = rows(&all).await;
-                rows.sort_by_key(|row| row.tunnels.clone());
-                let shown = rows.iter().map(|row| {
-                    format!("{} {} {} {}", row.cluster.priority(), row.state, row.role, row.tunnels.concat())
-                });
-                assert_eq!(Vec::from_iter(shown), expected, "{steps}");
-            });
-        }
-    }
 }

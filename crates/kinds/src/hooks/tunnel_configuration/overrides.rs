@@ -32,21 +32,35 @@ fn settings(rule: &Value) -> impl Iterator<Item = (&String, &Value)> {
     rule[ORIGIN].as_object().into_iter().flatten().filter(|(_, value)| !value.is_null())
 }
 
-/// Normalizes a rule, keeping the selected settings that have an effect beside the tunnel-wide ones.
-fn with_overrides(wire: &Value, wide: &Value, is_selected: fn(&str) -> bool) -> Value {
-    let mut rule = rule(wire);
-    for (name, value) in settings(wire).filter(|(name, _)| is_selected(name)) {
-        if rule[ORIGIN][name].is_null() && (is_set(value) || is_set(&wide[name])) {
-            rule[ORIGIN][name] = if name == ACCESS { json!({ "required": false }) } else { value.clone() };
+/// Which of a rule's settings count.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Selection {
+    All,
+    /// Those that a spec has a field for.
+    Known,
+}
+
+/// Normalizes a rule. That drops values such as `false`, so those that override a tunnel-wide setting are put back.
+fn with_overrides(original: &Value, tunnel_defaults: &Value, selection: Selection) -> Value {
+    let mut normalized = rule(original);
+    for (name, value) in settings(original) {
+        let is_selected = selection == Selection::All || is_known(name);
+        let was_dropped = normalized[ORIGIN][name].is_null();
+        let has_effect = is_set(value) || is_set(&tunnel_defaults[name]);
+        if is_selected && was_dropped && has_effect {
+            // Only an Access check that is turned off is dropped, and its other members mean nothing then.
+            normalized[ORIGIN][name] =
+                if name == ACCESS { json!({ "required": false }) } else { value.clone() };
         }
     }
-    rule
+    normalized
 }
 
 /// Returns a form that is equal for two rules exactly if cloudflared treats them the same.
-fn effect(rule: &Value, wide: &Map<String, Value>) -> Value {
+fn effect(rule: &Value, tunnel_defaults: &Map<String, Value>) -> Value {
     // A rule's own Access check is not left to depend on the tunnel-wide one.
-    let own = settings(rule).filter(|(name, value)| *name == ACCESS || wide.get(*name) != Some(*value));
+    let own =
+        settings(rule).filter(|(name, value)| *name == ACCESS || tunnel_defaults.get(*name) != Some(*value));
     let mut own: Value = own.map(|(name, value)| (name, value.clone())).collect();
     if let Some(Value::Array(tags)) = own.pointer_mut("/access/audTag") {
         tags.sort_by_cached_key(Value::to_string);
@@ -54,34 +68,42 @@ fn effect(rule: &Value, wide: &Map<String, Value>) -> Value {
     json!([route(rule), own])
 }
 
+/// Returns a rule's host, path and service. The host `*` means the same as none.
 fn route(rule: &Value) -> [&str; 3] {
     let [host, path] = MATCHES.map(|name| text(rule, name));
     [if host == "*" { "" } else { host }, path, text(rule, "service")]
 }
 
-pub(super) fn compared(wire: &Value, body: &Value) -> Option<[Value; 2]> {
-    let (wide, mut body) = (&wire["config"][ORIGIN], body.clone());
-    preserve(&mut body, wire);
-    let [live, wanted] = [wire, &body].map(|whole| -> Vec<Value> {
-        items(&whole["config"], "ingress").iter().map(|rule| with_overrides(rule, wide, |_| true)).collect()
-    });
-    let wide = origin(wide);
-    let effect = |rule| effect(rule, &wide);
-    let is_same = live.iter().map(effect).eq(wanted.iter().map(effect));
-    Some(
-        [&live, if is_same { &live } else { &wanted }].map(|rules| json!({ "config": { "ingress": rules } })),
-    )
+/// Returns the live and the wanted configuration for comparison. They are equal if cloudflared would treat them the same.
+pub(super) fn compared(live: &Value, wanted: &Value) -> Option<[Value; 2]> {
+    let tunnel_defaults = &live["config"][ORIGIN];
+    let rules_of = |configuration: &Value| -> Vec<Value> {
+        let rules = items(&configuration["config"], "ingress").iter();
+        rules.map(|rule| with_overrides(rule, tunnel_defaults, Selection::All)).collect()
+    };
+    let mut wanted = wanted.clone();
+    preserve(&mut wanted, live);
+    let (live_rules, mut wanted_rules) = (rules_of(live), rules_of(&wanted));
+    let tunnel_defaults = origin(tunnel_defaults);
+    let effects = |rules: &[Value]| Vec::from_iter(rules.iter().map(|rule| effect(rule, &tunnel_defaults)));
+    if effects(&live_rules) == effects(&wanted_rules) {
+        wanted_rules.clone_from(&live_rules);
+    }
+    Some([live_rules, wanted_rules].map(|rules| json!({ "config": { "ingress": rules } })))
 }
 
-/// Copies the [`KEPT`] settings, and those that have no spec field, from the rule with the same route.
-pub(super) fn preserve(body: &mut Value, wire: &Value) {
-    let is_kept = |(name, _): &(&String, &Value)| KEPT.contains(&name.as_str()) || !is_known(name);
-    let mut live: Vec<&Value> = items(&wire["config"], "ingress").iter().collect();
-    live.retain(|rule| settings(rule).any(|it| is_kept(&it)));
-    for rule in body.pointer_mut("/config/ingress").and_then(Value::as_array_mut).into_iter().flatten() {
-        let same = live.iter().copied().find(|other| route(other) == route(rule));
-        for (name, value) in same.into_iter().flat_map(settings).filter(is_kept) {
-            if rule[ORIGIN][name].is_null() {
+/// Copies the [`KEPT`] settings, and those that have no spec field, from the live rule with the same route.
+pub(super) fn preserve(wanted: &mut Value, live: &Value) {
+    let is_kept = |name: &str| KEPT.contains(&name) || !is_known(name);
+    // Few rules have such settings, so the search below stays short.
+    let mut live_rules: Vec<&Value> = items(&live["config"], "ingress").iter().collect();
+    live_rules.retain(|rule| settings(rule).any(|(name, _)| is_kept(name)));
+    for rule in wanted.pointer_mut("/config/ingress").and_then(Value::as_array_mut).into_iter().flatten() {
+        let Some(live_rule) = live_rules.iter().find(|live_rule| route(live_rule) == route(rule)) else {
+            continue;
+        };
+        for (name, value) in settings(live_rule) {
+            if is_kept(name) && rule[ORIGIN][name].is_null() {
                 put(rule, &format!("/{ORIGIN}/{name}"), value.clone());
             }
         }
@@ -89,16 +111,16 @@ pub(super) fn preserve(body: &mut Value, wire: &Value) {
 }
 
 /// Returns the rules as a spec has them.
-pub(super) fn exported(wire: &Value) -> Vec<Value> {
-    let wide = &wire["config"][ORIGIN];
+pub(super) fn exported(configuration: &Value) -> Vec<Value> {
+    let tunnel_defaults = &configuration["config"][ORIGIN];
     let exported = |live: &Value| {
         let mut live = live.clone();
         if live[ORIGIN][PROXY_ADDRESS] == PROXY_ADDRESS_DEFAULT
-            && ["", PROXY_ADDRESS_DEFAULT].contains(&text(wide, PROXY_ADDRESS))
+            && ["", PROXY_ADDRESS_DEFAULT].contains(&text(tunnel_defaults, PROXY_ADDRESS))
         {
             live[ORIGIN][PROXY_ADDRESS] = Value::Null;
         }
-        let mut rule = with_overrides(&live, wide, is_known);
+        let mut rule = with_overrides(&live, tunnel_defaults, Selection::Known);
         // Cloudflare requires both in a write, even if they are empty.
         if let Some(Value::Object(access)) = rule.pointer_mut("/originRequest/access") {
             access.entry("teamName").or_insert(json!(""));
@@ -110,5 +132,5 @@ pub(super) fn exported(wire: &Value) -> Vec<Value> {
         }
         rule
     };
-    items(&wire["config"], "ingress").iter().map(exported).collect()
+    items(&configuration["config"], "ingress").iter().map(exported).collect()
 }

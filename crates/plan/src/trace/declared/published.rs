@@ -5,7 +5,7 @@ use kinds::names::routing::PUBLISHER_KIND;
 
 use super::directory::Resources;
 use crate::model::finding::Step;
-use crate::model::published::{HostProblem, PublishedHost};
+use crate::model::published::{HostProblem, PublishedHost, WhyKept};
 use crate::trace::facts::{Facts, Publication, push};
 use crate::trace::health::Standing;
 use crate::trace::result::{Health, Link, State};
@@ -19,7 +19,7 @@ pub(super) fn add(facts: &mut Facts, all: &Resources<'_>, publisher: &Key, hosts
         let own = match &host.kept {
             _ if host.is_proxied => State::Ok.because("proxied"),
             _ if !host.targets.is_empty() => State::Ok.because("not proxied"),
-            Some(why) if !why.is_empty() => {
+            Some(WhyKept::Because(why)) => {
                 State::Warning.because(format!("its records are left as they are, because {why}"))
             }
             _ => State::Warning.because("its records are left as they are"),

@@ -10,6 +10,7 @@ use operator::cache::scope::EVERYWHERE;
 use plan::MemberId;
 use plan::model::access::selects;
 use plan::model::followed::{CONTENT, placeholder};
+use plan::model::published::WhyKept;
 use plan::publisher::sources::{self, PUBLIC, uses};
 use plan::publisher::sources_of;
 use plan::routing::model::Watched;
@@ -75,12 +76,14 @@ impl Layer<'_> {
             if kind.lifecycle == Lifecycle::Publishing {
                 let all = sources_of(resource, &sources, &self.overlay.world.namespaces);
                 for source in all.iter().filter(|it| named.contains(&(it.key.kind, it.key.key()))) {
-                    let note = |(host, why)| {
-                        format!("{member} leaves {host} of {} as it is, because {why}", source.key.member())
-                    };
-                    self.overlay
-                        .notes
-                        .extend(source.kept.iter().filter(|(_, why)| !why.is_empty()).map(note));
+                    for (host, why) in &source.kept {
+                        if let WhyKept::Because(why) = why {
+                            let object = source.key.member();
+                            self.overlay
+                                .notes
+                                .push(format!("{member} leaves {host} of {object} as it is, because {why}"));
+                        }
+                    }
                 }
             } else if let Some((family, _)) = uses(kind, resource).pop().filter(|it| PUBLIC.contains(&it.0))
                 && resource.status[CONTENT].is_null()
