@@ -3,6 +3,7 @@
 
 mod document;
 mod field;
+pub(crate) mod immutable;
 mod routes;
 mod scenarios;
 
@@ -29,6 +30,7 @@ pub(crate) fn kinds(kinds: &[Kind], manager: &Manager, known: &[Reason]) -> Resu
         routes::all(kind)?;
         permissions(kind)?;
         rules(kind, "rules", &kind.table.rules)?;
+        immutable::all(kind)?;
         field::all(kind)
     })
 }

@@ -28,6 +28,15 @@ fn unknown_field() {
 }
 
 #[test]
+fn a_new_immutable_field_of_a_released_kind() {
+    let mut project =
+        load("max_items = 3\n", "max_items = 3\nimmutable = true\n").expect("the widget is not released");
+    let widget = project.kinds.iter_mut().find(|kind| kind.table.kind == "RedWidget").unwrap();
+    widget.table.kind = "Queue".to_owned();
+    expect!["kinds/red_widget.toml: spec.tags: `immutable` has no meaning here; the kind is released, and a rollback of its CRD would drop the value for good; let the field change"].assert_eq(&crate::check::immutable::all(widget).unwrap_err().to_string());
+}
+
+#[test]
 fn wrong_type() {
     check(
         "page_size = 100",
