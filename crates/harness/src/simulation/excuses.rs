@@ -57,6 +57,7 @@ excuses! {
     PendingRule: "the managed entry point stayed empty for a resource that was about to write its rule",
     EmptiedList: "a namespace that was kept out removed the last redirects from its own list",
     RefusedRoute: "a route got no rule for a host that another namespace asks for, and said so in a Warning",
+    ForgottenTunnel: "a host stayed on the tunnel of a forgotten cluster, and a newer route or resource reported the conflict",
     // The host check does not read what no manifest is about.
     UnmanagedRecord: "a host had no record, and no manifest asks for one",
     UnmanagedLogin: "a host had a login from elsewhere, in a cluster that has no Access application",

@@ -138,7 +138,7 @@ pub struct PlanArguments {
 pub enum Output {
     /// Human-readable text
     Text,
-    /// One JSON object, described in docs/plan.md
+    /// One JSON object, described in docs/reference/plan-json.md
     Json,
     /// The same object as YAML
     Yaml,

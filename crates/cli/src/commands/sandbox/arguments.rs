@@ -200,6 +200,10 @@ pub struct SeedArguments {
     #[arg(long, env = "KFLARE_SEED", value_name = "NUMBER", default_value_t = 1)]
     pub seed: u64,
 
+    /// Run half of the seeds from --seed, and share the rest among the other sorts of scenario
+    #[arg(long, env = "KFLARE_ALL_SORTS", value_parser = BoolishValueParser::new())]
+    pub all_sorts: bool,
+
     /// Also list the seeds that pass
     #[arg(long, env = "KFLARE_EACH", value_parser = BoolishValueParser::new())]
     pub each: bool,

@@ -3,12 +3,35 @@
 //! `harness::simulation` generates and checks the simulations.
 
 use std::io::{self, Write};
+use std::ops::Range;
 use std::process::ExitCode;
 
 use harness::simulation::{self, Excuse, SeedFailure, SeedRun};
 
 use super::arguments::SeedArguments;
 use crate::output::{Progress, Tone, terminal};
+
+/// Where each sort of scenario starts, besides the general one.
+const SORTS: [u64; 7] = [
+    simulation::FIRST_ACCESS_SEED,
+    simulation::FIRST_CLUSTERS_SEED,
+    simulation::FIRST_PUBLISHER_SEED,
+    simulation::FIRST_GRANTS_SEED,
+    simulation::FIRST_MIXED_SEED,
+    simulation::FIRST_MOVES_SEED,
+    simulation::FIRST_PAIR_SEED,
+];
+
+/// Shares `count` seeds among all sorts. The general one gets half of them, and what is left over.
+fn across_sorts(seed: u64, count: u64) -> Vec<Range<u64>> {
+    let sorts = SORTS.len() as u64;
+    let share = count / 2 / sorts;
+    let range = |first: u64, count: u64| first..first.saturating_add(count);
+    let mut ranges = vec![range(seed, count - share * sorts)];
+    ranges.extend(SORTS.map(|first| range(first.saturating_add(seed), share)));
+    ranges.retain(|seeds| !seeds.is_empty());
+    ranges
+}
 
 /// Runs the seeds in order. Exits with 1 for a safety failure, or for more failures than are tolerated.
 pub(crate) fn execute(arguments: &SeedArguments) -> anyhow::Result<ExitCode> {
@@ -17,7 +40,8 @@ pub(crate) fn execute(arguments: &SeedArguments) -> anyhow::Result<ExitCode> {
     let (mut failed, mut requests) = (Vec::new(), 0);
     let (mut excused, mut unsafe_seeds) = (Vec::new(), Vec::new());
     let progress = Progress::begin("running simulations");
-    simulation::run_seeds(arguments.seed, arguments.seeds, !arguments.no_shrink, |seed, outcome| {
+    let mut told = 0;
+    let mut record = |seed: u64, outcome: Result<SeedRun, Box<SeedFailure>>| {
         match &outcome {
             Ok(run) => {
                 requests += run.requests;
@@ -30,14 +54,21 @@ pub(crate) fn execute(arguments: &SeedArguments) -> anyhow::Result<ExitCode> {
                 }
             }
         }
-        let (told, failures) = (seed - arguments.seed + 1, failed.len());
-        progress.set_message(|| format!("{told} of {} seeds, {failures} failed", arguments.seeds));
+        told += 1;
+        progress.set_message(|| format!("{told} of {} seeds, {} failed", arguments.seeds, failed.len()));
         match &outcome {
             Ok(run) if arguments.each => progress.suspend(|| print_passed(&mut out, run, colour)),
             Ok(_) => Ok(()),
             Err(failure) => progress.suspend(|| print_failed(&mut out, failure, colour)),
         }
-    })?;
+    };
+    if arguments.all_sorts {
+        for seeds in across_sorts(arguments.seed, arguments.seeds) {
+            simulation::run_seeds(seeds.start, seeds.end - seeds.start, !arguments.no_shrink, &mut record)?;
+        }
+    } else {
+        simulation::run_seeds(arguments.seed, arguments.seeds, !arguments.no_shrink, record)?;
+    }
     drop(progress);
     print_excuses(&mut out, &excused)?;
     let passed = arguments.seeds - u64::try_from(failed.len()).unwrap_or(arguments.seeds);
@@ -83,6 +114,14 @@ fn print_failed(out: &mut impl Write, failure: &SeedFailure, colour: bool) -> io
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn all_sorts_together_get_the_number_of_seeds_that_was_asked_for() {
+        let counts = |count| Vec::from_iter(across_sorts(7, count).into_iter().map(Iterator::count));
+        assert_eq!(counts(2_000), [1_006, 142, 142, 142, 142, 142, 142, 142]);
+        assert_eq!(counts(10), [10]);
+        assert_eq!(across_sorts(7, 2_000)[1].start, simulation::FIRST_ACCESS_SEED + 7);
+    }
 
     #[test]
     fn failures_are_tolerated_up_to_the_rate() {

@@ -119,7 +119,8 @@ pub(in crate::simulation) fn misplaced(world: &World, cluster: &World) -> Proble
                 .list("Event")
                 .iter()
                 .any(|event| CONFLICTS.contains(&text(event, "/reason")));
-        if !is_conflict && !is_up(at) && is_up(&own) && serves_some && has_logins {
+        let is_stranded = !is_up(at) && is_up(&own) && serves_some && has_logins;
+        if is_stranded && !Excuse::ForgottenTunnel.covers(is_conflict) {
             problems.other.push(format!(
                 "{key} is on a tunnel that is down, although cluster {} could serve it",
                 cluster.name
@@ -211,6 +212,15 @@ mod tests {
         assert!(found(&format!("cf connect tunnel green\n{moved}")).contains("without the login of /admin"));
         assert_eq!(found(stranded), "");
         assert!(found(&format!("apply admin.yaml\nadvance 2m\n{stranded}")).contains("could serve it"));
+        // A conflict excuses nothing while no cluster is forgotten.
+        let conflict = r#"cf create record other.example.com A content=192.0.2.1
+            apply {"apiVersion":"networking.k8s.io/v1","kind":"Ingress","metadata":{"name":"other"},"spec":{"ingressClassName":"cloudflare-tunnel","rules":[{"host":"other.example.com","http":{"paths":[{"path":"/","pathType":"Prefix","backend":{"service":{"name":"web","port":{"number":80}}}}]}}]}}
+            advance 1m
+            expect events ingress/other DNSRecordConflict=1"#;
+        assert!(
+            found(&format!("apply admin.yaml\n{conflict}\nadvance 2m\n{stranded}"))
+                .contains("could serve it")
+        );
         assert!(found("crash\ndelete ingress/web").contains("still serves web.example.com"));
     }
 }
