@@ -12,7 +12,7 @@ use super::environment::{Environment, Scratch, Server};
 use super::process::{Done, Running};
 use super::rows::seconds;
 use super::table::Row;
-use super::{BenchError, ingresses};
+use super::{BenchError, ingresses, margin};
 use crate::usage;
 use crate::world::SECRET_NAMESPACE;
 
@@ -23,7 +23,7 @@ pub(super) const NAME: &str = "commands";
 /// 10 ms, which is too coarse for one short run.
 const SIZES: [(usize, u32); 2] = [(200, 5), (2_000, 1)];
 /// How many times the CPU time ten times the Ingresses may take.
-const RATIO_MAX: f64 = 15.0;
+const RATIO_MAX: f64 = margin::ratio(10.0);
 /// Each command, with a text that it prints only if it has done its work.
 const COMMANDS: [(&str, &str); 6] = [
     ("plan -f same.yaml", "No changes."),
@@ -43,7 +43,7 @@ pub(super) async fn measure() -> Result<Vec<Row>, BenchError> {
             what: format!("kflare {command} with {} Ingresses, compared with {}", SIZES[1].0, SIZES[0].0),
             counts: String::new(),
             cost: format!("{ratio:.1} times the CPU ({} and {})", seconds(many), seconds(few)),
-            target: format!("<= {RATIO_MAX} times"),
+            target: format!("<= {RATIO_MAX:.1} times"),
             before: "",
             met: true,
             in_time: ratio <= RATIO_MAX,

@@ -9,19 +9,19 @@ use operator::limits::CONFIG_MAP_PAGE;
 use serde_json::{Value, json};
 use tokio::time::Instant;
 
-use super::BenchError;
 use super::environment::{Environment, Server};
 use super::objects::{WORKER_CODE, resource};
 use super::process::{Done, Running};
 use super::rows::mib;
 use super::table::Row;
+use super::{BenchError, margin};
 
 /// The number of unrelated ConfigMaps, and the bytes of data in each.
 const CONFIG_MAPS: u64 = 5_000;
 const BYTES: usize = 100_000;
 
 /// The memory that they may add, in KiB.
-const ADDED_MAX: u64 = 15 * 1024;
+const ADDED_MAX: u64 = margin::size(4);
 
 /// The interval at which the request counts are polled.
 const POLL_INTERVAL: Duration = Duration::from_millis(20);

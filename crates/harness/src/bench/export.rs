@@ -4,13 +4,13 @@ use std::process::Command;
 
 use sandbox::cloudflare::Plan;
 
-use super::BenchError;
 use super::environment::{Environment, Server};
 use super::table::Row;
+use super::{BenchError, margin};
 use crate::world::{ACCOUNT_ID, TOKEN};
 
-/// One read per list, phase and setting. With more, fewer than ten zones would fit in one window of the rate limit.
-const ZONE_CALLS_MAX: u64 = 110;
+/// One read per list, phase and setting. Above 114, fewer than ten zones would fit in one window of the rate limit.
+const ZONE_CALLS_MAX: u64 = margin::calls(91);
 
 pub(super) async fn measure() -> Result<Row, BenchError> {
     let place = Environment::new(Server::Sandbox).await?;

@@ -9,13 +9,13 @@ use sandbox::cloudflare::{Cloudflare, Plan};
 use serde_json::{Value, json};
 use tokio::time::Instant;
 
-use super::BenchError;
 use super::counts::Counts;
 use super::environment::Environment;
 use super::process::{Done, Running};
-use super::rows::{BETWEEN_EDITS, RECORDS_MAX, memory, seconds, share};
+use super::rows::{BETWEEN_EDITS, memory, seconds, share};
 use super::table::Row;
 use super::workload::{self, Sample};
+use super::{BenchError, margin};
 use crate::scenario::simulate;
 use crate::world::{ACCOUNT_ID, Options, World};
 
@@ -30,7 +30,11 @@ const ZONES: u64 = 3;
 /// Batches of a zone: what is there at the start, and what came during the first batch.
 const BATCHES_PER_ZONE: u64 = 2;
 /// Writes of the rules.
-const PUTS_MAX: u64 = 10;
+const PUTS_MAX: u64 = margin::calls(1);
+/// The time until all are served.
+const CREATE_MAX: Duration = margin::time(2_300);
+/// The memory of an operator with the records and the Ingresses, in KiB.
+const MEMORY_MAX: u64 = margin::size(64);
 /// The drift interval under which memory is measured: far above what a sweep takes, and short.
 const DRIFT: Duration = Duration::from_secs(5);
 /// The drift interval of idle passes, and how many are counted: enough that their jitter is less than half a read of each.
@@ -158,11 +162,12 @@ fn create(counts: Counts, puts: u64, took: Duration) -> Row {
         ),
         cost: seconds(took),
         target: format!(
-            "<= {PUTS_MAX} rule writes, <= {batches_max} record writes; per Ingress: <= 3 Kubernetes writes, <= 1 Event; <= 30 s"
+            "<= {PUTS_MAX} rule writes, <= {batches_max} record writes; per Ingress: <= 3 Kubernetes writes, <= 1 Event; <= {}",
+            seconds(CREATE_MAX)
         ),
         before: OLD_CREATE,
         met: puts <= PUTS_MAX && batches <= batches_max && writes <= 3.0 && events <= 1.0,
-        in_time: took <= Duration::from_secs(30),
+        in_time: took <= CREATE_MAX,
     }
 }
 
@@ -224,6 +229,6 @@ async fn again(place: &Environment, restarted: &Sample) -> Result<(Row, Row), Be
     running.stop().await?;
     let what =
         format!("operator process, {} records and {INGRESSES} Ingresses: peak memory", restarted.records);
-    let memory = Row { before: OLD_MEMORY, ..memory("ingress-memory", what, usage, "", writes, RECORDS_MAX) };
+    let memory = Row { before: OLD_MEMORY, ..memory("ingress-memory", what, usage, "", writes, MEMORY_MAX) };
     Ok((restart, memory))
 }

@@ -10,7 +10,7 @@ use super::environment::{Environment, Server};
 use super::process::{Done, Running};
 use super::rows::seconds;
 use super::table::Row;
-use super::{BenchError, ingresses};
+use super::{BenchError, ingresses, margin};
 use crate::world::{ACCOUNT_ID, Options, World};
 
 /// The names that select the rows.
@@ -21,12 +21,12 @@ const ZONE: &str = "large.example";
 /// The numbers of hosts that are compared.
 const HOSTS: [usize; 2] = [200, 2_000];
 /// How many times the CPU time ten times the hosts may take.
-const RATIO_MAX: f64 = 15.0;
+const RATIO_MAX: f64 = margin::ratio(11.0);
 /// The hosts that fill a Free zone, with two records each.
 const FITTING: usize = 100;
 /// The hosts that arrive after those, how many at a time, and how often.
 const ARRIVING: (usize, usize, Duration) = (800, 5, Duration::from_millis(1_250));
-const REFUSED_MAX: u64 = 20;
+const REFUSED_MAX: u64 = margin::calls(3);
 
 fn ingress(number: usize, hosts: std::ops::Range<usize>) -> Value {
     let mut ingress = ingresses::ingress(number, "/");
@@ -67,7 +67,7 @@ pub(super) async fn one_ingress(plan: Plan, zone: &str) -> Result<Row, BenchErro
         what: format!("{} hosts in one Ingress, compared with {}, in {zone}", HOSTS[1], HOSTS[0]),
         counts: String::new(),
         cost: format!("{ratio:.1} times the CPU ({} and {})", seconds(times[1]), seconds(times[0])),
-        target: format!("<= {RATIO_MAX} times"),
+        target: format!("<= {RATIO_MAX:.1} times"),
         before: "",
         met: true,
         in_time: ratio <= RATIO_MAX,

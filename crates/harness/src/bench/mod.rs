@@ -14,6 +14,7 @@ mod host_check;
 mod ingresses;
 mod large_ingress;
 mod latency;
+mod margin;
 mod namespaces;
 mod objects;
 mod process;

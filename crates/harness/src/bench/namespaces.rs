@@ -4,18 +4,18 @@ use std::time::Duration;
 
 use serde_json::json;
 
-use super::BenchError;
 use super::environment::{Environment, Server};
 use super::process::{Done, Running};
 use super::rows;
 use super::table::Row;
+use super::{BenchError, margin};
 
 pub(super) const NAME: &str = "namespaces";
 
 const NAMESPACES: usize = 20;
 
-/// The memory that they may take. Nearly all of it is the buffers of their connections.
-const MEMORY_MAX: u64 = 100 << 20;
+/// The memory that they may take, in KiB. Nearly all of it is the buffers of their connections.
+const MEMORY_MAX: u64 = margin::size(73);
 
 /// The start has ended once this time passes with fewer requests than one kind needs.
 const QUIET: Duration = Duration::from_secs(3);
@@ -45,7 +45,7 @@ pub(super) async fn measure(server: Server<'_>) -> Result<Row, BenchError> {
     let row = rows::memory(NAME, what, usage, &format!("; {:.1} s", took.as_secs_f64()), 0, MEMORY_MAX);
     Ok(Row {
         counts: format!("{all} Kubernetes requests, {refused} answered with 429"),
-        target: format!("no 429; <= {} MiB", MEMORY_MAX >> 20),
+        target: format!("no 429; <= {}", rows::mib(MEMORY_MAX)),
         met: row.met && all > 0 && refused == 0,
         ..row
     })

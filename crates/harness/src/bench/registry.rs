@@ -5,7 +5,7 @@ use std::time::Duration;
 use super::counts::Counts;
 use super::environment::{Environment, Server};
 use super::table::Row;
-use super::{BenchError, workload};
+use super::{BenchError, margin, workload};
 use crate::simulation::{is_of_registry, is_ready};
 use crate::world::{ACCOUNT_ID, ClusterSpec, Flags, Options, World};
 
@@ -14,7 +14,7 @@ pub(super) const ROWS: [&str; 3] = ["registry-idle", "registry-create", "registr
 
 const RECORDS: usize = 10_000;
 /// The memory that the registry may add to creating them, in KiB.
-const MEMORY_MAX: u64 = 5 * 1024;
+const MEMORY_MAX: u64 = margin::size(1);
 /// The chart's default.
 const DRIFT: Duration = Duration::from_hours(1);
 /// The time at rest that is counted. It ends before the first renewal.
@@ -56,7 +56,7 @@ pub(super) async fn create() -> Result<Row, BenchError> {
         1,
         format!("{RECORDS} new records with an owner ID"),
         counts,
-        "<= 2x writes, <= 5 MiB more",
+        &format!("<= 2x writes, <= {} MiB more", MEMORY_MAX / 1024),
         with_owner <= 2 * writes && more <= MEMORY_MAX,
     ))
 }

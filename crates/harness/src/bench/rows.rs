@@ -6,12 +6,12 @@ use std::time::Duration;
 use serde_json::json;
 use tokio::time::Instant;
 
-use super::BenchError;
 use super::environment::{Environment, Server};
 use super::latency::Latency;
 use super::process::{Done, Running};
 use super::table::Row;
 use super::workload::{self, Sample};
+use super::{BenchError, margin};
 use crate::usage::Usage;
 
 /// Every row: its name for selections.
@@ -80,12 +80,20 @@ const RECORDS_PER_ZONE: usize = 200;
 /// Edits that are timed. With 200, the 99th percentile is the third slowest; each costs [`BETWEEN_EDITS`].
 const EDITS: usize = 200;
 /// The target for the time from an edit to its first request.
-const EDIT_LATENCY_MAX: Duration = Duration::from_millis(50);
+const EDIT_LATENCY_MAX: Duration = margin::time(15);
+/// The times for 10,000 records: to create them in one zone and in many, and to restart with them.
+const CREATE_MAX: Duration = margin::time(25_000);
+const FREE_ZONES_MAX: Duration = margin::time(25_000);
+const RESTART_MAX: Duration = margin::time(4_000);
+/// The calls of that restart.
+const RESTART_CALLS_MAX: u64 = margin::calls(5);
+/// The writes for the small zones.
+const FREE_ZONES_WRITES_MAX: u64 = margin::calls(50);
 /// The same on a real server, where their times have no target.
 const EDITS_REAL: usize = 10;
 /// Between two edits, so that each meets an idle zone: longer than the first hold-off.
 pub(super) const BETWEEN_EDITS: Duration = Duration::from_millis(1_300);
-/// Between two looks for a request; a fiftieth of the target.
+/// Between two looks for a request, which must be far shorter than the target.
 const EDIT_POLL: Duration = Duration::from_millis(1);
 /// Between two looks for what takes longer.
 const LOOK: Duration = Duration::from_millis(20);
@@ -99,10 +107,10 @@ const ACCOUNT_DRIFT: Duration = Duration::from_secs(2);
 /// What a sweep of an account reads: its token and itself.
 pub(super) const ACCOUNT_READS: u64 = 2;
 /// Memory without records and with them, in KiB.
-const IDLE_MAX: u64 = 30 * 1024;
-pub(super) const RECORDS_MAX: u64 = 150 * 1024;
+const IDLE_MAX: u64 = margin::size(30);
+const RECORDS_MAX: u64 = margin::size(57);
 /// The release binary, in bytes. Not a budget to optimise for: it catches accidents, such as debug information left in.
-const BINARY_MAX: u64 = 64 * 1024 * 1024;
+const BINARY_MAX: u64 = margin::size(50) * 1024;
 
 /// One object of each kind is looked at again.
 pub(super) async fn idle(server: Server<'_>) -> Result<Row, BenchError> {
@@ -149,10 +157,13 @@ pub(super) fn create(sample: &Sample, is_timed: bool) -> Row {
             counts.writes
         ),
         cost: seconds(took),
-        target: format!("<= {batches} writes; per record: <= 3 Kubernetes writes, <= 1 Event; <= 60 s"),
+        target: format!(
+            "<= {batches} writes; per record: <= 3 Kubernetes writes, <= 1 Event; <= {}",
+            seconds(CREATE_MAX)
+        ),
         before: "",
         met: counts.writes <= batches && writes <= 3.0 && events <= 1.0,
-        in_time: !is_timed || took <= Duration::from_secs(60),
+        in_time: !is_timed || took <= CREATE_MAX,
     }
 }
 
@@ -169,10 +180,10 @@ pub(super) async fn free_zones() -> Result<Row, BenchError> {
         what: format!("{ZONES} Free zones of {RECORDS_PER_ZONE} new records"),
         counts: format!("{} calls, {} of them writes", counts.calls(), counts.writes),
         cost: seconds(took),
-        target: "<= 60 writes; <= 60 s".to_owned(),
+        target: format!("<= {FREE_ZONES_WRITES_MAX} writes; <= {}", seconds(FREE_ZONES_MAX)),
         before: "",
-        met: counts.writes <= 60,
-        in_time: took <= Duration::from_secs(60),
+        met: counts.writes <= FREE_ZONES_WRITES_MAX,
+        in_time: took <= FREE_ZONES_MAX,
     })
 }
 
@@ -203,10 +214,13 @@ pub(super) fn restart(sample: &Sample, is_timed: bool) -> Row {
             counts.secrets
         ),
         cost: seconds(took),
-        target: "<= 20 calls, 0 writes, each Secret read once; <= 5 s".to_owned(),
+        target: format!(
+            "<= {RESTART_CALLS_MAX} calls, 0 writes, each Secret read once; <= {}",
+            seconds(RESTART_MAX)
+        ),
         before: "",
-        met: counts.calls() <= 20 && counts.all_writes() == 0 && counts.secrets <= 1,
-        in_time: !is_timed || took <= Duration::from_secs(5),
+        met: counts.calls() <= RESTART_CALLS_MAX && counts.all_writes() == 0 && counts.secrets <= 1,
+        in_time: !is_timed || took <= RESTART_MAX,
     }
 }
 

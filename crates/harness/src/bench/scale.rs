@@ -7,25 +7,25 @@ use super::environment::{Environment, Server};
 use super::process::{Done, Running};
 use super::rows::{mib, seconds};
 use super::table::Row;
-use super::{BenchError, ingresses, workload};
+use super::{BenchError, ingresses, margin, workload};
 
 /// The name that selects these rows.
 pub(super) const NAME: &str = "scale";
 
-/// Each number of new DNSRecords, with its target for peak memory in MiB.
-const RECORDS: [(usize, u64); 2] = [(2_000, 45), (20_000, 85)];
+/// Each number of new DNSRecords, with its target for peak memory in KiB.
+const RECORDS: [(usize, u64); 2] = [(2_000, margin::size(46)), (20_000, margin::size(87))];
 /// The same for Ingresses.
-const INGRESSES: (usize, u64) = (5_000, 70);
+const INGRESSES: (usize, u64) = (5_000, margin::size(71));
 /// How many Ingresses are then added one by one. The median counts, because a drift check may fall into one.
 const EDITS: usize = 5;
 /// The target for the CPU time of each. It includes reading the whole tunnel and zone, and writing all rules.
-const EDIT_MAX: Duration = Duration::from_millis(350);
-/// The target for an operator that has only an account, in MiB.
-const IDLE: u64 = 30;
+const EDIT_MAX: Duration = margin::time(340);
+/// The target for an operator that has only an account, in KiB.
+const IDLE: u64 = margin::size(30);
 /// How many times the CPU time ten times the records may take.
-const RATIO_MAX: f64 = 12.0;
+const RATIO_MAX: f64 = margin::ratio(9.0);
 /// The target for the Cloudflare reads of each number of records.
-const READS_MAX: u64 = 20;
+const READS_MAX: u64 = margin::calls(13);
 
 /// Measures all rows.
 pub(super) async fn measure(server: Server<'_>, tell: &dyn Fn(String)) -> Result<Vec<Row>, BenchError> {
@@ -76,7 +76,7 @@ pub(super) async fn measure(server: Server<'_>, tell: &dyn Fn(String)) -> Result
     }
     if let [few, many] = times[..] {
         let ratio = many.div_duration_f64(few);
-        let (cost, target) = (format!("{ratio:.1} times"), format!("<= {RATIO_MAX} times"));
+        let (cost, target) = (format!("{ratio:.1} times"), format!("<= {RATIO_MAX:.1} times"));
         rows.push(timed("CPU time for ten times the records", cost, target, ratio <= RATIO_MAX));
     }
     Ok(rows)
@@ -95,7 +95,7 @@ fn timed(what: &str, cost: String, target: String, in_time: bool) -> Row {
     }
 }
 
-/// Waits until the operator is done, and compares its peak memory with a target in MiB.
+/// Waits until the operator is done, and compares its peak memory with a target in KiB.
 async fn peak(
     place: &Environment,
     running: &mut Running,
@@ -114,9 +114,9 @@ async fn peak(
             peak.map_or_else(|| "unknown".to_owned(), mib),
             seconds(running.cpu()?)
         ),
-        target: format!("<= {target} MiB"),
+        target: format!("<= {}", mib(target)),
         before: "",
-        met: peak.is_some_and(|peak| peak <= target * 1024),
+        met: peak.is_some_and(|peak| peak <= target),
         in_time: true,
     })
 }

@@ -8,17 +8,17 @@ use super::environment::{Environment, Server};
 use super::process::{Done, Running};
 use super::rows::mib;
 use super::table::Row;
-use super::{BenchError, ingresses};
+use super::{BenchError, ingresses, margin};
 
 /// The name that selects this row.
 pub(super) const NAME: &str = "scrape";
 
 const HOSTS: usize = 5_000;
 /// The targets for the CPU time of a scrape after a change and without one.
-const CHANGED_MAX: Duration = Duration::from_millis(500);
-const UNCHANGED_MAX: Duration = Duration::from_millis(20);
+const CHANGED_MAX: Duration = margin::time(190);
+const UNCHANGED_MAX: Duration = margin::time(4);
 /// The target for what a scrape adds to the resident memory, in KiB.
-const GROWTH_MAX: u64 = 8 * 1_024;
+const GROWTH_MAX: u64 = margin::size(3);
 /// The scrapes without a change that are averaged, because CPU time is counted in ticks of 10 ms.
 const REPEATS: u32 = 50;
 /// Long enough for the reconciles of an edit, and for the operator to follow the hosts again at the next scrape.
