@@ -38,7 +38,12 @@ fn check(path: &Path) -> Result<(), String> {
     let is_full = std::env::var("FULL").is_ok_and(|value| value == "1");
     // The operator's verdicts are always compared with the edge. Those of `kflare status` cost a list of every kind.
     let reporter = is_full.then_some(cli::commands::status::verdicts as _);
-    let mode = Mode { planner: Some(cli::commands::plan::for_scenario), reporter, ..Mode::default() };
+    let mode = Mode {
+        planner: Some(cli::commands::plan::for_scenario),
+        reporter,
+        watch_timeouts: is_full,
+        ..Mode::default()
+    };
     let transcript = run(path, mode)?;
     let lines = transcript.lines().count();
     if lines > GOLDEN_LINES_MAX {

@@ -59,7 +59,7 @@ impl Environment {
         // Zones are at rest at once: one that only initializes would change its status once more.
         let switches = Switches { zone_status_initializing: false, ..Switches::default() };
         // Objects come as an API server sends them, owners of fields and all, which a third of their bytes may be.
-        let options = Options { switches, owners: true, ..Options::default() };
+        let options = Options { switches, owners: true, watch_timeouts: true, ..Options::default() };
         let scratch = Scratch::new().map_err(BenchError::Scratch)?;
         let mut all = Vec::new();
         let (kubernetes, cloudflare) = match server {

@@ -38,6 +38,8 @@ pub struct Mode {
     pub lenient: bool,
     /// Kubernetes keeps every version of every object, for checkers that look back.
     pub history: bool,
+    /// Watches time out, as on a real API server.
+    pub watch_timeouts: bool,
     /// How passes of the operator take in the members of a large unit.
     pub portions: Portions,
     /// Runs `plan` steps. Without one they fail, unless the run is lenient.
@@ -53,6 +55,7 @@ impl Default for Mode {
             crash: None,
             lenient: false,
             history: false,
+            watch_timeouts: false,
             portions: Portions::default(),
             planner: None,
             reporter: None,
@@ -147,6 +150,8 @@ pub(crate) fn options(script: &Script, mode: Mode) -> Result<Options, Box<Failur
         operator: setup.operator.clone(),
         resources: setup.resources,
         history: mode.history,
+        // Each request draws its latency, so the transcript of such a world depends on the renewals of watches.
+        watch_timeouts: mode.watch_timeouts || !setup.latency.is_zero(),
         portions: mode.portions,
         schemas: true,
         latency: setup.latency,

@@ -172,7 +172,10 @@ impl FaultPlan {
 }
 
 fn start(script: &Script) -> Result<Runner, RunError> {
-    Runner::new(script.clone(), Mode { lenient: true, history: true, ..Mode::default() })
+    Runner::new(
+        script.clone(),
+        Mode { lenient: true, history: true, watch_timeouts: true, ..Mode::default() },
+    )
 }
 
 async fn calm(world: &mut World) {

@@ -93,7 +93,8 @@ fn attempt_with<R>(
         std::iter::once(&drawn.world).chain(&drawn.lines).map(String::as_str).collect::<Vec<_>>().join("\n");
     let script = Script::parse(&format!("seed {}", drawn.seed), Path::new(""), &text);
     let script = script.map_err(|error| Problems::other(error.to_string()))?;
-    let mode = Mode { seed: drawn.seed, lenient: true, history: true, ..Mode::default() };
+    let mode =
+        Mode { seed: drawn.seed, lenient: true, history: true, watch_timeouts: true, ..Mode::default() };
     let live = async {
         let mut runner = Runner::new(script, mode).map_err(|error| Problems::other(error.to_string()))?;
         let only_moves = (FIRST_MOVES_SEED..FIRST_PAIR_SEED).contains(&drawn.seed);
@@ -412,6 +413,7 @@ mod tests {
                 .flat_map(|problems| problems.safety)
                 .any(|problem| problem.contains(" holds (Delete"))
         };
-        assert!((FIRST_CLUSTERS_SEED..).take(8).any(trespasses));
+        // The seeds before this one take twice as long.
+        assert!((FIRST_CLUSTERS_SEED + 4..).take(8).any(trespasses));
     }
 }

@@ -84,6 +84,8 @@ pub struct Options {
     pub history: bool,
     /// Kubernetes says in `managedFields` who set a field, and CRDs have descriptions. Only kubectl shows either.
     pub owners: bool,
+    /// Watches time out and get a bookmark every minute, as on a real API server. Tests are faster without.
+    pub watch_timeouts: bool,
     /// How passes of the operator take in the members of a large unit.
     pub portions: Portions,
     /// Whatever goes to Cloudflare and back is held against the facts of the real API. It costs time that only tests have.
@@ -132,6 +134,7 @@ impl Default for Options {
             resources: true,
             history: false,
             owners: false,
+            watch_timeouts: false,
             portions: Portions::default(),
             schemas: cfg!(debug_assertions),
             factor: 1.0,
@@ -161,6 +164,9 @@ fn without_descriptions(value: Value) -> Value {
 }
 
 pub(super) fn set(kubernetes: &ApiServer, options: &Options) -> Result<(), Status> {
+    if !options.watch_timeouts {
+        kubernetes.keep_watches_open();
+    }
     if options.owners {
         kubernetes.install_crds(&crds().collect::<Vec<_>>())?;
     } else {

@@ -120,6 +120,12 @@ impl ApiServer {
         self.state().tells_owners = false;
     }
 
+    /// Keeps later watches open past their timeout, with few bookmarks. In virtual time, renewing idle watches is a third of
+    /// the work of a test.
+    pub fn keep_watches_open(&self) {
+        self.state().keeps_watches_open = true;
+    }
+
     /// What goes wrong, and where.
     #[must_use]
     pub fn faults(&self) -> &Faults {

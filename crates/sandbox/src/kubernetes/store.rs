@@ -214,6 +214,8 @@ pub(crate) struct State {
     pub(crate) addresses: u32,
     /// Objects say in `managedFields` who set which field.
     pub(crate) tells_owners: bool,
+    /// Watches do not time out.
+    pub(crate) keeps_watches_open: bool,
 }
 
 /// Work that the server's own controllers have to do.
@@ -257,6 +259,7 @@ impl State {
             unfilled: BTreeSet::new(),
             addresses: 0,
             tells_owners: true,
+            keeps_watches_open: false,
         }
     }
 

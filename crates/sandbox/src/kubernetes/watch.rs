@@ -31,6 +31,10 @@ use crate::serve::ResponseBody;
 const BATCH: usize = 64;
 /// The API server sends bookmarks about once a minute (`cacher.go`, `bookmarkFrequency`).
 const BOOKMARK_EVERY: Duration = Duration::from_secs(60);
+/// The same for a watch that is kept open. kube reconnects after 295 seconds of silence.
+const KEEPALIVE_EVERY: Duration = Duration::from_secs(280);
+/// How long such a watch lasts: longer than any test.
+const KEPT_OPEN: Duration = Duration::from_hours(24 * 365);
 /// How long a watch lasts that does not say: the lower end of the server's 30 to 60 minutes
 /// (`--min-request-timeout`), without its randomness.
 const LASTS: Duration = Duration::from_secs(1800);
@@ -60,6 +64,7 @@ struct Watch {
     cursor: u64,
     pending: VecDeque<Bytes>,
     changed: broadcast::Receiver<()>,
+    bookmark_every: Duration,
     next_bookmark: Instant,
     deadline: Instant,
     /// A fault: nothing is sent before.
@@ -114,14 +119,20 @@ pub(crate) fn start(server: &ApiServer, options: WatchOptions) -> Result<Respons
     }
     let cursor = if wants_initial || asked == 0 { state.version } else { asked };
     let now = Instant::now();
+    let (bookmark_every, lasts) = if state.keeps_watches_open {
+        (KEEPALIVE_EVERY, KEPT_OPEN)
+    } else {
+        (BOOKMARK_EVERY, options.timeout.unwrap_or(LASTS))
+    };
     let watch = Watch {
         changed: collection.subscribe(),
         ends_initial: options.send_initial == Some(true) && options.bookmarks,
         cursor,
         initial,
         pending: VecDeque::new(),
-        next_bookmark: now + BOOKMARK_EVERY,
-        deadline: now + options.timeout.unwrap_or(LASTS),
+        bookmark_every,
+        next_bookmark: now + bookmark_every,
+        deadline: now + lasts,
         held_until: None,
         sent_columns: false,
         state: Progress::Running,
@@ -312,7 +323,7 @@ impl Watch {
     }
 
     fn bookmark(&mut self) {
-        self.next_bookmark = Instant::now() + BOOKMARK_EVERY;
+        self.next_bookmark = Instant::now() + self.bookmark_every;
         if !self.options.bookmarks {
             return;
         }

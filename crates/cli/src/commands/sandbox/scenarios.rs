@@ -29,8 +29,12 @@ pub(crate) fn execute(arguments: &ScenarioArguments) -> anyhow::Result<ExitCode>
     if files.is_empty() {
         bail!("no .{EXTENSION} file found: specify a scenario file or a directory that contains scenarios");
     }
-    let mode =
-        Mode { seed: arguments.seed, planner: Some(crate::commands::plan::for_scenario), ..Mode::default() };
+    let mode = Mode {
+        seed: arguments.seed,
+        planner: Some(crate::commands::plan::for_scenario),
+        watch_timeouts: true,
+        ..Mode::default()
+    };
     let roles = arguments.roles.as_slice();
     if !roles.is_empty() {
         let complete = arguments.only.is_none();

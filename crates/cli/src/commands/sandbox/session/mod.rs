@@ -109,6 +109,7 @@ fn options(seed: u64) -> Options {
         seed,
         empty: true,
         owners: true,
+        watch_timeouts: true,
         ingress: Some(COMMENT_TEMPLATE.to_owned()),
         flags: DefaultTunnelFlags::None,
         gateway: GatewayApi::Later,
