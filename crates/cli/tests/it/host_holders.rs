@@ -11,6 +11,8 @@ use harness::world::World;
 use kinds::names::ALLOWED_NAMESPACES;
 use serde_json::{Value, json};
 
+use crate::budget;
+
 /// How an object gets the requests for its host.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Way {
@@ -127,6 +129,8 @@ const _: () = {
     }
 };
 
+/// The holders that the quick test sets against every guard.
+const HOLDERS_BUDGET: usize = 3;
 const HOLDER: &str = "owner";
 const CLAIMANT: &str = "team";
 
@@ -395,7 +399,8 @@ fn failures(holder: Party) -> Vec<String> {
 #[test]
 fn every_guard_respects_every_holder() {
     let (holders, mut all) = (Vec::from_iter(PARTIES.into_iter().filter(Party::holds)), Vec::new());
-    let work = |at| failures(holders[usize::try_from(at).unwrap()]);
+    let holders = budget::sample(&holders, HOLDERS_BUDGET);
+    let work = |at| failures(*holders[usize::try_from(at).unwrap()]);
     in_order(holders.len() as u64, work, |_, found| {
         all.extend(found);
         Ok::<(), ()>(())

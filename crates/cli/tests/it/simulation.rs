@@ -18,6 +18,8 @@ const SEEDS_BUDGET: u64 = 1;
 const ACCESS_BUDGET: u64 = 1;
 /// The budget of seeds with two clusters.
 const CLUSTERS_BUDGET: u64 = 1;
+/// This sort takes as long as most others together, and the mixed seeds have two clusters too.
+const SHARED_OBJECTS_BUDGET: u64 = 0;
 /// The budget of seeds that once failed. `.ci/full tests` runs all.
 const KEPT_BUDGET: usize = 1;
 /// Seeds that are run twice to compare their requests, and the budget for them.
@@ -66,7 +68,7 @@ fn seeds_converge_and_keep_every_promise() {
         .chain(FIRST_ACCESS_SEED..FIRST_ACCESS_SEED + budget::runs(ACCESS_BUDGET, SEEDS))
         .chain(FIRST_PUBLISHER_SEED..FIRST_PUBLISHER_SEED + budget::runs(SEEDS_BUDGET, SEEDS))
         .chain(FIRST_GRANTS_SEED..FIRST_GRANTS_SEED + budget::runs(ACCESS_BUDGET, SEEDS))
-        .chain(FIRST_CLUSTERS_SEED..FIRST_CLUSTERS_SEED + budget::runs(CLUSTERS_BUDGET, SEEDS))
+        .chain(FIRST_CLUSTERS_SEED..FIRST_CLUSTERS_SEED + budget::runs(SHARED_OBJECTS_BUDGET, SEEDS))
         .chain(FIRST_MIXED_SEED..FIRST_MIXED_SEED + budget::runs(CLUSTERS_BUDGET, SEEDS))
         .chain(FIRST_MOVES_SEED..FIRST_MOVES_SEED + budget::runs(ACCESS_BUDGET, SEEDS))
         .chain(FIRST_PAIR_SEED..FIRST_PAIR_SEED + budget::runs(CLUSTERS_BUDGET, SEEDS))

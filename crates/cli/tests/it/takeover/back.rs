@@ -10,6 +10,10 @@ use harness::world::{Options, SECRET_NAMESPACE, TUNNEL, World};
 use serde_json::{Value, json};
 
 use super::{Situation, situations};
+use crate::budget;
+
+/// The situations that the quick test builds from nothing.
+const SITUATIONS_BUDGET: usize = 16;
 
 const CONTROLLER: &str = "strrl.dev/cloudflare-tunnel-ingress-controller";
 const FINALIZER: &str = "strrl.dev/cloudflare-tunnel-ingress-controller-controlled";
@@ -237,10 +241,10 @@ fn the_old_controller_would_know_what_kflare_took_over() {
 fn the_old_controller_would_know_what_kflare_made() {
     let mut sum = Found::default();
     let mut connectors: BTreeMap<String, Vec<String>> = BTreeMap::new();
-    for situation in situations() {
+    for situation in budget::sample(&situations(), SITUATIONS_BUDGET) {
         let (name, template) = (situation.name.clone(), situation.template.clone());
         let found = simulate(async move {
-            let mut world = empty(&situation);
+            let mut world = empty(situation);
             rest(&mut world).await;
             (Left::read(&world, &template), Left::connector(&world))
         });
@@ -251,5 +255,6 @@ fn the_old_controller_would_know_what_kflare_made() {
     assert!(sum.strange.is_empty(), "{}", sum.strange.join("\n"));
     connectors.retain(|_, strange| !strange.is_empty());
     assert!(connectors.is_empty(), "{connectors:?}");
-    assert!(sum.hosts > 100 && sum.ingresses > 100, "{} hosts, {} Ingresses", sum.hosts, sum.ingresses);
+    let least = if budget::is_lifted() { 100 } else { 10 };
+    assert!(sum.hosts > least && sum.ingresses > least, "{} hosts, {} Ingresses", sum.hosts, sum.ingresses);
 }

@@ -13,7 +13,11 @@ use serde_json::Value;
 
 use super::*;
 use crate::commands::export::tests::export;
+use crate::commands::plan::tests::is_full;
 use crate::manifest::Manifest;
+
+/// The quick test checks one in this many kinds, because each takes two seconds.
+const QUICK_KINDS_STEP: usize = 6;
 
 /// The comments of the template at which the token changes, and at which the commands run.
 const MARKS: [&str; 2] = ["# From here on", "# Here `kflare check`"];
@@ -159,7 +163,9 @@ fn problems(list: &Checklist<'_>) -> Vec<String> {
 fn the_printed_permissions_suffice_and_are_needed() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
     let project = Project::load(&kindgen::tree::sources(&root).unwrap()).unwrap();
-    let (lists, mut failures) = (Checklist::all(&project), Vec::new());
+    let step = if is_full() { 1 } else { QUICK_KINDS_STEP };
+    let lists = Vec::from_iter(Checklist::all(&project).into_iter().step_by(step));
+    let mut failures = Vec::new();
     let work = |at| problems(&lists[usize::try_from(at).unwrap()]);
     in_order(lists.len() as u64, work, |_, found| {
         failures.extend(found);

@@ -19,8 +19,8 @@ use super::*;
 use crate::commands::export::tests::unread::{EMPTY_ZONE, every_kind};
 
 /// The quick test sweeps one in this many kinds, because each takes over a second.
-const QUICK_KINDS_STEP: usize = 5;
-/// The quick test fails at most this many of Cloudflare's routes for one command, because each takes a whole run of it.
+const QUICK_KINDS_STEP: usize = 10;
+/// The quick test fails at most this many routes of each API for one command, because each takes a whole run of it.
 const QUICK_ROUTES_MAX: usize = 12;
 
 /// The message of every injected error.
@@ -102,6 +102,11 @@ impl SharedOutage {
     }
 }
 
+/// One in how many of these routes is failed.
+fn quick_step(routes: usize) -> usize {
+    if is_full() { 1 } else { routes.div_ceil(QUICK_ROUTES_MAX).max(1) }
+}
+
 /// Fails the routes that commands read, and collects those about which they say nothing.
 #[derive(Default)]
 pub(crate) struct Sweep {
@@ -150,11 +155,13 @@ impl Sweep {
         }
         routes.retain(|route, _| !self.skipped.contains(route));
         let errors = if is_full() { vec![RATE_LIMITED, FORBIDDEN, UNAVAILABLE] } else { vec![error] };
-        let step = if is_full() { 1 } else { routes.len().div_ceil(QUICK_ROUTES_MAX).max(1) };
+        let step = quick_step(routes.len());
         self.routes.extend(routes.keys().cloned());
         for (route, requests) in routes.into_iter().step_by(step) {
             for error in errors.iter().copied() {
-                for spared in 0..if self.fails_late { requests.len() } else { 1 } {
+                let late = if self.fails_late { requests.len() } else { 1 };
+                // The quick test lets the route fail from its first request, and from its last.
+                for spared in (0..late).filter(|spared| is_full() || [0, late - 1].contains(spared)) {
                     let transport = SharedOutage::of(&requests, spared).cloudflare(world, error);
                     let output = Box::pin(command(transport)).await;
                     self.judge(format!("{title}: {} after {spared} for {route}", error.0), output);
@@ -177,15 +184,14 @@ impl Sweep {
     ) {
         let discovery = SharedOutage::default();
         Box::pin(command(discovery.kubernetes(world))).await.unwrap();
-        for (route, uri) in
-            BTreeMap::from_iter(discovery.sent().into_iter().map(|uri| (uri.path().to_owned(), uri)))
-        {
-            if HINTS.contains(&route.as_str()) || self.skipped.contains(&route) {
-                continue;
-            }
+        let mut routes =
+            BTreeMap::from_iter(discovery.sent().into_iter().map(|uri| (uri.path().to_owned(), uri)));
+        routes.retain(|route, _| !HINTS.contains(&route.as_str()) && !self.skipped.contains(route));
+        self.routes.extend(routes.keys().cloned());
+        let step = quick_step(routes.len());
+        for (route, uri) in routes.into_iter().step_by(step) {
             let output = Box::pin(command(SharedOutage::of(&[uri], 0).kubernetes(world))).await;
             self.judge(format!("{title}: {route}"), output);
-            self.routes.insert(route);
         }
     }
 
@@ -299,7 +305,7 @@ fn a_plan_of_any_kind_names_each_route_that_it_could_not_read() {
         }
         let reached_guards =
             sweep.routes.iter().any(|route| route.contains("/scripts/") && route.ends_with("/settings"));
-        sweep.finish(if is_full() { 50 } else { 10 });
+        sweep.finish(if is_full() { 50 } else { 5 });
         assert!(reached_guards || !is_full(), "no deletion has read the settings of a Worker");
     });
 }

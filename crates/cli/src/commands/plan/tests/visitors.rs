@@ -261,15 +261,17 @@ async fn carry_out(world: &mut World, edit: &Edit) {
     world.advance(APPLIED_WITHIN).await;
 }
 
-/// Returns what the plans announce, after comparing each with the edge.
-fn table(set_ups: [SetUp; 3]) -> String {
+/// Compares what the plans announce with the edge, and with the expected table. The quick test makes each edit in one set-up.
+fn check_table(set_ups: [SetUp; 3], expected: &expect_test::Expect) {
     let mut table = String::new();
-    for SetUp { name, manifests, edits: [change, delete, drop_rule, unproxy] } in set_ups {
+    for (position, set_up) in set_ups.into_iter().enumerate() {
+        let SetUp { name, manifests, edits: [change, delete, drop_rule, unproxy] } = set_up;
         let (drop_login, widen) = (Edit::Delete(application()), Edit::Apply(policy("{everyone: {}}")));
         let edits = [change, delete, drop_rule, drop_login, widen, unproxy];
         let names =
             ["change the tunnel", "delete it", "drop the rule", "drop the login", "widen it", "unproxy"];
-        for (edit, edit_name) in edits.iter().zip(names) {
+        let (first, step) = if is_full() { (0, 1) } else { (position, 3) };
+        for (edit, edit_name) in edits.iter().zip(names).skip(first).step_by(step) {
             serving(&manifests, name == "standby", async |world| {
                 assert_eq!(visit(world), Some(Entry::Login), "{name}");
                 let findings = plan_of(world, edit).await;
@@ -295,12 +297,17 @@ fn table(set_ups: [SetUp; 3]) -> String {
             });
         }
     }
-    table
+    if is_full() {
+        expected.assert_eq(&table);
+    }
+    for line in table.lines() {
+        assert!(expected.data().lines().any(|row| row.trim() == line), "unexpected: {line}");
+    }
 }
 
 #[test]
 fn a_plan_for_routes_announces_what_the_edge_then_shows() {
-    expect![[r#"
+    let expected = expect![[r#"
         Ingress, change the tunnel:
         Ingress, delete it: Down: Route (Ingress default/shop): IngressClass blue does not exist; set spec.ingressClassName to cloudflare-tunnel
         Ingress, drop the rule: Down: Service (unavailable, so visitors get 503): Service default/typo does not exist; correct the Ingress or the Service
@@ -319,12 +326,13 @@ fn a_plan_for_routes_announces_what_the_edge_then_shows() {
         standby, drop the login:
         standby, widen it: AdmitsMore: its policy "Staff" admits anybody with a mail address
         standby, unproxy:
-    "#]].assert_eq(&table(of_routes()));
+    "#]];
+    check_table(of_routes(), &expected);
 }
 
 #[test]
 fn a_plan_for_resources_announces_what_the_edge_then_shows() {
-    expect![[r#"
+    let expected = expect![[r#"
         TunnelConfiguration, change the tunnel: Down: no route of the tunnel matches this host and path; add one
         TunnelConfiguration, delete it: Withdrawn: no manifest asks for it
         TunnelConfiguration, drop the rule: Down: no route of the tunnel matches this host and path; add one
@@ -343,7 +351,8 @@ fn a_plan_for_resources_announces_what_the_edge_then_shows() {
         load balancer, drop the login:
         load balancer, widen it: AdmitsMore: its policy "Staff" admits anybody with a mail address
         load balancer, unproxy:
-    "#]].assert_eq(&table(of_resources()));
+    "#]];
+    check_table(of_resources(), &expected);
 }
 
 #[test]
