@@ -112,7 +112,7 @@ fn only_dns_finds_the_holders_of_a_hostname() {
 }
 
 #[test]
-fn the_engine_branches_on_no_kind() {
+fn the_engine_spells_out_no_kind() {
     let tables = fs::read_dir(root().join("kinds")).expect("kinds/ can be listed");
     let names: Vec<String> = tables
         .map(|entry| fs::read_to_string(entry.expect("an entry of kinds/").path()).unwrap_or_default())

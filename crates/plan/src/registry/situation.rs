@@ -1,6 +1,6 @@
 //! Judges who holds an object and who writes it, for resources, routes and DNSPublishers alike.
 //!
-//! The answer is a [`Situation`]. Every caller acts on it as follows:
+//! The answer is a [`Situation`]. A caller acts on it as follows:
 //!
 //! | Situation | Adopt or reclaim it | Change it | Delete it |
 //! |---|---|---|---|
