@@ -1,4 +1,4 @@
-//! Groups the hosts that have a problem by its cause, so that each cause is told once.
+//! Groups the hosts that have a problem by its cause, so that each cause is printed once.
 
 use std::collections::BTreeMap;
 
