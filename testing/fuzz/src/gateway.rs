@@ -27,17 +27,17 @@ pub(crate) fn run(input: &[u8]) {
 fn rules_of(text: &str) -> Vec<Value> {
     let mut objects = objects_of("fuzz.yaml", text).unwrap_or_default();
     objects.retain(|it| it["kind"] != "Service");
-    let has_grant = objects.iter().any(|it| it["kind"] == REFERENCE_GRANT.kind);
+    let has_grant = objects.iter().any(|name| name["kind"] == REFERENCE_GRANT.kind);
     objects.extend(NAMESPACES.map(|namespace| {
         let metadata = json!({ "name": "web", "namespace": namespace });
         json!({ "kind": "Service", "metadata": metadata, "spec": { "ports": [{ "port": 80 }] } })
     }));
     let exposed = index_of(&objects).view().expect("every kind is listed").through(&TunnelSource::Default);
-    for exposed in exposed.iter().filter(|it| it.route.key.kind == HTTP_ROUTE.kind) {
+    for exposed in exposed.iter().filter(|entry| entry.route.key.kind == HTTP_ROUTE.kind) {
         check_literal_paths(exposed);
-        for other in NAMESPACES.iter().filter(|it| !has_grant && **it != &*exposed.route.key.namespace) {
+        for other in NAMESPACES.iter().filter(|name| !has_grant && **name != &*exposed.route.key.namespace) {
             let foreign = format!("://web.{other}.svc.");
-            assert!(exposed.served().iter().all(|it| !it.service.contains(&foreign)), "{exposed:?}");
+            assert!(exposed.served().iter().all(|rule| !rule.service.contains(&foreign)), "{exposed:?}");
         }
     }
     let live = valid_rules(&exposed, &[]);

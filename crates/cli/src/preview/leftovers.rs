@@ -121,7 +121,7 @@ pub(crate) async fn leaving(
 fn needed_gateways(laid: &Overlaid, routes: &Routes) -> BTreeSet<Key> {
     let exposed = routes.tunnels.iter().flat_map(|tunnel| &tunnel.exposed);
     let staying: BTreeSet<_> =
-        exposed.filter(|it| it.standing != RouteState::Going).map(|it| &it.route.key).collect();
+        exposed.filter(|entry| entry.standing != RouteState::Going).map(|entry| &entry.route.key).collect();
     let staying = all_routes(&laid.objects).filter(|(source, it)| staying.contains(&source.key(it.key())));
     staying.flat_map(|(source, it)| (source.references)(it, GATEWAY)).collect()
 }
@@ -201,7 +201,9 @@ fn keep_default_tunnel(laid: &mut Overlaid, routing: &RoutingConfig) {
     let topology = Topology::of(routing, &laid.objects);
     drop_gateways(laid, &topology.gateways_through(|it| matches!(it, Selection::Tunnel(_))));
     laid.objects.retain(|(kind, _), route| {
-        let Some(source) = RouteSource::of(kind).filter(|it| !it.route.is_optional) else { return true };
+        let Some(source) = RouteSource::of(kind).filter(|source| !source.route.is_optional) else {
+            return true;
+        };
         (source.select)(route, &topology).iter().all(|one| match one.selection {
             Selection::Tunnel(_) | Selection::NoTunnel(_) | Selection::Pending => false,
             Selection::Foreign => addressed_tunnel(source, route).is_none(),

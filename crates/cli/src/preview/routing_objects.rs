@@ -243,7 +243,9 @@ impl Overlaid {
         let uses = |(source, route): &(&RouteSource, &Resource)| match of.kind == REFERENCE_GRANT.kind {
             true => {
                 route.metadata.namespace != key.namespace
-                    && (source.references)(route, SERVICE).iter().any(|it| it.namespace == key.namespace)
+                    && (source.references)(route, SERVICE)
+                        .iter()
+                        .any(|service| service.namespace == key.namespace)
             }
             false => (source.references)(route, of).contains(key),
         };
@@ -266,7 +268,7 @@ impl Overlaid {
             before.iter().chain(self.objects.get(&name)).flat_map(|it| (source.references)(it, GATEWAY));
         let gateways = parents.filter_map(|key| self.objects.get(&(GATEWAY.kind, key)));
         let published = gateways.filter(|it| it.annotation(PUBLISH_THROUGH).is_some());
-        published.map(|it| route_key(GATEWAY, it.key())).collect()
+        published.map(|gateway| route_key(GATEWAY, gateway.key())).collect()
     }
 
     /// Records that the labels of a Namespace change, by which listeners may select its routes.

@@ -111,9 +111,10 @@ impl Cache {
     /// Returns the resources whose hostname is taken, and the deletions that wait for a DNS record to go. A deleted record
     /// wakes the other records of its zone by itself, and there may be thousands.
     pub(crate) fn waiting_for_a_host(&self, is_record: bool) -> Vec<MemberId> {
-        let taking = self.kinds().filter(|it| it.takes_host && !(is_record && it.routes.batch.is_some()));
-        let taking = taking.flat_map(|it| {
-            self.blocked(it, it.identity.conflict).chain(self.blocked(it, Reason::AlreadyExists))
+        let taking =
+            self.kinds().filter(|kind| kind.takes_host && !(is_record && kind.routes.batch.is_some()));
+        let taking = taking.flat_map(|kind| {
+            self.blocked(kind, kind.identity.conflict).chain(self.blocked(kind, Reason::AlreadyExists))
         });
         let opening = self.kinds().filter(|it| it.hooks.exposure.opens.is_some());
         taking.chain(opening.flat_map(|it| self.blocked(it, Reason::InUse))).collect()

@@ -25,10 +25,10 @@ impl Reconcile<'_> {
         let awaited = member.kind.after.and_then(|(name, _)| kinds::kind(name));
         let is_watched =
             |kind: &&Kind| self.context.shared.lock().cache.kinds().any(|it| it.name == kind.name);
-        let Some(awaited) = awaited.filter(is_watched).filter(|_| self.context.effects.overlay().is_none())
-        else {
+        let Some(awaited) = awaited.filter(is_watched) else { return };
+        if self.context.effects.overlay().is_some() {
             return;
-        };
+        }
         // Settings affect a whole zone, so a manifest later in the same apply must count too.
         if member.kind.traits().has_settings {
             tokio::time::sleep(APPLY_TAKES).await;

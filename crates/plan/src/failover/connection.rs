@@ -31,7 +31,7 @@ impl Connection {
     pub(crate) fn of(tunnel: &Value, now: Timestamp) -> Self {
         let age = |field: &str| -> Duration {
             let time =
-                tunnel[field].as_str().or(tunnel["created_at"].as_str()).and_then(|it| it.parse().ok());
+                tunnel[field].as_str().or(tunnel["created_at"].as_str()).and_then(|time| time.parse().ok());
             now.duration_since(time.unwrap_or(now)).try_into().unwrap_or_default()
         };
         match tunnel["status"].as_str() {

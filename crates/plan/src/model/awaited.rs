@@ -43,15 +43,19 @@ pub(crate) fn ensure_in_place(
     parents: &Parents<'_>,
 ) -> Result<(), Hold> {
     let hooks = &member.kind.hooks;
-    let Some((kind, reason)) = member.kind.after.filter(|_| !member.awaited.is_empty()) else {
+    let Some((kind, reason)) = member.kind.after else { return Ok(()) };
+    if member.awaited.is_empty() || policy::is_observed(member) {
         return Ok(());
-    };
+    }
     let live = if live.is_null() { Value::Null } else { (hooks.conversion.canonical)(live, parents) };
-    let hold = member.awaited.iter().find_map(|other| {
-        let why = (hooks.exposure.waits)(wanted, &live, &other.object).filter(|_| counts(member, other))?;
-        let message =
-            format!("{why}, so it waits for {kind} {}: see its Ready condition", other.object.key());
-        Some(Hold::new(reason, message))
-    });
-    hold.filter(|_| !policy::is_observed(member)).map_or(Ok(()), Err)
+    for other in member.awaited.iter() {
+        if let Some(why) = (hooks.exposure.waits)(wanted, &live, &other.object)
+            && counts(member, other)
+        {
+            let message =
+                format!("{why}, so it waits for {kind} {}: see its Ready condition", other.object.key());
+            return Err(Hold::new(reason, message));
+        }
+    }
+    Ok(())
 }

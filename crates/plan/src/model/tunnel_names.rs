@@ -34,13 +34,18 @@ fn tunnels(member: &Member) -> &[Value] {
 /// Returns the account's only living tunnel with this name.
 fn find<'t>(tunnels: &'t [Value], name: &str) -> Option<&'t Value> {
     let mut named = tunnels.iter().filter(|tunnel| tunnel["name"] == name && tunnel["deleted_at"].is_null());
-    named.next().filter(|_| named.next().is_none())
+    match (named.next(), named.next()) {
+        (Some(tunnel), None) => Some(tunnel),
+        _ => None,
+    }
 }
 
 /// Adds the `tunnelID` beside each name whose tunnel is known.
 pub(crate) fn resolve<'s>(member: &Member, mut spec: Cow<'s, Value>) -> Cow<'s, Value> {
     let tunnels = tunnels(member);
-    if let Some(field) = member.kind.tunnel_names.filter(|_| !tunnels.is_empty()) {
+    if let Some(field) = member.kind.tunnel_names
+        && !tunnels.is_empty()
+    {
         for item in spec.to_mut()[field].as_array_mut().into_iter().flatten() {
             if let Some(tunnel) = item[NAME].as_str().and_then(|name| find(tunnels, name)) {
                 item["tunnelID"] = tunnel["id"].clone();

@@ -99,7 +99,11 @@ pub(super) fn of_routes(
         }
         let (is_served, sign) = match of.is_optional {
             true => (
-                route.metadata.finalizers.iter().any(|it| it.starts_with(names::gateway::CONTROLLER_PREFIX)),
+                route
+                    .metadata
+                    .finalizers
+                    .iter()
+                    .any(|name| name.starts_with(names::gateway::CONTROLLER_PREFIX)),
                 "finalizer of kflare",
             ),
             false => (route.status.pointer("/loadBalancer/ingress/0").is_some(), "address"),

@@ -10,7 +10,7 @@ use super::report::{Report, Verdict};
 /// Returns the hosts that an Ingress, an HTTPRoute or a Gateway names.
 pub(super) fn hosts(route: &Resource) -> impl Iterator<Item = &str> {
     [("rules", "/host"), ("hostnames", ""), ("listeners", "/hostname")].into_iter().flat_map(|(list, at)| {
-        as_items(&route.spec[list]).iter().filter_map(move |it| it.pointer(at)?.as_str())
+        as_items(&route.spec[list]).iter().filter_map(move |item| item.pointer(at)?.as_str())
     })
 }
 

@@ -91,7 +91,7 @@ pub(super) fn covering(config: &Config, overlay: &mut Overlay) -> Box<Config> {
         .flat_map(|it| it.named.keys())
         .filter(|it| !config.scope.has_namespace(&it.namespace));
     let outside =
-        Vec::from_iter(resources.chain(routes.map(plan::RouteKey::member)).map(|it| it.to_string()));
+        Vec::from_iter(resources.chain(routes.map(plan::RouteKey::member)).map(|id| id.to_string()));
     if !outside.is_empty() {
         config.scope = Scope::default();
         Arc::make_mut(&mut config.settings).secret_namespaces.clear();

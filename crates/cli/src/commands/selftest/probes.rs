@@ -55,11 +55,11 @@ pub(super) const PROBES: &[Probe] = &[
             r#"{"name": "{name}", "decision": "deny", "include": [{"ip": {"ip": "192.0.2.17/24"}}]}"#,
         )],
         checks: &[
-            ("ip-network", "the range of an ip rule is stored without its host bits", |it| {
-                it[0]["include"][0]["ip"]["ip"] == "192.0.2.0/24"
+            ("ip-network", "the range of an ip rule is stored without its host bits", |responses| {
+                responses[0]["include"][0]["ip"]["ip"] == "192.0.2.0/24"
             }),
-            ("policy-duration", "a policy without a session duration gets 24h", |it| {
-                it[0]["session_duration"] == "24h"
+            ("policy-duration", "a policy without a session duration gets 24h", |responses| {
+                responses[0]["session_duration"] == "24h"
             }),
         ],
     },
@@ -70,8 +70,8 @@ pub(super) const PROBES: &[Probe] = &[
             POLICIES,
             r#"{"name": "{name}", "decision": "allow", "include": [{"email": {"email": "a@example.invalid"}}], "session_duration": ""}"#,
         )],
-        checks: &[("empty-duration", "an empty session duration stays empty", |it| {
-            as_text(&it[0]["session_duration"]).is_empty()
+        checks: &[("empty-duration", "an empty session duration stays empty", |responses| {
+            as_text(&responses[0]["session_duration"]).is_empty()
         })],
     },
     Probe {
@@ -84,8 +84,8 @@ pub(super) const PROBES: &[Probe] = &[
                 r#"{"name": "{name}", "decision": "deny", "include": [{"github-organization": {"name": "cloudflare", "identity_provider_id": "{id}"}}]}"#,
             ),
         ],
-        checks: &[("github-id", "a GitHub rule gets an id", |it| {
-            !it[1]["include"][0]["github-organization"]["id"].is_null()
+        checks: &[("github-id", "a GitHub rule gets an id", |responses| {
+            !responses[1]["include"][0]["github-organization"]["id"].is_null()
         })],
     },
     Probe {
@@ -93,21 +93,25 @@ pub(super) const PROBES: &[Probe] = &[
         creates: &[APP, APP],
         calls: &[(APPLICATIONS, APPLICATION), ("?POST /accounts/{account}/access/apps", APPLICATION)],
         checks: &[
-            ("cors-max-age", "a CORS max_age of 0 is omitted", |it| {
-                it[0]["cors_headers"]["max_age"].is_null()
+            ("cors-max-age", "a CORS max_age of 0 is omitted", |responses| {
+                responses[0]["cors_headers"]["max_age"].is_null()
             }),
-            ("own-policy", "a policy of its own is returned with its rules, as not reusable", |it| {
-                it[0]["policies"][0]["reusable"] != true
-                    && it[0]["policies"][0]["include"] == json!([{ "everyone": {} }])
+            ("own-policy", "a policy of its own is returned with its rules, as not reusable", |responses| {
+                responses[0]["policies"][0]["reusable"] != true
+                    && responses[0]["policies"][0]["include"] == json!([{ "everyone": {} }])
             }),
-            ("private-destination", "a private destination is stored as it is sent", |it| {
-                as_items(&it[0]["destinations"])
-                    .iter()
-                    .any(|it| it["cidr"] == "192.0.2.17/32" && it["port_range"] == "9")
+            ("private-destination", "a private destination is stored as it is sent", |responses| {
+                as_items(&responses[0]["destinations"]).iter().any(|destination| {
+                    destination["cidr"] == "192.0.2.17/32" && destination["port_range"] == "9"
+                })
             }),
-            ("taken-destination", "a hostname in use is refused with a code that recordings show", |it| {
-                as_items(&it[1]["refused"]).iter().any(|code| *code == 11_010 || *code == 12_132)
-            }),
+            (
+                "taken-destination",
+                "a hostname in use is refused with a code that recordings show",
+                |responses| {
+                    as_items(&responses[1]["refused"]).iter().any(|code| *code == 11_010 || *code == 12_132)
+                },
+            ),
         ],
     },
     Probe {
@@ -121,8 +125,8 @@ pub(super) const PROBES: &[Probe] = &[
             ),
             ("GET /accounts/{account}/cfd_tunnel/{id}/configurations", ""),
         ],
-        checks: &[("tunnel-source", "writing rules makes a local tunnel remotely managed", |it| {
-            it[2]["source"] == "cloudflare"
+        checks: &[("tunnel-source", "writing rules makes a local tunnel remotely managed", |responses| {
+            responses[2]["source"] == "cloudflare"
         })],
     },
     Probe {
@@ -136,8 +140,8 @@ pub(super) const PROBES: &[Probe] = &[
             ),
             ("GET /accounts/{account}/rules/lists/{id}/items", ""),
         ],
-        checks: &[("redirect-escapes", "the percent escapes of a source URL are decoded", |it| {
-            as_text(&it[2][0]["redirect"]["source_url"]).ends_with("/a b")
+        checks: &[("redirect-escapes", "the percent escapes of a source URL are decoded", |responses| {
+            as_text(&responses[2][0]["redirect"]["source_url"]).ends_with("/a b")
         })],
     },
     Probe {
@@ -147,15 +151,17 @@ pub(super) const PROBES: &[Probe] = &[
             ("PUT /accounts/{account}/workers/scripts/{name}", WORKER),
             ("GET /accounts/{account}/workers/workers/{name}/versions/latest?include=modules,sourcemaps", ""),
         ],
-        checks: &[("source-maps", "its source maps can be read back", |it| {
-            as_items(&it[1]["modules"]).len() == 2
+        checks: &[("source-maps", "its source maps can be read back", |responses| {
+            as_items(&responses[1]["modules"]).len() == 2
         })],
     },
     Probe {
         kind: POOL_KIND,
         creates: &[NEW_POOL, NEW_POOL],
         calls: &[(POOLS, POOL), ("?POST /accounts/{account}/load_balancers/pools", POOL)],
-        checks: &[("pool-names", "two pools can have the same name", |it| it[1].get("refused").is_none())],
+        checks: &[("pool-names", "two pools can have the same name", |responses| {
+            responses[1].get("refused").is_none()
+        })],
     },
     Probe {
         kind: POOL_KIND,
@@ -168,32 +174,32 @@ pub(super) const PROBES: &[Probe] = &[
             ),
             ("?DELETE /accounts/{account}/cfd_tunnel/{id}", ""),
         ],
-        checks: &[("pool-tunnel", "a tunnel can be deleted while a pool names it", |it| {
-            it[2].get("refused").is_none()
+        checks: &[("pool-tunnel", "a tunnel can be deleted while a pool names it", |responses| {
+            responses[2].get("refused").is_none()
         })],
     },
     Probe {
         kind: "ZoneSettings",
         creates: &[],
         calls: &[("GET /zones/{zone_id}/settings/ssl_automatic_mode", "")],
-        checks: &[("ssl-mode", "ssl_automatic_mode is auto or custom", |it| {
-            matches!(as_text(&it[0]["value"]), "auto" | "custom")
+        checks: &[("ssl-mode", "ssl_automatic_mode is auto or custom", |responses| {
+            matches!(as_text(&responses[0]["value"]), "auto" | "custom")
         })],
     },
     Probe {
         kind: "EmailRouting",
         creates: &[],
         calls: &[("GET /zones/{zone_id}/email/routing", "")],
-        checks: &[("email-subdomains", "the settings of Email Routing list its subdomains", |it| {
-            it[0].get("subdomains").is_some()
+        checks: &[("email-subdomains", "the settings of Email Routing list its subdomains", |responses| {
+            responses[0].get("subdomains").is_some()
         })],
     },
     Probe {
         kind: "AccessApplication",
         creates: &[],
         calls: &[PROVIDERS],
-        checks: &[("built-in-provider", "an account has at most one built-in login method", |it| {
-            as_items(&it[0]).iter().filter(|it| it["type"] == "cloudflare").count() <= 1
+        checks: &[("built-in-provider", "an account has at most one built-in login method", |responses| {
+            as_items(&responses[0]).iter().filter(|provider| provider["type"] == "cloudflare").count() <= 1
         })],
     },
     Probe {

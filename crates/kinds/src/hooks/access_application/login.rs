@@ -125,7 +125,8 @@ pub(super) fn opens(application: &Resource, list: &mut Lister<'_>) -> Opened {
                     text(record, "content").strip_suffix(TUNNEL_DOMAIN).map(|id| id.trim_end_matches('.'));
                 let configuration = tunnel.and_then(|id| list(CONFIGURATION_KIND, Some(id)).pop());
                 let host = if name.starts_with('*') { pattern } else { name };
-                if !configuration.is_some_and(|it| is_closed(items(&it["config"], "ingress"), host, path)) {
+                if !configuration.is_some_and(|live| is_closed(items(&live["config"], "ingress"), host, path))
+                {
                     open.insert(format!("the DNS record of {name}"));
                 }
             }
@@ -149,7 +150,7 @@ fn balanced(pattern: &str, path: &str, zone: &Value, list: &mut Lister<'_>) -> V
         let is_checked = |origin: &Value| {
             let configuration = tunnel_of(origin).and_then(|id| list(CONFIGURATION_KIND, Some(&id)).pop());
             let asked = host_of(origin).unwrap_or_else(|| host.to_owned());
-            configuration.is_some_and(|it| is_closed(items(&it["config"], "ingress"), &asked, path))
+            configuration.is_some_and(|live| is_closed(items(&live["config"], "ingress"), &asked, path))
         };
         let is_known = balancer["enabled"] == false || !pools.is_empty();
         if !(is_known && pools_of(&balancer, &pools).flat_map(active).all(is_checked)) {

@@ -35,8 +35,9 @@ impl Status {
             return;
         }
         let is_unchanged = cx.index.is_unchanged_since_start(key);
-        let own =
-            Vec::from_iter(view.exposed.iter().map(|one| &*one.exposed).filter(|it| it.route.key == *key));
+        let own = Vec::from_iter(
+            view.exposed.iter().map(|one| &*one.exposed).filter(|entry| entry.route.key == *key),
+        );
         let advised = |event: Event| Event {
             note: one_line(&gitops::advise(&object.metadata, event.reason, event.note), NOTE_BYTES_MAX),
             ..event
@@ -118,7 +119,7 @@ impl Index {
         let gone = Vec::from_iter(
             earlier.filter(|it| CLOSING.contains(&it.reason) && !subjects.contains(&subject(it))),
         );
-        if gone.is_empty() || own.iter().all(|it| it.standing == RouteState::Going) {
+        if gone.is_empty() || own.iter().all(|entry| entry.standing == RouteState::Going) {
             return Vec::new();
         }
         let is_closed = |service: &str| [UNAVAILABLE, FAILED].contains(&service);

@@ -286,7 +286,8 @@ fn is_guard<'e>(
         .is_some_and(|last| last.is_last() && (rule.service, rule.origin) == (last.service, last.origin));
     // Another cluster would write its rule again, whether a route declares it or not.
     let declares = |one: &Exposed| {
-        one.route.key.name == attribution::OF_OTHER_CLUSTERS || one.named().iter().any(|it| rule.is_by(it))
+        one.route.key.name == attribution::OF_OTHER_CLUSTERS
+            || one.named().iter().any(|name| rule.is_by(name))
     };
     let is_declared = || routes.into_iter().any(declares);
     dot_segments::is_guard(rule)

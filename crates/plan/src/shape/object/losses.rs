@@ -215,8 +215,10 @@ impl Search<'_> {
         // A pool has a tunnel's ID in an address, also if its spec has only the name.
         let can_refer = |other: &&&Kind| {
             let has_origins = other.balancing.is_some();
-            other.references.iter().any(|it| {
-                it.kind == kind.name && !it.parent && (it.by_id.is_some() || it.guards_target || has_origins)
+            other.references.iter().any(|reference| {
+                reference.kind == kind.name
+                    && !reference.parent
+                    && (reference.by_id.is_some() || reference.guards_target || has_origins)
             })
         };
         for list in

@@ -128,7 +128,7 @@ fn all_samples_become_ready_and_the_inventory_shows_no_secret() {
         assert!(lines.len() <= 21 && lines.iter().all(|line| line.chars().count() < 80), "{lines:#?}");
         assert!(lines[1].contains("behind Access") && lines[lines.len() - 3] == "Settled", "{lines:#?}");
         let secret = "replace-with-a-random-key";
-        assert!(world.cloudflare.objects().iter().any(|it| it.json.to_string().contains(secret)));
+        assert!(world.cloudflare.objects().iter().any(|object| object.json.to_string().contains(secret)));
         let tables = inventory::tables(&world.cloudflare, TableStyle::default()).join("\n");
         for shown in [tables, inventory::facts(&world.cloudflare).to_string()] {
             assert!(shown.contains("bindings: API_KEY") && !shown.contains(secret), "{shown}");
@@ -162,7 +162,7 @@ fn only_manifests_whose_hosts_would_work_pass() {
             world.settle().await;
             row::all(&world)
         });
-        let found = verdict(&rows.unwrap()).err().map(|it| it.to_string());
+        let found = verdict(&rows.unwrap()).err().map(|error| error.to_string());
         assert!(
             found.is_some() == error.is_some() && found.iter().zip(error).all(|(a, b)| a.contains(b)),
             "{found:?}"

@@ -383,8 +383,10 @@ impl Rules {
             }
         }
         if matches!(self.fallback, Fallback::WithoutSuspects) {
-            let last =
-                cx.index.of(&self.source).map(|it| it.rules.routed.iter().flatten().chain(&it.rules.going));
+            let last = cx
+                .index
+                .of(&self.source)
+                .map(|entry| entry.rules.routed.iter().flatten().chain(&entry.rules.going));
             let by_url: RoutedRules =
                 last.into_iter().flatten().map(|(url, one)| (url.clone(), one.clone())).collect();
             let live = (&*self.keepable_rules(cx.index), &by_url);
