@@ -35,7 +35,7 @@ fn trial(path: PathBuf) -> Trial {
 }
 
 fn check(path: &Path) -> Result<(), String> {
-    let is_full = std::env::var("FULL").is_ok_and(|value| value == "1");
+    let is_full = harness::budget::is_lifted();
     // The operator's verdicts are always compared with the edge. Those of `kflare status` cost a list of every kind.
     let reporter = is_full.then_some(cli::commands::status::verdicts as _);
     let mode = Mode {

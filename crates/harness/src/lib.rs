@@ -4,6 +4,7 @@
 //! `kflare sandbox` and the integration tests are built on this crate. It does not depend on the command line.
 
 pub mod bench;
+pub mod budget;
 pub mod e2e;
 pub mod edge;
 pub mod random;

@@ -5,13 +5,12 @@
 
 use std::path::Path;
 
+use harness::budget;
 use harness::scenario::{Mode, Runner, Script, simulate};
 use harness::simulation::in_order;
 use harness::world::World;
 use kinds::names::ALLOWED_NAMESPACES;
 use serde_json::{Value, json};
-
-use crate::budget;
 
 /// How an object gets the requests for its host.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -5,7 +5,6 @@
 
 mod architecture;
 mod book;
-mod budget;
 mod cases;
 mod changes;
 mod configurations;

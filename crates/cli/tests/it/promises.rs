@@ -2,12 +2,13 @@
 
 use std::path::Path;
 
+use harness::budget;
 use harness::scenario::{Mode, Runner, Script, simulate};
 use harness::simulation::in_order;
 use kindgen::Project;
 use kindgen::promises::{Check, Checklist, PROMISES};
 
-use crate::{budget, repository};
+use crate::repository;
 
 /// Set to a part of a check's name, such as `APIToken/unset`, to run all checks that have it, and to keep their scenarios.
 const ONLY: &str = "PROMISES";

@@ -4,12 +4,11 @@ use std::convert::Infallible;
 use std::path::Path;
 use std::sync::atomic::{AtomicU64, Ordering};
 
+use harness::budget;
 use harness::simulation::{
     FIRST_ACCESS_SEED, FIRST_CLUSTERS_SEED, FIRST_GRANTS_SEED, FIRST_MIXED_SEED, FIRST_MOVES_SEED,
     FIRST_PAIR_SEED, FIRST_PUBLISHER_SEED, in_order, request_log, run_seed, sweep,
 };
-
-use crate::budget;
 
 /// Seeds that are run here, and their budget; `.ci/full seeds` runs thousands of new ones.
 const SEEDS: u64 = 40;

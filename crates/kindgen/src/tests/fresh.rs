@@ -1,18 +1,18 @@
 //! Tests that the committed generated files are up to date with the committed kind tables.
 
-use super::{real, root};
+use super::{FILES, REAL, root};
 use crate::table::Evidence;
-use crate::{generate, tree};
+use crate::tree;
 
 #[test]
 fn generated_files_are_fresh() {
-    let stale = tree::stale(&root(), &generate(&real())).expect("the generated files can be read");
+    let stale = tree::stale(&root(), &FILES).expect("the generated files can be read");
     assert!(stale.is_empty(), "stale; run `cargo xtask codegen` and commit: {stale:#?}");
 }
 
 #[test]
 fn every_generated_file_says_so_at_its_top() {
-    for file in generate(&real()) {
+    for file in FILES.iter() {
         assert!(file.text.lines().take(8).any(|line| line.contains(crate::MARK)), "{}", file.path);
     }
 }
@@ -20,7 +20,7 @@ fn every_generated_file_says_so_at_its_top() {
 #[test]
 fn a_kind_is_checked_against_the_schema_only_if_that_has_its_routes() {
     let document = std::fs::read_to_string(root().join("crates/sandbox/schemas/document.json")).unwrap();
-    for table in real().kinds.iter().map(|kind| &kind.table) {
+    for table in REAL.kinds.iter().map(|kind| &kind.table) {
         let has_route = [&table.routes.collection, &table.routes.item].iter().any(|route| {
             let segments =
                 route.split('/').map(|segment| if segment.starts_with('{') { "{}" } else { segment });

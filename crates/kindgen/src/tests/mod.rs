@@ -10,8 +10,9 @@ mod scenarios;
 mod schema;
 
 use std::path::PathBuf;
+use std::sync::LazyLock;
 
-use crate::{Project, Source, reasons, tree};
+use crate::{File, Project, Source, generate, reasons, tree};
 
 /// The repository.
 fn root() -> PathBuf {
@@ -19,10 +20,13 @@ fn root() -> PathBuf {
 }
 
 /// The real tables.
-fn real() -> Project {
+static REAL: LazyLock<Project> = LazyLock::new(|| {
     let sources = tree::sources(&root()).expect("kinds/ can be read");
     Project::load(&sources).expect("the tables are in order")
-}
+});
+
+/// What the real tables generate. That takes seconds, so the tests share it.
+static FILES: LazyLock<Vec<File>> = LazyLock::new(|| generate(&REAL));
 
 /// A toy with every feature of the format.
 fn toy() -> Vec<Source> {

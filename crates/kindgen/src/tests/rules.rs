@@ -2,7 +2,7 @@
 
 use expect_test::expect;
 
-use super::{real, root};
+use super::{FILES, REAL, root};
 use crate::{Project, TableError, generate, tree};
 
 /// Loads the real tables after replacing `from` by `to` in one file, once.
@@ -43,7 +43,7 @@ fn a_fragment_must_exist_and_not_overlap() {
 #[test]
 fn a_change_of_the_fragment_changes_the_hash_of_the_tables_that_include_it() {
     let edited = load("shared/rule", "# The parts", "# Parts").expect("a comment is harmless");
-    for (before, after) in real().kinds.iter().zip(&edited.kinds) {
+    for (before, after) in REAL.kinds.iter().zip(&edited.kinds) {
         assert_eq!(before.hash != after.hash, before.table.is_rule(), "{}", before.path);
     }
 }
@@ -100,9 +100,9 @@ fn a_nested_field_can_override_its_name_in_cloudflare() {
 
 #[test]
 fn only_pages_of_rules_lack_keys_and_have_positions() {
-    let project = real();
     for (page, is_rule) in [("origin-rule", true), ("managed-transform", false)] {
-        let text = generated(&project, &format!("docs/reference/{page}.md"));
+        let path = format!("docs/reference/{page}.md");
+        let text = &FILES.iter().find(|file| file.path == path).expect(page).text;
         assert_eq!(text.contains("`PositionNotFound`"), is_rule, "{page}");
         for word in ["`AdoptionAmbiguous`", "`appliedFields`"] {
             assert_eq!(text.contains(word), !is_rule, "{page}: {word}");

@@ -6,18 +6,18 @@ use std::collections::BTreeSet;
 use regex::Regex;
 use serde_json::{Map, Value, json};
 
-use super::{real, toy};
-use crate::{Project, generate};
+use super::{FILES, REAL, toy};
+use crate::{File, Project, generate};
 
 /// The CRDs of all projects at hand, by name.
-fn crds(project: &Project) -> Vec<(String, Value)> {
+fn crds(files: &[File]) -> Vec<(String, Value)> {
     let is_crd = |path: &str| path.starts_with("crates/kinds/") && path.ends_with(".json");
-    let files = generate(project).into_iter().filter(|file| is_crd(&file.path));
-    files.map(|file| (file.path, serde_json::from_str(&file.text).expect("JSON"))).collect()
+    let files = files.iter().filter(|file| is_crd(&file.path));
+    files.map(|file| (file.path.clone(), serde_json::from_str(&file.text).expect("JSON"))).collect()
 }
 
 fn schema(plural: &str) -> Value {
-    static CRDS: std::sync::LazyLock<Vec<(String, Value)>> = std::sync::LazyLock::new(|| crds(&real()));
+    static CRDS: std::sync::LazyLock<Vec<(String, Value)>> = std::sync::LazyLock::new(|| crds(&FILES));
     let (_, crd) = CRDS.iter().find(|(path, _)| path.ends_with(&format!("/{plural}.json"))).expect("a kind");
     crd.pointer("/spec/versions/0/schema/openAPIV3Schema").expect("a schema").clone()
 }
@@ -38,7 +38,7 @@ fn walk(path: &str, node: &Value, look: &mut dyn FnMut(&str, &Map<String, Value>
 
 fn every_node(look: &mut dyn FnMut(&str, &Map<String, Value>)) {
     let toy = Project::load(&toy()).expect("the toy is in order");
-    for (name, crd) in crds(&real()).into_iter().chain(crds(&toy)) {
+    for (name, crd) in crds(&FILES).into_iter().chain(crds(&generate(&toy))) {
         walk(&name, &crd["spec"]["versions"][0]["schema"]["openAPIV3Schema"], look);
     }
 }
@@ -191,10 +191,9 @@ fn everything_is_described() {
 
 #[test]
 fn yaml_and_json_say_the_same() {
-    let files = generate(&real());
-    for (path, json) in crds(&real()) {
+    for (path, json) in crds(&FILES) {
         let name = path.rsplit('/').next().unwrap_or_default().replace(".json", ".yaml");
-        let yaml = files.iter().find(|file| file.path == format!("deploy/crds/{name}")).expect("the YAML");
+        let yaml = FILES.iter().find(|file| file.path == format!("deploy/crds/{name}")).expect("the YAML");
         let read: Value = serde_saphyr::from_str(&yaml.text).expect("our YAML parses");
         assert_eq!(read, json, "{name}");
     }
@@ -203,7 +202,7 @@ fn yaml_and_json_say_the_same() {
 #[test]
 fn names_labels_and_columns() {
     let mut names = BTreeSet::new();
-    for (path, crd) in crds(&real()) {
+    for (path, crd) in crds(&FILES) {
         let spec = &crd["spec"];
         let all = [&spec["names"]["plural"], &spec["names"]["singular"], &spec["names"]["shortNames"][0]];
         for name in all {
@@ -264,7 +263,7 @@ fn an_immutable_field_cannot_be_changed_added_or_removed() {
     let has_rule = |schema: &Value, rule: &str| {
         schema["x-kubernetes-validations"].as_array().into_iter().flatten().any(|it| it["rule"] == rule)
     };
-    for table in real().kinds.iter().map(|kind| &kind.table) {
+    for table in REAL.kinds.iter().map(|kind| &kind.table) {
         let spec = &schema(&table.plural)["properties"]["spec"];
         for field in table.spec.iter().filter(|field| field.immutable) {
             let name = &field.name;

@@ -3,6 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use harness::budget;
 use harness::random::Random;
 use harness::scenario::{Mode, Runner, Script, simulate};
 use harness::world::World;
@@ -10,7 +11,6 @@ use kinds::names::ingress::TUNNEL_DOMAIN;
 use sandbox::cloudflare::{Change, ObjectKind};
 use serde_json::{Value, json};
 
-use crate::budget;
 use crate::repository::root;
 use crate::simulation::all;
 

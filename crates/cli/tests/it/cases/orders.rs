@@ -1,9 +1,9 @@
 //! Tests deleting an Ingress's namespace, its IngressClass, its Tunnel and the Tunnel's namespace in every order, with
 //! and without pauses between the deletions.
 
+use harness::budget;
 use harness::scenario::{Mode, Runner, Script, simulate};
 
-use crate::budget;
 use crate::repository::root;
 use crate::simulation::all;
 

@@ -192,7 +192,7 @@ fn assert_right(world: &World, first: &Replica, second: &Replica, situation: &st
 #[test]
 fn a_clock_that_is_set_changes_no_lead() {
     let hour = SignedDuration::from_hours(1);
-    for &by in crate::budget::sample(&[hour, hour * 10, -hour * 10, -hour], 2) {
+    for &by in harness::budget::sample(&[hour, hour * 10, -hour * 10, -hour], 2) {
         for leaders in [true, false] {
             simulate(async {
                 let (world, first, second) = two().await;
@@ -224,7 +224,7 @@ fn a_lead_that_ends_in_the_middle_of_a_write_doubles_nothing() {
     // Clocks kept by NTP differ by less than the minutes that a mark allows for.
     let cases =
         Vec::from_iter([0, 4, -4].into_iter().flat_map(|minutes| faults.map(|fault| (minutes, fault))));
-    for &(ahead, fault) in crate::budget::sample(&cases, cases.len().div_ceil(4)) {
+    for &(ahead, fault) in harness::budget::sample(&cases, cases.len().div_ceil(4)) {
         for path in writes {
             simulate(async {
                 let situation = format!("{fault} at {path}, {ahead} min ahead");
@@ -253,7 +253,7 @@ fn a_lead_that_ends_in_the_middle_of_a_write_doubles_nothing() {
 fn whatever_hands_do_to_the_lease_nothing_is_doubled_and_the_lead_passes_once() {
     let given = |holder: &str| json!({ "spec": { "holderIdentity": holder } });
     for by_hand in [Some(given("second")), Some(given("stranger")), Some(given("")), None] {
-        for &milliseconds in crate::budget::sample(&[0, 1, 3, 700], 1) {
+        for &milliseconds in harness::budget::sample(&[0, 1, 3, 700], 1) {
             simulate(async {
                 let situation = format!("{by_hand:?} after {milliseconds} ms");
                 let (world, first, second) = two().await;

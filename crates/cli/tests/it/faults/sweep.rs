@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::convert::Infallible;
 use std::path::Path;
 
+use harness::budget;
 use harness::simulation::{FaultPlan, FaultSweep, InjectedFault, WATCHES, fault_plan, faults, in_order};
 use kinds::table::Kind;
 use sandbox::fault::Fault;
@@ -11,7 +12,6 @@ use sandbox::fault::Fault;
 use super::requests::{
     Request, listed, of_rule_kinds, of_table, request, shape, stock_kinds, stock_scenarios,
 };
-use crate::budget;
 use crate::repository::root;
 
 /// The scenarios in `scenarios/faults` that are swept, each with the routes to hit, with or without a method. An empty

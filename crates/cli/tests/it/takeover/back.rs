@@ -5,12 +5,12 @@ use std::collections::BTreeMap;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
+use harness::budget;
 use harness::scenario::simulate;
 use harness::world::{Options, SECRET_NAMESPACE, TUNNEL, World};
 use serde_json::{Value, json};
 
 use super::{Situation, situations};
-use crate::budget;
 
 /// The situations that the quick test builds from nothing.
 const SITUATIONS_BUDGET: usize = 16;

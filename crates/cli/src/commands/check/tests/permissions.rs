@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::path::Path;
 
+use harness::budget;
 use harness::scenario::{Mode, Runner, Script, simulate};
 use harness::simulation::in_order;
 use kindgen::Project;
@@ -13,7 +14,6 @@ use serde_json::Value;
 
 use super::*;
 use crate::commands::export::tests::export;
-use crate::commands::plan::tests::is_full;
 use crate::manifest::Manifest;
 
 /// The quick test checks one in this many kinds, because each takes two seconds.
@@ -163,7 +163,7 @@ fn problems(list: &Checklist<'_>) -> Vec<String> {
 fn the_printed_permissions_suffice_and_are_needed() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
     let project = Project::load(&kindgen::tree::sources(&root).unwrap()).unwrap();
-    let step = if is_full() { 1 } else { QUICK_KINDS_STEP };
+    let step = if budget::is_lifted() { 1 } else { QUICK_KINDS_STEP };
     let lists = Vec::from_iter(Checklist::all(&project).into_iter().step_by(step));
     let mut failures = Vec::new();
     let work = |at| problems(&lists[usize::try_from(at).unwrap()]);

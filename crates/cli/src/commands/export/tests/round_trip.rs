@@ -2,11 +2,12 @@
 
 use std::collections::BTreeSet;
 
+use harness::budget;
 use harness::random::Random;
 
 use super::fill::{Filler, SECRET};
 use super::*;
-use crate::commands::plan::tests::{apply, is_full, planned, run};
+use crate::commands::plan::tests::{apply, planned, run};
 
 /// The Secrets that the summary asks for.
 pub(super) fn secrets(world: &World, output: &Output) -> String {
@@ -87,7 +88,7 @@ async fn round_trip(world: &mut World, seed: u64, flags: &str) -> Output {
 
 #[test]
 fn an_export_is_ready_without_a_write_can_be_edited_and_is_kept_on_deletion() {
-    for seed in 0..if is_full() { 100 } else { 0 } {
+    for seed in 0..if budget::is_lifted() { 100 } else { 0 } {
         in_world(Options { seed, ..Options::default() }, async |world| {
             round_trip(world, seed, if seed % 4 == 3 { "--observe" } else { "" }).await;
         });

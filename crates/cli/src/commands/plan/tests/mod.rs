@@ -166,8 +166,3 @@ pub(crate) async fn run(world: &mut World) {
     world.settle().await;
     world.crash();
 }
-
-/// Whether the slow tests run at their full size, as in `.ci/full tests`.
-pub(crate) fn is_full() -> bool {
-    std::env::var("FULL").is_ok_and(|value| value == "1")
-}

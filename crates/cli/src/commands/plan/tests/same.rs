@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use std::path::Path;
 use std::time::Duration;
 
+use harness::budget;
 use harness::scenario::{Mode, Runner, Script, simulate};
 use harness::simulation::draw;
 use harness::world::{DefaultTunnelFlags, TUNNEL};
@@ -38,7 +39,11 @@ const REFUSED: &str = "the plan is refused";
 #[test]
 fn what_a_plan_says_is_what_a_run_then_does() {
     let (mut writes, mut skipped, mut resources, mut problems) = (0, 0, 0, Vec::new());
-    let sample = Vec::from_iter(if is_full() { (0..SEEDS).step_by(1) } else { (2..SEEDS_BUDGET).step_by(4) });
+    let sample = Vec::from_iter(if budget::is_lifted() {
+        (0..SEEDS).step_by(1)
+    } else {
+        (2..SEEDS_BUDGET).step_by(4)
+    });
     let seeds = sample.len() as u64;
     for seed in sample {
         let mut left_out = BTreeSet::new();
@@ -227,7 +232,7 @@ fn what_goes_through_a_tunnel_goes_as_it_was_planned() {
         (DefaultTunnelFlags::Token, class),
         (DefaultTunnelFlags::Token, both),
     ] {
-        for all in [true, false].into_iter().filter(|all| is_full() || *all == (question == both)) {
+        for all in [true, false].into_iter().filter(|all| budget::is_lifted() || *all == (question == both)) {
             simulate(async {
                 let of_flags = if flags == DefaultTunnelFlags::None { "" } else { OF_FLAGS };
                 let world = served(flags, &format!("{of_flags}\n---\n{TUNNELS}")).await;

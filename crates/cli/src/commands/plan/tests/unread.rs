@@ -7,6 +7,7 @@ use std::collections::BTreeMap;
 use std::sync::Mutex;
 
 use bytes::Bytes;
+use harness::budget;
 use http::{Request, Response, Uri};
 use kinds::names;
 use kube::client::Body;
@@ -104,7 +105,7 @@ impl SharedOutage {
 
 /// One in how many of these routes is failed.
 fn quick_step(routes: usize) -> usize {
-    if is_full() { 1 } else { routes.div_ceil(QUICK_ROUTES_MAX).max(1) }
+    if budget::is_lifted() { 1 } else { routes.div_ceil(QUICK_ROUTES_MAX).max(1) }
 }
 
 /// Fails the routes that commands read, and collects those about which they say nothing.
@@ -154,14 +155,16 @@ impl Sweep {
             routes.entry(route).or_default().push(uri);
         }
         routes.retain(|route, _| !self.skipped.contains(route));
-        let errors = if is_full() { vec![RATE_LIMITED, FORBIDDEN, UNAVAILABLE] } else { vec![error] };
+        let errors =
+            if budget::is_lifted() { vec![RATE_LIMITED, FORBIDDEN, UNAVAILABLE] } else { vec![error] };
         let step = quick_step(routes.len());
         self.routes.extend(routes.keys().cloned());
         for (route, requests) in routes.into_iter().step_by(step) {
             for error in errors.iter().copied() {
                 let late = if self.fails_late { requests.len() } else { 1 };
                 // The quick test lets the route fail from its first request, and from its last.
-                for spared in (0..late).filter(|spared| is_full() || [0, late - 1].contains(spared)) {
+                for spared in (0..late).filter(|spared| budget::is_lifted() || [0, late - 1].contains(spared))
+                {
                     let transport = SharedOutage::of(&requests, spared).cloudflare(world, error);
                     let output = Box::pin(command(transport)).await;
                     self.judge(format!("{title}: {} after {spared} for {route}", error.0), output);
@@ -250,7 +253,7 @@ fn a_plan_of_any_kind_names_each_route_that_it_could_not_read() {
         world.settle().await;
         let mut sweep = Sweep::default();
         for (position, kind) in kinds::KINDS.iter().rev().enumerate() {
-            let is_swept = is_full() || position % QUICK_KINDS_STEP == 0;
+            let is_swept = budget::is_lifted() || position % QUICK_KINDS_STEP == 0;
             let mut own = Vec::from_iter(objects.extract_if(.., |object| object["kind"] == kind.name));
             let names = Vec::from_iter(
                 own.iter().map(|object| object["metadata"]["name"].as_str().unwrap().to_owned()),
@@ -305,8 +308,8 @@ fn a_plan_of_any_kind_names_each_route_that_it_could_not_read() {
         }
         let reached_guards =
             sweep.routes.iter().any(|route| route.contains("/scripts/") && route.ends_with("/settings"));
-        sweep.finish(if is_full() { 50 } else { 5 });
-        assert!(reached_guards || !is_full(), "no deletion has read the settings of a Worker");
+        sweep.finish(if budget::is_lifted() { 50 } else { 5 });
+        assert!(reached_guards || !budget::is_lifted(), "no deletion has read the settings of a Worker");
     });
 }
 

@@ -4,6 +4,7 @@ use std::fmt::Write as _;
 use std::time::Duration;
 
 use expect_test::expect;
+use harness::budget;
 use harness::edge::{Edge, Entry};
 use plan::trace::Effect;
 use sandbox::fault::{Fault, Target};
@@ -270,7 +271,7 @@ fn check_table(set_ups: [SetUp; 3], expected: &expect_test::Expect) {
         let edits = [change, delete, drop_rule, drop_login, widen, unproxy];
         let names =
             ["change the tunnel", "delete it", "drop the rule", "drop the login", "widen it", "unproxy"];
-        let (first, step) = if is_full() { (0, 1) } else { (position, 3) };
+        let (first, step) = if budget::is_lifted() { (0, 1) } else { (position, 3) };
         for (edit, edit_name) in edits.iter().zip(names).skip(first).step_by(step) {
             serving(&manifests, name == "standby", async |world| {
                 assert_eq!(visit(world), Some(Entry::Login), "{name}");
@@ -297,7 +298,7 @@ fn check_table(set_ups: [SetUp; 3], expected: &expect_test::Expect) {
             });
         }
     }
-    if is_full() {
+    if budget::is_lifted() {
         expected.assert_eq(&table);
     }
     for line in table.lines() {

@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use expect_test::expect;
+use harness::budget;
 use serde_json::{Value, json};
 
 use super::output::account;
@@ -316,7 +317,7 @@ fn a_domain_that_the_plan_deletes_holds_up_neither_its_worker_nor_its_zone() {
 fn a_list_too_large_for_a_client_side_apply_is_planned_and_stays_readable() {
     in_world(Options::default(), async |world| {
         // The longest list is too slow for every run. Long comments make a shorter one too large as well.
-        let (count, more) = if is_full() { (10_000, "9,950") } else { (1_000, "950") };
+        let (count, more) = if budget::is_lifted() { (10_000, "9,950") } else { (1_000, "950") };
         let comment = |n: u32| "blocked".repeat(if (100..900).contains(&n) { 50 } else { 1 });
         let list = |first: u32| {
             let item =

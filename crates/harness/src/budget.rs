@@ -3,17 +3,21 @@
 /// Set to 1 to lift the caps, as `.ci/full tests` does.
 const FULL: &str = "FULL";
 
-pub(crate) fn is_lifted() -> bool {
+/// Whether the tests run at their full size.
+#[must_use]
+pub fn is_lifted() -> bool {
     std::env::var(FULL).is_ok_and(|value| value == "1")
 }
 
 /// At most `budget` of the items, evenly spaced; all of them if the caps are lifted.
-pub(crate) fn sample<T>(items: &[T], budget: usize) -> Vec<&T> {
+#[must_use]
+pub fn sample<T>(items: &[T], budget: usize) -> Vec<&T> {
     spread(items, if is_lifted() { usize::MAX } else { budget })
 }
 
 /// The number of runs: `full` if the caps are lifted, and otherwise `budget`.
-pub(crate) fn runs(budget: u64, full: u64) -> u64 {
+#[must_use]
+pub fn runs(budget: u64, full: u64) -> u64 {
     if is_lifted() { full } else { budget }
 }
 
