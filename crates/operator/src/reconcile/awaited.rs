@@ -19,6 +19,15 @@ impl Reconcile<'_> {
         members.any(may_wait)
     }
 
+    /// Settings affect a whole zone, so a manifest later in the same apply must count too. This must precede the reads, or a
+    /// write would undo what was changed in the dashboard meanwhile.
+    pub(super) async fn wait_for_rest_of_apply(&self) {
+        let is_affected = |member: &Member| member.kind.traits().has_settings && may_wait(member);
+        if self.context.effects.overlay().is_none() && self.snapshot.members.values().any(is_affected) {
+            tokio::time::sleep(APPLY_TAKES).await;
+        }
+    }
+
     /// Gives the members the current resources that they may have to wait for. If the cache is behind, it defers them.
     pub(super) async fn confirm_awaited(&mut self) {
         let Some(member) = self.snapshot.members.values().next() else { return };
@@ -28,10 +37,6 @@ impl Reconcile<'_> {
         let Some(awaited) = awaited.filter(is_watched) else { return };
         if self.context.effects.overlay().is_some() {
             return;
-        }
-        // Settings affect a whole zone, so a manifest later in the same apply must count too.
-        if member.kind.traits().has_settings {
-            tokio::time::sleep(APPLY_TAKES).await;
         }
         let is_current = self.is_cache_current(awaited).await;
         match is_current {

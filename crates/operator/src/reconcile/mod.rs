@@ -171,6 +171,7 @@ impl<'c> Reconcile<'c> {
     }
 
     async fn rounds(&mut self) {
+        self.wait_for_rest_of_apply().await;
         let mut is_confirmed = false;
         for round in 0..self.snapshot.unit.rounds_max() {
             // A list that is applied together with its rule can appear while the rule is being reconciled.
