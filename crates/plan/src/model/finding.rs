@@ -67,10 +67,10 @@ pub enum Scope {
 }
 
 impl Scope {
-    /// The scope of a rule with this host. One without a host gets the requests for all.
+    /// The scope of a rule with this host. One without a host does not affect the hosts that its route names.
     #[must_use]
     pub fn host(host: &str) -> Self {
-        if host.is_empty() { Self::All } else { Self::Hosts(vec![host.to_owned()]) }
+        Self::Hosts(vec![if host.is_empty() { "*" } else { host }.to_owned()])
     }
 
     /// The hosts that it lists by name.

@@ -40,7 +40,7 @@ fn add_zones(facts: &mut Facts, summary: &HostCheck) {
             continue;
         }
         // The check has judged the zone that serves. Several namespaces may have a Zone for it, and another may wait to take over.
-        let has_active = zones.iter().any(|(_, zone, _)| !zone.is_awaited());
+        let has_active = zones.iter().any(|(_, zone, _)| zone.has_id && !zone.is_awaited());
         for (_, zone, _) in zones {
             if !(has_active && zone.is_awaited()) && zone.state.name() != state.name() {
                 zone.state = state.clone();
