@@ -113,6 +113,7 @@ fn of_objects(mut objects: Vec<CloudObject>, mut add: impl FnMut(String)) {
     for object in &mut objects {
         keep_targets(&mut object.json);
     }
+    sort_filters(&mut objects);
     // Other objects refer to these by ID. Nothing refers to a record, and there can be thousands of them.
     let targets = objects.iter().filter(|object| object.product != "record");
     let mut keys: BTreeMap<&str, &str> = targets.map(|object| (&*object.id, &*object.key)).collect();
@@ -121,6 +122,18 @@ fn of_objects(mut objects: Vec<CloudObject>, mut add: impl FnMut(String)) {
         let scope = keys.get(scope.as_str()).copied().unwrap_or(scope);
         // A rule that was created without a ref has its ID as its key.
         add(format!("cloudflare {product} {} in {scope} {}", without_ids(key), steady(json, &keys)));
+    }
+}
+
+/// The filters of a notification policy are sets. kflare sends their IDs sorted, and so in another order in each run.
+fn sort_filters(objects: &mut [CloudObject]) {
+    let targets = objects.iter().filter(|object| object.product != "record");
+    let keys = BTreeMap::from_iter(targets.map(|object| (object.id.clone(), object.key.clone())));
+    for policy in objects.iter_mut().filter(|object| object.product == "notification-policy") {
+        let filters = policy.json.get_mut("filters").and_then(Value::as_object_mut).into_iter().flatten();
+        for ids in filters.filter_map(|(_, values)| values.as_array_mut()) {
+            ids.sort_by_key(|id| keys.get(id.as_str()?));
+        }
     }
 }
 
