@@ -62,6 +62,12 @@ excuses! {
     UnmanagedRecord: "a host had no record, and no manifest asks for one",
     UnmanagedLogin: "a host had a login from elsewhere, in a cluster that has no Access application",
     PausedWithoutZone: "a paused resource had no record, and its Zone had no zone in Cloudflare",
+    PausedBeforeCreate: "a custom domain or load balancer was paused before it was created",
+    PrivateHostname: "a private hostname was also public, without a manifest of the same cluster",
+
+    // The host check cannot tell.
+    UnreadHosts: "a zone, record or tunnel changed in Cloudflare while the token's Secret was unusable",
+    TwinZone: "the account had two zones of one name, which Cloudflare does not allow",
     // Cloudflare has no call that makes both changes.
     AddressMove: "a host had no Access application for one call, between the one that gave it up and the one that took it",
     TokenCheck: "a route was closed while its host got another Access application, until its rule checked that one's token",

@@ -34,11 +34,13 @@ pub(super) async fn run(world: &mut World, seed: u64) -> Result<Problems, Status
     world.crash();
     let before = faults(world);
     world.enter(leaving)?;
+    let standbys = names_of(world, |resource| ready(resource).1 == "Standby");
     patch_all(world, |_| {
         Some(json!({ "metadata": { "annotations": { names::DELETION_POLICY: "delete" } } }))
     });
     delete_all(world);
     calm(world).await;
+    let waiting = &standbys & &names_of(world, is_going);
     // A parent starts to wait only once its children are gone.
     for _ in 0..PARENTS_MAX {
         if !world.resources().iter().any(|(_, it)| waits_for_another_cluster(world, it)) {
@@ -56,6 +58,7 @@ pub(super) async fn run(world: &mut World, seed: u64) -> Result<Problems, Status
     world.enter(staying)?;
     // A stopped operator cannot take a tunnel that has become free.
     let new = (&faults(world) - &before).into_iter().filter(|it| !it.contains("not taken"));
+    let new = new.filter(|fault| !is_overwritten(fault, &waiting));
     problems.other.extend(new.map(|it| format!("after the teardown of the other cluster: {it}")));
     world.start();
     look(world);
@@ -88,6 +91,21 @@ pub(super) async fn run(world: &mut World, seed: u64) -> Result<Problems, Status
         }
     }
     Ok(problems)
+}
+
+/// The current cluster's resources that pass a test, as the checkers name them.
+fn names_of(world: &World, test: impl Fn(&Value) -> bool) -> BTreeSet<String> {
+    let name = |(kind, resource): (&str, Value)| {
+        let (namespace, name) = key(&resource);
+        format!("{kind} {namespace}/{name}")
+    };
+    world.resources().into_iter().filter(|(_, resource)| test(resource)).map(name).collect()
+}
+
+/// A standby whose deletion waits writes its own spec, once the writer has been silent for long enough.
+fn is_overwritten(fault: &str, waiting: &BTreeSet<String>) -> bool {
+    Excuse::WaitingDeletion
+        .covers(waiting.iter().any(|name| fault.starts_with(&format!("{name} is Ready, but its "))))
 }
 
 /// Ends the faults of these clusters, and lets them read everything again. The last one is then the current one.
@@ -173,4 +191,18 @@ fn as_in_git(mut object: Value) -> Option<Value> {
     metadata["labels"].as_object_mut().into_iter().for_each(|all| all.retain(|key, _| Some(&**key) != label));
     metadata["annotations"].as_object_mut().into_iter().for_each(|all| all.retain(|key, _| !is_dropped(key)));
     (metadata["ownerReferences"].is_null() && !is_spare && object["kind"] != "Lease").then_some(object)
+}
+
+#[test]
+fn a_waiting_deletion_excuses_only_the_fields_of_its_own_object() {
+    let waiting = BTreeSet::from(["Queue default/a".to_owned()]);
+    assert!(is_overwritten(
+        "Queue default/a is Ready, but its deliveryDelay is 5 in Cloudflare, not 0",
+        &waiting
+    ));
+    assert!(!is_overwritten("Queue default/a is Ready, but queue jobs does not exist", &waiting));
+    assert!(!is_overwritten(
+        "Queue default/b is Ready, but its deliveryDelay is 5 in Cloudflare, not 0",
+        &waiting
+    ));
 }

@@ -43,7 +43,7 @@ pub(super) fn missed_a_revert(world: &World, facts: &History, resource: &Value, 
     )
 }
 
-/// The records of a deleted tunnel are cleaned up only through its replacement, unless a TunnelConfiguration has that.
+/// The records of a deleted tunnel are cleaned up only through its replacement, unless that has the rules of others.
 pub(super) fn tunnel_was_replaced(facts: &History, name: &str, record: &Value) -> bool {
     let mut deletes =
         facts.changes.iter().filter(|it| it.kind == ChangeKind::Delete && it.who == OUT_OF_BAND);

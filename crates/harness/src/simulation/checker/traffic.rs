@@ -286,7 +286,7 @@ impl TrafficContext<'_> {
             for record in self.world.cloudflare.records(text(&zone, "/id")) {
                 if self.facts.is_foreign(text(&record, "/id"))
                     || self.is_stood_for(text(&zone, "/id"), &record)
-                    || self.is_held() && known_limits::tunnel_was_replaced(self.facts, self.name, &record)
+                    || self.is_others() && known_limits::tunnel_was_replaced(self.facts, self.name, &record)
                 {
                     continue;
                 }

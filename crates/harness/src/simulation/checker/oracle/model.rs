@@ -9,7 +9,7 @@ use super::{MODELS, Subject};
 use crate::random::Random;
 use crate::simulation::checker::account::decoded;
 use crate::simulation::history::{Versions, named_ids};
-use crate::simulation::object::{annotation, is_going, is_ready, key, path, ready, serves, text};
+use crate::simulation::object::{annotation, is_going, is_ready, items, key, path, ready, serves, text};
 use crate::world::ACCOUNT_ID;
 
 /// What the simulation knows about a kind. [`Model::PLAIN`] has the defaults.
@@ -328,10 +328,12 @@ impl Subject<'_> {
     /// Like [`Subject::referenced`], but fails with the reason that a missing or unready resource causes.
     pub(super) fn dependency(&self, kind: &str, reference: &Value) -> Result<Value, String> {
         let found = self.referenced(kind, reference).ok_or_else(|| format!("{kind}NotFound"))?;
-        // A webhook or Hyperdrive that was in sync keeps working without its Secret, as an identity provider does.
-        let lacks_only_its_secret =
-            ready(&found).1.starts_with("ValueSecret") && found["status"]["syncedHash"].is_string();
-        let is_usable = (serves(&found) || lacks_only_its_secret) && !named_ids(kind, &found).is_empty();
+        // An object that was in sync keeps working without its Secret, and after an edit that Cloudflare has ignored.
+        let is_ignored =
+            items(&found, "/status/conditions").iter().any(|condition| condition["reason"] == "NotApplied");
+        let keeps_working = (is_ignored || ready(&found).1.starts_with("ValueSecret"))
+            && found["status"]["syncedHash"].is_string();
+        let is_usable = (serves(&found) || keeps_working) && !named_ids(kind, &found).is_empty();
         if is_usable { Ok(found) } else { Err(format!("{kind}NotReady")) }
     }
 

@@ -5,6 +5,7 @@
 //! 3. Both agree on who may enter.
 
 mod continuity;
+mod host;
 mod requests;
 mod unseen;
 mod verdicts;
@@ -16,7 +17,8 @@ mod tests;
 use std::time::Duration;
 
 pub use self::continuity::{Expects, run_watched};
-use self::requests::{Host, hosts};
+use self::host::Host;
+use self::requests::hosts;
 pub use self::verdicts::{Reporter, Verdicts};
 use self::visit::{Outcome, Visit};
 use crate::edge::{End, Entry};
@@ -140,10 +142,11 @@ fn wrongly_up(visits: &[Visit<'_>]) -> Option<String> {
 
 fn wrongly_down(visits: &[Visit<'_>], verdict: &str) -> Option<String> {
     let is_served = visits.iter().all(|visit| visit.outcome() == Outcome::Reaches);
-    if !is_served {
+    let first = visits.first()?;
+    if !is_served || unseen::excuses_outage(first, verdict) {
         return None;
     }
-    Some(format!("{}, and no other path fails, but kflare calls the host down: {verdict}", visits.first()?))
+    Some(format!("{first}, and no other path fails, but kflare calls the host down: {verdict}"))
 }
 
 fn wrong_entry(visit: &Visit<'_>, verdicts: &Verdicts) -> Option<String> {

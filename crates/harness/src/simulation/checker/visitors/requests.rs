@@ -12,15 +12,13 @@ use serde_json::Value;
 
 use super::super::access_model::{self, or_else};
 use super::super::gateway_model::refers_to;
+use super::host::{Backend, Host, Request, UNNAMED_PATH};
 use crate::simulation::history::{full_name, named_ids};
 use crate::simulation::object::{annotation, is_going, is_ready, items, key, label, text};
 use crate::world::{GatewayApi, World};
 
 /// The class that kflare serves even without an IngressClass.
 const CLASS: &str = "cloudflare-tunnel";
-
-/// A path that no manifest names.
-const UNNAMED_PATH: &str = "/elsewhere";
 
 /// The kinds that ask for a whole host, with the field that names it.
 const WHOLE_HOSTS: [(&str, &str); 5] = [
@@ -31,84 +29,9 @@ const WHOLE_HOSTS: [(&str, &str); 5] = [
     ("PagesDomain", "/spec/name"),
 ];
 
-/// What should answer a request.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Backend {
-    /// One of these Services, by namespace and name.
-    Services(Vec<(String, String)>),
-    /// The address of a published Gateway.
-    Address(String),
-    /// Whatever the rule for the path names.
-    Rule,
-    /// Whatever the host leads to, because the object that asks for it exists in Cloudflare.
-    Host,
-    /// A Worker.
-    Worker,
-    /// Something that does not exist in Cloudflare, or that a plain request cannot select.
-    Unreachable,
-}
-
-/// A path that a manifest asks for.
-#[derive(Clone, Debug)]
-pub(super) struct Request {
-    pub(super) path: String,
-    pub(super) backend: Backend,
-    /// The manifest.
-    pub(super) object: Rc<Value>,
-    /// Whether a failure of this request must count as an outage.
-    pub(super) is_required: bool,
-}
-
-/// What the manifests ask of one host.
-#[derive(Debug, Default)]
-pub(super) struct Host {
-    /// The paths of routes and tunnel configurations.
-    paths: Vec<Request>,
-    /// The records, load balancers and custom domains, which ask for no particular path.
-    wholes: Vec<Request>,
-    /// Whether any manifest asks kflare to make the name resolve.
-    pub(super) asks_for_record: bool,
-    /// Whether a manifest has a rule for the host, even one with a fixed status.
-    pub(super) has_rules: bool,
-}
-
-impl Host {
-    /// A host that kflare knows from a source that this module does not read.
-    pub(super) fn unrequested() -> Self {
-        let request = Request {
-            path: "/".to_owned(),
-            backend: Backend::Rule,
-            object: Rc::default(),
-            is_required: false,
-        };
-        Self { paths: vec![request], ..Self::default() }
-    }
-
-    /// The paths that must be served, whichever of the manifests that ask for the host has its record.
-    pub(super) fn required_paths(&self) -> impl Iterator<Item = &str> {
-        let all = self.paths.iter().chain(self.wholes.iter().filter(|_| self.paths.is_empty()));
-        all.filter(|request| request.is_required).map(|request| request.path.as_str())
-    }
-
-    /// Whether an object of another namespace than this one asks for the host.
-    pub(super) fn has_other_namespace(&self, namespace: &str) -> bool {
-        self.paths.iter().chain(&self.wholes).any(|request| key(&request.object).0 != namespace)
-    }
-
-    pub(super) fn requests(&self) -> impl Iterator<Item = &Request> {
-        // A host is served if one of its records is. The paths then show the rest of the way.
-        let is_present = self.wholes.iter().any(|request| request.backend == Backend::Host);
-        let wholes = self.wholes.iter().filter(move |request| match request.backend {
-            Backend::Host => self.paths.is_empty(),
-            _ => !is_present || request.object["kind"] != routing::RECORD_KIND,
-        });
-        self.paths.iter().chain(wholes)
-    }
-}
-
 /// The hosts that a cluster's manifests ask for, by name.
 pub(super) fn hosts(cluster: &World) -> BTreeMap<String, Host> {
-    let mut reader = Reader { cluster, hosts: BTreeMap::new() };
+    let mut reader = Reader { cluster, hosts: BTreeMap::new(), hostless: Host::default() };
     let options = cluster.options();
     if options.ingress.is_some() {
         reader.watched("Ingress").iter().for_each(|object| reader.ingress(object));
@@ -119,6 +42,10 @@ pub(super) fn hosts(cluster: &World) -> BTreeMap<String, Host> {
     if options.own_hosts {
         reader.hosts.values_mut().for_each(keep_first_namespace);
     }
+    for request in &mut reader.hostless.paths {
+        request.is_required = false;
+    }
+    reader.hosts.values_mut().for_each(|host| host.add_hostless(&reader.hostless.paths));
     if options.resources {
         reader.watched(routing::CONFIGURATION_KIND).iter().for_each(|object| reader.configuration(object));
         reader.watched(routing::APPLICATION_KIND).iter().for_each(|object| reader.application(object));
@@ -174,6 +101,8 @@ fn samples(path: &str, path_type: &str) -> Vec<String> {
 struct Reader<'w> {
     cluster: &'w World,
     hosts: BTreeMap<String, Host>,
+    /// What the rules without a host ask for.
+    hostless: Host,
 }
 
 impl Reader<'_> {
@@ -189,6 +118,9 @@ impl Reader<'_> {
     }
 
     fn host(&mut self, name: &str) -> Option<&mut Host> {
+        if name.is_empty() {
+            return Some(&mut self.hostless);
+        }
         Some(self.hosts.entry(domain_name::parse(name).ok()?).or_default())
     }
 
@@ -235,7 +167,7 @@ impl Reader<'_> {
             object: Rc::clone(object),
             is_required: is_wanted(object),
         };
-        for rule in items(object, "/spec/rules") {
+        for rule in or_else(items(object, "/spec/rules").iter(), &Value::Null) {
             let host = text(rule, "/host");
             for entry in items(rule, "/http/paths") {
                 let paths = samples(text(entry, "/path"), text(entry, "/pathType"));
@@ -258,7 +190,15 @@ impl Reader<'_> {
             let class = kubernetes.get("GatewayClass", None, class).unwrap_or_default();
             text(&class, "/spec/controllerName").starts_with(gateway::CONTROLLER_PREFIX)
         };
-        for parent in kubernetes.list("Gateway").iter().filter(|parent| refers_to(object, parent)) {
+        let parents =
+            Vec::from_iter(kubernetes.list("Gateway").into_iter().filter(|parent| refers_to(object, parent)));
+        // The Gateway that is missing may be meant to be kflare's.
+        if parents.len() < items(object, "/spec/parentRefs").len() {
+            for name in items(object, "/spec/hostnames").iter().filter_map(Value::as_str) {
+                self.add_whole(name, object, false, false);
+            }
+        }
+        for parent in &parents {
             let is_published = is_own(annotation(parent, gateway::PUBLISH_THROUGH));
             if !is_published && !is_own(text(parent, "/spec/gatewayClassName")) {
                 continue;

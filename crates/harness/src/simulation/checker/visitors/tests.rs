@@ -118,6 +118,44 @@ fn a_pause_is_an_excuse_only_while_the_zone_is_not_managed() {
 }
 
 #[test]
+fn a_pause_is_an_excuse_only_for_a_domain_that_was_never_created() {
+    let spec = json!({ "zoneRef": { "name": "example" }, "hostname": "a.example.com", "workerName": "app" });
+    let domain = format!(
+        "cf create worker app\napply ../publisher/zone.yaml\n{}",
+        applied("WorkerCustomDomain", "a", &spec)
+    );
+    let pause = "annotate workercustomdomain/a kflare.dev/paused=true";
+    excuses_only(
+        &format!("{domain}\n{pause}"),
+        &format!("{domain}\nsettle\n{pause}\ncf delete worker-domain a.example.com"),
+        "404 no-record",
+    );
+}
+
+#[test]
+fn a_lost_token_excuses_only_what_cloudflare_alone_shows() {
+    let spec = json!({ "zoneRef": { "name": "example" }, "name": "a", "type": "A", "content": "192.0.2.1" });
+    let lose = r#"patch secret/cloudflare-token -n kflare-system {"data": {"CF_API_TOKEN": null}}"#;
+    let record = format!("apply ../publisher/zone.yaml\n{}", applied("DNSRecord", "a", &spec));
+    let deleted = format!("{record}\nsettle\n{lose}\nsettle\ncf delete record a.example.com");
+    excuses_only(&deleted, &format!("{lose}\nsettle\n{record}"), "404 no-record");
+    assert!(found(&format!("{lose}\nsettle"), true, PUBLIC).ends_with("kflare calls the host down: planted"));
+}
+
+#[test]
+fn a_second_zone_of_the_same_name_excuses_only_a_missing_record() {
+    let twin = "cf create zone example.com\ncf delete record web.example.com CNAME";
+    excuses_only(twin, "cf create zone example.com\ndelete service/web", "503 status");
+}
+
+#[test]
+fn a_private_hostname_excuses_no_host_that_a_manifest_publishes() {
+    let route =
+        applied("TunnelHostnameRoute", "web", &json!({ "hostname": HOST, "tunnelRef": { "name": "a" } }));
+    assert!(found(&route, false, Some(Entry::Login)).contains("its entry is public, but kflare says login"));
+}
+
+#[test]
 fn a_missing_rule_is_excused_only_for_the_route_that_was_refused() {
     // The older route adds the host too late, which only its Warning tells.
     let contested = r#"world ingress=on hosts=namespace

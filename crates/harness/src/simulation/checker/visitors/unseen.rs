@@ -1,17 +1,26 @@
 //! Recognises the causes of a wrong verdict that the host check does not read or that count as no outage, and asks for their excuses.
 
-use kinds::names::PAUSED;
-use kinds::names::routing::APPLICATION_KIND;
+use kinds::Reason;
+use kinds::names::routing::{APPLICATION_KIND, RECORD_KIND};
 use serde_json::Value;
 
+use super::super::reasons::is_paused;
 use super::visit::Visit;
 use crate::edge::End;
 use crate::simulation::excuses::Excuse;
 use crate::simulation::history::named_ids;
-use crate::simulation::object::{annotation, key};
+use crate::simulation::object::{key, ready, text};
 
 /// Whether kflare may miss that this request fails.
 pub(super) fn excuses_failure(visit: &Visit<'_>) -> bool {
+    let resources = || visit.host.wholes.iter().map(|request| &*request.object);
+    if is_unresolved(visit)
+        && (Excuse::TwinZone.covers(has_twin_zone(visit))
+            || Excuse::UnreadHosts.covers(resources().any(may_have_object) && lacks_token(visit))
+            || Excuse::PausedBeforeCreate.covers(resources().any(is_paused_before_create)))
+    {
+        return true;
+    }
     match visit.route.outcome() {
         End::NoZone | End::NoRecord | End::NoAddress(_) => {
             Excuse::UnmanagedRecord.covers(!visit.host.asks_for_record)
@@ -22,9 +31,60 @@ pub(super) fn excuses_failure(visit: &Visit<'_>) -> bool {
     }
 }
 
+/// Whether kflare may call the host of this request down, with this verdict, although it is served.
+pub(super) fn excuses_outage(visit: &Visit<'_>, verdict: &str) -> bool {
+    let is_for = |reason: Reason| verdict.starts_with(reason.name());
+    Excuse::TwinZone.covers(is_for(Reason::ZoneNotActive) && has_twin_zone(visit))
+        || Excuse::UnreadHosts.covers(is_for(Reason::TunnelDown) && lacks_token(visit))
+}
+
 /// Whether kflare may be wrong about who may enter here.
 pub(super) fn excuses_entry(visit: &Visit<'_>) -> bool {
-    Excuse::UnmanagedLogin.covers(is_login_unmanaged(visit)) || Excuse::RefusedRoute.covers(is_refused(visit))
+    Excuse::UnmanagedLogin.covers(is_login_unmanaged(visit))
+        || Excuse::RefusedRoute.covers(is_refused(visit))
+        || Excuse::PrivateHostname.covers(is_only_private(visit))
+}
+
+fn is_unresolved(visit: &Visit<'_>) -> bool {
+    visit.is_in_moved_zone()
+        || matches!(visit.route.outcome(), End::NoZone | End::NoRecord | End::NoAddress(_))
+}
+
+/// The sandbox has no registrar, so nothing says which of the two gets the requests.
+fn has_twin_zone(visit: &Visit<'_>) -> bool {
+    let Some(zone) = &visit.route.zone else { return false };
+    visit.cluster.cloudflare.zones().iter().any(|other| {
+        other["id"] != zone["id"] && other["name"] == zone["name"] && other["account"] == zone["account"]
+    })
+}
+
+fn lacks_token(visit: &Visit<'_>) -> bool {
+    let reasons = [Reason::SecretNotFound, Reason::TokenKeyMissing, Reason::InvalidToken].map(Reason::name);
+    let accounts = visit.cluster.kubernetes.list("CloudflareAccount");
+    accounts.iter().any(|account| reasons.contains(&ready(account).1))
+}
+
+/// The host check looks for the record of such a resource only once it has an object.
+fn is_paused_before_create(resource: &Value) -> bool {
+    is_paused(resource)
+        && resource["kind"] != RECORD_KIND
+        && resource["spec"]["zoneRef"].is_object()
+        && !has_id(resource)
+}
+
+/// A paused resource does not say whether its object exists.
+fn may_have_object(resource: &Value) -> bool {
+    has_id(resource) || is_paused(resource)
+}
+
+fn has_id(resource: &Value) -> bool {
+    !named_ids(text(resource, "/kind"), resource).is_empty()
+}
+
+/// Whether the cluster knows the host only as a private hostname.
+fn is_only_private(visit: &Visit<'_>) -> bool {
+    let routes = visit.cluster.kubernetes.list("TunnelHostnameRoute");
+    visit.request.object.is_null() && routes.iter().any(|route| route["spec"]["hostname"] == visit.name)
 }
 
 /// Whether the request ends in a 404 because its route has been told that the host is another namespace's.
@@ -48,7 +108,7 @@ fn is_login_unmanaged(visit: &Visit<'_>) -> bool {
 /// Whether the request's resource is paused, while no Zone is in Cloudflare, so that no account is known to be in use.
 fn is_paused_without_zone(visit: &Visit<'_>) -> bool {
     let zones = visit.cluster.kubernetes.list("Zone");
-    annotation(&visit.request.object, PAUSED) == "true"
+    is_paused(&visit.request.object)
         && !zones.is_empty()
         && zones.iter().all(|zone| named_ids("Zone", zone).is_empty())
 }

@@ -6,7 +6,7 @@ use kinds::names::routing::{PARAMETERS_KIND, RECORD_KIND, TUNNEL_DOMAIN};
 use serde_json::Value;
 
 use super::super::access_model::includes;
-use super::requests::{Backend, Host, Request};
+use super::host::{Backend, Host, Request};
 use crate::edge::{EdgeRequest, End, Entry, Route};
 use crate::simulation::history::named_ids;
 use crate::simulation::object::{items, key, ready, text};
@@ -80,9 +80,13 @@ impl<'a> Visit<'a> {
         (!is_lost && self.request.backend != Backend::Unreachable).then(|| self.route.entry())
     }
 
+    /// The edge serves every zone, but the name servers of such a zone are no longer Cloudflare's.
+    pub(super) fn is_in_moved_zone(&self) -> bool {
+        self.route.zone.as_ref().is_some_and(|zone| zone["status"] == "moved")
+    }
+
     pub(super) fn outcome(&self) -> Outcome {
-        // The edge serves every zone, but the name servers of this one are no longer Cloudflare's.
-        if self.route.zone.as_ref().is_some_and(|zone| zone["status"] == "moved") {
+        if self.is_in_moved_zone() {
             return Outcome::Fails;
         }
         match self.route.outcome() {

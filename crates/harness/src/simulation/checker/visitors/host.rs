@@ -1,0 +1,96 @@
+//! A host, and the requests that the manifests want it to serve.
+
+use std::rc::Rc;
+
+use kinds::names::routing;
+use serde_json::Value;
+
+use crate::simulation::object::key;
+
+/// A path that no manifest names.
+pub(super) const UNNAMED_PATH: &str = "/elsewhere";
+
+/// What should answer a request.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum Backend {
+    /// One of these Services, by namespace and name.
+    Services(Vec<(String, String)>),
+    /// The address of a published Gateway.
+    Address(String),
+    /// Whatever the rule for the path names.
+    Rule,
+    /// Whatever the host leads to, because the object that asks for it exists in Cloudflare.
+    Host,
+    /// A Worker.
+    Worker,
+    /// Something that does not exist in Cloudflare, or that a plain request cannot select.
+    Unreachable,
+}
+
+/// A path that a manifest asks for.
+#[derive(Clone, Debug)]
+pub(super) struct Request {
+    pub(super) path: String,
+    pub(super) backend: Backend,
+    /// The manifest.
+    pub(super) object: Rc<Value>,
+    /// Whether a failure of this request must count as an outage.
+    pub(super) is_required: bool,
+}
+
+/// What the manifests ask of one host.
+#[derive(Debug, Default)]
+pub(super) struct Host {
+    /// The paths of routes and tunnel configurations.
+    pub(super) paths: Vec<Request>,
+    /// The records, load balancers and custom domains, which ask for no particular path.
+    pub(super) wholes: Vec<Request>,
+    /// Whether any manifest asks kflare to make the name resolve.
+    pub(super) asks_for_record: bool,
+    /// Whether a manifest has a rule for the host, even one with a fixed status.
+    pub(super) has_rules: bool,
+}
+
+impl Host {
+    /// A host that kflare knows from a source that this module does not read.
+    pub(super) fn unrequested() -> Self {
+        let request = Request {
+            path: "/".to_owned(),
+            backend: Backend::Rule,
+            object: Rc::default(),
+            is_required: false,
+        };
+        Self { paths: vec![request], ..Self::default() }
+    }
+
+    /// The paths that must be served, whichever of the manifests that ask for the host has its record.
+    pub(super) fn required_paths(&self) -> impl Iterator<Item = &str> {
+        let all = self.paths.iter().chain(self.wholes.iter().filter(|_| self.paths.is_empty()));
+        all.filter(|request| request.is_required).map(|request| request.path.as_str())
+    }
+
+    /// Whether an object of another namespace than this one asks for the host.
+    pub(super) fn has_other_namespace(&self, namespace: &str) -> bool {
+        self.paths.iter().chain(&self.wholes).any(|request| key(&request.object).0 != namespace)
+    }
+
+    /// Adds the paths of Ingress rules without a host. They get what the hosts of their namespace leave unmatched.
+    pub(super) fn add_hostless(&mut self, hostless: &[Request]) {
+        if self.paths.iter().any(|own| own.path == UNNAMED_PATH) {
+            return;
+        }
+        let namespaces = Vec::from_iter(self.paths.iter().map(|own| key(&own.object).0));
+        self.paths
+            .extend(hostless.iter().filter(|request| namespaces.contains(&key(&request.object).0)).cloned());
+    }
+
+    pub(super) fn requests(&self) -> impl Iterator<Item = &Request> {
+        // A host is served if one of its records is. The paths then show the rest of the way.
+        let is_present = self.wholes.iter().any(|request| request.backend == Backend::Host);
+        let wholes = self.wholes.iter().filter(move |request| match request.backend {
+            Backend::Host => self.paths.is_empty(),
+            _ => !is_present || request.object["kind"] != routing::RECORD_KIND,
+        });
+        self.paths.iter().chain(wholes)
+    }
+}
