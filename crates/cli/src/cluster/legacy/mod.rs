@@ -24,7 +24,8 @@ fn quoted<'n>(note: &'n str, start: &str) -> Option<&'n str> {
 fn scope(note: &str) -> Scope {
     let hosts = quoted(note, "host \"").or_else(|| quoted(note, "hosts \""));
     match (hosts, quoted(note, "zone \"")) {
-        (Some(""), _) | (None, None) => Scope::All,
+        (None, None) => Scope::All,
+        (Some(""), _) => Scope::host(""),
         (Some(hosts), _) => Scope::Hosts(hosts.split_whitespace().map(str::to_owned).collect()),
         (None, Some(zone)) => Scope::Zone(zone.to_owned()),
     }
