@@ -70,6 +70,11 @@ impl Registry {
         !self.is_simulated && (is_renewal_due || stored.rejoined != self.registration.rejoined)
     }
 
+    /// Notes that this cluster is about to delete its last record. After a crash, that must not look as if it was forgotten.
+    pub const fn note_departure(&mut self) {
+        self.registration.renewed = None;
+    }
+
     pub(super) fn note_renewal(&mut self) {
         if !self.is_simulated {
             self.registration.renewed = self.own().map(|own| own.alive);

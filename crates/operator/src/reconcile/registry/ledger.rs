@@ -96,6 +96,9 @@ impl Ledger {
         self.known = self.wanted(registry, holdings, request);
         let has_others = registry.others().next().is_some();
         registry.unsettled = holdings.unsettled.iter().filter(|_| has_others).flatten().copied().collect();
+        if self.known.is_empty() {
+            registry.note_departure();
+        }
         // Once the records exist again, only the Lease shows that this cluster was forgotten.
         self.stored.save(lease, registry).await;
         registry.unwritten = self.write(client, registry).await.err();
