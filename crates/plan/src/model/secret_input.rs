@@ -133,7 +133,10 @@ fn may_be_overwritten(member: &Member, receipt: &str) -> bool {
 
 /// Returns a difference for each secret that Cloudflare may not have.
 pub(crate) fn differences(member: &Member) -> impl Iterator<Item = FieldDiff> {
-    let changed = values(member).into_iter().flatten().filter(|secret| receipt(member, secret).is_none());
+    // A deletion that waits is checked every minute, and would send a value that Cloudflare ignores each time.
+    let is_futile = |secret: &SecretValue| secret.input.fixed.is_some() && member.object.is_deleting();
+    let all = values(member).into_iter().flatten();
+    let changed = all.filter(move |secret| receipt(member, secret).is_none() && !is_futile(secret));
     let changed = changed.map(|secret| (secret.input.field, "(from its Secret)".into()));
     let all = changed.chain(dropped(member).map(|(input, _)| (input.field, Value::Null)));
     all.map(|(field, to)| FieldDiff { field, from: HIDDEN.into(), to })
