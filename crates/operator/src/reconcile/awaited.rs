@@ -22,7 +22,10 @@ impl Reconcile<'_> {
     /// Settings affect a whole zone, so a manifest later in the same apply must count too. This must precede the reads, or a
     /// write would undo what was changed in the dashboard meanwhile.
     pub(super) async fn wait_for_rest_of_apply(&self) {
-        let is_affected = |member: &Member| member.kind.traits().has_settings && may_wait(member);
+        let is_affected = |member: &Member| {
+            let is_edited = member.object.observed_generation() != Some(member.object.metadata.generation);
+            member.kind.traits().has_settings && may_wait(member) && is_edited
+        };
         if self.context.effects.overlay().is_none() && self.snapshot.members.values().any(is_affected) {
             tokio::time::sleep(APPLY_TAKES).await;
         }
