@@ -36,7 +36,8 @@ impl Publication {
             if let Some(object) = &problem.object
                 && !memory.reported.contains(&id)
             {
-                let finding = Some(Box::new(Finding::new(problem.reason, Scope::host(&problem.host))));
+                let scope = if problem.host.is_empty() { Scope::All } else { Scope::host(&problem.host) };
+                let finding = Some(Box::new(Finding::new(problem.reason, scope)));
                 events.push((
                     object.clone(),
                     Event { finding, ..Event::warning(problem.reason, &problem.message) },
