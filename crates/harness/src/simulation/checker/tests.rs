@@ -11,6 +11,7 @@ use serde_json::{Value, json};
 
 use super::idle::{Excused, Written, noise};
 use super::{leaks, ownership, paused, ready, reasons, status};
+use crate::budget;
 use crate::scenario::{Mode, Runner, Script, simulate};
 use crate::simulation::history::History;
 
@@ -334,7 +335,8 @@ fn a_condition_that_nothing_explains_is_seen() {
     };
     assert_eq!(told("True", "Synced", "why"), [""; 0]);
     let known = kinds::Reason::ALL.iter().map(|reason| reason.name());
-    for reason in known.filter(|reason| !["Synced", "Validated"].contains(reason)) {
+    let failures = Vec::from_iter(known.filter(|reason| !["Synced", "Validated"].contains(reason)));
+    for reason in budget::sample(&failures, 10) {
         assert_eq!(told("False", reason, "why").len(), 1, "{reason}");
     }
     for (reason, message) in [

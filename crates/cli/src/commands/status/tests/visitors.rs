@@ -30,7 +30,7 @@ pub(super) fn series(world: &World) -> Vec<String> {
 }
 
 fn tell(stories: Vec<Story>) {
-    for story in stories {
+    for (index, story) in stories.into_iter().enumerate() {
         beside_serving_cluster(&story.steps, async |world| {
             let snapshot = read(world, world.ways().0).await;
             let (host, text) = (followed(&snapshot, HOST, None), traced(&snapshot, HOST).unwrap());
@@ -42,8 +42,10 @@ fn tell(stories: Vec<Story>) {
             assert_eq!(failures == 0, story.passes, "{context}");
             assert_eq!(compare(world, world, &Verdicts::of_operator(world)), [""; 0], "{context}");
             assert_eq!(compare(world, world, &verdicts(world).await.unwrap()), [""; 0], "{context}");
-            planted_faults_are_found(world, &host, &story);
-            nonsense_changes_no_verdict(world, story.name).await;
+            if harness::budget::is_lifted() || index % 4 == 0 {
+                planted_faults_are_found(world, &host, &story);
+                nonsense_changes_no_verdict(world, story.name).await;
+            }
         });
     }
 }

@@ -7,6 +7,7 @@ use super::super::{leaks, ready, reasons};
 use super::model::{Draw, Model, Planned};
 use super::tests::{failing, manifest};
 use super::{MODELS, secret};
+use crate::budget;
 use crate::random::Random;
 use crate::simulation::history::History;
 use crate::world::World;
@@ -93,8 +94,7 @@ fn the_specs_that_are_drawn_can_follow_each_other_and_their_drift_is_undone() {
     let all = Vec::from_iter(MODELS.iter().filter(|model| model.is_for_organisations()).map(plan));
     let created: String = all.iter().map(|it| it.model.create(&it.key) + "\n").collect();
     let (random, mut script) = (&mut Random::new(1), base() + "advance 2m\n" + &created);
-    let mut problems = Vec::new();
-    for round in 0..10 {
+    for round in 0..usize::try_from(budget::runs(3, 10)).unwrap() {
         for resource in &all {
             let Planned { model, key, name, .. } = resource;
             let spec = model.draw_spec(&mut Draw { random, resource, others: &all });
@@ -105,9 +105,8 @@ fn the_specs_that_are_drawn_can_follow_each_other_and_their_drift_is_undone() {
             script += &format!("annotate {}/{name} {}={round}\n", model.kind, kinds::names::RECONCILE_AT);
         }
         script += "advance 2m\nsettle\n";
-        problems.push(checked(&script, untrue));
+        assert_eq!(checked(&script, untrue), "", "round {round}");
     }
-    assert_eq!(problems, [""; 10]);
 }
 
 #[test]
@@ -120,7 +119,7 @@ fn an_object_that_differs_from_its_resource_is_detected() {
     let fallback = format!(r#"{green} {{"fallback_pool": "@load-balancer-pool/green"}}"#);
     let restricted =
         r#"patch cloudflareaccount/main {"spec": {"allowedNamespaces": {"names": ["default"]}}}"#;
-    for (line, kind, lie) in [
+    let planted = [
         (
             r#"cf set load-balancer-monitor shop {"header": {"Host": ["a"]}}"#,
             "LoadBalancerMonitor",
@@ -158,7 +157,8 @@ fn an_object_that_differs_from_its_resource_is_detected() {
             "topology",
         ),
         ("cf set zone-settings example.com smart_routing=off", "ZoneSettings", "smart_routing"),
-    ] {
+    ];
+    for &(line, kind, lie) in budget::sample(&planted, 5) {
         let (lies, start) = (found(line, ready::lies), format!("{kind} default/it is Ready"));
         assert!(lies.lines().any(|found| found.starts_with(&start) && found.contains(lie)), "{line}: {lies}");
     }

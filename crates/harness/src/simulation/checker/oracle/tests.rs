@@ -6,6 +6,7 @@ use super::super::tests::after;
 use super::super::{deletions, idle, leaks, products, ready, reasons, rules};
 use super::model::{Draw, Model, Planned};
 use super::{MODELS, Oracle, config_map, secret};
+use crate::budget;
 use crate::random::Random;
 use crate::simulation::history::History;
 use crate::world::World;
@@ -113,7 +114,7 @@ fn every_oracle_detects_a_ready_resource_that_differs_from_cloudflare() {
         settle
         crash
         cf set worker api {"compatibility_flags": ["nodejs_compat"]}"#;
-    for (line, kind, lie) in [
+    let planted = [
         (
             r#"cf set tunnel edge {"config": {"ingress": [{"service": "http_status:404"}]}}"#,
             "TunnelConfiguration",
@@ -143,7 +144,8 @@ fn every_oracle_detects_a_ready_resource_that_differs_from_cloudflare() {
         (flag, "WorkerScript", "set of flags"),
         (dropped, "WorkerScript", "still has the binding"),
         ("cf set worker api schedules=[]", "WorkerScript", "crons"),
-    ] {
+    ];
+    for &(line, kind, lie) in budget::sample(&planted, 5) {
         let is_drawn = |model: &&Model| ["R2CustomDomain", "PagesProject"].contains(&model.kind);
         let name = Model::of_kind(kind).filter(is_drawn).map_or("it", |model| model.product);
         let (lies, start) = (found(line, ready::lies), format!("{kind} default/{name} is Ready"));
