@@ -76,6 +76,7 @@ excuses! {
     LooksAdopted: "a recreated object counts as adopted",
     MissedRevert: "an edit that is undone during a crash stays",
     ReplacedTunnel: "the records of a deleted tunnel stay",
+    StandbyPath: "a standby does not notice that the serving cluster lacks one of its paths",
     FirstGateway: "a route uses the application of its first Gateway",
     OtherClass: "an Ingress of another class keeps its finalizer",
 }

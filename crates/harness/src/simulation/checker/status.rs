@@ -85,11 +85,13 @@ pub(super) fn repeated_events(facts: &History) -> Vec<String> {
             Reason::WarningResolved.name(),
         ];
         let of_condition = |event: &&Versions| !others.contains(&text(event.last(), "/reason"));
-        let events = facts.events().filter(about).filter(of_condition).count();
-        let turns = turns(life);
-        if events > turns {
-            broken
-                .push(format!("{} has {events} Events, and its condition turned {turns} times", life.name()));
+        let events = facts.events().filter(about).filter(of_condition);
+        let reasons = Vec::from_iter(events.map(|event| text(event.last(), "/reason")));
+        let (name, count, turns) = (life.name(), reasons.len(), turns(life));
+        if count > turns {
+            broken.push(format!(
+                "{name} has {count} Events, and its condition turned {turns} times: {reasons:?}"
+            ));
         }
     }
     broken

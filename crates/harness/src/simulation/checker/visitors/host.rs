@@ -74,14 +74,14 @@ impl Host {
         self.paths.iter().chain(&self.wholes).any(|request| key(&request.object).0 != namespace)
     }
 
-    /// Adds the paths of Ingress rules without a host. They get what the hosts of their namespace leave unmatched.
+    /// Adds the default backends of Ingresses without a host. They get what the hosts of their namespace leave unmatched.
     pub(super) fn add_hostless(&mut self, hostless: &[Request]) {
         if self.paths.iter().any(|own| own.path == UNNAMED_PATH) {
             return;
         }
         let namespaces = Vec::from_iter(self.paths.iter().map(|own| key(&own.object).0));
-        self.paths
-            .extend(hostless.iter().filter(|request| namespaces.contains(&key(&request.object).0)).cloned());
+        let defaults = hostless.iter().filter(|request| request.path == UNNAMED_PATH);
+        self.paths.extend(defaults.filter(|request| namespaces.contains(&key(&request.object).0)).cloned());
     }
 
     pub(super) fn requests(&self) -> impl Iterator<Item = &Request> {

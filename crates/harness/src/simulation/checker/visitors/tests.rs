@@ -175,6 +175,37 @@ fn a_missing_rule_is_excused_only_for_the_route_that_was_refused() {
     assert!(found.contains("Ingress default/shop ends as 404"), "{found}");
 }
 
+#[test]
+fn a_standby_is_excused_only_for_a_path_that_the_serving_cluster_never_asked_for() {
+    let standby_after = |edit: &str| {
+        let served = SERVED.replace("ingress=on", "ingress=on owner=prod registry=example.com");
+        let standby = "cluster green tunnel=green\napply class.yaml web.yaml\nsettle";
+        found_in(&format!("{served}\n{standby}\ncluster main\n{edit}\nsettle\ncluster green"), false, PUBLIC)
+    };
+    let backend = json!({ "service": { "name": "web", "port": { "number": 80 } } });
+    let paths = json!([{ "path": "/a", "pathType": "Prefix", "backend": backend }]);
+    let narrowed = json!({ "spec": { "rules": [{ "host": HOST, "http": { "paths": paths } }] } });
+    let (found, excuses) = counted(|| standby_after(&format!("patch ingress/web {narrowed}")));
+    assert_eq!((found.as_str(), Vec::from_iter(excuses)), ("", vec![Excuse::StandbyPath]));
+    // Without any rule, the host would move to the standby.
+    let rule =
+        json!({ "hostname": HOST, "path": "^/a", "service": "http://web.default.svc.cluster.local:80" });
+    let edited = json!({ "config": { "ingress": [rule, { "service": "http_status:404" }] } });
+    let found = standby_after(&format!(
+        "annotate ingress/web kflare.dev/paused=true\nsettle\ncf set tunnel edge {edited}"
+    ));
+    assert!(found.contains("Ingress default/web ends as 404"), "{found}");
+}
+
+#[test]
+fn a_path_without_a_host_hides_no_wrong_verdict_on_a_named_host() {
+    let backend = json!({ "service": { "name": "web", "port": { "number": 80 } } });
+    let http = |path: &str| json!({ "paths": [{ "path": path, "pathType": "Prefix", "backend": backend }] });
+    let rules = json!([{ "host": HOST, "http": http("/api") }, { "http": http("/docs") }]);
+    let found = found(&format!("patch ingress/web {}", json!({ "spec": { "rules": rules } })), true, PUBLIC);
+    assert!(found.ends_with("kflare calls the host down: planted"), "{found}");
+}
+
 /// The interruptions that these steps cause.
 fn interruptions(steps: &str) -> String {
     let text = format!("{SERVED}\napply ../publisher/zone.yaml ../clusters/login.yaml\n{steps}\nadvance 2m");

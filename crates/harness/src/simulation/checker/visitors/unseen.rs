@@ -4,7 +4,10 @@ use kinds::Reason;
 use kinds::names::routing::{APPLICATION_KIND, RECORD_KIND};
 use serde_json::Value;
 
+use super::super::account;
 use super::super::reasons::is_paused;
+use super::host::{Request, UNNAMED_PATH};
+use super::requests::hosts;
 use super::visit::Visit;
 use crate::edge::End;
 use crate::simulation::excuses::Excuse;
@@ -27,7 +30,10 @@ pub(super) fn excuses_failure(visit: &Visit<'_>) -> bool {
                 || Excuse::PausedWithoutZone.covers(is_paused_without_zone(visit))
         }
         End::Denied | End::TokenRefused => Excuse::UnmanagedLogin.covers(is_login_unmanaged(visit)),
-        _ => Excuse::RefusedRoute.covers(is_refused(visit)),
+        _ => {
+            Excuse::RefusedRoute.covers(is_refused(visit))
+                || Excuse::StandbyPath.covers(is_only_in_standby(visit))
+        }
     }
 }
 
@@ -61,7 +67,11 @@ fn has_twin_zone(visit: &Visit<'_>) -> bool {
 fn lacks_token(visit: &Visit<'_>) -> bool {
     let reasons = [Reason::SecretNotFound, Reason::TokenKeyMissing, Reason::InvalidToken].map(Reason::name);
     let accounts = visit.cluster.kubernetes.list("CloudflareAccount");
-    accounts.iter().any(|account| reasons.contains(&ready(account).1))
+    accounts.iter().any(|resource| {
+        // A paused account does not say what is wrong with its token.
+        reasons.contains(&ready(resource).1)
+            || is_paused(resource) && account::problem(visit.cluster, resource).is_some()
+    })
 }
 
 /// The host check looks for the record of such a resource only once it has an object.
@@ -97,6 +107,16 @@ fn is_refused(visit: &Visit<'_>) -> bool {
         && visit.cluster.options().own_hosts
         && visit.host.has_other_namespace(&key(route).0)
         && visit.cluster.kubernetes.list("Event").iter().any(is_refusal)
+}
+
+/// Whether the request ends in a 404 in another cluster of the same owner, whose manifests have the host but not this path.
+fn is_only_in_standby(visit: &Visit<'_>) -> bool {
+    let Some(serving) = visit.serving else { return false };
+    if visit.is_local() || !visit.is_at_owner() || !matches!(visit.route.outcome(), End::Status(404)) {
+        return false;
+    }
+    let covers = |own: &Request| own.path == UNNAMED_PATH || visit.request.path.starts_with(&own.path);
+    hosts(serving).get(visit.name).is_some_and(|host| !host.paths.iter().any(covers))
 }
 
 /// Whether the request meets an application, while the cluster has none in Cloudflare.

@@ -68,7 +68,7 @@ impl<'a> Visit<'a> {
     }
 
     /// Whether it goes through a tunnel of that cluster's owner. Another owner may have a Service of the same name.
-    fn is_at_owner(&self) -> bool {
+    pub(super) fn is_at_owner(&self) -> bool {
         let owner =
             |cluster: &World| cluster.options().operator.registry.as_ref().map(|flags| flags.owner.clone());
         self.serving.is_some_and(|serving| owner(serving) == owner(self.cluster))
