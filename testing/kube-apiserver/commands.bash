@@ -4,7 +4,8 @@
 
 # plan ARGUMENTS...: fails if the plan fails or is blocked.
 plan() { "$KFLARE" plan --cloudflare-api-url "$cloudflare_url" "$@" || [ $? -eq 2 ]; }
-without_locations() { grep -v '^Note: ' | sed -E 's/^(. [A-Za-z]+ [^ ]+)  .*/\1/'; }
+# The number of reads depends on which of them overlap in time.
+without_locations() { grep -v '^Note: ' | sed -E 's/^(. [A-Za-z]+ [^ ]+)  .*/\1/; s/ Planning took .*//'; }
 
 # The plan for the files must equal the plan for the objects that the API server makes of them.
 plan_reads_what_kubectl_reads() {
