@@ -1,6 +1,7 @@
 //! Reads facts from the messages of an operator that does not store them in typed form, which is every release up to `63c9fc5b`.
 //!
 //! No other module reads a message. The phrases here are those of that release, and do not follow a later rewording.
+//! The exception is `NEEDS_PERMISSION`: today's operator has no typed form for it either, so that phrase must not change.
 
 #[cfg(test)]
 mod tests;
