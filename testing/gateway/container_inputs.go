@@ -64,6 +64,9 @@ func (k *kubelet) mountedFiles(pod *core.Pod) (map[string]string, error) {
 	files := map[string]string{}
 	for _, mount := range pod.Spec.Containers[0].VolumeMounts {
 		index := slices.IndexFunc(pod.Spec.Volumes, func(volume core.Volume) bool { return volume.Name == mount.Name })
+		if pod.Spec.Volumes[index].EmptyDir != nil {
+			continue
+		}
 		source := pod.Spec.Volumes[index].ConfigMap
 		if source == nil || len(source.Items) > 0 {
 			return nil, fmt.Errorf("volume %s is not a whole ConfigMap", mount.Name)

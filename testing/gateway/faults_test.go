@@ -49,7 +49,7 @@ func testRejectedConfiguration(t *testing.T) {
 	kubectl(t, "apply", "-f", "manifests/endpoints.yaml")
 	assert.Empty(t, notAppliedEvents(t, "blog"))
 	assert.NotContains(t, kflare(t, "check"), warningText)
-	kubectl(t, "apply", "-f", "manifests/misspelled-ca-pool.yaml")
+	kubectl(t, "apply", "-f", "manifests/missing-ca-pool.yaml")
 	eventually(t, func(t *assert.CollectT) { assert.Positive(t, rejections.Load()) })
 	changePath(t, "/second")
 

@@ -1,4 +1,8 @@
-# Chart values. The volume has no `items`, so kflare cannot know the names of its files.
+# Chart values. kflare can list the files of a ConfigMap, but not those of an emptyDir.
 cloudflared:
-  volumes: [{name: origin-ca, configMap: {name: origin-ca}}]
-  volumeMounts: [{name: origin-ca, mountPath: /etc/origin-ca, readOnly: true}]
+  volumes:
+  - {name: origin-ca, configMap: {name: origin-ca}}
+  - {name: generated, emptyDir: {}}
+  volumeMounts:
+  - {name: origin-ca, mountPath: /etc/origin-ca, readOnly: true}
+  - {name: generated, mountPath: /etc/generated, readOnly: true}

@@ -4,8 +4,8 @@ metadata:
   name: secure
   annotations:
     cloudflare-tunnel-ingress-controller.strrl.dev/backend-protocol: https
-    # The folder is origin-ca. kflare refuses a wrong name within a volume, but cannot know which files the image has.
-    kflare.dev/ca-pool: /etc/origin/ca.crt
+    # Nothing has written this file.
+    kflare.dev/ca-pool: /etc/generated/ca.crt
 spec:
   ingressClassName: cloudflare-tunnel
   rules:
