@@ -323,9 +323,11 @@ async fn agree(world: &World, planned: Findings) -> Result<u64, Mismatch> {
             Some(_) if *kind == "EmailRouting" => {
                 rejections.iter().any(|line| line.path.ends_with("/catch_all"))
             }
-            // The operator starts anew here, so it retries what the plan shows as rejected.
+            // The operator starts anew here, so it retries what the plan shows as rejected or ignored.
             Some(blocker) => {
-                (!rejections.is_empty() || kinds::kind(kind).unwrap().traits().is_ordered)
+                (!rejections.is_empty()
+                    || *kind == "NotificationWebhook"
+                    || kinds::kind(kind).unwrap().traits().is_ordered)
                     && ["TerminalError", "APIError"].contains(&&*blocker.reason)
             }
             None => {

@@ -39,6 +39,17 @@ const UNAVAILABLE: Error = (503, 20_503);
 /// of Gateway API fails, its kinds are listed anyway.
 const HINTS: [&str; 2] = ["/version", "/apis/gateway.networking.k8s.io/v1"];
 
+/// The runs in which the token lacks a permission that no manifest needs, which is not worth a warning. Any other failure of
+/// these routes must be named.
+const UNNEEDED: [&str; 3] = [
+    // The rules of another cluster's tunnel, to which a pool leads.
+    "check: 403 after 3 for /accounts/{account_id}/cfd_tunnel/{tunnel_id}/configurations",
+    // The records of a host that only has a login.
+    "plan new AccessApplication: 403 after 0 for /zones/{zone_id}/dns_records",
+    // The default tunnel, which no published host uses.
+    "plan new DNSPublisher: 403 after 0 for /accounts/{account_id}/cfd_tunnel name",
+];
+
 /// The requests of one run, and those that fail.
 #[derive(Default)]
 struct Outage {
@@ -127,9 +138,15 @@ impl Sweep {
 
     /// A deletion that waits for another reason is not called safe either.
     pub(crate) fn names_failure(output: &str) -> bool {
-        [FAILURE, "(the token may not read them)", ", it may not read ", "  InUse: "]
-            .iter()
-            .any(|words| output.contains(words))
+        [
+            FAILURE,
+            "(the token may not read them)",
+            ", it may not read ",
+            "not for a login: the token needs",
+            "  InUse: ",
+        ]
+        .iter()
+        .any(|words| output.contains(words))
     }
 
     /// Fails each route of Cloudflare that a command reads. Routes with other query parameters count as different.
@@ -200,7 +217,7 @@ impl Sweep {
 
     fn judge(&mut self, run: String, output: anyhow::Result<String>) {
         let output = output.unwrap_or_else(|error| format!("{error:#}"));
-        if !Self::names_failure(&output) {
+        if !Self::names_failure(&output) && !UNNEEDED.contains(&run.as_str()) {
             self.silent.insert(run, output);
         }
     }
