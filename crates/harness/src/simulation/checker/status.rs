@@ -72,6 +72,7 @@ pub(super) fn repeated_events(facts: &History) -> Vec<String> {
             Reason::DeploymentNeeded.name(),
             Reason::DriftCorrected.name(),
             Reason::FieldConflict.name(),
+            Reason::GuardSkipped.name(),
             Reason::HandedOff.name(),
             Reason::HostDiffers.name(),
             Reason::HostMoved.name(),
