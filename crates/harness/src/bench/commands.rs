@@ -23,7 +23,7 @@ pub(super) const NAME: &str = "commands";
 /// 10 ms, which is too coarse for one short run.
 const SIZES: [(usize, u32); 2] = [(200, 5), (2_000, 1)];
 /// How many times the CPU time ten times the Ingresses may take.
-const RATIO_MAX: f64 = margin::ratio(10.0);
+const RATIO_MAX: f64 = margin::ratio(9.5);
 /// Each command, with a text that it prints only if it has done its work.
 const COMMANDS: [(&str, &str); 6] = [
     ("plan -f same.yaml", "No changes."),

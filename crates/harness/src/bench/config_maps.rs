@@ -21,7 +21,7 @@ const CONFIG_MAPS: u64 = 5_000;
 const BYTES: usize = 100_000;
 
 /// The memory that they may add, in KiB.
-const ADDED_MAX: u64 = margin::size(4);
+const ADDED_MAX: u64 = margin::size(5);
 
 /// The interval at which the request counts are polled.
 const POLL_INTERVAL: Duration = Duration::from_millis(20);

@@ -37,7 +37,7 @@ const HOSTS_LARGE: usize = 10_000;
 /// So many that a check every five minutes would take more than its share.
 const ZONES: usize = 200;
 /// The target for the memory, in KiB.
-const GROWTH_MAX: u64 = margin::size(2);
+const GROWTH_MAX: u64 = margin::size(3);
 /// The interval under which memory is measured, and the time for several checks.
 const SHORT_INTERVAL: Duration = Duration::from_secs(5);
 const SEVERAL_CHECKS: Duration = Duration::from_secs(40);

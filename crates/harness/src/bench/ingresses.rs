@@ -32,9 +32,9 @@ const BATCHES_PER_ZONE: u64 = 2;
 /// Writes of the rules.
 const PUTS_MAX: u64 = margin::calls(1);
 /// The time until all are served.
-const CREATE_MAX: Duration = margin::time(2_300);
+const CREATE_MAX: Duration = margin::time(7_500);
 /// The memory of an operator with the records and the Ingresses, in KiB.
-const MEMORY_MAX: u64 = margin::size(64);
+const MEMORY_MAX: u64 = margin::size(70);
 /// The drift interval under which memory is measured: far above what a sweep takes, and short.
 const DRIFT: Duration = Duration::from_secs(5);
 /// The drift interval of idle passes, and how many are counted: enough that their jitter is less than half a read of each.

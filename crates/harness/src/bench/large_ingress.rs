@@ -21,7 +21,7 @@ const ZONE: &str = "large.example";
 /// The numbers of hosts that are compared.
 const HOSTS: [usize; 2] = [200, 2_000];
 /// How many times the CPU time ten times the hosts may take.
-const RATIO_MAX: f64 = margin::ratio(11.0);
+const RATIO_MAX: f64 = margin::ratio(9.4);
 /// The hosts that fill a Free zone, with two records each.
 const FITTING: usize = 100;
 /// The hosts that arrive after those, how many at a time, and how often.

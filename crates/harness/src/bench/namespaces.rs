@@ -15,7 +15,7 @@ pub(super) const NAME: &str = "namespaces";
 const NAMESPACES: usize = 20;
 
 /// The memory that they may take, in KiB. Nearly all of it is the buffers of their connections.
-const MEMORY_MAX: u64 = margin::size(73);
+const MEMORY_MAX: u64 = margin::size(71);
 
 /// The start has ended once this time passes with fewer requests than one kind needs.
 const QUIET: Duration = Duration::from_secs(3);

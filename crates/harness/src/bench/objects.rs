@@ -44,7 +44,8 @@ pub(super) fn measure(name: &'static str) -> Result<Row, BenchError> {
         match name {
             "drift-kv" => drift(name, "KVNamespace", 1, |name| json!({ "title": name })).await,
             "drift-d1" => drift(name, "D1Database", 1, |name| json!({ "name": name })).await,
-            "drift-r2" => drift(name, "R2Bucket", OBJECTS, |name| json!({ "name": name })).await,
+            // One read for the bucket, and one for whether its r2.dev address is public.
+            "drift-r2" => drift(name, "R2Bucket", 2 * OBJECTS, |name| json!({ "name": name })).await,
             "drift-workers" => {
                 drift(name, "WorkerScript", 1, |name| json!({ "name": name, "script": WORKER_CODE })).await
             }

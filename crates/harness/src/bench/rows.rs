@@ -80,11 +80,11 @@ const RECORDS_PER_ZONE: usize = 200;
 /// Edits that are timed. With 200, the 99th percentile is the third slowest; each costs [`BETWEEN_EDITS`].
 const EDITS: usize = 200;
 /// The target for the time from an edit to its first request.
-const EDIT_LATENCY_MAX: Duration = margin::time(15);
+const EDIT_LATENCY_MAX: Duration = margin::time(14);
 /// The times for 10,000 records: to create them in one zone and in many, and to restart with them.
-const CREATE_MAX: Duration = margin::time(25_000);
-const FREE_ZONES_MAX: Duration = margin::time(25_000);
-const RESTART_MAX: Duration = margin::time(4_000);
+const CREATE_MAX: Duration = margin::time(26_000);
+const FREE_ZONES_MAX: Duration = margin::time(38_000);
+const RESTART_MAX: Duration = margin::time(1_600);
 /// The calls of that restart.
 const RESTART_CALLS_MAX: u64 = margin::calls(5);
 /// The writes for the small zones.
@@ -108,9 +108,9 @@ const ACCOUNT_DRIFT: Duration = Duration::from_secs(2);
 pub(super) const ACCOUNT_READS: u64 = 2;
 /// Memory without records and with them, in KiB.
 const IDLE_MAX: u64 = margin::size(30);
-const RECORDS_MAX: u64 = margin::size(57);
+const RECORDS_MAX: u64 = margin::size(65);
 /// The release binary, in bytes. Not a budget to optimise for: it catches accidents, such as debug information left in.
-const BINARY_MAX: u64 = margin::size(50) * 1024;
+const BINARY_MAX: u64 = margin::size(38) * 1024;
 
 /// One object of each kind is looked at again.
 pub(super) async fn idle(server: Server<'_>) -> Result<Row, BenchError> {

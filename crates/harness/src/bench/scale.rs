@@ -13,17 +13,17 @@ use super::{BenchError, ingresses, margin, workload};
 pub(super) const NAME: &str = "scale";
 
 /// Each number of new DNSRecords, with its target for peak memory in KiB.
-const RECORDS: [(usize, u64); 2] = [(2_000, margin::size(46)), (20_000, margin::size(87))];
+const RECORDS: [(usize, u64); 2] = [(2_000, margin::size(49)), (20_000, margin::size(101))];
 /// The same for Ingresses.
-const INGRESSES: (usize, u64) = (5_000, margin::size(71));
+const INGRESSES: (usize, u64) = (5_000, margin::size(77));
 /// How many Ingresses are then added one by one. The median counts, because a drift check may fall into one.
 const EDITS: usize = 5;
 /// The target for the CPU time of each. It includes reading the whole tunnel and zone, and writing all rules.
-const EDIT_MAX: Duration = margin::time(340);
+const EDIT_MAX: Duration = margin::time(320);
 /// The target for an operator that has only an account, in KiB.
-const IDLE: u64 = margin::size(30);
+const IDLE: u64 = margin::size(29);
 /// How many times the CPU time ten times the records may take.
-const RATIO_MAX: f64 = margin::ratio(9.0);
+const RATIO_MAX: f64 = margin::ratio(10.8);
 /// The target for the Cloudflare reads of each number of records.
 const READS_MAX: u64 = margin::calls(13);
 

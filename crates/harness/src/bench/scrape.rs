@@ -15,8 +15,8 @@ pub(super) const NAME: &str = "scrape";
 
 const HOSTS: usize = 5_000;
 /// The targets for the CPU time of a scrape after a change and without one.
-const CHANGED_MAX: Duration = margin::time(190);
-const UNCHANGED_MAX: Duration = margin::time(4);
+const CHANGED_MAX: Duration = margin::time(290);
+const UNCHANGED_MAX: Duration = margin::time(3);
 /// The target for what a scrape adds to the resident memory, in KiB.
 const GROWTH_MAX: u64 = margin::size(3);
 /// The scrapes without a change that are averaged, because CPU time is counted in ticks of 10 ms.

@@ -41,7 +41,7 @@ fn groups(row: &str) -> Vec<Group> {
             group(
                 "R2Bucket",
                 1,
-                3,
+                4,
                 json!({ "accountRef": account, "name": "media", "cors": [], "lifecycle": [] }),
             ),
             group(

@@ -15,7 +15,7 @@ use crate::usage;
 const RECORDS: usize = 49_000;
 
 /// The target for the peak memory, in KiB.
-const PEAK_MAX: u64 = margin::size(117);
+const PEAK_MAX: u64 = margin::size(111);
 
 /// The interval at which the peak is read, because a process that has ended no longer shows it.
 const POLL_INTERVAL: Duration = Duration::from_millis(2);
