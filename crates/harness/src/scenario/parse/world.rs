@@ -46,6 +46,7 @@ pub(super) fn setup(words: &mut Words) -> Result<Setup, Problem> {
             Some(("protect-data", state)) => settings.protects_data = is_on(state)?,
             Some(("adopt-identical", state)) => settings.adopts_identical = is_on(state)?,
             Some(("grace", time)) => settings.rename_grace = duration(time)?,
+            Some(("host-check", time)) => setup.operator.host_check_interval = Some(duration(time)?),
             Some(("token-check", time)) => settings.token_check_interval = duration(time)?,
             Some(("token-warning", time)) => settings.token_expiry_warning = duration(time)?,
             Some(("secrets", list)) => {
@@ -120,7 +121,7 @@ pub(super) fn cluster(words: &mut Words) -> Result<ClusterSpec, Problem> {
 }
 
 /// The options of `world`, for suggestions in an error message.
-const WORLD_OPTIONS: [&str; 31] = [
+const WORLD_OPTIONS: [&str; 32] = [
     "empty",
     "stopped",
     "latency=",
@@ -143,6 +144,7 @@ const WORLD_OPTIONS: [&str; 31] = [
     "guards=",
     "protect-data=",
     "adopt-identical=",
+    "host-check=",
     "token-check=",
     "token-warning=",
     "secrets=",
