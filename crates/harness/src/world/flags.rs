@@ -100,11 +100,16 @@ impl Flags {
             .trusted
             .is_set()
             .then(|| ("trusted-namespaces", Vec::from_iter(settings.trusted.names()).join(",")));
+        // An earlier release does not know these flags either.
+        let managed_ids = settings.skips_managed_ids.then(|| ("protect-managed-ids", "false".to_owned()));
+        let share_zones = settings.shares_zones.then(|| ("share-zones", "true".to_owned()));
         let host_check = self.host_check_interval.map(|interval| millis(interval.mul_f64(factor)));
         flags
             .into_iter()
             .chain(host_check.map(|interval| ("host-check-interval", interval)))
             .chain(trusted)
+            .chain(managed_ids)
+            .chain(share_zones)
             .chain(registry)
             .map(|(name, value)| format!("--{name}={value}"))
             .chain(failover)

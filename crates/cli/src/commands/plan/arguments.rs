@@ -15,7 +15,7 @@ use crate::flags::{
 /// Arguments of `kflare plan`.
 #[derive(Args, Debug)]
 #[command(after_help = operator_flags::noted(EXAMPLES), override_usage = USAGE)]
-#[command(mut_args(|flag| operator_flags::hide(flag, &["adopt_identical", "deletion_guards", "protect_data"])))]
+#[command(mut_args(|flag| operator_flags::hide(flag, &["adopt_identical", "deletion_guards", "protect_data", "protect_managed_ids", "share_zones"])))]
 pub struct PlanArguments {
     /// The flags that were given.
     #[command(flatten)]

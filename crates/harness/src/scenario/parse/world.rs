@@ -44,6 +44,8 @@ pub(super) fn setup(words: &mut Words) -> Result<Setup, Problem> {
             Some(("failover", state)) => first.fails_over = Some(is_on(state)?),
             Some(("guards", state)) => settings.skips_deletion_guards = !is_on(state)?,
             Some(("protect-data", state)) => settings.protects_data = is_on(state)?,
+            Some(("managed-ids", state)) => settings.skips_managed_ids = !is_on(state)?,
+            Some(("share-zones", state)) => settings.shares_zones = is_on(state)?,
             Some(("adopt-identical", state)) => settings.adopts_identical = is_on(state)?,
             Some(("grace", time)) => settings.rename_grace = duration(time)?,
             Some(("host-check", time)) => setup.operator.host_check_interval = Some(duration(time)?),
@@ -121,7 +123,7 @@ pub(super) fn cluster(words: &mut Words) -> Result<ClusterSpec, Problem> {
 }
 
 /// The options of `world`, for suggestions in an error message.
-const WORLD_OPTIONS: [&str; 32] = [
+const WORLD_OPTIONS: [&str; 34] = [
     "empty",
     "stopped",
     "latency=",
@@ -143,6 +145,8 @@ const WORLD_OPTIONS: [&str; 32] = [
     "grace=",
     "guards=",
     "protect-data=",
+    "managed-ids=",
+    "share-zones=",
     "adopt-identical=",
     "host-check=",
     "token-check=",
