@@ -9,6 +9,7 @@
 #
 # Visitors log in twice, unless Grafana trusts the token of Access. For that, also set these variables. TEAM is your Zero Trust
 # team name, and docs/recipes.md has the command that prints AUD. Without AUD, Grafana accepts the token of any application.
+# If you delete the AccessApplication and apply it again, update AUD, or Grafana refuses the new tokens.
 #
 #   GF_AUTH_JWT_ENABLED=true
 #   GF_AUTH_JWT_HEADER_NAME=Cf-Access-Jwt-Assertion

@@ -3,6 +3,9 @@
 #
 #   https://photos.example.com/                  login
 #   https://photos.example.com/api/server/ping   login
+#   https://photos.example.com/share/a           login
+#
+# Shared links need the login too, so add the people that you share with to the policy.
 #
 # The first visitor of a new Immich becomes its administrator, so it must never be public, even briefly.
 #

@@ -4,10 +4,13 @@
 #   https://n8n.example.com/                    login
 #   https://n8n.example.com/rest/workflows      login
 #   https://n8n.example.com/webhook-test/a      login
+#   https://n8n.example.com/mcp/a               login
 #   https://n8n.example.com/webhook/a           public
 #   https://n8n.example.com/webhook-waiting/1   public
 #   https://n8n.example.com/form/a              public
 #   https://n8n.example.com/form-waiting/1      public
+#
+# MCP triggers below /mcp need the login too. Give their clients a service token, as docs/access.md describes.
 #
 # Give n8n its address, or it registers webhooks for localhost. Older releases call the first variable WEBHOOK_URL.
 #
