@@ -95,6 +95,16 @@ def quick(*arguments: str) -> Release:
     return Release("--set", "crds.enabled=false", *arguments)
 
 
+def notes(*arguments: str) -> str:
+    with tempfile.TemporaryDirectory() as folder:
+        # `helm template` prints no notes, so this copy renders them as a manifest.
+        chart = Path(shutil.copytree(CHART, f"{folder}/kflare"))
+        (chart / "templates/NOTES.txt").rename(chart / "notes")
+        (chart / "templates/notes.yaml").write_text('notes: {{ tpl (.Files.Get "notes") . | toJson }}')
+        (rendered,) = parse(template(chart, "--set", "crds.enabled=false", *arguments, "--show-only", "templates/notes.yaml").stdout)
+    return str(rendered["notes"])
+
+
 class Defaults(unittest.TestCase):
     def test_without_values_it_runs_the_custom_resources(self) -> None:
         release = Release()
@@ -128,10 +138,14 @@ class Defaults(unittest.TestCase):
         rotated = Release(*values("tunnel"), "--set", "cloudflare.apiToken=another")
         self.assertNotEqual(rotated.deployment["spec"]["template"], release.deployment["spec"]["template"])
 
-    def test_protect_data_only_adds_its_variable(self) -> None:
-        before, release = quick(), quick("--set", "protectData=true")
-        self.assertEqual(release.env, {**before.env, "PROTECT_DATA": "true"})
-        self.assertNotIn("PROTECT_DATA", before.text)
+    def test_a_switch_only_adds_its_variable(self) -> None:
+        before = quick()
+        cases = {"protectData=true": "PROTECT_DATA", "protectManagedIDs=false": "PROTECT_MANAGED_IDS", "shareZones=true": "SHARE_ZONES"}
+        for setting, variable in cases.items():
+            self.assertEqual(quick("--set", setting).env, {**before.env, variable: setting.partition("=")[2]})
+            self.assertNotIn(variable, before.text)
+        # With --reuse-values, a release from before these values has none of them.
+        self.assertEqual(quick("--set", "protectManagedIDs=null,shareZones=null,pinEnvironment=null").text, before.text)
 
     def test_the_host_check_can_be_turned_off(self) -> None:
         self.assertNotIn("HOST_CHECK_INTERVAL", quick("--set", "hostCheckInterval=").env)
@@ -168,6 +182,13 @@ class Defaults(unittest.TestCase):
         self.assertEqual(release.env["CONTROLLERS"], "resources")
         self.assertEqual(release.deployment["spec"]["replicas"], 1)
         self.assertEqual(release.deployment["spec"]["strategy"]["rollingUpdate"]["maxSurge"], 0)
+
+    def test_the_notes_of_an_uninstall_say_what_waits_and_what_stays(self) -> None:
+        leaving = ("--set", "prepareUninstall=true,protectData=true")
+        with_tunnel = notes(*leaving, *values("tunnel"))
+        self.assertIn("Set protectManagedIDs=false", with_tunnel)
+        self.assertIn('The default tunnel "home" stays', with_tunnel)
+        self.assertNotRegex(notes(*leaving, "--set", "protectManagedIDs=false"), "protectManagedIDs|default tunnel")
 
     def test_an_ingress_only_release_uninstalls_only_its_default_tunnel(self) -> None:
         ingress_only = (*values("tunnel"), "--set", "customResources=false")
@@ -272,6 +293,63 @@ class Registry(unittest.TestCase):
         for arguments in (*((*values("tunnel"), "--set", case) for case in cases), ("--set", "serveIngresses=false")):
             with self.subTest(arguments):
                 self.assertIn(Grant("ops", "get", "namespaces", "ops"), quick(*self.OWNER, *arguments).grants())
+
+
+class Pin(unittest.TestCase):
+    """A copy of the chart reads the live Deployment from a file. api-server.bash runs real upgrades."""
+
+    PINNED = "pinEnvironment=true"
+    PRODUCTION = "ownerID=production,registryZone=example.com,cloudflare.tunnelName=production"
+    STAGING = "ownerID=staging,registryZone=example.com,cloudflare.tunnelName=staging"
+
+    def upgrade(self, old: str, new: str) -> str:
+        """Returns Helm's error, which is empty if the upgrade is allowed."""
+        with tempfile.TemporaryDirectory() as folder:
+            chart = Path(shutil.copytree(CHART, f"{folder}/kflare", ignore=shutil.ignore_patterns("crds")))
+            (chart / "live.json").write_text(json.dumps(quick(*values("tunnel"), "--set", old).deployment))
+            resolve = chart / "templates/_resolve.tpl"
+            text, count = re.subn(r'lookup "apps/v1" "Deployment" .* -}}', '$.Files.Get "live.json" | fromJson -}}', resolve.read_text())
+            self.assertEqual(count, 1)
+            resolve.write_text(text)
+            return template(chart, *values("tunnel"), "--set", f"crds.enabled=false,{new}").stderr
+
+    def test_it_only_annotates_the_deployment(self) -> None:
+        before, release = quick(), quick("--set", self.PINNED)
+        self.assertEqual(release.deployment["metadata"].pop("annotations"), {"kflare.dev/pin-environment": "true"})
+        self.assertEqual(release.objects, before.objects)
+
+    def test_either_side_turns_it_on(self) -> None:
+        self.assertEqual(self.upgrade(self.PRODUCTION, self.STAGING), "")
+        for old, new in ((f"{self.PRODUCTION},{self.PINNED}", self.STAGING), (self.PRODUCTION, f"{self.STAGING},{self.PINNED}")):
+            error = self.upgrade(old, new)
+            self.assertIn('release has: ownerID "production", default tunnel "production"\n', error)
+            self.assertIn('values have: ownerID "staging", default tunnel "staging"\n', error)
+            self.assertEqual("the upgrade that turns it off" in error, self.PINNED not in new)
+
+    def test_it_refuses_another_tunnel_with_another_identity(self) -> None:
+        cases = {
+            "cloudflare.tunnelName=green,clusterName=green": 'ownerID "production", clusterName "green", default tunnel "green"',
+            f"ownerID=staging,cloudflare.accountId={'f' * 32}": f'ownerID "staging", default tunnel "production", account {"f" * 32}',
+            "ownerID=,registryZone=,cloudflare=null": "no ownerID, no default tunnel",
+            "extraArgs={--owner-id,a,--cloudflare-tunnel-name=b}": 'ownerID "a", default tunnel "b"',
+            "ownerID=a,cloudflare.secretRef.name=b,cloudflare.secretRef.tunnelNameKey=c": 'ownerID "a", default tunnel "<key c of b>"',
+        }
+        for change, described in cases.items():
+            with self.subTest(change):
+                self.assertIn(f"values have: {described}\n", self.upgrade(self.PRODUCTION, f"{self.PRODUCTION},{self.PINNED},{change}"))
+
+    def test_it_allows_one_change_at_a_time(self) -> None:
+        cases = (
+            (self.PRODUCTION, f"{self.PRODUCTION},cloudflare.tunnelName=staging"),
+            (self.PRODUCTION, f"{self.PRODUCTION},ownerID=staging,clusterName=green"),
+            # A release that gets its first owner ID.
+            ("cloudflare.tunnelName=home", self.STAGING),
+            # The same settings, moved from arguments into values.
+            (f"{self.STAGING},extraArgs={{--owner-id=production,--cloudflare-tunnel-name=production}}", self.PRODUCTION),
+        )
+        for old, new in cases:
+            with self.subTest(new):
+                self.assertEqual(self.upgrade(f"{old},{self.PINNED}", f"{new},{self.PINNED}"), "")
 
 
 class Predecessors(unittest.TestCase):
@@ -551,14 +629,8 @@ class Errors(unittest.TestCase):
             values("go-kflare"): [],
             values("strrl"): ["syncWave"],
         }
-        with tempfile.TemporaryDirectory() as folder:
-            # `helm template` prints no notes, so this copy renders them as a manifest.
-            chart = Path(shutil.copytree(CHART, f"{folder}/kflare"))
-            (chart / "templates/NOTES.txt").rename(chart / "notes")
-            (chart / "templates/notes.yaml").write_text('notes: {{ tpl (.Files.Get "notes") . | toJson }}')
-            for arguments, unknown in cases.items():
-                (rendered,) = parse(template(chart, *arguments, "--show-only", "templates/notes.yaml").stdout)
-                self.assertEqual(re.findall(r'WARNING: "(.*)" is not a value', rendered["notes"]), unknown)
+        for arguments, unknown in cases.items():
+            self.assertEqual(re.findall(r'WARNING: "(.*)" is not a value', notes(*arguments)), unknown)
 
     def test_bad_values_fail_with_their_name(self) -> None:
         cases = {

@@ -60,6 +60,9 @@ trustedNamespaces: []
 # -- `namespace` gives each host to one namespace. `shared` lets any namespace add paths.
 # @schema {"enum": ["shared", "namespace"]}
 hostOwnership: shared
+# -- A namespace that may use an account needs no entry in `allowedReferences` of that account's Zones, because it could adopt
+# the zone itself. A tenant still needs one.
+shareZones: false
 # -- Serve only hosts in these domains. Empty means all.
 domainFilters: []
 
@@ -81,6 +84,10 @@ clusterName: ""
 clusterPriority: 0
 # -- Move hosts to this cluster's tunnel when that of another cluster with the same `ownerID` has been down for two minutes.
 failover: false
+# -- Refuse an upgrade of a release with an `ownerID` that changes the default tunnel together with `ownerID` or `clusterName`, as
+# another environment's values would. You can still change one at a time. The check runs if the release or the new values have this
+# set. Argo CD and `helm template` cannot see the release, so they cannot check this, and `helm rollback` does not.
+pinEnvironment: false
 
 ## Gateway API
 
@@ -130,6 +137,9 @@ defaultDeletionPolicy: delete
 deletionGuards: true
 # -- Make a deletion wait if it would destroy data, keys or an identity that applying the manifest again would not bring back.
 protectData: false
+# -- With `false`, `protectData` does not wait for an ID that kflare replaces by itself: that of a Tunnel whose cloudflared kflare
+# runs, or of an AccessApplication without private destinations that a route names in `kflare.dev/access`.
+protectManagedIDs: true
 # -- Adopt existing objects that already equal their spec. Set it while you rebuild a cluster that had no `ownerID`.
 adoptIdentical: false
 # -- Time limit for one reconcile. 0 means none.

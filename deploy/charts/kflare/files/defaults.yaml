@@ -24,12 +24,14 @@ dnsCommentTemplate: "managed by cloudflare-tunnel-ingress-controller, tunnel [{{
 clusterDomain: cluster.local
 trustedNamespaces: []
 hostOwnership: shared
+shareZones: false
 domainFilters: []
 ownerID: ""
 registryZone: ""
 clusterName: ""
 clusterPriority: 0
 failover: false
+pinEnvironment: false
 gatewayAPI:
   enabled: false
   gatewayClassName: cloudflare-tunnel
@@ -44,6 +46,7 @@ hostCheckInterval: 5m
 defaultDeletionPolicy: delete
 deletionGuards: true
 protectData: false
+protectManagedIDs: true
 adoptIdentical: false
 reconcileTimeout: 5m
 renameGracePeriod: 30s

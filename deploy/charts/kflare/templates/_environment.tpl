@@ -16,6 +16,7 @@ that a flag in extraArgs overrides a value instead of repeating a flag.
     "GATEWAY_CONTROLLER_NAME" (ternary $v.gatewayAPI.controllerName "" $v.gatewayAPI.enabled)
     "CLUSTER_DOMAIN" $v.clusterDomain
     "HOST_OWNERSHIP" $v.hostOwnership
+    "SHARE_ZONES" $v.shareZones
     "DOMAIN_FILTER" (join "," $v.domainFilters)
     "DNS_COMMENT_TEMPLATE" $v.dnsCommentTemplate
     "CLOUDFLARE_ACCOUNT" $v.cloudflare.accountRef
@@ -33,6 +34,7 @@ that a flag in extraArgs overrides a value instead of repeating a flag.
     "DEFAULT_DELETION_POLICY" $v.defaultDeletionPolicy
     "DELETION_GUARDS" (ternary "" "false" $v.deletionGuards)
     "PROTECT_DATA" $v.protectData
+    "PROTECT_MANAGED_IDS" (ternary "" "false" $v.protectManagedIDs)
     "ADOPT_IDENTICAL" $v.adoptIdentical
     "DRIFT_CHECK_INTERVAL" (toString $v.driftCheckInterval)
     "HOST_CHECK_INTERVAL" (toString $v.hostCheckInterval)

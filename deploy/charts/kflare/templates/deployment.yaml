@@ -19,6 +19,7 @@
     "securityContext" ($v.securityContext | default dict)
     "terminationMessagePolicy" "FallbackToLogsOnError"
     "volumeMounts" (concat $mounts $v.extraVolumeMounts) -}}
+{{- include "kflare.checkPin" (list . $container.env) -}}
 
 {{- /* kflare reads the file only at startup. With new Pods, the upgrade also waits until a new token is in use. */ -}}
 {{- $checksum := list (include "kflare.cloudflaredConfig" .) $v.cloudflare.apiToken | toJson | sha256sum -}}
@@ -32,8 +33,13 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   {{- include "kflare.metadata" (list . $name) | nindent 2 }}
-  {{- with $v.resolved.previousImage }}
+  {{- if or $v.resolved.previousImage $v.pinEnvironment }}
   annotations:
+  {{- end }}
+  {{- if $v.pinEnvironment }}
+    kflare.dev/pin-environment: "true"
+  {{- end }}
+  {{- with $v.resolved.previousImage }}
     kflare.dev/previous-image: {{ quote . }}
     {{- if $v.resolved.previousSecretLimit }}
     kflare.dev/previous-secret-limit: "true"

@@ -1,0 +1,84 @@
+{{/* pinEnvironment: refuses an upgrade that gives a release the values of another environment. */}}
+
+{{/*
+Takes (list ROOT VARIABLES), with the variables of the new container. The live Deployment's annotation turns the check on too,
+because the wrong values file may be one that lacks pinEnvironment.
+*/}}
+{{- define "kflare.checkPin" -}}
+{{- $root := first . -}}
+{{- $v := $root.Values -}}
+{{- $live := $v.resolved.live -}}
+{{- if and $v.pinEnvironment $root.Release.IsUpgrade (not $live) -}}
+  {{- /* The other environment's values may also give the Deployment another name. */ -}}
+  {{- range (lookup "apps/v1" "Deployment" $root.Release.Namespace "").items -}}
+    {{- if eq (dig "metadata" "annotations" "meta.helm.sh/release-name" "" .) $root.Release.Name }}{{ $live = . }}{{ end -}}
+  {{- end -}}
+{{- end -}}
+{{- $wasPinned := hasKey (dig "metadata" "annotations" dict $live) "kflare.dev/pin-environment" -}}
+{{- if and $live (or $v.pinEnvironment $wasPinned) -}}
+  {{- $container := dict -}}
+  {{- range $live.spec.template.spec.containers }}{{ if eq .name "manager" }}{{ $container = . }}{{ end }}{{ end -}}
+  {{- $old := include "kflare.readEnvironment" (list $container.env $container.args) | fromJson -}}
+  {{- $new := include "kflare.readEnvironment" (list (last .) $v.extraArgs) | fromJson -}}
+  {{- if and $v.cloudflareAccount.create (eq $new.account $v.cloudflareAccount.name) -}}
+    {{- /* This upgrade would write that ID into the CloudflareAccount. */ -}}
+    {{- $_ := set $new "accountID" (toString $v.cloudflare.accountId | trim | lower) -}}
+  {{- end -}}
+  {{- $changesAccount := and $old.accountID $new.accountID (ne $old.accountID $new.accountID) -}}
+  {{- $changesTunnel := or (ne $old.tunnel $new.tunnel) (and $old.tunnel $changesAccount) -}}
+  {{- $changesIdentity := or (ne $old.owner $new.owner) (ne $old.cluster $new.cluster) -}}
+  {{- if and $old.owner $changesTunnel $changesIdentity -}}
+    {{- $lines := list
+        "These values seem to belong to another environment, so pinEnvironment refuses the upgrade. Nothing has changed."
+        (print "  The release has: " (include "kflare.describeEnvironment" (list $old $changesAccount)))
+        (print "  The values have: " (include "kflare.describeEnvironment" (list $new $changesAccount)))
+        "Check the values file and the Kubernetes context."
+        "If you do want both changes, make them in two upgrades: first change the default tunnel, and then ownerID and clusterName." -}}
+    {{- if not $v.pinEnvironment -}}
+      {{- $lines = append $lines "The release has pinEnvironment=true, which also applies to the upgrade that turns it off." -}}
+    {{- end -}}
+    {{- fail (join "\n" $lines) -}}
+  {{- end -}}
+{{- end -}}
+{{- end -}}
+
+{{/*
+Takes (list VARIABLES ARGUMENTS) of a container. Returns JSON with owner, cluster, tunnel, account and accountID, each empty
+if it is unset. As in the operator, an argument overrides a variable.
+*/}}
+{{- define "kflare.readEnvironment" -}}
+{{- $variables := first . | default list -}}
+{{- $arguments := last . | default list | join "\n" -}}
+{{- $found := dict -}}
+{{- range $key, $flag := dict
+    "owner" "owner-id"
+    "cluster" "cluster-name"
+    "tunnel" "cloudflare-tunnel-name"
+    "account" "cloudflare-account"
+    "accountID" "cloudflare-account-id" -}}
+  {{- $text := "" -}}
+  {{- range $variables -}}
+    {{- if eq .name (upper $flag | replace "-" "_") -}}
+      {{- $text = .value | default "" | toString -}}
+      {{- /* The same key has the same content in one cluster, so the reference can stand for it. An account ID is left unknown. */ -}}
+      {{- $reference := or (.valueFrom).secretKeyRef (.valueFrom).configMapKeyRef -}}
+      {{- if and $reference (ne $key "accountID") }}{{ $text = printf "<key %s of %s>" $reference.key $reference.name }}{{ end -}}
+    {{- end -}}
+  {{- end -}}
+  {{- range regexFindAll (printf "(?m)^--%s[=\n].*$" $flag) $arguments -1 }}{{ $text = regexReplaceAll "^--[a-z-]+[=\n]" . "" }}{{ end -}}
+  {{- $_ := set $found $key (trim $text) -}}
+{{- end -}}
+{{- if and $found.account (lookup "apiextensions.k8s.io/v1" "CustomResourceDefinition" "" "cloudflareaccounts.kflare.dev") -}}
+  {{- $_ := set $found "accountID" (lookup "kflare.dev/v1alpha1" "CloudflareAccount" "" $found.account | dig "spec" "accountID" "") -}}
+{{- end -}}
+{{- set $found "accountID" (lower $found.accountID) | toJson -}}
+{{- end -}}
+
+{{/* Takes (list ENVIRONMENT WITH_ACCOUNT). */}}
+{{- define "kflare.describeEnvironment" -}}
+{{- $environment := first . -}}
+{{- with $environment.owner }}ownerID {{ quote . }}{{ else }}no ownerID{{ end -}}
+{{- with $environment.cluster }}, clusterName {{ quote . }}{{ end -}}
+{{- with $environment.tunnel }}, default tunnel {{ quote . }}{{ else }}, no default tunnel{{ end -}}
+{{- if last . }}, account {{ $environment.accountID }}{{ end -}}
+{{- end -}}
