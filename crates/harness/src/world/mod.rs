@@ -9,6 +9,7 @@ mod flags;
 mod gate;
 pub mod gateway;
 mod settle;
+pub mod values;
 pub(crate) mod wiring;
 
 use std::cell::Cell;

@@ -18,4 +18,10 @@ spec:
       containers:
         - name: manager
           image: kflare
-          args: [run, "--controllers=resources,ingress,connector,gateway", "--owner-id=$OWNER", "--registry-zone=$ZONE"]
+          args:
+            - run
+            - "--controllers=resources,ingress,connector,gateway"
+            - "--owner-id=$OWNER"
+            - "--registry-zone=$ZONE"
+            - "--protect-managed-ids=$MANAGED_IDS"
+            - "--share-zones=$SHARE_ZONES"

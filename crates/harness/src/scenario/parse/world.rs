@@ -1,5 +1,6 @@
 //! Parses the options of the `world` and `cluster` commands.
 
+use plan::model::settings::Settings;
 use plan::model::trusted::TrustedNamespaces;
 
 use super::super::error::Problem;
@@ -7,15 +8,22 @@ use super::super::script::Setup;
 use super::one_of;
 use super::value::duration;
 use super::words::Words;
+use crate::world::values::{self, INIT_VALUES};
 use crate::world::{ClusterSpec, DefaultTunnelFlags, FIRST_CLUSTER, GatewayApi};
 
 pub(super) fn setup(words: &mut Words) -> Result<Setup, Problem> {
     let (mut setup, mut first) = (Setup::default(), ClusterSpec::named(FIRST_CLUSTER));
-    while let Some(word) = words.next() {
-        let settings = &mut setup.operator.settings;
+    let mut options = words.rest();
+    // The other options override the values, wherever they stand.
+    options.sort_by_key(|word| !word.starts_with("values="));
+    for word in options {
         match word.split_once('=') {
             None if word == "empty" => setup.empty = true,
             None if word == "stopped" => setup.stopped = true,
+            Some(("values", name)) => {
+                one_of("values", name, ["init"])?;
+                set_init_values(&mut setup, &mut first);
+            }
             Some(("latency", most)) => setup.latency = duration(most)?,
             Some(("drift", interval)) => setup.drift = Some(duration(interval)?),
             Some(("deletion", policy)) => setup.retain = one_of("policy", policy, ["delete", "retain"])? == 1,
@@ -33,27 +41,12 @@ pub(super) fn setup(words: &mut Words) -> Result<Setup, Problem> {
                 (setup.connector, setup.owned, setup.pending) = (state > 0, state >= 2, state == 3);
             }
             Some(("hosts", mode)) => setup.own_hosts = one_of("value", mode, ["shared", "namespace"])? == 1,
-            Some(("trusted", list)) => {
-                settings.trusted = TrustedNamespaces::new(list.split(','), kinds::names::SECRET_NAMESPACE)
-            }
             Some(("domains", list)) => list.clone_into(&mut setup.domains),
-            Some(("observe", state)) => settings.observes_only = is_on(state)?,
             Some(("owner", id)) => first.owner = Some(id.to_owned()),
             Some(("registry", zone)) => first.zone = Some(zone.to_owned()),
             Some(("priority", number)) => first.priority = Some(priority(number)?),
             Some(("failover", state)) => first.fails_over = Some(is_on(state)?),
-            Some(("guards", state)) => settings.skips_deletion_guards = !is_on(state)?,
-            Some(("protect-data", state)) => settings.protects_data = is_on(state)?,
-            Some(("managed-ids", state)) => settings.skips_managed_ids = !is_on(state)?,
-            Some(("share-zones", state)) => settings.shares_zones = is_on(state)?,
-            Some(("adopt-identical", state)) => settings.adopts_identical = is_on(state)?,
-            Some(("grace", time)) => settings.rename_grace = duration(time)?,
             Some(("host-check", time)) => setup.operator.host_check_interval = Some(duration(time)?),
-            Some(("token-check", time)) => settings.token_check_interval = duration(time)?,
-            Some(("token-warning", time)) => settings.token_expiry_warning = duration(time)?,
-            Some(("secrets", list)) => {
-                settings.secret_namespaces = list.split(',').map(str::to_owned).collect()
-            }
             Some(("watch", list)) => setup.operator.watched = list.split(',').map(str::to_owned).collect(),
             Some(("selector", label)) if label.contains('=') => {
                 setup.operator.label =
@@ -68,7 +61,7 @@ pub(super) fn setup(words: &mut Words) -> Result<Setup, Problem> {
             Some((name, value)) if name.starts_with("cf.") => {
                 setup.switches.insert(name[3..].to_owned(), value.to_owned());
             }
-            _ => return Err(Problem::unknown("`world` option", &word, WORLD_OPTIONS)),
+            _ => set_setting(&mut setup.operator.settings, &word)?,
         }
     }
     if setup.gateway != GatewayApi::Off {
@@ -77,6 +70,43 @@ pub(super) fn setup(words: &mut Words) -> Result<Setup, Problem> {
     setup.own_hosts |= setup.operator.settings.trusted.is_set();
     first.configure(&mut setup.operator);
     Ok(setup)
+}
+
+/// Parses an option for one of the flags that apply to every resource.
+fn set_setting(settings: &mut Settings, word: &str) -> Result<(), Problem> {
+    match word.split_once('=') {
+        Some(("trusted", list)) => {
+            settings.trusted = TrustedNamespaces::new(list.split(','), kinds::names::SECRET_NAMESPACE)
+        }
+        Some(("observe", state)) => settings.observes_only = is_on(state)?,
+        Some(("guards", state)) => settings.skips_deletion_guards = !is_on(state)?,
+        Some(("protect-data", state)) => settings.protects_data = is_on(state)?,
+        Some(("managed-ids", state)) => settings.skips_managed_ids = !is_on(state)?,
+        Some(("share-zones", state)) => settings.shares_zones = is_on(state)?,
+        Some(("adopt-identical", state)) => settings.adopts_identical = is_on(state)?,
+        Some(("grace", time)) => settings.rename_grace = duration(time)?,
+        Some(("token-check", time)) => settings.token_check_interval = duration(time)?,
+        Some(("token-warning", time)) => settings.token_expiry_warning = duration(time)?,
+        Some(("secrets", list)) => settings.secret_namespaces = list.split(',').map(str::to_owned).collect(),
+        _ => return Err(Problem::unknown("`world` option", word, WORLD_OPTIONS)),
+    }
+    Ok(())
+}
+
+/// Sets what the chart gives the operator with the values of `kflare init`, except leader election.
+fn set_init_values(setup: &mut Setup, first: &mut ClusterSpec) {
+    let settings = &mut setup.operator.settings;
+    settings.protects_data = INIT_VALUES.protect_data;
+    settings.skips_managed_ids = !INIT_VALUES.protect_managed_ids;
+    settings.shares_zones = INIT_VALUES.share_zones;
+    settings.rename_grace = values::RENAME_GRACE_PERIOD;
+    settings.token_check_interval = values::TOKEN_CHECK_INTERVAL;
+    settings.token_expiry_warning = values::TOKEN_EXPIRY_WARNING;
+    setup.operator.host_check_interval = Some(values::HOST_CHECK_INTERVAL);
+    setup.drift = Some(values::DRIFT_CHECK_INTERVAL);
+    setup.ingress = Some(DefaultTunnelFlags::Account);
+    setup.connector = true;
+    first.owner = Some(values::OWNER_ID.to_owned());
 }
 
 fn default_tunnel(state: &str) -> Result<Option<DefaultTunnelFlags>, Problem> {
@@ -123,9 +153,10 @@ pub(super) fn cluster(words: &mut Words) -> Result<ClusterSpec, Problem> {
 }
 
 /// The options of `world`, for suggestions in an error message.
-const WORLD_OPTIONS: [&str; 34] = [
+const WORLD_OPTIONS: [&str; 35] = [
     "empty",
     "stopped",
+    "values=",
     "latency=",
     "drift=",
     "deletion=",

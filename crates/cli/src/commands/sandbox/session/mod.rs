@@ -6,6 +6,7 @@ use std::time::Duration;
 
 use anyhow::{Context, bail};
 use harness::edge::Edge;
+use harness::world::values::INIT_VALUES;
 use harness::world::{
     ClusterSpec, DefaultTunnelFlags, GatewayApi, Options, SECRET_NAMESPACE, World, gateway,
 };
@@ -61,9 +62,13 @@ pub(crate) async fn run(arguments: &ServeArguments) -> anyhow::Result<ExitCode> 
     let lease = kinds::Key::new(SECRET_NAMESPACE, kinds::names::LEASE);
     let registry = arguments.registry.config(lease.clone());
     options.operator.registry = registry.filter(|it| !it.owner.is_empty());
+    let settings = &mut options.operator.settings;
+    settings.shares_zones = arguments.share_zones;
     if is_demo {
+        settings.shares_zones |= INIT_VALUES.share_zones;
+        settings.skips_managed_ids = !INIT_VALUES.protect_managed_ids;
         let registry = options.operator.registry.get_or_insert_with(|| demo_registry(lease));
-        manifests.extend(setup::demo_operator(registry)?);
+        manifests.extend(setup::demo_operator(registry, settings)?);
         // With the registry, the samples need more calls than kflare's own limit allows in one burst.
         options.operator.rate_limit = Some(0);
     }

@@ -24,6 +24,7 @@ use self::visit::{Outcome, Visit};
 use crate::edge::{End, Entry};
 use crate::simulation::object::text;
 use crate::world::World;
+use crate::world::values::HOST_CHECK_INTERVAL;
 
 /// The hosts that are compared in each cluster. More would repeat the same cases, and each visit copies its
 /// zone.
@@ -31,9 +32,6 @@ const HOSTS_MAX: usize = 50;
 
 /// The operator reads a tunnel without connections again within ten minutes.
 const NOTICED_WITHIN: Duration = Duration::from_secs(11 * 60);
-
-/// The chart's default.
-const HOST_CHECK_INTERVAL: Duration = Duration::from_secs(5 * 60);
 
 /// The first findings take two checks, which come after one and two minutes.
 const CHECKED_WITHIN: Duration = Duration::from_secs(3 * 60 + 30);
@@ -60,7 +58,9 @@ pub async fn disagreements(world: &mut World, other: Option<Reporter>) -> Vec<St
             Err(error) => found.push(format!("in cluster {}: no verdicts: {error:#}", cluster.name)),
         }
     }
-    world.clusters().for_each(|cluster| cluster.set_host_check_interval(None));
+    for cluster in world.clusters() {
+        cluster.set_host_check_interval(cluster.options().operator.host_check_interval);
+    }
     for tunnel in connected {
         // A tunnel that was deleted meanwhile has no connections left.
         let _ = world.cloudflare.set_tunnel_connections(&tunnel, None, 0);
