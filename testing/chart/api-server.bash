@@ -167,8 +167,63 @@ scoped_operators_keep_to_their_namespaces() {
     holds "two operators run side by side with the chart's namespaced roles"
 }
 
+# environment_file NAME [LINE]: writes NAME.yaml, with the values that `kflare init` gives that environment.
+environment_file() {
+    cat >"$scratch/$1.yaml" <<VALUES
+cloudflare: {accountId: 0123456789abcdef0123456789abcdef, tunnelName: ${1%-*}, secretRef: {name: cloudflare-token}}
+cloudflareAccount: {create: true, name: pinned}
+ownerID: ${1%-*}
+registryZone: example.com
+crds: {enabled: false}
+ingressClass: {name: pinned}
+${2:-}
+VALUES
+}
+environment_is() { # OWNER TUNNEL
+    field_is '{..env[?(@.name=="OWNER_ID")].value} {..env[?(@.name=="CLOUDFLARE_TUNNEL_NAME")].value}' "$*" -n pinned deployment/pinned-kflare ||
+        fail "the release should have the owner ID $1 and the tunnel $2: $(k get -n pinned deployment/pinned-kflare -o yaml)"
+}
+
+pinned_release_keeps_its_environment() {
+    local name upgrade=(upgrade pinned "$CHART" --namespace pinned) refusal="belong to another environment"
+    for name in production staging; do
+        environment_file "$name" "pinEnvironment: true"
+        environment_file "$name-unpinned"
+    done
+    helm_does install "${upgrade[@]:1}" --create-namespace -f "$scratch/staging-unpinned.yaml"
+    # Only the new values have the pin.
+    helm_refuses "$refusal" "${upgrade[@]}" --reset-then-reuse-values -f "$scratch/production.yaml"
+    helm_said 'The release has: ownerID "staging", default tunnel "staging"'
+    helm_said 'The values have: ownerID "production", default tunnel "production"'
+    helm_refuses "$refusal" "${upgrade[@]}" -f "$scratch/production.yaml" --set fullnameOverride=other
+    helm_does "${upgrade[@]}" -f "$scratch/staging.yaml"
+    # Only the release has the pin.
+    helm_refuses "$refusal" "${upgrade[@]}" -f "$scratch/production-unpinned.yaml"
+    helm_refuses "$refusal" "${upgrade[@]}" --reuse-values --set cloudflare.tunnelName=green,clusterName=green
+    # The tunnel's name stays, but the account is another.
+    helm_refuses "account ffff" "${upgrade[@]}" --reuse-values --set ownerID=other,cloudflare.accountId=ffffffffffffffffffffffffffffffff
+    environment_is staging staging
+    [ "$(k get secrets -n pinned -l owner=helm -o name | wc -l)" = 2 ] || fail "a refused upgrade has left a revision"
+    # The two steps that the error advises.
+    helm_does "${upgrade[@]}" -f "$scratch/production.yaml" --set ownerID=staging
+    helm_does "${upgrade[@]}" -f "$scratch/production.yaml"
+    environment_is production production
+    helm_refuses "$refusal" "${upgrade[@]}" --reset-then-reuse-values -f "$scratch/staging.yaml"
+    # A rollback renders nothing, so it can undo both steps at once. It restores the pin of its revision.
+    helm_does rollback pinned 2 --namespace pinned
+    environment_is staging staging
+    helm_refuses "the upgrade that turns it off" "${upgrade[@]}" -f "$scratch/production.yaml" --set pinEnvironment=false
+    helm_does "${upgrade[@]}" --reuse-values --set pinEnvironment=false
+    helm_does "${upgrade[@]}" -f "$scratch/production-unpinned.yaml"
+    environment_is production production
+    helm_does uninstall pinned --namespace pinned
+    quietly delete --wait=false cloudflareaccount/pinned
+    holds "pinEnvironment refuses another environment's values, and allows one change at a time and a rollback"
+}
+
 chart_is_admitted
 chart_takes_over_from_kubectl
+pinned_release_keeps_its_environment
 strrl_release_is_upgraded
 go_release_is_upgraded
 scoped_releases_run_side_by_side
