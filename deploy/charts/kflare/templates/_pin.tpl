@@ -33,7 +33,8 @@ because the wrong values file may be one that lacks pinEnvironment.
         (print "  The release has: " (include "kflare.describeEnvironment" (list $old $changesAccount)))
         (print "  The values have: " (include "kflare.describeEnvironment" (list $new $changesAccount)))
         "Check the values file and the Kubernetes context."
-        "If you do want both changes, make them in two upgrades: first change the default tunnel, and then ownerID and clusterName." -}}
+        "If you do want both changes, make them in two upgrades: first change the default tunnel, and then ownerID and clusterName."
+        "After the first, each host of the old tunnel is down until you annotate its route with kflare.dev/adoption-policy=adopt." -}}
     {{- if not $v.pinEnvironment -}}
       {{- $lines = append $lines "The release has pinEnvironment=true, which also applies to the upgrade that turns it off." -}}
     {{- end -}}
