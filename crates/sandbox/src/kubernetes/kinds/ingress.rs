@@ -38,10 +38,12 @@ pub(super) fn validate(new: &Value, old: Option<&Value>) -> Vec<Cause> {
     if let Some(class) = spec["ingressClassName"].as_str() {
         let errors = name_errors(NameRule::Subdomain, class);
         causes.extend(errors.iter().map(|error| invalid("spec.ingressClassName", class, error)));
-        // Only new objects: what was stored with both may keep both.
-        if let (None, Some(annotation)) = (old, new["metadata"]["annotations"][CLASS_ANNOTATION].as_str()) {
+        // Only new objects: an update may make the two differ.
+        if let (None, Some(annotation)) = (old, new["metadata"]["annotations"][CLASS_ANNOTATION].as_str())
+            && annotation != class
+        {
             let field = format!("annotations.{CLASS_ANNOTATION}");
-            causes.push(invalid(field, annotation, "can not be set when the class field is also set"));
+            causes.push(invalid(field, annotation, "must match `ingressClassName` when both are specified"));
         }
     }
     causes

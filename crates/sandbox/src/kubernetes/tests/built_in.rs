@@ -61,6 +61,24 @@ async fn a_wildcard_host_has_its_star_in_front() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn a_new_ingress_may_name_its_class_twice_if_both_names_agree() {
+    let server = server();
+    let annotated = |class: &str| {
+        let mut object = ingress(json!({ "path": "/", "pathType": "Prefix", "backend": backend() }));
+        object["spec"]["ingressClassName"] = json!("tunnel");
+        object["metadata"]["annotations"] = json!({ "kubernetes.io/ingress.class": class });
+        object
+    };
+    assert_eq!(
+        refused(&server, annotated("nginx")),
+        "Ingress.networking.k8s.io \"web\" is invalid: annotations.kubernetes.io/ingress.class: Invalid value: \
+         \"nginx\": must match `ingressClassName` when both are specified"
+    );
+    server.apply(annotated("tunnel")).unwrap();
+    server.apply(annotated("nginx")).unwrap();
+}
+
+#[tokio::test(start_paused = true)]
 async fn a_service_gets_an_address_that_stays() {
     let server = server();
     let service = json!({ "apiVersion": "v1", "kind": "Service", "metadata": { "name": "web" }, "spec": { "ports": [{ "port": 80 }] } });
