@@ -7,6 +7,7 @@ use kinds::hooks::rule::REF_PREFIX;
 use kinds::json::text;
 use kinds::names::ingress::CONTROLLER;
 use plan::dns::{owner_record, tunnel_target};
+use plan::registry;
 use serde_json::Value;
 
 use super::object::{Inventory, Object, RECORD, TUNNEL};
@@ -65,6 +66,9 @@ pub(crate) fn mark(inventory: &mut Inventory) {
         }
         if object.wire["locked"] == true || READ_ONLY.iter().any(|flag| object.wire["meta"][flag] == true) {
             owned.push((at, "it is read-only, because another Cloudflare product manages it"));
+        }
+        if registry::is_reserved(text(&record, "name")) {
+            owned.push((at, "its name is reserved for kflare's ownership registry"));
         }
         if let Some(tunnel) = commented_tunnel(&record) {
             owned.push((at, INGRESS));

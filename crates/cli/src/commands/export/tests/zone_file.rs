@@ -230,3 +230,17 @@ fn an_error_names_its_line() {
             .ends_with("name its zone with --zone")
     );
 }
+
+#[test]
+fn the_records_of_the_ownership_registry_are_skipped() {
+    let text = ";; Domain:     example.com.\n\
+        www.example.com.\t1\tIN\tA\t192.0.2.1\n\
+        0.3fa9c1._kflare.example.com.\t60\tIN\tTXT\t\"entries\"\n\
+        _KFLARE.example.com.\t60\tIN\tA\t192.0.2.2\n";
+    let converted = converted(text);
+    assert!(
+        converted.starts_with("example-com-www-a ") && converted.contains("Exported 1 resource"),
+        "{converted}"
+    );
+    assert!(converted.contains("reserved for kflare's ownership registry"), "{converted}");
+}
