@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use plan::trace::{Host, Link, State};
 use serde::Serialize;
 
-/// Stands for each host's name in a message that several share.
-const ANY_HOST: &str = "HOST";
+/// Follows the first host's message if those of the others differ only in the host's name.
+const LIKEWISE: &str = " (likewise for the other hosts)";
 
 /// One problem, with the hosts that have it.
 #[derive(Debug, Serialize)]
@@ -38,11 +38,10 @@ pub(crate) fn of(hosts: &[Host]) -> Vec<Cause<'_>> {
     for (host, link) in troubled {
         // A shared message that has a host's name is about something else of that name, such as the zone.
         let text = message(link);
-        let text = if uses[text] > 1 { text.to_owned() } else { text.replace(&host.name, ANY_HOST) };
-        groups.entry((host.state, text)).or_default().push((host, link));
+        let parts = if uses[text] > 1 { vec![text] } else { text.split(host.name.as_str()).collect() };
+        groups.entry((host.state, parts)).or_default().push((host, link));
     }
-    let mut causes =
-        Vec::from_iter(groups.into_iter().map(|((state, text), group)| cause(state, &text, &group)));
+    let mut causes = Vec::from_iter(groups.into_iter().map(|((state, _), group)| cause(state, &group)));
     causes.sort_by_key(|cause| (std::cmp::Reverse((cause.state, cause.hosts.len())), cause.hosts[0].name));
     causes
 }
@@ -51,8 +50,10 @@ fn message(link: Option<&Link>) -> &str {
     link.map_or("", |link| &link.health.message)
 }
 
-fn cause<'r>(state: State, text: &str, group: &[(&'r Host, Option<&'r Link>)]) -> Cause<'r> {
+fn cause<'r>(state: State, group: &[(&'r Host, Option<&'r Link>)]) -> Cause<'r> {
     let (host, first) = group[0];
+    let shares_message = group.iter().all(|(_, link)| message(*link) == message(first));
+    let text = format!("{}{}", message(first), if shares_message { "" } else { LIKEWISE });
     let steps = || group.iter().map(|(_, link)| link.map(|link| link.step));
     let shares_step = steps().all(|step| step == first.map(|link| link.step));
     let shares_link =
@@ -61,7 +62,7 @@ fn cause<'r>(state: State, text: &str, group: &[(&'r Host, Option<&'r Link>)]) -
         _ if group.len() == 1 => host.cause().unwrap_or_default(),
         Some(link) if shares_step && shares_link => format!("{:?} ({}): {text}", link.step, link.name),
         Some(link) if shares_step => format!("{:?}: {text}", link.step),
-        _ => text.to_owned(),
+        _ => text,
     };
     let affected = |&(host, link): &(&'r Host, Option<&'r Link>)| Affected {
         name: &host.name,

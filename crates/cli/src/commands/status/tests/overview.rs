@@ -35,6 +35,23 @@ fn the_broken_among_300_hosts_stay_on_one_screen() {
 }
 
 #[test]
+fn a_cause_that_names_each_of_its_hosts_is_shown_for_the_first() {
+    beside_serving_cluster("", async |world| {
+        let far = |name| ingress(name, "web", 80).replace(".com", ".net");
+        apply(world, &(far("one") + &far("two")));
+        world.advance(std::time::Duration::from_mins(2)).await;
+        let report = report(&read(world, world.ways().0).await, None).unwrap();
+        let text = text::render(&report, false, Page::plain(usize::MAX));
+        let cause = text.lines().find(|line| line.contains("2 hosts")).unwrap_or_default();
+        assert!(
+            cause.contains("one.example.net") && cause.ends_with("(likewise for the other hosts)"),
+            "{text}"
+        );
+        assert!(!cause.contains("HOST"), "{text}");
+    });
+}
+
+#[test]
 fn the_last_line_counts_resources_that_fail_without_a_host() {
     beside_serving_cluster("", async |world| {
         let record = |name| {
