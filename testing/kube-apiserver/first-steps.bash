@@ -36,9 +36,9 @@ use_manuals_programs() {
 follow_with_answers() { CLOUDFLARE_API_TOKEN=$TOKEN OWNER_ID=production KFLARE_IMAGE=$REGISTRY/kflare follow "$@"; }
 run_quick_start() { with_kubelet follow_with_answers "$QUICK_START" '^# ' '^## Add a login method'; }
 
-# Runs kflare with the ServiceAccount, variables and file that the chart gives to its Pod.
+# Runs kflare with the ServiceAccount, variables, file and init container that the chart gives to its Pod.
 start_charts_operator() {
-    local name value secret key
+    local name value secret key init
     while IFS='|' read -r name secret key value; do
         [ -z "$secret" ] || value=$(k get -n kflare-system "secret/$secret" -o "jsonpath={.data.$key}" | base64 --decode)
         local -x "$name=$value"
@@ -46,13 +46,20 @@ start_charts_operator() {
         -o 'jsonpath={range ..containers[0].env[*]}{.name}|{..secretKeyRef.name}|{..secretKeyRef.key}|{.value}{"\n"}{end}')
     k get -n kflare-system configmap/kflare-cloudflared-config -o 'jsonpath={.data.config\.json}' >"$scratch/cloudflared.json"
     use_account kflare-system kflare
+    read -ra init <<<"$(k get -n kflare-system deployment/kflare -o 'jsonpath={..initContainers[0].args[*]}')"
+    if [ "${#init[@]}" -gt 0 ]; then
+        KUBECONFIG=$cluster_files/account NAMESPACE=kflare-system CLOUDFLARED_DEPLOYMENT_CONFIG=$scratch/cloudflared.json \
+            timeout "$DEADLINE" "$KFLARE" "${init[@]}" --cloudflare-api-url "$cloudflare_url" >"$scratch/init-container.log" 2>&1 ||
+            fail "the init container: kflare ${init[*]}"
+    fi
     start_operator chart --cloudflared-deployment-config "$scratch/cloudflared.json"
 }
 
 # Does a kubelet's part, without which `helm --wait` would not return: runs kflare's current Pod, and reports Pods as ready.
 act_as_kubelet() {
     local pod template ready='{"type": "Ready", "status": "True", "lastTransitionTime": "2020-01-01T00:00:00Z"}'
-    for pod in $(k get pods -n kflare-system --field-selector status.phase=Pending -o name); do
+    local names='jsonpath={range .items[*]}{.metadata.namespace}/{.metadata.name} {end}'
+    for pod in $(k get pods -A --field-selector status.phase=Pending -o "$names"); do
         template=$(k get -n kflare-system deployment/kflare -o 'jsonpath={.spec.template}')
         if [ "$template" != "${running_template:-}" ]; then
             [ -z "${running_template:-}" ] || stop_operator
@@ -60,7 +67,8 @@ act_as_kubelet() {
             start_charts_operator
             eventually "the operator leads" leads chart
         fi
-        k patch -n kflare-system "$pod" --subresource status --patch "{\"status\": {\"phase\": \"Running\", \"conditions\": [$ready]}}" || true
+        k patch -n "${pod%/*}" pod "${pod#*/}" --subresource status \
+            --patch "{\"status\": {\"phase\": \"Running\", \"conditions\": [$ready]}}" || true
     done >/dev/null
 }
 
@@ -76,17 +84,21 @@ with_kubelet() {
     ends_well "$command" "$DEADLINE" "$*"
 }
 
+add_endpoint() { # SERVICE PORT
+    quietly create -f - <<MANIFEST
+apiVersion: discovery.k8s.io/v1
+kind: EndpointSlice
+metadata: {name: $1, labels: {kubernetes.io/service-name: $1}}
+addressType: IPv4
+ports: [{name: "$2", port: $2}]
+endpoints: [{addresses: [192.0.2.1], conditions: {ready: true}}]
+MANIFEST
+}
+
 # Gives the Service an endpoint, and connects the default tunnel's cloudflared.
 start_workloads() {
     local tunnel
-    quietly create -f - <<'MANIFEST'
-apiVersion: discovery.k8s.io/v1
-kind: EndpointSlice
-metadata: {name: blog, labels: {kubernetes.io/service-name: blog}}
-addressType: IPv4
-ports: [{name: "80", port: 80}]
-endpoints: [{addresses: [192.0.2.1], conditions: {ready: true}}]
-MANIFEST
+    add_endpoint blog 80
     eventually "the Ingress has an address" has_address blog
     tunnel=$(has_address blog)
     control POST "tunnels/${tunnel%%.*}/connectors" --data '{}' >/dev/null
@@ -98,12 +110,13 @@ connector_runs() {
     replicas=$(k get "${connector[@]}" -o 'jsonpath={.spec.replicas}') && field_is '{.status.availableReplicas}' "$replicas" "${connector[@]}"
 }
 
-edge_answers() { # STATUS PATH
-    curl --silent --noproxy '*' --header 'Host: blog.example.com' --write-out '\nstatus %{http_code}\n' "$edge_url$2" >"$scratch/edge.log"
+edge_answers() { # STATUS PATH [NAME]
+    curl --silent --noproxy '*' --header "Host: ${3:-blog}.example.com" --write-out '\nstatus %{http_code}\n' "$edge_url$2" \
+        >"$scratch/edge.log"
     grep -qx "status $1" "$scratch/edge.log"
 }
 # Access answers 403 whatever lies behind it.
-is_behind_login() { edge_answers 403 "$1" && grep -q 'behind  *200' "$scratch/edge.log"; }
+is_behind_login() { edge_answers 403 "$@" && grep -q 'behind  *200' "$scratch/edge.log"; }
 finds_the_operator() { kflare "$@" >"$scratch/$1.log" 2>&1 && grep -q 'kflare-system/kflare\b' "$scratch/$1.log"; }
 
 quick_start_is_short() {
@@ -159,6 +172,36 @@ recipes_print_their_values() {
     holds "the recipes become Ready, and their page prints each value to copy"
 }
 
+# What docs/upgrade.md advises for a release that has no values file.
+save_values() { helm get values kflare -n kflare-system -o yaml >"$scratch/kflare-values.yaml"; }
+# change_values YAML: merges it into the values file, and applies that as the manual says.
+change_values() {
+    local chart=$scratch/merge file=$scratch/kflare-values.yaml
+    # Helm does the merge, because no other program here reads YAML.
+    mkdir -p "$chart/templates"
+    echo '{apiVersion: v2, name: merge, version: 1.0.0}' >"$chart/Chart.yaml"
+    echo '{{ toYaml .Values }}' >"$chart/templates/values.yaml"
+    helm template "$chart" -f "$file" -f - <<<"$1" >"$chart/merged" || fail "cannot merge $1"
+    mv "$chart/merged" "$file"
+    VALUES=$file with_kubelet follow docs/upgrade.md '^## Change chart values' '^## '
+}
+
+blog_points_at() { product_has record "{\"name\": \"blog.example.com\", \"content\": \"$(id_of tunnel "$1")\"}"; } # TUNNEL
+
+# Follows the advice in the error of pinEnvironment.
+environment_is_renamed_in_two_upgrades() {
+    change_values 'cloudflare: {tunnelName: live}'
+    eventually "the new tunnel exists" id_of tunnel live
+    control POST "tunnels/$(id_of tunnel live)/connectors" --data '{}' >/dev/null
+    quietly annotate ingresses -A --all kflare.dev/adoption-policy=adopt
+    eventually "the host has the new tunnel" blog_points_at live
+    change_values 'ownerID: live'
+    eventually "the registry has the new owner" cloudflare_has 'owner=live;'
+    ready cloudflare -A --all
+    eventually "the host refuses a request without a token" is_behind_login /
+    holds "the default tunnel and the owner ID change in two upgrades"
+}
+
 helm_runs() { helm "$@" --namespace kflare-system --wait --timeout "${DEADLINE}s" >"$scratch/helm.log" 2>&1; }
 
 # The first install created the account as a hook. The upgrade makes it an ordinary object, and moves the token into the chart.
@@ -169,7 +212,7 @@ account_outlives_the_release() {
     eventually "the account protects the chart's Secret" \
         field_is '{.metadata.finalizers[0]}' kflare.dev/token-protection -n kflare-system secret/kflare-cloudflare
     stop_operator
-    helm_runs uninstall kflare || fail "helm uninstall"
+    follow docs/upgrade.md '^### Keep everything' '^### '
     field_is '{.metadata.uid}{.metadata.deletionTimestamp}' "$uid" cloudflareaccount/main || fail "the account was deleted"
     field_is '{.metadata.name}{.metadata.deletionTimestamp}' kflare-cloudflare -n kflare-system secret/kflare-cloudflare ||
         fail "the account's Secret was deleted"
@@ -193,4 +236,5 @@ guides_work_in_order() {
     eventually "the second tunnel has a cloudflared" k get deployment/public-cloudflared
     ready cloudflare -A --all
     holds "the guides to installing, Ingress and Access work in order, in an account that has a one-time PIN"
+    later_guides_work_in_order
 }

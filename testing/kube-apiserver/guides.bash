@@ -6,21 +6,32 @@
 # must work with them, so never regenerate them.
 RELEASED=testing/kube-apiserver/released
 
-# steps_of PAGE FIRST LAST: a script of the page's shell and YAML blocks between the lines that match the two patterns.
+# steps_of PAGE FIRST LAST [SKIP]: a script of the page's shell blocks and manifests between the lines that match the two
+# patterns. It leaves out the blocks that match SKIP, and YAML that is no whole manifest.
 steps_of() {
-    local fence='^ *```'
-    sed -n "/$2/,/$3/p" "$1" | sed -n -e "/${fence}sh/,/$fence\$/{/$fence/!p}" \
-        -e "/${fence}yaml/,/$fence\$/{s/${fence}yaml/kubectl apply -f - <<'EOF'/; s/$fence\$/EOF/; p}" | grep ''
+    sed -n "/$2/,/$3/p" "$1" | SKIP=${4:-} awk '
+        !is_open && /^ *```/ { is_open = 1; language = $1; indent = index($0, "`"); text = ""; next }
+        !is_open { next }
+        !/^ *```$/ { text = text substr($0, indent) "\n"; next }
+        { is_open = 0 }
+        ENVIRON["SKIP"] != "" && text ~ ENVIRON["SKIP"] { next }
+        language == "```sh" { printf "%s", text }
+        language == "```yaml" && text ~ /(^|\n)apiVersion:/ { printf "kubectl apply -f - <<\047EOF\047\n%sEOF\n", text }' | grep ''
 }
 
-# follow PAGE FIRST LAST: runs that script.
-follow() {
+# steps_succeed PAGE FIRST LAST [SKIP]: runs that script.
+steps_succeed() {
     local jq
     jq=$(.ci/tool jq)
     steps_of "$@" >"$scratch/steps" || fail "$1 has no steps after $2"
+    ! grep -q 'curl .*https://' "$scratch/steps" || fail "a step of $1 after $2 would leave the sandbox"
+    # The pages' time limits are too short for a slow machine, a plan with changes exits with 2, and no terminal can confirm.
+    sed -i -E -e "/^kubectl( -n [^ ]+)? wait /{s/ --timeout=[0-9a-z]+//; s/ wait / wait --timeout=${DEADLINE}s /}" \
+        -e '/^kflare plan /s/[^|\]$/& || [ $? -eq 2 ]/' -e 's/^kflare uninstall.*/& --yes/' "$scratch/steps"
     PATH=$(dirname "$(command -v "$KUBECTL")"):${jq%/*}:$PATH env -C "$scratch" timeout "$DEADLINE" bash -euo pipefail steps \
-        >"$scratch/steps.log" 2>&1 || fail "the steps of $1 after $2"
+        >"$scratch/steps.log" 2>&1
 }
+follow() { steps_succeed "$@" || fail "the steps of $1 after $2"; }
 
 check() { "$KFLARE" check --cloudflare-api-url "$cloudflare_url" --namespace released >"$scratch/check.log" 2>&1; }
 # check_said PATTERN: one result of the last check matches, however its lines were wrapped.

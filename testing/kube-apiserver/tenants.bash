@@ -48,7 +48,8 @@ separate_tenants() {
     quietly create service clusterip blog --tcp 80
     run_quick_start
     preview_shows_the_restricted_account
-    with_kubelet follow docs/shared-clusters.md '^# ' '^Every other namespace'
+    echo 'trustedNamespaces: [default]' >>"$scratch/kflare-values.yaml"
+    VALUES=kflare-values.yaml with_kubelet follow docs/shared-clusters.md '^# ' '^Every other namespace'
     quietly create namespace "$TENANT"
     # This control plane does not aggregate roles, so the tenant gets the parts of `edit`.
     for role in $(for part in edit view; do k get clusterroles -l "rbac.authorization.k8s.io/aggregate-to-$part" -o name; done | sort -u); do
