@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use cf_api::budget::Class;
 use cf_api::envelope;
-use cf_api::error::{ApiError, Class as ErrorClass};
+use cf_api::error::{ApiError, Class as ErrorClass, TransportFailure};
 use cf_api::items::Items;
 use cf_api::request::Request;
 use cf_api::token::Secret;
@@ -126,6 +126,10 @@ impl Reader {
             let fault = match self.cloudflare.exchange(&self.secret, request, terms, &parse).await {
                 Ok(response) => return Ok(response),
                 Err(CallError::Api(error)) => ReadFault::Api(error),
+                // The user has already waited for a minute, and each repetition could take as long.
+                Err(CallError::NoAnswer(cause @ TransportFailure::Timeout)) => {
+                    return Err(ReadFault::Cause(cause));
+                }
                 Err(CallError::NoAnswer(cause)) => ReadFault::Cause(cause),
             };
             let error = if let ReadFault::Api(error) = &fault { Some(error) } else { None };

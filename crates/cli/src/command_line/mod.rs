@@ -2,16 +2,18 @@
 
 use std::io::{self, Write};
 use std::process::ExitCode;
+use std::sync::Arc;
 
 use clap::builder::{Resettable, StyledStr};
 use clap::error::{ContextKind, ContextValue, ErrorKind};
 use clap::{Arg, CommandFactory, FromArgMatches, Parser, Subcommand};
 
+use crate::cloudflare::calls::Calls;
 use crate::commands::{
     check, clusters, completions, crds, export, init, plan, run, sandbox, selftest, status, uninstall,
 };
 use crate::export::arguments::ExportArguments;
-use crate::failure::{FAILED, failed};
+use crate::failure::{self, FAILED, failed};
 use crate::flags::run::RunArguments;
 
 /// The command line of `kflare`.
@@ -115,21 +117,21 @@ pub fn main() -> ExitCode {
         Ok(line) => line,
         Err(code) => return code,
     };
-    let answers = line.command.answers();
+    let (answers, calls) = (line.command.answers(), Arc::new(Calls::default()));
     let outcome = match line.command {
         Command::Sandbox(arguments) => sandbox::execute(&arguments),
-        Command::Init(arguments) => init::execute(&arguments).map(|()| ExitCode::SUCCESS),
+        Command::Init(arguments) => init::execute(&arguments, &calls).map(|()| ExitCode::SUCCESS),
         Command::Run(arguments) => run::execute(&arguments),
         Command::Plan(arguments) => {
             let checked = crate::flags::cloudflare_url::check(&arguments.cloudflare_api_url);
-            checked.map_err(Into::into).and_then(|()| plan::execute(&arguments))
+            checked.map_err(Into::into).and_then(|()| plan::execute(&arguments, &calls))
         }
-        Command::Check(arguments) => check::execute(&arguments),
+        Command::Check(arguments) => check::execute(&arguments, &calls),
         Command::Status(arguments) => status::execute(&arguments),
-        Command::Selftest(arguments) => selftest::execute(&arguments),
-        Command::Export(arguments) => export::execute(&arguments).map(|()| ExitCode::SUCCESS),
-        Command::Clusters(arguments) => clusters::execute(&arguments).map(|()| ExitCode::SUCCESS),
-        Command::Uninstall(arguments) => uninstall::execute(&arguments),
+        Command::Selftest(arguments) => selftest::execute(&arguments, &calls),
+        Command::Export(arguments) => export::execute(&arguments, &calls).map(|()| ExitCode::SUCCESS),
+        Command::Clusters(arguments) => clusters::execute(&arguments, &calls).map(|()| ExitCode::SUCCESS),
+        Command::Uninstall(arguments) => uninstall::execute(&arguments, &calls),
         Command::Crds(arguments) => crds::execute(&arguments).map(|()| ExitCode::SUCCESS),
         Command::Completions(arguments) => {
             completions::execute(&arguments, &Cli::command()).map(|()| ExitCode::SUCCESS)
@@ -138,9 +140,14 @@ pub fn main() -> ExitCode {
             .map(|()| ExitCode::SUCCESS)
             .map_err(Into::into),
     };
-    outcome.unwrap_or_else(|error| {
+    let other_server = failure::other_server(&outcome, &calls);
+    let code = outcome.unwrap_or_else(|error| {
         if !answers && is_broken_pipe(&error) { ExitCode::SUCCESS } else { failed(&error) }
-    })
+    });
+    if let Some(note) = other_server {
+        failure::note(&note);
+    }
+    code
 }
 
 /// Parses the command line. For a usage error or a help request, prints the text and returns the exit code as `Err`.

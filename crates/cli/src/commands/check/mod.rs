@@ -44,10 +44,11 @@ pub use self::arguments::CheckArguments;
 use self::groups::Groups;
 use self::report::{Report, Verdict};
 use self::token::TokenCheck;
+use crate::cloudflare::calls::Calls;
 use crate::cluster::{ClusterError, EVENT, Installation, JUST_STARTED, Secrets, Snapshot};
 use crate::flags::cloudflare_url;
 use crate::manifest;
-use crate::output::{Format, Page, Progress, format, terminal};
+use crate::output::{Format, Page, Progress, ProgressHandle, format, terminal};
 
 const ZONE: &str = "Zone";
 
@@ -56,7 +57,7 @@ type Resources = BTreeMap<(&'static str, Key), (&'static Kind, Resource)>;
 
 /// Runs the checks and prints their results.
 /// Fails if the flags or manifests are invalid, or the cluster cannot be reached.
-pub fn execute(arguments: &CheckArguments) -> anyhow::Result<ExitCode> {
+pub(crate) fn execute(arguments: &CheckArguments, calls: &Arc<Calls>) -> anyhow::Result<ExitCode> {
     log::begin(log::Level::Error, log::Format::Text);
     cloudflare_url::check(&arguments.cloudflare_api_url)?;
     if arguments.permissions == (arguments.filename.is_empty() && arguments.manifests.kustomize.is_none()) {
@@ -72,7 +73,7 @@ pub fn execute(arguments: &CheckArguments) -> anyhow::Result<ExitCode> {
     } else {
         let runtime = tokio::runtime::Runtime::new().context("cannot start the runtime")?;
         let progress = Progress::begin("checking");
-        let report = runtime.block_on(Box::pin(checked(arguments)));
+        let report = runtime.block_on(Box::pin(checked(arguments, calls)));
         drop(progress);
         // A lookup in the system's DNS resolver cannot be cancelled, so do not wait for it.
         runtime.shutdown_background();
@@ -83,8 +84,8 @@ pub fn execute(arguments: &CheckArguments) -> anyhow::Result<ExitCode> {
     Ok(if failures == 0 { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
 
-async fn checked(arguments: &CheckArguments) -> anyhow::Result<Report> {
-    let cloudflare = cloudflare_url::transport(&arguments.cloudflare_api_url)?;
+async fn checked(arguments: &CheckArguments, calls: &Arc<Calls>) -> anyhow::Result<Report> {
+    let cloudflare = calls.transport(&arguments.cloudflare_api_url, ProgressHandle::default())?;
     let given = &arguments.operator.ingress;
     let connected = if arguments.no_cluster { None } else { Some(arguments.cluster.connect().await) };
     let mut report = Report::default();

@@ -15,9 +15,10 @@ use operator::registry::Opened;
 use operator::telemetry::log;
 use plan::registry::{Cluster, Identity, Registry};
 
+use crate::cloudflare::calls::Calls;
 use crate::cluster::installation::{Installation, OperatorArguments, Secrets};
 use crate::flags::{ClusterArguments, cloudflare_url, operator_flags, trimmed};
-use crate::output::{Format, Progress, confirmed, harmless, print};
+use crate::output::{Format, Progress, ProgressHandle, confirmed, harmless, print};
 
 /// Arguments of `kflare clusters`.
 #[derive(Args, Debug)]
@@ -78,12 +79,12 @@ Examples:
 
 /// Runs the command.
 /// Fails if a registry cannot be read or written, or if the user does not confirm.
-pub fn execute(arguments: &ClustersArguments) -> anyhow::Result<()> {
+pub(crate) fn execute(arguments: &ClustersArguments, calls: &Arc<Calls>) -> anyhow::Result<()> {
     log::begin(log::Level::Error, log::Format::Text);
     cloudflare_url::check(&arguments.cloudflare_api_url)?;
     let runtime = tokio::runtime::Runtime::new().context("cannot start the runtime")?;
     let done = runtime.block_on(async {
-        let mut all = Box::pin(open(arguments)).await?;
+        let mut all = Box::pin(open(arguments, calls)).await?;
         match &arguments.name {
             Some(name) => forget(&mut all, name, arguments.yes).await?,
             None => print(&list::render(&all, arguments.output).await)?,
@@ -95,9 +96,9 @@ pub fn execute(arguments: &ClustersArguments) -> anyhow::Result<()> {
     done
 }
 
-async fn open(arguments: &ClustersArguments) -> anyhow::Result<Vec<Opened>> {
+async fn open(arguments: &ClustersArguments, calls: &Arc<Calls>) -> anyhow::Result<Vec<Opened>> {
     let (cloudflare, given) =
-        (cloudflare_url::transport(&arguments.cloudflare_api_url)?, &arguments.operator);
+        (calls.transport(&arguments.cloudflare_api_url, ProgressHandle::default())?, &arguments.operator);
     if arguments.no_cluster {
         let (Some(token), Some(account), Some(zone)) = (
             &given.ingress.cloudflare_api_token,

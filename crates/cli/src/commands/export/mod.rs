@@ -32,7 +32,7 @@ use crate::output::{Progress, ProgressHandle, escaped};
 
 /// Writes the manifests, and a summary to standard error.
 /// Fails, without writing anything, if the input cannot be read, nothing can be exported or a file already exists.
-pub fn execute(arguments: &ExportArguments) -> anyhow::Result<()> {
+pub(crate) fn execute(arguments: &ExportArguments, calls: &Arc<Calls>) -> anyhow::Result<()> {
     log::begin(log::Level::Error, log::Format::Text);
     let (account, namespace) =
         (arguments.account_ref.as_deref().unwrap_or("main"), arguments.namespace.as_deref());
@@ -61,7 +61,7 @@ pub fn execute(arguments: &ExportArguments) -> anyhow::Result<()> {
             bail!("{} is not a file: pass a zone file, or - for standard input", escaped(&source::name(path)))
         }
         Some(path) => zone_file::read(path, &manifest::read_text(path)?, arguments.only_zone()?)?,
-        None => read_account(arguments, &progress.handle())?,
+        None => read_account(arguments, calls, &progress.handle())?,
     };
     let documents = convert::all(&mut inventory, arguments, &progress.handle())?;
     drop(progress);
@@ -108,16 +108,18 @@ pub fn records_of(
     Ok(inventory.objects.into_iter().filter(|it| it.is_exportable()).map(|it| it.wire).collect())
 }
 
-fn read_account(arguments: &ExportArguments, progress: &ProgressHandle) -> anyhow::Result<Inventory> {
+fn read_account(
+    arguments: &ExportArguments,
+    calls: &Arc<Calls>,
+    progress: &ProgressHandle,
+) -> anyhow::Result<Inventory> {
     let account = arguments.account_id()?;
     let Some(token) = std::env::var_os(TOKEN).filter(|token| !token.is_empty()) else {
         bail!("{TOKEN} is not set: put an API token that may read the account into this variable");
     };
     let secret = Secret::parse(token.as_encoded_bytes()).with_context(|| format!("{TOKEN} is invalid"))?;
     cloudflare_url::check(&arguments.cloudflare_api_url)?;
-    let calls = Arc::new(Calls::default());
-    let transport =
-        calls.watch(cloudflare_url::transport(&arguments.cloudflare_api_url)?, ProgressHandle::default());
+    let transport = calls.transport(&arguments.cloudflare_api_url, ProgressHandle::default())?;
     let runtime = tokio::runtime::Runtime::new().context("cannot start the runtime")?;
     let inventory = runtime.block_on(async {
         let (config, line) = (Config::new(Arc::new(operator::clock::now)), progress.clone());
@@ -127,6 +129,6 @@ fn read_account(arguments: &ExportArguments, progress: &ProgressHandle) -> anyho
     });
     // A lookup in the system's DNS resolver cannot be cancelled, so do not wait for it.
     runtime.shutdown_background();
-    calls.check(&arguments.cloudflare_api_url)?;
+    calls.check()?;
     inventory
 }

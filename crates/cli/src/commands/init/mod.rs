@@ -32,22 +32,20 @@ use crate::output::dialogue::{Dialogue, Terminal};
 
 /// Runs the command.
 /// Fails, without writing anything, if the token is not enough, or if a name belongs to another environment.
-pub fn execute(arguments: &InitArguments) -> anyhow::Result<()> {
+pub(crate) fn execute(arguments: &InitArguments, calls: &Arc<Calls>) -> anyhow::Result<()> {
     log::begin(log::Level::Error, log::Format::Text);
     cloudflare_url::check(&arguments.cloudflare_api_url)?;
     let path = &arguments.output;
     ensure_writable(path)?;
     let token = std::env::var_os(TOKEN).map(|token| token.into_encoded_bytes());
-    let calls = Arc::new(Calls::default());
-    let transport = cloudflare_url::transport(&arguments.cloudflare_api_url)?;
-    let transport = calls.watch(transport, ProgressHandle::default());
+    let transport = calls.transport(&arguments.cloudflare_api_url, ProgressHandle::default())?;
     let config = Config::new(Arc::new(operator::clock::now));
     let runtime = tokio::runtime::Runtime::new().context("cannot start the runtime")?;
     let setup =
         runtime.block_on(Box::pin(prepare(arguments, token.as_deref(), &transport, &config, &mut Terminal)));
     // A lookup in the system's DNS resolver cannot be cancelled, so do not wait for it.
     runtime.shutdown_background();
-    calls.check(&arguments.cloudflare_api_url)?;
+    calls.check()?;
     let setup = setup?;
     write_new(path, &setup.values()).with_context(|| format!("cannot write {}", path.display()))?;
     Terminal.print(&setup.next_steps(path))

@@ -56,7 +56,6 @@ use self::settings::Settings;
 use crate::cloudflare::TOKEN;
 use crate::cloudflare::calls::Calls;
 use crate::cluster;
-use crate::flags::cloudflare_url;
 use crate::manifest::{self, Manifest};
 use crate::output::{Progress, ProgressHandle, Style, format, terminal};
 use crate::preview::inventory::Inventory;
@@ -71,12 +70,12 @@ const BLOCKED: u8 = 1;
 
 /// Computes the plan, prints it and returns the exit code.
 /// Fails if the arguments or manifests are invalid, or if the cluster or Cloudflare cannot be read.
-pub fn execute(arguments: &PlanArguments) -> anyhow::Result<ExitCode> {
+pub(crate) fn execute(arguments: &PlanArguments, calls: &Arc<Calls>) -> anyhow::Result<ExitCode> {
     arguments.check()?;
     log::begin(log::Level::Error, log::Format::Text);
     let runtime = tokio::runtime::Runtime::new().context("cannot start the runtime")?;
     let progress = Progress::begin("reading manifests");
-    let findings = runtime.block_on(plan(arguments, &progress));
+    let findings = runtime.block_on(plan(arguments, calls, &progress));
     drop(progress);
     // A lookup in the system's DNS resolver cannot be cancelled, so do not wait for it.
     runtime.shutdown_background();
@@ -108,9 +107,13 @@ fn exit_code(findings: &Findings) -> ExitCode {
     }
 }
 
-async fn plan(arguments: &PlanArguments, progress: &Progress) -> anyhow::Result<Findings> {
+async fn plan(
+    arguments: &PlanArguments,
+    calls: &Arc<Calls>,
+    progress: &Progress,
+) -> anyhow::Result<Findings> {
     let manifests = manifest::read(&arguments.filename, &arguments.manifests)?;
-    let cloudflare = cloudflare_url::transport(&arguments.cloudflare_api_url)?;
+    let cloudflare = calls.transport(&arguments.cloudflare_api_url, progress.handle())?;
     let inventory = if arguments.no_cluster {
         None
     } else {
@@ -120,10 +123,8 @@ async fn plan(arguments: &PlanArguments, progress: &Progress) -> anyhow::Result<
         Some(inventory(&manifests, client, server, &progress.handle()).await?)
     };
     progress.set_message(|| format!("validating and merging {} manifests", manifests.len()));
-    let calls = Arc::new(Calls::default());
-    let watched = calls.watch(cloudflare, progress.handle());
-    let findings = planned_with(arguments, manifests, inventory.as_ref(), watched).await?;
-    calls.check(&arguments.cloudflare_api_url)?;
+    let findings = planned_with(arguments, manifests, inventory.as_ref(), cloudflare).await?;
+    calls.check()?;
     Ok(findings)
 }
 

@@ -43,7 +43,7 @@ use crate::process::signals::ShutdownSignals;
 
 /// Runs the test or the cleanup, and prints its result.
 /// Fails if the zone cannot be read, the user does not confirm, or the output cannot be written.
-pub fn execute(arguments: &SelftestArguments) -> anyhow::Result<ExitCode> {
+pub(crate) fn execute(arguments: &SelftestArguments, calls: &Arc<Calls>) -> anyhow::Result<ExitCode> {
     crate::export::arguments::account_id(&arguments.account_id)?;
     cloudflare_url::check(&arguments.cloudflare_api_url)?;
     let Some(token) = std::env::var_os(TOKEN).filter(|token| !token.is_empty()) else {
@@ -54,19 +54,20 @@ pub fn execute(arguments: &SelftestArguments) -> anyhow::Result<ExitCode> {
         .enable_all()
         .build()
         .context("cannot start the runtime")?;
-    let has_passed = runtime.block_on(run(arguments, secret));
+    let has_passed = runtime.block_on(run(arguments, secret, calls));
     // A lookup in the system's DNS resolver cannot be cancelled, so do not wait for it.
     runtime.shutdown_background();
     Ok(if has_passed? { ExitCode::SUCCESS } else { ExitCode::from(FAILED) })
 }
 
-async fn run(arguments: &SelftestArguments, secret: Secret) -> anyhow::Result<bool> {
-    let (calls, url) = (Arc::new(Calls::default()), &arguments.cloudflare_api_url);
-    let guard = Guard::new(calls.watch(cloudflare_url::transport(url)?, ProgressHandle::default()), secret);
+async fn run(arguments: &SelftestArguments, secret: Secret, calls: &Arc<Calls>) -> anyhow::Result<bool> {
+    let guard =
+        Guard::new(calls.transport(&arguments.cloudflare_api_url, ProgressHandle::default())?, secret);
     let config = Config::new(Arc::new(operator::clock::now));
     let account = Account::open(guard, &config, arguments, random_number() as u32).await;
-    calls.check(url)?;
+    calls.check()?;
     let (account, mut file) = (account?, None);
+    calls.keep_trying();
     let outcome = if arguments.cleanup {
         clean(&account, arguments.yes).await?
     } else {

@@ -13,6 +13,7 @@ mod tests;
 
 use std::collections::BTreeSet;
 use std::process::ExitCode;
+use std::sync::Arc;
 
 use anyhow::{Context, bail};
 use jiff::Timestamp;
@@ -30,9 +31,10 @@ use plan::routing::model::config::DefaultTunnelAccess;
 pub use self::arguments::UninstallArguments;
 use self::finalizers::Finalizers;
 use self::removals::Removals;
+use crate::cloudflare::calls::Calls;
 use crate::cluster::installation::{OperatorSettings, Search, Secrets};
 use crate::flags::{Controller, cloudflare_url};
-use crate::output::{Progress, confirmed, print, terminal};
+use crate::output::{Progress, ProgressHandle, confirmed, print, terminal};
 use crate::preview::leftovers::{Cluster, Coverage, has_finalizers, leaving};
 use crate::process::environment;
 
@@ -47,12 +49,12 @@ const SCOPE_FLAGS: [&str; 4] =
 
 /// Shows what would be removed, asks for confirmation and removes it.
 /// Fails if the user does not confirm, if removal is unsafe, or if a request fails.
-pub fn execute(arguments: &UninstallArguments) -> anyhow::Result<ExitCode> {
+pub(crate) fn execute(arguments: &UninstallArguments, calls: &Arc<Calls>) -> anyhow::Result<ExitCode> {
     log::begin(log::Level::Error, log::Format::Text);
     let runtime = tokio::runtime::Runtime::new().context("cannot start the runtime")?;
     let done = match arguments.keep_cloudflare {
         true => runtime.block_on(remove_finalizers(arguments)).map(|()| ExitCode::SUCCESS),
-        false => runtime.block_on(uninstall(arguments)),
+        false => runtime.block_on(uninstall(arguments, calls)),
     };
     runtime.shutdown_background();
     done
@@ -130,9 +132,9 @@ async fn remove_finalizers(arguments: &UninstallArguments) -> anyhow::Result<()>
     print("The finalizers were removed. An operator that starts again restores them.\n")
 }
 
-async fn uninstall(arguments: &UninstallArguments) -> anyhow::Result<ExitCode> {
+async fn uninstall(arguments: &UninstallArguments, calls: &Arc<Calls>) -> anyhow::Result<ExitCode> {
     cloudflare_url::check(&arguments.cloudflare_api_url)?;
-    let cloudflare = cloudflare_url::transport(&arguments.cloudflare_api_url)?;
+    let cloudflare = calls.transport(&arguments.cloudflare_api_url, ProgressHandle::default())?;
     let (client, server) = arguments.cluster.connect().await?;
     let (found, coverage) = settings((&client, &server), arguments).await?;
     let mut config = found.config(found.flags.ingress.config(&found.namespace, None)?);

@@ -268,7 +268,7 @@ fn a_brief_failure_is_retried_and_a_lasting_one_ends_the_export() {
         furnish(world);
         let whole = export(world, "").await.unwrap().text();
         let records = || Target { path: Some("dns_records".to_owned()), ..Target::default() };
-        for fault in [Fault::TooManyRequests, Fault::BadGateway, Fault::TimeoutBeforeCommit] {
+        for fault in [Fault::TooManyRequests, Fault::BadGateway, Fault::ResetBeforeCommit] {
             world.cloudflare.faults().arm(fault, records(), 0, 2);
             assert_eq!(export(world, "").await.unwrap().text(), whole, "{fault:?}");
         }
@@ -276,6 +276,8 @@ fn a_brief_failure_is_retried_and_a_lasting_one_ends_the_export() {
         assert!(error("--zone example.net").await.ends_with("the token sees only example.com, example.org"));
         world.cloudflare.faults().arm(Fault::Unauthorized, records(), 0, 1);
         assert!(error("").await.starts_with("Cloudflare rejected the token"));
+        world.cloudflare.faults().arm(Fault::TimeoutBeforeCommit, records(), 0, 1);
+        assert!(error("").await.ends_with("request timed out; try again"));
         world.cloudflare.faults().arm(Fault::InternalError, records(), 0, u32::MAX);
         assert!(error("").await.starts_with("cannot read the dnsrecords, so nothing was written"));
         world.cloudflare.remove_token(TOKEN);

@@ -39,7 +39,7 @@ pub(crate) fn with_runner(steps: &str, test: impl AsyncFnOnce(&mut Runner)) {
 }
 
 /// The same, with more options for the scenario's `world`.
-pub(super) fn with_options(options: &str, steps: &str, test: impl AsyncFnOnce(&mut Runner)) {
+pub(crate) fn with_options(options: &str, steps: &str, test: impl AsyncFnOnce(&mut Runner)) {
     let text = format!("{}\n{steps}", SERVING.replacen("world", &format!("world {options}"), 1));
     let script = Script::parse("test", Path::new("../../scenarios/ingress"), &text);
     simulate(async {
@@ -74,4 +74,35 @@ fn a_narrowed_rule_is_shown_as_kept_for_the_cluster_that_holds_it() {
         assert!(text.contains("(kept for cluster main-"), "{text}");
         assert!(!text.lines().any(|line| line.trim_start().starts_with("- ")), "{text}");
     });
+}
+
+#[test]
+fn a_plan_waits_for_one_timeout() {
+    for path in [None, Some("dns_records".to_owned())] {
+        beside_serving_cluster("crash", async |world| {
+            let target = sandbox::fault::Target { path, ..Default::default() };
+            world.cloudflare.faults().arm(sandbox::fault::Fault::TimeoutBeforeCommit, target, 0, u32::MAX);
+            let ((client, cloudflare, config), handle) = (world.ways(), ProgressHandle::default());
+            let cluster = inventory(&[], client, String::new(), &handle).await.unwrap();
+            let watched = Arc::new(Calls::default()).watch("", cloudflare, handle);
+            let question = PlanRequest {
+                manifests: Vec::new(),
+                intent: Intent::Apply,
+                prune: None,
+                all: true,
+                namespace: None,
+                token: None,
+                urls: &[],
+                validates_rules: false,
+                has_deployment: true,
+                is_for_visitors: false,
+            };
+            let began = tokio::time::Instant::now();
+            let findings =
+                Box::pin(find(question, Some(&cluster), watched, &config, world.clock.now())).await.unwrap();
+            let text = text::render(&findings, Style::default());
+            assert!(text.contains("request timed out") && !findings.is_at_rest(), "{text}");
+            assert_eq!(began.elapsed().as_secs() / config.timings.cloudflare_request.as_secs(), 1, "{text}");
+        });
+    }
 }
