@@ -9,13 +9,14 @@ use cf_api::budget::Class;
 use cf_api::envelope;
 use cf_api::error::{ApiError, Class as ErrorClass, TransportFailure};
 use cf_api::items::Items;
+use cf_api::page::ListResult;
 use cf_api::request::Request;
 use cf_api::token::Secret;
 use http::HeaderMap;
 use jiff::Timestamp;
 use kinds::Key;
 use kinds::table::Paging;
-use plan::model::{CredId, ReadFault, unexpected_response};
+use plan::model::{CredId, ReadFault};
 use serde_json::Value;
 
 use crate::cloudflare::transport::Transport;
@@ -96,20 +97,24 @@ impl Reader {
     /// # Errors
     /// Fails if a page cannot be read, or if items may be missing.
     pub async fn list(&self, request: &Request, paging: Paging) -> Result<Items, ReadFault> {
-        for _ in 0..LIST_ATTEMPTS {
-            let mut pages = pages(request.clone(), paging);
-            let mut next = Some(pages.first());
-            while let Some(request) = next {
-                next = pages
-                    .next(self.send(&request, envelope::parse_list).await?)
-                    .map_err(|_| unexpected_response())?;
-            }
-            let listed = pages.finish();
+        let mut listed = self.list_once(request, paging).await?;
+        for _ in 1..LIST_ATTEMPTS {
             if listed.complete {
-                return Ok(listed.items);
+                break;
             }
+            listed = self.list_once(request, paging).await?;
         }
-        Err(unexpected_response())
+        listed.whole().map_err(ReadFault::Api)
+    }
+
+    async fn list_once(&self, request: &Request, paging: Paging) -> Result<ListResult, ReadFault> {
+        let mut pages = pages(request.clone(), paging);
+        let mut next = Some(pages.first());
+        while let Some(request) = next {
+            let page = self.send(&request, envelope::parse_list).await?;
+            next = pages.next(page).map_err(|error| ReadFault::Api(error.into()))?;
+        }
+        Ok(pages.finish())
     }
 
     async fn send<T>(

@@ -4,7 +4,7 @@
 //! it for users. The caller decides whether and when to retry. For codes whose meaning differs between Cloudflare
 //! products, use [`ApiError::has_code`].
 
-use crate::limits::{MESSAGE_MAX, TEXT_MAX};
+use crate::limits::{MESSAGE_MAX, PAGES_MAX, TEXT_MAX};
 use crate::sanitize;
 use jiff::Timestamp;
 use std::fmt::Write as _;
@@ -70,6 +70,10 @@ pub enum InvalidBody {
         /// The received JSON type.
         got: &'static str,
     },
+    /// Each page is valid, but together they may lack an item.
+    IncompleteList,
+    /// The list has more than [`PAGES_MAX`] pages.
+    EndlessList,
 }
 
 /// The category of an [`ApiError`], which determines how the caller handles it.
@@ -378,6 +382,11 @@ impl ApiError {
             Some(InvalidBody::WrongResult { wanted, got }) => {
                 format!("HTTP {status} whose result is {got} instead of {wanted}")
             }
+            Some(InvalidBody::IncompleteList) => {
+                "with an incomplete list: it has fewer items than announced, or changed between two pages"
+                    .to_owned()
+            }
+            Some(InvalidBody::EndlessList) => format!("with a list of more than {PAGES_MAX} pages"),
         }
     }
 }

@@ -4,6 +4,7 @@
 //! The caller sends the requests, and chooses the pagination style and the page size.
 
 use crate::envelope::{ListResponse, PageInfo};
+use crate::error::{ApiError, InvalidBody};
 use crate::items::Items;
 use crate::limits::PAGES_MAX;
 use crate::request::Request;
@@ -30,6 +31,8 @@ pub struct Pages {
     last_page_at: usize,
     ids: BTreeSet<String>,
     cursors: BTreeSet<String>,
+    /// The `total_count` of the first page that had one.
+    total: Option<u64>,
     complete: bool,
 }
 
@@ -47,8 +50,19 @@ pub struct ListResult {
     /// Whether the list fit on one page. Only then does a missing item prove that the object does not exist, because
     /// items can move between pages while they are read.
     pub one_page: bool,
-    /// False if items may be missing: a page was repeated, or there are fewer items than `total_count`.
+    /// False if items may be missing: a page was repeated, there are fewer items than `total_count`, or that count changed
+    /// between two pages.
     pub complete: bool,
+}
+
+impl ListResult {
+    /// Returns the items, for a caller that takes an unlisted object as absent.
+    ///
+    /// # Errors
+    /// Fails if items may be missing.
+    pub fn whole(self) -> Result<Items, ApiError> {
+        if self.complete { Ok(self.items) } else { Err(unusable(InvalidBody::IncompleteList)) }
+    }
 }
 
 /// The reason pagination failed.
@@ -57,6 +71,19 @@ pub enum PageError {
     /// The list has more than [`PAGES_MAX`] pages.
     #[error("the list has more than {PAGES_MAX} pages")]
     TooManyPages,
+}
+
+impl From<PageError> for ApiError {
+    fn from(error: PageError) -> Self {
+        match error {
+            PageError::TooManyPages => unusable(InvalidBody::EndlessList),
+        }
+    }
+}
+
+/// The error for a list of which every page was answered with success.
+fn unusable(defect: InvalidBody) -> ApiError {
+    ApiError { defect: Some(defect), ..ApiError::new(200, Vec::new()) }
 }
 
 impl Pages {
@@ -83,6 +110,7 @@ impl Pages {
             last_page_at: 0,
             ids: BTreeSet::new(),
             cursors: BTreeSet::new(),
+            total: None,
             complete: true,
         }
     }
@@ -157,6 +185,10 @@ impl Pages {
     }
 
     fn next_page(&mut self, count: usize, fresh: bool, info: &PageInfo) -> Option<Request> {
+        // A deletion moves an item onto a page that was already read. The number of items then still equals the last count.
+        if let Some(total) = info.total_count {
+            self.complete &= *self.total.get_or_insert(total) == total;
+        }
         let page = u64::from(self.page);
         // The server may apply a smaller page size than requested, so prefer the size that it reports.
         let per_page = info.per_page.filter(|n| *n > 0).unwrap_or(u64::from(self.per_page));

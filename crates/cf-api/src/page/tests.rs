@@ -143,6 +143,25 @@ fn lists_that_lack_items_are_not_complete() {
 }
 
 #[test]
+fn a_deletion_between_two_pages_makes_the_list_incomplete() {
+    let page = |items: &[usize], total| {
+        let info = PageInfo { per_page: Some(2), total_count: Some(total), ..PageInfo::default() };
+        ListResponse { page: Some(info), ..answer_of(items.iter().map(|number| item(*number))) }
+    };
+    // Item 1 is deleted after the first page, so item 3 moves onto it. In the second case, two items are also created.
+    for (rest, total) in [(&[4][..], 3), (&[4, 5], 5)] {
+        let mut reading = pages(2);
+        assert!(reading.next(page(&[1, 2], 4)).unwrap().is_some());
+        if reading.next(page(rest, total)).unwrap().is_some() {
+            assert_eq!(reading.next(page(&[6], total)).unwrap(), None);
+        }
+        let error = reading.finish().whole().unwrap_err();
+        assert!(error.text().starts_with("Cloudflare answered with an incomplete list"), "{error}");
+        assert_eq!(error.class(), crate::error::Class::Transient);
+    }
+}
+
+#[test]
 fn an_empty_page_ends_a_list_that_was_told_to_be_longer() {
     let info = PageInfo { total_pages: Some(3), ..PageInfo::default() };
     let answer = |items: Vec<Value>| ListResponse { page: Some(info.clone()), ..answer_of(items) };

@@ -179,10 +179,10 @@ impl<'c> HostReader<'c> {
         while let Some(request) = next {
             self.calls += 1;
             let page = cloudflare.list(token, &request, options).await.map_err(fault)?;
-            next = pages.next(page).map_err(|_| unexpected_response())?;
+            next = pages.next(page).map_err(|error| ReadFault::Api(error.into()))?;
             pages.take().iter().for_each(|object| live.fold(read, &object));
         }
-        if pages.finish().complete { Ok(()) } else { Err(unexpected_response()) }
+        pages.finish().whole().map(drop).map_err(ReadFault::Api)
     }
 
     /// Shares the responses of a dry run, with or without its writes.

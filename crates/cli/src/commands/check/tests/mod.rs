@@ -1,5 +1,6 @@
 //! Tests `kflare check` against the in-memory Kubernetes and Cloudflare APIs.
 
+mod lists;
 mod permissions;
 mod unread;
 
