@@ -207,3 +207,32 @@ fn every_name_id_and_token_is_trimmed() {
         }
     }
 }
+
+#[test]
+fn a_command_whose_help_promises_the_flags_of_run_accepts_each() {
+    let kflare = Cli::command();
+    let names = |command: &clap::Command| {
+        let aliases = command.get_arguments().flat_map(|flag| flag.get_all_aliases().unwrap_or_default());
+        Vec::from_iter(command.get_arguments().filter_map(Arg::get_long).chain(aliases).map(str::to_owned))
+    };
+    let (of_run, mut promising) = (names(kflare.find_subcommand("run").unwrap()), Vec::new());
+    for command in kflare.get_subcommands() {
+        let help = command.get_after_help().map(ToString::to_string).unwrap_or_default();
+        if help.contains(crate::flags::operator_flags::NOTE) {
+            let accepted = names(command);
+            let rejected = Vec::from_iter(of_run.iter().filter(|name| !accepted.contains(name)));
+            assert!(rejected.is_empty(), "{} rejects {rejected:?}", command.get_name());
+            promising.push(command.get_name());
+        }
+    }
+    assert_eq!(promising, ["plan", "check", "status", "clusters", "uninstall"]);
+}
+
+#[test]
+fn a_flag_of_run_describes_the_operator_to_status() {
+    let line = read("kflare status --protect-data --controllers=ingress,gateway --log-level debug").unwrap();
+    let Command::Status(arguments) = line.command else { panic!("{line:?}") };
+    let settings = crate::cluster::OperatorSettings::of_flags("", &arguments.operator.overrides, "").unwrap();
+    assert!(settings.flags.ownership.protect_data && settings.lacks(crate::flags::Controller::Resources));
+    assert!(!settings.lacks(crate::flags::Controller::Gateway));
+}

@@ -25,6 +25,7 @@ pub(crate) use self::ingress::IngressArguments;
 pub(crate) use self::log_format::LogFormat;
 pub(crate) use self::manifests::ManifestArguments;
 pub(crate) use self::metrics::MetricsEndpoint;
+pub(crate) use self::operator_flags::OperatorFlags;
 pub(crate) use self::overrides::{Overrides, Values};
 pub(crate) use self::ownership::OwnershipArguments;
 pub(crate) use self::registry::{RegistryArguments, owner_id, zone};

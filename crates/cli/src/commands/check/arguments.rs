@@ -7,14 +7,14 @@ use clap::builder::BoolishValueParser;
 
 use crate::cluster::installation::OperatorArguments;
 use crate::flags::{
-    ClusterArguments, ManifestArguments, Overrides, OwnershipArguments, operator_flags, trimmed,
+    ClusterArguments, ManifestArguments, OperatorFlags, Overrides, OwnershipArguments, trimmed,
 };
 use crate::output::format::Format;
 
 /// Arguments of `kflare check`.
 #[derive(Args, Debug)]
-#[command(after_help = operator_flags::noted(EXAMPLES), mut_arg("cloudflare_account_id", |flag| flag.alias("account-id")))]
-#[command(mut_args(|flag| operator_flags::hide(flag, &["cloudflare_account_id"])))]
+#[command(operator_flags(&["cloudflare_account_id"], EXAMPLES))]
+#[command(mut_arg("cloudflare_account_id", |flag| flag.alias("account-id")))]
 pub struct CheckArguments {
     /// The flags that were given.
     #[command(flatten)]

@@ -17,13 +17,13 @@ use plan::registry::{Cluster, Identity, Registry};
 
 use crate::cloudflare::calls::Calls;
 use crate::cluster::installation::{Installation, OperatorArguments, Secrets};
-use crate::flags::{ClusterArguments, cloudflare_url, operator_flags, trimmed};
+use crate::flags::{ClusterArguments, OperatorFlags, cloudflare_url, trimmed};
 use crate::output::{Format, Progress, ProgressHandle, confirmed, harmless, print};
 
 /// Arguments of `kflare clusters`.
 #[derive(Args, Debug)]
-#[command(after_help = operator_flags::noted(EXAMPLES), mut_arg("cloudflare_account_id", |flag| flag.alias("account-id")))]
-#[command(mut_args(|flag| operator_flags::hide(flag, &["cloudflare_account_id", "registry_zone"])))]
+#[command(operator_flags(&["cloudflare_account_id", "registry_zone"], EXAMPLES))]
+#[command(mut_arg("cloudflare_account_id", |flag| flag.alias("account-id")))]
 pub struct ClustersArguments {
     /// What to do instead of listing the clusters
     #[arg(value_name = "ACTION", requires = "name")]

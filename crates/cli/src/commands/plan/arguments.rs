@@ -8,14 +8,14 @@ use serde_json::Value;
 use url::Url;
 
 use crate::flags::{
-    DeletionPolicy, IngressArguments, ManifestArguments, Overrides, OwnershipArguments, ScopeArguments,
-    operator_flags, trimmed,
+    DeletionPolicy, IngressArguments, ManifestArguments, OperatorFlags, Overrides, OwnershipArguments,
+    ScopeArguments, trimmed,
 };
 
 /// Arguments of `kflare plan`.
 #[derive(Args, Debug)]
-#[command(after_help = operator_flags::noted(EXAMPLES), override_usage = USAGE)]
-#[command(mut_args(|flag| operator_flags::hide(flag, &["adopt_identical", "deletion_guards", "protect_data", "protect_managed_ids", "share_zones"])))]
+#[command(operator_flags(&["adopt_identical", "deletion_guards", "protect_data", "protect_managed_ids", "share_zones"], EXAMPLES))]
+#[command(override_usage = USAGE)]
 pub struct PlanArguments {
     /// The flags that were given.
     #[command(flatten)]

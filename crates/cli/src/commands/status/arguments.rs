@@ -9,13 +9,12 @@ use ipnet::IpNet;
 use kinds::hooks::domain_name;
 
 use crate::cluster::installation::OperatorArguments;
+use crate::flags::OperatorFlags;
 use crate::flags::cluster::ClusterArguments;
-use crate::flags::operator_flags;
 
 /// Arguments of `kflare status`.
 #[derive(Args, Debug)]
-#[command(after_help = operator_flags::noted(EXAMPLES))]
-#[command(mut_args(|flag| operator_flags::hide(flag, &[])))]
+#[command(operator_flags(&[], EXAMPLES))]
 pub struct StatusArguments {
     /// Hostname, URL or private address to trace
     #[arg(env = "KFLARE_HOST")]

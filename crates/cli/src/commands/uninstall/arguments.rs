@@ -4,13 +4,12 @@ use clap::Args;
 use clap::builder::BoolishValueParser;
 
 use crate::flags::{
-    ClusterArguments, DeletionPolicy, IngressArguments, Overrides, ScopeArguments, operator_flags, trimmed,
+    ClusterArguments, DeletionPolicy, IngressArguments, OperatorFlags, Overrides, ScopeArguments, trimmed,
 };
 
 /// Arguments of `kflare uninstall`.
 #[derive(Args, Debug)]
-#[command(after_help = operator_flags::noted(EXAMPLES))]
-#[command(mut_args(|flag| operator_flags::hide(flag, &[])))]
+#[command(operator_flags(&[], EXAMPLES))]
 #[expect(clippy::struct_excessive_bools, reason = "each is an independent command-line flag")]
 pub struct UninstallArguments {
     /// The flags that were given.
