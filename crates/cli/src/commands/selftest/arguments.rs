@@ -14,11 +14,11 @@ use crate::output::format::Format;
 #[derive(Args, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct SelftestArguments {
-    /// ID of the Cloudflare account
+    /// ID of the Cloudflare account, if the token sees the zone in several
     ///
     /// The API token comes from CLOUDFLARE_API_TOKEN.
     #[arg(long, env = "CLOUDFLARE_ACCOUNT_ID", value_name = "ID", value_parser = trimmed)]
-    pub account_id: String,
+    pub account_id: Option<String>,
 
     /// An active zone of the account, for the test's DNS record, route and rules
     #[arg(long, env = "KFLARE_ZONE", value_name = "NAME", value_parser = zone)]
@@ -61,7 +61,7 @@ It exits with 0 if at least one object passed and no kind failed. It exits with 
 or if an object may be left behind.
 
 Examples:
-  kflare selftest --account-id ID --zone example.com --report selftest.json
+  kflare selftest --zone example.com --report selftest.json
 
   # Delete what a killed run left behind
-  kflare selftest --account-id ID --zone example.com --cleanup";
+  kflare selftest --zone example.com --cleanup";

@@ -44,7 +44,9 @@ use crate::process::signals::ShutdownSignals;
 /// Runs the test or the cleanup, and prints its result.
 /// Fails if the zone cannot be read, the user does not confirm, or the output cannot be written.
 pub(crate) fn execute(arguments: &SelftestArguments, calls: &Arc<Calls>) -> anyhow::Result<ExitCode> {
-    crate::export::arguments::account_id(&arguments.account_id)?;
+    if let Some(id) = &arguments.account_id {
+        crate::export::arguments::account_id(id)?;
+    }
     cloudflare_url::check(&arguments.cloudflare_api_url)?;
     let Some(token) = std::env::var_os(TOKEN).filter(|token| !token.is_empty()) else {
         bail!("{TOKEN} is not set: put the API token to test with into this variable");

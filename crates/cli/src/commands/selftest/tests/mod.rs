@@ -1,5 +1,6 @@
 //! Tests of `kflare selftest` against the in-memory Cloudflare API, in virtual time.
 
+mod account;
 mod allowed_writes;
 
 use std::future::pending;
@@ -36,7 +37,7 @@ fn in_zone(test: impl AsyncFnOnce(&World, &str)) {
 }
 
 async fn open(world: &World, transport: Transport, flags: &str) -> anyhow::Result<Account> {
-    let line = format!("kflare selftest --account-id {ACCOUNT_ID} --zone {ZONE} {flags}");
+    let line = format!("kflare selftest --zone {ZONE} {flags}");
     let Command::Selftest(arguments) = Cli::try_parse_from(line.split_whitespace())?.command else {
         panic!("{line}")
     };
