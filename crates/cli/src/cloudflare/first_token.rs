@@ -2,6 +2,7 @@
 //!
 //! Cloudflare does not tell a token its permissions, so a read stands in for each. It cannot prove Edit.
 
+use cf_api::error::Class;
 use cf_api::request::{Method, Request};
 use kinds::json::as_text;
 use kinds::names::routing::{APPLICATION_KIND, PARAMETERS_KIND};
@@ -136,7 +137,12 @@ async fn login(reader: &Reader, account: &str) -> Result<Login, ReadFault> {
         Read::Refused => missing.push(APPLICATIONS),
         Read::NoZeroTrust => return Ok(Login::NoZeroTrust),
     }
-    match judge(reader.one(&get("/accounts/{id}/access/organizations", &[account])?).await)? {
+    let organization = match reader.one(&get("/accounts/{id}/access/organizations", &[account])?).await {
+        // Setting up Zero Trust creates the organization.
+        Err(ReadFault::Api(error)) if error.class() == Class::NotFound => Read::NoZeroTrust,
+        result => judge(result)?,
+    };
+    match organization {
         Read::Allowed(_) => {}
         Read::Refused => missing.push(LOGIN_METHODS),
         Read::NoZeroTrust => return Ok(Login::NoZeroTrust),

@@ -314,3 +314,25 @@ fn a_rebuild_finds_the_tunnel_that_is_down() {
         assert_outcomes(world, &cases).await;
     });
 }
+
+#[test]
+fn an_account_without_an_organization_has_no_zero_trust() {
+    in_world(Options::default(), async |world| {
+        add_zone(world, ACCOUNT_ID, "example.com");
+        let (_, inner, config) = world.ways();
+        let transport = Transport::new(tower::service_fn(move |request: http::Request<bytes::Bytes>| {
+            let is_organization = request.uri().path().ends_with("/access/organizations");
+            let response = tower::ServiceExt::oneshot(inner.clone(), request);
+            async move {
+                if !is_organization {
+                    return response.await;
+                }
+                let body = json!({"success": false, "errors": [{"code": 12006, "message": "not found"}]});
+                Ok(http::Response::builder().status(404).body(body.to_string().into()).unwrap())
+            }
+        }));
+        let reader = Reader::new(transport, Secret::parse(SECRET.as_bytes()).unwrap(), &config);
+        let probe = first_token::probe(&reader, ACCOUNT_ID, &world.cloudflare.zones()).await.unwrap();
+        assert!(matches!(probe.login, first_token::Login::NoZeroTrust) && probe.missing.is_empty());
+    });
+}
