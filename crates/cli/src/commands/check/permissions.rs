@@ -6,7 +6,9 @@ use kinds::json::as_items;
 use kinds::names::routing::{APPLICATION_KIND, PARAMETERS_KIND, POOL_KIND, RECORD_KIND};
 use kinds::table::{GrantedOn, Permission, Permissions, Scope};
 use kinds::{Key, Kind, Resource, names};
+use plan::model::message::listed;
 use plan::model::policy::{Adoption, adoption, forbids_writes};
+use plan::routing::model::account_kind;
 use plan::routing::model::watched::Selection;
 use plan::routing::source::gateway::objects::{GATEWAY, GATEWAY_CLASS, HTTP_ROUTE};
 use plan::routing::source::ingress::{INGRESS, INGRESS_CLASS};
@@ -26,6 +28,7 @@ use crate::output::{Cell, TableStyle, harmless, table};
 const DEFAULT_CLASS: &str = "ingressclass.kubernetes.io/is-default-class";
 const ACCOUNT: &str = "the account";
 const ALL_ZONES: &str = "all zones";
+const HOST_ZONES: &str = "the zones of the hosts";
 const DEFAULT_TUNNEL: &str = "the default tunnel";
 
 /// The classes, Ingresses, Gateways and routes.
@@ -36,6 +39,10 @@ pub(super) struct Needs {
     /// The kinds that need each permission, by token, permission and place.
     needs: BTreeMap<(String, String, String), BTreeSet<&'static str>>,
     notes: BTreeSet<String>,
+    /// The CloudflareAccounts that the manifests name.
+    accounts: BTreeSet<Key>,
+    /// The places that are only known as the zone of a host.
+    host_zones: BTreeSet<String>,
 }
 
 impl Needs {
@@ -46,6 +53,11 @@ impl Needs {
         };
         for (id, entry @ (kind, resource)) in &resources {
             let token = token_of(&resources, id);
+            if let (root, key) = root_of(&resources, id)
+                && root == account_kind()
+            {
+                needs.accounts.insert(key);
+            }
             let named = targets(kind.name, resource, ZONE).pop();
             let unknown = || named.as_ref().map(|key| format!("the zone of Zone {key}"));
             let referenced = || zone_of(&resources, resources.get(&(ZONE, named.clone()?))?);
@@ -86,9 +98,7 @@ impl Needs {
                 let writes = !is_observed(owner);
                 needs.add_kind(&token, PARAMETERS_KIND, writes, ACCOUNT, id.0);
                 for host in traffic::hosts(owner) {
-                    let zone =
-                        zones.iter().filter(|zone| is_in_zone(host, zone)).max_by_key(|zone| zone.len());
-                    let zone = zone.map_or_else(|| format!("the zone of {host}"), |it| (*it).to_owned());
+                    let zone = needs.zone_of_host(host, &zones);
                     needs.add_kind(&token, ZONE, false, &zone, id.0);
                     if !names::ingress::disables_dns(&owner.metadata) {
                         needs.add_kind(&token, RECORD_KIND, writes, &zone, id.0);
@@ -97,6 +107,16 @@ impl Needs {
             }
         }
         Ok(needs)
+    }
+
+    /// Returns the place for a host, given the domains of the manifests' Zones.
+    fn zone_of_host(&mut self, host: &str, zones: &[&str]) -> String {
+        if let Some(zone) = zones.iter().filter(|zone| is_in_zone(host, zone)).max_by_key(|zone| zone.len()) {
+            return (*zone).to_owned();
+        }
+        let place = format!("the zone of {host}");
+        self.host_zones.insert(place.clone());
+        place
     }
 
     fn add_kind(&mut self, token: &str, kind: &str, writes: bool, zone: &str, user: &'static str) {
@@ -209,8 +229,30 @@ impl Needs {
         json!({ "version": FORMAT_VERSION, "permissions": Vec::from_iter(rows), "notes": self.notes })
     }
 
+    /// Returns the needs as a person enters them into the form. The installation of `kflare init` has one token for its
+    /// account and its default tunnel, so tokens stay apart only if the manifests name several accounts.
+    fn summarized(&self) -> Self {
+        let tokens = BTreeSet::from_iter(self.needs.keys().map(|(token, ..)| token.clone()));
+        let is_shared = self.accounts.len() <= 1 && tokens.len() > 1;
+        let all_tokens = match Vec::from_iter(tokens).as_slice() {
+            [first, second] => format!("{first} and {second}"),
+            several => listed(several),
+        };
+        let mut summary = Self { notes: self.notes.clone(), ..Self::default() };
+        if is_shared {
+            summary.notes.insert("if these have separate tokens, -o json lists what each needs".to_owned());
+        }
+        for ((token, name, place), kinds) in &self.needs {
+            let token = if is_shared { &all_tokens } else { token };
+            let place = if self.host_zones.contains(place) { HOST_ZONES } else { place };
+            summary.needs.entry((token.clone(), name.clone(), place.to_owned())).or_default().extend(kinds);
+        }
+        summary
+    }
+
     pub(super) fn render(&self, colour: bool) -> String {
-        let (rows, mut parts) = (Vec::from_iter(self.rows()), Vec::new());
+        let summary = self.summarized();
+        let (rows, mut parts) = (Vec::from_iter(summary.rows()), Vec::new());
         for rows in rows.chunk_by(|a, b| a.0.0 == b.0.0) {
             let cells = rows.iter().map(|((_, name), lists)| {
                 let [places, kinds] = lists.clone().map(|it| Vec::from_iter(it).join(", "));
@@ -228,7 +270,7 @@ impl Needs {
             ));
         }
         parts.extend(rows.is_empty().then(|| "These manifests need no permission.\n".to_owned()));
-        parts.extend(self.notes.iter().map(|it| format!("note: {}\n", harmless(it))));
+        parts.extend(summary.notes.iter().map(|it| format!("note: {}\n", harmless(it))));
         parts.join("\n")
     }
 }
@@ -238,6 +280,12 @@ fn form<'p>(permissions: impl Iterator<Item = (&'p str, &'p str)>) -> String {
     let on = |(name, place)| (name, if place == ACCOUNT { GrantedOn::Account } else { GrantedOn::Zone });
     let mut permissions = Vec::from_iter(permissions.map(on));
     permissions.dedup();
+    // The form has one level for each group and the same zones for all, and Edit includes Read.
+    let all = permissions.clone();
+    permissions.retain(|(name, on)| match name.strip_suffix(": Read") {
+        Some(group) => !all.contains(&(format!("{group}: Edit").as_str(), *on)),
+        None => true,
+    });
     let TokenForm { url, by_hand } = TokenForm::of(permissions);
     let rest = if by_hand.is_empty() {
         String::new()
@@ -284,9 +332,14 @@ fn read(manifests: &[Manifest]) -> anyhow::Result<(Resources, Routing)> {
 
 /// Names a token by its account resource, or by the highest parent that the manifests name.
 fn token_of(resources: &Resources, id: &(&'static str, Key)) -> String {
+    let (kind, key) = root_of(resources, id);
+    format!("{kind} {key}")
+}
+
+fn root_of(resources: &Resources, id: &(&'static str, Key)) -> (&'static str, Key) {
     match resources.get(id).and_then(parent) {
-        Some(parent) => token_of(resources, &parent),
-        None => format!("{} {}", id.0, id.1),
+        Some(parent) => root_of(resources, &parent),
+        None => id.clone(),
     }
 }
 

@@ -202,3 +202,22 @@ fn a_job_of_a_zone_is_checked_with_its_permission_on_that_zone_alone() {
         assert!(names.iter().any(|name| name.contains("LogpushJob")), "{names:?}");
     });
 }
+
+#[test]
+fn the_recipes_need_one_token() {
+    let recipes = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../deploy/recipes");
+    let manifests = manifest::read(&[recipes], &Default::default()).unwrap();
+    let needs = super::super::permissions::Needs::of(&manifests, &flags("")).unwrap();
+    let text = needs.render(false);
+    assert!(text.starts_with("The token of CloudflareAccount main and the default tunnel needs:"), "{text}");
+    assert!(text.contains("the zones of the hosts") && !text.contains("example.com"), "{text}");
+    let (links, table): (Vec<_>, Vec<_>) = text.lines().partition(|line| line.starts_with("https://"));
+    assert!(links.len() == 1 && table.iter().all(|line| line.len() <= 120), "{text}");
+    for key in ["access", "argotunnel", "dns"] {
+        let level = |level| links[0].contains(&format!("%22{key}%22%2C%22type%22%3A%22{level}%22"));
+        assert!(level("edit") && !level("read"), "{key}: {text}");
+    }
+    let json = needs.json();
+    let tokens = json["permissions"].as_array().unwrap().iter().map(|row| row["token"].as_str().unwrap());
+    assert_eq!(Vec::from_iter(BTreeSet::from_iter(tokens)), ["CloudflareAccount main", "the default tunnel"]);
+}
