@@ -17,6 +17,7 @@ use serde_json::Value;
 
 use super::report::{Report, Verdict};
 use super::token::{TokenCheck, Uses, not_checked, why};
+use super::tunnel_use::{Use, UsedTunnels};
 use super::{Check, Resources, ZONE, ancestors, probes, traffic};
 use crate::cloudflare::is_in_zone;
 use crate::cluster::leader;
@@ -37,12 +38,17 @@ struct DefaultTunnel<'r> {
     lease: Option<&'r Value>,
 }
 
-impl DefaultTunnel<'_> {
-    fn check(self, report: &mut Report, live: &[Value], has_routes: bool) {
-        let recorded = match self.lease.map(|annotations| RecordedDefault::of(annotations, self.name)) {
-            Some(RecordedDefault::ForName(id)) => live.iter().find(|tunnel| tunnel["id"] == id),
+impl<'r> DefaultTunnel<'r> {
+    fn recorded_id(self) -> Option<&'r str> {
+        match RecordedDefault::of(self.lease?, self.name) {
+            RecordedDefault::ForName(id) => Some(id),
             _ => None,
-        };
+        }
+    }
+
+    /// Finds it among Cloudflare's tunnels, and reports a rename.
+    fn find<'l>(self, report: &mut Report, live: &'l [Value]) -> Option<&'l Value> {
+        let recorded = self.recorded_id().and_then(|id| live.iter().find(|tunnel| tunnel["id"] == id));
         let tunnel = recorded.or_else(|| live.iter().find(|tunnel| tunnel["name"] == self.name));
         match tunnel.map(|tunnel| as_text(&tunnel["name"])) {
             Some(present) if present != self.name => {
@@ -55,7 +61,7 @@ impl DefaultTunnel<'_> {
             }
             _ => {}
         }
-        traffic::tunnel(report, TunnelSource::Default, DEFAULT_TUNNEL, tunnel, has_routes);
+        tunnel
     }
 }
 
@@ -67,6 +73,7 @@ struct Served<'r> {
     default_tunnel: Option<DefaultTunnel<'r>>,
     resources: &'r Resources,
     routes: &'r [(Selection, Resource)],
+    used: &'r UsedTunnels,
     /// The sandbox serves its zones although they stay pending.
     is_sandbox: bool,
 }
@@ -86,13 +93,15 @@ impl Check {
             None => None,
         };
         let default_tunnel = default.map(|flags| DefaultTunnel { name: &flags.name, lease: lease.as_ref() });
+        let default_id = default_tunnel.and_then(DefaultTunnel::recorded_id);
+        let used = &UsedTunnels::of(&self.snapshot, default_tunnel.map(|tunnel| tunnel.name), default_id);
         let mut default_account = None;
         self.operator().problems.iter().for_each(|it| report.add(Verdict::Failed, DEFAULT_TUNNEL, it));
         match default.map(|it| &it.access) {
             Some(DefaultTunnelAccess::Given { account, token }) => {
                 let check = TokenCheck::new(DEFAULT_TUNNEL, account, token.clone(), &self.cloudflare, config);
                 if check.is_active(report).await && check.has_account(report, None).await {
-                    Served { account: None, default_tunnel, resources, routes, is_sandbox }
+                    Served { account: None, default_tunnel, resources, routes, used, is_sandbox }
                         .check(report, &check)
                         .await;
                     let own_zone = config.registry.as_ref().map(|registry| registry.zone.as_str());
@@ -116,7 +125,7 @@ impl Check {
             let Ok(token) = token else { continue };
             let check = TokenCheck::new(&subject, id, token, &self.cloudflare, config);
             if check.is_active(report).await && check.has_account(report, Some(kind)).await {
-                Served { account: Some(name), default_tunnel, resources, routes, is_sandbox }
+                Served { account: Some(name), default_tunnel, resources, routes, used, is_sandbox }
                     .check(report, &check)
                     .await;
             }
@@ -144,7 +153,9 @@ impl Check {
             SecretRead::Missing => {
                 Err(format!("Secret {secret} does not exist; create it, or correct the spec"))
             }
-            SecretRead::Unknown(why) => Err(format!("not checked: cannot read Secret {secret}: {why}")),
+            SecretRead::Forbidden(why) | SecretRead::Unknown(why) => {
+                Err(format!("not checked: cannot read Secret {secret}: {why}"))
+            }
             SecretRead::Found(content) => match content.entries.get(key) {
                 Some(token) => token.clone().map_err(|error| format!("Secret {secret}: {error}")),
                 None => {
@@ -208,20 +219,26 @@ impl Served<'_> {
         traffic::zones(report, &token.subject, &zones);
         probes::check(report, token, &pools).await;
         let Some(live) = token.objects_in_use(report, PARAMETERS_KIND, &uses).await else { return };
-        let has_routes = |tunnel: Selection| self.routes.iter().any(|(via, _)| *via == tunnel);
-        if let Some(tunnel) = self.default_tunnel {
-            tunnel.check(report, &live, has_routes(Selection::DefaultTunnel));
+        self.tunnels(report, &live, tunnels);
+    }
+
+    /// Checks the default tunnel, and these Tunnels with their IDs, against the account's `live` tunnels.
+    fn tunnels(&self, report: &mut Report, live: &[Value], tunnels: Vec<(Key, &str)>) {
+        let used_by = |selection: Selection, tunnel: Option<&Value>| match tunnel {
+            _ if self.routes.iter().any(|(via, _)| *via == selection) => Use::Routes,
+            Some(tunnel) => self.used.of_tunnel(tunnel),
+            None => Use::Nothing,
+        };
+        if let Some(default) = self.default_tunnel {
+            let tunnel = default.find(report, live);
+            let used_by = used_by(Selection::DefaultTunnel, tunnel);
+            traffic::tunnel(report, TunnelSource::Default, DEFAULT_TUNNEL, tunnel, used_by);
         }
         for (key, id) in tunnels {
             let (subject, tunnel) =
                 (format!("{PARAMETERS_KIND} {key}"), live.iter().find(|tunnel| tunnel["id"] == id));
-            traffic::tunnel(
-                report,
-                TunnelSource::Tunnel(key.clone()),
-                &subject,
-                tunnel,
-                has_routes(Selection::Tunnel(key)),
-            );
+            let used_by = used_by(Selection::Tunnel(key.clone()), tunnel);
+            traffic::tunnel(report, TunnelSource::Tunnel(key), &subject, tunnel, used_by);
         }
     }
 }

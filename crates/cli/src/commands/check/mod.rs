@@ -20,6 +20,7 @@ mod tenants;
 pub(crate) mod tests;
 mod token;
 mod traffic;
+mod tunnel_use;
 mod workloads;
 
 use std::collections::{BTreeMap, BTreeSet};

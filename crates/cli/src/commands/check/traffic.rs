@@ -6,6 +6,7 @@ use plan::routing::index::TunnelSource;
 use serde_json::Value;
 
 use super::report::{Report, Verdict};
+use super::tunnel_use::Use;
 
 /// Returns the hosts that an Ingress, an HTTPRoute or a Gateway names.
 pub(super) fn hosts(route: &Resource) -> impl Iterator<Item = &str> {
@@ -51,11 +52,18 @@ pub(super) fn tunnel(
     source: TunnelSource,
     subject: &str,
     tunnel: Option<&Value>,
-    has_routes: bool,
+    used_by: Use,
 ) {
     const FIX: &str = "check that cloudflared runs, and may connect to Cloudflare on port 7844";
-    let unless_unused = if has_routes { Verdict::Failed } else { Verdict::Warning };
+    let unless_unused = if used_by == Use::Routes { Verdict::Failed } else { Verdict::Warning };
     let status = tunnel.map(|tunnel| as_text(&tunnel["status"]));
+    let if_unused = match source {
+        // The operator would create it again.
+        TunnelSource::Default => "it is down, but nothing in this cluster uses it",
+        TunnelSource::Tunnel(_) => {
+            "it is down, but nothing in this cluster uses it; unless something else does, you can delete it"
+        }
+    };
     report.connections.extend(status.map(|status| (source, ["healthy", "degraded"].contains(&status))));
     let (verdict, said) = match status {
         None => (
@@ -66,6 +74,7 @@ pub(super) fn tunnel(
         Some("healthy") => (Verdict::Passed, "cloudflared is connected".to_owned()),
         Some("degraded") => (Verdict::Warning, format!("some of its connections are down; {FIX}")),
         Some("inactive") => (unless_unused, format!("no cloudflared has connected yet; {FIX}")),
+        Some("down") if used_by == Use::Nothing => (Verdict::Warning, if_unused.to_owned()),
         Some(status) => (Verdict::Failed, format!("it is {status}, so no request gets through; {FIX}")),
     };
     report.add(verdict, subject, said);

@@ -2,6 +2,7 @@
 
 mod lists;
 mod permissions;
+mod unneeded;
 mod unread;
 
 use std::time::Duration;
