@@ -14,6 +14,7 @@ pub(super) mod installation;
 pub(super) mod leader;
 pub(super) mod legacy;
 pub(super) mod list;
+pub(super) mod open_zones;
 pub(super) mod optional;
 mod preflight;
 pub(super) mod snapshot;

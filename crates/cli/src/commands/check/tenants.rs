@@ -6,8 +6,9 @@ use plan::model::access::has_tenants;
 use plan::model::message::listed;
 use plan::routing::model::account_kind;
 
+use super::ZONE;
 use super::report::{Report, Verdict};
-use crate::cluster::Snapshot;
+use crate::cluster::{Snapshot, open_zones};
 
 const SUBJECT: &str = "Tenants";
 
@@ -18,6 +19,12 @@ pub(super) fn check(report: &mut Report, snapshot: &Snapshot) {
         listed(&Vec::from_iter(accounts.iter().map(|account| account.metadata.name.clone())))
     };
     let trusted = &snapshot.installation.config.settings.trusted;
+    let before = report.lines.len();
+    if trusted.is_set() || !restricted.is_empty() {
+        for warning in snapshot.all(ZONE).filter_map(open_zones::warning) {
+            report.add(Verdict::Warning, SUBJECT, warning);
+        }
+    }
     if !trusted.is_set() {
         if !restricted.is_empty() {
             let advice = format!(
@@ -29,7 +36,6 @@ pub(super) fn check(report: &mut Report, snapshot: &Snapshot) {
         }
         return;
     }
-    let before = report.lines.len();
     if !open.is_empty() {
         let advice = format!(
             "tenants may use CloudflareAccount {}, and so manage any zone or tunnel; list the trusted namespaces in its \

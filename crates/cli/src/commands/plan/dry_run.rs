@@ -6,10 +6,12 @@ use jiff::Timestamp;
 use operator::preview::{Ended, Extent, Preview, RoutingObjects, Scope, Visitors, World, preview_with_end};
 use operator::{Config, Transport};
 use plan::MemberId;
+use plan::model::resources::zone_kind;
 
 use super::overlay::{Intent, Layer, Overlay, OverlayError};
 use super::routing_inputs::RoutingInputs;
 use super::{PlanRequest, attribution, settings};
+use crate::cluster::open_zones;
 use crate::preview::inventory::Inventory;
 use crate::preview::routing_objects::{Live, Overlaid};
 
@@ -77,6 +79,9 @@ impl Planner<'_> {
         overlay.world.traffic = laid.as_ref().map(|laid| laid.traffic(extent)).or(unknown);
         let unread = Vec::from_iter(unread.into_iter().chain(unread_gateways));
         overlay.notes.extend(unread.iter().cloned());
+        if config.settings.trusted.is_set() {
+            overlay.notes.extend(open_zone_warnings(&overlay, question.all));
+        }
         let concerned = attribution::concerned(&overlay, &wanted);
         let scope = if question.all { Scope::Everything } else { Scope::Around(wanted) };
         let world = World { validates_rules: question.validates_rules, ..std::mem::take(&mut overlay.world) };
@@ -117,4 +122,15 @@ impl Planner<'_> {
         visitors.unread.extend(inputs.unread.into_iter().chain(inputs.unread_gateways));
         Ok(visitors)
     }
+}
+
+/// Returns the warnings about the planned Zones that every tenant may use.
+fn open_zone_warnings(overlay: &Overlay, plans_all: bool) -> Vec<String> {
+    let mut warnings = Vec::new();
+    for (kind, zone) in overlay.world.objects.iter().filter(|(kind, _)| kind.name == zone_kind()) {
+        if plans_all || overlay.named.contains_key(&MemberId::new(kind, zone.key())) {
+            warnings.extend(open_zones::warning(zone));
+        }
+    }
+    warnings
 }

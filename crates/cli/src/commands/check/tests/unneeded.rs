@@ -1,7 +1,7 @@
 //! Tests the warnings about what a cluster has, but does not need: an unused tunnel, and a grant to all namespaces.
 
 use super::*;
-use crate::commands::plan::tests::clusters::{perform, with_runner};
+use crate::commands::plan::tests::clusters::{perform, with_options, with_runner};
 
 const UNUSED: &str = "warn  Tunnel default/spare: it is down, but nothing in this cluster uses it; unless something else does, you can delete it";
 
@@ -55,4 +55,26 @@ fn a_resource_for_the_default_tunnel_shares_its_use() {
         let (failures, text) = checked(&runner.world).await;
         assert!(failures == 0 && text.contains("warn  Default tunnel: it is down, but nothing"), "{text}");
     });
+}
+
+#[test]
+fn with_tenants_a_zone_that_allows_all_namespaces_gets_a_warning() {
+    for (options, namespaces, is_open) in [
+        ("trusted=default", "from: All", true),
+        ("trusted=default", "selector: {}", true),
+        ("trusted=default", "selector: {matchLabels: {team: a}}", false),
+        ("trusted=default", "names: [team]", false),
+        ("", "from: All", false),
+    ] {
+        with_options(options, "", async |runner| {
+            let entry =
+                format!("{{hostnames: [example.com, '*.example.com'], namespaces: {{{namespaces}}}}}");
+            let spec = format!("accountRef: {{name: main}}, name: example.com, allowedReferences: [{entry}]");
+            apply(&runner.world, &resource("Zone", &spec));
+            let (_, text) = checked(&runner.world).await;
+            let warning =
+                "warn  Tenants: Zone default/spare lets every namespace use example.com, *.example.com";
+            assert_eq!(text.contains(warning), is_open, "{options} {namespaces}: {text}");
+        });
+    }
 }

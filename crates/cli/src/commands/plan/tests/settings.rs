@@ -109,3 +109,17 @@ fn only_manifests_outside_the_scope_widen_it() {
         says(world, "", WWW, 2, &["+ DNSRecord default/www", "does not watch DNSRecord default/www"]).await;
     });
 }
+
+#[test]
+fn a_preview_of_tenants_names_a_zone_that_allows_all_namespaces() {
+    in_world(Options::default(), async |world| {
+        let entry = "allowedReferences: [{hostnames: [example.com], namespaces: {from: All}}]";
+        apply(world, &ZONE.replace("spec: {", &format!("spec: {{{entry}, ")));
+        run(world).await;
+        for (flags, is_named) in [("--all", false), ("--all --trusted-namespaces=default", true)] {
+            let (code, text) = plan_as(world.ways().0, world, flags, "").await;
+            let has_warning = text.contains("Zone default/example-com lets every namespace use example.com");
+            assert_eq!((code, has_warning), (ExitCode::SUCCESS, is_named), "{flags}: {text}");
+        }
+    });
+}
