@@ -29,13 +29,12 @@ pub(super) struct Account {
 impl Account {
     pub(super) async fn find(
         arguments: &InitArguments,
-        token: Secret,
+        (token, reader): (Secret, &Reader),
         transport: &Transport,
         config: &Config,
         dialogue: &mut impl Dialogue,
     ) -> anyhow::Result<Self> {
-        let reader = Reader::new(transport.clone(), token.clone(), config).impatient();
-        let mut zones = all_zones(&reader).await?;
+        let mut zones = all_zones(reader).await?;
         let id = choose_account(arguments.account_id.as_deref(), &zones, dialogue)?;
         zones.retain(|zone| zone["account"]["id"] == id);
         // The probe reads only the first zones.
@@ -47,7 +46,7 @@ impl Account {
                 listed(&names(&zones))
             );
         }
-        let Probe { missing, login, tunnels } = first_token::probe(&reader, &id, &zones)
+        let Probe { missing, login, tunnels } = first_token::probe(reader, &id, &zones)
             .await
             .map_err(|fault| unread("check the token", &fault))?;
         if !missing.is_empty() {
@@ -61,24 +60,34 @@ impl Account {
             Login::Possible(methods) => dialogue.say(&format!("Login methods: {}", listed(methods)))?,
             Login::NoZeroTrust | Login::Missing(_) => {}
         }
-        let zone = choose_zone(arguments.registry_zone.as_deref(), &reader, &zones, dialogue).await?;
+        let zone = choose_zone(arguments.registry_zone.as_deref(), reader, &zones, dialogue).await?;
         let Opened { registry, .. } =
             Opened::read(transport, config, Identity::default(), (id, zone), vec![token]).await;
         if let Some(error) = registry.read_error() {
             bail!("{error}");
         }
-        // A token that is narrowed to some zones does not show that others exist.
-        if registry.clusters.is_empty() && !tunnels.is_empty() {
+        Ok(Self { registry, tunnels, login })
+    }
+
+    /// Warns if a tunnel other than this cluster's may belong to a cluster that the registry does not show. A token that is
+    /// narrowed to some zones does not show that others exist.
+    pub(super) fn warn_of_hidden_registry(
+        &self,
+        own_tunnel: &str,
+        dialogue: &mut impl Dialogue,
+    ) -> anyhow::Result<()> {
+        if self.registry.clusters.is_empty() && self.tunnels.iter().any(|tunnel| tunnel["name"] != own_tunnel)
+        {
             dialogue.say(
                 "Warning: the account has tunnels, but the token's zones have no ownership registry. If another cluster \
                  runs kflare, stop, and add the zone of its registryZone to the token.",
             )?;
         }
-        Ok(Self { registry, tunnels, login })
+        Ok(())
     }
 }
 
-fn unread(doing: &str, fault: &ReadFault) -> anyhow::Error {
+pub(super) fn unread(doing: &str, fault: &ReadFault) -> anyhow::Error {
     let advice = if is_temporary(fault) { "; try again" } else { "" };
     anyhow!("cannot {doing}: {}{advice}", described(fault))
 }

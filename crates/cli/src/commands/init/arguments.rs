@@ -22,6 +22,8 @@ pub struct InitArguments {
     pub image: Option<String>,
 
     /// The owner ID exists: this cluster replaces one of that environment, or runs beside it
+    ///
+    /// It also lets the cluster have a tunnel that exists but has no connection and no rules, as after an uninstall.
     #[arg(long, env = "KFLARE_REUSE", value_parser = BoolishValueParser::new())]
     pub reuse: bool,
 

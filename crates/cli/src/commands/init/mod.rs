@@ -5,9 +5,10 @@
 
 mod account;
 mod arguments;
+mod existing_tunnel;
 mod names;
 #[cfg(test)]
-mod tests;
+pub(crate) mod tests;
 mod values;
 
 use std::fs::{self, OpenOptions};
@@ -18,6 +19,7 @@ use std::sync::Arc;
 use anyhow::{Context, bail};
 use cf_api::token::Secret;
 use kinds::table::Permission;
+use operator::reader::Reader;
 use operator::telemetry::log;
 use operator::{Config, Transport};
 
@@ -88,8 +90,10 @@ async fn prepare(
         }
         _ => (ask_for_token(dialogue)?, TokenSource::Prompt),
     };
-    let account = Account::find(arguments, token, transport, config, dialogue).await?;
-    let names = names::choose(arguments, &account, dialogue)?;
+    let reader = Reader::new(transport.clone(), token.clone(), config).impatient();
+    let account = Account::find(arguments, (token, &reader), transport, config, dialogue).await?;
+    let names = names::choose(arguments, &account, &reader, dialogue).await?;
+    account.warn_of_hidden_registry(&names.tunnel, dialogue)?;
     let image = match &arguments.image {
         Some(image) => image.clone(),
         None if dialogue.can_ask() => {

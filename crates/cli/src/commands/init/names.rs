@@ -5,13 +5,14 @@ use std::collections::BTreeSet;
 use anyhow::bail;
 use kinds::json::as_text;
 use kinds::names::routing::PARAMETERS_KIND;
+use operator::reader::Reader;
 use plan::model::listed;
 use plan::registry::Cluster;
-use serde_json::Value;
 
 use super::InitArguments;
 use super::account::Account;
 use super::arguments::tunnel_name;
+use super::existing_tunnel::{self, is_connected};
 use crate::flags::owner_id;
 use crate::output::dialogue::Dialogue;
 
@@ -67,20 +68,12 @@ impl Account {
         }
         tunnels
     }
-
-    fn has_tunnel(&self, name: &str) -> bool {
-        self.tunnels.iter().any(|tunnel| tunnel["name"] == name)
-    }
 }
 
-/// A status that kflare does not know counts as connected, so that no running cluster's tunnel is taken.
-fn is_connected(tunnel: &Value) -> bool {
-    !matches!(as_text(&tunnel["status"]), "down" | "inactive")
-}
-
-pub(super) fn choose(
+pub(super) async fn choose(
     arguments: &InitArguments,
     account: &Account,
+    reader: &Reader,
     dialogue: &mut impl Dialogue,
 ) -> anyhow::Result<Names> {
     list_owners(account, dialogue)?;
@@ -127,13 +120,13 @@ pub(super) fn choose(
         }
         _ => owner.clone(),
     };
-    if account.has_tunnel(&tunnel) {
-        bail!(
-            "the account already has a tunnel {tunnel}; choose another name with --cloudflare-tunnel-name. To let kflare \
-             take that tunnel over, see docs/move-cloudflared.md or docs/migrate-from-strrl.md"
-        );
+    match account.tunnel(&tunnel) {
+        Some(existing) => {
+            existing_tunnel::reuse(existing, arguments.reuse, (account, reader), dialogue).await?;
+            dialogue.say(&format!("Tunnel: {tunnel}, which is unused. This cluster takes it over."))?;
+        }
+        None => dialogue.say(&format!("Tunnel: {tunnel}, which kflare will create"))?,
     }
-    dialogue.say(&format!("Tunnel: {tunnel}, which kflare will create"))?;
     Ok(Names { owner, tunnel, purpose })
 }
 
@@ -173,8 +166,13 @@ fn choose_owner(
                 "the owner ID {meant} exists, and {owner} would be another environment; use {meant}, or a clearly different name"
             );
         }
+        let tunnel = account.tunnel(arguments.cloudflare_tunnel_name.as_deref().unwrap_or(&owner));
         match (owners.contains(&owner), arguments.reuse) {
             (false, false) => return Ok((owner, Purpose::New)),
+            // An uninstall removes the owner from the registry, and keeps its tunnel.
+            (false, true) if tunnel.is_some_and(|tunnel| account.is_abandoned(tunnel)) => {
+                return Ok((owner, Purpose::New));
+            }
             (false, true) if owners.is_empty() => bail!(
                 "--reuse needs an existing owner ID, but zone {} lists none; for a new environment, leave out --reuse",
                 account.registry.zone

@@ -80,7 +80,7 @@ async fn init(world: &World, flags: &str, answers: &[&'static str]) -> (anyhow::
 }
 
 /// Returns the purpose, owner, tunnel and zone, or the refusal.
-async fn outcome(world: &World, flags: &str, answers: &[&'static str]) -> String {
+pub(crate) async fn outcome(world: &World, flags: &str, answers: &[&'static str]) -> String {
     match init(world, flags, answers).await.0 {
         Ok(Setup { names, account, .. }) => {
             format!("{:?} {} {} {}", names.purpose, names.owner, names.tunnel, account.registry.zone)
@@ -312,6 +312,43 @@ fn a_rebuild_finds_the_tunnel_that_is_down() {
             ("--owner-id prod --reuse --image a", &["green"], "Rebuild prod green"),
         ];
         assert_outcomes(world, &cases).await;
+    });
+}
+
+#[test]
+fn only_an_unused_tunnel_is_offered_for_reuse() {
+    in_world(Options::default(), async |world| {
+        add_zone(world, ACCOUNT_ID, "example.com");
+        let id = world
+            .cloudflare
+            .put_tunnel(ACCOUNT_ID, &json!({"name": "prod", "config_src": "cloudflare"}))
+            .unwrap();
+        let cases: [(_, &[_], _); 5] = [
+            ("--owner-id prod", &[], "pass --reuse, or delete it in the dashboard"),
+            ("--owner-id prod --reuse", &[], "New prod prod"),
+            ("--owner-id prod --image a", &["Yes"], "New prod prod"),
+            ("--owner-id prod --image a", &["No"], "choose another name"),
+            ("--owner-id prdo --reuse", &[], "leave out --reuse"),
+        ];
+        assert_outcomes(world, &cases).await;
+        for (flags, warns) in [("--owner-id prod --reuse", false), ("--owner-id staging", true)] {
+            assert_eq!(init(world, flags, &[]).await.1.contains("If another cluster"), warns, "{flags}");
+        }
+        let unreadable =
+            sandbox::fault::Target { path: Some("configurations".to_owned()), ..Default::default() };
+        world.cloudflare.faults().arm(sandbox::fault::Fault::Forbidden, unreadable, 0, 1);
+        assert_outcomes(world, &[("--owner-id prod --reuse", &[], "cannot read the rules of tunnel prod")])
+            .await;
+        world.cloudflare.configure_tunnel(&id, &json!({"ingress": [{"service": "http://nas"}]})).unwrap();
+        assert_outcomes(
+            world,
+            &[("--owner-id prod --reuse", &[], "which is down. If nothing needs it, delete it")],
+        )
+        .await;
+        world.cloudflare.connect_tunnel(&id, 4).unwrap();
+        assert_outcomes(world, &[("--owner-id prod", &[], "has a tunnel prod; choose another name")]).await;
+        world.cloudflare.remove_tunnel(&id);
+        assert_outcomes(world, &[("--owner-id prod", &[], "New prod prod")]).await;
     });
 }
 
