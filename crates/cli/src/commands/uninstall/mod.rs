@@ -5,6 +5,7 @@
 //! confirmation. It removes finalizers only after a new read confirms that the rules and records are gone.
 
 mod arguments;
+mod default_tunnel;
 mod finalizers;
 mod gateways;
 mod removals;
@@ -172,6 +173,7 @@ async fn uninstall(arguments: &UninstallArguments, calls: &Arc<Calls>) -> anyhow
         ))?;
     }
     if found.is_empty() && registries.is_empty() {
+        print(&default_tunnel::stays(&found.routes))?;
         return Ok(ExitCode::SUCCESS);
     }
     if !arguments.yes && !confirmed(QUESTION)? {
@@ -181,6 +183,9 @@ async fn uninstall(arguments: &UninstallArguments, calls: &Arc<Calls>) -> anyhow
     let stays = job.carry_out().await?;
     drop(progress);
     print(&result_text(&stays))?;
+    if stays.is_empty() {
+        print(&default_tunnel::stays(&found.routes))?;
+    }
     if registries.iter().any(|it| it.registry.others().next().is_some()) {
         print("Whatever another cluster holds stays in Cloudflare.\n")?;
     }
