@@ -12,7 +12,7 @@ use super::perform::records;
 use super::run::Runner;
 use super::script::{Expectation, ObjectName, RecordName};
 use super::{objects, rules, transcript, tunnels};
-use crate::simulation::EndState;
+use crate::simulation::{EndState, is_of_registry};
 use crate::world::{Side, credentials, gateway};
 
 /// Between two looks at what is not yet as expected.
@@ -139,7 +139,8 @@ fn ids(api: &Cloudflare) -> BTreeSet<String> {
             created(&object.json).unwrap_or_default()
         )
     };
-    api.objects().into_iter().map(describe).collect()
+    // The registry replaces its records whenever a claim changes.
+    api.objects().into_iter().filter(|object| !is_of_registry(&object.json)).map(describe).collect()
 }
 
 fn same_ids(snapshot: Option<&Snapshot>, api: &Cloudflare) -> Result<(), String> {

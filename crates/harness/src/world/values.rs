@@ -29,3 +29,4 @@ pub(crate) const HOST_CHECK_INTERVAL: Duration = Duration::from_secs(5 * 60);
 pub(crate) const RENAME_GRACE_PERIOD: Duration = Duration::from_secs(30);
 pub(crate) const TOKEN_CHECK_INTERVAL: Duration = Duration::from_secs(60 * 60);
 pub(crate) const TOKEN_EXPIRY_WARNING: Duration = Duration::from_secs(336 * 60 * 60);
+pub(crate) const CLOUDFLARE_RATE_LIMIT: u64 = 900;

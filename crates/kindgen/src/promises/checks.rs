@@ -34,6 +34,23 @@ fn sent_fields(table: &Table) -> impl Iterator<Item = &Field> {
     values::removable_fields(table).into_iter().filter(|path| path.len() == 1).flatten().filter(is_sent)
 }
 
+pub(super) fn deletion(list: &mut Checklist<'_>) {
+    let table = &list.kind.table;
+    let fill = |scene: Scene<'_>| {
+        // A new object has no contents to lose, and kflare replaces the ID of a tunnel whose cloudflared it runs.
+        let is_replaceable =
+            table.contents.is_some() || scene.resource.object["spec"]["cloudflared"]["managed"] == true;
+        let wait = match &table.loses {
+            Some(loses) if !is_replaceable => {
+                scene.fill(include_str!("deletion_wait.in"), &[("loses", loses.clone())])
+            }
+            _ => String::new(),
+        };
+        scene.fill(include_str!("deletion.in"), &[("wait", wait)])
+    };
+    list.add("sample", Scene::usual(list).map(fill));
+}
+
 pub(super) fn held_deletion(list: &mut Checklist<'_>) {
     let table = &list.kind.table;
     // Their deletions never wait for another cluster: settings stay as they are, and a token is always revoked.
@@ -92,8 +109,17 @@ pub(super) fn dependency(list: &mut Checklist<'_>) {
         {
             continue;
         }
-        let words =
-            [("rollback", format!("rollback {} {fields}", needed.name())), ("restore", needed.apply())];
+        // The deletion of settings changes nothing, so it does not wait, and leaves the registry.
+        let no_writes = if list.kind.table.routes.settings.is_some() {
+            "expect snapshot same"
+        } else {
+            "expect writes 0"
+        };
+        let words = [
+            ("rollback", format!("rollback {} {fields}", needed.name())),
+            ("restore", needed.apply()),
+            ("no writes", no_writes.to_owned()),
+        ];
         let deletion = if is_parent { include_str!("dependency_deletion.in") } else { "" };
         list.add(
             &kind.table.kind,
@@ -172,6 +198,8 @@ pub(super) fn rename(list: &mut Checklist<'_>) {
         let keeps_object = contest == "object" && !list.is_exempt("ID");
         let words = [
             ("same object", if keeps_object { "expect snapshot ids" } else { "" }.to_owned()),
+            // Only a rename that leaves the old object behind destroys anything.
+            ("confirm", if contest == "object" { String::new() } else { old.confirm_deletion() }),
             ("apply old", old.apply()),
             ("apply new", new.apply()),
             ("old", old.name()),

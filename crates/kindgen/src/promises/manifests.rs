@@ -35,6 +35,14 @@ impl<'p> Manifest<'p> {
     pub(super) fn apply(&self) -> String {
         format!("apply  {}", self.object)
     }
+
+    /// The command that lets a deletion pass `--protect-data`. It is empty for a kind that loses nothing.
+    pub(super) fn confirm_deletion(&self) -> String {
+        match self.kind.and_then(|kind| kind.table.loses.as_ref()) {
+            Some(_) => format!("annotate {} kflare.dev/deletion-policy=delete", self.name()),
+            None => String::new(),
+        }
+    }
 }
 
 /// Everything that must exist before a resource can become Ready.

@@ -30,7 +30,7 @@ pub struct Promise {
 }
 
 /// All promises.
-pub const PROMISES: [Promise; 12] = [
+pub const PROMISES: [Promise; 13] = [
     Promise {
         name: "rollback",
         rule: "A field that a CRD rollback drops is no edit",
@@ -81,6 +81,11 @@ pub const PROMISES: [Promise; 12] = [
         name: "permissions",
         rule: "The printed permissions suffice to create, edit, check, export and delete, and each of them is needed",
         derive: permissions::permissions,
+    },
+    Promise {
+        name: "deletion",
+        rule: "A deletion waits only for what the kind `loses`, and the manifest can then be applied again",
+        derive: checks::deletion,
     },
     Promise {
         name: "held-deletion",

@@ -36,6 +36,8 @@ impl<'p> Scene<'p> {
     /// Fills a template. `words` take precedence over those that all templates have.
     pub(super) fn fill(&self, template: &str, words: &[(&str, String)]) -> String {
         let common = [
+            ("init values", include_str!("init_values.in").to_owned()),
+            ("confirm", self.resource.confirm_deletion()),
             ("setup", self.needs.commands("")),
             ("resource", self.resource.name()),
             ("apply", self.resource.apply()),

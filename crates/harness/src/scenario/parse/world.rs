@@ -103,6 +103,7 @@ fn set_init_values(setup: &mut Setup, first: &mut ClusterSpec) {
     settings.token_check_interval = values::TOKEN_CHECK_INTERVAL;
     settings.token_expiry_warning = values::TOKEN_EXPIRY_WARNING;
     setup.operator.host_check_interval = Some(values::HOST_CHECK_INTERVAL);
+    setup.operator.rate_limit = Some(values::CLOUDFLARE_RATE_LIMIT);
     setup.drift = Some(values::DRIFT_CHECK_INTERVAL);
     setup.ingress = Some(DefaultTunnelFlags::Account);
     setup.connector = true;
