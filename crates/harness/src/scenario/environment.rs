@@ -132,10 +132,7 @@ impl Environment for World {
 
     fn unreal(&mut self, what: NeedsSandbox<'_>) -> Result<(), String> {
         match what {
-            NeedsSandbox::Jump(by) => {
-                self.jumps.push((self.clock.now(), by));
-                self.node_clock.jump(by);
-            }
+            NeedsSandbox::Jump(by) => self.jump(by),
             NeedsSandbox::Compact => self.kubernetes.compact(),
             NeedsSandbox::Fault(order) => arm(self.kubernetes.faults(), order),
             NeedsSandbox::NoFaults => self.kubernetes.faults().clear(),

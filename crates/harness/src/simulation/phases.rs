@@ -1,6 +1,7 @@
 //! The phases after a generated scenario. The operator must converge and stop writing. Then all resources are deleted,
 //! which must leave no orphans.
 
+use jiff::SignedDuration;
 use kinds::names::{self, ingress};
 use sandbox::cloudflare::{Token, TokenStatus};
 use serde_json::{Value, json};
@@ -96,16 +97,27 @@ pub(super) fn heal(world: &mut World, is_repaired: bool) {
         // Worlds that have no such token need none.
         let _ = world.cloudflare.set_token_status(token, TokenStatus::Active);
     }
+    correct_slow_clock(world);
     if is_repaired {
         mend(world);
     }
     revive(world);
 }
 
+/// A grace period starts by the API server's clock and ends by the operator's, so a slow clock lengthens it.
+fn correct_slow_clock(world: &mut World) {
+    let lag = -world.jumps.iter().map(|(_, by)| *by).sum::<SignedDuration>();
+    if lag.is_positive() && !world.options().operator.settings.rename_grace.is_zero() {
+        world.jump(lag);
+    }
+}
+
 /// Makes the operator read every object, because nothing else shows what others did in Cloudflare.
 pub(super) fn look(world: &mut World) {
     patch_all(world, |_| Some(json!({ "metadata": { "annotations": { names::RECONCILE_AT: "quiet" } } })));
-    if world.options().ingress.is_some() && world.options().drift_interval.is_none() {
+    if world.options().ingress.is_some()
+        && world.options().drift_interval.is_none_or(|interval| interval > CALM)
+    {
         // At the hosts of Ingresses a process looks when it begins, and with each drift check.
         world.crash();
         world.start();
@@ -218,6 +230,16 @@ pub(super) async fn moved_phase(world: &mut World) -> Problems {
     calm(world).await;
     delete_all(world);
     calm(world).await;
+    // A parent starts to wait only once its children are gone.
+    for _ in kinds::KINDS {
+        if !world.resources().iter().any(|(_, resource)| checker::waits_for_data(world, resource)) {
+            break;
+        }
+        let confirmation = json!({ "metadata": { "annotations": { names::DELETION_POLICY: "delete" } } });
+        patch_all(world, |resource| checker::waits_for_data(world, resource).then(|| confirmation.clone()));
+        calm(world).await;
+    }
+    problems.safety.extend(checker::unconfirmed_deletions(world));
     problems.other.extend(hanging(world, |_| false));
     problems
         .other

@@ -169,6 +169,7 @@ fn is_state(annotation: &str) -> bool {
         names::DELETING,
         names::TUNNEL_TAKEN,
         names::KEPT_HOSTS,
+        names::USED_BY,
         names::RECONCILE_AT,
     ]
     .contains(&annotation)

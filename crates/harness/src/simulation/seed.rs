@@ -7,7 +7,7 @@ use super::checker::visitors::{Expects, run_watched};
 use super::excuses::{self, Excuse};
 use super::generate::{
     FIRST_CLUSTERS_SEED, FIRST_GRANTS_SEED, FIRST_MIXED_SEED, FIRST_MOVES_SEED, FIRST_PAIR_SEED,
-    FIRST_PUBLISHER_SEED, GeneratedWorld, draw,
+    FIRST_PUBLISHER_SEED, GeneratedWorld, draw, with_values,
 };
 use super::phases::{end_phase, granted_phase, moved_phase, published_phase, quiet_phase};
 use super::problems::Problems;
@@ -55,7 +55,7 @@ impl std::fmt::Display for SeedFailure {
 
 /// Runs a seed; with `shrinks`, a failure comes with as few steps as still fail.
 pub fn run_seed(seed: u64, shrinks: bool) -> Result<SeedRun, Box<SeedFailure>> {
-    let drawn = draw(seed);
+    let drawn = with_values(draw(seed));
     let count = |world: &World| world.kubernetes.log().total() + world.cloudflare.log().total();
     match excuses::counted(|| attempt(&drawn, count)) {
         (Ok(requests), excuses) => Ok(SeedRun { seed, requests, excuses }),
@@ -75,7 +75,7 @@ pub fn run_seed(seed: u64, shrinks: bool) -> Result<SeedRun, Box<SeedFailure>> {
 /// The requests of a seed's world, whether it came out right or not.
 #[must_use]
 pub fn request_log(seed: u64) -> Vec<String> {
-    attempt(&draw(seed), log).unwrap_or_else(Problems::all)
+    attempt(&with_values(draw(seed)), log).unwrap_or_else(Problems::all)
 }
 
 /// Runs a generated scenario. Returns what `read` takes from its world, or the problems.

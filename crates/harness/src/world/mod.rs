@@ -3,6 +3,7 @@
 
 mod catalog;
 mod clusters;
+mod connectors;
 pub(crate) mod credentials;
 pub(crate) mod fixture;
 mod flags;
@@ -23,6 +24,7 @@ use serde_json::Value;
 
 pub use self::catalog::ResourceType;
 pub use self::clusters::{ClusterSpec, FIRST_CLUSTER};
+pub use self::connectors::Connectors;
 pub use self::fixture::{
     ACCOUNT, ACCOUNT_ID, ACCOUNT_NAME, DefaultTunnelFlags, OWNER, Options, SECRET_NAME, SECRET_NAMESPACE,
     TOKEN, TOKEN_KEY, TUNNEL,
@@ -172,6 +174,12 @@ impl World {
     /// Turns the host check of this cluster's operators on or off, without a restart.
     pub fn set_host_check_interval(&self, interval: Option<std::time::Duration>) {
         self.replicas.iter().for_each(|replica| replica.operator.set_host_check_interval(interval));
+    }
+
+    /// Sets the clock of the operator's machine.
+    pub(crate) fn jump(&mut self, by: SignedDuration) {
+        self.jumps.push((self.clock.now(), by));
+        self.node_clock.jump(by);
     }
 
     /// Starts as many operators as there are to be and do not run.

@@ -4,7 +4,6 @@
 //! runs scenarios.
 
 mod arguments;
-mod connectors;
 mod copied;
 mod inventory;
 mod kubeconfig;

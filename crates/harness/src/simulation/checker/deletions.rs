@@ -109,11 +109,11 @@ fn went_with_one_of(changes: &[Change], object: &Change) -> bool {
     })
 }
 
-fn says_delete(resource: &Value) -> bool {
+pub(super) fn says_delete(resource: &Value) -> bool {
     annotation(resource, names::DELETION_POLICY) == "delete"
 }
 
-fn kind_of(change: &Change) -> Option<&'static str> {
+pub(super) fn kind_of(change: &Change) -> Option<&'static str> {
     match change.object {
         ObjectKind::Zone => Some("Zone"),
         ObjectKind::Tunnel => Some("Tunnel"),
@@ -124,7 +124,7 @@ fn kind_of(change: &Change) -> Option<&'static str> {
     }
 }
 
-fn owns(resource: &Value, object: &Change) -> bool {
+pub(super) fn owns(resource: &Value, object: &Change) -> bool {
     let kind = text(resource, "/kind");
     let named = Model::of_kind(kind).filter(|model| model.is_named);
     kind_of(object) == Some(kind)

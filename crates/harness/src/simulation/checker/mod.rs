@@ -21,6 +21,7 @@ mod oracle;
 mod ownership;
 mod paused;
 mod products;
+mod protected_data;
 mod publisher;
 mod ready;
 mod reasons;
@@ -38,6 +39,8 @@ mod deletion_tests;
 mod exemption_tests;
 #[cfg(test)]
 mod tests;
+#[cfg(test)]
+mod values_tests;
 
 use serde_json::Value;
 
@@ -141,6 +144,7 @@ pub(super) fn drawn_promises(world: &World) -> Problems {
     in_every_cluster(world, |world, facts| {
         let Problems { mut safety, mut other } = always_promised(world, facts);
         safety.extend(deletions::collateral(world, facts));
+        safety.extend(protected_data::destroyed(&world.options().operator, facts));
         safety.extend(settings::unmanaged_writes(facts));
         safety.extend(paused::forbidden_writes(facts));
         safety.extend(traffic::vanished(facts));
@@ -177,7 +181,18 @@ pub(super) fn is_undeletable(world: &World, object: &Value) -> bool {
 /// True when a resource's deletion waits because it would destroy more than its own object.
 pub(super) fn is_guarded(world: &World, object: &Value) -> bool {
     object::ready(object).2.contains("deletion-policy: delete")
-        && deletions::must_wait(world, &History::of(world), object, true)
+        && (deletions::must_wait(world, &History::of(world), object, true) || waits_for_data(world, object))
+}
+
+/// True when a resource's deletion waits because of `--protect-data`, and that protects something.
+pub(super) fn waits_for_data(world: &World, object: &Value) -> bool {
+    object::ready(object).2.contains("(--protect-data")
+        && protected_data::may_wait(world, &History::of(world), object)
+}
+
+/// The deletions that `--protect-data` should have held. [`drawn_promises`] includes them.
+pub(super) fn unconfirmed_deletions(world: &World) -> Vec<String> {
+    protected_data::destroyed(&world.options().operator, &History::of(world))
 }
 
 /// Resources that say Ready and are not.

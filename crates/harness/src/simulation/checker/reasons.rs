@@ -80,6 +80,9 @@ impl Subject<'_> {
                         && !parent.is_some_and(|it| is_ready(&it))
                 })
             }
+            "InUse" if message.contains("(--protect-data") => {
+                super::protected_data::may_wait(self.world, self.facts, self.object)
+            }
             "InUse" if message.contains("deletion-policy: delete") => {
                 let can_read = self.account_object().is_some_and(|account| is_ready(&account));
                 super::deletions::must_wait(self.world, self.facts, self.object, can_read)

@@ -1,14 +1,24 @@
-//! Evaluates an account's `spec.allowedNamespaces` for the checkers, following the field's documentation.
+//! Evaluates an account's `spec.allowedNamespaces` and `--share-zones` for the checkers, following their documentation.
 
 use jiff::Timestamp;
 use serde_json::Value;
 
-use super::super::object::path;
+use super::super::object::{path, text};
 use crate::simulation::history::History;
+use crate::world::World;
 
 /// True when the namespace may use the account at that time.
 pub(super) fn is_allowed(facts: &History, account: &Value, namespace: &str, at: Timestamp) -> bool {
     path(account, "/spec/allowedNamespaces").is_none_or(|rule| includes(facts, rule, namespace, at))
+}
+
+/// True when `--share-zones` opens a Zone to the namespace now: it may use the Zone's account, and is no tenant.
+pub(super) fn shares_zone(world: &World, facts: &History, zone: &Value, namespace: &str) -> bool {
+    let settings = &world.options().operator.settings;
+    let account = world.kubernetes.get("CloudflareAccount", None, text(zone, "/spec/accountRef/name"));
+    settings.shares_zones
+        && !settings.trusted.is_tenant(namespace)
+        && account.is_some_and(|account| is_allowed(facts, &account, namespace, world.clock.now()))
 }
 
 /// True when a selection of namespaces has this one at that time.

@@ -19,6 +19,7 @@ mod rules;
 mod settings;
 pub(super) mod tenants;
 mod value;
+mod values;
 mod weave;
 
 pub use self::access::FIRST_ACCESS_SEED;
@@ -31,6 +32,7 @@ use self::objects::{Account, Record, Zone};
 pub(super) use self::objects::{SECOND_TOKEN, THIRD_TOKEN, secret_manifest};
 pub use self::pair::FIRST_PAIR_SEED;
 pub use self::publisher::FIRST_PUBLISHER_SEED;
+pub(super) use self::values::with_values;
 use crate::random::Random;
 
 /// Things that happen after the first manifests.
@@ -75,7 +77,7 @@ impl GeneratedWorld {
     }
 }
 
-/// Draws a world.
+/// Draws a world, without the values of `kflare init` that a run adds to half of them.
 #[must_use]
 pub fn draw(seed: u64) -> GeneratedWorld {
     match seed {

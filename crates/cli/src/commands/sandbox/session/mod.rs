@@ -8,7 +8,7 @@ use anyhow::{Context, bail};
 use harness::edge::Edge;
 use harness::world::values::INIT_VALUES;
 use harness::world::{
-    ClusterSpec, DefaultTunnelFlags, GatewayApi, Options, SECRET_NAMESPACE, World, gateway,
+    ClusterSpec, Connectors, DefaultTunnelFlags, GatewayApi, Options, SECRET_NAMESPACE, World, gateway,
 };
 use kinds::names::ingress::COMMENT_TEMPLATE;
 use operator::config::RegistryConfig;
@@ -17,7 +17,6 @@ use serde_json::Value;
 use tokio::time::{Instant, MissedTickBehavior};
 
 use super::arguments::ServeArguments;
-use super::connectors::Connectors;
 use super::inventory::Calls;
 use super::kubeconfig::KubeconfigFile;
 use super::reporter::{Detail, Outcome, Reporter};

@@ -8,6 +8,7 @@ use serde_json::{Value, json};
 use super::{MODELS, Subject};
 use crate::random::Random;
 use crate::simulation::checker::account::decoded;
+use crate::simulation::checker::tenants;
 use crate::simulation::history::{Versions, named_ids};
 use crate::simulation::object::{annotation, is_going, is_ready, items, key, path, ready, serves, text};
 use crate::world::ACCOUNT_ID;
@@ -347,7 +348,7 @@ impl Subject<'_> {
             && life.is_some_and(|life| !was_recorded(life) || life.was_edited_since(has_both))
     }
 
-    /// The Zones with an ID whose domain `covers` accepts, unless one in the resource's namespace `admits` it.
+    /// The Zones with an ID whose domain `covers` accepts, unless one that the resource may use `admits` it.
     pub(super) fn foreign_zones(
         &self,
         covers: impl Fn(&str) -> bool,
@@ -355,11 +356,15 @@ impl Subject<'_> {
     ) -> Vec<Value> {
         let mut zones = self.world.kubernetes.list("Zone");
         zones.retain(|zone| covers(text(zone, "/spec/name")) && !named_ids("Zone", zone).is_empty());
-        let is_usable = |zone: &Value| {
-            key(zone).0 == key(self.object).0
-                || text(zone, "/spec/allowedReferences/0/namespaces/from") == "All"
-        };
-        if zones.iter().any(|zone| is_usable(zone) && admits(zone)) { Vec::new() } else { zones }
+        if zones.iter().any(|zone| self.may_use(zone) && admits(zone)) { Vec::new() } else { zones }
+    }
+
+    /// Whether the resource's namespace has this Zone, is listed by it, or shares it.
+    pub(super) fn may_use(&self, zone: &Value) -> bool {
+        let namespace = key(self.object).0;
+        key(zone).0 == namespace
+            || text(zone, "/spec/allowedReferences/0/namespaces/from") == "All"
+            || tenants::shares_zone(self.world, self.facts, zone, &namespace)
     }
 
     fn parent(&self, is_zone: bool) -> Option<Value> {

@@ -46,7 +46,7 @@ fn explains(subject: &Subject<'_>, reason: &str) -> bool {
         }
         "ZoneReferenceNotAllowed" => {
             subject.zone_object().is_none_or(|own| !is_ready(&own))
-                && subject.world.kubernetes.list("Zone").iter().any(|it| key(it).0 != key(subject.object).0)
+                && subject.world.kubernetes.list("Zone").iter().any(|zone| !subject.may_use(zone))
         }
         // A paused R2Bucket or Zone stays Ready after its object is deleted.
         "APIError" => !subject.exists("r2", &bucket(subject)),

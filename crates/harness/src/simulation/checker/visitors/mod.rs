@@ -131,6 +131,21 @@ pub fn compare(world: &World, cluster: &World, verdicts: &Verdicts) -> Vec<Strin
     found.iter().map(|problem| format!("in cluster {}: {problem}", cluster.name)).collect()
 }
 
+/// Returns the requests that the current cluster's manifests ask for, and that do not reach their backend. It skips the
+/// hosts whose records are left to others.
+#[must_use]
+pub fn unserved(world: &World) -> Vec<String> {
+    let mut found = Vec::new();
+    for (name, host) in hosts(world).iter().filter(|(_, host)| host.asks_for_record) {
+        let required = host.requests().filter(|request| request.is_required);
+        let visits = required.map(|request| Visit::new(world, world, name, host, request));
+        found.extend(
+            visits.filter(|visit| visit.outcome() != Outcome::Reaches).map(|visit| visit.to_string()),
+        );
+    }
+    found
+}
+
 fn wrongly_up(visits: &[Visit<'_>]) -> Option<String> {
     // A login without any policy may be meant to close a part of the host.
     let is_closed = visits.iter().all(|visit| visit.outcome() == Outcome::NoPolicy);

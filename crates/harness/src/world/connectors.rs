@@ -6,9 +6,10 @@ use std::collections::BTreeMap;
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
-use harness::world::World;
 use kinds::Key;
 use serde_json::Value;
+
+use super::World;
 
 /// The number of connections that one cloudflared opens.
 const CONNECTIONS: usize = 4;
@@ -17,11 +18,12 @@ const CONNECTIONS: usize = 4;
 const TOKEN_VARIABLE: &str = "TUNNEL_TOKEN";
 
 /// The simulated cloudflared instances, keyed by Pod.
-#[derive(Default)]
-pub(crate) struct Connectors {
+#[derive(Debug, Default)]
+pub struct Connectors {
     running: BTreeMap<Key, Connector>,
 }
 
+#[derive(Debug)]
 struct Connector {
     tunnel_id: String,
     id: String,
@@ -29,7 +31,7 @@ struct Connector {
 
 impl Connectors {
     /// Opens tunnel connections for new Pods and closes those of deleted Pods.
-    pub(crate) fn follow(&mut self, world: &World) {
+    pub fn follow(&mut self, world: &World) {
         let pods: BTreeMap<Key, Value> =
             world.kubernetes.list("Pod").into_iter().map(|pod| (key(&pod), pod)).collect();
         self.running.retain(|pod, connector| {
@@ -79,10 +81,10 @@ fn tunnel_of(world: &World, token: &[u8]) -> Option<String> {
 
 #[cfg(test)]
 mod tests {
-    use harness::world::{ACCOUNT_ID, Options};
     use serde_json::json;
 
     use super::*;
+    use crate::world::{ACCOUNT_ID, Options};
 
     #[test]
     fn a_tunnel_is_connected_while_a_pod_has_its_token() {
