@@ -130,9 +130,8 @@ fn check_origins(task: &ApplyTask<'_>) -> Result<Option<Step>, Hold> {
     if let Some(step) = reads.wait()? {
         return Ok(Some(step));
     }
-    // An object that exists stays manageable with the token that it has had so far, and gets a warning.
-    let skipped = if live.is_null() { reads.skipped } else { None };
-    match origins::problem(member, &facts).or(skipped) {
+    // The logins are read only for a write that could bypass one, so other edits need no further permission.
+    match origins::problem(member, &facts).or(reads.skipped) {
         Some(why) => Err(Hold::new(Reason::HostNotServed, why)),
         None => Ok(None),
     }
