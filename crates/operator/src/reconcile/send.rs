@@ -7,7 +7,7 @@ use std::time::Duration;
 use cf_api::budget::Class;
 use cf_api::dns::{self, BatchBody, BatchResponse, TokenKind};
 use cf_api::envelope::ApiResponse;
-use cf_api::error::{ApiError, Class as ErrorClass, TransportFailure};
+use cf_api::error::{Class as ErrorClass, TransportFailure};
 use cf_api::page::Pages;
 use cf_api::request::Request as Call;
 use cf_api::token::Secret;
@@ -150,7 +150,7 @@ impl Sender {
                 Ok(None) => break,
                 Err(error) => {
                     tracing::warn!(route = request.route, %error, "cannot read all pages of a list");
-                    return Err(CallError::Api(ApiError::new(200, Vec::new())));
+                    return Err(CallError::Api(error.into()));
                 }
             }
         }
