@@ -1,10 +1,10 @@
-# Generated from kinds/zone.toml (sha256 a318eac252398fee94a1ed4c13c3c9b4e2d62eff0c42390c66fb8e3d3d58c6a9) by kindgen, do not edit.
+# Generated from kinds/zone.toml (sha256 3a2198739d33ee1e7c1afd8d1b4424f384ed1050fe9b2a122792ef04115cc856) by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/zone.toml (sha256 a318eac252398fee94a1ed4c13c3c9b4e2d62eff0c42390c66fb8e3d3d58c6a9) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/zone.toml (sha256 3a2198739d33ee1e7c1afd8d1b4424f384ed1050fe9b2a122792ef04115cc856) by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: zones.kflare.dev
 spec:
@@ -79,7 +79,7 @@ spec:
                 - name
                 type: object
               allowedReferences:
-                description: Lets DNSRecords, WorkerRoutes, custom domains and EmailRoutingRules in other namespaces use this Zone through `zoneRef.namespace`. One entry must allow both their namespace and their hostname. The entries also admit the hostnames of AccessApplications. If unset, only the Zone's own namespace can use it.
+                description: Lets DNSRecords, WorkerRoutes, custom domains and EmailRoutingRules in other namespaces use this Zone through `zoneRef.namespace`. One entry must allow both their namespace and their hostname. The entries also admit the hostnames of AccessApplications. If unset, only the Zone's own namespace can use it. With `--share-zones`, a namespace that may use the Zone's account needs no entry, unless it is a tenant.
                 items:
                   properties:
                     hostnames:

@@ -5,7 +5,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/access_application.toml (sha256
-      f2cc0dd5e1a017db42661c6c7bfff6f2a69b1bea02820bfa0b789f5bcad76186) by kindgen,
+      a7063086b9a23ef7d7d25f0455aa5282a3ee78e0ab76335b1ae09ee4317e2a83) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -2276,7 +2276,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/access_group.toml (sha256 79c913a75bd77f3e4c3601e37610beeccd931c4bc2fba32a4896606c8cc2bb91)
+    kflare.dev/generated-from: Generated from kinds/access_group.toml (sha256 4fdfa5e298ef7cbd937f514605001c736e7be336ed6babcbbe673310d12e5ad4)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -4190,7 +4190,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/access_identity_provider.toml
-      (sha256 23f5028c7a21234f2da0149209ab350e30348533e281ffa711383329fe78321f) by
+      (sha256 421eb6c8bac1a8859a3d99d2a6b1a4a9bf13634894dac36df1ac47b6c3b17543) by
       kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -4693,7 +4693,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/access_policy.toml (sha256 4cf45ab3032d26b6d166e1a4cb766112ae9e9258e90f1462413374cafee6e138)
+    kflare.dev/generated-from: Generated from kinds/access_policy.toml (sha256 0a2121222ccde68f20d45333c5dfa0f2b7946d600726af6f9750d16b9da19cf1)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -6675,7 +6675,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/access_service_token.toml (sha256
-      85694fa36253046853c9d4b36e1db50b7c59292a65be9b542fad26c8879c9f5b) by kindgen,
+      8213b9eb8158feee30157bd017d6b0e8be81af9627c4c015ced9feadec4262c8) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -16779,7 +16779,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/notification_policy.toml (sha256
-      5ddbd00fc563238465245704a5049b82d1a8dc996441a277f325e2b423250f74) by kindgen,
+      d4b01b9e9c2917dd3428e7dfe77befe1627a86ad4d511f9103f4fbf697e83560) by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -23733,7 +23733,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/zone.toml (sha256 a318eac252398fee94a1ed4c13c3c9b4e2d62eff0c42390c66fb8e3d3d58c6a9)
+    kflare.dev/generated-from: Generated from kinds/zone.toml (sha256 3a2198739d33ee1e7c1afd8d1b4424f384ed1050fe9b2a122792ef04115cc856)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -23826,7 +23826,8 @@ spec:
                   in other namespaces use this Zone through `zoneRef.namespace`. One
                   entry must allow both their namespace and their hostname. The entries
                   also admit the hostnames of AccessApplications. If unset, only the
-                  Zone's own namespace can use it.
+                  Zone's own namespace can use it. With `--share-zones`, a namespace
+                  that may use the Zone's account needs no entry, unless it is a tenant.
                 items:
                   properties:
                     hostnames:

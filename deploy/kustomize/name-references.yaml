@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 3605b7a6d4659d646653ad6f83b709a9ca1bb59d0c1c0efd0130e5ee093ee222) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 8ffcdf55529e7f1fd4d762e6b2f816af784c72883f40f66d7fd43263df1a9130) by kindgen, do not edit.
 # Copy this file beside your kustomization.yaml, and list it there under `configurations`.
 nameReference:
   # kustomize does not know these references of routes either.

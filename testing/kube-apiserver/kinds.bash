@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 3605b7a6d4659d646653ad6f83b709a9ca1bb59d0c1c0efd0130e5ee093ee222) by kindgen, do not edit.
+# Generated from kinds/*.toml (sha256 8ffcdf55529e7f1fd4d762e6b2f816af784c72883f40f66d7fd43263df1a9130) by kindgen, do not edit.
 # shellcheck shell=bash disable=SC2034
 
 REFERENCED_KINDS=cloudflareaccounts,accessidentityproviders,accessservicetokens,accessgroups,accesspolicies,d1databases,emailroutingaddresses,hyperdrives,kvnamespaces,loadbalancermonitors,notificationwebhooks,queues,r2buckets,pagesprojects,tunnels,loadbalancerpools,virtualnetworks,workerscripts,zones,healthchecks

@@ -231,6 +231,7 @@ fn shared_state(config: &Config, metrics: Arc<Metrics>) -> Arc<Shared> {
     let mut index = config.routing.clone().map(Index::new);
     if let Some(index) = &mut index {
         index.deletion_guards = !config.settings.skips_deletion_guards;
+        index.protects_data = config.settings.protects_data;
         index.default_deletion = config.default_deletion;
         index.rename_grace = config.settings.rename_grace;
         index.has_registry = config.registry.is_some();

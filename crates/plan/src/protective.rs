@@ -177,7 +177,8 @@ fn recognized((field, key, value): (&'static str, &str, &str), holder: Option<(&
     // This runs many times in each reconcile, so the keys that nearly every resource has are skipped first.
     if key.ends_with("-id")
         || key.contains("kubernetes.io/")
-        || [names::CREATING, names::ADOPTED, names::RECONCILE_AT, names::SPEC_STAMP].contains(&key)
+        || [names::CREATING, names::ADOPTED, names::RECONCILE_AT, names::SPEC_STAMP, names::USED_BY]
+            .contains(&key)
         || key == names::ADOPTION_POLICY && ["adopt", "adopt-or-create"].contains(&value)
     {
         return Vec::new();

@@ -215,8 +215,8 @@ impl OperatorSettings {
         let trusted = routing.trusted.clone();
         config.routing = Some(routing);
         config.default_deletion = self.flags.default_deletion_policy.into();
-        config.settings =
-            Arc::new(plan::model::Settings { has_tenants, trusted, ..self.flags.ownership.settings() });
+        let (lacks_connector, flags) = (self.lacks(Controller::Connector), self.flags.ownership.settings());
+        config.settings = Arc::new(plan::model::Settings { has_tenants, trusted, lacks_connector, ..flags });
         config.token_reload_file.clone_from(&self.flags.token_reload_file);
         self.flags.scope.apply(&mut config, &self.namespace);
         config

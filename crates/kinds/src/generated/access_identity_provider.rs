@@ -1,4 +1,4 @@
-// Generated from kinds/access_identity_provider.toml (sha256 23f5028c7a21234f2da0149209ab350e30348533e281ffa711383329fe78321f) by kindgen, do not edit.
+// Generated from kinds/access_identity_provider.toml (sha256 421eb6c8bac1a8859a3d99d2a6b1a4a9bf13634894dac36df1ac47b6c3b17543) by kindgen, do not edit.
 //! The metadata of AccessIdentityProvider.
 
 use crate::Reason;
@@ -25,6 +25,7 @@ pub(crate) static KIND: Kind = Kind {
         by_name: None,
         by_id: None,
         fails_over: None,
+        immutable: true,
         not_found: Reason::AccountNotFound,
         not_ready: Reason::AccountNotReady,
         tolerates: &[],

@@ -1,4 +1,4 @@
-// Generated from kinds/access_service_token.toml (sha256 85694fa36253046853c9d4b36e1db50b7c59292a65be9b542fad26c8879c9f5b) by kindgen, do not edit.
+// Generated from kinds/access_service_token.toml (sha256 8213b9eb8158feee30157bd017d6b0e8be81af9627c4c015ced9feadec4262c8) by kindgen, do not edit.
 //! The metadata of AccessServiceToken.
 
 use crate::Reason;
@@ -25,6 +25,7 @@ pub(crate) static KIND: Kind = Kind {
         by_name: None,
         by_id: None,
         fails_over: None,
+        immutable: true,
         not_found: Reason::AccountNotFound,
         not_ready: Reason::AccountNotReady,
         tolerates: &[],

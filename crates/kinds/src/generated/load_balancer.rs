@@ -26,6 +26,7 @@ pub(crate) static KIND: Kind = Kind {
             by_name: None,
             by_id: None,
             fails_over: None,
+            immutable: true,
             not_found: Reason::ZoneNotFound,
             not_ready: Reason::ZoneNotReady,
             tolerates: &[],
@@ -42,6 +43,7 @@ pub(crate) static KIND: Kind = Kind {
             by_name: None,
             by_id: Some("id"),
             fails_over: None,
+            immutable: false,
             not_found: Reason::LoadBalancerPoolNotFound,
             not_ready: Reason::LoadBalancerPoolNotReady,
             tolerates: &[
@@ -63,6 +65,7 @@ pub(crate) static KIND: Kind = Kind {
             by_name: None,
             by_id: Some("id"),
             fails_over: None,
+            immutable: false,
             not_found: Reason::LoadBalancerPoolNotFound,
             not_ready: Reason::LoadBalancerPoolNotReady,
             tolerates: &[

@@ -1,4 +1,4 @@
-// Generated from kinds/zone.toml (sha256 a318eac252398fee94a1ed4c13c3c9b4e2d62eff0c42390c66fb8e3d3d58c6a9) by kindgen, do not edit.
+// Generated from kinds/zone.toml (sha256 3a2198739d33ee1e7c1afd8d1b4424f384ed1050fe9b2a122792ef04115cc856) by kindgen, do not edit.
 //! The metadata of Zone.
 
 use crate::Reason;
@@ -25,6 +25,7 @@ pub(crate) static KIND: Kind = Kind {
         by_name: None,
         by_id: None,
         fails_over: None,
+        immutable: true,
         not_found: Reason::AccountNotFound,
         not_ready: Reason::AccountNotReady,
         tolerates: &[],

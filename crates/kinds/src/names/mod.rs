@@ -62,6 +62,12 @@ pub const SPEC_STAMP: &str = "kflare.dev/spec-stamp";
 /// Tunnel that an IngressClass references.
 pub const TUNNEL_TAKEN: &str = "kflare.dev/tunnel-taken";
 
+/// Annotation that outlasts the routes for which kflare has used an object's ID. On an AccessApplication it has the route,
+/// as `Kind/name`, and on a Tunnel [`FORMER_ROUTES`].
+pub const USED_BY: &str = "kflare.dev/used-by";
+/// The value of [`USED_BY`] on a Tunnel whose routes have been removed.
+pub const FORMER_ROUTES: &str = "former-routes";
+
 /// Annotation on kflare's Lease with the default tunnel's name from the flags and its ID, as `NAME=ID`.
 pub const DEFAULT_TUNNEL: &str = "kflare.dev/default-tunnel";
 
@@ -97,6 +103,7 @@ pub const ANNOTATIONS: &[&str] = &[
     issued::PREVIOUS_SECRET,
     TUNNEL_TAKEN,
     KEPT_HOSTS,
+    USED_BY,
 ];
 
 /// Label with which a Secret allows DNSRecords to publish its values. The value is `true`.

@@ -203,6 +203,8 @@ groups! {
         /// The kind whose objects, in any zone of the account, hold up a deletion while they [use](Self::binds) this one.
         /// That costs a read for each zone, so it may depend on the object.
         used_in_zones_by: fn(wire: &Value) -> Option<&'static str> = |_| None,
+        /// Whether this object lacks what [`super::Kind::loses`] names, so that `--protect-data` need not wait.
+        has_nothing_to_lose: fn(wire: &Value) -> bool = |_| false,
         /// Returns the ID of another object that created this one, and whose deletion removes it.
         made_by: fn(wire: &Value) -> Option<&str> = |_| None,
         /// The kind of a zone's settings that manages this listed object, such as a catch-all among email rules.

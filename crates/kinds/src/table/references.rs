@@ -36,6 +36,8 @@ pub struct Reference {
     pub by_id: Option<&'static str>,
     /// For a reference to a Tunnel: the field whose value it decides. That value moves between the tunnels of two clusters.
     pub fails_over: Option<&'static str>,
+    /// Whether the API server refuses an edit of the reference.
+    pub immutable: bool,
     /// The reason reported while the referenced resource does not exist.
     pub not_found: Reason,
     /// The reason reported while the referenced resource is not Ready or has no ID.

@@ -54,6 +54,8 @@ pub enum SecretRead {
     Found(Arc<Content>),
     /// The Secret does not exist.
     Missing,
+    /// The API server does not allow the read, and gave this message.
+    Forbidden(String),
     /// The read failed. The message never contains Secret data.
     Unknown(String),
 }
@@ -65,7 +67,7 @@ impl SecretRead {
         match self {
             Self::Found(content) => Lookup::Found(content.secret.clone()),
             Self::Missing => Lookup::Missing,
-            Self::Unknown(why) => Lookup::Unknown(why.clone()),
+            Self::Forbidden(why) | Self::Unknown(why) => Lookup::Unknown(why.clone()),
         }
     }
 }
@@ -82,7 +84,8 @@ impl SharedRead {
     /// Returns true if a caller that needs data no older than `asked` can reuse this read. A failed read is not reused,
     /// because a retry may succeed.
     fn serves(&self, asked: Instant) -> bool {
-        asked <= self.begins && !matches!(self.read.peek(), Some(SecretRead::Unknown(_)))
+        asked <= self.begins
+            && !matches!(self.read.peek(), Some(SecretRead::Forbidden(_) | SecretRead::Unknown(_)))
     }
 }
 
@@ -190,6 +193,9 @@ async fn fetch(client: &Client, key: &Key) -> SecretRead {
         }
         Ok(None) => SecretRead::Missing,
         // Pass on only the API server's message, because a decoding error could quote Secret data.
+        Err(kube::Error::Api(status)) if status.code == http::StatusCode::FORBIDDEN => {
+            SecretRead::Forbidden(status.message.clone())
+        }
         Err(kube::Error::Api(status)) => SecretRead::Unknown(status.message.clone()),
         Err(_) => SecretRead::Unknown("no valid response from the Kubernetes API server".to_owned()),
     }
@@ -200,7 +206,7 @@ async fn fetch(client: &Client, key: &Key) -> SecretRead {
 pub fn kept(issued: &kinds::table::IssuedSecret, read: &SecretRead) -> Lookup<ExistingSecret> {
     match read {
         SecretRead::Missing => Lookup::Missing,
-        SecretRead::Unknown(why) => Lookup::Unknown(why.clone()),
+        SecretRead::Forbidden(why) | SecretRead::Unknown(why) => Lookup::Unknown(why.clone()),
         SecretRead::Found(content) => Lookup::Found(ExistingSecret {
             secret: content.secret.clone(),
             owners: content.owners.clone(),
@@ -221,7 +227,9 @@ pub fn kept(issued: &kinds::table::IssuedSecret, read: &SecretRead) -> Lookup<Ex
 pub fn credential(key: &Key, entry: &str, read: &SecretRead) -> (Credential, Option<(CredId, Secret)>) {
     let entries = match read {
         SecretRead::Missing => return (Credential::SecretMissing(key.clone()), None),
-        SecretRead::Unknown(why) => return (Credential::Unknown(why.clone()), None),
+        SecretRead::Forbidden(why) | SecretRead::Unknown(why) => {
+            return (Credential::Unknown(why.clone()), None);
+        }
         SecretRead::Found(content) => &content.entries,
     };
     match entries.get(entry) {

@@ -365,7 +365,10 @@ fn shared(world: World, config: &Config) -> Arc<Shared> {
     let served = world.traffic.zip(config.routing.clone());
     let (traffic, mut known) =
         served.map(|(traffic, routing)| (traffic, Index::for_preview(routing, world.complete))).unzip();
-    known.iter_mut().for_each(|index| index.has_registry = config.registry.is_some());
+    if let Some(index) = &mut known {
+        index.has_registry = config.registry.is_some();
+        index.protects_data = config.settings.protects_data;
+    }
     let shared = Shared::new(cache, queue, known, Arc::new(Metrics::default()));
     if let Some(traffic) = traffic {
         traffic.fill(&shared);

@@ -4,7 +4,7 @@
 
 use plan::model::{ReadFault, ReadTarget};
 use plan::shape::inventory::{ObjectList, ensure_permitted};
-use plan::{MemberId, Read, ReadResponse, Report};
+use plan::{Lookup, MemberId, Read, ReadResponse, Report, Snapshot};
 
 use crate::credentials::Tokens;
 use crate::reconcile::context::Context;
@@ -68,6 +68,20 @@ impl Context {
             _ => return,
         };
         overlay.predicted(|predicted| predicted.assumptions.insert(assumption));
+    }
+}
+
+/// Lets a dry run go on without the generated Secrets that its user may not read. The operator may read them.
+pub(super) fn assume_secrets(overlay: &Overlay, snapshot: &mut Snapshot) {
+    for member in snapshot.members.values_mut() {
+        for key in &member.forbidden_secrets {
+            member.kept.insert(key.clone(), Lookup::Missing);
+            let assumption = format!(
+                "may not read Secret {key}, so the plan assumes that it is as kflare has left it for its {}",
+                member.kind.name
+            );
+            overlay.predicted(|predicted| predicted.assumptions.insert(assumption));
+        }
     }
 }
 

@@ -145,7 +145,10 @@ impl Reconcile<'_> {
             gather::credentials(&mut self.snapshot, users, credentials, kubernetes, asked, known).await;
         gather::inputs(&mut self.snapshot, kubernetes, &context.shared).await;
         match context.effects.overlay() {
-            Some(overlay) => self.snapshot.deletions.simulated = Some(overlay.written_ids(&self.snapshot)),
+            Some(overlay) => {
+                self.snapshot.deletions.simulated = Some(overlay.written_ids(&self.snapshot));
+                super::assumptions::assume_secrets(overlay, &mut self.snapshot);
+            }
             None => gather::crd(&mut self.snapshot, kubernetes).await,
         }
         age::note(&mut self.snapshot, &context.shared.lock(), credentials, &tokens, now);

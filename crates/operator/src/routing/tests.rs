@@ -187,10 +187,7 @@ async fn whose_a_tunnel_is_nobody_knows_before_all_was_listed() {
     let index = Index::new(config(false));
     assert!(matches!(index.user_of("1", &cache), Lookup::Unknown(_)));
     let member = MemberId { kind: PARAMETERS_KIND, key: Key::new("edge", "one") };
-    assert_eq!(
-        index.dependents(&member, &Cache::new(&[])),
-        ["the HTTPRoutes or Ingresses, which have not been listed yet"]
-    );
+    assert_eq!(index.dependents(&member), ["the HTTPRoutes or Ingresses, which have not been listed yet"]);
 }
 
 #[tokio::test(start_paused = true)]

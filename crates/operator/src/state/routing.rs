@@ -141,7 +141,7 @@ impl State {
     /// Describes the routes that block a resource's deletion. Child resources are not included.
     #[must_use]
     pub fn dependents(&self, member: &MemberId) -> Vec<String> {
-        self.active_index().map_or_else(Vec::new, |index| index.dependents(member, &self.cache))
+        self.active_index().map_or_else(Vec::new, |index| index.dependents(member))
     }
 
     /// Describes the routes or connectors that would break if the resource's Cloudflare object were deleted.

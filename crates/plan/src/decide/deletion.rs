@@ -105,7 +105,7 @@ fn wait_for_dependents(task: &DeleteTask<'_>) -> Result<Step, Hold> {
         "waiting for {dependents}; the deletion continues once nothing uses this {kind}; to keep their objects, \
          annotate them with {}: retain before you delete them{}",
         names::DELETION_POLICY,
-        policy::protected(member).map_or("", |_| "; --protect-data also holds the deletion")
+        shape::protected_data::loss(member).map_or("", |_| "; --protect-data also holds the deletion")
     );
     Err(Hold::new(Reason::InUse, message))
 }

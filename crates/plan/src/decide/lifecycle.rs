@@ -6,8 +6,10 @@ use kinds::table::{Call, Lifecycle};
 use kinds::{Reason, names};
 
 use crate::decide::{account, deletion, held_deletion};
-use crate::model::{ApplyTask, DeleteTask, Hold, Member, MemberId, Snapshot, Step, context, gitops, policy};
-use crate::ownership::patches::annotate;
+use crate::model::{
+    ApplyTask, DeleteTask, Hold, Member, MemberId, Snapshot, Step, context, gitops, managed_id, policy,
+};
+use crate::ownership::patches::{annotate, remove_annotation};
 use crate::ownership::{clear_deleting, read_only, registration, synced, take_back_create_intent};
 use crate::shape;
 
@@ -66,6 +68,15 @@ fn usual_step(snapshot: &Snapshot, id: &MemberId, member: &Member, now: Timestam
             Step::Ended
         } else {
             Step::Held(paused(member))
+        };
+    }
+    // This comes first, because the route may be gone by the time that a hold ends.
+    if member.object.has_finalizer()
+        && let Some(update) = managed_id::update(member)
+    {
+        return match update {
+            managed_id::Update::Set(route) => annotate(member, (names::USED_BY, route)),
+            managed_id::Update::Remove => remove_annotation(member, names::USED_BY),
         };
     }
     let next = if member.is_in_teardown() {

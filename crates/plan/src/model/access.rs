@@ -2,6 +2,7 @@
 //! operator's scope. Whatever cannot be checked is refused.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use kinds::hooks::domain_name::canonical;
 use kinds::json::{as_items, as_text};
@@ -199,40 +200,69 @@ pub(super) fn ensure_parent_grants(member: &Member, object: &Value) -> Result<()
     else {
         return Ok(());
     };
+    let zone = GrantingZone { resource: parent, account: member.account.found(), field };
     match (member.kind.hooks.tenancy.host)(object, parent).as_deref() {
-        Some(host) if grants_host(member, &parent.spec[field], host)? => Ok(()),
-        host => Err(host_refusal(
-            member,
-            reference.kind,
-            parent,
-            field,
-            host.unwrap_or("a name outside the zone"),
-        )),
+        _ if zone.is_shared_with(member)? => Ok(()),
+        Some(host) if zone.grants_host(member, host)? => Ok(()),
+        host => Err(zone.refusal(member, reference.kind, host.unwrap_or("a name outside the zone"))),
     }
 }
 
-/// Whether one of a Zone's grants has both the member's namespace and the host.
-pub(super) fn grants_host(member: &Member, grants: &Value, host: &str) -> Result<bool, Hold> {
-    for grant in as_items(grants) {
-        if as_items(&grant["hostnames"])
-            .iter()
-            .filter_map(Value::as_str)
-            .any(|name| covers(&canonical(name), host))
-            && includes(&grant["namespaces"], &member.object.metadata.namespace, &member.namespace)?
-        {
-            return Ok(true);
+/// A Zone, as the resources of other namespaces see it.
+pub(super) struct GrantingZone<'z> {
+    pub(super) resource: &'z Resource,
+    /// Its CloudflareAccount.
+    pub(super) account: Option<&'z Arc<Resource>>,
+    /// The spec field that has its grants.
+    pub(super) field: &'z str,
+}
+
+impl GrantingZone<'_> {
+    /// Whether the member needs no grant, because of `--share-zones`.
+    pub(super) fn is_shared_with(&self, member: &Member) -> Result<bool, Hold> {
+        Ok(member.settings.shares_zones && self.could_be_adopted_by(member)?)
+    }
+
+    /// Whether the member's namespace is no tenant and may use the Zone's account.
+    pub(super) fn could_be_adopted_by(&self, member: &Member) -> Result<bool, Hold> {
+        let namespace = &member.object.metadata.namespace;
+        match self.account {
+            None => Ok(false),
+            Some(_) if member.settings.trusted.is_tenant(namespace) => Ok(false),
+            Some(account) if !has_tenants(account) => Ok(true),
+            Some(account) => includes(&account.spec[ALLOWED_NAMESPACES], namespace, &member.namespace),
         }
     }
-    Ok(false)
-}
 
-pub(super) fn host_refusal(member: &Member, kind: &str, zone: &Resource, field: &str, host: &str) -> Hold {
-    let message = format!(
-        "{kind} {} does not allow namespace {:?} to use {host}; ask its administrator to add both to spec.{field}",
-        zone.key(),
-        member.object.metadata.namespace,
-    );
-    Hold::new(Reason::ZoneReferenceNotAllowed, message)
+    /// Whether one of the grants has both the member's namespace and the host.
+    pub(super) fn grants_host(&self, member: &Member, host: &str) -> Result<bool, Hold> {
+        for grant in as_items(&self.resource.spec[self.field]) {
+            if as_items(&grant["hostnames"])
+                .iter()
+                .filter_map(Value::as_str)
+                .any(|name| covers(&canonical(name), host))
+                && includes(&grant["namespaces"], &member.object.metadata.namespace, &member.namespace)?
+            {
+                return Ok(true);
+            }
+        }
+        Ok(false)
+    }
+
+    pub(super) fn refusal(&self, member: &Member, kind: &str, host: &str) -> Hold {
+        let or_share = if self.could_be_adopted_by(member) == Ok(true) {
+            ", or set --share-zones (chart: shareZones), because the namespace may use the Zone's account"
+        } else {
+            ""
+        };
+        let message = format!(
+            "{kind} {} does not allow namespace {:?} to use {host}; ask its administrator to add both to spec.{}{or_share}",
+            self.resource.key(),
+            member.object.metadata.namespace,
+            self.field,
+        );
+        Hold::new(Reason::ZoneReferenceNotAllowed, message)
+    }
 }
 
 /// `*.x` covers every name below `x`. A wildcard in `host` is compared as text.

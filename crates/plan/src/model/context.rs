@@ -16,10 +16,12 @@ use super::desired::Desired;
 use crate::limits;
 use crate::model::access::{self, allowed};
 use crate::model::act::CredId;
+use crate::model::claims::holder;
 use crate::model::create_intent::{CreateIntent, render_key};
 use crate::model::finding::{Remark, has_remark};
 use crate::model::hold::Hold;
-use crate::model::snapshot::{Credential, Lookup, Member, Snapshot, has_managed, holder};
+use crate::model::resources::zone_kind;
+use crate::model::snapshot::{Credential, Lookup, Member, Snapshot, has_managed};
 use crate::model::{
     applied_list, followed, grants, hosts, inputs, namesakes, policy, rollback, secret_content, secret_input,
     tunnel_names,
@@ -312,19 +314,51 @@ fn named<'m>(
     match member.references.get_key_value(place) {
         Some((place, Lookup::Found(resource))) => Ok((place, resource)),
         Some((_, Lookup::Missing)) => {
+            let correct = if reference.immutable {
+                format!("correct spec.{place}, which takes deleting this resource and applying it again")
+            } else {
+                format!("correct spec.{place}")
+            };
             let advice = match member.meant.get(place) {
-                Some(name) => format!("did you mean {name}? If so, correct spec.{place}"),
+                Some(name) => format!("did you mean {name}? If so, {correct}"),
+                None if let Some(zone) = zone_elsewhere(member, reference, key) => {
+                    use_zone(member, reference, place, &zone)
+                }
                 None if reference.kind == names::routing::PARAMETERS_KIND => format!(
-                    "create it, or correct spec.{place}; the default tunnel needs a Tunnel too, with its name in spec.name \
+                    "create it, or {correct}; the default tunnel needs a Tunnel too, with its name in spec.name \
                      and the annotation {}: adopt",
                     names::ADOPTION_POLICY
                 ),
-                None => format!("create it, or correct spec.{place}"),
+                None => format!("create it, or {correct}"),
             };
             Err(Hold::new(reference.not_found, format!("{} {key} does not exist: {advice}", reference.kind)))
         }
         other => Err(unread(reference, other.map(|(_, lookup)| lookup))),
     }
+}
+
+fn zone_elsewhere(member: &Member, reference: &Reference, missing: &Key) -> Option<Key> {
+    if reference.kind != zone_kind() {
+        return None;
+    }
+    hosts::meant_elsewhere(member, &missing.name)
+}
+
+/// Says how to use a Zone of another namespace. The API server refuses an edit of the reference.
+fn use_zone(member: &Member, reference: &Reference, place: &str, zone: &Key) -> String {
+    let (name, namespace) = (&zone.name, &zone.namespace);
+    let effect = if member.external_id().is_none() { ", which has no object in Cloudflare," } else { "" };
+    let how = match reference.grants {
+        Some(_) => format!("with spec.{place}: {{name: {name}, namespace: {namespace}}}"),
+        None => format!(
+            "in namespace {namespace} with spec.{place}: {{name: {name}}}, because a {} must be in its Zone's namespace",
+            member.kind.name
+        ),
+    };
+    format!(
+        "did you mean {} {zone}? If so, delete this resource{effect} and apply it again {how}",
+        reference.kind
+    )
 }
 
 fn unread(reference: &Reference, lookup: Option<&Lookup<Arc<Resource>>>) -> Hold {

@@ -13,6 +13,9 @@ use crate::model::snapshot::Lookup;
 pub trait RouteHosts: Debug + Send + Sync {
     /// Returns the rules of each tunnel through which routes ask to serve the host.
     fn rules(&self, host: &str) -> Vec<Vec<serde_json::Value>>;
+
+    /// Returns the rules that routes ask of the tunnel with this ID, or `None` if it is not one of theirs.
+    fn rules_of_tunnel(&self, id: &str) -> Option<Vec<serde_json::Value>>;
 }
 
 /// What decides which hostnames a member may use.
@@ -22,7 +25,7 @@ pub struct HostOwners {
     pub zones: Arc<[HostZone]>,
     /// The holders of hosts, if each host belongs to a namespace.
     pub holders: Lookup<Arc<HostHolders>>,
-    /// The rules of routes, for a kind that sends requests to tunnels.
+    /// The rules of routes, for a kind that sends requests to tunnels, and for a login that is being deleted.
     pub routes: Lookup<Arc<dyn RouteHosts>>,
 }
 
@@ -32,7 +35,10 @@ pub struct HostZone {
     pub(super) resource: Resource,
     /// The labels of its namespace.
     pub(super) labels: Lookup<BTreeMap<String, String>>,
+    /// Its account's ID.
     pub(super) account: String,
+    /// Its CloudflareAccount.
+    pub(super) account_resource: Option<Arc<Resource>>,
     /// The domain, after a dot.
     pub(super) suffix: String,
     pub(super) is_held: bool,

@@ -3,17 +3,21 @@
 
 use std::collections::BTreeMap;
 
-use kinds::Reason;
 use kinds::hooks::domain_name::canonical;
 use kinds::json::as_items;
+use kinds::{Key, Reason};
 use serde_json::Value;
 
+use super::access::GrantingZone;
 use super::host_claims::{self, manages};
 use super::host_owners::HostZone;
 use crate::model::context::{account_id, account_of};
 use crate::model::hold::Hold;
 use crate::model::snapshot::{Member, has_managed};
 use crate::model::{access, policy};
+
+/// The Zone's spec field that admits other namespaces.
+const ZONE_GRANTS: &str = "allowedReferences";
 
 impl HostZone {
     /// Returns `None` for a Zone that has no say. Any namespace can create a Zone resource with any domain.
@@ -29,12 +33,17 @@ impl HostZone {
         let suffix = format!(".{}", canonical(zone.object.spec[zone.kind.identity.key.first()?].as_str()?));
         (is_held || is_due).then_some(Self {
             is_observed: policy::is_observed(&zone),
+            account_resource: zone.account.found().cloned(),
             resource: zone.object,
             labels: zone.namespace,
             account,
             suffix,
             is_held,
         })
+    }
+
+    fn granting<'z>(&'z self, field: &'z str) -> GrantingZone<'z> {
+        GrantingZone { resource: &self.resource, account: self.account_resource.as_ref(), field }
     }
 
     /// Whether the Zone's namespace may use the member's account. Two CloudflareAccounts can have one account ID, and a
@@ -86,19 +95,22 @@ fn admit(member: &Member, host: &str, mut zones: Vec<&HostZone>) -> Result<bool,
     }
     let mut is_admitted = false;
     for zone in &zones {
+        let granting = zone.granting(hosts.grants);
         if zone.resource.metadata.namespace == member.object.metadata.namespace
-            || access::grants_host(member, &zone.resource.spec[hosts.grants], host)?
+            || granting.grants_host(member, host)?
         {
             if zone.may_lend_account(member) {
                 return Ok(true);
             }
             is_admitted = true;
         }
+        // Sharing lends no account, because the member's may be another than the Zone's.
+        is_admitted |= granting.is_shared_with(member)?;
     }
     if is_admitted {
         return Ok(false);
     }
-    Err(access::host_refusal(member, hosts.kind, &first.resource, hosts.grants, host))
+    Err(first.granting(hosts.grants).refusal(member, hosts.kind, host))
 }
 
 /// Fails unless the member may use every hostname of a spec or a Cloudflare object.
@@ -129,6 +141,22 @@ pub(crate) fn ensure_still_admitted(member: &Member, live: &Value) -> Result<(),
         return Ok(());
     }
     access::ensure_listed(member, account)
+}
+
+/// Returns a Zone of another namespace that a missing reference probably means. Only a Zone that the member's namespace
+/// could use counts, because the names of the others are not for it to see.
+pub(crate) fn meant_elsewhere(member: &Member, name: &str) -> Option<Key> {
+    let namespace = &member.object.metadata.namespace;
+    let is_usable = |zone: &&HostZone| {
+        let mut grants = as_items(&zone.resource.spec[ZONE_GRANTS]).iter();
+        zone.granting(ZONE_GRANTS).could_be_adopted_by(member) == Ok(true)
+            || grants
+                .any(|grant| access::includes(&grant["namespaces"], namespace, &member.namespace) == Ok(true))
+    };
+    let has_name = |zone: &&HostZone| {
+        zone.resource.metadata.name == name || zone.suffix.strip_prefix('.') == Some(&canonical(name))
+    };
+    member.host_owners.zones.iter().filter(has_name).find(is_usable).map(|zone| zone.resource.key())
 }
 
 /// Whether the member may use every hostname of its account.

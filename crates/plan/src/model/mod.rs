@@ -7,6 +7,7 @@ pub(crate) mod api_error;
 pub(crate) mod applied_list;
 pub mod awaited;
 pub(crate) mod batch;
+mod claims;
 pub(crate) mod conditions;
 pub mod context;
 pub mod create_intent;
@@ -26,6 +27,7 @@ pub mod hosts;
 pub(crate) mod inputs;
 pub(crate) mod kept_members;
 pub(crate) mod lag;
+pub(crate) mod managed_id;
 pub(crate) mod merge_patch;
 pub mod message;
 pub mod namesakes;
@@ -63,6 +65,7 @@ pub(crate) use self::api_error::{
     call_of, hold_from_fault, hold_from_other_read, hold_from_parent_read, hold_from_read_with,
     hold_from_record_read, hold_from_rejected_write, hold_from_setting,
 };
+pub use self::claims::{Claim, Labelled, holder};
 pub use self::context::{Context, Teardown};
 pub use self::create_intent::CreateIntent;
 pub(crate) use self::create_intent::FINGERPRINT_DIGITS;
@@ -89,8 +92,8 @@ pub use self::request::{can_be_id, is_placeholder_id};
 pub use self::route_key::RouteKey;
 pub use self::settings::Settings;
 pub use self::snapshot::{
-    Claim, Credential, DeletionState, Labelled, Lookup, Member, Memory, Observed, ReadFault, SecretMetadata,
-    Snapshot, Successor, holder,
+    Credential, DeletionState, Lookup, Member, Memory, NamedBy, Observed, ReadFault, SecretMetadata,
+    Snapshot, Successor,
 };
 pub(crate) use self::step::{ApplyTask, DeleteTask, MemberCall, MemberStep, Planned, Step};
 pub use self::unit::{MemberId, Projection, UnitKey};

@@ -4,9 +4,10 @@
 use kinds::table::Reference;
 use kinds::{Reason, Resource};
 
+use crate::model::claims::{Claim, Labelled, holder};
 use crate::model::context::{account_id, is_barred};
 use crate::model::policy;
-use crate::model::snapshot::{Claim, Labelled, has_managed, holder};
+use crate::model::snapshot::has_managed;
 use crate::{Hold, Member};
 
 /// Returns the reference and the name of the object that the member uses. A referenced resource does not prove that the

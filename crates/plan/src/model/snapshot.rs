@@ -17,6 +17,7 @@ use kinds::upload::{Data, Upload};
 use kinds::{Key, Kind, Resource};
 use serde_json::Value;
 
+use super::claims::{Claim, holder};
 use super::desired::Desired;
 use super::host_owners::HostOwners;
 use crate::model::act::CredId;
@@ -98,21 +99,6 @@ pub enum ReadFault {
     Cause(TransportFailure),
 }
 
-/// A resource's claim to a Cloudflare ID, made through its label or its status.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Claim {
-    /// The claiming resource.
-    pub member: MemberId,
-    /// Whether the resource's status records the ID, which means that it already owned the object.
-    pub recorded: bool,
-    /// Whether that status comes from managing the object. An observer records the ID too, and can add the label.
-    pub managed: bool,
-    /// What the resource's ID label says.
-    pub label: Labelled,
-    /// The resource's creation timestamp.
-    pub created: Option<Timestamp>,
-}
-
 /// The status field that stores a hash of the desired state that was last in sync.
 pub const SYNCED_HASH: &str = "syncedHash";
 
@@ -120,35 +106,6 @@ pub const SYNCED_HASH: &str = "syncedHash";
 #[must_use]
 pub fn has_managed(kind: &Kind, resource: &Resource) -> bool {
     resource.status.get(SYNCED_HASH).is_some() || kind.uploaded_at(resource).is_some()
-}
-
-/// How a resource's ID label relates to an ID that the resource claims, strongest first.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Labelled {
-    /// The label has this ID.
-    Same,
-    /// There is no label, as on a resource that was only observed.
-    Not,
-    /// The label has another ID.
-    Other,
-}
-
-impl Labelled {
-    /// Compares a label's value with a claimed ID.
-    #[must_use]
-    pub fn of(label: Option<&str>, external: &str) -> Self {
-        label.map_or(Self::Not, |label| if label == external { Self::Same } else { Self::Other })
-    }
-}
-
-/// Picks the owner of an ID that several resources claim. Prefers a resource whose status records the ID, then one
-/// that has managed the object, then one whose label has it, then the oldest, then the first by name.
-#[must_use]
-pub fn holder(claims: &[Claim]) -> Option<&MemberId> {
-    claims
-        .iter()
-        .min_by_key(|claim| (!claim.recorded, !claim.managed, claim.label, claim.created, &claim.member))
-        .map(|claim| &claim.member)
 }
 
 /// The result of reading a member's API token from its Secret.
@@ -248,6 +205,8 @@ pub struct Member {
     pub former_dependents: usize,
     /// Whether one of `dependents` is a credential that must be revoked.
     pub has_dependent_credential: bool,
+    /// For an application: what the routes say about the one that names it.
+    pub named_by: NamedBy,
     /// The Deployment of the cloudflared that must stop before the object of this resource can be deleted.
     pub connector: Option<Key>,
     /// The resource that takes over the object of this one, which is being deleted.
@@ -286,6 +245,8 @@ pub struct Member {
     pub issued: Observed<Secret>,
     /// The Secrets named by `issued_secret::wanted` and `issued_secret::recorded`, with their values.
     pub kept: BTreeMap<Key, Lookup<ExistingSecret>>,
+    /// The Secrets of `kept` that the API server has forbidden to read.
+    pub forbidden_secrets: Vec<Key>,
     /// The member's progress in this reconcile.
     pub progress: Progress,
     /// The desired state. It is derived from the spec on first use and cached for the rest of the reconcile.
@@ -329,6 +290,7 @@ impl Member {
             dependents: Vec::new(),
             former_dependents: 0,
             has_dependent_credential: false,
+            named_by: NamedBy::NoRoute,
             connector: None,
             successor: None,
             wanted_by: Vec::new(),
@@ -347,6 +309,7 @@ impl Member {
             verified: Observed::Unread,
             issued: Observed::Unread,
             kept: BTreeMap::new(),
+            forbidden_secrets: Vec::new(),
             progress: Progress::default(),
             desired: OnceLock::new(),
         }
@@ -471,6 +434,19 @@ pub struct DeletionState {
     pub former_holders: super::former_holders::FormerHolders,
     /// The responses by token and URI. Members share them, so ten databases cost no more reads than one.
     pub responses: BTreeMap<(CredId, String), ReadResponse>,
+}
+
+/// Which route names an application in its annotation. A route is written as `Kind/name`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum NamedBy {
+    /// This route does.
+    Route(String),
+    /// This route does, but is being deleted.
+    DeletedRoute(String),
+    /// The route that did still exists, but has been edited.
+    EditedRoute,
+    /// No known route does.
+    NoRoute,
 }
 
 /// A resource that can take over an object.

@@ -33,6 +33,15 @@ pub fn recorded(member: &Member) -> Option<Key> {
     member.kind.issued?.recorded(&member.object)
 }
 
+/// Whether a dry run may not read the Secret that the status records, and counts it as current. It has that Secret as
+/// missing, whereas the operator has it as unknown.
+pub(crate) fn is_assumed_current(member: &Member) -> bool {
+    let Some(key) = recorded(member) else { return false };
+    member.forbidden_secrets.contains(&key)
+        && member.kept.get(&key) == Some(&Lookup::Missing)
+        && member.external_id() == member.recorded_id()
+}
+
 /// Fails if the target Secret exists and is not owned by the member. Checked before the Cloudflare object is created,
 /// and again before the Secret is written.
 pub(crate) fn is_free(member: &Member) -> Result<(), Hold> {
@@ -117,6 +126,9 @@ fn is_current(member: &Member, secret: &ExistingSecret) -> bool {
 /// previous Secret if the name changed.
 pub(crate) fn step(member: &Member) -> Result<Option<Step>, Hold> {
     let (Some(row), Some(key)) = (member.kind.issued, wanted(member)) else { return Ok(None) };
+    if is_assumed_current(member) && recorded(member).as_ref() == Some(&key) {
+        return Ok(None);
+    }
     let (metadata, is_unknown) = (&member.object.metadata, member.issued.seen().is_none());
     match unmarked(member) {
         Some(secret) if is_current(member, secret) => return former(member, &key),

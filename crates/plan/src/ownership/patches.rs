@@ -121,8 +121,7 @@ pub(crate) fn renew_create_intent(member: &Member, intent: &CreateIntent) -> Ste
 
 /// Builds the patch that removes the creating annotation once it is no longer needed as proof of ownership.
 pub(crate) fn clear_create_intent(member: &Member) -> Step {
-    let body = json!({"metadata": {"annotations": {names::CREATING: null}}});
-    Step::Kubernetes(Write::UpdateAnnotations, patch(member, body))
+    remove_annotation(member, names::CREATING)
 }
 
 fn add_finalizer(member: &Member, body: &mut Value) {
@@ -160,7 +159,11 @@ pub(crate) fn annotate(member: &Member, (name, value): (&str, &str)) -> Step {
 }
 
 pub(crate) fn clear_deleting(member: &Member) -> Step {
-    let body = json!({"metadata": {"annotations": {names::DELETING: null}}});
+    remove_annotation(member, names::DELETING)
+}
+
+pub(crate) fn remove_annotation(member: &Member, name: &str) -> Step {
+    let body = json!({"metadata": {"annotations": {name: null}}});
     Step::Kubernetes(Write::UpdateAnnotations, patch(member, body))
 }
 

@@ -25,7 +25,7 @@ pub(super) fn of(kind: &Kind) -> String {
         scope: variant("Scope", table.scope),
         lifecycle: variant("Lifecycle", table.lifecycle),
         grouping: variant("Grouping", table.grouping),
-        references: Code::Slice(table.references.iter().map(reference).collect()),
+        references: Code::Slice(table.references.iter().map(|entry| reference(entry, table)).collect()),
         inputs: Code::Slice(table.inputs.iter().map(input).collect()),
         secret: Code::option(table.secret.as_ref().map(secret)),
         issued: Code::option(table.issued.as_ref().map(issued)),
@@ -101,9 +101,14 @@ fn paging(routes: &Routes) -> Option<Code> {
     }
 }
 
-fn reference(reference: &Reference) -> Code {
+fn reference(reference: &Reference, table: &Table) -> Code {
+    let field = table.spec.iter().find(|field| field.name == reference.field);
+    let immutable = field.is_some_and(|field| {
+        field.immutable || field.fields.iter().any(|inner| inner.name == "name" && inner.immutable)
+    });
     literal!(reference => Reference {
         field, kind, parent, optional, same_account, blocks_deletion, guards_target, grants, by_name, by_id, fails_over,
+        immutable: immutable.code(),
         not_found: reason(&reference.not_found),
         not_ready: reason(&reference.not_ready),
         tolerates: Code::Slice(reference.tolerates.iter().map(|it| reason(it)).collect()),

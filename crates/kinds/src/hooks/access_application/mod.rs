@@ -2,6 +2,7 @@
 
 mod addresses;
 mod login;
+mod opened;
 mod policies;
 
 use std::collections::BTreeMap;
@@ -43,12 +44,13 @@ pub static HOOKS: Hooks = hooks! {
         described: |it| derived::described(&KIND, it).filter(|_| !text(it, "domain").is_empty()),
     }
     deletion {
+        has_nothing_to_lose: policies::issue_no_token,
         unmanaged: |it, wire| policies::unlisted(&it.spec, wire).map(|it| ("policy", it["name"].to_string())).collect(),
     }
     exposure {
         widens,
         serves: |application, _| addresses::public_hosts(&application.spec).collect(),
-        opens: Some(login::opens),
+        opens: Some(opened::opens),
         keeps_closed: Some(login::with_former_addresses),
     }
     tenancy { hosts: addresses::hosts }
@@ -102,16 +104,17 @@ fn key(canonical: &Value) -> BTreeMap<&'static str, String> {
     BTreeMap::from([(field, text(canonical, field).to_owned())])
 }
 
-/// Private destinations are managed only if the spec has one.
-fn manages_private(wanted: &Value) -> bool {
-    items(wanted, "destinations").iter().any(is_private)
+/// Whether a spec or an object has a private destination. kflare manages those only if the spec has one.
+#[must_use]
+pub fn has_private_destinations(application: &Value) -> bool {
+    items(application, "destinations").iter().any(is_private)
 }
 
 fn compared(wire: &Value, body: &Value) -> Option<[Value; 2]> {
     Some([wire, body].map(|object| {
         let mut canonical = canonical(object);
         canonical["policies"] = policies::compared(object, body);
-        if !manages_private(body) {
+        if !has_private_destinations(body) {
             canonical["destinations"] = addresses::public(object).into();
         }
         canonical
@@ -119,7 +122,7 @@ fn compared(wire: &Value, body: &Value) -> Option<[Value; 2]> {
 }
 
 fn kept(spec: &Value, wire: &Value) -> Option<String> {
-    let destination = addresses::private(wire).pop().filter(|_| !manages_private(spec))?;
+    let destination = addresses::private(wire).pop().filter(|_| !has_private_destinations(spec))?;
     Some(format!(
         "the private destination {} is not in the spec, and is kept; add it to spec.destinations, or remove it in the dashboard",
         destination.get("cidr").unwrap_or(&destination["hostname"])
@@ -129,7 +132,7 @@ fn kept(spec: &Value, wire: &Value) -> Option<String> {
 fn preserve(body: &mut Value, wire: &Value) {
     derived::preserve(&KIND, body, wire);
     policies::preserve(body, wire);
-    let manages_private = manages_private(body);
+    let manages_private = has_private_destinations(body);
     let is_kept = |it: &&Value| !(is_public(it) || manages_private && is_private(it));
     if let Some(Value::Array(destinations)) = body.get_mut("destinations") {
         destinations.extend(items(wire, "destinations").iter().filter(is_kept).cloned());

@@ -308,11 +308,7 @@ pub async fn credentials(
                 token.as_ref().is_some_and(|(_, token)| token.is(names::TOKEN_PLACEHOLDER));
             tokens.extend(token);
         }
-        if let Some(row) = member.kind.issued {
-            let found =
-                kept_secrets(member).filter_map(|key| Some((key.clone(), kept_as(&row, reads.get(&key)?))));
-            member.kept = found.collect();
-        }
+        add_kept_secrets(member, &reads);
         if member.kind.secret.is_none() {
             continue;
         }
@@ -326,6 +322,14 @@ pub async fn credentials(
         }
     }
     tokens
+}
+
+fn add_kept_secrets(member: &mut Member, reads: &BTreeMap<Key, SecretRead>) {
+    let Some(row) = member.kind.issued else { return };
+    let found = kept_secrets(member).filter_map(|key| Some((key.clone(), kept_as(&row, reads.get(&key)?))));
+    member.kept = found.collect();
+    let is_forbidden = |key: &&Key| matches!(reads.get(key), Some(SecretRead::Forbidden(_)));
+    member.forbidden_secrets = member.kept.keys().filter(is_forbidden).cloned().collect();
 }
 
 /// Returns the Secrets that kflare manages for a member: the desired one and any recorded under an earlier name.

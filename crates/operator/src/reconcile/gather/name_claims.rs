@@ -4,7 +4,7 @@
 use cf_api::budget::Class;
 use kinds::{Kind, Reason};
 use plan::model::context::account_of;
-use plan::model::snapshot::{Claim, Lookup, Member};
+use plan::model::{Claim, Lookup, Member};
 
 use super::CacheView;
 use crate::cache::Cache;

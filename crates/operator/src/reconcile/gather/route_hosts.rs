@@ -1,7 +1,9 @@
-//! Tells the members that act on hostnames which namespace has each, and with which rules routes serve it.
+//! Tells the members that act on hostnames which namespace has each, with which rules routes serve it, and which route
+//! names an application.
 
 use std::sync::Arc;
 
+use kinds::names::routing::APPLICATION_KIND;
 use plan::model::host_claims::{NeededHolders, needed_holders};
 use plan::model::{Lookup, Member, RouteHosts, Snapshot};
 use plan::routing::index::Index;
@@ -17,10 +19,14 @@ impl RouteHosts for OfIndex {
     fn rules(&self, host: &str) -> Vec<Vec<Value>> {
         self.0.of(host)
     }
+
+    fn rules_of_tunnel(&self, id: &str) -> Option<Vec<Value>> {
+        self.0.of_tunnel(id)
+    }
 }
 
 fn needs_rules(member: &Member) -> bool {
-    member.kind.balancing.is_some()
+    member.kind.balancing.is_some() || member.kind.name == APPLICATION_KIND && member.object.is_deleting()
 }
 
 fn listed<T>(value: Option<T>) -> Lookup<T> {
@@ -39,6 +45,15 @@ pub fn route_hosts(state: &State, snapshot: &mut Snapshot) {
     if members.values().any(needs_rules) {
         let rules = state.routing.as_ref().map_or_else(|| Some(HostRules::default()), Index::host_rules);
         let routes = listed(rules.map(|rules| Arc::new(OfIndex(rules)) as Arc<dyn RouteHosts>));
-        members.values_mut().for_each(|member| member.host_owners.routes = routes.clone());
+        for member in members.values_mut().filter(|member| needs_rules(member)) {
+            member.host_owners.routes = routes.clone();
+        }
+    }
+    if state.cache.settings.protects_data
+        && let Some(index) = &state.routing
+    {
+        for member in members.values_mut().filter(|member| member.kind.name == APPLICATION_KIND) {
+            member.named_by = index.named_by(&member.object);
+        }
     }
 }

@@ -7,6 +7,7 @@ use cf_api::budget::Class;
 use kinds::{Key, Kind, Resource};
 use plan::model::{Claim, HostZone, Lookup, Member, MemberId, access, grants, holder, namesakes};
 use plan::ownership::successor::Successors;
+use plan::routing::model::zone_kind;
 
 use super::name_claims;
 use crate::cache::Cache;
@@ -82,6 +83,14 @@ impl<'c> CacheView<'c> {
     }
 
     pub(super) fn fill(&mut self, member: &mut Member) {
+        self.fill_without_dependents(member);
+        // Only a deletion waits for dependents, and the list is long for a zone with 10,000 records.
+        if member.object.is_deleting() {
+            self.fill_dependents(member);
+        }
+    }
+
+    fn fill_without_dependents(&mut self, member: &mut Member) {
         for reference in member.kind.references {
             for (place, key) in reference.targets(&member.object) {
                 let named = self.get(reference.kind, &key);
@@ -98,6 +107,9 @@ impl<'c> CacheView<'c> {
                 let is_own = key.namespace.is_empty() || key.namespace == member.object.metadata.namespace;
                 if named == Lookup::Missing && is_own {
                     member.meant.extend(self.meant(reference.kind, &key).map(|name| (place.clone(), name)));
+                    if reference.kind == zone_kind() {
+                        member.host_owners.zones = self.zones(reference.kind);
+                    }
                 }
                 if named == Lookup::Missing && member.unwatched.is_none() {
                     let target = MemberId { kind: reference.kind, key };
@@ -121,10 +133,6 @@ impl<'c> CacheView<'c> {
         }
         member.settings = Arc::clone(&self.cache.settings);
         self.fill_owners(member);
-        // Only a deletion waits for dependents, and the list is long for a zone with 10,000 records.
-        if member.object.is_deleting() {
-            self.fill_dependents(member);
-        }
     }
 
     /// Adds the resources that the spec does not name, but whose consent it needs.
@@ -140,16 +148,29 @@ impl<'c> CacheView<'c> {
                 member.managers.insert(id, manager);
             }
         }
-        if let Some(kind) = member.kind.hosts.and_then(|hosts| kinds::kind(hosts.kind)) {
-            let zones = self.zones.remove(kind.name).unwrap_or_else(|| {
-                cache.all(kind.name).filter_map(|id| HostZone::of(self.member(kind, &id.key)?)).collect()
-            });
-            member.host_owners.zones = Arc::clone(&zones);
-            self.zones.insert(kind.name, zones);
+        if let Some(hosts) = member.kind.hosts {
+            member.host_owners.zones = self.zones(hosts.kind);
             if member.kind.traits().uses_lists {
                 member.lists = self.lists(&member.kind.lists(&member.object));
             }
         }
+    }
+
+    /// Returns the Zones that have a say about hostnames.
+    fn zones(&mut self, kind: &str) -> Arc<[HostZone]> {
+        let (cache, Some(kind)) = (self.cache, kinds::kind(kind)) else { return Arc::default() };
+        if let Some(zones) = self.zones.get(kind.name) {
+            return Arc::clone(zones);
+        }
+        let mut zones = Vec::new();
+        for id in cache.all(kind.name) {
+            let Lookup::Found(object) = cache.get(kind.name, &id.key) else { continue };
+            let mut zone = Member::new(kind, object, Class::User);
+            // The dependents of a deleted Zone would ask for the Zones again, without end.
+            self.fill_without_dependents(&mut zone);
+            zones.extend(HostZone::of(zone));
+        }
+        Arc::clone(self.zones.entry(kind.name).or_insert(zones.into()))
     }
 
     /// Returns the [`Member::awaited`] for a kind.

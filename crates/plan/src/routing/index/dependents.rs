@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use kinds::Key;
 use kinds::hooks::domain_name::{canonical, is_below};
-use kinds::names::routing::PARAMETERS_KIND;
+use kinds::names::routing::{APPLICATION_KIND, PARAMETERS_KIND};
 
 use super::Index;
 use super::tunnels::{ManagedTunnel, TunnelSource};
@@ -26,33 +26,35 @@ impl Index {
     /// The routes that must stop using a resource before it is deleted. Applies to Tunnels and to the default
     /// tunnel's CloudflareAccount.
     #[must_use]
-    pub fn dependents(&self, member: &MemberId, cache: &dyn Resources) -> Vec<String> {
+    pub fn dependents(&self, member: &MemberId) -> Vec<String> {
         let source = match self.default_account() {
             _ if member.kind == PARAMETERS_KIND => TunnelSource::Tunnel(member.key.clone()),
             Some(account) if account == *member => TunnelSource::Default,
             _ => return Vec::new(),
         };
         let (Some(view), Some(leads)) = (self.view(), &self.leads) else { return unlisted() };
-        // A Tunnel can refer to the default tunnel whether or not a class references it.
-        let id = cache.external_id(member.kind, &member.key);
-        let is_of_flags = || id.is_some_and(|id| self.is_default_tunnel_id(id, cache));
-        let source = match leads.get(&member.key) {
-            Some(leads) if source != TunnelSource::Default => leads.clone(),
-            None if is_of_flags() => TunnelSource::Default,
-            _ => source,
-        };
-        let Some(served) = self.of(&source) else { return Vec::new() };
+        // A Tunnel that refers to the default tunnel has a lead only if a class names it. Otherwise the routes need only the
+        // tunnel in Cloudflare, and so are its tenants.
+        match leads.get(&member.key) {
+            Some(lead) if source != TunnelSource::Default => self.routes_through(lead, &view),
+            _ => self.routes_through(&source, &view),
+        }
+    }
+
+    /// The routes that use a tunnel, or may still have rules or records there.
+    fn routes_through(&self, source: &TunnelSource, view: &RoutingView) -> Vec<String> {
+        let Some(served) = self.of(source) else { return Vec::new() };
         let is_its = |one: &&Routed| {
-            self.may_use(&view, one, &source)
-                || self.previous_tunnel(&one.exposed, one.source.as_ref()) == Some(&source)
+            self.may_use(view, one, source)
+                || self.previous_tunnel(&one.exposed, one.source.as_ref()) == Some(source)
         };
         let exposed = view.exposed.iter().filter(is_its).filter(|one| one.is_prepared());
         // A released route may still have rules or records there.
         let released = view.released.keys().filter(|_| !served.was_never_ours());
         let all = exposed.map(|one| &one.exposed.route.key).chain(released);
         let all: Vec<String> = all.map(|key| key.member().to_string()).collect();
-        let has_more = || self.is_handing_over(&view, served) || self.may_have_records(served, &view);
-        if all.is_empty() && source != TunnelSource::Default && has_more() {
+        let has_more = || self.is_handing_over(view, served) || self.may_have_records(served, view);
+        if all.is_empty() && *source != TunnelSource::Default && has_more() {
             return vec!["the rules and DNS records of hosts that used this tunnel".to_owned()];
         }
         all
@@ -121,7 +123,8 @@ impl Index {
 
     /// The resources that are being deleted and may be waiting for routes.
     pub(crate) fn waiting(&self, cache: &dyn Resources) -> BTreeSet<MemberId> {
-        let all = [PARAMETERS_KIND, zone_kind()].into_iter().flat_map(|kind| cache.all(kind));
+        let all =
+            [PARAMETERS_KIND, APPLICATION_KIND, zone_kind()].into_iter().flat_map(|kind| cache.all(kind));
         all.chain(self.default_account()).filter(|member| cache.is_going(member)).collect()
     }
 
@@ -137,13 +140,20 @@ impl Index {
         if member.kind == zone_kind() {
             return self.tenants_of_zone(member, cache);
         }
+        let id = cache.external_id(member.kind, &member.key);
+        if member.kind != PARAMETERS_KIND || !id.is_some_and(|id| self.is_default_tunnel_id(id, cache)) {
+            return Vec::new();
+        }
+        let Some(view) = self.view() else { return unlisted() };
+        let mut tenants = self.routes_through(&TunnelSource::Default, &view);
         // The default connector runs for as long as the flags configure it, and reconnects if its connections are
         // removed.
         let runs = self.config.connector.is_some()
             && !self.of(&TunnelSource::Default).is_some_and(ManagedTunnel::was_never_ours);
-        let id = cache.external_id(member.kind, &member.key).filter(|_| member.kind == PARAMETERS_KIND);
-        let is_held = runs && id.is_some_and(|id| self.is_default_tunnel_id(id, cache));
-        is_held.then(|| "the connectors of --cloudflare-tunnel-name".to_owned()).into_iter().collect()
+        if runs {
+            tenants.push("the connectors of --cloudflare-tunnel-name".to_owned());
+        }
+        tenants
     }
 
     /// The routes whose records would be deleted with a zone. When in doubt, a route is included.

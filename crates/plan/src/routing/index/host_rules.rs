@@ -1,11 +1,12 @@
-//! Tells a load balancer which rules this cluster's routes ask for, so that it can compare other tunnels with them.
+//! Says which rules this cluster's routes ask for. A load balancer compares other tunnels with them, and the deletion of a
+//! login checks that they stay closed.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Value, json};
 
-use super::Index;
 use super::view::RoutingView;
+use super::{Index, TunnelSource};
 use crate::dns::host::covers;
 use crate::routing::model::RouteState;
 use crate::routing::tunnel::rules::{Rule, assemble};
@@ -15,13 +16,19 @@ use crate::routing::tunnel::rules::{Rule, assemble};
 pub struct HostRules {
     view: RoutingView,
     cluster_domain: String,
+    /// The tunnels whose rules kflare writes, or may write, by ID. After a start, the default tunnel has none yet.
+    tunnels: BTreeMap<Option<String>, TunnelSource>,
 }
 
 impl Index {
     /// Returns `None` until the routes have been listed.
     #[must_use]
     pub fn host_rules(&self) -> Option<HostRules> {
-        Some(HostRules { view: self.view()?, cluster_domain: self.config.cluster_domain.clone() })
+        let mut tunnels = BTreeMap::new();
+        for (source, served) in self.served.iter().filter(|(_, served)| !served.was_never_ours()) {
+            tunnels.insert(served.tunnel.as_ref().map(|tunnel| tunnel.id.clone()), source.clone());
+        }
+        Some(HostRules { view: self.view()?, cluster_domain: self.config.cluster_domain.clone(), tunnels })
     }
 }
 
@@ -31,15 +38,24 @@ impl HostRules {
     pub fn of(&self, host: &str) -> Vec<Vec<Value>> {
         let routes = self.view.exposed.iter();
         let routes = routes.filter(|route| route.exposed.named_hosts().any(|name| covers(Some(name), host)));
-        let rules = |tunnel| {
-            let mut exposed = self.view.through(tunnel);
-            // A route that is held would get no rules, because those in Cloudflare are not given here.
-            for held in exposed.iter_mut().filter(|route| matches!(route.standing, RouteState::Held(_))) {
-                std::sync::Arc::make_mut(held).standing = RouteState::Served;
-            }
-            assemble(&exposed, &[], &BTreeMap::new(), &self.cluster_domain).rules.iter().map(shown).collect()
-        };
-        BTreeSet::from_iter(routes.filter_map(|route| route.source.as_ref())).into_iter().map(rules).collect()
+        let tunnels = BTreeSet::from_iter(routes.filter_map(|route| route.source.as_ref()));
+        tunnels.into_iter().map(|tunnel| self.rules(tunnel)).collect()
+    }
+
+    /// Returns the rules of the tunnel with this ID, if kflare may write them.
+    #[must_use]
+    pub fn of_tunnel(&self, id: &str) -> Option<Vec<Value>> {
+        let tunnel = self.tunnels.get(&Some(id.to_owned())).or_else(|| self.tunnels.get(&None))?;
+        Some(self.rules(tunnel))
+    }
+
+    fn rules(&self, tunnel: &TunnelSource) -> Vec<Value> {
+        let mut exposed = self.view.through(tunnel);
+        // A route that is held would get no rules, because those in Cloudflare are not given here.
+        for held in exposed.iter_mut().filter(|route| matches!(route.standing, RouteState::Held(_))) {
+            std::sync::Arc::make_mut(held).standing = RouteState::Served;
+        }
+        assemble(&exposed, &[], &BTreeMap::new(), &self.cluster_domain).rules.iter().map(shown).collect()
     }
 }
 

@@ -76,6 +76,8 @@ pub struct Index {
     has_namespaces: bool,
     /// The value of `--deletion-guards`.
     pub deletion_guards: bool,
+    /// The value of `--protect-data`.
+    pub protects_data: bool,
     /// The value of `--default-deletion-policy`.
     pub default_deletion: crate::model::policy::Deletion,
     /// The value of `--rename-grace-period`.
@@ -155,6 +157,7 @@ impl Index {
             config: Arc::new(config),
             is_partial: false,
             deletion_guards: true,
+            protects_data: false,
             default_deletion: crate::model::policy::Deletion::default(),
             rename_grace: Duration::ZERO,
             has_registry: false,
@@ -337,8 +340,10 @@ impl Index {
         let count = self.changes + 1;
         let before = self.row(of.kind, &key).filter(|_| of.is_optional).map(Row::object);
         let asks_for_recheck = from.is_some() && self.asks_for_recheck(of.kind, &object);
+        let application = self.row(of.kind, &key).and_then(|row| row.application.clone());
         let change =
             self.stores.entry(of.kind).or_default().apply(of, object, source, count, &self.config.sources);
+        self.wake_named(of, &key, application.as_deref(), wakes);
         if of.is_shared() {
             self.share(of, &key);
         }

@@ -6,13 +6,13 @@
 use cf_api::budget::Class;
 use kinds::Key;
 use kinds::names::routing::{CONFIGURATION_KIND, PARAMETERS_KIND};
-use kinds::names::{DEFAULT_TUNNEL, TUNNEL_TAKEN};
+use kinds::names::{DEFAULT_TUNNEL, FORMER_ROUTES, TUNNEL_TAKEN, USED_BY};
 use serde_json::Value;
 
 use super::step::{Flow, end, send};
 use super::unit::UnitContext;
 use super::{Answers, ClusterQuery, Endpoint, ReconcileError, acts};
-use crate::model::snapshot::holder;
+use crate::model::holder;
 use crate::routing::index::TunnelSource;
 use crate::routing::index::last_sync::{OwnedTunnel, TunnelOwnership};
 use crate::routing::index::view::RoutingView;
@@ -130,12 +130,18 @@ pub(super) fn record(
     cx: &UnitContext<'_>,
 ) -> Flow<Act> {
     let mut act = annotate(source, (TUNNEL_TAKEN, id), seen, cx)?;
-    // The name is in the same write, so that no crash leaves the default tunnel's ID without it.
-    if let (TunnelSource::Default, Some(flags), Request::Kubernetes(patch)) =
-        (source, &cx.index.config.flags, &mut act.request)
-    {
-        let value = id.map(|id| recorded_tunnels::value(&flags.name, id));
-        patch.body["metadata"]["annotations"][DEFAULT_TUNNEL] = value.into();
+    let Request::Kubernetes(patch) = &mut act.request else { return Ok(act) };
+    let annotations = &mut patch.body["metadata"]["annotations"];
+    match (source, &cx.index.config.flags) {
+        // The name is in the same write, so that no crash leaves the default tunnel's ID without it.
+        (TunnelSource::Default, Some(flags)) => {
+            annotations[DEFAULT_TUNNEL] = id.map(|id| recorded_tunnels::value(&flags.name, id)).into();
+        }
+        // A later deletion must still know that the tunnel has served routes.
+        (TunnelSource::Tunnel(_), _) if id.is_none() && cx.index.protects_data => {
+            annotations[USED_BY] = FORMER_ROUTES.into();
+        }
+        _ => {}
     }
     Ok(act)
 }

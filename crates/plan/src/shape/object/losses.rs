@@ -12,7 +12,7 @@ use serde_json::Value;
 
 use super::delete::object_to_delete;
 use super::lost::{Losses, Lost, is_refusal};
-use super::{left_behind, opening};
+use super::{left_behind, opening, protected_data};
 use crate::model::request::request;
 use crate::model::{
     Context, DeleteTask, DeletionState, Hold, Member, NEEDS_PERMISSION, Observed, ReadFault, ReadResponse,
@@ -206,19 +206,16 @@ impl Search<'_> {
         }
     }
 
-    /// Adds the objects that refer to this one by its ID, unless Cloudflare itself refuses to delete it while they do.
+    /// Adds the objects that refer to this one by its ID, except those for which Cloudflare itself refuses to delete it.
     fn add_referrers(&mut self) {
         let (kind, account) = (self.member.kind, self.context.account);
-        if kind.errors.iter().any(|rule| rule.reason == Reason::InUse) {
-            return;
-        }
+        let is_refused_in_use = kind.errors.iter().any(|rule| rule.reason == Reason::InUse);
         // A pool has a tunnel's ID in an address, also if its spec has only the name.
         let can_refer = |other: &&&Kind| {
             let has_origins = other.balancing.is_some();
             other.references.iter().any(|reference| {
-                reference.kind == kind.name
-                    && !reference.parent
-                    && (reference.by_id.is_some() || reference.guards_target || has_origins)
+                let needs_target = (reference.by_id.is_some() || has_origins) && !is_refused_in_use;
+                reference.kind == kind.name && !reference.parent && (reference.guards_target || needs_target)
             })
         };
         for list in
@@ -280,11 +277,15 @@ impl Search<'_> {
                 let found = Vec::from_iter(found.into_iter().filter(stays));
                 objects.extend(left_behind::without(self.state, self.member, (kind, parent), found));
             }
+            if kind == names::routing::CONFIGURATION_KIND && !objects.is_empty() {
+                objects.extend(parent.and_then(|tunnel| opening::next_configuration(self.member, tunnel)));
+            }
             objects
         });
         // A token often sees zones whose records it may not read.
         self.skip_refusals(known);
-        self.losses.opened = opened.problem.map(|why| shortened(&why, limits::NOTE_BYTES_MAX));
+        let problem = opened.problem.or_else(|| opening::unlisted_routes(self.member));
+        self.losses.opened = problem.map(|why| shortened(&why, limits::NOTE_BYTES_MAX));
         self.losses.unseen_hosts = opened.unseen_hosts;
     }
 
@@ -394,34 +395,27 @@ pub(crate) fn ensure_nothing_else_is_lost(task: &DeleteTask<'_>) -> Result<Optio
         }
         None => None,
     };
-    let Some(mut hold) = objection.or_else(|| protection(member)) else { return Ok(None) };
-    let can_be_forced =
-        losses.held.is_none() && (hold.reason == Reason::InUse || !registration::has_other_clusters(member));
-    let policy = names::DELETION_POLICY;
-    let or_force =
-        if can_be_forced { &format!(", or with {policy}: delete to delete it anyway") } else { "" };
-    hold.message = format!(
-        "{}; annotate the {} with {policy}: retain to keep everything in Cloudflare{or_force}",
-        hold.message, member.kind.name
-    );
+    let with_advice = |hold: Hold| {
+        let can_be_forced = losses.held.is_none()
+            && (hold.reason == Reason::InUse || !registration::has_other_clusters(member));
+        let policy = names::DELETION_POLICY;
+        let or_force =
+            if can_be_forced { &format!(", or with {policy}: delete to delete it anyway") } else { "" };
+        let message = format!(
+            "{}; annotate the {} with {policy}: retain to keep everything in Cloudflare{or_force}",
+            hold.message, member.kind.name
+        );
+        Hold { message, ..hold }
+    };
+    let Some(mut hold) = objection.map(with_advice).or_else(|| protected_data::hold(member)) else {
+        return Ok(None);
+    };
     if hold.reason == Reason::InUse {
         let reads = u32::try_from(snapshot.deletions.responses.len()).unwrap_or(u32::MAX);
         hold.retry_after =
             Some(next_poll_delay(&member.object, now).max(limits::GUARD_PAUSE_PER_READ * reads));
     }
     Err(hold)
-}
-
-/// Returns the hold of `--protect-data`, unless a read has shown that the object is gone or empty.
-fn protection(member: &Member) -> Option<Hold> {
-    let loses = policy::protected(member)?;
-    let is_empty =
-        |live: &Value| member.kind.contents.and_then(|at| live.pointer(at)).is_some_and(|it| it == 0);
-    match &member.live {
-        Observed::Absent(_) => None,
-        Observed::Seen(live, _) if is_empty(live) => None,
-        _ => Some(Hold::new(Reason::InUse, format!("the deletion would destroy {loses} (--protect-data)"))),
-    }
 }
 
 /// Whether a resource manages the object without protecting it, and recreates it once that is possible.

@@ -20,6 +20,7 @@ pub(super) mod need;
 mod opening;
 pub(super) mod parent_read;
 mod predict;
+pub(crate) mod protected_data;
 pub(super) mod read;
 mod reads;
 pub(super) mod rejection;

@@ -4,12 +4,14 @@
 //! revocation of access.
 
 use kinds::{Reason, Resource, names};
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use super::{losses, update};
 use crate::limits;
 use crate::model::progress::AddressMove;
-use crate::model::{ApplyTask, Desired, Hold, Member, Snapshot, Step, is_guarded, next_poll_delay, policy};
+use crate::model::{
+    ApplyTask, Desired, Hold, Lookup, Member, Snapshot, Step, is_guarded, next_poll_delay, policy,
+};
 use crate::ownership::synced::was_in_sync;
 
 /// Whether the member has an edit that may remove a protection. Reverting a change made outside kflare is no edit.
@@ -19,6 +21,19 @@ pub(super) fn is_guarded_edit(member: &Member) -> bool {
         && is_guarded(member)
         && !policy::is_observed(member)
         && !was_in_sync(member)
+}
+
+/// Returns the configuration that routes ask of a tunnel. A deletion is judged by it as well as by the live one, so that its
+/// result does not depend on whether a route's edit has been written yet.
+pub(super) fn next_configuration(member: &Member, tunnel: &str) -> Option<Value> {
+    let rules = member.host_owners.routes.found()?.rules_of_tunnel(tunnel)?;
+    Some(json!({ "config": { "ingress": rules } }))
+}
+
+/// Says why [`next_configuration`] is not known yet.
+pub(super) fn unlisted_routes(member: &Member) -> Option<String> {
+    let Lookup::Unknown(why) = &member.host_owners.routes else { return None };
+    Some(format!("cannot check whether a route would be left without a login: {why}"))
 }
 
 /// Returns the resources whose addresses the member no longer keeps.

@@ -34,6 +34,7 @@ impl Stored {
     fn of(member: &Member) -> Self {
         let live = member.live.seen().and_then(|live| version(member, live));
         match only_copy::stored(member) {
+            None if issued_secret::is_assumed_current(member) => Self::Current,
             None => Self::Missing,
             Some((_, stored)) if stored.version.is_some() && stored.version < live => Self::Outdated,
             Some(_) => Self::Current,

@@ -75,6 +75,12 @@ pub(super) fn step(task: &ApplyTask<'_>) -> Result<Step, Hold> {
                 maintain(task, &desired, stored, token)
             }
         }
+        (None, _)
+            if issued_secret::is_assumed_current(member)
+                && let Some(token) = member.recorded_id().and_then(|id| own_usable(member, id, now)) =>
+        {
+            compare_recorded(task, &desired, token)
+        }
         (None, _) if member.recorded_id().is_none() => create(task, &desired, None),
         _ => create(task, &desired, Some(Replacement::Lost)),
     }
@@ -116,6 +122,15 @@ fn compare_newest(task: &ApplyTask<'_>, desired: &DesiredToken) -> Result<Step, 
         Some(token) => update(task, desired, token, text(token, "name"), time(&token["expires_on"])),
         None => Err(read_only::not_found(member, &member.object.key().to_string())),
     }
+}
+
+/// Plans for the token in the status, in a dry run that may not read its Secret.
+fn compare_recorded(task: &ApplyTask<'_>, desired: &DesiredToken, token: &Value) -> Result<Step, Hold> {
+    let ApplyTask { member, now, .. } = *task;
+    if requested_rotation(member) > member.object.status["lastRotationRequest"].as_u64().unwrap_or_default() {
+        return create(task, desired, Some(Replacement::Requested));
+    }
+    update(task, desired, token, text(token, "name"), expiry(member, lifetime::issued_at(member, token, now)))
 }
 
 /// Returns the ID of the working token that clients have, according to the Secret or else the status.

@@ -31,7 +31,9 @@ pub(super) fn step(
     now: Timestamp,
 ) -> Option<Step> {
     // Only the Secret tells which tokens are in use, and a paused resource keeps them all.
-    let may_clean_up = secret::ensure_read(member).is_ok() && !policy::is_paused(&member.object);
+    let may_clean_up = secret::ensure_read(member).is_ok()
+        && member.forbidden_secrets.is_empty()
+        && !policy::is_paused(&member.object);
     let must_revoke = |token: &&Value| {
         if current != token["id"].as_str() && exceeds_grants(member, token, now) {
             return true;

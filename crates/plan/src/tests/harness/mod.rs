@@ -26,10 +26,8 @@ use self::writes::is_end;
 use crate::model::act::{Act, CredId, Decision, Outcome, Reply, Request, Target, Write};
 use crate::model::policy::Deletion;
 use crate::model::read::{Read, ReadResponse, ReadTarget};
-use crate::model::snapshot::Labelled;
-use crate::model::snapshot::{
-    Claim, Credential, Lookup, Member, Memory, ReadFault, SecretMetadata, Snapshot,
-};
+use crate::model::snapshot::{Credential, Lookup, Member, Memory, ReadFault, SecretMetadata, Snapshot};
+use crate::model::{Claim, Labelled};
 use crate::ownership::{issued_secret, protection};
 use crate::{MemberId, UnitKey, absorb, decide, fold, limits, reads, report};
 

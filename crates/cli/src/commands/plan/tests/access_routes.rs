@@ -45,3 +45,43 @@ fn the_plan_says_what_is_protected_closed_or_becomes_public() {
         assert_eq!(closed["becomesPublic"], json!([]));
     });
 }
+
+#[test]
+fn a_plan_that_makes_a_route_public_waits_for_the_login_as_the_operator_does() {
+    in_world(options(), async |world| {
+        serve_both(world, "").await;
+        let labelled = |manifest: &str| manifest.replace("metadata: {", "metadata: {labels: {app: web}, ");
+        let application = labelled(&APPLICATION.replace('*', "web"));
+        apply(world, &(labelled(&protected("web", "edge")) + &application));
+        run(world).await;
+
+        let public = labelled(&route("web", "edge"));
+        let pruning = Ask { prune: Some("app=web"), ..Ask::apply(&public) };
+        let held = ask(world, pruning).await.unwrap();
+        let text = text::changes(&held, Style::default());
+        assert!(held.is_blocked() && text.contains("would be left without a login"), "{text}");
+
+        let confirmed = "metadata: {annotations: {kflare.dev/deletion-policy: delete}, ";
+        apply(world, &application.replace("metadata: {", confirmed));
+        let opened = ask(world, pruning).await.unwrap();
+        let text = text::ingresses(&opened, Style::default());
+        assert!(!opened.is_blocked() && text.contains("web.example.com/ becomes public"), "{text}");
+    });
+}
+
+#[test]
+fn a_plan_agrees_that_a_login_is_deleted_with_its_route() {
+    let mut options = options();
+    let settings = &mut options.operator.settings;
+    (settings.protects_data, settings.skips_managed_ids) = (true, true);
+    in_world(options, async |world| {
+        serve_both(world, "").await;
+        let manifests = protected("web", "edge") + &APPLICATION.replace('*', "web");
+        apply(world, &manifests);
+        run(world).await;
+        assert!(ask(world, Ask::apply(&manifests)).await.unwrap().is_at_rest());
+        let deleted = ask(world, Ask::delete(&manifests)).await.unwrap();
+        let text = text::changes(&deleted, Style::default());
+        assert!(!deleted.is_blocked() && text.contains("will delete web.example.com"), "{text}");
+    });
+}

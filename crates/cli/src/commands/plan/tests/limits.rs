@@ -66,7 +66,7 @@ fn without_a_cluster_a_parent_in_no_manifest_is_asked_for() {
         let findings = ask(world, Ask { no_cluster: true, ..Ask::apply(&lost) }).await.unwrap();
         expect![[r#"
             ! DNSRecord default/www  a.yaml:1
-                  ZoneNotFound: Zone default/example-com does not exist: create it, or correct spec.zoneRef
+                  ZoneNotFound: Zone default/example-com does not exist: create it, or correct spec.zoneRef, which takes deleting this resource and applying it again
 
             Note: with --no-cluster, referenced resources must be among the manifests; add the missing ones with another -f.
             Plan: 0 to create, 0 to change, 1 blocked; deletions are unknown without a cluster.

@@ -9,6 +9,7 @@ pub(crate) mod clusters;
 mod doubts;
 mod exported;
 pub(crate) mod gateways;
+mod generated_secrets;
 mod hostile;
 mod ingresses;
 mod limits;

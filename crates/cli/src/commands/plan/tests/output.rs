@@ -173,7 +173,7 @@ fn adoption_conflict_pause_and_a_missing_parent() {
             &findings,
             &expect![[r#"
                 ! DNSRecord default/lost  a.yaml:16
-                      ZoneNotFound: Zone default/example-org does not exist: create it, or correct spec.zoneRef
+                      ZoneNotFound: Zone default/example-org does not exist: create it, or correct spec.zoneRef, which takes deleting this resource and applying it again
                 = DNSRecord default/old  a.yaml:1
                       will adopt existing object A old.example.com 192.0.2.1
                       ttl: 120 -> 300

@@ -201,6 +201,6 @@ fn what_is_not_ready_is_listed_with_its_reason() {
     assert_eq!(
         error,
         "1 of 1 objects are not Ready:\nDNSRecord app/www: Ready=False ZoneNotFound: Zone app/org does not exist: \
-         create it, or correct spec.zoneRef"
+         create it, or correct spec.zoneRef, which takes deleting this resource and applying it again"
     );
 }
