@@ -17,6 +17,7 @@ mod flags;
 mod host_holders;
 mod hostile;
 mod imports;
+mod manual;
 mod portions;
 mod promises;
 mod records;
