@@ -121,7 +121,14 @@ impl Request<'_> {
     /// Returns why the route is closed, if it waits for its application.
     fn closed(&self, facts: &Facts) -> Option<Health> {
         let rule = self.probe.rule.filter(|rule| rule.is_protected && rule.audiences.is_none())?;
-        let notices = facts.notices(rule.route.as_ref()?, &rule.host);
+        let route = rule.route.as_ref()?;
+        // A deleted route gets no notice, but its rule is closed all the same.
+        if facts.deleted.contains(route) {
+            return Some(
+                State::Warning.because("requests return 503, because the route lacks its application"),
+            );
+        }
+        let notices = facts.notices(route, &rule.host);
         let notice = notices.into_iter().find(|notice| notice.reason == Reason::AccessNotReady)?;
         Some(self.of_rule(Health::down(Reason::AccessNotReady, &notice.message)))
     }

@@ -39,6 +39,18 @@ fn touch_all(world: &World, mark: &str) {
 }
 
 #[test]
+fn a_deleted_route_without_its_login_is_not_called_public() {
+    beside_serving_cluster(
+        "annotate ingress/web kflare.dev/access=gone\nsettle\ncrash\ndelete ingress/web",
+        async |world| {
+            let report = report(&read(world, world.ways().0).await, None).unwrap();
+            let text = text::render(&report, true, Page::plain(200));
+            assert!(text.contains("the route lacks its application") && !text.contains("public"), "{text}");
+        },
+    );
+}
+
+#[test]
 fn every_mistake_has_a_series() {
     in_world(Options { connector: true, ..options() }, async |world| {
         serve_with_mistakes(world).await;
