@@ -28,7 +28,7 @@ pub(crate) use self::metrics::MetricsEndpoint;
 pub(crate) use self::operator_flags::OperatorFlags;
 pub(crate) use self::overrides::{Overrides, Values};
 pub(crate) use self::ownership::OwnershipArguments;
-pub(crate) use self::registry::{RegistryArguments, owner_id, zone};
+pub(crate) use self::registry::{RegistryArguments, cluster_name, owner_id, zone};
 pub(crate) use self::run::RunArguments;
 pub(crate) use self::scope::ScopeArguments;
 pub(crate) use self::text::trimmed;

@@ -29,7 +29,7 @@ pub struct RegistryArguments {
     /// Name of this cluster in the registry and in messages
     ///
     /// Defaults to the day on which the operator's namespace was created. A suffix makes it unique.
-    #[arg(long, hide_short_help = true, help_heading = OWNERSHIP, env = "CLUSTER_NAME", value_name = "NAME", value_parser = |text: &str| name(text, REGISTRY_NAME_MAX - Identity::SUFFIX - 1))]
+    #[arg(long, hide_short_help = true, help_heading = OWNERSHIP, env = "CLUSTER_NAME", value_name = "NAME", value_parser = cluster_name)]
     pub cluster_name: Option<String>,
 
     /// Rank of this cluster among those with the same owner ID
@@ -67,6 +67,10 @@ fn name(text: &str, most: usize) -> Result<String, String> {
 
 pub(crate) fn owner_id(text: &str) -> Result<String, String> {
     name(text, REGISTRY_NAME_MAX)
+}
+
+pub(crate) fn cluster_name(text: &str) -> Result<String, String> {
+    name(text, REGISTRY_NAME_MAX - Identity::SUFFIX - 1)
 }
 
 pub(crate) fn zone(text: &str) -> Result<String, String> {

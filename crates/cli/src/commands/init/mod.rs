@@ -60,7 +60,7 @@ fn ensure_writable(path: &Path) -> anyhow::Result<()> {
         bail!("-o needs the name of a file, because standard output has the next steps");
     }
     if path.symlink_metadata().is_ok() {
-        bail!("{name} exists; name another file with -o, such as staging-values.yaml");
+        bail!("{name} exists; install with it, or name another file with -o, such as staging-values.yaml");
     }
     match path.parent() {
         Some(folder) if !folder.as_os_str().is_empty() && !folder.is_dir() => {

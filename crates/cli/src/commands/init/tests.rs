@@ -187,12 +187,8 @@ fn a_newcomer_gives_a_token_a_name_and_an_image() {
               replicaCount: 2
         "#]].assert_eq(&(printed + &setup.values()));
         let steps = setup.next_steps(Path::new("my values.yaml"));
-        for part in [
-            "  read -rs CLOUDFLARE_API_TOKEN",
-            "-f 'my values.yaml'\n",
-            "#add-a-login-method",
-            "#publish-the-service",
-        ] {
+        let commands = ["  read -rs CLOUDFLARE_API_TOKEN", "-f 'my values.yaml'\n"];
+        for part in commands.into_iter().chain(["#add-a-login-method", "#publish-the-service"]) {
             assert!(steps.contains(part), "{part}: {steps}");
         }
     });
@@ -304,6 +300,8 @@ fn a_rebuild_finds_the_tunnel_that_is_down() {
             ("--image a", &["prod", "Another cluster", "edge"], "already has a tunnel edge"),
         ];
         assert_outcomes(world, &cases).await;
+        let (setup, _) = init(world, "--image a", &[SECRET, "prod", "Another cluster", "third"]).await;
+        assert!(setup.unwrap().values().contains("\nclusterName: \"third\"\n"));
     });
     beside_serving_cluster(&format!("{STANDBY}\ncf disconnect tunnel green\n{lost}"), async |world| {
         let cases: [(_, &[_], _); 3] = [

@@ -9,6 +9,7 @@ use super::account::Account;
 use super::names::{Names, Purpose};
 use crate::cloudflare::TOKEN;
 use crate::cloudflare::first_token::Login;
+use crate::flags;
 use crate::output::Page;
 use crate::output::shell::quoted;
 
@@ -54,10 +55,22 @@ cloudflareAccount:
 # this file, but run `kflare init` again.
 ownerID: {owner}
 registryZone: {zone}
-
+{cluster}
 {common}"#,
             image = image_values(&self.image),
+            cluster = self.cluster_name(),
             common = common_values(),
+        )
+    }
+
+    /// Names a further cluster of an environment after its tunnel, if that is a valid name.
+    fn cluster_name(&self) -> String {
+        if self.names.purpose != Purpose::Beside || flags::cluster_name(&self.names.tunnel).is_err() {
+            return String::new();
+        }
+        let name = json!(self.names.tunnel);
+        format!(
+            "# With this, pinEnvironment also refuses the values of the other cluster.\nclusterName: {name}\n"
         )
     }
 

@@ -17,8 +17,8 @@ pub(super) fn stays(routes: &Routes) -> String {
         return String::new();
     }
     format!(
-        "The default tunnel {} ({}) stays in Cloudflare. Unless something else uses it, you can delete it in the dashboard, or \
-         give it to a new installation with `kflare init --reuse --cloudflare-tunnel-name {}`.\n",
+        "The default tunnel {} ({}) stays in Cloudflare. Unless something else uses it, you can delete it in the dashboard. \
+         To use it again, install with the same values, or write new ones with `kflare init --reuse --cloudflare-tunnel-name {}`.\n",
         harmless(name),
         harmless(id),
         quoted(name)
