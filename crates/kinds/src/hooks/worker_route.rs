@@ -22,7 +22,7 @@ pub static HOOKS: Hooks = hooks! {
 };
 
 /// Splits a pattern into its scheme, host and path.
-fn parts(pattern: &str) -> [&str; 3] {
+pub(super) fn parts(pattern: &str) -> [&str; 3] {
     let begins =
         |scheme: &&str| pattern.get(..scheme.len()).is_some_and(|it| it.eq_ignore_ascii_case(scheme));
     let scheme = ["http://", "https://"].into_iter().find(begins).unwrap_or_default();

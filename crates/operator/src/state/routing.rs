@@ -45,6 +45,8 @@ impl State {
         if !effects.changes.is_empty() {
             let is_changed = |host: &str| effects.changes.iter().any(|it| covers(Some(&it.object), host));
             wakes.extend(cache.following_rules(is_changed));
+            let hosts = effects.changes.iter().map(|change| change.object.as_str()).collect();
+            wakes.extend(routing.iter().flat_map(|index| index.deleted_applications(&hosts, cache)));
             for change in effects.changes.iter().take_while(|_| cache.settings.has_tenants) {
                 wakes.extend(cache.foreign_logins(&change.object, &change.resource.key.namespace));
             }

@@ -72,7 +72,7 @@ fn usual_step(snapshot: &Snapshot, id: &MemberId, member: &Member, now: Timestam
     }
     // This comes first, because the route may be gone by the time that a hold ends.
     if member.object.has_finalizer()
-        && let Some(update) = managed_id::update(member)
+        && let Some(update) = managed_id::update(snapshot, member)
     {
         return match update {
             managed_id::Update::Set(route) => annotate(member, (names::USED_BY, route)),

@@ -285,8 +285,8 @@ pub(crate) fn ensure_grace_is_over(task: &DeleteTask<'_>) -> Result<(), Hold> {
         return Ok(());
     }
     let message = format!(
-        "waiting {} s (--rename-grace-period) before deleting the object in Cloudflare, in case a {} with another name \
-         takes it over",
+        "waiting {} s (--rename-grace-period) before deleting the object in Cloudflare, in case another {} takes \
+         it over",
         grace.as_secs(),
         member.kind.name
     );

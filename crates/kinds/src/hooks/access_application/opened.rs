@@ -10,8 +10,11 @@ use crate::Resource;
 use crate::generated::access_application::KIND;
 use crate::hooks::domain_name::{canonical, is_below, matches_pattern};
 use crate::hooks::pool_tunnels::{active, host_of, pools_of, tunnel_of};
+use crate::hooks::worker_route;
 use crate::json::{items, text};
-use crate::names::routing::{BALANCER_KIND, CONFIGURATION_KIND, POOL_KIND, RECORD_KIND, TUNNEL_DOMAIN};
+use crate::names::routing::{
+    BALANCER_KIND, CONFIGURATION_KIND, POOL_KIND, RECORD_KIND, TUNNEL_DOMAIN, WORKER_ROUTE_KIND,
+};
 use crate::table::{Lister, Opened};
 
 /// The domains whose hosts can have an application, although they are in no zone of the account.
@@ -83,14 +86,36 @@ impl Address<'_> {
                 if !stays_closed(tunnel, list, |rules| self.is_closed(rules, name)) {
                     open.push(format!("the DNS record of {name}"));
                 }
+                open.extend(self.open_workers(name, zone, list));
                 continue;
             }
+            if hides_wildcard {
+                continue;
+            }
+            open.extend(self.open_workers(pattern, zone, list));
             let is_closed = |rules: &[Value]| {
                 let staying = rules.iter().filter(|rule| !self.is_deleted || rule["hostname"] != pattern);
                 (!own.is_empty() || self.is_closed(rules, pattern)) && self.is_closed(staying, pattern)
             };
-            if !hides_wildcard && !stays_closed(tunnel, list, is_closed) {
+            if !stays_closed(tunnel, list, is_closed) {
                 open.push(format!("{pattern} (through the DNS record of {name})"));
+            }
+        }
+        open
+    }
+
+    /// Names the Worker routes that answer at the address on this host. Their requests never reach cloudflared's check.
+    fn open_workers(&self, host: &str, zone: &Value, list: &mut Lister<'_>) -> Vec<String> {
+        let mut open = Vec::new();
+        for route in list(WORKER_ROUTE_KIND, zone["id"].as_str()) {
+            let [_, route_host, route_path] = worker_route::parts(text(&route, "pattern"));
+            let start = route_path.trim_end_matches('*');
+            let own_start = self.path.trim_end_matches(['*', '/']);
+            let shares_host = overlaps(host, &canonical(route_host));
+            let shares_path = start.starts_with(own_start) || own_start.starts_with(start);
+            let has_worker = !text(&route, "script").is_empty();
+            if has_worker && shares_host && shares_path && !self.is_bypassed(host, start) {
+                open.push(format!("the Worker route {}", text(&route, "pattern")));
             }
         }
         open

@@ -49,10 +49,9 @@ pub fn route_hosts(state: &State, snapshot: &mut Snapshot) {
             member.host_owners.routes = routes.clone();
         }
     }
-    if state.cache.settings.protects_data
-        && let Some(index) = &state.routing
-    {
-        for member in members.values_mut().filter(|member| member.kind.name == APPLICATION_KIND) {
+    let Some(index) = &state.routing else { return };
+    for member in members.values_mut().filter(|member| member.kind.name == APPLICATION_KIND) {
+        if member.settings.protects_data || member.object.is_deleting() {
             member.named_by = index.named_by(&member.object);
         }
     }

@@ -3,6 +3,7 @@
 
 use std::collections::BTreeSet;
 
+use kinds::hooks::access_application::overlaps;
 use kinds::names::routing::APPLICATION_KIND;
 use kinds::names::{ACCESS, USED_BY};
 use kinds::{Key, Reason, Resource};
@@ -96,9 +97,9 @@ impl Index {
         for (from, key, row) in self.routes_in(&own.namespace) {
             let route = format!("{}/{}", from.route.kind, key.name);
             let is_recorded = recorded == Some(&route);
-            if row.application.as_deref() == Some(&own.name) {
+            if row.served_application(from.route) == Some(&own.name) {
                 naming.push((route, row.is_deleting, is_recorded));
-            } else {
+            } else if row.application.as_deref() != Some(&own.name) {
                 is_edited |= is_recorded;
             }
         }
@@ -123,13 +124,27 @@ impl Index {
 
     /// Queues the applications that a route has begun or ceased to name, so that they record it.
     pub(super) fn wake_named(&self, of: Watched, route: &Key, before: Option<&str>, wakes: &mut Wakes) {
-        let now = self.row(of.kind, route).and_then(|row| row.application.as_deref());
+        let now = self.row(of.kind, route).and_then(|row| row.served_application(of));
         if !self.protects_data || now == before {
             return;
         }
         for name in [before, now].into_iter().flatten() {
             wakes.push(MemberId { kind: APPLICATION_KIND, key: Key::new(&route.namespace, name) });
         }
+    }
+
+    /// Returns the deleted applications of these hosts. A write for such a host may have ended their wait.
+    #[must_use]
+    pub fn deleted_applications(&self, hosts: &BTreeSet<&str>, cache: &dyn Resources) -> Vec<MemberId> {
+        let mut deleted = Vec::new();
+        for (key, application) in self.topology.applications.iter().flatten() {
+            let member = MemberId { kind: APPLICATION_KIND, key: key.clone() };
+            let is_changed = |(pattern, _): (&str, &str)| hosts.iter().any(|host| overlaps(pattern, host));
+            if cache.is_going(&member) && application.addresses().any(is_changed) {
+                deleted.push(member);
+            }
+        }
+        deleted
     }
 
     /// Queues an Event for each path that a write of these rules has made public.

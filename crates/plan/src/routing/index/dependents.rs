@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use kinds::Key;
 use kinds::hooks::domain_name::{canonical, is_below};
-use kinds::names::routing::{APPLICATION_KIND, PARAMETERS_KIND};
+use kinds::names::routing::PARAMETERS_KIND;
 
 use super::Index;
 use super::tunnels::{ManagedTunnel, TunnelSource};
@@ -123,8 +123,7 @@ impl Index {
 
     /// The resources that are being deleted and may be waiting for routes.
     pub(crate) fn waiting(&self, cache: &dyn Resources) -> BTreeSet<MemberId> {
-        let all =
-            [PARAMETERS_KIND, APPLICATION_KIND, zone_kind()].into_iter().flat_map(|kind| cache.all(kind));
+        let all = [PARAMETERS_KIND, zone_kind()].into_iter().flat_map(|kind| cache.all(kind));
         all.chain(self.default_account()).filter(|member| cache.is_going(member)).collect()
     }
 

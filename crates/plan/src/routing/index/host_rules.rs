@@ -26,7 +26,10 @@ impl Index {
     pub fn host_rules(&self) -> Option<HostRules> {
         let mut tunnels = BTreeMap::new();
         for (source, served) in self.served.iter().filter(|(_, served)| !served.was_never_ours()) {
-            tunnels.insert(served.tunnel.as_ref().map(|tunnel| tunnel.id.clone()), source.clone());
+            let id = served.tunnel.as_ref().map(|tunnel| tunnel.id.clone());
+            if id.is_some() || *source == TunnelSource::Default {
+                tunnels.insert(id, source.clone());
+            }
         }
         Some(HostRules { view: self.view()?, cluster_domain: self.config.cluster_domain.clone(), tunnels })
     }

@@ -340,7 +340,8 @@ impl Index {
         let count = self.changes + 1;
         let before = self.row(of.kind, &key).filter(|_| of.is_optional).map(Row::object);
         let asks_for_recheck = from.is_some() && self.asks_for_recheck(of.kind, &object);
-        let application = self.row(of.kind, &key).and_then(|row| row.application.clone());
+        let application =
+            self.row(of.kind, &key).and_then(|row| row.served_application(of)).map(str::to_owned);
         let change =
             self.stores.entry(of.kind).or_default().apply(of, object, source, count, &self.config.sources);
         self.wake_named(of, &key, application.as_deref(), wakes);

@@ -15,9 +15,9 @@ use super::lost::{Losses, Lost, is_refusal};
 use super::{left_behind, opening, protected_data};
 use crate::model::request::request;
 use crate::model::{
-    Context, DeleteTask, DeletionState, Hold, Member, NEEDS_PERMISSION, Observed, ReadFault, ReadResponse,
-    Snapshot, Step, Write, is_guarded, is_id_of, listed, next_poll_delay, policy, reading_context, shortened,
-    unexpected_response,
+    Context, DeleteTask, DeletionState, Hold, Member, NEEDS_PERMISSION, NamedBy, Observed, ReadFault,
+    ReadResponse, Snapshot, Step, Write, is_guarded, is_id_of, listed, next_poll_delay, policy,
+    reading_context, shortened, unexpected_response,
 };
 use crate::ownership::registration;
 use crate::shape::inventory::{ObjectList, ensure_permitted};
@@ -401,8 +401,11 @@ pub(crate) fn ensure_nothing_else_is_lost(task: &DeleteTask<'_>) -> Result<Optio
         let policy = names::DELETION_POLICY;
         let or_force =
             if can_be_forced { &format!(", or with {policy}: delete to delete it anyway") } else { "" };
+        // A route that still names the application would stay down after either policy.
+        let is_named = matches!(member.named_by, NamedBy::Route(_));
+        let undo = if is_named { protected_data::how_to_undo(member) } else { String::new() };
         let message = format!(
-            "{}; annotate the {} with {policy}: retain to keep everything in Cloudflare{or_force}",
+            "{}; annotate the {} with {policy}: retain to keep everything in Cloudflare{or_force}{undo}",
             hold.message, member.kind.name
         );
         Hold { message, ..hold }

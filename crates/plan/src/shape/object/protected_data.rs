@@ -28,17 +28,25 @@ pub(super) fn hold(member: &Member) -> Option<Hold> {
     let policy = names::DELETION_POLICY;
     let mut message = format!(
         "the deletion would destroy {loses} (--protect-data); annotate the {} with {policy}: retain to keep everything \
-         in Cloudflare, or with {policy}: delete to delete it anyway; if the deletion was a mistake, choose retain, and \
-         then apply the manifest again with the annotation {}: adopt",
+         in Cloudflare, or with {policy}: delete to delete it anyway{}",
         member.kind.name,
-        names::ADOPTION_POLICY
+        how_to_undo(member)
     );
-    if let NamedBy::Route(route) = &member.named_by {
-        message += &format!(", because {route} answers 503 in between");
-    }
     if managed_id::is_managed(member) {
         message += "; kflare would replace this ID by itself, so --protect-managed-ids=false (chart: protectManagedIDs) \
                     also ends the wait";
     }
     Some(Hold::new(Reason::InUse, message))
+}
+
+/// Continues the advice of a waiting deletion. Kubernetes cannot undo one, so applying the manifest again is not enough.
+pub(super) fn how_to_undo(member: &Member) -> String {
+    let advice = format!(
+        "; if the deletion was a mistake, choose retain, and then apply the manifest again with the annotation {}: adopt",
+        names::ADOPTION_POLICY
+    );
+    match &member.named_by {
+        NamedBy::Route(route) => format!("{advice}; {route} answers 503 in between"),
+        _ => advice,
+    }
 }
