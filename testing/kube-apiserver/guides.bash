@@ -19,6 +19,12 @@ steps_of() {
         language == "```yaml" && text ~ /(^|\n)apiVersion:/ { printf "kubectl apply -f - <<\047EOF\047\n%sEOF\n", text }' | grep ''
 }
 
+# yaml_of PAGE FIRST LAST: the content of the page's YAML blocks between those lines, such as chart values.
+yaml_of() {
+    local fence='^ *```'
+    sed -n "/$2/,/$3/p" "$1" | sed -n "/${fence}yaml/,/$fence\$/{/$fence/!p}" | grep ''
+}
+
 # steps_succeed PAGE FIRST LAST [SKIP]: runs that script.
 steps_succeed() {
     local jq

@@ -141,7 +141,7 @@ tenant_breaks_no_tunnel() {
     eventually "a file in no volume is refused" has_warning unmounted TransformFailed
     # An administrator mounts a CA, as docs/ingress.md says.
     quietly create configmap origin-ca -n kflare-system --from-literal ca.crt=certificate
-    steps_of docs/ingress.md '^Mount it with these chart values' '^Once cloudflared has restarted' | grep -v EOF >"$scratch/ca.yaml"
+    yaml_of docs/ingress.md '^Mount it with these chart values' '^Once cloudflared has restarted' >"$scratch/ca.yaml"
     with_kubelet helm_runs upgrade kflare deploy/charts/kflare --reuse-values --values "$scratch/ca.yaml"
     stop_operator
     start_charts_operator
