@@ -1,5 +1,7 @@
 //! Decides whom the policies of an application admit, by trying them on visitors whom no policy names.
 
+use std::collections::BTreeMap;
+
 use kinds::json::{as_items, as_text};
 use kinds::names::routing::GROUP_KIND;
 use kinds::{Key, Resource};
@@ -7,9 +9,6 @@ use serde_json::Value;
 
 use super::result::Access;
 use crate::model::finding::Entry;
-
-/// Ends a cycle of groups. Real groups are nested once or twice.
-const NESTING_MAX: usize = 8;
 
 /// Names a resource, or an object in Cloudflare that a resource may stand for.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -83,7 +82,14 @@ impl Rules {
     }
 
     pub(super) fn names_group(&self) -> bool {
-        self.selectors().any(|selector| matches!(selector, Selector::Group(_)))
+        self.groups().next().is_some()
+    }
+
+    fn groups(&self) -> impl Iterator<Item = &Reference> {
+        self.selectors().filter_map(|selector| match selector {
+            Selector::Group(group) => Some(group),
+            _ => None,
+        })
     }
 
     pub(super) fn names_provider(&self) -> bool {
@@ -209,15 +215,46 @@ fn is_pin(provider: &Reference, directory: &dyn Directory) -> Match {
     }
 }
 
-fn matches(rules: &Rules, visitor: Visitor, directory: &dyn Directory, depth: usize) -> Match {
+/// Judges each group once, after the groups that it names. Any namespace can write groups, so the walk keeps its own stack.
+fn matches(rules: &Rules, visitor: Visitor, directory: &dyn Directory) -> Match {
+    let mut groups = BTreeMap::new();
+    let mut stack = Vec::from_iter(rules.groups().map(GroupStep::Enter));
+    while let Some(step) = stack.pop() {
+        match step {
+            GroupStep::Enter(group) if groups.contains_key(group) => {}
+            GroupStep::Enter(group) => {
+                let Some(rules) = directory.group(group) else { continue };
+                // In a cycle, a group that is still being judged adds nothing.
+                groups.insert(group, Match::No);
+                stack.push(GroupStep::Judge(group, rules));
+                stack.extend(rules.groups().map(GroupStep::Enter));
+            }
+            GroupStep::Judge(group, rules) => {
+                let matched = matches_given(&groups, rules, visitor, directory);
+                groups.insert(group, matched);
+            }
+        }
+    }
+    matches_given(&groups, rules, visitor, directory)
+}
+
+/// A step of the walk over nested groups.
+enum GroupStep<'r> {
+    Enter(&'r Reference),
+    Judge(&'r Reference, &'r Rules),
+}
+
+/// Judges rules by the results of their groups. A group without a result is not in the cluster.
+fn matches_given(
+    groups: &BTreeMap<&Reference, Match>,
+    rules: &Rules,
+    visitor: Visitor,
+    directory: &dyn Directory,
+) -> Match {
     let of_selector = |selector: &Selector| match selector {
         Selector::Everyone => Match::Yes,
         Selector::LoginMethod(provider) if visitor != Visitor::Anonymous => is_pin(provider, directory),
-        Selector::Group(group) => match directory.group(group) {
-            Some(rules) if depth < NESTING_MAX => matches(rules, visitor, directory, depth + 1),
-            Some(_) => Match::No,
-            None => Match::Maybe,
-        },
+        Selector::Group(group) => groups.get(group).copied().unwrap_or(Match::Maybe),
         Selector::LoginMethod(_) | Selector::Country | Selector::Named => Match::No,
     };
     if rules.exclude.iter().any(|selector| of_selector(selector) == Match::Yes) {
@@ -233,7 +270,7 @@ fn matches(rules: &Rules, visitor: Visitor, directory: &dyn Directory, depth: us
 
 /// Returns whom one policy admits. `can_log_in` says whether a stranger gets as far as this policy.
 fn admitted(policy: &Policy, can_log_in: Match, directory: &dyn Directory) -> Admission {
-    let matched_by = |visitor| matches(&policy.rules, visitor, directory, 0);
+    let matched_by = |visitor| matches(&policy.rules, visitor, directory);
     let matched = match policy.decision {
         Decision::Allow => matched_by(Visitor::Stranger).max(matched_by(Visitor::Resident)).min(can_log_in),
         _ => matched_by(Visitor::Anonymous),
@@ -275,7 +312,7 @@ fn admitted(policy: &Policy, can_log_in: Match, directory: &dyn Directory) -> Ad
 fn open_group<'r>(rules: &'r Rules, directory: &dyn Directory) -> Option<&'r Key> {
     rules.include.iter().find_map(|selector| {
         let Selector::Group(group @ Reference::Resource(key)) = selector else { return None };
-        (matches(directory.group(group)?, Visitor::Resident, directory, 1) == Match::Yes).then_some(key)
+        (matches(directory.group(group)?, Visitor::Resident, directory) == Match::Yes).then_some(key)
     })
 }
 
@@ -305,11 +342,68 @@ pub(super) fn admission(login: &Login, directory: &dyn Directory) -> Admission {
         // The first policy that matches a user decides.
         let denies_strangers = |policy: &Policy| {
             policy.decision == Decision::Deny
-                && matches(&policy.rules, Visitor::Stranger, directory, 0) == Match::Yes
+                && matches(&policy.rules, Visitor::Stranger, directory) == Match::Yes
         };
         if policy.is_some_and(denies_strangers) {
             can_log_in = Match::No;
         }
     }
     most_open
+}
+
+#[cfg(test)]
+mod tests {
+    use std::cell::Cell;
+
+    use serde_json::json;
+
+    use super::*;
+
+    /// Groups whose IDs are their positions.
+    struct Groups {
+        rules: Vec<Rules>,
+        lookups: Cell<usize>,
+    }
+
+    impl Groups {
+        /// Each group includes the groups that `included` names, and the last one also everyone.
+        fn new(count: usize, included: impl Fn(usize) -> Vec<usize>) -> Self {
+            let group = |number: usize| {
+                let groups =
+                    included(number).into_iter().map(|id| json!({ "group": { "id": id.to_string() } }));
+                let everyone = (number + 1 == count).then(|| json!({ "everyone": {} }));
+                Rules::read(&json!({ "include": Vec::from_iter(groups.chain(everyone)) }), "")
+            };
+            Self { rules: (0..count).map(group).collect(), lookups: Cell::new(0) }
+        }
+    }
+
+    impl Directory for Groups {
+        fn policy(&self, _: &Reference) -> Option<&Policy> {
+            None
+        }
+
+        fn group(&self, reference: &Reference) -> Option<&Rules> {
+            self.lookups.set(self.lookups.get() + 1);
+            assert!(self.lookups.get() <= self.rules.len(), "a group is visited twice");
+            self.rules.get(reference.id()?.parse::<usize>().ok()?)
+        }
+
+        fn is_pin(&self, _: &Reference) -> Option<bool> {
+            None
+        }
+    }
+
+    #[test]
+    fn groups_that_include_each_other_are_visited_once() {
+        let groups = Groups::new(14, |own| (0..14).filter(|other| *other != own).collect());
+        assert_eq!(matches(&groups.rules[0], Visitor::Stranger, &groups), Match::Yes);
+    }
+
+    #[test]
+    fn a_long_chain_of_groups_is_followed_to_its_end() {
+        let count = 20_000;
+        let groups = Groups::new(count, |own| Vec::from_iter((own + 1 < count).then_some(own + 1)));
+        assert_eq!(matches(&groups.rules[0], Visitor::Stranger, &groups), Match::Yes);
+    }
 }
