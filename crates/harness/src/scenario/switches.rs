@@ -19,6 +19,7 @@ const KNOWN: &str = "rate-limit, txt-quoted, lower-case-targets and \
     list-operation-fails=TEXT, list-operations-exclusive=on|off, upload-keeps-secrets=on|off, \
     workers-subdomain=on|off, tunnel-unconfigured=not-found|version-0|version-1, \
     hostless-rules=refused|accepted, zero-trust=on|off, team-name=NAME, access-needs-active-zone=on|off, \
+    require-access=on|off, require-access-exempt=ZONE|off, \
     email-needs-active-zone=on|off, email-address-cooldown=on|off, token-keeps-restrictions=on|off, \
     load-balancing=on|off, health-checks=on|off, webhooks=on|off, argo=on|off, \
     unknown-token=1003|7003, renamed-permission=OLD_NAME>NEW_NAME, \
@@ -88,6 +89,10 @@ fn set(switches: &mut Switches, name: &str, value: &str) -> Result<(), String> {
         ("api-version", "accepted" | "refused") => switches.api_version_refused = value == "refused",
         ("argo", "on" | "off") => switches.not_entitled.argo = !on,
         ("team-name", team) => switches.team_name = Some(team.to_owned()),
+        ("require-access", "on" | "true") => switches.require_access = true,
+        ("require-access", "off" | "false") => switches.require_access = false,
+        ("require-access-exempt", "off") => switches.require_access_exempt.clear(),
+        ("require-access-exempt", zone) => switches.require_access_exempt.extend([zone.to_owned()]),
         ("access-needs-active-zone", "on" | "off") => switches.access_needs_active_zone = on,
         ("email-needs-active-zone", "on" | "off") => switches.email_needs_active_zone = on,
         ("email-address-cooldown", "on" | "off") => switches.email_address_cooldown = on,

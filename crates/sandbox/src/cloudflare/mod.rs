@@ -330,6 +330,13 @@ impl Cloudflare {
         self.world().accounts.values().map(Account::object).collect()
     }
 
+    /// An account's Zero Trust organization as the API answers it, or `None` if Zero Trust is not enabled.
+    #[must_use]
+    pub fn access_organization(&self, account_id: &str) -> Option<Value> {
+        let world = self.world();
+        (!world.switches.zero_trust_disabled).then(|| products::access::organization_of(&world, account_id))
+    }
+
     /// Every zone as the API answers it, by name and id. Names are in Punycode here, like those of records.
     #[must_use]
     pub fn zones(&self) -> Vec<Value> {

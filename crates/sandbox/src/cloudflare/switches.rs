@@ -256,6 +256,12 @@ pub struct Switches {
     pub zero_trust_disabled: bool,
     /// The first account's Zero Trust team, if not `example`. Further accounts append `-2` and so on.
     pub team_name: Option<String>,
+    /// Every Zero Trust organization blocks the proxied requests that no Access application covers.
+    #[serde(default)]
+    pub require_access: bool,
+    /// The names of the zones that are exempt from that.
+    #[serde(default)]
+    pub require_access_exempt: BTreeSet<String>,
     /// An Access application is refused while its zone is pending, as users report. Off: no registrar activates zones here.
     #[serde(default)]
     pub access_needs_active_zone: bool,
@@ -360,6 +366,8 @@ impl Default for Switches {
             rule_move_in_place_refused: true,
             zero_trust_disabled: false,
             team_name: None,
+            require_access: false,
+            require_access_exempt: BTreeSet::new(),
             access_needs_active_zone: false,
             email_needs_active_zone: false,
             email_address_cooldown: false,

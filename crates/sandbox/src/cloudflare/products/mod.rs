@@ -3,7 +3,7 @@
 //! A product is one module with a [`Collection`] or, if its API is unusual, a [`Product`] and a field in [`Tables`].
 //! Routing, token permissions, the change history and the generic object view follow from its entry in [`ALL`].
 
-mod access;
+pub(super) mod access;
 pub(super) mod api_tokens;
 mod collection;
 mod collection_calls;

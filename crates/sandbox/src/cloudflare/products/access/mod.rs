@@ -107,11 +107,17 @@ fn auth_domain(world: &World, account: &str) -> String {
 
 fn organization(world: &mut World, context: &Context<'_>, _: &Call) -> Outcome {
     require_enabled(world)?;
-    let domain = auth_domain(world, context.scope);
-    Ok(Reply::value(&json!({
+    Ok(Reply::value(&organization_of(world, context.scope)))
+}
+
+pub(in crate::cloudflare) fn organization_of(world: &World, account: &str) -> Value {
+    let domain = auth_domain(world, account);
+    json!({
         "name": domain, "auth_domain": domain, "login_design": {},
         "is_ui_read_only": false, "allow_authenticate_via_warp": false,
-    })))
+        "deny_unmatched_requests": world.switches.require_access,
+        "deny_unmatched_requests_exempted_zone_names": world.switches.require_access_exempt,
+    })
 }
 
 fn serve(it: &Collection, world: &mut World, context: &Context<'_>, call: &Call) -> Outcome {

@@ -123,3 +123,31 @@ async fn the_state_of_the_account_limits_creates() {
         assert_eq!(scene.ask("POST", &access("apps"), app.clone()).await.refusal(), refusal);
     }
 }
+
+#[tokio::test(start_paused = true)]
+async fn the_organization_says_whether_every_host_needs_an_application() {
+    let scene = Scene::new(Plan::Free);
+    let read = async || {
+        let organization = scene.get(&access("organizations")).await.ok();
+        json!([
+            organization["deny_unmatched_requests"],
+            organization["deny_unmatched_requests_exempted_zone_names"]
+        ])
+    };
+    assert_eq!(read().await, json!([false, []]));
+    let mut switches = scene.cloudflare.switches();
+    switches.require_access = true;
+    switches.require_access_exempt.insert("example.com".to_owned());
+    scene.cloudflare.set_switches(switches);
+    assert_eq!(read().await, json!([true, ["example.com"]]));
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_destination_keeps_its_overrides() {
+    let scene = Scene::new(Plan::Free);
+    let overrides = json!([{ "behavior": "public", "path_pattern": "/hooks/*" }]);
+    let destinations = json!([{ "type": "public", "uri": "example.com", "overrides": overrides }]);
+    let application = json!({ "type": "self_hosted", "destinations": destinations });
+    assert_eq!(scene.ask("POST", &access("apps"), application).await.status, 201);
+    assert_eq!(scene.get(&access("apps")).await.ok()[0]["destinations"], destinations);
+}
