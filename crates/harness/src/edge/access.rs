@@ -3,14 +3,13 @@
 //! The policies are evaluated for two visitors. One is anonymous. The other is a stranger who has only a mail
 //! address that no rule names, and logs in with a one-time PIN.
 
+use std::collections::BTreeSet;
+
 use kinds::json::{items, text};
 use sandbox::cloudflare::{CloudObject, Cloudflare};
 use serde_json::Value;
 
 use super::request::EdgeRequest;
-
-/// Groups are followed this deep, so that a cycle ends.
-const GROUP_DEPTH_MAX: usize = 8;
 
 /// Who may enter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -55,24 +54,27 @@ pub(crate) struct Login {
     pub(super) name: String,
     pub(super) entry: Entry,
     pub(crate) has_policies: bool,
-    /// The audience of the token that an admitted request carries. A bypass issues none.
+    /// The audience of the token that an admitted request carries. A bypass or an override issues none.
     pub(super) audience: Option<String>,
 }
 
 impl Login {
-    /// Evaluates the most specific application. It inherits nothing from the others.
+    /// Evaluates the most specific application. It inherits nothing from the others (docs,
+    /// `access-controls/policies/app-paths`).
     pub(super) fn deciding(cloudflare: &Cloudflare, account: &str, asked: &EdgeRequest) -> Option<Self> {
         let applications = cloudflare.objects_of("access-application");
-        let covering = applications.iter().filter(|application| application.scope == account).filter_map(
-            |application| {
-                let destinations = items(&application.json, "destinations").iter();
-                let closest =
-                    destinations.filter_map(|destination| specificity(text(destination, "uri"), asked));
-                Some((closest.max()?, application))
-            },
-        );
-        let (_, application) = covering.max_by_key(|(specificity, _)| *specificity)?;
-        let (entry, has_token) = evaluate(cloudflare, &application.json);
+        let of_account = applications.iter().filter(|application| application.scope == account);
+        let covering = of_account.flat_map(|application| {
+            items(&application.json, "destinations").iter().filter_map(move |destination| {
+                Some((specificity(text(destination, "uri"), asked)?, application, destination))
+            })
+        });
+        let (_, application, destination) = covering.max_by_key(|(specificity, ..)| *specificity)?;
+        let (entry, has_token) = if is_overridden(destination, asked) {
+            (Entry::Public, false)
+        } else {
+            evaluate(cloudflare, &application.json)
+        };
         Some(Self {
             id: application.id.clone(),
             name: text(&application.json, "name").to_owned(),
@@ -83,7 +85,30 @@ impl Login {
     }
 }
 
+/// Whether an organization blocks the requests to a zone that no application covers.
+///
+/// Docs, `access-controls/access-settings/require-access-protection`. The page speaks of hostnames. No source says what
+/// happens beside the path of a host's only application, so such a request is taken to be unmatched too.
+pub(super) fn requires_application(organization: &Value, zone: &str) -> bool {
+    let exempt = items(organization, "deny_unmatched_requests_exempted_zone_names");
+    organization["deny_unmatched_requests"] == true && !exempt.iter().any(|name| name == zone)
+}
+
+/// Whether an override of the destination makes the path public.
+///
+/// Cloudflare's TypeScript SDK, `PublicDestination.Override`: unlike a destination, a pattern covers the paths below it
+/// only through a wildcard.
+fn is_overridden(destination: &Value, asked: &EdgeRequest) -> bool {
+    items(destination, "overrides").iter().any(|rule| {
+        rule["behavior"] == "public"
+            && glob(&text(rule, "path_pattern").to_lowercase(), &asked.path.to_lowercase())
+    })
+}
+
 /// Returns who may enter, and whether they get a token.
+///
+/// Docs, `access-controls/policies`: bypass and service policies come first, then the first matching allow or block
+/// policy decides, and without a match Access denies.
 fn evaluate(cloudflare: &Cloudflare, application: &Value) -> (Entry, bool) {
     // The application lists its policies by precedence, the reusable ones with their content.
     let policies = items(application, "policies");
@@ -92,17 +117,16 @@ fn evaluate(cloudflare: &Cloudflare, application: &Value) -> (Entry, bool) {
     pins.retain(|provider| provider.json["type"] == "onetimepin");
     let decision = |visitor: &Visitor<'_>, decisions: [&str; 2]| {
         let mut all = policies.iter().filter(|policy| decisions.contains(&text(policy, "decision")));
-        all.find(|policy| visitor.matches(policy, 0)).map(|policy| text(policy, "decision"))
+        all.find(|policy| visitor.matches(policy)).map(|policy| text(policy, "decision"))
     };
-    let anonymous = Visitor { groups: &groups, providers: &[], is_resident: false };
+    let anonymous = Visitor::new(&groups, &[], false);
     if let Some(decision) = decision(&anonymous, ["bypass", "non_identity"]) {
         return (Entry::Public, decision != "bypass");
     }
     // Access offers the PIN by default, and an administrator can add it to the account at any time.
     let allowed = items(application, "allowed_idps");
     let offers_pin = allowed.is_empty() || pins.iter().any(|pin| allowed.iter().any(|id| *id == pin.id));
-    let strangers =
-        [false, true].map(|is_resident| Visitor { groups: &groups, providers: &pins, is_resident });
+    let strangers = [false, true].map(|is_resident| Visitor::new(&groups, &pins, is_resident));
     let is_admitted = |stranger| decision(stranger, ["allow", "deny"]) == Some("allow");
     let entry = if offers_pin && strangers.iter().any(is_admitted) {
         Entry::Anybody
@@ -116,33 +140,51 @@ fn evaluate(cloudflare: &Cloudflare, application: &Value) -> (Entry, bool) {
 
 /// A visitor whose address, network and device no rule names.
 struct Visitor<'a> {
-    groups: &'a [CloudObject],
+    /// The IDs of the groups that the visitor is in.
+    groups: BTreeSet<&'a str>,
     /// The identity providers that the visitor can log in with.
     providers: &'a [CloudObject],
     /// Whether the visitor is in the countries that `include` names.
     is_resident: bool,
 }
 
-impl Visitor<'_> {
+impl<'a> Visitor<'a> {
+    /// Finds the visitor's groups. Each round adds one level of nesting, so no chain needs more rounds than there are
+    /// groups. No source covers groups that include each other. Here, such a circle adds no member.
+    fn new(groups: &'a [CloudObject], providers: &'a [CloudObject], is_resident: bool) -> Self {
+        let mut visitor = Self { groups: BTreeSet::new(), providers, is_resident };
+        for _ in groups {
+            let matching = groups.iter().filter(|group| visitor.matches(&group.json));
+            let ids: BTreeSet<&str> = matching.map(|group| group.id.as_str()).collect();
+            if ids == visitor.groups {
+                break;
+            }
+            visitor.groups = ids;
+        }
+        visitor
+    }
+
     /// Whether a policy or group applies: one `include` rule, every `require` rule and no `exclude` rule must
-    /// match.
-    fn matches(&self, rules: &Value, depth: usize) -> bool {
-        let meets = |rule: &Value| self.meets(rule, depth);
+    /// match (docs, `access-controls/policies`).
+    fn matches(&self, rules: &Value) -> bool {
+        let meets = |rule: &Value| self.meets(rule);
         items(rules, "include").iter().any(|rule| meets(rule) || self.is_resident && rule["geo"].is_object())
             && items(rules, "require").iter().all(meets)
             && !items(rules, "exclude").iter().any(meets)
     }
 
-    fn meets(&self, rule: &Value, depth: usize) -> bool {
-        if let Some(group) = self.groups.iter().find(|group| rule["group"]["id"] == group.id) {
-            return depth < GROUP_DEPTH_MAX && self.matches(&group.json, depth + 1);
-        }
+    fn meets(&self, rule: &Value) -> bool {
         rule["everyone"].is_object()
+            || self.groups.contains(text(&rule["group"], "id"))
             || self.providers.iter().any(|provider| rule["login_method"]["id"] == provider.id)
     }
 }
 
-/// How closely a destination matches the request, if it does. The host counts before the path.
+/// How closely a destination matches the request, if it does.
+///
+/// Docs, `access-controls/policies/app-paths`: the more specific path wins, and `/admin/*` covers only what is below
+/// `/admin`. The page does not rank those two, but in a published test against Cloudflare `/admin/*` won. No source says
+/// that the host counts before the path, or that case is ignored.
 fn specificity(uri: &str, asked: &EdgeRequest) -> Option<(bool, usize, usize)> {
     if !covers_host(uri, &asked.host) {
         return None;
@@ -155,7 +197,8 @@ fn specificity(uri: &str, asked: &EdgeRequest) -> Option<(bool, usize, usize)> {
     covers.then(|| (!host.contains('*'), literal(host), literal(&path)))
 }
 
-/// Whether the URI of a destination includes a host. A wildcard stays within one label.
+/// Whether the URI of a destination includes a host. A wildcard stays within one label (docs,
+/// `access-controls/policies/app-paths`).
 fn covers_host(uri: &str, host: &str) -> bool {
     let pattern = uri.split('/').next().unwrap_or_default().to_ascii_lowercase();
     pattern.split('.').count() == host.split('.').count()

@@ -1,4 +1,7 @@
 //! Chooses the origin of a load balancer for the simulated edge, as the steering policy `off` does.
+//!
+//! Docs, `load-balancing/understand-basics/health-details`: the first healthy pool in order gets the request, and
+//! otherwise the fallback pool, unless it is disabled.
 
 use kinds::hooks::domain_name::canonical;
 use kinds::json::{items, text};
@@ -23,7 +26,8 @@ impl Choice {
         json!({ "name": self.balancer.key, "type": "CNAME", "content": address, "proxied": proxied })
     }
 
-    /// The Host header that the origin sets in place of the visitor's.
+    /// The Host header that the origin sets in place of the visitor's (docs,
+    /// `load-balancing/additional-options/override-http-host-headers`).
     pub(super) fn host_header(&self) -> Option<&str> {
         self.origin.as_ref()?["header"]["Host"][0].as_str()
     }
@@ -39,7 +43,8 @@ impl Choice {
 }
 
 /// Returns the choice of the load balancer that answers for `host`. `record` is the name whose records would
-/// answer otherwise, and only a more specific one wins.
+/// answer otherwise, and only a more specific one wins, or any if the load balancer is disabled (docs,
+/// `load-balancing/load-balancers/dns-records`).
 pub(super) fn choose(cloudflare: &Cloudflare, zone: &str, host: &str, record: &str) -> Option<Choice> {
     let specificity = |name: &str| (name == host, name.len());
     let covers = |name: &str| name == host || name.strip_prefix('*').is_some_and(|end| host.ends_with(end));
@@ -67,7 +72,8 @@ pub(super) fn choose(cloudflare: &Cloudflare, zone: &str, host: &str, record: &s
     })
 }
 
-/// The first healthy origin that takes requests, or else the first unhealthy one.
+/// The first healthy origin that takes requests, or else the first unhealthy one. The order is the sandbox's own, so that
+/// a response can be repeated.
 fn origin_of(pool: &CloudObject) -> Option<&Value> {
     let takes_requests =
         |origin: &&Value| origin["enabled"] != false && origin["weight"].as_f64() != Some(0.0);

@@ -5,6 +5,9 @@
 //! and no state is changed. Rules are matched by the model of cloudflared in the `kinds` crate.
 //!
 //! The simulation compares kflare's verdicts with these responses, so this module uses neither `plan` nor `operator`.
+//!
+//! Each rule names its source. "Docs" is a page of developers.cloudflare.com, and "cloudflared" a file of that
+//! repository. A rule without a source says so. `tests/sources` holds the edge to the facts of these sources.
 
 mod access;
 mod balancer;
@@ -58,7 +61,7 @@ impl Edge {
         let way = Route::walk(&self.kubernetes, &self.cloudflare, EdgeRequest::new(host, path));
         let is_served = match way.outcome() {
             End::Reached | End::Outside | End::Cloudflared | End::Elsewhere | End::Product(_) => true,
-            // Only the proxy reaches a tunnel.
+            // Only the proxy reaches a tunnel (docs, `cloudflare-tunnel/routing-to-tunnel/dns`).
             End::DnsOnly => {
                 way.record.as_ref().is_some_and(|record| !text(record, "content").ends_with(TUNNEL_DOMAIN))
             }

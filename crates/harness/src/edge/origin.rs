@@ -2,6 +2,9 @@
 //!
 //! It checks that the Service exists and has the port. The sandbox runs no Pods, so endpoints count only if someone has
 //! created an EndpointSlice.
+//!
+//! cloudflared only dials the address. The rules for names, ports and endpoints are those of Kubernetes, for which
+//! Cloudflare has no source.
 
 use std::fmt;
 
@@ -11,6 +14,9 @@ use serde_json::{Value, json};
 
 /// The third label of a Service's DNS name in any cluster domain, as in `web.app.svc.cluster.local`.
 const SERVICE_LABEL: &str = "svc";
+
+/// The top-level domains that a namespace may well be named after.
+const TOP_LEVEL: [&str; 11] = ["com", "org", "net", "edu", "gov", "io", "biz", "xyz", "app", "dev", "cloud"];
 
 /// The label that ties an EndpointSlice to its Service.
 const SLICE_LABEL: &str = "kubernetes.io/service-name";
@@ -45,7 +51,8 @@ pub(crate) enum Missing {
 }
 
 impl Target {
-    /// Parses the `service` of a rule that has passed cloudflared's validation.
+    /// Parses the `service` of a rule that has passed cloudflared's validation. It has the forms of cloudflared's
+    /// `ingress/ingress.go`.
     pub(super) fn read(service: &str, kubernetes: &ApiServer) -> Self {
         let Some((scheme, rest)) = service.split_once("://").filter(|_| !service.starts_with("unix")) else {
             return Self::Cloudflared;
@@ -61,10 +68,7 @@ impl Target {
         let labels: Vec<&str> = host.split('.').collect();
         let (name, namespace) = match labels.as_slice() {
             [name, namespace, SERVICE_LABEL, ..] => (*name, *namespace),
-            // Two labels could also be an external domain, so require that the namespace exists.
-            [name, namespace] if kubernetes.get("Namespace", None, namespace).is_some() => {
-                (*name, *namespace)
-            }
+            [name, namespace] if is_short_name(kubernetes, name, namespace) => (*name, *namespace),
             _ => return Self::Outside,
         };
         let port = port.or_else(|| port_of(scheme));
@@ -72,7 +76,14 @@ impl Target {
     }
 }
 
-/// Returns the port that cloudflared uses when the URL has none.
+/// Whether a name of two labels means a Service. A Pod's resolver tries the Service first, and then public DNS, where the
+/// name can only exist below a top-level domain.
+fn is_short_name(kubernetes: &ApiServer, name: &str, namespace: &str) -> bool {
+    kubernetes.get("Service", Some(namespace), name).is_some()
+        || kubernetes.get("Namespace", None, namespace).is_some() && !TOP_LEVEL.contains(&namespace)
+}
+
+/// Returns the port that cloudflared uses when the URL has none (`ingress/origin_service.go`).
 fn port_of(scheme: &str) -> Option<u16> {
     match scheme.to_ascii_lowercase().as_str() {
         "http" | "ws" => Some(80),

@@ -1,4 +1,8 @@
 //! Extracts the host and path from a request to the simulated edge, normalized for DNS lookup and rule matching.
+//!
+//! A port is no part of the host (cloudflared, `ingress/ingress.go`). The path stays as it was received: Cloudflare's URL
+//! normalization (docs, `rules/normalization/how-it-works`) is not simulated. What counts as a bad request is the sandbox's
+//! own choice.
 
 use std::net::IpAddr;
 
@@ -17,6 +21,7 @@ pub(crate) struct EdgeRequest {
     pub(super) had_capitals: bool,
     /// The path as received, without the query.
     pub(super) path: String,
+    pub(super) has_query: bool,
 }
 
 /// The reason a request cannot be routed.
@@ -61,7 +66,7 @@ impl BadRequest {
 impl EdgeRequest {
     /// A request for a host that is in lower case already.
     pub(crate) fn new(host: &str, path: &str) -> Self {
-        Self { host: host.to_owned(), had_capitals: false, path: path.to_owned() }
+        Self { host: host.to_owned(), had_capitals: false, path: path.to_owned(), has_query: false }
     }
 
     pub(super) fn read<B>(request: &Request<B>) -> Result<Self, BadRequest> {
@@ -79,7 +84,7 @@ impl EdgeRequest {
             return Err(BadRequest::NotAPath);
         }
         let had_capitals = written.bytes().any(|byte| byte.is_ascii_uppercase());
-        Ok(Self { host, had_capitals, path: path.to_owned() })
+        Ok(Self { host, had_capitals, path: path.to_owned(), has_query: request.uri().query().is_some() })
     }
 }
 

@@ -8,37 +8,53 @@ use serde_json::{Value, json};
 
 use super::route::{End, MatchedRule, Route, member};
 
-/// Cloudflare's error code and HTTP status for a tunnel that cannot be reached.
+/// Cloudflare's error code and HTTP status for a tunnel that cannot be reached (docs,
+/// `cloudflare-1xxx-errors/error-1033`). The page on a tunnel's DNS records names 1016 instead. No source gives a code for
+/// a tunnel that is deleted or in another account.
 const TUNNEL_ERROR: u16 = 1033;
 const TUNNEL_STATUS: u16 = 530;
 
-/// Cloudflare's error code for a load balancer without an origin. The HTTP status is the same.
+/// Cloudflare's error code for an origin that does not resolve (docs, `cloudflare-1xxx-errors/error-1016`), such as a load
+/// balancer without a pool. The HTTP status is the same. No source names a circle of CNAMEs, but it does not resolve either.
 const ORIGIN_ERROR: u16 = 1016;
+
+/// Cloudflare's error code for a request without an Access application (docs,
+/// `access-controls/access-settings/require-access-protection`). The page names no HTTP status.
+const UNMATCHED_ERROR: u16 = 1050;
 
 /// The width of the label column in the text body.
 const NAMES: usize = 8;
 
 impl End {
     /// The HTTP status code of the response.
+    ///
+    /// cloudflared answers 403 for a missing token or another audience (`ingress/middleware/jwtvalidator.go`), and 503
+    /// without rules (`ingress/origin_service.go`). Every error becomes a 502 (`connection/http2.go`), including a token
+    /// of another issuer (`proxy/proxy.go`). The other codes are the sandbox's own: 403 stands for the redirect to the
+    /// login page, and 404 for a request that it cannot follow.
     pub(crate) fn status(&self) -> u16 {
         match self {
             Self::Unasked(unasked) => unasked.status(),
             Self::Path(_) => 400,
-            Self::Protected | Self::Denied | Self::TokenRefused => 403,
+            Self::Protected | Self::Denied | Self::TokenRefused | Self::Unmatched => 403,
             Self::NoZone
             | Self::NoRecord
             | Self::NoAddress(_)
+            | Self::Circle { is_proxied: false, .. }
             | Self::DnsOnly
             | Self::Elsewhere
             | Self::Unsupported => 404,
-            Self::NoTunnel(_) | Self::Deleted | Self::Foreign | Self::NoConnection | Self::NoPool => {
-                TUNNEL_STATUS
-            }
+            Self::NoTunnel(_)
+            | Self::Deleted
+            | Self::Foreign
+            | Self::NoConnection
+            | Self::NoPool
+            | Self::Circle { is_proxied: true, .. } => TUNNEL_STATUS,
             Self::NoConfiguration | Self::Refused(_) | Self::Unhealthy => 503,
             // A 1xx status is not a final response, so the request eventually fails.
             Self::Status(..200) => 502,
             Self::Status(status) => *status,
-            Self::Missing(_) | Self::NoEndpoints => 502,
+            Self::Missing(_) | Self::NoEndpoints | Self::OtherTeam(_) => 502,
             Self::Outside | Self::Cloudflared | Self::Reached | Self::Product(_) => 200,
         }
     }
@@ -47,7 +63,8 @@ impl End {
     fn error(&self) -> Option<u16> {
         match self {
             Self::Status(_) => None,
-            Self::NoPool => Some(ORIGIN_ERROR),
+            Self::NoPool | Self::Circle { is_proxied: true, .. } => Some(ORIGIN_ERROR),
+            Self::Unmatched => Some(UNMATCHED_ERROR),
             _ => (self.status() == TUNNEL_STATUS).then_some(TUNNEL_ERROR),
         }
     }
@@ -59,6 +76,7 @@ impl End {
             Self::NoZone => "no-zone",
             Self::NoRecord => "no-record",
             Self::NoAddress(_) => "no-address",
+            Self::Circle { .. } => "cname-circle",
             Self::DnsOnly => "dns-only",
             Self::Elsewhere => "elsewhere",
             Self::Product(_) => "product",
@@ -78,7 +96,9 @@ impl End {
             Self::Outside => "outside",
             Self::Cloudflared => "cloudflared",
             Self::Protected => "protected",
+            Self::Unmatched => "no-application",
             Self::Denied => "denied",
+            Self::OtherTeam(_) => "other-team",
             Self::TokenRefused => "token-refused",
             Self::Reached => "reached",
         }
@@ -103,6 +123,7 @@ impl Route {
             End::NoAddress(types) => {
                 format!("zone {zone} has no CNAME, A or AAAA record for {host}, only {}", types.join(", "))
             }
+            End::Circle { names, .. } => format!("the CNAMEs form a circle, and give no address: {}", names.join(", ")),
             End::DnsOnly if content.ends_with(TUNNEL_DOMAIN) => {
                 "the record is not proxied, and a tunnel can only be reached through the proxy: set proxied to true"
                     .to_owned()
@@ -141,6 +162,11 @@ impl Route {
             End::Outside => "a request would go to a host outside the cluster, which the sandbox does not check".to_owned(),
             End::Cloudflared => "cloudflared handles this service itself, or picks the destination for each request".to_owned(),
             End::Protected => self.entry().refusal().to_owned(),
+            End::Unmatched => format!("the account requires an Access application: add one, or exempt zone {zone}"),
+            End::OtherTeam(team) => {
+                let issuer = said(&self.organization["auth_domain"]);
+                format!("cloudflared cannot verify the token: the rule names the team {team}, but {issuer} issues it")
+            }
             End::Denied => "every login is denied: add a policy that allows someone".to_owned(),
             End::TokenRefused => {
                 "cloudflared refuses the request, because Access gives it no token of the rule's application".to_owned()

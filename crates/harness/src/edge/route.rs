@@ -3,7 +3,6 @@
 //! The `response` module formats the result.
 
 use kinds::cloudflared::{AddressError, Configuration, ValidationError};
-use kinds::hooks::domain_name::canonical;
 use kinds::json::{as_items, text};
 use kinds::listing::abridged;
 use kinds::names::ingress::TUNNEL_DOMAIN;
@@ -11,14 +10,12 @@ use sandbox::cloudflare::Cloudflare;
 use sandbox::kubernetes::ApiServer;
 use serde_json::{Map, Value};
 
-use super::access::{Entry, Login};
+use super::access::{self, Entry, Login};
 use super::balancer::Choice;
+use super::dns::Chain;
 use super::origin::{Missing, ServicePort, Target};
 use super::request::{BadRequest, EdgeRequest};
 use super::{balancer, dns, product};
-
-/// The record types that resolve a hostname to an address.
-const ADDRESSES: [&str; 3] = ["CNAME", "A", "AAAA"];
 
 /// The `config_src` of a tunnel whose configuration is stored in Cloudflare.
 const FROM_CLOUDFLARE: &str = "cloudflare";
@@ -36,6 +33,8 @@ pub(crate) struct Route {
     pub(crate) balancer: Option<Choice>,
     /// The Access application that decides the request.
     pub(crate) login: Option<Login>,
+    /// The Zero Trust organization of the zone's account, or null.
+    pub(super) organization: Value,
     pub(crate) tunnel: Option<Value>,
     pub(crate) rule: Option<MatchedRule>,
     pub(crate) service: Option<ServicePort>,
@@ -73,6 +72,8 @@ pub(crate) enum End {
     NoRecord,
     /// The host has records, but only of these types, none of which gives an address.
     NoAddress(Vec<String>),
+    /// The host's CNAMEs lead through these names in a circle.
+    Circle { names: Vec<String>, is_proxied: bool },
     /// The record is not proxied, so clients bypass the edge.
     DnsOnly,
     /// The record is proxied to an origin that is not a tunnel.
@@ -111,10 +112,14 @@ pub(crate) enum End {
     Cloudflared,
     /// Access, or the rule's token check, stops an anonymous visitor.
     Protected,
+    /// The organization requires an Access application, and none covers the request.
+    Unmatched,
     /// The application has no policy that could admit anyone.
     Denied,
     /// cloudflared refuses the request, because Access gives it no token that the rule accepts.
     TokenRefused,
+    /// cloudflared cannot verify the token, because the rule names this team and not the organization's.
+    OtherTeam(String),
     /// The request reaches a Service.
     Reached,
 }
@@ -128,6 +133,7 @@ impl Route {
             record: None,
             balancer: None,
             login: None,
+            organization: Value::Null,
             tunnel: None,
             rule: None,
             service: None,
@@ -184,22 +190,24 @@ impl Route {
         self.balancer.as_ref().and_then(Choice::host_header).unwrap_or(&self.asked.host)
     }
 
-    /// Follows the request as if neither Access nor a health check could stop it.
+    /// Follows the request as if neither a login nor a health check could stop it.
     fn follow(&mut self, kubernetes: &ApiServer, cloudflare: &Cloudflare) -> Result<(), End> {
-        self.find_record(cloudflare)?;
-        let account = self.zone.as_ref().map_or("", |zone| text(&zone["account"], "id"));
-        self.login = Login::deciding(cloudflare, account, &self.asked);
+        let chain = self.find_record(cloudflare)?;
+        self.find_login(cloudflare)?;
         self.find_product(cloudflare)?;
-        self.find_tunnel(cloudflare)?;
+        self.find_tunnel(cloudflare, chain)?;
         let hit = self.find_rule(cloudflare)?;
         self.find_origin(kubernetes, hit)
     }
 
     /// Applies the state of the load balancer's origin. An error further on stays, because it is the more precise cause.
+    ///
+    /// Docs, `load-balancing/understand-basics/health-details`: Cloudflare sends the request to an unhealthy fallback
+    /// pool too. No source says what such an origin answers, so it is taken to fail.
     fn with_health(&self, end: End) -> End {
         let Some(choice) = &self.balancer else { return end };
         let Some(origin) = &choice.origin else {
-            return if matches!(end, End::Product(_)) { end } else { End::NoPool };
+            return if matches!(end, End::Product(_) | End::Unmatched) { end } else { End::NoPool };
         };
         match end {
             End::Reached | End::Outside | End::Cloudflared | End::Elsewhere if origin["healthy"] == false => {
@@ -211,60 +219,92 @@ impl Route {
 
     /// Returns what an anonymous visitor gets, and what lies behind that if it is a refusal.
     fn with_login(&self, end: End) -> (End, Option<End>) {
-        let is_refused = self.is_token_refused();
-        match self.entry() {
-            Entry::Nobody => (End::Protected, Some(End::Denied)),
-            Entry::Anybody | Entry::Login | Entry::Public if is_refused => {
-                (End::Protected, Some(End::TokenRefused))
-            }
-            Entry::Anybody | Entry::Login => (End::Protected, Some(end)),
-            Entry::Public => (end, None),
+        match (self.entry(), self.token_error()) {
+            (Entry::Nobody, _) => (End::Protected, Some(End::Denied)),
+            (_, Some(error)) => (End::Protected, Some(error)),
+            (Entry::Anybody | Entry::Login, None) => (End::Protected, Some(end)),
+            (Entry::Public, None) => (end, None),
         }
     }
 
-    /// Returns true if the rule requires a token that the deciding application does not issue.
-    fn is_token_refused(&self) -> bool {
-        let Some(hit) = &self.rule else { return false };
-        // cloudflared ignores `access` in the settings of the whole tunnel.
-        let access = member(member(&hit.rule, "originRequest"), "access");
-        let issued = self.login.as_ref().and_then(|login| login.audience.as_deref());
-        let is_accepted = |issued: &str| as_items(member(access, "audTag")).iter().any(|tag| tag == issued);
-        *member(access, "required") == true && !issued.is_some_and(is_accepted)
+    /// Returns why cloudflared does not accept the token that the deciding application issues, if the rule requires one.
+    ///
+    /// cloudflared, `ingress/middleware/jwtvalidator.go`: it needs a token, then verifies the issuer by the rule's team
+    /// name, and then looks for one of the rule's audiences.
+    fn token_error(&self) -> Option<End> {
+        // `access` in the settings of the whole tunnel has no effect (cloudflared, `ingress/ingress.go`).
+        let access = member(member(&self.rule.as_ref()?.rule, "originRequest"), "access");
+        if *member(access, "required") != true {
+            return None;
+        }
+        let Some(audience) = self.login.as_ref().and_then(|login| login.audience.as_deref()) else {
+            return Some(End::TokenRefused);
+        };
+        let team = member(access, "teamName").as_str().unwrap_or_default();
+        if self.organization["auth_domain"] != format!("{team}.cloudflareaccess.com") {
+            return Some(End::OtherTeam(team.to_owned()));
+        }
+        let is_accepted = as_items(member(access, "audTag")).iter().any(|tag| tag == audience);
+        (!is_accepted).then_some(End::TokenRefused)
     }
 
-    fn find_record(&mut self, cloudflare: &Cloudflare) -> Result<(), End> {
+    /// Finds the host's record, and returns where it leads if the request reaches Cloudflare's proxy.
+    fn find_record(&mut self, cloudflare: &Cloudflare) -> Result<Chain, End> {
         let host = self.asked.host.clone();
         let zone = dns::zone_of(cloudflare, cloudflare.zones(), &host).ok_or(End::NoZone)?;
-        let (id, name) = (text(&zone, "id").to_owned(), text(&zone, "name").to_owned());
-        let status = text(&zone, "status");
+        let zone = &*self.zone.insert(zone);
+        let (id, status) = (text(zone, "id"), text(zone, "status"));
+        // Cloudflare proxies only active zones (docs, `dns/zone-setups/reference/domain-status`). The edge serves the
+        // others too, because no registrar activates a zone in the sandbox.
         if status != "active" {
             self.notes.push(format!(
                 "the zone is {status}, not active: it resolves only after the registrar delegates it to Cloudflare"
             ));
         }
-        let is_paused = zone["paused"] == true;
-        self.zone = Some(zone);
-        let mut answering = dns::answering(cloudflare.records(&id), &name, &host);
-        let address = answering.iter().find(|record| ADDRESSES.contains(&text(record, "type")));
-        let record_name = address.map_or("", |record| text(record, "name"));
-        self.balancer = balancer::choose(cloudflare, &id, &host, record_name);
+        let mut answering = dns::answering(cloudflare.records(id), text(zone, "name"), &host);
+        let record_name = dns::address(&answering).map_or("", |record| text(record, "name"));
+        self.balancer = balancer::choose(cloudflare, id, &host, record_name);
         if let Some(choice) = &self.balancer {
             answering = vec![choice.record()];
             self.notes.push(choice.note());
         }
-        let kinds: Vec<String> = answering.iter().map(|record| text(record, "type").to_owned()).collect();
-        let Some(record) = answering.into_iter().find(|record| ADDRESSES.contains(&text(record, "type")))
-        else {
+        let Some(record) = dns::address(&answering) else {
+            let kinds = Vec::from_iter(answering.iter().map(|record| text(record, "type").to_owned()));
             return Err(if kinds.is_empty() { End::NoRecord } else { End::NoAddress(kinds) });
         };
-        let is_proxied = record["proxied"] == true && !is_paused;
-        if is_paused {
+        let chain = Chain::of(cloudflare, text(&zone["account"], "id"), record);
+        // The edge does not follow a load balancer to a proxied origin.
+        let mut is_proxied =
+            if self.balancer.is_some() { record["proxied"] == true } else { chain.is_proxied };
+        // Docs, `fundamentals/manage-domains/pause-cloudflare`.
+        if zone["paused"] == true {
+            is_proxied = false;
             self.notes.push(
                 "the zone is paused: Cloudflare serves its DNS records but proxies no traffic".to_owned(),
             );
         }
-        self.record = Some(record);
-        if is_proxied { Ok(()) } else { Err(End::DnsOnly) }
+        if is_proxied && record["proxied"] != true {
+            self.notes.push("the request is proxied, because the record leads to a proxied one".to_owned());
+        }
+        self.record = Some(record.clone());
+        if is_proxied {
+            Ok(chain)
+        } else if chain.is_circle {
+            Err(End::Circle { names: chain.aliases, is_proxied })
+        } else {
+            Err(End::DnsOnly)
+        }
+    }
+
+    fn find_login(&mut self, cloudflare: &Cloudflare) -> Result<(), End> {
+        let Some(zone) = &self.zone else { return Ok(()) };
+        let account = text(&zone["account"], "id");
+        self.login = Login::deciding(cloudflare, account, &self.asked);
+        self.organization = cloudflare.access_organization(account).unwrap_or_default();
+        if self.login.is_none() && access::requires_application(&self.organization, text(zone, "name")) {
+            return Err(End::Unmatched);
+        }
+        Ok(())
     }
 
     /// Ends the request if something in Cloudflare takes it before the record's target does.
@@ -279,31 +319,16 @@ impl Route {
         Ok(())
     }
 
-    /// Returns the ID of the tunnel that the record points at, directly or through other CNAMEs of the zone's account.
-    fn follow_aliases(&mut self, cloudflare: &Cloudflare) -> Option<String> {
-        let (mut record, account) = (self.record.clone()?, self.zone.as_ref()?["account"]["id"].clone());
-        let zones =
-            Vec::from_iter(cloudflare.zones().into_iter().filter(|zone| zone["account"]["id"] == account));
-        let mut aliases = Vec::new();
-        while tunnel_of(&record).is_none() {
-            let alias = canonical(text(&record, "content"));
-            if record["type"] != "CNAME" || aliases.contains(&alias) {
-                return None;
-            }
-            let zone = dns::zone_of(cloudflare, zones.clone(), &alias)?;
-            let answering =
-                dns::answering(cloudflare.records(text(&zone, "id")), text(&zone, "name"), &alias);
-            record = answering.into_iter().find(|record| record["type"] == "CNAME")?;
-            aliases.push(alias);
+    /// Docs, `cloudflare-tunnel/routing-to-tunnel/dns`: a tunnel serves only the records of its own account, and only
+    /// while it runs.
+    fn find_tunnel(&mut self, cloudflare: &Cloudflare, chain: Chain) -> Result<(), End> {
+        if chain.is_circle {
+            return Err(End::Circle { names: chain.aliases, is_proxied: true });
         }
-        if !aliases.is_empty() {
-            self.notes.push(format!("the record leads to the tunnel through {}", aliases.join(", ")));
+        let id = tunnel_of(&chain.last).ok_or(End::Elsewhere)?;
+        if !chain.aliases.is_empty() {
+            self.notes.push(format!("the record leads to the tunnel through {}", chain.aliases.join(", ")));
         }
-        tunnel_of(&record)
-    }
-
-    fn find_tunnel(&mut self, cloudflare: &Cloudflare) -> Result<(), End> {
-        let id = self.follow_aliases(cloudflare).ok_or(End::Elsewhere)?;
         let tunnel = cloudflare.tunnels().into_iter().find(|tunnel| text(tunnel, "id") == id);
         let tunnel = tunnel.ok_or(End::NoTunnel(id))?;
         let account = self.zone.as_ref().map(|zone| text(&zone["account"], "id").to_owned());
@@ -320,10 +345,14 @@ impl Route {
         }
     }
 
+    /// cloudflared, `ingress/ingress.go` and `ingress/rule.go`: the first rule wins whose host fits and whose expression
+    /// occurs anywhere in the path. The rule's settings override those of the tunnel.
     fn find_rule(&mut self, cloudflare: &Cloudflare) -> Result<MatchedRule, End> {
         let tunnel = self.tunnel.as_ref().ok_or(End::NoConfiguration)?;
         let config = cloudflare.tunnel_configuration(text(tunnel, "id"));
-        if config.as_ref().map_or(text(tunnel, "config_src"), |it| text(it, "source")) != FROM_CLOUDFLARE {
+        if config.as_ref().map_or(text(tunnel, "config_src"), |stored| text(stored, "source"))
+            != FROM_CLOUDFLARE
+        {
             self.notes.push(
                 "the tunnel uses cloudflared's local configuration file, unless a configuration is stored in Cloudflare"
                     .to_owned(),
@@ -347,7 +376,9 @@ impl Route {
 
     fn find_origin(&mut self, kubernetes: &ApiServer, hit: MatchedRule) -> Result<(), End> {
         let status = hit.service.strip_prefix("http_status:").and_then(|code| code.parse().ok());
-        let target = Target::read(&hit.service, kubernetes);
+        // In bastion mode the rule's address is not used (cloudflared, `ingress/ingress.go`).
+        let is_bastion = hit.origin.get("bastionMode").is_some_and(|mode| *mode == true);
+        let target = if is_bastion { Target::Cloudflared } else { Target::read(&hit.service, kubernetes) };
         self.rule = Some(hit);
         if let Some(status) = status {
             return Err(End::Status(status));
@@ -389,7 +420,7 @@ fn tunnel_of(record: &Value) -> Option<String> {
     (text(record, "type") == "CNAME").then(|| id.to_owned())
 }
 
-/// Looks up a JSON field case-insensitively, as cloudflared does.
+/// Looks up a JSON field case-insensitively, as Go's decoder does for cloudflared.
 pub(super) fn member<'v>(value: &'v Value, name: &str) -> &'v Value {
     let found = value.as_object().and_then(|map| map.iter().find(|(key, _)| key.eq_ignore_ascii_case(name)));
     found.map_or(&Value::Null, |(_, value)| value)

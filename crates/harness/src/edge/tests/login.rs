@@ -112,7 +112,7 @@ fn cloudflared_accepts_only_the_token_of_the_rules_application() {
     accepted.retain(|application| !application.key.ends_with("other"));
     let tags = Value::from_iter(accepted.iter().map(|application| application.json["aud"].clone()));
     config["ingress"][0]["originRequest"] =
-        json!({ "access": { "required": true, "teamName": "a", "audTag": tags } });
+        json!({ "access": { "required": true, "teamName": "example", "audTag": tags } });
     let tunnel = facts(&edge, "/", "app.example.com")["tunnel"]["id"].take();
     edge.cloudflare.configure_tunnel(tunnel.as_str().unwrap(), &config).unwrap();
     assert_eq!(

@@ -3,6 +3,7 @@
 mod login;
 mod origins;
 mod served;
+mod sources;
 
 use expect_test::expect;
 use http::Request;
@@ -150,7 +151,7 @@ fn a_record_leads_to_a_tunnel_through_an_alias_but_not_through_a_loop() {
     let edge = edge();
     let aliased = facts(&edge, "/", "aliased.wild.example.com");
     assert_eq!((&aliased["status"], &aliased["tunnel"]["name"]), (&json!(200), &json!("web")), "{aliased}");
-    assert_eq!(facts(&edge, "/", "there.example.com")["status"], 404);
+    assert_eq!(facts(&edge, "/", "there.example.com")["end"], "cname-circle");
 }
 
 #[test]
@@ -197,7 +198,7 @@ fn a_host_leads_to_a_tunnel_or_is_told_why_not() {
         app.example.org/: 404 no-zone: no zone in the simulated Cloudflare contains app.example.org
         example.com/: 404 no-record: zone example.com has no record or wildcard for example.com, so the name does not resolve
         mail.example.com/: 404 no-address: zone example.com has no CNAME, A or AAAA record for mail.example.com, only TXT
-        x.exists.example.com/: 404 no-record: zone example.com has no record or wildcard for x.exists.example.com, so the name does not resolve
+        x.exists.example.com/: 530 no-connection: the tunnel is inactive: no cloudflared is connected to handle the request
         x.app.example.com/: 404 no-record: zone example.com has no record or wildcard for x.app.example.com, so the name does not resolve
         plain.example.com/: 404 dns-only: the record is not proxied: clients connect directly to 192.0.2.1 and bypass Cloudflare, which may be intended
         grey.example.com/: 404 dns-only: the record is not proxied, and a tunnel can only be reached through the proxy: set proxied to true
@@ -284,7 +285,7 @@ fn the_closest_name_answers_however_it_is_written() {
         app.example.com:/: 200 reached [12]: a request would reach Service app/web, port 80
         a.wild.example.com/: 200 reached [13]: a request would reach Service app/web, port 80
         a.b.wild.example.com/: 200 reached [13]: a request would reach Service app/web, port 80
-        wild.example.com/: 404 no-record: zone example.com has no record or wildcard for wild.example.com, so the name does not resolve
+        wild.example.com/: 530 no-connection: the tunnel is inactive: no cloudflared is connected to handle the request
         dev.example.com/: 404 status [14]: the rule returns the fixed status 404
         a.dev.example.com/: 404 no-record: zone dev.example.com has no record or wildcard for a.dev.example.com, so the name does not resolve
         notexample.com/: 404 no-zone: no zone in the simulated Cloudflare contains notexample.com

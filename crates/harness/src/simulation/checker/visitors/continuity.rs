@@ -149,7 +149,7 @@ fn answer(kubernetes: &ApiServer, cloudflare: &Cloudflare, (host, path): &Addres
     Answer {
         has_login: route.entry() != Entry::Public || backend.is_err(),
         application: route.login.as_ref().map(|login| login.id.clone()),
-        is_closed: matches!(route.outcome(), End::TokenRefused | End::Status(400..)),
+        is_closed: matches!(route.outcome(), End::TokenRefused | End::OtherTeam(_) | End::Status(400..)),
         is_product: matches!(route.outcome(), End::Product(_)),
         backend,
     }

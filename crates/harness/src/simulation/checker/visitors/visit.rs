@@ -76,7 +76,9 @@ impl<'a> Visit<'a> {
 
     /// Who may enter, if the request gets as far as Access or leaves for an address.
     pub(super) fn entry(&self) -> Option<Entry> {
-        let is_lost = self.route.record.is_none() || self.is_unproxied_in_vain();
+        let is_lost = self.route.record.is_none()
+            || self.is_unproxied_in_vain()
+            || matches!(self.route.outcome(), End::Unmatched | End::Circle { is_proxied: false, .. });
         (!is_lost && self.request.backend != Backend::Unreachable).then(|| self.route.entry())
     }
 
@@ -116,6 +118,8 @@ impl<'a> Visit<'a> {
             End::NoZone
             | End::NoRecord
             | End::NoAddress(_)
+            | End::Circle { .. }
+            | End::Unmatched
             | End::NoPool
             | End::Unhealthy
             | End::NoTunnel(_)
@@ -125,6 +129,7 @@ impl<'a> Visit<'a> {
             | End::NoConfiguration
             | End::Refused(_)
             | End::TokenRefused
+            | End::OtherTeam(_)
             | End::Missing(_)
             | End::NoEndpoints => Outcome::Fails,
         }
