@@ -6,8 +6,8 @@ use std::path::Path;
 use super::checker::visitors::{Expects, run_watched};
 use super::excuses::{self, Excuse};
 use super::generate::{
-    FIRST_CLUSTERS_SEED, FIRST_GRANTS_SEED, FIRST_MIXED_SEED, FIRST_MOVES_SEED, FIRST_PAIR_SEED,
-    FIRST_PUBLISHER_SEED, GeneratedWorld, draw, with_values,
+    FIRST_CHARTS_SEED, FIRST_CLUSTERS_SEED, FIRST_GRANTS_SEED, FIRST_MIXED_SEED, FIRST_MOVES_SEED,
+    FIRST_PAIR_SEED, FIRST_PUBLISHER_SEED, GeneratedWorld, draw, with_values,
 };
 use super::phases::{end_phase, granted_phase, moved_phase, published_phase, quiet_phase};
 use super::problems::Problems;
@@ -15,7 +15,7 @@ use super::{checker, log_watch, mixed, pair, replacement, shrink};
 use crate::scenario::{Mode, Runner, Script, simulate};
 use crate::world::World;
 
-/// One in this many small scenarios ends by deleting everything, which is slow and says little about protection.
+/// One in this many small scenarios ends by deleting everything, which is slow and says little about routes.
 const DELETED_EVERY: u64 = 4;
 
 /// The result of a seed whose simulation passed all checks.
@@ -104,7 +104,9 @@ fn attempt_with<R>(
         let world = &mut runner.world;
         plant(world).await;
         let mut problems;
-        if drawn.seed >= FIRST_PAIR_SEED {
+        if drawn.seed >= FIRST_CHARTS_SEED {
+            problems = Box::pin(judge_one_cluster(world, drawn)).await;
+        } else if drawn.seed >= FIRST_PAIR_SEED {
             problems = Box::pin(pair::run(world)).await.map_err(|status| Problems::other(status.message))?;
         } else if only_moves {
             problems = Box::pin(moved_phase(world)).await;
@@ -122,11 +124,7 @@ fn attempt_with<R>(
                 .map_err(|status| Problems::other(status.message))?;
             problems.append(checker::drawn_promises(world));
         } else {
-            problems = quiet_phase(world, drawn.is_repaired).await;
-            if problems.is_empty() && (!drawn.is_small() || drawn.seed.is_multiple_of(DELETED_EVERY)) {
-                problems = end_phase(world).await;
-            }
-            problems.append(checker::drawn_promises(world));
+            problems = Box::pin(judge_one_cluster(world, drawn)).await;
         }
         problems.append(gaps);
         if problems.is_empty() { Ok(read(world)) } else { Err(problems) }
@@ -136,6 +134,15 @@ fn attempt_with<R>(
         return Err(Problems::safety("a secret is shown in the log"));
     }
     lived.map_err(|error| Problems::other(error.to_string()))?
+}
+
+async fn judge_one_cluster(world: &mut World, drawn: &GeneratedWorld) -> Problems {
+    let mut problems = quiet_phase(world, drawn.is_repaired).await;
+    if problems.is_empty() && (!drawn.is_small() || drawn.seed.is_multiple_of(DELETED_EVERY)) {
+        problems = end_phase(world).await;
+    }
+    problems.append(checker::drawn_promises(world));
+    problems
 }
 
 fn log(world: &World) -> Vec<String> {

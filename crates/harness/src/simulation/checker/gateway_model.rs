@@ -1,7 +1,8 @@
 //! A reference model of Gateway API, written from the manual. It rewrites each HTTPRoute and published Gateway in the form of
 //! an Ingress, so that `ingress_model` and `traffic` judge them all.
 //!
-//! It covers what the generator draws: one listener per Gateway, one match per rule, and routes that name their hosts.
+//! It covers what the generator draws: listeners of a Gateway that differ only in protocol and port, one match per rule, and
+//! routes that name their hosts.
 
 use kinds::names::gateway::{CONTROLLER, PUBLISH_THROUGH};
 use serde_json::{Value, json};
@@ -34,6 +35,7 @@ pub(super) fn owners(list: impl Fn(&str) -> Vec<Value>) -> Vec<Value> {
         gateways.iter().partition(|gateway| is_of(text(gateway, "/spec/gatewayClassName"), CONTROLLER));
     for route in &routes {
         let rules = items(route, "/spec/rules").iter().enumerate();
+        let rules = rules.filter(|(_, rule)| !has_no_effect(rule));
         let paths: Value = rules.map(|(index, rule)| path(route, index, rule, &grants)).collect();
         owners.push(owner(route, native.iter().flat_map(|gateway| attached(route, gateway)), &paths));
     }
@@ -67,8 +69,20 @@ pub(super) fn owners(list: impl Fn(&str) -> Vec<Value>) -> Vec<Value> {
 }
 
 fn owner<'h>(object: &Value, hosts: impl Iterator<Item = &'h str>, paths: &Value) -> Value {
-    let rules: Value = hosts.map(|host| json!({ "host": host, "http": { "paths": paths } })).collect();
+    // A route without paths is like a rule of an Ingress without `http`.
+    let http = if items(paths, "").is_empty() { Value::Null } else { json!({ "paths": paths }) };
+    let rules: Value = hosts.map(|host| json!({ "host": host, "http": http })).collect();
     json!({ "kind": object["kind"], "metadata": object["metadata"], "spec": { "rules": rules } })
+}
+
+/// Whether a rule only redirects to HTTPS. All listeners share the tunnel's rules, so kflare leaves such a rule out.
+pub(super) fn has_no_effect(rule: &Value) -> bool {
+    let [filter] = items(rule, "/filters") else { return false };
+    let target = &filter["requestRedirect"];
+    target["scheme"] == "https"
+        && target["hostname"].is_null()
+        && target["path"].is_null()
+        && (target["port"].is_null() || target["port"] == 443)
 }
 
 /// Whether a route names a Gateway as its parent.
@@ -100,7 +114,8 @@ fn path(route: &Value, index: usize, rule: &Value, grants: &[Value]) -> Value {
             && grant["spec"]["to"][0].get("name").is_none_or(|name| *name == backend["name"])
     };
     let is_canary = matched["headers"].is_array();
-    let is_dropped = is_canary || rule["filters"].is_array() || rule["backendRefs"][1]["weight"] == 1;
+    let is_split = items(rule, "/backendRefs").iter().filter(|backend| backend["weight"] != 0).count() > 1;
+    let is_dropped = is_canary || rule["filters"].is_array() || is_split;
     let service = (!is_dropped && (namespace == home || grants.iter().any(permits)))
         .then(|| json!({ "name": backend["name"], "port": { "number": backend["port"] } }));
     json!({

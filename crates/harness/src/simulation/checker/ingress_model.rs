@@ -13,6 +13,7 @@ use super::super::object::{annotation, is_going, items, key as key_of, text};
 use super::access::{self, CLOSED, PUBLIC};
 use super::access_model::{self, name_of};
 use super::gateway_model::{owners, tunnel_of};
+use super::nginx_model::{self, is_canary};
 use crate::simulation::history::{History, Versions};
 use crate::world::World;
 
@@ -213,15 +214,21 @@ impl Traffic {
         let routes = access_model::routes(facts).into_iter();
         let present: Vec<_> =
             routes.filter_map(|(route, [_, end])| (end == Timestamp::MAX).then_some(route)).collect();
+        let stable_hosts: BTreeSet<String> =
+            self.served().filter(|route| !is_canary(route)).flat_map(hosts).collect();
         let served = self.ingresses.iter().enumerate();
         let served = served.filter(|(_, (_, standing))| *standing == RouteState::Served);
         for (owner, (ingress, _)) in served {
             let backend = |host: &str, backend| Backend {
                 namespace: access::home(&present, name_of(ingress), host).to_owned(),
                 service: target(world, ingress, backend),
-                logins: access::logins(world, &present, name_of(ingress), host),
+                logins: nginx_model::logins(facts, ingress, host)
+                    .unwrap_or_else(|| access::logins(world, &present, name_of(ingress), host)),
             };
             for rule in rules(ingress) {
+                if is_canary(ingress) && stable_hosts.contains(text(rule, "/host")) {
+                    continue;
+                }
                 for entry in rule["http"]["paths"].as_array().into_iter().flatten() {
                     let (path, kind) = (text(entry, "/path").to_owned(), text(entry, "/pathType").to_owned());
                     let path = Path {

@@ -17,6 +17,7 @@ mod ingress;
 mod ingress_model;
 mod known_limits;
 mod leaks;
+mod nginx_model;
 mod oracle;
 mod ownership;
 mod paused;

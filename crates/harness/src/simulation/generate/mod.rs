@@ -2,6 +2,7 @@
 //! The invariant checkers, rather than `expect` lines, verify the result.
 
 mod access;
+mod charts;
 mod clusters;
 mod dashboard;
 mod edits;
@@ -23,6 +24,7 @@ mod values;
 mod weave;
 
 pub use self::access::FIRST_ACCESS_SEED;
+pub use self::charts::FIRST_CHARTS_SEED;
 pub use self::clusters::FIRST_CLUSTERS_SEED;
 pub(super) use self::clusters::SECOND_CLUSTER;
 pub use self::grants::FIRST_GRANTS_SEED;
@@ -60,9 +62,9 @@ pub struct GeneratedWorld {
 }
 
 impl GeneratedWorld {
-    /// Whether it is one of the small scenarios about protected routes.
+    /// Whether it is one of the small scenarios about protected routes or about charts.
     pub(super) fn is_small(&self) -> bool {
-        (FIRST_ACCESS_SEED..FIRST_CLUSTERS_SEED).contains(&self.seed)
+        (FIRST_ACCESS_SEED..FIRST_CLUSTERS_SEED).contains(&self.seed) || self.seed >= FIRST_CHARTS_SEED
     }
 
     /// The most events that a generator may add, of those that it adds to other scenarios.
@@ -81,6 +83,7 @@ impl GeneratedWorld {
 #[must_use]
 pub fn draw(seed: u64) -> GeneratedWorld {
     match seed {
+        FIRST_CHARTS_SEED.. => charts::draw(seed),
         FIRST_PAIR_SEED.. => pair::draw(seed),
         FIRST_MOVES_SEED.. => moves::draw(seed),
         FIRST_MIXED_SEED.. => mixed::draw(seed),

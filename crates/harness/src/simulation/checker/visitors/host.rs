@@ -5,6 +5,7 @@ use std::rc::Rc;
 use kinds::names::routing;
 use serde_json::Value;
 
+use super::super::nginx_model::is_canary;
 use crate::simulation::object::key;
 
 /// A path that no manifest names.
@@ -82,6 +83,21 @@ impl Host {
         let namespaces = Vec::from_iter(self.paths.iter().map(|own| key(&own.object).0));
         let defaults = hostless.iter().filter(|request| request.path == UNNAMED_PATH);
         self.paths.extend(defaults.filter(|request| namespaces.contains(&key(&request.object).0)).cloned());
+    }
+
+    /// A canary asks only for a share of the requests, so it is also served by the backends of the host's other routes.
+    pub(super) fn share_with_canaries(&mut self) {
+        let mut stable = Vec::new();
+        for request in self.paths.iter().filter(|request| !is_canary(&request.object)) {
+            if let Backend::Services(services) = &request.backend {
+                stable.extend_from_slice(services);
+            }
+        }
+        for request in self.paths.iter_mut().filter(|request| is_canary(&request.object)) {
+            if let Backend::Services(services) = &mut request.backend {
+                services.extend_from_slice(&stable);
+            }
+        }
     }
 
     pub(super) fn requests(&self) -> impl Iterator<Item = &Request> {

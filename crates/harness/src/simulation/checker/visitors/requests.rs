@@ -11,7 +11,7 @@ use kinds::names::{self, gateway, ingress, routing};
 use serde_json::Value;
 
 use super::super::access_model::{self, or_else};
-use super::super::gateway_model::refers_to;
+use super::super::gateway_model::{has_no_effect, refers_to};
 use super::host::{Backend, Host, Request, UNNAMED_PATH};
 use crate::simulation::history::{full_name, named_ids};
 use crate::simulation::object::{annotation, is_going, is_ready, items, key, label, text};
@@ -39,6 +39,7 @@ pub(super) fn hosts(cluster: &World) -> BTreeMap<String, Host> {
     if options.gateway != GatewayApi::Off {
         reader.watched("HTTPRoute").iter().for_each(|object| reader.route(object));
     }
+    reader.hosts.values_mut().for_each(Host::share_with_canaries);
     if options.own_hosts {
         reader.hosts.values_mut().for_each(keep_first_namespace);
     }
@@ -89,7 +90,8 @@ fn samples(path: &str, path_type: &str) -> Vec<String> {
             .trim_end_matches('$'),
     };
     let path = if path.is_empty() { "/" } else { path };
-    if !path.starts_with('/') || !is_plain(path) || path.contains("//") || path.contains("/.") {
+    let has_dot_segment = path.split('/').any(|segment| [".", ".."].contains(&segment));
+    if !path.starts_with('/') || !is_plain(path) || path.contains("//") || has_dot_segment {
         Vec::new()
     } else if path_type.ends_with("Prefix") {
         vec![path.to_owned(), format!("{}{UNNAMED_PATH}", path.trim_end_matches('/'))]
@@ -395,8 +397,21 @@ fn external_dns<'o>(object: &'o Value, name: &str) -> Vec<&'o str> {
 /// Whether a Gateway certainly serves a route. A published one does so only once its own controller has
 /// accepted the route.
 fn is_attached(route: &Value, parent: &Value, is_published: bool) -> bool {
-    // The hosts of all listeners are requested, but such a route has only those of one.
-    if items(route, "/spec/parentRefs").iter().any(|entry| entry["sectionName"].is_string()) {
+    // The hosts of all listeners are requested, but a route that names a listener has only those of that one.
+    let listeners = items(parent, "/spec/listeners");
+    let stands_for_all = |name: &Value| {
+        listeners.iter().find(|listener| listener["name"] == *name).is_some_and(|named| {
+            ["HTTP", "HTTPS"].contains(&text(named, "/protocol"))
+                && listeners.iter().all(|other| {
+                    other["hostname"] == named["hostname"] && other["allowedRoutes"] == named["allowedRoutes"]
+                })
+        })
+    };
+    if !items(route, "/spec/parentRefs")
+        .iter()
+        .filter_map(|entry| entry.get("sectionName"))
+        .all(stands_for_all)
+    {
         return false;
     }
     if is_published {
@@ -409,27 +424,32 @@ fn is_attached(route: &Value, parent: &Value, is_published: bool) -> bool {
             && items(route, "/status/parents").iter().any(accepts);
     }
     let selects = |listener: &Value| text(listener, "/allowedRoutes/namespaces/from") == "Selector";
-    !items(parent, "/spec/listeners").iter().any(selects)
+    !listeners.iter().any(selects)
 }
 
-/// The paths and the request for each match of an HTTPRoute.
+/// The paths and the request for each match of an HTTPRoute. A rule that has no effect asks for no request.
 fn of_rules(route: &Value, base: &Request) -> Vec<(Vec<String>, Request)> {
-    let mut requests = Vec::new();
-    for rule in items(route, "/spec/rules") {
+    let services_of = |rule: &Value| {
         let backends = items(rule, "/backendRefs").iter().filter(|backend| backend["weight"] != 0);
-        let services = Vec::from_iter(backends.map(|backend| {
+        Vec::from_iter(backends.map(|backend| {
             let namespace = backend["namespace"].as_str().map_or_else(|| key(route).0, str::to_owned);
             (namespace, text(backend, "/name").to_owned())
-        }));
-        // A rule without a backend asks for an error.
-        let is_required = base.is_required && !services.is_empty();
+        }))
+    };
+    let (rules, mut requests) = (items(route, "/spec/rules"), Vec::new());
+    for rule in rules.iter().filter(|rule| !has_no_effect(rule)) {
+        // A rule with neither a backend nor a filter, such as a redirect, asks for an error.
+        let asks_for_error = services_of(rule).is_empty() && items(rule, "/filters").is_empty();
+        let is_required = base.is_required && !asks_for_error;
         for matched in or_else(items(rule, "/matches").iter(), &Value::Null) {
+            // cloudflared sees only the path. As for a canary, the route's other backends may serve such a match.
             let is_plain = ["headers", "queryParams", "method"].iter().all(|field| matched[field].is_null());
+            let services =
+                if is_plain { services_of(rule) } else { rules.iter().flat_map(services_of).collect() };
             let path_type = matched["path"]["type"].as_str().unwrap_or("PathPrefix");
-            let paths = if is_plain { samples(text(matched, "/path/value"), path_type) } else { Vec::new() };
             requests.push((
-                paths,
-                Request { backend: Backend::Services(services.clone()), is_required, ..base.clone() },
+                samples(text(matched, "/path/value"), path_type),
+                Request { backend: Backend::Services(services), is_required, ..base.clone() },
             ));
         }
     }

@@ -9,6 +9,7 @@ use super::{Expects, Verdicts, compare, prepare, run_watched};
 use crate::edge::Entry;
 use crate::scenario::{Mode, Runner, Script, simulate};
 use crate::simulation::excuses::{Excuse, counted};
+use crate::world::gateway::manifest;
 
 const HOST: &str = "web.example.com";
 
@@ -204,6 +205,82 @@ fn a_path_without_a_host_hides_no_wrong_verdict_on_a_named_host() {
     let rules = json!([{ "host": HOST, "http": http("/api") }, { "http": http("/docs") }]);
     let found = found(&format!("patch ingress/web {}", json!({ "spec": { "rules": rules } })), true, PUBLIC);
     assert!(found.ends_with("kflare calls the host down: planted"), "{found}");
+}
+
+/// What the comparison finds if kflare says this about a host whose HTTPRoute, on the HTTPS listener, has these rules. A
+/// second route on the HTTP listener redirects to HTTPS.
+fn found_for_rules(rules: &serde_json::Value, is_down: bool) -> String {
+    let listeners = json!([
+        { "name": "http", "protocol": "HTTP", "port": 80 },
+        { "name": "https", "protocol": "HTTPS", "port": 443 },
+    ]);
+    let route = |name: &str, listener: &str, rules: &serde_json::Value| {
+        let parent = json!({ "name": "public", "sectionName": listener });
+        let spec = json!({ "parentRefs": [parent], "hostnames": [HOST], "rules": rules });
+        manifest("HTTPRoute", "default", name, &spec)
+    };
+    let redirect = json!({ "type": "RequestRedirect", "requestRedirect": { "scheme": "https" } });
+    let scenario = format!(
+        "world gateway=on
+        cf create zone example.com status=active
+        apply ../gateway/base.yaml
+        apply {}
+        apply {}
+        apply {}
+        settle",
+        manifest(
+            "Gateway",
+            "default",
+            "public",
+            &json!({ "gatewayClassName": "tunnel", "listeners": listeners })
+        ),
+        route("web", "https", rules),
+        route("redirect", "http", &json!([{ "filters": [redirect] }])),
+    );
+    found_in(&scenario, is_down, PUBLIC)
+}
+
+#[test]
+fn a_dropped_rule_hides_no_false_alarm_if_its_requests_are_served() {
+    let root = json!({ "backendRefs": [{ "name": "web", "port": 80 }] });
+    let by_header = json!([{ "headers": [{ "name": "canary", "value": "yes" }] }]);
+    let canary = json!({ "matches": by_header, "backendRefs": [{ "name": "next", "port": 80 }] });
+    for rules in [json!([root]), json!([canary, root])] {
+        assert_eq!(found_for_rules(&rules, false), "");
+        assert!(found_for_rules(&rules, true).ends_with("kflare calls the host down: planted"), "{rules}");
+    }
+}
+
+#[test]
+fn a_dropped_rule_whose_path_fails_is_an_outage() {
+    let backends = json!([{ "name": "web", "port": 80 }]);
+    let path = json!({ "type": "Exact", "value": "/.well-known/carddav" });
+    let target = json!({ "path": { "type": "ReplaceFullPath", "replaceFullPath": "/dav" } });
+    let redirect = json!({ "matches": [{ "path": path }], "filters": [{ "type": "RequestRedirect", "requestRedirect": target }] });
+    let by_method = json!({ "matches": [{ "path": path, "method": "POST" }], "backendRefs": backends });
+    for dropped in [redirect, by_method] {
+        let rules = json!([dropped, { "backendRefs": backends }]);
+        assert_eq!(found_for_rules(&rules, true), "");
+        let found = found_for_rules(&rules, false);
+        assert!(found.contains("/.well-known/carddav of HTTPRoute default/web ends as 500"), "{found}");
+    }
+}
+
+#[test]
+fn a_canary_ingress_hides_no_false_alarm() {
+    let backend = json!({ "service": { "name": "next", "port": { "number": 80 } } });
+    let paths = json!([{ "path": "/", "pathType": "Prefix", "backend": backend }]);
+    let canary = json!({
+        "apiVersion": "networking.k8s.io/v1", "kind": "Ingress",
+        "metadata": { "name": "canary", "annotations": { "nginx.ingress.kubernetes.io/canary": "true" } },
+        "spec": { "ingressClassName": "cloudflare-tunnel", "rules": [{ "host": HOST, "http": { "paths": paths } }] },
+    });
+    let steps = format!("apply {canary}");
+    assert_eq!(found(&steps, false, PUBLIC), "");
+    assert!(found(&steps, true, PUBLIC).ends_with("kflare calls the host down: planted"));
+    assert!(
+        found(&format!("{steps}\ndelete service/web"), false, None).contains("does not call the host down")
+    );
 }
 
 /// The interruptions that these steps cause.
