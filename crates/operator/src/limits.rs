@@ -171,6 +171,11 @@ pub const MAX_CONCURRENT_EVENT_WRITES: usize = MAX_CONCURRENT_STATUS_PATCHES;
 /// snapshot in memory.
 pub const PARKED_MAX: usize = 64;
 
+/// The time for which one task may hold the shared state's lock. After that, the liveness probe fails and the Lease is no
+/// longer renewed. All work waits for that lock, which is normally held for milliseconds. The margin keeps a large cluster
+/// on a throttled CPU from being restarted in a loop.
+pub const STATE_HELD_MAX: Duration = Duration::from_secs(300);
+
 /// Maximum number of references followed from a resource to its account. The longest valid chain has three; the limit
 /// guards against cycles.
 pub const CHAIN_MAX: usize = 8;

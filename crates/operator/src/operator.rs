@@ -333,7 +333,7 @@ fn campaign(
     let (timings, clock) = (config.timings.clone(), Arc::clone(&config.clock));
     let metrics = Arc::clone(&shared.metrics);
     let candidate = Candidate::new(kube.clone(), leader, timings, clock, config.seed, metrics, told);
-    tasks.spawn_on(candidate.run(), runtime);
+    tasks.spawn_on(candidate.with_watchdog(shared.watchdog().clone()).run(), runtime);
     leadership
 }
 
@@ -358,10 +358,11 @@ fn hold_predecessor_lease(
     let (told, leadership) = watch::channel(Leadership::Waiting);
     let (kube, own, election) = (kube.clone(), own.clone(), predecessor_election(leader));
     let (timings, clock, seed) = (config.timings.clone(), Arc::clone(&config.clock), config.seed);
-    let metrics = Arc::clone(&shared.metrics);
+    let (metrics, watchdog) = (Arc::clone(&shared.metrics), shared.watchdog().clone());
     let candidate = move |told| {
         let (timings, clock, metrics) = (timings.clone(), Arc::clone(&clock), Arc::clone(&metrics));
         Candidate::new(kube.clone(), election.clone(), timings, clock, seed, metrics, told)
+            .with_watchdog(watchdog.clone())
     };
     tasks.spawn_on(predecessor::compete_for_lease(own, told, candidate), runtime);
     tasks.spawn(predecessor::resume_with_lease(leadership.clone(), Arc::clone(shared)));

@@ -68,20 +68,21 @@ pub async fn listen(address: &str) -> Result<Option<TcpListener>, ListenError> {
     }
 }
 
-/// Returns the router for `/healthz` and `/readyz`.
+/// Returns the router for `/healthz` and `/readyz`. Neither waits for the state's lock. Serve it on a thread that runs no
+/// task that does.
 pub fn probes(shared: Arc<Shared>) -> Router {
     Router::new().route("/healthz", get(alive)).route("/readyz", get(ready)).with_state(shared)
 }
 
 async fn alive(State(shared): State<Arc<Shared>>) -> (StatusCode, &'static str) {
-    if shared.is_alive() {
-        (StatusCode::OK, "ok")
+    let problem = if shared.watchdog().is_stuck() {
+        "reconciling has stopped: one task has blocked all others for minutes, which is a bug"
+    } else if !shared.is_alive() {
+        "reconciling has stopped: the leader election Lease was lost, or this is a bug"
     } else {
-        (
-            StatusCode::INTERNAL_SERVER_ERROR,
-            "reconciling has stopped: the leader election Lease was lost, or this is a bug",
-        )
-    }
+        return (StatusCode::OK, "ok");
+    };
+    (StatusCode::INTERNAL_SERVER_ERROR, problem)
 }
 
 async fn ready(State(shared): State<Arc<Shared>>) -> (StatusCode, &'static str) {

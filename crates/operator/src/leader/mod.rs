@@ -11,6 +11,7 @@
 //!   timestamps in the Lease are not used.
 //! - [`Lease::may_send`] becomes false when no renewal succeeds within the renew deadline, and as soon as a read shows
 //!   another holder.
+//! - A process whose [`Watchdog`] reports a stuck task neither renews nor acquires the Lease.
 //! - If the Lease is manually reassigned, cleared, shortened or deleted, a candidate still waits for the full lease
 //!   duration, because the previous leader may not have noticed yet. The exception is a candidate that never saw the
 //!   deleted Lease: it creates a new one and becomes leader immediately.
@@ -29,6 +30,7 @@ use crate::clock::Clock;
 use crate::telemetry::error_chain::ErrorChain;
 use crate::telemetry::escape::harmless;
 use crate::telemetry::metrics::Metrics;
+use crate::timings::watchdog::Watchdog;
 use crate::timings::{Timings, jitter};
 
 /// Jitter of the interval between attempts to become leader. For comparison, client-go waits 1 to 2.2 retry periods.
@@ -122,6 +124,7 @@ pub struct Candidate {
     seed: u64,
     metrics: Arc<Metrics>,
     told: watch::Sender<Leadership>,
+    watchdog: Watchdog,
     observed: Option<Observed>,
     /// The Lease as returned by the last write. It is renewed without a read until another client modifies it.
     written: Option<LeaseObject>,
@@ -137,6 +140,8 @@ enum Attempt {
     Leads,
     /// Another process holds the Lease, or may still hold it.
     Held,
+    /// This process cannot reconcile, so it has sent no request.
+    Stuck,
     Failed,
 }
 
@@ -179,11 +184,18 @@ impl Candidate {
             seed,
             metrics,
             told,
+            watchdog: Watchdog::default(),
             observed: None,
             written: None,
             may_be_holder: false,
             logged_holder: None,
         }
+    }
+
+    /// Leaves the Lease to other processes while the watchdog reports a stuck task.
+    #[must_use]
+    pub fn with_watchdog(self, watchdog: Watchdog) -> Self {
+        Self { watchdog, ..self }
     }
 
     /// Acquires the Lease and keeps renewing it. Returns when leadership is lost.
@@ -211,6 +223,10 @@ impl Candidate {
                     why = "lost leadership: the Lease has another holder";
                     break;
                 }
+                Attempt::Stuck => {
+                    why = "gave up leadership: one task has blocked all others for minutes, which is a bug";
+                    break;
+                }
                 Attempt::Failed if Instant::now() + self.timings.lease_retry >= until => break,
                 Attempt::Failed => {}
             }
@@ -225,6 +241,9 @@ impl Candidate {
     /// Leadership is counted from before the request, while other candidates count from after it. It ends at the renew
     /// deadline, which leaves the rest of the lease duration as a safety margin.
     async fn attempt(&mut self, limit: Duration) -> Attempt {
+        if self.watchdog.is_stuck() {
+            return Attempt::Stuck;
+        }
         let began = Instant::now();
         // As in client-go, a request that hangs must leave time for another attempt.
         let limit = limit.min(self.timings.lease_renew_deadline / 2);

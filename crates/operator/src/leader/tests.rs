@@ -11,6 +11,8 @@ use serde_json::{Value, json};
 use tokio::task::JoinSet;
 
 use super::*;
+use crate::limits::STATE_HELD_MAX;
+use crate::timings::watchdog::WatchedMutex;
 
 /// A Lease with the API server's rules for versions, which can be out of reach.
 #[derive(Clone, Default)]
@@ -86,12 +88,16 @@ fn clock() -> Clock {
 }
 
 fn candidate(store: &Store, identity: &str) -> Running {
+    watched_candidate(store, identity, &Watchdog::default())
+}
+
+fn watched_candidate(store: &Store, identity: &str, watchdog: &Watchdog) -> Running {
     let (told, leadership) = watch::channel(Leadership::Waiting);
     let metrics = Arc::new(Metrics::default());
     let (config, timings) = (config(identity), Timings::default());
     let candidate = Candidate::new(store.client(), config, timings, clock(), 7, metrics, told);
     let mut task = JoinSet::new();
-    task.spawn(candidate.run());
+    task.spawn(candidate.with_watchdog(watchdog.clone()).run());
     Running { lease: Lease::of(leadership), task }
 }
 
@@ -202,4 +208,31 @@ async fn without_election_everybody_leads() {
     assert!(lease.may_send());
     let lost = timeout(Duration::from_secs(3_600), lease.lost()).await;
     assert!(lost.is_err());
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_leader_with_a_stuck_task_is_replaced() {
+    let (store, state) = (Store::default(), WatchedMutex::new(()));
+    let first = watched_candidate(&store, "first", state.watchdog());
+    reconcile(1).await;
+    let second = candidate(&store, "second");
+    let _held = state.lock();
+    reconcile(STATE_HELD_MAX.as_secs() - 1).await;
+    assert!(first.lease.may_send() && !second.lease.may_send());
+    reconcile(30).await;
+    assert!(!first.lease.may_send() && second.lease.may_send());
+    assert!(timeout(Duration::from_secs(1), first.lease.lost()).await.is_ok(), "the process must exit");
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_standby_with_a_stuck_task_does_not_take_the_lease() {
+    let (store, state) = (Store::default(), WatchedMutex::new(()));
+    let held = state.lock();
+    reconcile(STATE_HELD_MAX.as_secs()).await;
+    let standby = watched_candidate(&store, "standby", state.watchdog());
+    reconcile(60).await;
+    assert_eq!(store.holder(), "");
+    drop(held);
+    reconcile(10).await;
+    assert!(standby.lease.may_send());
 }

@@ -10,12 +10,13 @@ mod holders;
 pub(crate) mod hosts;
 mod ignored_registry;
 pub mod memory;
+mod probes;
 mod publishers;
 mod routing;
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::atomic::{AtomicBool, Ordering};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError, TryLockError};
+use std::sync::atomic::AtomicBool;
+use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use cf_api::budget::Class;
@@ -34,6 +35,7 @@ use crate::cloudflare::budgets::Budgets;
 use crate::credentials::rejected::{RejectedTokens, TokenVerdict};
 use crate::queue::{Queue, Requeue, triggers};
 use crate::telemetry::metrics::{Metrics, Scrape};
+use crate::timings::watchdog::{WatchedGuard, WatchedMutex};
 
 /// The state behind the mutex of [`Shared`].
 #[derive(Debug)]
@@ -86,7 +88,7 @@ pub struct State {
 /// The state shared by all tasks, with a notification that wakes the dispatcher.
 #[derive(Debug)]
 pub struct Shared {
-    state: Mutex<State>,
+    state: WatchedMutex<State>,
     changed: Notify,
     /// Notified when a resource uses a ConfigMap, to start the watch of ConfigMaps.
     pub(crate) config_map_used: Notify,
@@ -135,7 +137,7 @@ impl Shared {
             metrics: Arc::clone(&metrics),
         };
         Self {
-            state: Mutex::new(state),
+            state: WatchedMutex::new(state),
             changed: Notify::new(),
             config_map_used: Notify::new(),
             source_used: Notify::new(),
@@ -147,8 +149,8 @@ impl Shared {
     }
 
     /// Locks the state, ignoring poisoning. The reconcile that panicked reports the bug, and the maps remain usable.
-    pub fn lock(&self) -> MutexGuard<'_, State> {
-        self.state.lock().unwrap_or_else(PoisonError::into_inner)
+    pub fn lock(&self) -> WatchedGuard<'_, State> {
+        self.state.lock()
     }
 
     /// Updates the queue gauges and returns all metrics in the Prometheus text format.
@@ -163,30 +165,6 @@ impl Shared {
         drop(state);
         let scrape = scrape.map(|scrape| Scrape { hosts: self.host_problems(), ..scrape });
         self.metrics.scrape(&scrape.unwrap_or_default())
-    }
-
-    /// Returns true until the dispatcher stops, because the Lease was lost or because of a bug. No reconciles run after
-    /// that.
-    #[must_use]
-    pub fn is_alive(&self) -> bool {
-        self.alive.load(Ordering::Relaxed)
-    }
-
-    /// Whether every kind has been listed. It does not wait for a reconcile that holds the lock.
-    #[must_use]
-    pub fn is_ready(&self) -> bool {
-        let state = match self.state.try_lock() {
-            Ok(state) => state,
-            Err(TryLockError::Poisoned(poisoned)) => poisoned.into_inner(),
-            Err(TryLockError::WouldBlock) => return self.was_ready.load(Ordering::Relaxed),
-        };
-        self.was_ready.store(state.cache.is_synced(), Ordering::Relaxed);
-        state.cache.is_synced()
-    }
-
-    /// Records that the dispatcher has stopped.
-    pub fn ended(&self) {
-        self.alive.store(false, Ordering::Relaxed);
     }
 
     /// Notifies the dispatcher that there may be new work.

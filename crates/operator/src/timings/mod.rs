@@ -6,6 +6,7 @@
 
 pub mod deadline;
 pub mod jitter;
+pub mod watchdog;
 
 use std::time::Duration;
 

@@ -1,7 +1,8 @@
-//! Tests of the HTTPS metrics endpoint, in virtual time and without sockets.
+//! Tests of the probes and the HTTPS metrics endpoint, in virtual time and without sockets.
 
 mod access;
 mod https;
+mod probes;
 
 use std::io::Write;
 use std::sync::{Arc, Mutex};
