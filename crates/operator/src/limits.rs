@@ -180,6 +180,10 @@ pub const STATE_HELD_MAX: Duration = Duration::from_secs(300);
 /// guards against cycles.
 pub const CHAIN_MAX: usize = 8;
 
+/// Maximum number of resources visited to spell out a cycle of references in a message. A longer cycle is refused all the
+/// same, and its message names only the first reference.
+pub const CYCLE_SEARCH_MAX: usize = 16;
+
 /// Maximum size in bytes of an API server response other than a watch. Fits a page of [`KUBERNETES_PAGE`] objects, each
 /// below 100 kB unless it contains a Worker script (etcd's limit is 1.5 MB).
 pub const KUBERNETES_BODY_MAX: usize = 64 * 1024 * 1024;

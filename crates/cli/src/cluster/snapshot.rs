@@ -34,9 +34,6 @@ use super::sources::Used;
 use super::{ClusterError, legacy, timed_request};
 use crate::flags::controllers::Controller;
 
-/// The number of references that are followed to the cause of a failure. Access groups can form a cycle.
-const CAUSES_MAX: usize = 8;
-
 pub(crate) struct Snapshot {
     pub(crate) installation: Box<Installation>,
     /// The sandbox runs no Pods, and serves pending zones.
@@ -226,16 +223,10 @@ impl Snapshot {
         self.objects.range((kind, Key::default())..).take_while(move |(id, _)| id.0 == kind).map(|(_, it)| it)
     }
 
-    /// Returns the resource at the end of the chain that this one waits for, if it waits for any.
-    pub(crate) fn root_cause(&self, kind: &str, resource: &Resource) -> Option<(&'static str, &Resource)> {
-        let cause = |kind: &str, resource: &Resource| {
-            let all = awaited(kinds::kind(kind)?, resource).into_iter();
-            all.filter_map(|id| Some((id.kind, self.get(id.kind, &id.key)?)))
-                .find(|(_, other)| !is_in_sync(other))
-        };
-        std::iter::successors(cause(kind, resource), |(kind, other)| cause(kind, other))
-            .take(CAUSES_MAX)
-            .last()
+    /// Returns the failing resource that this one waits for, if it waits for any.
+    pub(crate) fn cause(&self, kind: &Kind, resource: &Resource) -> Option<(&'static str, Key)> {
+        let mut all = awaited(kind, resource).into_iter().map(|id| (id.kind, id.key));
+        all.find(|(kind, key)| self.get(kind, key).is_some_and(|other| !is_in_sync(other)))
     }
 
     /// Returns the warnings that a cloudflared Deployment does not serve the tunnel's rules as they are meant.

@@ -17,7 +17,7 @@ pub mod slice;
 mod unwatched;
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 use jiff::Timestamp;
 use kinds::{Key, Kind, Resource};
@@ -114,6 +114,8 @@ pub struct Cache {
     unready: BTreeMap<(&'static str, Key), BTreeSet<MemberId>>,
     /// Members that have a creating annotation but no external ID label yet.
     unanswered: BTreeSet<MemberId>,
+    /// The resources that are in a cycle of references. Those that reach each other have the same number.
+    cycles: OnceLock<BTreeMap<MemberId, usize>>,
     secrets: InUse,
     config_maps: InUse,
     namespaces: BTreeMap<String, BTreeMap<String, String>>,
@@ -194,6 +196,7 @@ impl Cache {
         self.forget_unwatched(&member);
         let before = self.remove_row(&member);
         self.insert_row(&member, row);
+        self.invalidate_cycles(&member, before.as_ref().map_or(&[], |row| &row.seen.references));
         self.sources.set_uses(&member, uses(kind, resource));
         let left = before.iter().flat_map(|before| &before.secrets).filter(|key| !secrets.contains(*key));
         left.for_each(|secret| self.secrets.unused(secret, &member));
@@ -221,6 +224,7 @@ impl Cache {
         }
         let member = MemberId { kind: kind.name, key: key.clone() };
         let before = self.remove_row(&member)?;
+        self.invalidate_cycles(&member, &before.seen.references);
         self.sources.set_uses(&member, Vec::new());
         before.secrets.iter().for_each(|secret| self.secrets.unused(secret, &member));
         before.config_maps.iter().for_each(|key| self.config_maps.unused(key, &member));

@@ -90,7 +90,10 @@ pub(crate) fn ensure_no_cycle(member: &Member) -> Result<(), Hold> {
     if member.cycle.is_empty() {
         return Ok(());
     }
-    let path = Vec::from_iter(member.cycle.iter().map(ToString::to_string)).join(" -> ");
+    let mut path = Vec::from_iter(member.cycle.iter().map(ToString::to_string)).join(" -> ");
+    if member.cycle.first() != member.cycle.last() {
+        path = format!("{path} -> … -> {}", member.object.key());
+    }
     let message = format!("the {} references form a cycle, {path}; remove one of them", member.kind.name);
     Err(Hold { may_clear: true, ..Hold::new(Reason::InvalidSpec, message) })
 }

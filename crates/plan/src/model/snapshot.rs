@@ -155,7 +155,7 @@ pub struct Member {
     pub bound_claims: BTreeMap<String, Vec<Claim>>,
     /// The resources that manage the objects in [`grants::used_ids`](super::grants::used_ids), by Cloudflare ID.
     pub managers: BTreeMap<String, Arc<Resource>>,
-    /// A chain of references that leads from this resource back to it.
+    /// A chain of references that leads from this resource back to it. Of a long one, only the beginning.
     pub cycle: Vec<Key>,
     /// For a kind with [`Kind::hosts`]: the Zones and routes that admit its hostnames.
     pub host_owners: HostOwners,

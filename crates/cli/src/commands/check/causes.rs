@@ -27,10 +27,14 @@ const CHECKED: [Reason; 3] =
 pub(super) fn of_resources(report: &mut Report, snapshot: &Snapshot, resources: &Resources) {
     let (mut failing, mut doubtful) = (Groups::default(), Groups::default());
     let mut roots: BTreeMap<(&str, Key), usize> = BTreeMap::new();
-    for (id, (kind, resource)) in resources {
-        let root = snapshot.root_cause(kind.name, resource).filter(|_| !is_paused(resource));
-        *roots.entry(root.map_or(id.clone(), |(kind, it)| (kind, it.key()))).or_default() +=
-            usize::from(root.is_some());
+    let causes = resources
+        .iter()
+        .filter_map(|(id, (kind, resource))| Some((id.clone(), snapshot.cause(kind, resource)?)));
+    let causes = BTreeMap::from_iter(causes);
+    let root_causes = root_causes(&causes);
+    for (id, (_, resource)) in resources {
+        let root = if is_paused(resource) { id } else { root_causes.get(id).copied().unwrap_or(id) };
+        *roots.entry(root.clone()).or_default() += usize::from(root != id);
     }
     for ((kind, key), blocks) in roots {
         let entry @ (_, resource) = &resources[&(kind, key.clone())];
@@ -48,6 +52,24 @@ pub(super) fn of_resources(report: &mut Report, snapshot: &Snapshot, resources: 
     }
     doubtful.report(report, Verdict::Warning);
     failing.report(report, Verdict::Failed);
+}
+
+/// Follows each chain of causes to its end, and visits each link once. Outdated statuses can form a cycle. One of its members
+/// is then the root of all, so that the cycle is still reported.
+fn root_causes<Id: Ord>(causes: &BTreeMap<Id, Id>) -> BTreeMap<&Id, &Id> {
+    let mut roots = BTreeMap::new();
+    for start in causes.keys() {
+        let (mut chain, mut last) = (BTreeSet::new(), start);
+        while !roots.contains_key(last)
+            && chain.insert(last)
+            && let Some(cause) = causes.get(last)
+        {
+            last = cause;
+        }
+        let root = roots.get(last).copied().unwrap_or(last);
+        roots.extend(chain.into_iter().map(|id| (id, root)));
+    }
+    roots
 }
 
 /// Words a refused read, create, update and delete alike, because they have one fix. For an account, a wrong ID is as likely.
@@ -128,4 +150,17 @@ pub(super) fn of_routes(
     }
     doubtful.report(report, Verdict::Warning);
     failing.report(report, Verdict::Failed);
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_chain_of_any_length_and_a_cycle_each_have_one_root_cause() {
+        let chain = BTreeMap::from_iter((0..20_000).map(|id| (id, id + 1)));
+        assert_eq!(BTreeSet::from_iter(root_causes(&chain).into_values()), [&20_000].into());
+        let cycle = BTreeMap::from([(0, 1), (1, 2), (2, 1)]);
+        assert_eq!(root_causes(&cycle), [(&0, &1), (&1, &1), (&2, &1)].into());
+    }
 }

@@ -44,9 +44,10 @@ pub fn unit_of(cache: &Cache, member: &MemberId) -> UnitKey {
 #[must_use]
 pub fn awaited_ancestor(cache: &Cache, queue: &Queue, member: &MemberId) -> Option<MemberId> {
     let mut above: Vec<MemberId> = references(cache, member).collect();
+    let mut seen = BTreeSet::new();
+    // Beyond this depth, the member only reports that it waits, and is queued again when its reference is Ready.
     for _ in 0..CHAIN_MAX {
         // Resources of one kind share a unit, and may refer to each other in a cycle.
-        let mut seen = BTreeSet::new();
         above.retain(|parent| parent.kind != member.kind && seen.insert(parent.clone()));
         let busy = above.iter().find(|parent| !cache.is_ready(parent) && queue.is_busy(parent));
         if let Some(busy) = busy {
@@ -210,7 +211,9 @@ fn unready_below(cache: &Cache, parent: &MemberId, woken: &mut BTreeSet<MemberId
     let mut parents = vec![parent.clone()];
     let mut passed = BTreeSet::new();
     while let Some(parent) = parents.pop() {
-        for child in cache.children(parent.kind, &parent.key) {
+        // Each resource in a chain of one kind has its own account, and is woken when the next one changes. Passing
+        // through would visit the whole chain once for each of its links.
+        for child in cache.children(parent.kind, &parent.key).filter(|child| child.kind != parent.kind) {
             if passed.insert(child.clone()) {
                 parents.push(child.clone());
                 let needs_grant = kinds::kind(child.kind).is_some_and(|it| it.hooks.tenancy.reach.is_some());

@@ -1,5 +1,7 @@
 //! Tests of which members a change enqueues, using one account, one zone and two DNS records.
 
+mod groups;
+
 use kinds::Resource;
 use serde_json::{Value, json};
 

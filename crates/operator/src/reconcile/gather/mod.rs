@@ -113,9 +113,7 @@ pub fn from_caches<'d>(
         member.is_due = !due.is_joined || !kind.traits().is_ordered;
         known.fill(&mut member);
         cache.sources.fill(&mut member);
-        if kind.references.iter().any(|reference| reference.kind == kind.name) {
-            member.cycle = cache.chain(kind.name, &id.key, &id.key);
-        }
+        member.cycle = cache.cycle(id);
         member.awaited = known.awaited(kind);
         if private_network::needs_neighbours(&member) {
             member.neighbours = known.all(kind);

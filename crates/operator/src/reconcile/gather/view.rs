@@ -209,15 +209,23 @@ impl<'c> CacheView<'c> {
     /// for each other.
     fn is_ignored(&mut self, child: &MemberId, deleted: &Member) -> bool {
         let key = deleted.object.key();
-        if child.kind == deleted.kind.name
-            && self.cache.is_going(child)
-            && !self.cache.chain(child.kind, &key, &child.key).is_empty()
+        if self.cache.is_going(child)
+            && self.cache.are_in_one_cycle(child, &MemberId::new(deleted.kind, key.clone()))
         {
             return true;
         }
-        let is_foreign = !key.namespace.is_empty() && child.key.namespace != key.namespace;
-        let child = kinds::kind(child.kind).filter(|_| is_foreign).and_then(|of| self.member(of, &child.key));
-        child.is_some_and(|child| access::is_refused(&child) || grants::is_refused_by(&child, deleted))
+        if key.namespace.is_empty() || child.key.namespace == key.namespace {
+            return false;
+        }
+        let (Some(kind), Lookup::Found(object)) =
+            (kinds::kind(child.kind), self.cache.get(child.kind, &child.key))
+        else {
+            return false;
+        };
+        let mut child = Member::new(kind, object, Class::User);
+        // The dependents of a deleted child would lead here again, along every path through the references.
+        self.fill_without_dependents(&mut child);
+        access::is_refused(&child) || grants::is_refused_by(&child, deleted)
     }
 
     /// Returns the account of the member's parent, if it is outside the scope.

@@ -4,6 +4,8 @@
 //! If another object has the new key, the update waits. Resources that exchange their keys would wait for each other
 //! forever, so they exchange their objects instead.
 
+use std::collections::BTreeMap;
+
 use kinds::Reason;
 use serde_json::Value;
 
@@ -43,13 +45,17 @@ pub(crate) fn check_rename(task: &ApplyTask<'_>, live: &Value) -> Result<Option<
         Observed::Seen(..) | Observed::Absent(_) => &[],
     };
     let own = member.kind.id_of(live);
-    let with_key = |key: &str| {
-        let objects = found.iter().filter(|object| full_key(member, object, &context.parents) == key);
-        objects.filter_map(|object| member.kind.id_of(object)).collect::<Vec<_>>()
-    };
-    let cause = match with_key(&desired.key).into_iter().find(|other| Some(*other) != own) {
+    let mut ids_by_key: BTreeMap<String, Vec<&str>> = BTreeMap::new();
+    for object in found {
+        ids_by_key
+            .entry(full_key(member, object, &context.parents))
+            .or_default()
+            .extend(member.kind.id_of(object));
+    }
+    let with_key = |key: &str| ids_by_key.get(key).into_iter().flatten().copied();
+    let cause = match with_key(&desired.key).find(|other| Some(*other) != own) {
         Some(other) => {
-            let wanted_by_holder = |held: &&str| with_key(key_of_holder(snapshot, member, held)?).pop();
+            let wanted_by_holder = |held: &&str| with_key(key_of_holder(snapshot, member, held)?).next_back();
             let mut chain = std::iter::successors(Some(other), wanted_by_holder).take(found.len());
             // An object that renames in place has data of its own, which must stay with its resource.
             if !member.kind.identity.renames

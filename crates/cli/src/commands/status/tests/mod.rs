@@ -5,6 +5,7 @@ mod balancers;
 mod findings;
 mod host_check;
 mod marks;
+mod nested_groups;
 mod overview;
 mod pair;
 mod recipes;
