@@ -349,7 +349,7 @@ reasons! {
     InternalError => Fault,
     /// Event on an Ingress: its tunnel rules and DNS records are up to date.
     CloudflareSynced => None,
-    /// Event on an Ingress, Gateway or route: one of its Warnings no longer applies, while others still do.
+    /// Event on an Ingress, Gateway, route or source of a DNSPublisher: one of its Warnings no longer applies.
     WarningResolved => None,
     /// Event on an Ingress: its tunnel rules or DNS records could not be written. kflare retries. If the error
     /// persists, check the message for the cause.

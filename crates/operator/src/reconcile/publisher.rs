@@ -72,7 +72,7 @@ impl Run<'_> {
             let response = self.read((zone_kind(), &account), &read, &account).await;
             if let Err(failure) = publication.fold_zones(member, memory, &response) {
                 let (published, events) = publication.finish_without_zones(memory, failure);
-                self.warn(events);
+                self.warn(events, memory.has_recovered);
                 return Ok(published);
             }
         }
@@ -99,16 +99,16 @@ impl Run<'_> {
             registrar.sync(context, &account, &request, time).await;
         }
         let (published, events) = publication.finish(memory, failure);
-        self.warn(events);
+        self.warn(events, memory.has_recovered);
         Ok(published)
     }
 
-    fn warn(&self, mut events: Vec<(MemberId, Event)>) {
+    fn warn(&self, mut events: Vec<(MemberId, Event)>, may_repeat: bool) {
         // An object can have thousands of hosts, so it is parsed only once.
         events.sort_by(|a, b| a.0.cmp(&b.0));
         for events in events.chunk_by(|a, b| a.0 == b.0) {
             if let Some((of, object)) = self.find(events[0].0.kind, &events[0].0.key) {
-                events.iter().for_each(|(_, event)| self.of.context.publish(&of, &object, event, false));
+                events.iter().for_each(|(_, event)| self.of.context.publish(&of, &object, event, may_repeat));
             }
         }
     }

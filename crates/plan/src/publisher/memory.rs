@@ -10,7 +10,7 @@ use crate::dns::published::PublishedRecords;
 use crate::dns::zone::Zone;
 use crate::dns::{RecentWrites, ZoneInfo};
 use crate::model::published::Problem;
-use crate::model::{Hold, RouteKey};
+use crate::model::{Event, Hold, MemberId, RouteKey};
 use crate::routing::model::Moment;
 
 /// Hashes a value for comparisons within this process.
@@ -33,8 +33,10 @@ pub struct Memory {
     pub(super) unstored: (u64, u8),
     /// When the reconcile is due that only some zones need.
     pub(super) recheck: Option<Moment>,
-    /// The digests of the Warnings that have been published.
-    pub(super) reported: BTreeSet<u64>,
+    /// The published Warnings that still apply, by their object and their digest.
+    pub(super) reported: BTreeMap<MemberId, BTreeMap<u64, Event>>,
+    /// Whether a Warning has ended, so that a later Event may be the same as an earlier one.
+    pub has_recovered: bool,
     /// Whether the last result named a host that a failure has left without a record.
     pub(super) has_unserved: bool,
 }

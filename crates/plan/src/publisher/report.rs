@@ -1,6 +1,7 @@
 //! Collects the results of a DNSPublisher's zones for its status and Events.
 
-use std::collections::BTreeSet;
+use std::cell::LazyCell;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use kinds::Reason;
@@ -17,12 +18,28 @@ use crate::limits::{POLL_INTERVAL_MAX, UNSTORED_WRITES_MAX};
 use crate::model::finding::{Finding, Scope};
 use crate::model::published::{FilterState, Problem, Published, takes_host_down};
 use crate::model::{Event, Hold, MemberId, listed};
+use crate::routing::model::events::{annotations, resolved};
+
+/// Warnings by their object and their digest.
+type Warnings = BTreeMap<MemberId, BTreeMap<u64, Event>>;
+
+/// Returns an Event for each Warning that has ceased to apply.
+fn ended(before: &Warnings, now: &Warnings) -> Vec<(MemberId, Event)> {
+    let (mut events, none) = (Vec::new(), BTreeMap::new());
+    for (object, warnings) in before {
+        let current = now.get(object).unwrap_or(&none);
+        let standing = LazyCell::new(|| annotations(current.values()));
+        let gone = warnings.iter().filter(|(id, _)| !current.contains_key(id));
+        events.extend(gone.map(|(_, warning)| (object.clone(), resolved(warning, &standing))));
+    }
+    events
+}
 
 impl Publication {
-    /// Returns the result, and the Warnings that are new. `failure` is the first error of a zone.
+    /// Returns the result, and the Events for the Warnings that are new or have ended. `failure` is the first error of a zone.
     pub fn finish(self, memory: &mut Memory, failure: Option<Hold>) -> (Published, Vec<(MemberId, Event)>) {
-        let (mut problems, mut events, mut reported) = (Vec::new(), Vec::new(), BTreeSet::new());
-        let filters = self.filter_state(memory);
+        let (mut problems, mut seen, mut reported) = (Vec::new(), BTreeSet::new(), Warnings::new());
+        let (mut events, filters) = (Vec::new(), self.filter_state(memory));
         let mut found = self.problems(memory, &filters);
         let unserved =
             failure.as_ref().map(|failure| self.unserved(memory, failure, &found)).unwrap_or_default();
@@ -30,18 +47,16 @@ impl Publication {
         found.extend(unserved);
         for problem in found {
             let id = digest(&(problem.object.as_ref().map(ToString::to_string), &problem.message));
-            if !reported.insert(id) {
+            if !seen.insert(id) {
                 continue;
             }
-            if let Some(object) = &problem.object
-                && !memory.reported.contains(&id)
-            {
+            if let Some(object) = &problem.object {
                 let scope = if problem.host.is_empty() { Scope::All } else { Scope::host(&problem.host) };
                 let finding = Some(Box::new(Finding::new(problem.reason, scope)));
-                events.push((
-                    object.clone(),
-                    Event { finding, ..Event::warning(problem.reason, &problem.message) },
-                ));
+                let warning = Event { finding, ..Event::warning(problem.reason, &problem.message) };
+                let is_new = memory.reported.get(object).is_none_or(|before| !before.contains_key(&id));
+                events.extend(is_new.then(|| (object.clone(), warning.clone())));
+                reported.entry(object.clone()).or_default().insert(id, warning);
             }
             problems.push(problem);
         }
@@ -61,6 +76,9 @@ impl Publication {
         if published.has_problems_listed() && !self.inputs.is_preview {
             published.asked = Some(hosts::with_problems(&self.inputs.sources, &published.problems).into());
         }
+        let ended = ended(&memory.reported, &reported);
+        memory.has_recovered |= !ended.is_empty();
+        events.splice(..0, ended);
         memory.reported = reported;
         memory.recheck = recheck.map(|delay| self.inputs.now + delay);
         (published, events)

@@ -1,5 +1,7 @@
 //! Gives each notice its [`Finding`], and turns notices into Events.
 
+use std::collections::BTreeSet;
+
 use cf_api::sanitize::one_line;
 use kinds::Reason;
 
@@ -18,6 +20,17 @@ pub const fn is_about_standby(reason: Reason) -> bool {
 #[must_use]
 pub fn resolved_note(note: &str) -> String {
     one_line(&format!("this no longer applies: {note}"), NOTE_BYTES_MAX)
+}
+
+/// Returns the findings of these Events as the commands see them.
+pub(crate) fn annotations<'e>(events: impl IntoIterator<Item = &'e Event>) -> BTreeSet<String> {
+    events.into_iter().filter_map(|event| event.finding.as_deref()).map(Finding::to_annotation).collect()
+}
+
+/// Returns the Event that ends a Warning. Its finding ends all equal ones, so it has none while one of those is `standing`.
+pub(crate) fn resolved(warning: &Event, standing: &BTreeSet<String>) -> Event {
+    let finding = warning.finding.clone().filter(|finding| !standing.contains(&finding.to_annotation()));
+    Event { normal: true, reason: Reason::WarningResolved, note: resolved_note(&warning.note), finding }
 }
 
 impl Notice {

@@ -15,8 +15,8 @@ use crate::model::{Event, RouteKey, gitops};
 use crate::routing::index::Index;
 use crate::routing::index::view::RoutingView;
 use crate::routing::model::backend::{FAILED, UNAVAILABLE};
-use crate::routing::model::events::{is_about_standby, resolved_note};
-use crate::routing::model::{Exposed, Notice, RouteState};
+use crate::routing::model::events::{annotations, is_about_standby, resolved};
+use crate::routing::model::{Exposed, Notice, RouteState, is_observed};
 
 impl Status {
     /// Publishes the notices that are new. An Ingress unchanged since startup gets no Event for being in sync.
@@ -75,8 +75,9 @@ impl Status {
         let activated = reported.ended.extract_if(.., |old| old.reason == Reason::ZoneNotActive);
         events.splice(..0, activated.map(|old| resolved(&old, &standing)));
         reported.ended.retain(|old| !is_done && !subjects.contains(&subject(old)));
-        // Otherwise the Event for being in sync follows, and ends all Warnings at once.
-        if is_blocked {
+        // The Event for being in sync ends all Warnings at once, so they wait for it if it is still to come.
+        let is_sync_pending = self.settled.is_none() && !is_blocked && can_settle(object, &own);
+        if !is_sync_pending && (is_blocked || !object.is_deleting()) {
             events.extend(reported.ended.drain(..).map(|warning| resolved(&warning, &standing)));
         }
         // Being in sync does not end the state of a standby either, but another state does.
@@ -90,6 +91,11 @@ impl Status {
     }
 }
 
+/// Whether a route gets an Event once it is in sync. The route of a published Gateway, for example, has no rules of its own.
+fn can_settle(object: &Resource, own: &[&Exposed]) -> bool {
+    !own.is_empty() && !is_observed(object) && own.iter().all(|entry| entry.standing == RouteState::Served)
+}
+
 /// A Warning replaces an older one with the same subject, which then needs no Event to end it.
 fn subject(warning: &Event) -> Option<&Finding> {
     warning.finding.as_deref()
@@ -97,17 +103,6 @@ fn subject(warning: &Event) -> Option<&Finding> {
 
 fn scope(event: &Event) -> Option<&Scope> {
     subject(event).map(|finding| &finding.scope)
-}
-
-/// Returns the findings of these Events as the commands see them.
-fn annotations(events: &[Event]) -> BTreeSet<String> {
-    events.iter().filter_map(subject).map(Finding::to_annotation).collect()
-}
-
-/// Returns the Event that ends a Warning. Its finding ends all equal ones, so it has none while one of those is `standing`.
-fn resolved(warning: &Event, standing: &BTreeSet<String>) -> Event {
-    let finding = warning.finding.clone().filter(|finding| !standing.contains(&finding.to_annotation()));
-    Event { normal: true, reason: Reason::WarningResolved, note: resolved_note(&warning.note), finding }
 }
 
 impl Index {

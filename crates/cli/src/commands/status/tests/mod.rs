@@ -2,6 +2,7 @@
 
 mod aliases;
 mod balancers;
+mod ended_warnings;
 mod findings;
 mod host_check;
 mod marks;
