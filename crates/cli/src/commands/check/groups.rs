@@ -61,7 +61,10 @@ fn line(result: Verdict, kind: &str, group: &[Affected]) -> Line {
         subject.push_str(&format!(" (blocks {blocks} more)"));
     }
     let object = |it: &Affected| json!({ "kind": kind, "namespace": it.key.namespace, "name": it.key.name, "message": it.problem });
-    Line { result, subject, message: group[0].problem.clone(), objects: group.iter().map(object).collect() }
+    // The group is sorted by message, and the names by key.
+    let first = group.iter().min_by_key(|affected| &affected.key);
+    let message = first.map(|affected| affected.problem.clone()).unwrap_or_default();
+    Line { result, subject, message, objects: group.iter().map(object).collect() }
 }
 
 fn plural(kind: &str) -> String {
@@ -69,5 +72,22 @@ fn plural(kind: &str) -> String {
     match kinds::kind(kind).and_then(|it| it.plural.get(stem..)) {
         Some(ending) => format!("{}{ending}", &kind[..stem]),
         None => format!("{kind}{}", if kind.ends_with('s') { "es" } else { "s" }),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_summary_has_the_message_of_its_first_name() {
+        let (mut groups, mut report) = (Groups::default(), Report::default());
+        for number in 0..7 {
+            let problem = format!("AnnotationNotEnforced: annotation {}", 9 - number);
+            groups.add("Ingress", Key::new("shop", format!("app{number}")), problem, 0);
+        }
+        groups.report(&mut report, Verdict::Warning);
+        assert_eq!(report.lines[0].subject, "7 Ingresses (shop/app0, shop/app1, shop/app2, …)");
+        assert_eq!(report.lines[0].message, format!("AnnotationNotEnforced: annotation 9{OTHERS_IN_JSON}"));
     }
 }
