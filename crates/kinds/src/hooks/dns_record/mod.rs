@@ -15,6 +15,7 @@ mod parameters;
 mod part;
 mod record_type;
 mod settings;
+mod short_target;
 mod structured;
 mod target;
 mod text;
@@ -68,7 +69,9 @@ pub static HOOKS: Hooks = hooks! {
     }
     messages {
         remark: |spec, _, parents| {
-            unproxied_tunnel(spec).or_else(|| other_domain::remark(spec, &zone_name(parents)?))
+            unproxied_tunnel(spec)
+                .or_else(|| other_domain::remark(spec, &zone_name(parents)?))
+                .or_else(|| short_target::remark(spec, &zone_name(parents)?))
         },
         likely_refused: address::likely_refused,
         title,

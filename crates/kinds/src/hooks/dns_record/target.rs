@@ -7,7 +7,7 @@ use crate::hooks::domain_name;
 /// name for HTTPS and SVCB (RFC 9460, 2.5), and no replacement for NAPTR (RFC 3403, 4.1).
 const ROOT: &str = ".";
 /// The zone's own name, as in zone files.
-const APEX: &str = "@";
+pub(super) const APEX: &str = "@";
 
 /// The names that a record type accepts as its target.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
