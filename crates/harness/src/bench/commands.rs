@@ -77,7 +77,7 @@ async fn cpu_times((count, runs): (usize, u32)) -> Result<Vec<Duration>, BenchEr
 }
 
 /// The class names a Tunnel, because the commands would need the operator's Deployment to know of a default tunnel.
-fn objects(count: usize, path: &str) -> Vec<Value> {
+pub(super) fn objects(count: usize, path: &str) -> Vec<Value> {
     let tunnel = json!({
         "apiVersion": API_VERSION, "kind": "Tunnel", "metadata": { "name": "public", "namespace": "default" },
         "spec": { "name": "public", "accountRef": { "name": "main" } },
@@ -98,7 +98,7 @@ fn objects(count: usize, path: &str) -> Vec<Value> {
 }
 
 /// Runs one command. The runtime's other threads serve it meanwhile.
-fn run(place: &Environment, directory: &Path, command: &str, expected: &str) -> io::Result<()> {
+pub(super) fn run(place: &Environment, directory: &Path, command: &str, expected: &str) -> io::Result<()> {
     let output = Command::new(std::env::current_exe()?)
         .args(command.split(' '))
         .current_dir(directory)

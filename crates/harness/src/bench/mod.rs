@@ -14,6 +14,7 @@ mod host_check;
 mod ingresses;
 mod large_ingress;
 mod latency;
+mod many_paths;
 mod margin;
 mod namespaces;
 mod objects;
@@ -254,7 +255,7 @@ async fn measured(
     Ok(table)
 }
 
-/// Measures what following thousands of hosts costs.
+/// Measures what following thousands of hosts or paths costs.
 async fn many_hosts(
     table: &mut Table,
     order: BenchOptions<'_>,
@@ -267,6 +268,10 @@ async fn many_hosts(
     if order.wants(&[commands::NAME]) {
         tell("running plan, status and check with many Ingresses".to_owned());
         table.rows.extend(commands::measure().await?);
+    }
+    if order.wants(&[many_paths::NAME]) {
+        tell("running plan, check and the host check with many paths of one host".to_owned());
+        table.rows.extend(many_paths::measure().await?);
     }
     if order.wants(&[host_check::MEMORY]) {
         tell("measuring the memory of the host check".to_owned());

@@ -30,6 +30,7 @@ pub const ROWS: &[&str] = &[
     "full-zone",
     "scrape",
     "commands",
+    "many-paths",
     "host-check",
     "host-check-large",
     "host-check-zones",
