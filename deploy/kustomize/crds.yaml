@@ -23733,7 +23733,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/zone.toml (sha256 3a2198739d33ee1e7c1afd8d1b4424f384ed1050fe9b2a122792ef04115cc856)
+    kflare.dev/generated-from: Generated from kinds/zone.toml (sha256 46650695fb61ef1d5a3abc597dd6069a39884ddc7803555e3e4c241d4d116fe5)
       by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:

@@ -1,4 +1,4 @@
-# Generated from kinds/zone.toml (sha256 3a2198739d33ee1e7c1afd8d1b4424f384ed1050fe9b2a122792ef04115cc856) by kindgen, do not edit.
+# Generated from kinds/zone.toml (sha256 46650695fb61ef1d5a3abc597dd6069a39884ddc7803555e3e4c241d4d116fe5) by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: Zone
 metadata:

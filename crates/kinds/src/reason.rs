@@ -195,7 +195,8 @@ reasons! {
     ValueSecretKeyMissing => Wait,
     /// A pool cannot serve a load balancer's host yet: its tunnel lacks the host's rules or their login, or the load balancer
     /// is not proxied. The message names the pool and the fix. Also the reason of a new load balancer that is not proxied, while
-    /// the token may not read whether its host has a login. In metrics: a host is sent to a tunnel without its rule or the proxy.
+    /// the token may not read whether its host has a login. In metrics: a host is sent to a tunnel without its rule or the proxy,
+    /// or its CNAME records form a circle.
     HostNotServed => Look,
     /// Cloudflare could not connect to the database of a Hyperdrive, or could not log in. The message has the cause.
     OriginRejected => Look,
@@ -360,7 +361,7 @@ reasons! {
     /// Event on an Ingress: `spec.tls` is ignored, because Cloudflare terminates TLS. You can remove the field.
     TLSIgnored => None,
     /// Event on an Ingress: a rule was skipped because its host is not a valid DNS name, or because it has no paths and
-    /// the Ingress has no default backend. Correct or remove the rule.
+    /// the Ingress has no default backend. On an HTTPRoute: cloudflared cannot do what a rule asks for. Correct or remove the rule.
     RuleSkipped => None,
     /// Event on an Ingress: it has an invalid annotation or cannot be parsed. Its existing tunnel rules and DNS records
     /// stay unchanged until you fix the problem named in the message.
@@ -392,11 +393,11 @@ reasons! {
     /// Event on an Ingress: an older Ingress already sets the default backend for the same host, or for the tunnel if
     /// neither names a host. Remove `spec.defaultBackend` from one of the two.
     DefaultBackendConflict => Wait,
-    /// Event on an Ingress: plain HTTP is sent to port 443 or to a port named `https`. If the port expects TLS, set the
-    /// `backend-protocol` annotation to `https`.
+    /// Event on an Ingress or HTTPRoute: plain HTTP is sent to port 443 or to a port named `https`. Set the `backend-protocol`
+    /// annotation to `https` if the port expects TLS, and otherwise to `http`.
     PlainHTTP => None,
     /// Event on an Ingress: a port has the `appProtocol` `kubernetes.io/h2c`, but cloudflared speaks HTTP/2 only over TLS.
-    /// Requests return 502 unless the port also accepts HTTP/1.1.
+    /// Requests return 502 unless the port also accepts HTTP/1.1. If it does, set the `backend-protocol` annotation to `http`.
     UnsupportedProtocol => None,
     /// Event on a GatewayClass, Gateway or HTTPRoute: kflare does not accept it, or one of its listeners or parents. The
     /// message and its `Accepted` condition name the field to correct. In metrics: no class or Gateway serves the route.
@@ -412,7 +413,8 @@ reasons! {
     /// `kflare.dev/adoption-policy: adopt` to replace it for good.
     DNSRecordConflict => Look,
     /// Event on an Ingress: a host is too many levels below the zone for the zone's Universal SSL certificate. Use
-    /// another host, or order a certificate that covers it.
+    /// another host, or order a certificate that covers it and list its names in the Zone's annotation
+    /// `kflare.dev/edge-certificates`.
     CertificateNotCovering => None,
     /// Event on an Ingress: the zone of a host is pending, moved or paused, so visitors do not reach the tunnel. Set the
     /// name servers in the message at your registrar, or resume the zone.
@@ -460,7 +462,8 @@ reasons! {
     TunnelDown => None,
     /// Only in metrics: every pool of the host's load balancer is drained or unhealthy. Run `kflare check`.
     NoHealthyPool => None,
-    /// Only in metrics: the host's AccessApplication has no policy, so every request is denied. Add one.
+    /// Only in metrics: the host's application has no policy, so every request is denied. Add one. Also if the host has no
+    /// application, while the account requires one for every host.
     NoAccessPolicy => None,
     /// Only in metrics: the host is new, and kflare has not written its rules or records yet. If that lasts, run `kflare check`.
     NotReconciled => None,

@@ -22,6 +22,9 @@ pub(crate) struct Affected<'r> {
     pub(crate) name: &'r str,
     /// The name of its link, if the hosts differ in that.
     pub(crate) link: Option<&'r str>,
+    /// The path that fails, if its others do not fail alike.
+    #[serde(skip)]
+    pub(crate) path: Option<&'r str>,
     #[serde(skip)]
     pub(crate) host: &'r Host,
 }
@@ -67,6 +70,7 @@ fn cause<'r>(state: State, group: &[(&'r Host, Option<&'r Link>)]) -> Cause<'r> 
     let affected = |&(host, link): &(&'r Host, Option<&'r Link>)| Affected {
         name: &host.name,
         link: if shares_link { None } else { link.map(|link| link.name.as_str()) },
+        path: host.failing_path(),
         host,
     };
     Cause { state, message, hosts: group.iter().map(affected).collect() }

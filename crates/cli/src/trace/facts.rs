@@ -39,7 +39,12 @@ pub(crate) fn declared(snapshot: &Snapshot) -> Declared {
         },
         resources: resources.collect(),
         routes: snapshot.assumed_routing().map(|routing| routes(snapshot, &routing, scope.clone())),
-        services: Some(Services::new(snapshot.all(SERVICE.kind), scope, snapshot.endpoints.clone())),
+        services: Some(Services::new(
+            snapshot.all(SERVICE.kind),
+            scope,
+            snapshot.endpoints.clone(),
+            snapshot.namespace_labels().into_keys().collect(),
+        )),
         published: published::all(snapshot),
         connectors: connectors.collect(),
         connections: BTreeMap::new(),

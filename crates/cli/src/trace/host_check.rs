@@ -36,6 +36,8 @@ pub(crate) fn last_check(snapshot: &Snapshot) -> LastCheck {
     } else if is_in_doubt {
         State::Warning
             .because(format!("{ago} ago, but not all of its findings are shown; run `kflare check`"))
+    } else if let Some(skipped) = &summary.skipped {
+        State::Ok.because(format!("{ago} ago; {skipped}"))
     } else {
         State::Ok.because(format!("{ago} ago"))
     };

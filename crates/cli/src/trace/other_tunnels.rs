@@ -8,26 +8,37 @@ use plan::trace::{Facts, Host, Step, follow};
 /// Returns the hosts by the address of their tunnel.
 pub(crate) fn of(facts: &Facts, hosts: &[Host]) -> BTreeMap<String, Vec<String>> {
     let mut tunnels = BTreeMap::<_, Vec<_>>::new();
+    let mut ends = BTreeMap::new();
     for host in hosts {
-        if let Some(address) = tunnel_address(facts, host) {
+        if let Some(address) = origin(host).and_then(|target| tunnel_address(facts, target, &mut ends)) {
             tunnels.entry(address).or_default().push(host.name.clone());
         }
     }
     tunnels
 }
 
-/// Follows a host's origin through the aliases that the cluster declares.
-fn tunnel_address(facts: &Facts, host: &Host) -> Option<String> {
-    let mut aliases = Vec::new();
-    let mut target = origin(host)?;
-    while !target.ends_with(TUNNEL_DOMAIN) {
-        if aliases.contains(&target) || !facts.knows(&target) {
-            return None;
+/// Follows a target through the aliases that the cluster declares. `ends` has the result for each alias that was followed before.
+fn tunnel_address(
+    facts: &Facts,
+    target: String,
+    ends: &mut BTreeMap<String, Option<String>>,
+) -> Option<String> {
+    let (mut aliases, mut next) = (Vec::new(), Some(target));
+    let end = loop {
+        let Some(target) = next else { break None };
+        if target.ends_with(TUNNEL_DOMAIN) {
+            break Some(target);
         }
-        let next = origin(&follow(facts, &target, None))?;
-        aliases.push(std::mem::replace(&mut target, next));
-    }
-    Some(target)
+        if let Some(known) = ends.get(&target) {
+            break known.clone();
+        }
+        // If the walk returns to this alias, it is in a circle, which has no end.
+        ends.insert(target.clone(), None);
+        next = if facts.knows(&target) { origin(&follow(facts, &target, None)) } else { None };
+        aliases.push(target);
+    };
+    ends.extend(aliases.into_iter().map(|alias| (alias, end.clone())));
+    end
 }
 
 /// Returns the target of a host's record, unless that is a tunnel of this cluster.

@@ -6,8 +6,8 @@ use std::sync::atomic::{AtomicU64, Ordering};
 
 use harness::budget;
 use harness::simulation::{
-    FIRST_ACCESS_SEED, FIRST_CLUSTERS_SEED, FIRST_GRANTS_SEED, FIRST_MIXED_SEED, FIRST_MOVES_SEED,
-    FIRST_PAIR_SEED, FIRST_PUBLISHER_SEED, in_order, request_log, run_seed, sweep,
+    FIRST_ACCESS_SEED, FIRST_CHARTS_SEED, FIRST_CLUSTERS_SEED, FIRST_GRANTS_SEED, FIRST_MIXED_SEED,
+    FIRST_MOVES_SEED, FIRST_PAIR_SEED, FIRST_PUBLISHER_SEED, in_order, request_log, run_seed, sweep,
 };
 
 /// Seeds that are run here, and their budget; `.ci/full seeds` runs thousands of new ones.
@@ -71,6 +71,7 @@ fn seeds_converge_and_keep_every_promise() {
         .chain(FIRST_MIXED_SEED..FIRST_MIXED_SEED + budget::runs(CLUSTERS_BUDGET, SEEDS))
         .chain(FIRST_MOVES_SEED..FIRST_MOVES_SEED + budget::runs(ACCESS_BUDGET, SEEDS))
         .chain(FIRST_PAIR_SEED..FIRST_PAIR_SEED + budget::runs(CLUSTERS_BUDGET, SEEDS))
+        .chain(FIRST_CHARTS_SEED..FIRST_CHARTS_SEED + budget::runs(ACCESS_BUDGET, SEEDS))
         .chain(budget::sample(&kept, KEPT_BUDGET).into_iter().map(|(seed, _)| *seed))
         .collect();
     let failures = all(&seeds, |seed| {

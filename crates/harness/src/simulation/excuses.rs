@@ -60,7 +60,6 @@ excuses! {
     ForgottenTunnel: "a host stayed on the tunnel of a forgotten cluster, and a newer route or resource reported the conflict",
     // The host check does not read what no manifest is about.
     UnmanagedRecord: "a host had no record, and no manifest asks for one",
-    UnmanagedLogin: "a host had a login from elsewhere, in a cluster that has no Access application",
     PausedWithoutZone: "a paused resource had no record, and its Zone had no zone in Cloudflare",
     PausedBeforeCreate: "a custom domain or load balancer was paused before it was created",
     PrivateHostname: "a private hostname was also public, without a manifest of the same cluster",

@@ -96,6 +96,7 @@ pub const ANNOTATIONS: &[&str] = &[
     DELETION_POLICY,
     CONFIRM_EXPIRY,
     OPEN_LOGIN,
+    EDGE_CERTIFICATES,
     RECONCILE_AT,
     CREATING,
     DELETING,
@@ -136,6 +137,8 @@ pub const ACCESS: &str = "kflare.dev/access";
 pub const PUBLIC: &str = "kflare.dev/public";
 /// AccessApplication annotation. If `true`, it gets no warning although anybody can log in.
 pub const OPEN_LOGIN: &str = "kflare.dev/open-login";
+/// Zone annotation. Lists the names that an edge certificate covers besides the universal one, so that their hosts get no warning.
+pub const EDGE_CERTIFICATES: &str = "kflare.dev/edge-certificates";
 /// Class annotation. If `true`, a route that no AccessApplication protects returns 503.
 pub const REQUIRE_ACCESS: &str = "kflare.dev/require-access";
 /// What a Zone waits for while Cloudflare proxies nothing of it.

@@ -31,6 +31,8 @@ pub struct Visitors {
     pub changes: Vec<VisitorChange>,
     /// What could not be read, so that there may be more.
     pub unread: Vec<String>,
+    /// What the token may not read, although no manifest needs that.
+    pub skipped: Option<String>,
     /// The number of requests that this took.
     pub reads: usize,
 }
@@ -82,7 +84,7 @@ impl Ended {
         unread.sort();
         unread.dedup();
         let changes = visitor_changes(before, after, has_default_tunnel);
-        Visitors { changes, unread, reads: self.count.get() - earlier }
+        Visitors { changes, unread, skipped: live[0].skipped.clone(), reads: self.count.get() - earlier }
     }
 }
 

@@ -20,8 +20,8 @@ pub fn zone_of<'z>(host: &str, zones: &'z [Zone]) -> Option<&'z Zone> {
 
 /// Whether the host is too deep for the zone's universal certificate, which covers the apex and one subdomain level.
 #[must_use]
-pub fn is_deeper_than_certificate(host: &str, zone: &Zone) -> bool {
-    is_below(host, &zone.name) && host.matches('.').count() > zone.name.matches('.').count() + 1
+pub fn is_deeper_than_certificate(host: &str, zone: &str) -> bool {
+    is_below(host, zone) && host.matches('.').count() > zone.matches('.').count() + 1
 }
 
 #[cfg(test)]
@@ -54,11 +54,10 @@ mod tests {
 
     #[test]
     fn certificates_reach_one_level() {
-        let zone = &zones(&["example.com"])[0];
         let deep =
             ["test.dev.example.com", "*.dev.example.com", "dev.example.com", "*.example.com", "example.com"];
         assert_eq!(
-            deep.map(|host| is_deeper_than_certificate(host, zone)),
+            deep.map(|host| is_deeper_than_certificate(host, "example.com")),
             [true, true, false, false, false]
         );
     }

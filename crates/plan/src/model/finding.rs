@@ -6,6 +6,7 @@ use kinds::json::as_text;
 use kinds::{Reason, Resource, names};
 use serde::{Deserialize, Serialize};
 
+use super::path::Path;
 use crate::limits::FINDING_HOSTS_MAX;
 
 /// A step on the way of a request.
@@ -188,6 +189,15 @@ impl Finding {
     #[must_use]
     pub fn without_login(scope: Scope) -> Self {
         Self { impact: Impact::Waits, entry: Some(Entry::Public), ..Self::new(Reason::AccessNotReady, scope) }
+    }
+
+    /// Returns the finding for a rule of a shared tunnel that stays as a peer has written it, because this cluster's own
+    /// would answer with an error. `expression` is the rule's path.
+    #[must_use]
+    pub fn of_rule_of_peer(host: &str, expression: Option<&str>) -> Self {
+        let path =
+            Some(format!("/{}", Path::of_expression(expression).literal_start().trim_start_matches('/')));
+        Self { impact: Impact::Elsewhere, path, ..Self::new(Reason::Standby, Scope::host(host)) }
     }
 
     /// Whether it says where a host with a standby is served. Only the newest such state of a host applies.

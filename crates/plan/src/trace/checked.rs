@@ -9,7 +9,7 @@ use kinds::Reason;
 use kinds::hooks::domain_name::is_below;
 use serde::{Deserialize, Serialize};
 
-use super::result::{Health, Link, State};
+use super::result::{Health, Link, State, link_at};
 use crate::limits::{HOST_CHECK_BYTES_MAX, HOST_CHECK_INTERVALS};
 use crate::model::finding::{Finding, Impact, Step};
 use crate::model::{Event, MemberId};
@@ -68,6 +68,9 @@ pub struct HostCheck {
     /// What it could not read.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub unread: Vec<Unread>,
+    /// What it has left out because the token may not read it, although no manifest needs that. It is no warning.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub skipped: Option<String>,
     /// The state of each zone that is not active, or whose Zone says so wrongly, by name.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub zones: BTreeMap<String, String>,
@@ -90,6 +93,9 @@ impl HostCheck {
             let text = serde_json::to_string(&stored).unwrap_or_default();
             if text.len() <= HOST_CHECK_BYTES_MAX {
                 return text;
+            }
+            if stored.skipped.take().is_some() {
+                continue;
             }
             stored.truncated = true;
             // One cause of a failure says enough, and is worth less than an outage.
@@ -141,20 +147,27 @@ pub(super) struct Findings {
 
 /// One finding of a host check.
 #[derive(Clone, Copy)]
-pub(super) struct Noted<'f> {
+pub(super) struct CheckFinding<'f> {
     pub(super) object: &'f MemberId,
     pub(super) finding: &'f Finding,
     pub(super) message: &'f str,
 }
 
 impl Findings {
-    pub(super) fn of(&self, host: &str) -> Vec<Noted<'_>> {
-        let all =
-            self.by_host.get(host).into_iter().flatten().map(|position| &self.check.findings[*position]);
-        all.filter_map(|(object, event)| {
-            Some(Noted { object, finding: event.finding.as_deref()?, message: &event.note })
-        })
-        .collect()
+    /// Returns the findings about a host by the start of their paths, or under `None` if they are about all.
+    pub(super) fn of(&self, host: &str) -> BTreeMap<Option<&str>, Vec<CheckFinding<'_>>> {
+        let mut by_path = BTreeMap::<_, Vec<_>>::new();
+        for (object, event) in
+            self.by_host.get(host).into_iter().flatten().map(|position| &self.check.findings[*position])
+        {
+            let Some(finding) = event.finding.as_deref() else { continue };
+            by_path.entry(finding.path.as_deref()).or_default().push(CheckFinding {
+                object,
+                finding,
+                message: &event.note,
+            });
+        }
+        by_path
     }
 
     /// Whether a recent check has seen this step of a host. `None` if there is no check.
@@ -175,7 +188,7 @@ impl Findings {
     }
 }
 
-impl Noted<'_> {
+impl CheckFinding<'_> {
     /// Whether it says that the host is more open than its application.
     pub(super) fn is_opening(self) -> bool {
         self.finding.impact == Impact::Waits && self.finding.reason == Reason::LoginChanged
@@ -190,12 +203,7 @@ impl Noted<'_> {
             _ if self.is_opening() => State::Broken.because(self.message),
             _ => State::Warning.because(self.message),
         };
-        let position = links.iter().position(|link| link.step == *step).unwrap_or_else(|| {
-            let position = links.iter().position(|link| link.step > *step).unwrap_or(links.len());
-            links.insert(position, step.link("in Cloudflare", Health::UNCHECKED));
-            position
-        });
-        let link = &mut links[position];
+        let link = link_at(links, *step);
         let worst = health.clone().or_worse([link.health.clone()]);
         if worst == health {
             (link.health, link.object, link.tunnel) = (health, Some(self.object.clone()), tunnel.clone());

@@ -4,8 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use kinds::{Reason, names};
 
+use super::causes::is_shared;
 use super::facts::Facts;
-use super::follow::{SHARED, follow, follow_with};
+use super::follow::Follower;
 use super::live::Live;
 use super::result::{Found, Host, Link, Repair, Trace};
 use crate::model::MemberId;
@@ -36,15 +37,17 @@ pub struct Comparison {
 /// Compares a host with Cloudflare. The facts must not include an earlier host check.
 #[must_use]
 pub fn compare(facts: &Facts, live: &Live, name: &str) -> Comparison {
-    let (declared, actual) = (follow(facts, name, None), follow_with(facts, Some(live), name, None));
+    let ((follower, declared), (_, actual)) =
+        (Follower::start(facts, None, name), Follower::start(facts, Some(live), name));
+    let by_start = BTreeMap::from_iter(declared.paths.iter().rev().map(|trace| (&trace.start, trace)));
     let paths = Vec::from_iter(actual.paths.iter().filter(|trace| !trace.start.is_empty()));
     let mut starts: BTreeMap<Difference, BTreeSet<&str>> = BTreeMap::new();
     for trace in &paths {
         let added;
-        let said = match declared.paths.iter().find(|said| said.start == trace.start) {
-            Some(said) => Some(said),
+        let said = match by_start.get(&trace.start) {
+            Some(said) => Some(*said),
             None => {
-                added = follow(facts, name, Some(&trace.start));
+                added = follower.at(&trace.start);
                 added.paths.first()
             }
         };
@@ -72,8 +75,7 @@ fn differences(facts: &Facts, host: &str, declared: &Trace, actual: &Trace) -> V
     let outages =
         Vec::from_iter(declared.links.iter().filter_map(|link| Some((link.step, link.health.outage?))));
     // What kflare has failed to write is missing in Cloudflare too, and its own report knows the cause.
-    let is_explained =
-        outages.iter().any(|(step, reason)| *step != Step::Service && !SHARED.contains(reason));
+    let is_explained = outages.iter().any(|(step, reason)| *step != Step::Service && !is_shared(*reason));
     let is_new = |found: &Found| match found.finding.reason {
         Reason::LoginChanged => true,
         _ => !is_explained && outages.iter().all(|(step, _)| *step != found.finding.step),

@@ -5,7 +5,8 @@ use std::collections::BTreeSet;
 use kinds::Reason;
 use kinds::names::routing::{BALANCER_KIND, PARAMETERS_KIND, RECORD_KIND, TUNNEL_DOMAIN};
 
-use super::facts::{EVENT, Facts, HostFacts, Record, is_custom_domain};
+use super::aliases::Endless;
+use super::facts::{EVENT, Facts, HostFacts, Publication, Record, is_custom_domain};
 use super::health::Standing;
 use super::result::{Health, Link, State};
 use super::way::{Instead, Reported, Through, Way};
@@ -32,6 +33,9 @@ pub(super) fn resolve(facts: &Facts, host: &str) -> Way {
             .unwrap_or_else(|| through_records(facts, host, named, &reported)),
     };
     way.asks_for_record = named.asks_for_record();
+    if let (Some(link), Some(endless)) = (way.links.first_mut(), endless_aliases(facts, name)) {
+        link.health = link.health.clone().or_worse([endless]);
+    }
     if name != host
         && let Some(link) = way.links.first_mut()
     {
@@ -43,6 +47,11 @@ pub(super) fn resolve(facts: &Facts, host: &str) -> Way {
         way.links.extend(unknown.map(|health| Step::DNS.link("other records", health)));
     }
     let (zone, is_active) = zone::link(facts, host, named, &reported, &way);
+    let certificate = zone::declared_certificate(facts, host, named, &reported, &way);
+    // A route has a Warning that says the same.
+    if reported.with(Reason::CertificateNotCovering).is_none() {
+        way.advice.extend(way.asked_by.clone().zip(certificate.as_ref().map(|doubt| doubt.message.clone())));
+    }
     let is_in_doubt = way.links.iter().any(|link| link.step != Step::Pool && link.health.state > State::Ok);
     // A remark on an unproxied load balancer is often that very fact.
     if way.is_proxied == Some(true) && (!is_active || is_in_doubt) {
@@ -50,7 +59,6 @@ pub(super) fn resolve(facts: &Facts, host: &str) -> Way {
     }
     let idle = named.balancers.iter().filter(|balancer| !balancer.is_serving);
     way.links.extend(idle.map(|balancer| balancer::idle(balancer, with_record.is_some())));
-    let certificate = reported.with(Reason::CertificateNotCovering);
     way.links.insert(0, Link { health: zone.health.clone().or_worse(certificate), ..zone });
     way.sync = reported.at(Step::Tunnel);
     // Behind a load balancer, neither the record nor the cluster that holds it decides where requests go.
@@ -61,6 +69,25 @@ pub(super) fn resolve(facts: &Facts, host: &str) -> Way {
         add_clusters(&mut way, &reported);
     }
     way
+}
+
+/// Judges CNAME records that lead to no address.
+fn endless_aliases(facts: &Facts, host: &str) -> Option<Health> {
+    let is_balanced = |name: &str| {
+        facts.hosts.get(name).is_some_and(|named| named.balancers.iter().any(|balancer| balancer.is_serving))
+    };
+    let endless =
+        Endless::of(host, |name| facts.cnames.get(name).map(String::as_str).filter(|_| !is_balanced(name)))?;
+    let is_written = |name: &&str| {
+        let mut records = facts.hosts.get(*name).into_iter().flat_map(|named| &named.records);
+        records.all(|record| record.standing == Standing::InSync)
+    };
+    Some(match &endless {
+        Endless::Circle(names) if names.iter().all(is_written) => {
+            Health::down(Reason::HostNotServed, endless.message())
+        }
+        Endless::Circle(_) | Endless::TooMany => State::Warning.because(endless.message()),
+    })
 }
 
 /// Adds where the host is served if other clusters hold it too, and the changes that this cluster leaves to them.
@@ -95,6 +122,19 @@ fn leads_to_tunnel(facts: &Facts, host: &str) -> bool {
 pub(super) fn route_tunnel<'f>(facts: &'f Facts, host: &str) -> Option<&'f TunnelSource> {
     let named = facts.hosts.get(host).filter(|named| named.records.is_empty())?;
     Some(&named.routes.iter().find(|route| route.manages_dns)?.tunnel)
+}
+
+/// Whether the requests for a record's target pass the proxy. One proxied record among its aliases is enough.
+fn is_proxied_alias(facts: &Facts, target: &str) -> bool {
+    facts.cname_chain(target).filter_map(|name| facts.hosts.get(name)).any(|named| {
+        match named.records.as_slice() {
+            [] => {
+                named.routes.iter().any(|route| route.manages_dns)
+                    || named.publications.iter().any(|published| published.is_proxied)
+            }
+            records => records.iter().any(|record| record.is_proxied && record.standing == Standing::InSync),
+        }
+    })
 }
 
 fn through_records(facts: &Facts, host: &str, named: &HostFacts, reported: &Reported<'_>) -> Way {
@@ -141,7 +181,8 @@ fn of_records(facts: &Facts, host: &str, named: &HostFacts, records: &[&Record])
     let mut origin = Health::UNCHECKED;
     for record in records {
         let referenced = record.tunnel.clone().map(TunnelSource::Tunnel);
-        let tunnel = tunnel_at(facts, host, &record.content, record.is_proxied).or(referenced);
+        let is_proxied = record.is_proxied || is_proxied_alias(facts, &record.content);
+        let tunnel = tunnel_at(facts, host, &record.content, is_proxied).or(referenced);
         // A published Gateway does not show the default tunnel's address.
         let may_be_default = record.content.ends_with(TUNNEL_DOMAIN)
             && facts.tunnel_targets.values().all(|known| *known != TunnelSource::Default)
@@ -151,12 +192,10 @@ fn of_records(facts: &Facts, host: &str, named: &HostFacts, records: &[&Record])
         way.is_outdated |= record.standing == Standing::Outdated;
         way.is_unwritten |= record.standing == Standing::Waiting;
         way.is_proxied = match record.standing {
-            Standing::InSync | Standing::Absent(_) => way.is_proxied.map(|all| all && record.is_proxied),
+            Standing::InSync | Standing::Absent(_) => way.is_proxied.map(|all| all && is_proxied),
             Standing::Outdated | Standing::Waiting | Standing::Standby => None,
         };
-        if tunnel.is_none()
-            && record.is_proxied
-            && route_tunnel(facts, facts.last_alias(&record.content)).is_some()
+        if tunnel.is_none() && is_proxied && route_tunnel(facts, facts.last_alias(&record.content)).is_some()
         {
             origin = State::Warning.because(
                 "its tunnel has no rule for this host, so visitors get 404 unless a redirect answers; add a route for the host, \
@@ -190,6 +229,7 @@ fn record_link(facts: &Facts, named: &HostFacts, record: &Record, tunnel: Option
     let health = match passed {
         Some(route) => facts.unknown(&[PARAMETERS_KIND]).unwrap_or_else(|| beside_rule(named, record, route)),
         None if record.is_proxied => State::Ok.because("proxied"),
+        None if is_proxied_alias(facts, &record.content) => State::Ok.because("proxied through its alias"),
         None if tunnel.is_some() || record.content.ends_with(TUNNEL_DOMAIN) => {
             Health::down(Reason::HostNotServed, "a tunnel needs Cloudflare's proxy; set spec.proxied to true")
         }
@@ -255,7 +295,10 @@ fn add_publications(facts: &Facts, host: &str, named: &HostFacts, way: &mut Way)
     way.links.extend(named.publications.iter().map(|publication| publication.link.clone()));
     way.asked_by = working.first().and_then(|publication| publication.link.object.clone());
     let with_records = working.iter().filter(|publication| !publication.targets.is_empty());
-    way.is_proxied = with_records.map(|publication| publication.is_proxied).reduce(|all, next| all && next);
+    let is_proxied = |publication: &&Publication| {
+        publication.is_proxied || publication.targets.iter().any(|target| is_proxied_alias(facts, target))
+    };
+    way.is_proxied = with_records.map(is_proxied).reduce(|all, next| all && next);
     let targets = working.iter().flat_map(|publication| &publication.targets);
     let targets = BTreeSet::from_iter(targets.map(String::as_str));
     let is_proxied = way.is_proxied == Some(true);

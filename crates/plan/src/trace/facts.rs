@@ -6,15 +6,18 @@ use std::sync::Arc;
 use ipnet::IpNet;
 use kinds::{Key, Kind, Reason};
 
+use super::aliases::ALIASES_MAX;
 use super::checked::{ACTIVE, Findings, PAUSED};
 use super::health::{Standby, Standing};
 use super::policies::Admission;
 use super::result::{Health, Link, State};
-use super::services::{Backend, Backends};
+use super::rule::{Rule, Unserved};
+use super::services::Backends;
 use super::warnings::{Warning, Warnings};
 use crate::dns::host::covering;
 use crate::model::MemberId;
 use crate::routing::index::TunnelSource;
+use crate::routing::source::DeclaredPath;
 
 /// The kind of cloudflared's workload.
 pub const DEPLOYMENT: &str = "Deployment";
@@ -27,9 +30,6 @@ pub const NAMESPACE: &str = "Namespace";
 
 /// The key for applications and Worker routes with a wildcard, and for rules without a host.
 pub(super) const ANY: &str = "*";
-
-/// Ends a loop of records. Real chains have one or two aliases.
-pub(super) const ALIASES_MAX: usize = 8;
 
 /// Whether a kind attaches one hostname to a product, as the custom domains of Workers, Pages and R2 do.
 pub(super) fn is_custom_domain(kind: &Kind) -> bool {
@@ -64,6 +64,8 @@ pub struct Facts {
     pub(super) cnames: BTreeMap<String, String>,
     /// The names that a CNAME points at.
     pub(super) aliases: BTreeSet<String>,
+    /// The Host headers that load balancers send to tunnels in place of the visitor's.
+    pub(super) origin_hosts: BTreeSet<String>,
     pub(super) routes: BTreeMap<MemberId, Box<Route>>,
     pub(super) backends: Backends,
     pub(super) private: Vec<PrivateRoute>,
@@ -92,8 +94,7 @@ pub(super) struct HostFacts {
     /// Oldest first.
     pub(super) routes: Vec<HostRoute>,
     pub(super) rules: Vec<Rule>,
-    /// The objects that name the host but do not serve it, each with whether it seems meant to.
-    pub(super) unserved: Vec<(Link, bool)>,
+    pub(super) unserved: Vec<Unserved>,
     /// The HTTPRoutes that a published Gateway serves.
     pub(super) published: Vec<Arc<PublishedRoute>>,
 }
@@ -141,6 +142,8 @@ pub(super) struct Zone {
     /// Whether another provider has its name servers, and so decides which hosts reach Cloudflare.
     pub(super) is_partial: bool,
     pub(super) has_id: bool,
+    /// The names that its Zone says have an edge certificate.
+    pub(super) certificates: Vec<String>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -235,7 +238,7 @@ pub(super) struct Pool {
     pub(super) addresses: Vec<String>,
 }
 
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(super) struct Application {
     pub(super) id: MemberId,
     /// Its own, or that of a policy.
@@ -324,25 +327,7 @@ pub(super) struct PublishedRoute {
     pub(super) id: MemberId,
     /// What that controller has against it, each with the name of the Gateway.
     pub(super) failures: Vec<(String, Health)>,
-    pub(super) services: Vec<Key>,
-}
-
-/// A rule of a tunnel.
-#[derive(Debug)]
-pub(super) struct Rule {
-    pub(super) tunnel: TunnelSource,
-    pub(super) position: usize,
-    pub(super) route: Option<MemberId>,
-    /// Empty if it matches every host.
-    pub(super) host: String,
-    pub(super) path: Option<String>,
-    /// As cloudflared gets it.
-    pub(super) service: String,
-    pub(super) backend: Backend,
-    /// The audiences whose tokens cloudflared requires, if it requires one.
-    pub(super) audiences: Option<Vec<String>>,
-    /// Whether its route asks for Access.
-    pub(super) is_protected: bool,
+    pub(super) paths: Vec<DeclaredPath>,
 }
 
 /// A TunnelRoute or a TunnelHostnameRoute.
@@ -401,9 +386,10 @@ impl Facts {
         self.cname_chain(name).last().unwrap_or(name)
     }
 
-    /// Returns this name, and each one that its CNAMEs lead to.
+    /// Returns this name, and each one that its CNAMEs lead to. The link of a host says if they have no end.
     pub(super) fn cname_chain<'f>(&'f self, name: &'f str) -> impl Iterator<Item = &'f str> {
-        std::iter::successors(Some(name), |name| self.cnames.get(*name).map(String::as_str)).take(ALIASES_MAX)
+        std::iter::successors(Some(name), |name| self.cnames.get(*name).map(String::as_str))
+            .take(ALIASES_MAX + 1)
     }
 
     /// Returns the ID of a tunnel, once it has one.
@@ -414,14 +400,21 @@ impl Facts {
         }
     }
 
-    /// Whether an object serves a host, has a rule for it or covers it with its login.
-    pub(super) fn is_on_way(&self, object: &MemberId, host: &str) -> bool {
-        self.matching(host).any(|named| {
-            named.holders().any(|holder| holder == object)
-                || named.rules.iter().any(|rule| rule.route.as_ref() == Some(object))
-                || named.applications.iter().any(|(_, application)| application.id == *object)
-                || named.workers.iter().any(|route| route.link.object.as_ref() == Some(object))
-        })
+    /// The objects that serve a host, have a rule for it or cover it with their login.
+    pub(super) fn on_way(&self, host: &str) -> BTreeSet<&MemberId> {
+        let mut objects = BTreeSet::new();
+        for named in self.matching(host) {
+            objects.extend(named.holders());
+            objects.extend(named.rules.iter().filter_map(|rule| rule.route.as_ref()));
+            objects.extend(named.applications.iter().map(|(_, application)| &application.id));
+            objects.extend(named.workers.iter().filter_map(|route| route.link.object.as_ref()));
+        }
+        objects
+    }
+
+    /// Whether a name is only there for other hosts to point at.
+    pub(super) fn is_only_alias(&self, host: &str) -> bool {
+        self.aliases.contains(host) && !self.has_rule(host)
     }
 
     pub(super) fn was_served(&self, route: &MemberId) -> bool {

@@ -1,18 +1,185 @@
-//! Follows the requests for one host, and collects its problems.
+//! Gives the verdict on one host from the traces of its requests.
+
+use std::collections::BTreeSet;
 
 use kinds::Reason;
 
+use super::causes::{CauseOrder, Causes};
 use super::facts::{Facts, is_foreign};
 use super::live::Live;
 use super::login::NO_POLICY;
-use super::private;
-use super::result::{Access, Affected, Health, Host, Link, Outcome, State, Trace, note};
-use super::visit::{Followed, Visit};
+use super::result::{Access, Health, Host, Link, Outcome, State, Trace};
+use super::rule::Doubt;
+use super::tracer::{Followed, Tracer};
+use super::unwritten::Unwritten;
+use super::{private, unserved};
 use crate::model::finding::{Entry, Step};
 
-/// The causes that a whole zone, tunnel or load balancer shares.
-pub(super) const SHARED: [Reason; 4] =
-    [Reason::ZoneNotActive, Reason::ConnectorUnavailable, Reason::TunnelDown, Reason::NoHealthyPool];
+/// Says what a visitor gets at one path of a host, or at all of them, and who may enter.
+#[must_use]
+pub fn follow(facts: &Facts, name: &str, path: Option<&str>) -> Host {
+    let (follower, whole) = Follower::start(facts, None, name);
+    path.map_or(whole, |path| follower.at(path))
+}
+
+/// Follows single paths of a host, without repeating what all of them share.
+pub(super) struct Follower<'f> {
+    facts: &'f Facts,
+    name: &'f str,
+    /// `None` if only enrolled devices reach the host.
+    public: Option<Public<'f>>,
+}
+
+/// What holds for all requests from the internet.
+struct Public<'f> {
+    tracer: Tracer<'f>,
+    access: Access,
+    entry: Entry,
+    is_standby: bool,
+    /// Whether a login without a policy covers every path.
+    denies_all: bool,
+    unwritten: Unwritten<'f>,
+}
+
+/// The objects that have a problem at the host, as in the fields of [`Host`].
+struct Problems<'f> {
+    down: Causes<'f>,
+    open: Causes<'f>,
+    standbys: Causes<'f>,
+    advice: Causes<'f>,
+}
+
+impl<'f> Follower<'f> {
+    /// Follows all paths. What is `live` replaces the declared facts and the last host check.
+    pub(super) fn start(facts: &'f Facts, live: Option<&'f Live>, name: &'f str) -> (Self, Host) {
+        let (mut public, mut all) = (None, Vec::new());
+        if !private::covers(facts, name) || facts.covering(name).any(|(_, named)| named.is_listed) {
+            let tracer = Tracer::new(facts, live, name);
+            all = tracer.paths(None);
+            public = Some(Public::new(tracer, &all));
+        }
+        let follower = Self { facts, name, public };
+        let whole = follower.verdict(all, None);
+        (follower, whole)
+    }
+
+    /// Follows the path of one URL.
+    pub(super) fn at(&self, url: &str) -> Host {
+        let followed = self.public.as_ref().map(|public| public.tracer.paths(Some(url)));
+        self.verdict(followed.unwrap_or_default(), Some(url))
+    }
+
+    fn verdict(&self, followed: Vec<Followed>, url: Option<&str>) -> Host {
+        let (none, public) = (|| Causes::new(self.name), self.public.as_ref());
+        let mut problems = Problems { down: none(), open: none(), standbys: none(), advice: none() };
+        let mut paths = public.map(|public| public.traces(followed, url, &mut problems)).unwrap_or_default();
+        paths.extend(private::traces(self.facts, self.name));
+        for trace in &mut paths {
+            excuse_deleted(self.facts, trace);
+            conclude(trace, &mut problems.down);
+        }
+        let states = paths.iter().flat_map(|trace| &trace.links).map(|link| link.health.state);
+        Host {
+            name: self.name.to_owned(),
+            state: states.max().unwrap_or(State::Unchecked),
+            access: public.map_or(Access::Private, |public| public.access),
+            entry: public.map_or(Entry::Login, |public| public.entry),
+            paths,
+            down: problems.down.into_vec(),
+            open: problems.open.into_vec(),
+            standbys: problems.standbys.into_vec(),
+            advice: problems.advice.into_vec(),
+            is_standby: public.is_some_and(|public| public.is_standby),
+        }
+    }
+}
+
+impl<'f> Public<'f> {
+    fn new(tracer: Tracer<'f>, all: &[Followed]) -> Self {
+        let mut own = tracer.way.tunnels.iter().filter(|through| !is_foreign(&through.tunnel)).peekable();
+        let is_standby = own.peek().is_some() && own.all(|through| through.instead.is_some());
+        let unwritten = if is_standby {
+            Unwritten::default()
+        } else {
+            let with_rule =
+                BTreeSet::from_iter(all.iter().filter_map(|followed| followed.trace.asked_by.as_ref()));
+            Unwritten::of(tracer.facts, tracer.host, &with_rule, tracer.way.is_balanced)
+        };
+        Self {
+            access: overall(all.iter().map(|followed| followed.trace.access)),
+            entry: all.iter().map(|followed| followed.trace.entry).min().unwrap_or(Entry::Unknown),
+            denies_all: all.iter().all(|followed| followed.login.lacks_policy),
+            is_standby,
+            unwritten,
+            tracer,
+        }
+    }
+
+    /// Completes the traces of all paths or of one `url`, and collects the problems that no link shows.
+    fn traces(&self, all: Vec<Followed>, url: Option<&str>, problems: &mut Problems<'_>) -> Vec<Trace> {
+        let Tracer { facts, host, way, .. } = &self.tracer;
+        // Cloudflare may show that another cluster's tunnel has the rule.
+        let has_rule = |followed: &Followed| {
+            followed.has_rule || self.tracer.is_live() && followed.trace.outcome == Outcome::Leaves
+        };
+        let is_served = way.origin.is_some() && way.tunnels.is_empty() || all.iter().any(has_rule);
+        let mut traces = Vec::with_capacity(all.len());
+        for Followed { mut trace, login, spare_fault, doubt, .. } in all {
+            if self.denies_all
+                && let Some(link) = trace.links.iter_mut().find(|link| link.step == Step::Access)
+            {
+                deny_all(link);
+            }
+            // A Service that is scaled to zero may start at any time.
+            let is_passable = trace
+                .links
+                .iter()
+                .all(|link| link.health.outage.is_none_or(|why| why == Reason::NoEndpoints));
+            if is_passable && let Some((application, reason, why)) = &login.bypassed {
+                problems.open.add(application, *reason, why);
+            }
+            if is_passable && let Some(doubt) = &doubt {
+                add_doubt(doubt, url, &mut trace, &mut problems.advice);
+            }
+            for (object, advice) in login.advice.iter().chain(&way.advice) {
+                problems.advice.add(object, Reason::HostNotServed, advice);
+            }
+            if let Some((object, why)) =
+                trace.asked_by.as_ref().zip(spare_fault.as_ref().or(way.standby_problem.as_ref()))
+            {
+                problems.standbys.add(object, Reason::StandbyNotReady, why);
+            }
+            self.unwritten.apply(&mut trace);
+            confirm_undeclared(&mut trace.links);
+            facts.checked.mark_unconfirmed(host, &mut trace.links);
+            traces.push(trace);
+        }
+        unserved::add(&self.tracer, url, is_served, &mut traces);
+        if url.is_none() {
+            self.unwritten.add_causes(&mut problems.down, &mut problems.open);
+        }
+        traces
+    }
+}
+
+/// Puts a doubt on its link, and adds its advice for the route.
+fn add_doubt(doubt: &Doubt, url: Option<&str>, trace: &mut Trace, advice: &mut Causes<'_>) {
+    let (Some(route), Some(position)) =
+        (&trace.asked_by, trace.links.iter().position(|link| link.step == Step::Route))
+    else {
+        return;
+    };
+    let (link, why) = match doubt {
+        // It may be about other requests of the rule.
+        Doubt::Token(_) if url.is_some() => return,
+        Doubt::Token(why) => (trace.links.get_mut(position), why),
+        Doubt::Protocol(why) => (trace.links.get_mut(position + 1), why),
+    };
+    if let Some(link) = link {
+        link.health = link.health.clone().or_worse([State::Warning.because(why)]);
+        advice.add(route, Reason::HostNotServed, why);
+    }
+}
 
 /// A zone without a Zone and the default tunnel have no status to read. A record and a rule that kflare has written in them
 /// show that both exist.
@@ -30,70 +197,6 @@ fn confirm_undeclared(links: &mut [Link]) {
     }
 }
 
-/// Says what a visitor gets at one path of a host, or at all of them, and who may enter.
-#[must_use]
-pub fn follow(facts: &Facts, name: &str, path: Option<&str>) -> Host {
-    follow_with(facts, None, name, path)
-}
-
-/// The same, with what was just read from Cloudflare in place of the declared facts and the last host check.
-pub(super) fn follow_with(facts: &Facts, live: Option<&Live>, name: &str, path: Option<&str>) -> Host {
-    let mut host = Host {
-        name: name.to_owned(),
-        state: State::Unchecked,
-        access: Access::Private,
-        entry: Entry::Login,
-        paths: Vec::new(),
-        down: Vec::new(),
-        open: Vec::new(),
-        standbys: Vec::new(),
-        advice: Vec::new(),
-        is_standby: false,
-    };
-    let private = private::traces(facts, name);
-    if private.is_empty() || facts.covering(name).any(|(_, named)| named.is_listed) {
-        Visit::new(facts, live, name).run(path, &mut host);
-    }
-    host.paths.extend(private);
-    for trace in &mut host.paths {
-        finish(facts, name, trace, &mut host.down);
-    }
-    let links = host.paths.iter().flat_map(|trace| &trace.links);
-    host.state = links.map(|link| link.health.state).max().unwrap_or(State::Unchecked);
-    host
-}
-
-/// Decides the outcome of a path, and notes the objects that ask for it in vain.
-fn finish(facts: &Facts, host: &str, trace: &mut Trace, down: &mut Vec<Affected>) {
-    if trace.asked_by.as_ref().is_some_and(|object| facts.deleted.contains(object)) {
-        for link in &mut trace.links {
-            (link.health, link.found) = (link.health.clone().at_most_warning(""), None);
-        }
-    }
-    let mut failures =
-        Vec::from_iter(trace.links.iter().filter_map(|link| Some((link, link.health.outage?))));
-    // A resource that has failed is reported with the reason of its own condition. A cause that a whole zone or tunnel shares
-    // must not hide an object's own.
-    failures.sort_by_key(|(link, reason)| {
-        let is_of_resource = link.object.as_ref().is_some_and(|object| kinds::kind(object.kind).is_some());
-        let is_idle = *reason == Reason::NoEndpoints;
-        (is_idle, SHARED.contains(reason), !is_of_resource, *reason == Reason::NotReconciled)
-    });
-    for (link, reason) in &failures {
-        let Some(object) = link.object.as_ref().or(trace.asked_by.as_ref()) else { continue };
-        if let Some(affected) = note(down, host, object, *reason, &link.cause())
-            && *reason == Reason::TunnelDown
-        {
-            affected.tunnel.clone_from(&link.tunnel);
-        }
-    }
-    if !failures.is_empty() {
-        trace.outcome = Outcome::Error;
-    } else if trace.links.iter().any(|link| link.health.state == State::Unknown) {
-        trace.outcome = Outcome::Unknown;
-    }
-}
-
 /// A login without any policy is meant to close a part of a host, but not all of it.
 fn deny_all(link: &mut Link) {
     match link.found.take() {
@@ -108,119 +211,31 @@ fn deny_all(link: &mut Link) {
     }
 }
 
-impl Visit<'_> {
-    fn run(&self, path: Option<&str>, host: &mut Host) {
-        let whole = self.paths(None);
-        host.access = overall(whole.iter().map(|followed| followed.trace.access));
-        host.entry = whole.iter().map(|followed| followed.trace.entry).min().unwrap_or(Entry::Unknown);
-        let mut own = self.way.tunnels.iter().filter(|through| !is_foreign(&through.tunnel)).peekable();
-        host.is_standby = own.peek().is_some() && own.all(|through| through.instead.is_some());
-        let denies_all = whole.iter().all(|followed| followed.login.lacks_policy);
-        let shown = if path.is_some() { self.paths(path) } else { whole };
-        // Cloudflare may show that another cluster's tunnel has the rule.
-        let has_rule = |followed: &Followed| {
-            followed.has_rule || self.is_live() && followed.trace.outcome == Outcome::Leaves
-        };
-        let is_served = self.way.origin.is_some() || shown.iter().any(has_rule);
-        for Followed { mut trace, login, spare_fault, .. } in shown {
-            if denies_all && let Some(link) = trace.links.iter_mut().find(|link| link.step == Step::Access) {
-                deny_all(link);
-            }
-            // A Service that is scaled to zero may start at any time.
-            let is_passable = |link: &Link| link.health.outage.is_none_or(|why| why == Reason::NoEndpoints);
-            if let Some((application, reason, why)) = &login.bypassed
-                && trace.links.iter().all(is_passable)
-            {
-                note(&mut host.open, self.host, application, *reason, why);
-            }
-            for (object, advice) in login.advice.iter().chain(&self.way.advice) {
-                note(&mut host.advice, self.host, object, Reason::HostNotServed, advice);
-            }
-            if let Some((object, why)) =
-                trace.asked_by.as_ref().zip(spare_fault.as_ref().or(self.way.standby_problem.as_ref()))
-            {
-                note(&mut host.standbys, self.host, object, Reason::StandbyNotReady, why);
-            }
-            confirm_undeclared(&mut trace.links);
-            self.facts.checked.mark_unconfirmed(self.host, &mut trace.links);
-            host.paths.push(trace);
-        }
-        self.add_unserved(path, is_served, host);
-        if path.is_none() {
-            self.add_reported(host);
-        }
+/// An object that is being deleted no longer asks for its requests, so their failure is no outage.
+fn excuse_deleted(facts: &Facts, trace: &mut Trace) {
+    let is_deleted =
+        |object: &Option<_>| object.as_ref().is_some_and(|object| facts.deleted.contains(object));
+    let is_whole = is_deleted(&trace.asked_by);
+    for link in
+        trace.links.iter_mut().filter(|link| is_whole || link.step >= Step::Route && is_deleted(&link.object))
+    {
+        (link.health, link.found) = (link.health.clone().at_most_warning(""), None);
     }
+}
 
-    /// Adds the objects that name the host without serving it, and the rules that stay for another cluster.
-    fn add_unserved(&self, path: Option<&str>, is_served: bool, host: &mut Host) {
-        let Some((_, named)) = self.facts.covering(self.host).next() else { return };
-        if path.is_some() && is_served {
-            return;
-        }
-        for (link, is_meant) in &named.unserved {
-            let mut link = link.clone();
-            if !is_meant {
-                link.health.outage = None;
-            }
-            match host.paths.first_mut() {
-                Some(trace) if !is_served => trace.links.push(link),
-                _ if *is_meant => host.paths.push(Trace::apart("not served", link)),
-                _ => {}
-            }
-        }
-        if named.is_kept {
-            let why = "it stays public with paths that no route here asks for, because another cluster holds them; if that \
-                       cluster is gone, see `kflare clusters` and forget it";
-            if !is_served {
-                host.paths.clear();
-            }
-            host.paths.push(Trace::apart(
-                "kept",
-                Step::Route.link("kept for another cluster", State::Warning.because(why)),
-            ));
-        }
+/// Decides the outcome of a request, and adds the objects that ask for it in vain.
+fn conclude(trace: &mut Trace, down: &mut Causes<'_>) {
+    if trace.links.iter().any(|link| link.health.state == State::Unknown) {
+        trace.outcome = Outcome::Unknown;
     }
-
-    /// Adds the Warnings that take down a part of the host that no rule stands for, such as a path that was skipped. They
-    /// come first in `down`, because they know the cause best.
-    fn add_reported(&self, host: &mut Host) {
-        let Some(named) = self.facts.hosts.get(self.host) else { return };
-        if host.is_standby {
-            return;
-        }
-        let routes =
-            named.routes.iter().map(|route| &route.id).chain(named.published.iter().map(|route| &route.id));
-        for route in routes.filter(|route| !self.facts.deleted.contains(route)) {
-            let was_served = self.facts.was_served(route);
-            let mut all = self.facts.reports(route, self.host);
-            // The problem of a manifest may be only that something could not be read.
-            if self.facts.surroundings.unread.is_empty() {
-                all.extend(self.facts.notices(route, self.host));
-            }
-            if let Some(open) = all.iter().find(|warning| warning.finding.entry == Some(Entry::Public)) {
-                note(&mut host.open, self.host, route, open.reason, &open.message);
-            }
-            let mut applying =
-                all.iter().filter(|warning| self.applies(warning.reason, warning.finding.step));
-            let Some(outage) = applying.find(|warning| warning.is_outage(self.host, was_served)) else {
-                continue;
-            };
-            note(&mut host.down, self.host, route, outage.finding.reason, &outage.message);
-            let mut links = host.paths.iter().flat_map(|trace| &trace.links);
-            if links.all(|link| link.health.outage.is_none()) {
-                let link = Step::Route.link_of(route, outage.health(self.host, was_served));
-                host.paths.push(Trace::apart("not served", link));
-            }
-        }
-    }
-
-    /// Whether a route's Warning says more than the links do.
-    fn applies(&self, reason: Reason, step: Step) -> bool {
-        match step {
-            Step::Zone => reason != Reason::ZoneNotActive,
-            Step::Connector | Step::Cluster => false,
-            Step::DNS => !self.way.is_balanced,
-            _ => true,
+    for link in &trace.links {
+        let Some(reason) = link.health.outage else { continue };
+        trace.outcome = Outcome::Error;
+        let Some(object) = link.object.as_ref().or(trace.asked_by.as_ref()) else { continue };
+        if let Some(affected) = down.add_in_order(CauseOrder::of(link, reason), object, reason, &link.cause())
+            && reason == Reason::TunnelDown
+        {
+            affected.tunnel.clone_from(&link.tunnel);
         }
     }
 }
@@ -231,4 +246,23 @@ fn overall(paths: impl Iterator<Item = Access>) -> Access {
         _ => Access::Partial,
     });
     access.unwrap_or(Access::Unknown)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::Access::{Partial, Protected, Public, Unknown};
+    use super::*;
+
+    #[test]
+    fn a_host_is_protected_or_public_only_if_all_its_paths_are() {
+        for (paths, expected) in [
+            (&[Protected, Protected][..], Protected),
+            (&[Public, Public], Public),
+            (&[Protected, Public], Partial),
+            (&[Protected, Public, Unknown], Unknown),
+            (&[], Unknown),
+        ] {
+            assert_eq!(overall(paths.iter().copied()), expected, "{paths:?}");
+        }
+    }
 }

@@ -74,6 +74,7 @@ impl HostChecks {
         let findings = events(differences);
         summary.findings = findings.iter().filter(|(_, event)| !event.normal).count() + unconfirmed;
         summary.unread.extend(live.unread.iter().cloned());
+        summary.skipped.clone_from(&live.skipped);
         (Checked { summary: Some(summary), findings, is_in_doubt: false }, is_new)
     }
 

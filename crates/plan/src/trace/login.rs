@@ -1,71 +1,17 @@
 //! The link of the application that decides who may enter. Any doubt gives "unknown", never "protected".
 
-use kinds::hooks::access_application::{covers, split};
 use kinds::names::routing::{APPLICATION_KIND, CONFIGURATION_KIND};
-use kinds::{Key, Reason, names};
+use kinds::{Reason, names};
 
-use super::facts::{Application, Facts, Rule};
+use super::address::{self, Address};
+use super::facts::{Application, Facts};
 use super::policies::Admission;
-use super::probe::Probe;
+use super::request::{Request, Rules};
 use super::result::{Access, Health, Link, State};
+use super::rule::Closed;
 use super::way::{Instead, Way};
-use crate::dns::host::matches_pattern;
 use crate::model::MemberId;
 use crate::model::finding::{Entry, Step};
-
-/// An address of an application that matches a host.
-pub(super) struct Address<'f> {
-    text: &'f str,
-    host: &'f str,
-    pub(super) path: &'f str,
-    application: &'f Application,
-}
-
-impl<'f> Address<'f> {
-    /// Returns `None` unless it matches the host with this name.
-    pub(super) fn of(text: &'f str, application: &'f Application, name: &str) -> Option<Self> {
-        let (host, path) = split(text);
-        matches_pattern(host, name, '.').then_some(Self { text, host, path, application })
-    }
-
-    fn is_more_specific_than(&self, other: &Self) -> bool {
-        let [own, other] = [self, other]
-            .map(|address| (!address.host.contains('*'), address.path.trim_end_matches(['*', '/']).len()));
-        own != other && own.0 >= other.0 && own.1 >= other.1
-    }
-}
-
-pub(super) fn addresses<'f>(facts: &'f Facts, name: &str) -> Vec<Address<'f>> {
-    let all = facts.matching(name).flat_map(|named| &named.applications);
-    all.filter_map(|(text, application)| Address::of(text, application, name)).collect()
-}
-
-/// Returns the most specific applications that cover a URL. There are several only if their addresses overlap.
-pub(super) fn deciding<'f>(addresses: &[Address<'f>], host: &str, path: &str) -> Vec<&'f Application> {
-    let covering = Vec::from_iter(addresses.iter().filter(|address| covers(address.text, host, path)));
-    let best =
-        covering.iter().filter(|address| !covering.iter().any(|other| other.is_more_specific_than(address)));
-    best.map(|address| address.application).collect()
-}
-
-/// The application that decides about a URL.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct LoginAt {
-    /// Its namespace and name.
-    pub application: Key,
-    /// Whom it admits.
-    pub entry: Entry,
-}
-
-/// Returns the application that decides about a URL, if one covers it.
-#[must_use]
-pub fn login_at(facts: &Facts, host: &str, path: &str) -> Option<LoginAt> {
-    let all = deciding(&addresses(facts, host), host, path).into_iter().map(|application| LoginAt {
-        application: application.id.key.clone(),
-        entry: application.admission.as_ref().map_or(Entry::Unknown, |admission| admission.entry),
-    });
-    all.min_by_key(|login| login.entry)
-}
 
 /// Who may enter on one path.
 pub(super) struct Login {
@@ -100,86 +46,142 @@ impl Login {
 
 /// One request, and all that decides who may send it.
 #[derive(Clone, Copy)]
-pub(super) struct Request<'r> {
-    pub(super) host: &'r str,
-    pub(super) probe: &'r Probe<'r>,
-    pub(super) addresses: &'r [Address<'r>],
-    pub(super) rules: &'r [&'r Rule],
-    pub(super) way: &'r Way,
+pub(super) struct Context<'c, 'f> {
+    pub(super) host: &'c str,
+    pub(super) request: &'c Request<'f>,
+    pub(super) addresses: &'c [Address<'f>],
+    pub(super) rules: &'c Rules<'f>,
+    pub(super) way: &'c Way,
     /// Set if the request does not reach the rule.
     pub(super) instead: Option<Instead>,
     /// The audiences whose tokens cloudflared requires, if it requires one.
-    pub(super) audiences: Option<&'r [String]>,
+    pub(super) audiences: Option<&'c [String]>,
 }
 
-impl Request<'_> {
+impl Context<'_, '_> {
     /// Judges a fault of this cluster's rule.
     pub(super) fn of_rule(&self, health: Health) -> Health {
-        self.instead.map_or(health.clone(), |instead| instead.excuse(health))
+        match self.instead {
+            Some(instead) => instead.excuse(health),
+            None => health,
+        }
     }
 
-    /// Returns why the route is closed, if it waits for its application.
-    fn closed(&self, facts: &Facts) -> Option<Health> {
-        let rule = self.probe.rule.filter(|rule| rule.is_protected && rule.audiences.is_none())?;
-        let route = rule.route.as_ref()?;
-        // A deleted route gets no notice, but its rule is closed all the same.
-        if facts.deleted.contains(route) {
-            return Some(
-                State::Warning.because("requests return 503, because the route lacks its application"),
-            );
+    /// Returns why the rule is closed, if it waits for its application.
+    fn closed(&self) -> Option<Health> {
+        match self.request.rule?.closed()? {
+            Closed::ForLogin(health) => Some(self.of_rule(health.clone())),
+            Closed::InCloudflare(_) | Closed::IfNew(_) => None,
         }
-        let notices = facts.notices(route, &rule.host);
-        let notice = notices.into_iter().find(|notice| notice.reason == Reason::AccessNotReady)?;
-        Some(self.of_rule(Health::down(Reason::AccessNotReady, &notice.message)))
     }
 }
 
-pub(super) fn judge(facts: &Facts, request: &Request<'_>) -> Login {
-    if let Some(health) = facts.unknown(&[APPLICATION_KIND]) {
-        return Login::unknown(Step::Access.link("applications", health));
-    }
-    let closed = request.closed(facts);
-    let all = deciding(request.addresses, request.host, &request.probe.start);
-    let Some(application) = all.iter().copied().max_by_key(|application| application.health.state) else {
-        let why = "cloudflared answers 403 without an Access token, and no application in this cluster covers the path";
-        return match closed.or(request.audiences.map(|_| State::Warning.because(why))) {
-            Some(problem) => Login::unknown(Step::Access.link("no application", problem)),
-            None => Login::PUBLIC,
-        };
-    };
-    let link = |health| Step::Access.link(&application.id, health);
-    let admitted =
-        |application: &Application| application.admission.as_ref().map(|admission| admission.access);
-    if all.iter().any(|other| admitted(other) != admitted(application)) {
-        let overlap =
-            State::Warning.because("another application covers the path too, and may take precedence");
-        return Login::unknown(link(application.health.clone().or_worse([overlap]).or_worse(closed)));
-    }
-    let refused = refusal(request, application);
-    let health =
-        application.health.clone().or_worse(closed).or_worse(refused).or_worse(request.way.without_proxy());
-    let Some(admission) = &application.admission else {
-        let is_absent = application.health.state == State::Broken && request.audiences.is_none();
-        let bypassed = is_absent
-            .then(|| (application.id.clone(), Reason::AccessNotReady, application.health.message.clone()));
-        let mut login = Login { bypassed, ..Login::unknown(link(health)) };
-        if request.way.is_proxied == Some(false) {
-            (login.access, login.entry) = (Access::Public, Entry::Public);
+/// What the cluster knows of the application that covers a request.
+enum Coverage<'f> {
+    /// The applications could not be listed.
+    Unread(Health),
+    NoApplication,
+    /// Several that admit different visitors are equally specific. This one has the worst health.
+    Overlap(&'f Application),
+    /// It or one of its policies may differ in Cloudflare.
+    NotInSync(&'f Application),
+    InSync(&'f Application, &'f Admission),
+}
+
+impl<'f> Coverage<'f> {
+    fn of(facts: &Facts, context: &Context<'_, 'f>) -> Self {
+        if let Some(health) = facts.unknown(&[APPLICATION_KIND]) {
+            return Self::Unread(health);
         }
-        return login;
-    };
-    let mut login = of_admission(request, application, admission, health);
-    if let Some(link) = &mut login.link
-        && let Some((_, advice)) = &login.advice
-    {
-        link.health = link.health.clone().or_worse([State::Warning.because(advice)]);
+        let all = address::deciding(context.addresses, context.host, &context.request.start);
+        match all.iter().copied().max_by_key(|application| application.health.state) {
+            None => Self::NoApplication,
+            Some(worst) if !address::agree(&all) => Self::Overlap(worst),
+            Some(application @ Application { admission: Some(admission), .. }) => {
+                Self::InSync(application, admission)
+            }
+            Some(application) => Self::NotInSync(application),
+        }
     }
-    login
+}
+
+pub(super) fn judge(facts: &Facts, context: &Context<'_, '_>) -> Login {
+    let closed = context.closed();
+    let health_of = |application: &Application| {
+        let others = [closed.clone(), refusal(context, application), context.way.without_proxy()];
+        application.health.clone().or_worse(others.into_iter().flatten())
+    };
+    match Coverage::of(facts, context) {
+        Coverage::Unread(health) => Login::unknown(Step::Access.link("applications", health)),
+        Coverage::NoApplication => {
+            // The application may have been made in the dashboard.
+            let why = "cloudflared answers 403 without an Access token, and no application in this cluster covers the path";
+            match closed.or(context.audiences.map(|_| State::Warning.because(why))) {
+                Some(problem) => Login::unknown(Step::Access.link("no application", problem)),
+                None => Login::PUBLIC,
+            }
+        }
+        Coverage::Overlap(worst) => {
+            let overlap =
+                State::Warning.because("another application covers the path too, and may take precedence");
+            Login::unknown(
+                Step::Access.link(&worst.id, worst.health.clone().or_worse([overlap]).or_worse(closed)),
+            )
+        }
+        Coverage::NotInSync(application) => {
+            let mut login = Login::unknown(Step::Access.link(&application.id, health_of(application)));
+            // Only cloudflared's check keeps strangers out while the application does not exist.
+            if application.health.state == State::Broken && context.audiences.is_none() {
+                login.bypassed = Some((
+                    application.id.clone(),
+                    Reason::AccessNotReady,
+                    application.health.message.clone(),
+                ));
+            }
+            if context.way.is_proxied == Some(false) {
+                (login.access, login.entry) = (Access::Public, Entry::Public);
+            }
+            login
+        }
+        Coverage::InSync(application, admission) => {
+            let mut login = of_admission(context, application, admission, health_of(application));
+            if let (Some(link), Some((_, advice))) = (&mut login.link, &login.advice) {
+                link.health = link.health.clone().or_worse([State::Warning.because(advice)]);
+            }
+            login
+        }
+    }
+}
+
+/// What an application whose policies are known does for a request.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Protection {
+    /// The request does not pass Cloudflare's proxy, and so no login.
+    Unproxied,
+    /// Strangers get in, which the application does not say that it means.
+    OpenByMistake,
+    /// It keeps strangers out if the request passes the proxy, which is not certain.
+    MayBeUnproxied,
+    KeepsStrangersOut,
+    /// It is public or open on purpose, or a policy is not known.
+    AsItsPoliciesSay,
+}
+
+impl Protection {
+    const fn of(is_proxied: Option<bool>, admission: &Admission, is_open_on_purpose: bool) -> Self {
+        match (is_proxied, admission.entry) {
+            (Some(false), _) => Self::Unproxied,
+            _ if admission.is_open && !is_open_on_purpose => Self::OpenByMistake,
+            (None, Entry::Login | Entry::Nobody) => Self::MayBeUnproxied,
+            (Some(true), Entry::Login | Entry::Nobody) => Self::KeepsStrangersOut,
+            (_, Entry::Public | Entry::Anybody | Entry::Unknown) => Self::AsItsPoliciesSay,
+        }
+    }
 }
 
 /// Judges a request that an application in sync covers. `health` has the problems that are known so far.
 pub(super) fn of_admission(
-    request: &Request<'_>,
+    context: &Context<'_, '_>,
     application: &Application,
     admission: &Admission,
     mut health: Health,
@@ -188,36 +190,33 @@ pub(super) fn of_admission(
     let mut remark = admission.why.as_str();
     let own_advice =
         |advice: String| (application.health.state == State::Ok).then(|| (application.id.clone(), advice));
-    match (request.way.is_proxied, admission.entry) {
-        (Some(false), entry) => {
+    match Protection::of(context.way.is_proxied, admission, application.is_open_on_purpose) {
+        Protection::Unproxied => {
             (login.access, login.entry) = (Access::Public, Entry::Public);
             // A wildcard may cover hosts that are unproxied on purpose, such as a mail server.
             let is_named = |address: &Address<'_>| {
-                address.host == request.host && address.application.id == application.id
+                address.host == context.host && address.application.id == application.id
             };
-            if entry != Entry::Public && request.addresses.iter().any(is_named) {
+            if admission.entry != Entry::Public && context.addresses.iter().any(is_named) {
                 login.bypassed =
-                    Some((application.id.clone(), Reason::AccessNotReady, unproxied_warning(request.host)));
-                login.advice = own_advice(unproxied_warning(request.host));
+                    Some((application.id.clone(), Reason::AccessNotReady, unproxied_warning(context.host)));
+                login.advice = own_advice(unproxied_warning(context.host));
             }
         }
-        (_, Entry::Public) if admission.access == Access::Public => {}
-        _ if admission.is_open && !application.is_open_on_purpose => {
-            login.advice = own_advice(open_warning(admission));
-        }
-        (None, Entry::Login | Entry::Nobody) => {
+        Protection::OpenByMistake => login.advice = own_advice(open_warning(admission)),
+        Protection::MayBeUnproxied => {
             remark = "it applies only if the zone is active and the record is proxied";
             (login.access, login.entry) = (Access::Unknown, Entry::Unknown);
         }
-        (_, Entry::Login | Entry::Nobody) => {
+        Protection::KeepsStrangersOut => {
             login.lacks_policy = !application.has_policy;
-            login.advice = missing_bypass(request, application);
-            if request.host.starts_with('*') && request.audiences.is_none() {
+            login.advice = missing_bypass(context, application);
+            if context.host.starts_with('*') && context.audiences.is_none() {
                 remark = "its wildcard covers one level of names, but that of DNS covers all";
                 login.access = Access::Partial;
             }
         }
-        (_, Entry::Public | Entry::Anybody | Entry::Unknown) => {}
+        Protection::AsItsPoliciesSay => {}
     }
     if !application.has_policy {
         health = health.or_worse([State::Warning.because(NO_POLICY)]);
@@ -250,8 +249,8 @@ pub(super) fn unproxied_warning(host: &str) -> String {
 }
 
 /// cloudflared accepts only the tokens of the applications that its rule names.
-pub(super) fn refusal(request: &Request<'_>, application: &Application) -> Option<Health> {
-    let (audiences, own) = (request.audiences?, application.audience.as_ref()?);
+pub(super) fn refusal(context: &Context<'_, '_>, application: &Application) -> Option<Health> {
+    let (audiences, own) = (context.audiences?, application.audience.as_ref()?);
     let issues_none =
         application.admission.as_ref().is_some_and(|admission| admission.access == Access::Public);
     let why = if !audiences.contains(own) {
@@ -267,26 +266,52 @@ pub(super) fn refusal(request: &Request<'_>, application: &Application) -> Optio
     } else {
         return None;
     };
-    Some(request.of_rule(Health::down(Reason::AccessTokenRefused, why)))
+    Some(context.of_rule(Health::down(Reason::AccessTokenRefused, why)))
 }
 
 /// Returns a hint for a route that names no application, beside one that names the application which covers both. That is
 /// usually a webhook that is meant to be public.
-fn missing_bypass(request: &Request<'_>, application: &Application) -> Option<(MemberId, String)> {
-    let rule = request.probe.rule.filter(|rule| !rule.is_protected && rule.audiences.is_none())?;
+fn missing_bypass(context: &Context<'_, '_>, application: &Application) -> Option<(MemberId, String)> {
+    let rule = context.request.rule.filter(|rule| !rule.is_protected && rule.audiences.is_none())?;
     let route = rule.route.as_ref().filter(|route| route.kind != CONFIGURATION_KIND)?;
     let audience = application.audience.as_ref()?;
-    let is_named =
-        |other: &&Rule| other.audiences.as_ref().is_some_and(|audiences| audiences.contains(audience));
-    request.rules.iter().any(is_named).then(|| {
+    context.rules.require_token(audience).then(|| {
         let hint = format!(
             "{route} names no application, but {} covers {}{}, so callers must log in; to make it public, add an \
              application with a bypass policy for that path, or else set annotation {}",
             application.id,
-            request.host,
-            request.probe.start.trim_end_matches('~'),
+            context.host,
+            context.request.start.trim_end_matches('~'),
             names::ACCESS
         );
         (route.clone(), hint)
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::Protection::*;
+    use super::*;
+
+    #[test]
+    fn a_login_keeps_strangers_out_only_behind_the_proxy() {
+        for (is_proxied, entry, is_open, is_open_on_purpose, expected) in [
+            (Some(true), Entry::Login, false, false, KeepsStrangersOut),
+            (Some(true), Entry::Nobody, false, false, KeepsStrangersOut),
+            (None, Entry::Login, false, false, MayBeUnproxied),
+            (Some(false), Entry::Login, false, false, Unproxied),
+            (Some(false), Entry::Anybody, true, false, Unproxied),
+            (None, Entry::Anybody, true, false, OpenByMistake),
+            (Some(true), Entry::Anybody, true, true, AsItsPoliciesSay),
+            (Some(true), Entry::Public, false, false, AsItsPoliciesSay),
+            (Some(true), Entry::Unknown, false, false, AsItsPoliciesSay),
+        ] {
+            let admission = Admission { entry, access: entry.access(), why: String::new(), is_open };
+            assert_eq!(
+                Protection::of(is_proxied, &admission, is_open_on_purpose),
+                expected,
+                "{is_proxied:?} {entry:?}"
+            );
+        }
+    }
 }

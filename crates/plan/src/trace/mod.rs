@@ -2,20 +2,38 @@
 //!
 //! The metrics, `kflare status`, `kflare check`, `kflare plan` and `kflare sandbox --once` all ask [`follow`]. It never decides a write.
 //!
+//! # Words
+//!
+//! | Word | Meaning |
+//! | --- | --- |
+//! | Request | A path that stands for all requests of a host that are treated alike |
+//! | Way | The steps that all requests of a host share: the zone, the records or the load balancer, and the tunnel |
+//! | Link | One step of one request, with its health. A [`Trace`] is the links of one request |
+//! | Outage | A health with which visitors get an error. A host is *down* if one of its links has one |
+//! | Doubt | A suspected outage. It is a warning, which the user can settle |
+//! | Declared, live | Known from the cluster, or just read from Cloudflare |
+//! | Notice, report | A Warning about a route that follows from its manifest, or that the operator has published |
+//! | Unserved | An object that names a host, but has no rule for what it asks |
+//!
 //! # Flow
 //!
 //! 1. [`ResourceFacts`] reduces one resource to what the trace needs. The operator keeps these in its cache.
-//! 2. [`declared`] combines them with the routes and their findings into [`Facts`], indexed by hostname.
-//! 3. [`follow`] passes the `zone`, the `balancer` or the `dns` records, the `login`, the `worker` routes, and the tunnel with
-//!    its connector, rule and Service in `origin`.
+//! 2. [`declared`] combines them with the routes and their Warnings into [`Facts`], indexed by hostname.
+//! 3. The `tracer` passes each request through the `zone`, the `balancer` or the `dns` records, the `login`, the `worker` routes and
+//!    the `tunnel`. [`follow`] adds what is `unserved` or `unwritten`, and gives the verdict on the host.
 //! 4. [`live`] holds what was just read from Cloudflare. [`compare`] follows a host with and without it, for `kflare check` and for
 //!    [`HostChecks`], whose result returns to step 2. [`visitor_changes`] follows each host before and after a dry run.
 //!
 //! # Guarantees
 //!
-//! No result depends on the text of a message. What is unknown is neither down nor protected.
+//! - Only a request decides. A Warning about a manifest takes no host down by itself: the request that it is about is followed.
+//! - No result depends on the text of a message. What is unknown is neither down nor protected.
+//! - The work for a host is proportional to its paths, and a limit that is reached gives a warning.
 
+mod address;
+mod aliases;
 mod balancer;
+mod causes;
 mod checked;
 mod compare;
 pub mod declared;
@@ -26,33 +44,37 @@ mod health;
 mod host_check;
 pub mod live;
 mod login;
-mod origin;
+mod matcher;
 mod policies;
 mod private;
-mod probe;
+mod request;
 mod resource;
 mod result;
+mod rule;
 mod services;
 mod summary;
-mod visit;
+mod tracer;
+mod tunnel;
+mod unserved;
+mod unwritten;
 mod visitors;
 mod warnings;
 mod way;
 mod worker;
 mod zone;
 
+pub use self::address::{LoginAt, login_at};
 pub use self::checked::{Checked, HostCheck, TunnelState, Unread};
 pub use self::compare::{Comparison, Difference, compare};
 pub use self::facts::{Connector, DEPLOYMENT, ENDPOINT_SLICE, EVENT, Facts, NAMESPACE, Surroundings};
 pub use self::follow::follow;
 pub use self::health::{awaited, is_in_sync, own_health};
 pub use self::host_check::{HostChecks, shortest_pause};
-pub use self::login::{LoginAt, login_at};
-pub use self::origin::{connector_link, tunnel_link};
 pub use self::resource::ResourceFacts;
 pub use self::result::{Access, Affected, Health, Host, Link, Outcome, State, Trace};
 pub use self::services::Slice;
 pub use self::summary::Summary;
+pub use self::tunnel::{connector_link, tunnel_link};
 pub use self::visitors::{Effect, Moment, VisitorChange, visitor_changes};
 pub use self::zone::zone_health;
 pub use crate::model::finding::{Entry, Step};

@@ -144,13 +144,13 @@ pub(super) enum Listed {
 
 /// What an application says about who may enter.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Login {
-    pub(super) policies: Vec<Listed>,
+pub(super) struct Policies {
+    pub(super) listed: Vec<Listed>,
     /// The providers that it offers. Empty means all.
     pub(super) providers: Vec<Reference>,
 }
 
-impl Login {
+impl Policies {
     pub(super) fn of(application: &Resource) -> Self {
         let namespace = &application.metadata.namespace;
         let listed = |entry: &Value| match entry["name"].as_str() {
@@ -161,7 +161,7 @@ impl Login {
         };
         let providers = as_items(&application.spec["allowedIdps"]).iter();
         Self {
-            policies: as_items(&application.spec["policies"]).iter().map(listed).collect(),
+            listed: as_items(&application.spec["policies"]).iter().map(listed).collect(),
             providers: providers
                 .map(|entry| Reference::read(entry, "identityProviderRef", namespace))
                 .collect(),
@@ -215,8 +215,16 @@ fn is_pin(provider: &Reference, directory: &dyn Directory) -> Match {
     }
 }
 
-/// Judges each group once, after the groups that it names. Any namespace can write groups, so the walk keeps its own stack.
 fn matches(rules: &Rules, visitor: Visitor, directory: &dyn Directory) -> Match {
+    matches_given(&judge_groups(rules, visitor, directory), rules, visitor, directory)
+}
+
+/// Judges each group once, after the groups that it names. Any namespace can write groups, so the walk keeps its own stack.
+fn judge_groups<'r>(
+    rules: &'r Rules,
+    visitor: Visitor,
+    directory: &'r dyn Directory,
+) -> BTreeMap<&'r Reference, Match> {
     let mut groups = BTreeMap::new();
     let mut stack = Vec::from_iter(rules.groups().map(GroupStep::Enter));
     while let Some(step) = stack.pop() {
@@ -235,7 +243,7 @@ fn matches(rules: &Rules, visitor: Visitor, directory: &dyn Directory) -> Match 
             }
         }
     }
-    matches_given(&groups, rules, visitor, directory)
+    groups
 }
 
 /// A step of the walk over nested groups.
@@ -310,19 +318,20 @@ fn admitted(policy: &Policy, can_log_in: Match, directory: &dyn Directory) -> Ad
 
 /// Returns an included group that strangers belong to.
 fn open_group<'r>(rules: &'r Rules, directory: &dyn Directory) -> Option<&'r Key> {
+    let groups = judge_groups(rules, Visitor::Resident, directory);
     rules.include.iter().find_map(|selector| {
         let Selector::Group(group @ Reference::Resource(key)) = selector else { return None };
-        (matches(directory.group(group)?, Visitor::Resident, directory) == Match::Yes).then_some(key)
+        (groups.get(group) == Some(&Match::Yes)).then_some(key)
     })
 }
 
 /// Returns whom the most open policy of an application admits.
-pub(super) fn admission(login: &Login, directory: &dyn Directory) -> Admission {
-    let offers_pin = login.providers.iter().map(|provider| is_pin(provider, directory)).max();
+pub(super) fn admission(policies: &Policies, directory: &dyn Directory) -> Admission {
+    let offers_pin = policies.providers.iter().map(|provider| is_pin(provider, directory)).max();
     let mut can_log_in = offers_pin.unwrap_or(Match::Yes);
     let mut most_open =
         Admission { entry: Entry::Nobody, access: Access::Protected, why: String::new(), is_open: false };
-    for listed in &login.policies {
+    for listed in &policies.listed {
         let policy = match listed {
             Listed::Own(policy) => Some(policy),
             Listed::Reusable(reference) => directory.policy(reference),

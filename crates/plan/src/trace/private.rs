@@ -6,8 +6,9 @@ use ipnet::IpNet;
 use kinds::hooks::domain_name::is_below;
 
 use super::facts::{Facts, PrivateRoute};
-use super::origin::{connector_link, tunnel_link};
 use super::result::{Access, Health, Link, Outcome, Trace};
+use super::services::Backend;
+use super::tunnel::{backend_link, connector_link, tunnel_link};
 use crate::model::finding::{Entry, Step};
 
 impl PrivateRoute {
@@ -21,8 +22,12 @@ impl Facts {
     /// Whether anything names or covers a host.
     #[must_use]
     pub fn knows(&self, host: &str) -> bool {
-        self.covering(host).next().is_some() || covering(self, host).next().is_some()
+        self.covering(host).next().is_some() || covers(self, host)
     }
+}
+
+pub(super) fn covers(facts: &Facts, name: &str) -> bool {
+    covering(facts, name).next().is_some()
 }
 
 /// The routes that cover an address, a network or a hostname.
@@ -54,6 +59,10 @@ fn trace(facts: &Facts, route: &PrivateRoute) -> Trace {
         links.push(Step::Cluster.link("another cluster", standby.health.clone()));
     } else if let Some(tunnel) = &route.tunnel {
         links.extend([tunnel_link(facts, tunnel), connector_link(facts, tunnel)]);
+        // cloudflared resolves the name as it does that of a rule's service.
+        if let backend @ Backend::Service(..) = facts.backends.resolve_name(&route.address, None, tunnel) {
+            links.push(backend_link(facts, &backend));
+        }
     }
     let path = match &route.virtual_network {
         Some(network) => format!("in virtual network {network}"),

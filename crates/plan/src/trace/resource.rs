@@ -15,7 +15,7 @@ use serde_json::Value;
 
 use super::facts::{Zone, ZoneState, is_custom_domain};
 use super::health::{Problem, Standby, Standing};
-use super::policies::{Login, Policy, Reference, Rules};
+use super::policies::{Policies, Policy, Reference, Rules};
 use crate::model::MemberId;
 use crate::model::finding::{self, Remark};
 use crate::model::policy::{forbids_writes, is_paused};
@@ -110,6 +110,8 @@ pub(super) struct WrittenRule {
     pub(super) service: String,
     /// The audiences whose tokens cloudflared requires, if it requires one.
     pub(super) audiences: Option<Vec<String>>,
+    /// The team that must have issued them.
+    pub(super) team: Option<Box<str>>,
 }
 
 impl WrittenRule {
@@ -126,6 +128,7 @@ impl WrittenRule {
             path: path.map(str::to_owned),
             service,
             audiences: (check["required"] == true).then(|| audiences.collect()),
+            team: check["teamName"].as_str().filter(|_| check["required"] == true).map(Box::from),
         }
     }
 }
@@ -165,7 +168,7 @@ pub(super) struct Application {
     /// Those that it should have, and those that it had in Cloudflare when it was last read.
     pub(super) addresses: BTreeSet<String>,
     pub(super) audience: Option<String>,
-    pub(super) login: Login,
+    pub(super) policies: Policies,
     pub(super) is_open_on_purpose: bool,
     pub(super) is_observed: bool,
 }
@@ -175,6 +178,8 @@ pub(super) struct Attachment {
     pub(super) host: String,
     /// The path of a Worker route's pattern.
     pub(super) path: Option<String>,
+    /// Whether that pattern starts with `http://`, and so matches no request over HTTPS.
+    pub(super) is_http_only: bool,
     pub(super) site: Option<Site>,
     /// Whether Cloudflare creates the host's record.
     pub(super) has_record: bool,
@@ -341,7 +346,9 @@ pub(super) fn zone(resource: &Resource) -> Zone {
             name_servers: servers.iter().map(|server| as_text(server).to_owned()).collect(),
         },
     };
-    Zone { state, is_partial, has_id: resource.status_str("/zoneID").is_some() }
+    let listed = resource.annotation(names::EDGE_CERTIFICATES).unwrap_or_default().split([',', ' ', '\n']);
+    let certificates = listed.filter(|name| !name.is_empty()).map(canonical).collect();
+    Zone { state, is_partial, has_id: resource.status_str("/zoneID").is_some(), certificates }
 }
 
 fn record(kind: &Kind, resource: &Resource, name: &str) -> Record {
@@ -414,7 +421,7 @@ fn application(resource: &Resource) -> Application {
     Application {
         addresses: addresses.map(str::to_ascii_lowercase).collect(),
         audience: resource.status_str("/aud").map(str::to_owned),
-        login: Login::of(resource),
+        policies: Policies::of(resource),
         is_open_on_purpose: resource.annotation(names::OPEN_LOGIN) == Some("true"),
         is_observed: forbids_writes(resource.annotation(names::MANAGEMENT_POLICY)),
     }
@@ -436,6 +443,7 @@ fn attachment(kind: &Kind, resource: &Resource, host: String) -> Attachment {
     Attachment {
         host,
         path,
+        is_http_only: as_text(&resource.spec["pattern"]).starts_with("http://"),
         site,
         has_record: target(kind, resource, zone_kind()).is_some(),
         is_attached: kind.shown_id(resource).is_some(),

@@ -138,6 +138,16 @@ impl Link {
     }
 }
 
+/// Returns the first link of a step. If there is none, it adds one for what only Cloudflare has there.
+pub(super) fn link_at(links: &mut Vec<Link>, step: Step) -> &mut Link {
+    let position = links.iter().position(|link| link.step == step).unwrap_or_else(|| {
+        let position = links.iter().position(|link| link.step > step).unwrap_or(links.len());
+        links.insert(position, step.link("in Cloudflare", Health::UNCHECKED));
+        position
+    });
+    &mut links[position]
+}
+
 impl Step {
     pub(super) fn link(self, name: impl Display, health: Health) -> Link {
         Link { step: self, name: name.to_string(), health, object: None, tunnel: None, found: None }
@@ -259,7 +269,19 @@ impl Host {
     /// Describes the first link that is as bad as the host. Of a healthy host, only where it is served is worth saying.
     #[must_use]
     pub fn cause(&self) -> Option<String> {
-        self.causing_link().map(Link::cause)
+        let cause = self.causing_link()?.cause();
+        Some(self.failing_path().map(|path| format!("at {path}, {cause}")).unwrap_or(cause))
+    }
+
+    /// Returns the path that [`Self::cause`] is about, if that fails and the host has others that do not fail alike.
+    #[must_use]
+    pub fn failing_path(&self) -> Option<&str> {
+        let cause = self.causing_link().filter(|link| link.health.state == State::Broken)?;
+        let has_it = |trace: &&Trace| {
+            trace.links.iter().any(|link| (link.step, &link.health) == (cause.step, &cause.health))
+        };
+        let path = self.paths.iter().find(has_it).map(|trace| trace.path.as_str())?;
+        (path.starts_with('/') && !self.paths.iter().all(|trace| has_it(&trace))).then_some(path)
     }
 
     /// Returns the link that [`Self::cause`] describes.
@@ -288,23 +310,4 @@ pub struct Affected {
     pub message: String,
     /// The name of the tunnel, if that is the cause.
     pub tunnel: Option<String>,
-}
-
-/// Adds a problem, unless its object already has one. A Service that is scaled to zero hides no other.
-pub(super) fn note<'a>(
-    all: &'a mut Vec<Affected>,
-    host: &str,
-    object: &MemberId,
-    reason: Reason,
-    message: &str,
-) -> Option<&'a mut Affected> {
-    if reason != Reason::NoEndpoints {
-        all.retain(|known| known.object != *object || known.reason != Reason::NoEndpoints);
-    }
-    if all.iter().any(|known| known.object == *object) {
-        return None;
-    }
-    let (object, host, message) = (object.clone(), host.to_owned(), message.to_owned());
-    all.push(Affected { object, host, reason, message, tunnel: None });
-    all.last_mut()
 }

@@ -1,6 +1,6 @@
 //! Finds the Service behind a tunnel's rule, with its endpoints.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use kinds::json::{as_items, as_text};
@@ -9,6 +9,9 @@ use kinds::{Key, Resource};
 use super::result::Health;
 use crate::routing::index::{Index, TunnelSource};
 use crate::routing::model::{NOT_FOUND, SERVICE, WatchScope};
+
+/// The domains that private networks use, although they are not public top-level domains.
+const PRIVATE_DOMAINS: [&str; 7] = ["corp", "home", "internal", "lan", "local", "localdomain", "test"];
 
 /// What a rule does with a request.
 #[derive(Debug, PartialEq, Eq)]
@@ -22,6 +25,12 @@ pub(super) enum Backend {
     Service(Key, Option<u16>),
     /// It passes it to this address outside the cluster.
     Outside(String),
+    /// It passes it to this address, which is outside the cluster unless it is the short name of this Service, which does not exist.
+    Ambiguous {
+        address: String,
+        service: Key,
+        is_likely: bool,
+    },
 }
 
 #[derive(Debug)]
@@ -52,18 +61,21 @@ pub struct Services {
     slices: BTreeMap<Key, Vec<Slice>>,
     /// Whether a Service without a slice has no endpoints. Otherwise they are unknown.
     has_all_slices: bool,
+    /// The namespaces that are known to exist.
+    namespaces: BTreeSet<String>,
 }
 
 impl Services {
-    /// Takes the Services that a command has listed, and their EndpointSlices.
+    /// Takes the Services that a command has listed, their EndpointSlices and the names of all namespaces.
     pub fn new<'r>(
         all: impl Iterator<Item = &'r Resource>,
         scope: WatchScope,
         slices: BTreeMap<Key, Vec<Slice>>,
+        namespaces: BTreeSet<String>,
     ) -> Self {
         let stored =
             all.filter_map(|service| Some((service.key(), serde_json::to_vec(service).ok()?.into())));
-        Self { stored: Some(stored.collect()), scope, slices, has_all_slices: true }
+        Self { stored: Some(stored.collect()), scope, slices, has_all_slices: true, namespaces }
     }
 
     /// Shares the operator's Services, and takes the slices that it has seen. Kubernetes keeps an empty slice for a Service
@@ -76,17 +88,32 @@ impl Services {
             scope: index.topology.scope.clone(),
             slices,
             has_all_slices: false,
+            namespaces: index.topology.namespaces.keys().cloned().collect(),
         }
     }
 
     /// Takes the slices that an operator without routes has seen.
     #[must_use]
     pub fn of_slices(slices: BTreeMap<Key, Vec<Slice>>) -> Self {
-        Self { stored: None, scope: WatchScope::default(), slices, has_all_slices: false }
+        Self {
+            stored: None,
+            scope: WatchScope::default(),
+            slices,
+            has_all_slices: false,
+            namespaces: BTreeSet::new(),
+        }
     }
 
     fn contains(&self, key: &Key) -> bool {
         self.stored.as_ref().map_or_else(|| self.slices.contains_key(key), |stored| stored.contains_key(key))
+    }
+
+    /// Whether a namespace exists, and its Services are known.
+    fn has_namespace(&self, name: &str) -> bool {
+        let Some(stored) = self.stored.as_ref().filter(|_| !self.scope.excludes(name)) else { return false };
+        // An operator may lack the right to watch Namespaces.
+        self.namespaces.contains(name)
+            || stored.range(Key::new(name, "")..).next().is_some_and(|(key, _)| key.namespace == name)
     }
 }
 
@@ -124,24 +151,43 @@ impl Backends {
         if let Some(status) = service.strip_prefix("http_status:") {
             return Backend::Status(status.to_owned());
         }
-        let Some((host, port)) = host_and_port(service) else { return Backend::Outside(service.to_owned()) };
-        let existing = |key: Key| self.services.as_ref()?.contains(&key).then_some(key);
-        let key = match (Vec::from_iter(host.splitn(4, '.')).as_slice(), tunnel) {
+        match host_and_port(service) {
+            Some((host, port)) => self.resolve_name(&host, port, tunnel),
+            None => Backend::Outside(service.to_owned()),
+        }
+    }
+
+    /// Finds the Service that a hostname stands for in the cloudflared of a tunnel.
+    pub(super) fn resolve_name(&self, host: &str, port: Option<u16>, tunnel: &TunnelSource) -> Backend {
+        let name = host.trim_end_matches('.');
+        let address = || port.map_or_else(|| name.to_owned(), |port| format!("{name}:{port}"));
+        let services = self.services.as_ref();
+        let (service, is_certain) = match (Vec::from_iter(name.splitn(4, '.')).as_slice(), tunnel) {
             ([name, namespace, "svc", rest @ ..], _)
                 if rest.iter().all(|domain| *domain == self.cluster_domain) =>
             {
-                Some(Key::new(*namespace, *name))
+                return Backend::Service(Key::new(*namespace, *name), port);
             }
-            ([name, namespace], _) => existing(Key::new(*namespace, *name)),
-            ([name], TunnelSource::Tunnel(tunnel)) => existing(Key::new(&tunnel.namespace, *name)),
-            _ => None,
+            // A final dot turns off the search in the cluster's domains.
+            _ if name != host || name == "localhost" || name.starts_with('[') => {
+                return Backend::Outside(address());
+            }
+            ([name, namespace], _) => (Key::new(*namespace, *name), !is_top_level_domain(namespace)),
+            // It may also be a server in the search domain of the node.
+            ([name], TunnelSource::Tunnel(tunnel)) => (Key::new(&tunnel.namespace, *name), false),
+            _ => return Backend::Outside(address()),
         };
-        match (key, port) {
-            (Some(key), _) => Backend::Service(key, port),
-            (None, Some(port)) => Backend::Outside(format!("{host}:{port}")),
-            (None, None) => Backend::Outside(host),
+        let has_namespace = services.is_some_and(|services| services.has_namespace(&service.namespace));
+        if services.is_some_and(|services| services.contains(&service)) || has_namespace && is_certain {
+            Backend::Service(service, port)
+        } else {
+            Backend::Ambiguous { address: address(), service, is_likely: has_namespace }
         }
     }
+}
+
+fn is_top_level_domain(label: &str) -> bool {
+    PRIVATE_DOMAINS.contains(&label) || psl::suffix(label.as_bytes()).is_some_and(|suffix| suffix.is_known())
 }
 
 /// Reads a URL without a user. The port is `None` if it has none, and its scheme is not one of the web's.
@@ -155,5 +201,39 @@ fn host_and_port(url: &str) -> Option<(String, Option<u16>)> {
         (None, "https" | "wss") => (authority, Some(443)),
         (None, _) => (authority, None),
     };
-    Some((host.trim_end_matches('.').to_ascii_lowercase(), port))
+    Some((host.to_ascii_lowercase(), port))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_short_name_is_a_service_if_it_can_be_nothing_else() {
+        let namespaces = ["monitoring", "media", "home", "default"].map(str::to_owned).into();
+        let services = Services::new(std::iter::empty(), WatchScope::default(), BTreeMap::new(), namespaces);
+        let backends = Backends { services: Some(services), cluster_domain: "cluster.local".to_owned() };
+        for (host, expected) in [
+            ("grafana.monitoring.svc.cluster.local.", "service"),
+            ("grafana.monitoring", "service"),
+            ("grafana.monitoring.", "outside"),
+            ("jellyfin.media", "likely"),
+            ("nas.home", "likely"),
+            ("grafana", "likely"),
+            ("grafana.deleted", "unlikely"),
+            ("example.com", "unlikely"),
+            ("localhost", "outside"),
+            ("10.0.0.1", "outside"),
+        ] {
+            let found = match backends
+                .resolve(&format!("http://{host}:80"), &TunnelSource::Tunnel(Key::new("default", "web")))
+            {
+                Backend::Service(..) => "service",
+                Backend::Ambiguous { is_likely: true, .. } => "likely",
+                Backend::Ambiguous { is_likely: false, .. } => "unlikely",
+                _ => "outside",
+            };
+            assert_eq!(found, expected, "{host}");
+        }
+    }
 }

@@ -1,13 +1,14 @@
 //! Says what an edit changes for visitors, by following each host before and after it.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde::Serialize;
 
+use super::causes::is_shared;
 use super::facts::Facts;
-use super::follow::{SHARED, follow_with};
+use super::follow::Follower;
 use super::live::Live;
-use super::result::{Access, Host, Link, Outcome, Trace};
+use super::result::{Access, Link, Outcome, Trace};
 use crate::model::finding::{Entry, Step};
 use crate::routing::index::TunnelSource;
 
@@ -53,23 +54,40 @@ pub struct Moment<'m> {
     pub live: &'m Live,
 }
 
-impl Moment<'_> {
-    fn follow(self, host: &str, path: Option<&str>) -> Host {
-        follow_with(self.facts, Some(self.live), host, path)
+/// The requests of one host at one moment.
+struct Traces<'m> {
+    follower: Follower<'m>,
+    /// The worst trace of each path that a manifest asks for, by its start.
+    asked: BTreeMap<String, Trace>,
+}
+
+impl<'m> Traces<'m> {
+    fn new(moment: Moment<'m>, host: &'m str) -> Self {
+        let (follower, whole) = Follower::start(moment.facts, Some(moment.live), host);
+        Self { follower, asked: worst_by_start(whole.paths) }
     }
 
     /// Returns the worst trace of a path, and whether a manifest asks for that path.
-    fn at(self, whole: &Host, start: &str) -> Option<(Trace, bool)> {
-        let worst = |host: &Host| {
-            let paths = host.paths.iter().filter(|trace| trace.start == start);
-            paths.min_by_key(|trace| trace.outcome != Outcome::Error).cloned()
-        };
-        match worst(whole) {
-            Some(trace) => Some((trace, true)),
-            None => Some((worst(&self.follow(&whole.name, Some(start)))?, false)),
+    fn at(&self, start: &str) -> Option<(Trace, bool)> {
+        match self.asked.get(start) {
+            Some(trace) => Some((trace.clone(), true)),
+            None => Some((worst_by_start(self.follower.at(start).paths).remove(start)?, false)),
         }
     }
+}
 
+fn worst_by_start(traces: Vec<Trace>) -> BTreeMap<String, Trace> {
+    let mut worst = BTreeMap::<String, Trace>::new();
+    for trace in traces.into_iter().filter(|trace| !trace.start.is_empty()) {
+        let is_worse = |known: &Trace| trace.outcome == Outcome::Error && known.outcome != Outcome::Error;
+        if worst.get(&trace.start).is_none_or(is_worse) {
+            worst.insert(trace.start.clone(), trace);
+        }
+    }
+    worst
+}
+
+impl Moment<'_> {
     fn lists(self, host: &str) -> bool {
         self.facts.hosts.get(host).is_some_and(|named| named.is_listed)
     }
@@ -102,15 +120,14 @@ pub fn visitor_changes(
 }
 
 fn of_host(before: Moment<'_>, after: Moment<'_>, host: &str) -> Vec<VisitorChange> {
-    let (old, new) = (before.follow(host, None), after.follow(host, None));
-    let paths = old.paths.iter().chain(&new.paths).filter(|trace| !trace.start.is_empty());
-    let starts = BTreeSet::from_iter(paths.map(|trace| trace.start.as_str()));
+    let (old, new) = (Traces::new(before, host), Traces::new(after, host));
+    let starts = BTreeSet::from_iter(old.asked.keys().chain(new.asked.keys()));
     let is_dropped = before.lists(host) && !after.lists(host);
     let lost_alias =
         after.live.missing_alias(host).filter(|alias| before.live.missing_alias(host) != Some(alias));
     let (mut changes, mut unchanged) = (Vec::new(), 0);
     for start in starts {
-        let (Some((was, _)), Some((will, is_asked))) = (before.at(&old, start), after.at(&new, start)) else {
+        let (Some((was, _)), Some((will, is_asked))) = (old.at(start), new.at(start)) else {
             continue;
         };
         let found = match lost_alias {
@@ -147,7 +164,7 @@ const fn is_served(trace: &Trace) -> bool {
 fn is_published(trace: &Trace, is_excused: impl Fn(&Link) -> bool) -> bool {
     let mut failing = trace.links.iter().filter_map(|link| Some((link, link.health.outage?))).peekable();
     is_served(trace)
-        || failing.peek().is_some() && failing.all(|(link, why)| SHARED.contains(&why) || is_excused(link))
+        || failing.peek().is_some() && failing.all(|(link, why)| is_shared(why) || is_excused(link))
 }
 
 /// `is_asked` says that a manifest still asks for the path, and `is_unmanaged` that none has named its host.

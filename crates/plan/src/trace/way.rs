@@ -32,7 +32,7 @@ pub(super) struct Way {
     pub(super) is_unwritten: bool,
     /// The state of the standby, if it could not take the host over.
     pub(super) standby_problem: Option<String>,
-    /// The pools that Cloudflare does not support, each with the fix.
+    /// The objects with a mistake that only the way shows, such as a pool that Cloudflare does not support, each with the fix.
     pub(super) advice: Vec<(MemberId, String)>,
 }
 

@@ -3,7 +3,7 @@
 use kinds::names::routing::WORKER_ROUTE_KIND;
 
 use super::facts::{Facts, WorkerRoute};
-use super::probe::Probe;
+use super::request::Request;
 use super::result::Link;
 use super::way::Way;
 use crate::model::finding::Step;
@@ -26,15 +26,15 @@ pub(super) fn routes<'f>(facts: &'f Facts, host: &str) -> Vec<&'f WorkerRoute> {
 pub(super) fn link(
     facts: &Facts,
     routes: &[&WorkerRoute],
-    probe: &Probe<'_>,
+    request: &Request<'_>,
     way: &Way,
 ) -> Option<(Link, bool)> {
     if let Some(unknown) = facts.unknown(&[WORKER_ROUTE_KIND]) {
         return Some((Step::Worker.link("routes", unknown), false));
     }
     let route = routes.iter().rfind(|route| match route.path.strip_suffix('*') {
-        Some(start) => probe.start.starts_with(start),
-        None => probe.is_exact && probe.start == route.path,
+        Some(start) => request.start.starts_with(start),
+        None => request.is_exact && request.start == route.path,
     })?;
     let health = route.link.health.clone().or_worse(way.without_proxy());
     Some((Link { health, ..route.link.clone() }, route.has_worker))

@@ -7,6 +7,8 @@ use super::health::own_health;
 use super::resource;
 use super::result::{Health, Link, State};
 use super::way::{Reported, Way};
+use crate::dns::host::matches_pattern;
+use crate::dns::zone::is_deeper_than_certificate;
 use crate::model::finding::{Impact, Step};
 use crate::model::resources::zone_kind;
 
@@ -103,4 +105,39 @@ pub(super) fn link(
     let health = own.or_worse(inactive).or_worse(missing).or_worse(reported_inactive);
     let is_active = is_known && health.state < State::Broken && !zone.is_partial;
     (Step::Zone.link(name, health), is_active)
+}
+
+/// Returns the doubt whether a browser can connect to a host. Without a Zone, only a route's Warning knows the zone.
+pub(super) fn declared_certificate(
+    facts: &Facts,
+    host: &str,
+    named: &HostFacts,
+    reported: &Reported<'_>,
+    way: &Way,
+) -> Option<Health> {
+    let warning = reported.with(Reason::CertificateNotCovering);
+    match serving(facts, host, named) {
+        Some((name, (_, zone, _))) if way.is_proxied == Some(true) || warning.is_some() => {
+            certificate(facts, host, name, zone)
+        }
+        _ => warning,
+    }
+}
+
+/// Returns the doubt whether the zone with this name has a certificate for a proxied host. kflare reads no certificates.
+pub(super) fn certificate(facts: &Facts, host: &str, name: &str, zone: &Zone) -> Option<Health> {
+    if !is_deeper_than_certificate(host, name) {
+        return None;
+    }
+    let mut listed = facts.zones.get(name).into_iter().flatten().flat_map(|(_, zone, _)| &zone.certificates);
+    // A custom domain gets a certificate of its own, and so does each host of a partial zone.
+    let has_one = zone.is_partial
+        || facts.hosts.get(host).is_some_and(|named| !named.domains.is_empty())
+        || listed.any(|pattern| pattern == "*" || matches_pattern(pattern, host, '.'));
+    let why = format!(
+        "the host is more than one level below {name}, so the zone's universal certificate does not cover it; use another host, or \
+         order an edge certificate and list its names in annotation {} of the Zone",
+        names::EDGE_CERTIFICATES
+    );
+    (!has_one && !facts.is_only_alias(host)).then(|| State::Warning.because(why))
 }

@@ -22,6 +22,8 @@ pub(super) struct Hosts {
     differences: BTreeSet<Difference>,
     /// What could not be read in Cloudflare.
     unread: Vec<String>,
+    /// What the token may not read there, although no manifest needs that.
+    skipped: Option<String>,
 }
 
 impl Check {
@@ -41,7 +43,7 @@ impl Check {
         let (cluster, config) = (self.client.clone(), &self.operator().config);
         let live = read_hosts(cluster, self.cloudflare.clone(), snapshot.world(), config, &facts).await;
         let unread = live.unread.iter().map(|unread| unread.message.clone()).collect();
-        let mut hosts = Hosts { unread, ..Hosts::default() };
+        let mut hosts = Hosts { unread, skipped: live.skipped.clone(), ..Hosts::default() };
         for name in facts.names() {
             let comparison = compare(&facts, &live, name);
             // What kflare has failed to write is missing in Cloudflare too, and the cluster knows the cause.
@@ -65,6 +67,9 @@ impl Hosts {
         }
         for why in &self.unread {
             report.add(Verdict::Warning, "Hosts", format!("not fully checked: {why}"));
+        }
+        if let Some(skipped) = &self.skipped {
+            report.add(Verdict::Skipped, "Logins", skipped.clone());
         }
         let count = self.all.len();
         if count > 0

@@ -74,6 +74,9 @@ pub(super) fn text(visitors: &Visitors, style: Style) -> String {
     for why in &visitors.unread {
         let _ = writeln!(out, "? this view is incomplete: {}", harmless(&shown(why)));
     }
+    if let Some(skipped) = &visitors.skipped {
+        let _ = writeln!(out, "  {skipped}");
+    }
     out
 }
 

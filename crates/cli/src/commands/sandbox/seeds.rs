@@ -12,7 +12,7 @@ use super::arguments::SeedArguments;
 use crate::output::{Progress, Tone, terminal};
 
 /// Where each sort of scenario starts, besides the general one.
-const SORTS: [u64; 7] = [
+const SORTS: [u64; 8] = [
     simulation::FIRST_ACCESS_SEED,
     simulation::FIRST_CLUSTERS_SEED,
     simulation::FIRST_PUBLISHER_SEED,
@@ -20,6 +20,7 @@ const SORTS: [u64; 7] = [
     simulation::FIRST_MIXED_SEED,
     simulation::FIRST_MOVES_SEED,
     simulation::FIRST_PAIR_SEED,
+    simulation::FIRST_CHARTS_SEED,
 ];
 
 /// Shares `count` seeds among all sorts. The general one gets half of them, and what is left over.
@@ -118,7 +119,7 @@ mod tests {
     #[test]
     fn all_sorts_together_get_the_number_of_seeds_that_was_asked_for() {
         let counts = |count| Vec::from_iter(across_sorts(7, count).into_iter().map(Iterator::count));
-        assert_eq!(counts(2_000), [1_006, 142, 142, 142, 142, 142, 142, 142]);
+        assert_eq!(counts(2_000), [1_000, 125, 125, 125, 125, 125, 125, 125, 125]);
         assert_eq!(counts(10), [10]);
         assert_eq!(across_sorts(7, 2_000)[1].start, simulation::FIRST_ACCESS_SEED + 7);
     }

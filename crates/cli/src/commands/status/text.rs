@@ -173,8 +173,9 @@ impl Text {
             }
             self.line("", &format!("{} hosts", hosts.len()), &state.because(message));
             let mut labels = BTreeMap::<_, Vec<String>>::new();
-            for Affected { name, link, host } in hosts {
-                let title = link.map_or_else(|| (*name).to_owned(), |link| format!("{name} ({link})"));
+            for Affected { name, link, path, host } in hosts {
+                let link = link.map(|link| format!(" ({link})"));
+                let title = format!("{name}{}{}", path.unwrap_or_default(), link.unwrap_or_default());
                 labels.entry(words(host.access, host.entry)).or_default().push(title);
             }
             for (label, titles) in labels {

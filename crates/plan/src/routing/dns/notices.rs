@@ -64,7 +64,7 @@ pub fn host_notices<'p>(
                     Scope::host(&host),
                     format!("host {host:?}: {why}"),
                 ),
-                (Some(zone), _) if is_deeper_than_certificate(&host, zone) => {
+                (Some(zone), _) if is_deeper_than_certificate(&host, &zone.name) => {
                     Notice::CertificateDepth { host, zone: zone.name.clone() }
                 }
                 (Some(_), _) => continue,

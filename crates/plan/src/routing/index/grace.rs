@@ -51,6 +51,18 @@ impl Index {
         Some(object)
     }
 
+    /// Returns the routes that are served only until a grace period ends: their own, or that of all their Gateways.
+    pub(crate) fn lingering_routes(&self) -> impl Iterator<Item = RouteKey> {
+        let is_deleted = |gateway: &Key| self.row(GATEWAY.kind, gateway).map(|row| row.is_deleting);
+        let lingering = self.routes().filter(move |(from, key, row)| {
+            let mut gateways = row.parents.iter().filter_map(is_deleted).peekable();
+            row.is_deleting && self.is_in_grace(from, &row.object())
+                || from.route.kind == HTTP_ROUTE.kind && self.last_copies.contains_key(key)
+                || gateways.peek().is_some() && gateways.all(|is_deleted| is_deleted)
+        });
+        lingering.map(|(from, key, _)| from.key(key.clone()))
+    }
+
     /// Copies a cached object to the topology. The routes of a Gateway see its deletion only after its grace period.
     pub(super) fn share(&mut self, of: Watched, key: &Key) {
         let Some(object) = self.object(of.kind, key) else { return };

@@ -108,7 +108,7 @@ impl Index {
     #[must_use]
     pub fn routes_digest(&self) -> u64 {
         let mut hasher = self.shared_inputs();
-        (self.changes, self.marks.blocked_hosts()).hash(&mut hasher);
+        (self.changes, self.marks.blocked_hosts(), Vec::from_iter(self.last_copies.keys())).hash(&mut hasher);
         for row in self.stores.values().flat_map(|store| store.rows.values()) {
             row.version.hash(&mut hasher);
         }

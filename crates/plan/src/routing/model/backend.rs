@@ -210,8 +210,11 @@ pub(crate) fn resolve(
         Ok(_) if !is_dns_name(&host) => Resolved::Unavailable(Unavailable::NoName(key)),
         Ok((port, listed)) => {
             let app_protocol = listed.and_then(|one| one.app_protocol.clone()).unwrap_or_default();
-            let looks_like_tls =
-                port == 443 || app_protocol == "https" || listed.is_some_and(|one| one.name == "https");
+            let looks_like_tls = match app_protocol.as_str() {
+                "https" => true,
+                "http" => false,
+                _ => port == 443 || listed.is_some_and(|one| one.name == "https"),
+            };
             let ungranted = (permission == Permission::Missing).then(|| Ungranted {
                 service: key,
                 target: host.clone(),

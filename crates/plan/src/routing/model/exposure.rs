@@ -211,6 +211,8 @@ pub struct Exposed {
     pub(crate) mark_rules: Option<Box<MarkRules>>,
     /// The hosts, or all for `None`, whose paths return 503 unless the tunnel already serves them, each with its Warning.
     pub(crate) withheld: Vec<(Option<String>, Option<Notice>)>,
+    /// The URLs of the origins that may not speak the protocol that cloudflared uses, each with the advice.
+    pub(crate) doubts: BTreeMap<String, String>,
     pub(crate) restrictions: Option<Box<Restrictions>>,
     pub(crate) reach: Reach,
     pub(crate) access: Option<Box<Access>>,
@@ -257,6 +259,7 @@ impl Exposed {
             without_dns: BTreeMap::new(),
             mark_rules: None,
             withheld: Vec::new(),
+            doubts: BTreeMap::new(),
             restrictions: None,
             reach: Reach::Namespace,
             access: None,
@@ -284,6 +287,12 @@ impl Exposed {
         if self.standing == RouteState::Served && !self.notices.contains(&notice) {
             self.notices.push(notice);
         }
+    }
+
+    /// Warns that the origin with this URL may not speak the protocol that cloudflared uses.
+    pub(crate) fn doubt_protocol(&mut self, url: &str, reason: Reason, text: String) {
+        self.notice(Severity::Advisory, reason, &text);
+        self.doubts.insert(url.to_owned(), text);
     }
 
     /// Returns the scopes and texts of a Warning that concerns these of its hosts.

@@ -70,6 +70,8 @@ impl OriginSettings {
 pub struct Options {
     /// The URL scheme for all its origins, in lower case. Empty if each origin has its own.
     pub scheme: String,
+    /// Whether an annotation names the scheme, so that it is no guess.
+    pub names_scheme: bool,
     /// The settings for all its origins.
     pub origin: Arc<OriginSettings>,
     /// Whether kflare manages the DNS records of its hosts.

@@ -13,6 +13,8 @@ pub enum PathOutcome {
     Unavailable(Unavailable),
     /// The path returns 500.
     Failed(String),
+    /// The path returns 500, because cloudflared cannot do what its rule asks for, as this text says.
+    Dropped(String),
     /// The path is invalid and reaches no backend.
     Refused(String),
     /// The Service lookup failed, so the existing rule is kept.
@@ -36,6 +38,7 @@ impl fmt::Display for PathOutcome {
             Self::Leads(url) => write!(f, "-> {url}"),
             Self::Unavailable(why) => write!(f, "503: {why}"),
             Self::Failed(why) => write!(f, "500: {why}"),
+            Self::Dropped(_) => write!(f, "500: the rule is dropped"),
             Self::Refused(why) => write!(f, "skipped: {why}"),
             Self::Unknown(why) => write!(f, "unknown, existing rules are kept: {why}"),
         }

@@ -182,7 +182,17 @@ fn options(metadata: &Meta, default_scheme: &str) -> Result<Options, AnnotationE
         RecordAttributes { comment: comment(metadata)?, tags: tags(metadata)?, predecessor }.into();
     let allows_dot_segments = policy(metadata, key::ALLOW_DOT_SEGMENTS, ["true", "false"])? == Some(true);
     let is_public = policy(metadata, key::PUBLIC, ["true", "false"])? == Some(true);
-    Ok(Options { scheme, origin, manages_dns, adopts, allows_dot_segments, is_public, attributes })
+    let names_scheme = value(metadata, key::BACKEND_PROTOCOL).is_some();
+    Ok(Options {
+        scheme,
+        names_scheme,
+        origin,
+        manages_dns,
+        adopts,
+        allows_dot_segments,
+        is_public,
+        attributes,
+    })
 }
 
 /// Neither form takes precedence, because a wrong guess could delete DNS records or turn off TLS verification.

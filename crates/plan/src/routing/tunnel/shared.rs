@@ -17,7 +17,7 @@ use super::attribution::OF_OTHER_CLUSTERS;
 use super::live::LiveRule;
 use super::order::SortKey;
 use super::rules::{Rule, Source};
-use crate::model::finding::Scope;
+use crate::model::finding::{Finding, Scope};
 use crate::registry::Cluster;
 use crate::routing::model::{Notice, Severity, UNAVAILABLE, forwards};
 
@@ -50,16 +50,13 @@ pub(crate) fn resolve(
     live: Option<LiveRule<'_>>,
     peers: &Peers<'_>,
 ) -> Option<Override> {
+    let host = own.host.as_deref().unwrap_or_default();
+    let subject = || format!("path {:?} of host {host:?}", own.path.as_deref().unwrap_or("/"));
     let with = |rule: Value, severity, text: String| {
-        let subject = format!(
-            "path {:?} of host {:?}",
-            own.path.as_deref().unwrap_or("/"),
-            own.host.as_deref().unwrap_or_default()
-        );
-        let scope = Scope::host(own.host.as_deref().unwrap_or_default());
+        let text = format!("{} {text}", subject());
         Some(Override {
             rule,
-            notice: Some(Notice::of_source(severity, Reason::Standby, scope, format!("{subject} {text}"))),
+            notice: Some(Notice::of_source(severity, Reason::Standby, Scope::host(host), text)),
         })
     };
     let Some(live) = live.filter(|live| forwards(live.service)) else {
@@ -76,12 +73,11 @@ pub(crate) fn resolve(
     };
     if !forwards(&own.service) {
         let why = peers.served_because.as_ref().filter(|_| !wants_login || live.has_check())?;
-        let kept = with(
-            live.json.clone(),
-            Severity::Advisory,
-            format!("keeps its rule although this cluster cannot serve it, because {why}"),
-        );
-        return kept;
+        let text =
+            format!("{} keeps its rule although this cluster cannot serve it, because {why}", subject());
+        let finding = Box::new(Finding::of_rule_of_peer(host, own.path.as_deref()));
+        let notice = Notice::OfSource(Severity::Advisory, Reason::Standby, text, finding);
+        return Some(Override { rule: live.json.clone(), notice: Some(notice) });
     }
     if let Some(why) = &peers.standby_because {
         let rule = if own.has_check() && !live.has_check() {

@@ -7,8 +7,8 @@ use kinds::Key;
 
 use crate::trace::checked::{ACTIVE, Checked, Findings, HostCheck, PAUSED, TunnelState};
 use crate::trace::facts::{Facts, Zone, ZoneState};
-use crate::trace::origin;
 use crate::trace::result::Health;
+use crate::trace::tunnel::deleted_tunnel;
 
 pub(super) fn add(facts: &mut Facts, check: Arc<Checked>) {
     if let Some(summary) = &check.summary {
@@ -16,12 +16,15 @@ pub(super) fn add(facts: &mut Facts, check: Arc<Checked>) {
         add_tunnels(facts, summary);
     }
     let mut by_host: BTreeMap<String, Vec<usize>> = BTreeMap::new();
-    for (position, (object, event)) in check.findings.iter().enumerate() {
-        let hosts = event.finding.iter().flat_map(|finding| finding.scope.named());
-        // The object may have given up the host since, or be a stranger's.
-        for host in hosts.filter(|host| facts.is_on_way(object, host)) {
+    for (position, (_, event)) in check.findings.iter().enumerate() {
+        for host in event.finding.iter().flat_map(|finding| finding.scope.named()) {
             by_host.entry(host.clone()).or_default().push(position);
         }
+    }
+    // The object may have given up the host since, or be a stranger's.
+    for (host, positions) in &mut by_host {
+        let on_way = facts.on_way(host);
+        positions.retain(|position| on_way.contains(&check.findings[*position].0));
     }
     facts.checked = Findings { check, by_host };
 }
@@ -35,7 +38,7 @@ fn add_zones(facts: &mut Facts, summary: &HostCheck) {
         };
         let zones = facts.zones.entry(name.clone()).or_default();
         if zones.is_empty() {
-            let zone = Zone { state, is_partial: false, has_id: true };
+            let zone = Zone { state, is_partial: false, has_id: true, certificates: Vec::new() };
             zones.push((Key::default(), zone, Health::OK));
             continue;
         }
@@ -56,7 +59,7 @@ fn add_tunnels(facts: &mut Facts, summary: &HostCheck) {
             Some(TunnelState::Connected) => tunnel.status = Some("healthy".to_owned()),
             Some(TunnelState::Down) => tunnel.is_connected = tunnel.is_connected.or(Some(false)),
             Some(TunnelState::Deleted) => {
-                tunnel.link.health = tunnel.link.health.clone().or_worse([origin::deleted_tunnel()]);
+                tunnel.link.health = tunnel.link.health.clone().or_worse([deleted_tunnel()]);
             }
             None => {}
         }

@@ -6,7 +6,9 @@ mod owners;
 mod published;
 mod resources;
 mod routes;
+mod rules;
 mod unserved;
+mod warnings;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -69,7 +71,12 @@ impl Declared {
         if has_owners {
             owners::excuse_strangers(&mut facts);
         }
+        warnings::attach(&mut facts);
         facts.aliases = facts.cnames.values().cloned().collect();
+        let pools =
+            facts.hosts.values().flat_map(|named| &named.balancers).flat_map(|balancer| &balancer.pools);
+        facts.origin_hosts =
+            pools.flat_map(|pool| &pool.tunnels).filter_map(|(_, host)| host.clone()).collect();
         for (source, tunnel) in &mut facts.tunnels {
             if let Some(connector) = self.connectors.get(source) {
                 tunnel.connector = connector.clone();
@@ -111,7 +118,7 @@ pub fn login_warnings<'m>(
     }
     let warning = |id: &MemberId| {
         let Details::Application(application) = &all.get(id)?.details else { return None };
-        let admission = policies::admission(&application.login, &all);
+        let admission = policies::admission(&application.policies, &all);
         // A wildcard may cover hosts that are unproxied on purpose, such as a mail server.
         let mut hosts = application.addresses.iter().map(|address| split(address).0);
         match hosts.find(|host| is_proxied.get(host) == Some(&false)) {

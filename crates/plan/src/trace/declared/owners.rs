@@ -2,6 +2,7 @@
 
 use crate::model::MemberId;
 use crate::trace::facts::Facts;
+use crate::trace::rule::Unserved;
 
 /// Whether only other namespaces than the object's serve a host.
 pub(super) fn is_held_by_others(facts: &Facts, host: &str, object: &MemberId) -> bool {
@@ -13,14 +14,15 @@ pub(super) fn is_held_by_others(facts: &Facts, host: &str, object: &MemberId) ->
 pub(super) fn excuse_strangers(facts: &mut Facts) {
     let mut strangers = Vec::new();
     for (host, named) in &facts.hosts {
-        for (position, (link, _)) in named.unserved.iter().enumerate() {
+        for (position, Unserved { link, .. }) in named.unserved.iter().enumerate() {
             if link.object.as_ref().is_some_and(|object| is_held_by_others(facts, host, object)) {
                 strangers.push((host.clone(), position));
             }
         }
     }
     for (host, position) in strangers {
-        if let Some((link, _)) = facts.hosts.get_mut(&host).and_then(|named| named.unserved.get_mut(position))
+        if let Some(Unserved { link, .. }) =
+            facts.hosts.get_mut(&host).and_then(|named| named.unserved.get_mut(position))
         {
             link.health = link.health.clone().at_most_warning("");
         }

@@ -13,12 +13,15 @@ use crate::dns::tunnel_target;
 use crate::model::finding::Step;
 use crate::model::resources::zone_kind;
 use crate::routing::index::TunnelSource;
+use crate::routing::source::DeclaredPath;
 use crate::trace::facts::{
-    self, ANY, Connector, Domain, Facts, HostFacts, PrivateRoute, Route, Rule, WorkerRoute, push,
+    self, ANY, Connector, Domain, Facts, HostFacts, PrivateRoute, Route, WorkerRoute, push,
 };
 use crate::trace::policies::{self, Listed, Reference};
 use crate::trace::resource::{self, Details, PoolOrigin, ResourceFacts, Site, Target};
 use crate::trace::result::{Health, Link, State};
+use crate::trace::rule::{Asks, Rule, Unserved};
+use crate::trace::services::Backend;
 
 pub(super) fn add_tunnels(facts: &mut Facts, all: &Resources<'_>) {
     for resource in all.iter() {
@@ -62,7 +65,12 @@ pub(super) fn add(facts: &mut Facts, all: &Resources<'_>, has_owners: bool) {
         if hosts.iter().any(|host| is_pattern(host) || is_held_by_others(facts, host, &resource.id)) {
             let link = Step::Route.link_of(&resource.id, all.health(resource).at_most_warning(""));
             for host in hosts.iter().filter(|host| !host.contains('*')) {
-                facts.hosts.entry(host.clone()).or_default().unserved.push((link.clone(), true));
+                facts
+                    .hosts
+                    .entry(host.clone())
+                    .or_default()
+                    .unserved
+                    .push(Unserved { link: link.clone(), asks: Asks::Host });
             }
         } else {
             add_one(facts, all, resource);
@@ -192,8 +200,20 @@ fn add_configuration(
         target_of(all, &configuration.tunnel).and_then(|target| facts.tunnel_targets.get(&target).cloned());
     let tunnel = tunnel.unwrap_or(own);
     for (position, rule) in configuration.rules.iter().enumerate() {
+        let backend = facts.backends.resolve(&rule.service, &tunnel);
         if configuration.is_beaten {
-            facts.host_mut(&rule.host).unserved.push((Step::Route.link_of(id, health.clone()), true));
+            let path = |services| {
+                DeclaredPath::new(rule.path.as_deref().unwrap_or("/"), "RegularExpression", services)
+            };
+            let asks = match backend {
+                Backend::NotFound => Asks::Host,
+                Backend::Service(key, port) => Asks::Paths(vec![path(vec![(key, port)])]),
+                _ => Asks::Paths(vec![path(Vec::new())]),
+            };
+            facts
+                .host_mut(&rule.host)
+                .unserved
+                .push(Unserved { link: Step::Route.link_of(id, health.clone()), asks });
             continue;
         }
         let known = Rule {
@@ -203,9 +223,10 @@ fn add_configuration(
             host: rule.host.to_ascii_lowercase(),
             path: rule.path.clone(),
             service: rule.service.clone(),
-            backend: facts.backends.resolve(&rule.service, &tunnel),
+            backend,
             audiences: rule.audiences.clone(),
             is_protected: false,
+            warnings: None,
         };
         push(&mut facts.host_mut(&rule.host).rules, known);
     }
@@ -336,7 +357,7 @@ fn application(
     resource: &ResourceFacts,
     application: &resource::Application,
 ) -> facts::Application {
-    let reusable = application.login.policies.iter().filter_map(|listed| match listed {
+    let reusable = application.policies.listed.iter().filter_map(|listed| match listed {
         Listed::Reusable(reference) => all.find(POLICY_KIND, reference),
         Listed::Own(_) => None,
     });
@@ -352,7 +373,7 @@ fn application(
     if resource.is_in_sync() {
         health = health.or_worse(of_policies);
     }
-    let admission = policies::admission(&application.login, all);
+    let admission = policies::admission(&application.policies, all);
     facts::Application {
         id: resource.id.clone(),
         // Without its application, a host is open, unless its route closes it.
@@ -360,8 +381,8 @@ fn application(
         audience: application.audience.clone(),
         admission: is_known.then(|| admission.clone()),
         intended: (is_known || !application.is_observed).then_some(admission),
-        has_policy: !application.login.policies.is_empty(),
-        has_own_policy: application.login.policies.iter().any(|listed| match listed {
+        has_policy: !application.policies.listed.is_empty(),
+        has_own_policy: application.policies.listed.iter().any(|listed| match listed {
             Listed::Own(_) => true,
             Listed::Reusable(reference) => reference.id().is_some(),
         }),
@@ -388,7 +409,10 @@ fn add_attachment(
         let link = Step::Worker.link_of(&resource.id, health);
         // The requests go on as if a route that does not exist had not been declared.
         if link.health.outage.is_some() {
-            push(&mut facts.host_mut(&attachment.host).unserved, (link, true));
+            push(&mut facts.host_mut(&attachment.host).unserved, Unserved { link, asks: Asks::Worker });
+            return;
+        }
+        if attachment.is_http_only {
             return;
         }
         let (host, path, has_worker) = (attachment.host.clone(), path.clone(), attachment.site.is_some());

@@ -1,13 +1,13 @@
 //! Adds the routes, with the rules that they ask for and what the operator has reported about them.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use kinds::names::routing::{PARAMETERS_KIND, TUNNEL_DOMAIN};
 use kinds::{Reason, Resource, names};
-use serde_json::Value;
 
 use super::directory::Resources;
+use super::rules::{self, Withheld, add_notices};
 use super::unserved;
 use crate::dns::tunnel_target;
 use crate::model::finding::{Impact, Scope, Step};
@@ -15,17 +15,15 @@ use crate::model::{Event, MemberId, RouteKey};
 use crate::routing::index::view::{Routed, RoutingView};
 use crate::routing::index::{Index, TunnelSource};
 use crate::routing::model::{
-    Exposed, HoldReason, HostOwnership, Notice, Objects, Path, PathOutcome, Role, RouteState, RoutingConfig,
+    Exposed, HoldReason, HostOwnership, Notice, Objects, PathOutcome, Role, RouteState, RoutingConfig,
     SERVICE, Severity, WatchScope,
 };
 use crate::routing::source::{RouteSource, Topology, was_served};
-use crate::routing::tunnel::rules::assemble;
 use crate::routing::tunnel::ungranted::close_reported;
-use crate::trace::facts::{self, Connector, Facts, HostRoute, Route, Rule, push};
+use crate::trace::facts::{self, Connector, Facts, HostRoute, Route, push};
 use crate::trace::health::NOT_RECONCILED;
-use crate::trace::resource::{Details, WrittenRule};
+use crate::trace::resource::Details;
 use crate::trace::result::{Health, State};
-use crate::trace::services::Backend;
 use crate::trace::warnings::Warning;
 
 /// The routes of a cluster.
@@ -36,6 +34,8 @@ pub struct Routes {
     topology: Topology,
     /// Every Ingress and HTTPRoute as JSON, also those of other controllers, and whether it has kflare's finalizer.
     objects: Vec<(RouteKey, Arc<[u8]>, bool)>,
+    /// The deleted routes that the operator's view still serves, until their grace period ends.
+    lingering: Vec<RouteKey>,
     /// For each route, the Events that still apply, and whether it is in sync.
     pub reports: Vec<(MemberId, Vec<Event>, bool)>,
     /// The ID of the default tunnel, if it is known apart from the routes.
@@ -60,6 +60,7 @@ impl Routes {
             view,
             topology: Topology { scope, ..Topology::of(config, objects) },
             objects: stored.collect(),
+            lingering: Vec::new(),
             reports: Vec::new(),
             default_tunnel: None,
             kept_hosts: String::new(),
@@ -85,6 +86,7 @@ impl Routes {
             objects: routes
                 .map(|(source, key, row)| (source.key(key.clone()), Arc::clone(&row.bytes), row.is_prepared))
                 .collect(),
+            lingering: index.lingering_routes().collect(),
             reports: reports.collect(),
             default_tunnel: index.default_tunnel_id().map(str::to_owned),
             kept_hosts: default.and_then(|served| served.rules.noted_hosts.clone()).unwrap_or_default(),
@@ -103,12 +105,22 @@ impl Routes {
 }
 
 pub(super) fn add(facts: &mut Facts, routes: Routes, all: &Resources<'_>) {
-    let Routes { config, mut view, topology, objects, reports, default_tunnel, kept_hosts, blocked_hosts } =
-        routes;
+    let Routes {
+        config,
+        mut view,
+        topology,
+        objects,
+        lingering,
+        reports,
+        default_tunnel,
+        kept_hosts,
+        blocked_hosts,
+    } = routes;
     if let Some(flags) = &config.flags {
         add_default_tunnel(facts, all, &flags.name, default_tunnel.as_deref());
     }
     facts.keep_hosts(&kept_hosts);
+    facts.deleted.extend(lingering.iter().map(RouteKey::member));
     for (id, events, is_synced) in reports {
         let route = facts.routes.entry(id).or_default();
         route.is_synced = is_synced;
@@ -124,24 +136,78 @@ pub(super) fn add(facts: &mut Facts, routes: Routes, all: &Resources<'_>) {
     }
     add_notices(facts, view.apart.iter().map(|(route, notice)| (route, notice)));
     view.exposed.sort_by(|a, b| a.exposed.route.cmp(&b.exposed.route));
-    let (mut tunnels, mut complete) = (BTreeSet::new(), BTreeSet::new());
     for Routed { source, exposed } in &mut view.exposed {
         let of_class = view.class_tunnels.get(&exposed.route.key).cloned();
         let tunnel = source.get_or_insert(of_class.map_or(TunnelSource::Default, TunnelSource::Tunnel));
-        tunnels.insert(tunnel.clone());
         if exposed.restrictions.is_some() {
             apply_restrictions(facts, Arc::make_mut(exposed));
         }
         add_route(facts, exposed, tunnel, &blocked_hosts);
-        // Only Cloudflare has the rules of a held route, so those of its manifest are shown. Whether a path is withheld
-        // depends on the live rules too, and so is left to the operator's Warning.
+    }
+    let incomplete = leave_shared_hosts(facts, &mut view);
+    add_tunnels(facts, &mut view, all);
+    let mut resolved = unserved::Resolved::new();
+    for Routed { exposed, .. } in &view.exposed {
+        push(resolved.entry(exposed.route.key.member()).or_default(), exposed);
+    }
+    for (key, stored, _) in objects {
+        let Some(source) = RouteSource::of(key.kind) else { continue };
+        // The view has all that most Ingresses ask for, which then need not be parsed. A listener may drop hosts of an HTTPRoute.
+        let is_complete = resolved
+            .get(&key.member())
+            .is_some_and(|all| all.iter().all(|exposed| has_all_requests(exposed)));
+        if source.route.is_optional || !is_complete || incomplete.contains(&key) {
+            let object: Resource = serde_json::from_slice(&stored).unwrap_or_default();
+            unserved::Route { source, object: &object, topology: &topology, resolved: &resolved }.add(facts);
+        }
+    }
+}
+
+/// Whether no host and no path of a route was left out.
+fn has_all_requests(exposed: &Exposed) -> bool {
+    exposed.hosts.is_some()
+        && exposed.skipped_hosts.is_empty()
+        && exposed.denied_hosts.is_empty()
+        && exposed.paths.iter().all(|path| !matches!(path.outcome, PathOutcome::Refused(_)))
+}
+
+/// Takes from each invalid route that has never been served the hosts that other routes serve, and returns those routes. Its
+/// rules are not in the tunnel, so its requests meet theirs. A protected route keeps them, because its paths are closed.
+fn leave_shared_hosts(facts: &mut Facts, view: &mut RoutingView) -> BTreeSet<RouteKey> {
+    let mut changed = BTreeSet::new();
+    for Routed { exposed, .. } in &mut view.exposed {
+        let is_unwritten = |route: &MemberId| facts.held(route).is_some_and(|held| held.outage.is_some());
+        let id = exposed.route.key.member();
+        if exposed.standing != RouteState::Held(HoldReason::BadAnnotation)
+            || exposed.access.is_some()
+            || !is_unwritten(&id)
+        {
+            continue;
+        }
+        let is_shared = |host: &&String| {
+            facts.covering(host).flat_map(|(_, named)| &named.routes).any(|route| !is_unwritten(&route.id))
+        };
+        let shared = BTreeSet::from_iter(exposed.hosts.iter().flatten().filter(is_shared).cloned());
+        for host in &shared {
+            facts.host_mut(host).routes.retain(|route| route.id != id);
+            changed.insert(exposed.route.key.clone());
+        }
+        Arc::make_mut(exposed).without_hosts(|host| shared.contains(host));
+    }
+    changed
+}
+
+/// Adds the rules of each tunnel.
+fn add_tunnels(facts: &mut Facts, view: &mut RoutingView, all: &Resources<'_>) {
+    let (mut tunnels, mut withheld) = (BTreeSet::new(), Withheld::new());
+    for Routed { source, exposed } in &mut view.exposed {
+        tunnels.extend(source.clone());
+        // Only Cloudflare has the rules of a held route, so those of its manifest are shown. Whether a path is withheld depends
+        // on the live rules too.
         if exposed.standing != RouteState::Served || !exposed.withheld.is_empty() {
             let exposed = Arc::make_mut(exposed);
             exposed.standing = RouteState::Served;
-            exposed.withheld.clear();
-        }
-        if exposed.hosts.is_some() && exposed.skipped_hosts.is_empty() && exposed.denied_hosts.is_empty() {
-            complete.insert(exposed.route.key.clone());
+            withheld.entry(exposed.route.key.clone()).or_default().append(&mut exposed.withheld);
         }
     }
     view.addresses =
@@ -162,15 +228,7 @@ pub(super) fn add(facts: &mut Facts, routes: Routes, all: &Resources<'_>) {
                     .for_each(|entry| entry.tunnel = tunnel.clone());
             }
         }
-        add_rules(facts, &view.through(&tunnel), &tunnel);
-    }
-    for (key, stored, _) in objects {
-        // The view has all hosts of most Ingresses, which then need not be parsed. A listener may drop those of an HTTPRoute.
-        let Some(source) = RouteSource::of(key.kind) else { continue };
-        if source.route.is_optional || !complete.contains(&key) {
-            let object: Resource = serde_json::from_slice(&stored).unwrap_or_default();
-            unserved::add(facts, source, &object, &topology);
-        }
+        rules::add(facts, &view.through(&tunnel), &tunnel, &withheld);
     }
 }
 
@@ -200,7 +258,7 @@ fn put_waiting_routes_last(facts: &mut Facts) {
         let waits = |warning: &&Warning| {
             warning.reason == Reason::DNSRecordConflict && warning.finding.impact == Impact::Waits
         };
-        named.routes.sort_by_key(|entry| {
+        named.routes.sort_by_cached_key(|entry| {
             routes.get(&entry.id).is_some_and(|route| route.reports.of(host).iter().any(waits))
         });
     }
@@ -228,14 +286,6 @@ fn add_default_tunnel(facts: &mut Facts, all: &Resources<'_>, name: &str, id: Op
     };
     facts.tunnels.insert(TunnelSource::Default, tunnel);
     facts.tunnel_targets.extend(id.map(|id| (tunnel_target(id), TunnelSource::Default)));
-}
-
-fn add_notices<'n>(facts: &mut Facts, notices: impl Iterator<Item = (&'n RouteKey, &'n Notice)>) {
-    for (route, notice) in notices.filter(|(_, notice)| notice.blocks_sync()) {
-        let warning =
-            Warning { reason: notice.reason(), finding: notice.finding(), message: notice.to_string() };
-        facts.routes.entry(route.member()).or_default().notices.add(warning);
-    }
 }
 
 fn add_route(facts: &mut Facts, exposed: &Exposed, tunnel: &TunnelSource, blocked_hosts: &BTreeSet<String>) {
@@ -311,92 +361,4 @@ fn hold(route: &Route, exposed: &Exposed, unread: Option<Health>) -> Option<Heal
             None => unreconciled(),
         }),
     })
-}
-
-/// Why the paths of routes have no backend, by route, host and path.
-type Failures<'e> = BTreeMap<(&'e RouteKey, &'e str, &'e str), Option<(Reason, String)>>;
-
-fn failures(all: &[Arc<Exposed>]) -> Failures<'_> {
-    let mut failures = Failures::new();
-    let has_failure = |exposed: &&Arc<Exposed>| {
-        !exposed.notices.is_empty()
-            || exposed.paths.iter().any(|path| !matches!(path.outcome, PathOutcome::Leads(_)))
-    };
-    for exposed in all.iter().filter(has_failure) {
-        for path in &exposed.paths {
-            let failure = match &path.outcome {
-                PathOutcome::Leads(_) => None,
-                PathOutcome::Unavailable(why) => Some((Reason::BackendUnavailable, why.to_string())),
-                PathOutcome::Failed(why) | PathOutcome::Unknown(why) => {
-                    Some((Reason::BackendUnavailable, why.clone()))
-                }
-                PathOutcome::Refused(why) => Some((Reason::PathRefused, why.clone())),
-            };
-            failures
-                .entry((&exposed.route.key, &path.host, path.path.trim_end_matches('/')))
-                .or_insert(failure);
-        }
-    }
-    failures
-}
-
-fn add_rules(facts: &mut Facts, all: &[Arc<Exposed>], tunnel: &TunnelSource) {
-    let assembled = assemble(all, &[], &BTreeMap::new(), &facts.backends.cluster_domain);
-    add_notices(facts, assembled.notices.iter().map(|(route, notice)| (route, notice)));
-    if let Some(known) = facts.tunnels.get_mut(tunnel) {
-        (known.has_routes, known.has_known_rules) = (true, true);
-    }
-    let failures = failures(all);
-    for (position, rule) in assembled.rules.into_iter().enumerate() {
-        let origin = rule.origin.as_ref().unwrap_or(&Value::Null);
-        let host = rule.host.as_deref().unwrap_or_default();
-        let WrittenRule { host, path, service, audiences } =
-            WrittenRule::new(host, rule.path.as_deref(), &rule.service, origin);
-        let backend = match (facts.backends.resolve(&service, tunnel), rule.route()) {
-            (Backend::Status(status), Some(route)) => {
-                match failure(facts, &failures, route, &host, path.as_deref()) {
-                    Some(health) => Backend::Failing(status, Box::new(health)),
-                    None => Backend::Status(status),
-                }
-            }
-            (backend, _) => backend,
-        };
-        let (route, is_protected) = (rule.route().map(RouteKey::member), rule.is_protected);
-        let rules = &mut facts.host_mut(&host).rules;
-        push(
-            rules,
-            Rule {
-                tunnel: tunnel.clone(),
-                position,
-                route,
-                host,
-                path,
-                service,
-                backend,
-                audiences,
-                is_protected,
-            },
-        );
-    }
-}
-
-/// Explains a rule of a route that cloudflared answers itself. One that only waits for its login is explained there.
-fn failure(
-    facts: &Facts,
-    failures: &Failures<'_>,
-    route: &RouteKey,
-    host: &str,
-    expression: Option<&str>,
-) -> Option<Health> {
-    const CAUSES: [Reason; 3] = [Reason::BackendUnavailable, Reason::PathRefused, Reason::RuleSkipped];
-    let path = Path::of_expression(expression).text;
-    let (reason, why) = match failures.get(&(route, host, path.trim_end_matches('/'))) {
-        Some(known) => known.clone()?,
-        None => {
-            let notices = facts.notices(&route.member(), host);
-            let notice = notices.into_iter().rfind(|notice| CAUSES.contains(&notice.reason))?;
-            return Some(Health::down(notice.reason, &notice.message));
-        }
-    };
-    Some(Health::down(reason, format!("{why}; correct the {} or the Service", route.kind)))
 }

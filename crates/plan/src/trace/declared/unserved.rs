@@ -1,120 +1,204 @@
-//! Adds the hosts that a route names, but that kflare does not serve for it.
+//! Adds the hosts and paths that a route names, but that kflare does not serve for it.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use kinds::json::{as_items, as_text};
 use kinds::names::routing::{GATEWAY_KIND, PARAMETERS_KIND};
-use kinds::{Reason, Resource};
+use kinds::{Key, Reason, Resource};
 use serde_json::Value;
 
 use crate::model::MemberId;
 use crate::model::finding::Step;
-use crate::routing::model::SERVICE;
+use crate::routing::model::{Exposed, PathOutcome};
 use crate::routing::source::gateway::objects::GATEWAY;
-use crate::routing::source::{RouteSource, Topology, declared_hosts, was_served};
+use crate::routing::source::{DeclaredPath, RouteSource, Topology, declared_paths, was_served};
 use crate::trace::facts::{Facts, NAMESPACE, PublishedRoute, push};
 use crate::trace::health::worded;
 use crate::trace::result::{Health, State};
+use crate::trace::rule::{Asks, Unserved};
 
-pub(super) fn add(facts: &mut Facts, source: &RouteSource, object: &Resource, topology: &Topology) {
-    let (id, parents) = (source.key(object.key()).member(), (source.references)(object, GATEWAY));
-    if object.is_deleting() {
-        facts.deleted.insert(id.clone());
-    }
-    let mut published = None;
-    for host in declared_hosts(object) {
-        let routes = facts.hosts.get(host).map_or(&[][..], |named| &named.routes);
-        let gateways = routes.iter().map(|route| &route.id);
-        let gateways =
-            Vec::from_iter(gateways.filter(|id| id.kind == GATEWAY_KIND && parents.contains(&id.key)));
-        if let Some(health) = refusal(object, &gateways) {
-            push(&mut facts.host_mut(host).unserved, (Step::Route.link_of(&id, health), true));
-            continue;
+/// What routing has made of each route. An HTTPRoute has one result for each of its tunnels.
+pub(super) type Resolved<'v> = BTreeMap<MemberId, Vec<&'v Exposed>>;
+
+/// One route, with what is needed to say why a host of it is not served.
+pub(super) struct Route<'r> {
+    pub(super) source: &'r RouteSource,
+    pub(super) object: &'r Resource,
+    pub(super) topology: &'r Topology,
+    pub(super) resolved: &'r Resolved<'r>,
+}
+
+/// What has become of one host of a route.
+#[derive(Debug, PartialEq, Eq)]
+enum Situation {
+    /// kflare has rules for it, apart from any path that it has refused.
+    Served,
+    /// A published Gateway serves it, and passes requests to this route.
+    Published,
+    /// A published Gateway serves it for other routes, but its controller refuses this one.
+    RefusedByGateway(Health),
+    /// kflare has no rule for it.
+    NoRule,
+}
+
+impl Situation {
+    /// `gateways` are the route's published Gateways that serve the host.
+    fn of(route: &Resource, has_rules: bool, gateways: &[&Key]) -> Self {
+        let is_listed = |parent: &&Value| gateways.iter().any(|key| parent["parentRef"]["name"] == *key.name);
+        let refusals: Option<Vec<&Value>> =
+            as_items(&route.status["parents"]).iter().filter(is_listed).map(refused).collect();
+        match refusals.as_deref() {
+            // A namespace that may not use the Gateway says nothing about the host.
+            Some([condition, ..]) if condition["reason"] == "NotAllowedByListeners" => {
+                Self::RefusedByGateway(State::Warning.because(worded(condition)))
+            }
+            Some([condition, ..]) => {
+                Self::RefusedByGateway(Health::down(Reason::NotAccepted, worded(condition)))
+            }
+            _ if !gateways.is_empty() => Self::Published,
+            _ if has_rules => Self::Served,
+            _ => Self::NoRule,
         }
-        if !gateways.is_empty() {
-            let route = published.get_or_insert_with(|| Arc::new(behind_gateway(facts, source, object)));
-            push(&mut facts.host_mut(host).published, Arc::clone(route));
-            continue;
-        }
-        if routes.iter().any(|route| route.id == id) {
-            continue;
-        }
-        let Some((health, is_meant)) = explain(facts, source, object, topology, host) else { continue };
-        let unread = facts.unknown(&[
-            PARAMETERS_KIND,
-            if source.route.is_optional { NAMESPACE } else { source.class.kind },
-        ]);
-        let link = Step::Route.link_of(&id, unread.unwrap_or(health));
-        let named = facts.hosts.entry(host.to_owned()).or_default();
-        named.is_listed |= is_meant;
-        push(&mut named.unserved, (link, is_meant));
-        named.unserved.dedup();
     }
 }
 
-/// Also returns whether the route seems meant for kflare. Returns `None` if it asks for nothing at this host.
-fn explain(
-    facts: &Facts,
-    source: &RouteSource,
-    object: &Resource,
-    topology: &Topology,
-    host: &str,
-) -> Option<(Health, bool)> {
-    let id = source.key(object.key()).member();
-    let was_served = facts.was_served(&id) || was_served(id.kind, object, std::iter::empty());
-    let notices = facts.notices(&id, host);
-    // The mistakes of a route do not affect a host that it may not use.
-    if let Some(refusal) = notices.iter().find(|notice| notice.reason == Reason::HostNotAllowed) {
-        return Some((State::Warning.because(&refusal.message), true));
+impl Route<'_> {
+    fn id(&self) -> MemberId {
+        self.source.key(self.object.key()).member()
     }
-    let judged = notices.iter().rev().map(|notice| notice.judge(host, was_served, &notice.message));
-    if let Some(health) = judged.reduce(|worst, next| worst.or_worse([next])) {
-        return Some((health, true));
+
+    fn serves(&self, route: &MemberId, host: &str) -> bool {
+        let mut results = self.resolved.get(route).into_iter().flatten();
+        results.any(|exposed| exposed.hosts.as_ref().is_some_and(|hosts| hosts.contains(host)))
     }
-    if facts.was_served(&id) && !source.route.is_optional {
-        return None;
+
+    pub(super) fn add(&self, facts: &mut Facts) {
+        let (id, parents) = (self.id(), (self.source.references)(self.object, GATEWAY));
+        if self.object.is_deleting() {
+            facts.deleted.insert(id.clone());
+        }
+        let (refused_paths, mut published) = (self.refused_paths(), None);
+        for (host, mut paths) in declared_paths(self.object) {
+            let is_publishing =
+                |key: &&Key| self.serves(&MemberId { kind: GATEWAY_KIND, key: (*key).clone() }, host);
+            let gateways = Vec::from_iter(parents.iter().filter(is_publishing));
+            let (health, asks) = match Situation::of(self.object, self.serves(&id, host), &gateways) {
+                Situation::Served => {
+                    paths.retain(|path| refused_paths.contains_key(&(host, path.text.as_str())));
+                    let Some(first) = paths.first() else { continue };
+                    let why = format!(
+                        "path {:?} is skipped: {}",
+                        first.text,
+                        refused_paths[&(host, first.text.as_str())]
+                    );
+                    (Health::down(Reason::PathRefused, why), Asks::Paths(paths))
+                }
+                Situation::Published => {
+                    facts.routes.entry(id.clone()).or_default().was_served = true;
+                    let route = published.get_or_insert_with(|| Arc::new(self.behind_gateway(paths)));
+                    push(&mut facts.host_mut(host).published, Arc::clone(route));
+                    continue;
+                }
+                Situation::RefusedByGateway(health) => (health, Asks::for_paths(paths)),
+                Situation::NoRule => {
+                    let Some((health, is_meant)) = self.explain(facts, host) else { continue };
+                    let class =
+                        if self.source.route.is_optional { NAMESPACE } else { self.source.class.kind };
+                    let health = facts.unknown(&[PARAMETERS_KIND, class]).unwrap_or(health);
+                    (health, if is_meant { Asks::for_paths(paths) } else { Asks::Nothing })
+                }
+            };
+            let named = facts.hosts.entry(host.to_owned()).or_default();
+            named.is_listed |= asks != Asks::Nothing;
+            push(&mut named.unserved, Unserved { link: Step::Route.link_of(&id, health), asks });
+        }
     }
-    let (why, is_meant) = (source.explain_unserved)(object, topology);
-    Some((Health::down(Reason::NotAccepted, why), is_meant))
+
+    /// Returns why each refused path is invalid, by its host and its text.
+    fn refused_paths(&self) -> BTreeMap<(&str, &str), &str> {
+        let paths = self.resolved.get(&self.id()).into_iter().flatten().flat_map(|exposed| &exposed.paths);
+        let refused = paths.filter_map(|path| match &path.outcome {
+            PathOutcome::Refused(why) => Some(((path.host.as_str(), path.path.as_str()), why.as_str())),
+            _ => None,
+        });
+        refused.collect()
+    }
+
+    /// Also returns whether the route seems meant for kflare. Returns `None` if it asks for nothing at this host.
+    fn explain(&self, facts: &Facts, host: &str) -> Option<(Health, bool)> {
+        let id = self.id();
+        let was_served = facts.was_served(&id) || was_served(id.kind, self.object, std::iter::empty());
+        let notices = facts.notices(&id, host);
+        let refusal = notices.iter().find(|notice| notice.reason == Reason::HostNotAllowed);
+        let judged = notices.iter().rev().map(|notice| notice.judge(host, was_served, &notice.message));
+        let held = facts.held(&id).filter(|held| held.outage.is_some()).cloned();
+        match (refusal, judged.chain(held).reduce(|worst, next| worst.or_worse([next]))) {
+            // The mistakes of a route do not affect a host that it may not use.
+            (Some(refusal), _) => Some((State::Warning.because(&refusal.message), true)),
+            (None, Some(worst)) => Some((worst, true)),
+            // An Ingress that is served has a notice for each host that it asks for in vain.
+            (None, None) if facts.was_served(&id) && !self.source.route.is_optional => None,
+            (None, None) => {
+                let (why, is_meant) = (self.source.explain_unserved)(self.object, self.topology);
+                Some((Health::down(Reason::NotAccepted, why), is_meant))
+            }
+        }
+    }
+
+    fn behind_gateway(&self, paths: Vec<DeclaredPath>) -> PublishedRoute {
+        let accepted =
+            as_items(&self.object.status["parents"]).iter().filter(|parent| refused(parent).is_none());
+        let failures = accepted.filter_map(|parent| {
+            let condition = failed(parent, "ResolvedRefs")?;
+            let gateway = as_text(&parent["parentRef"]["name"]).to_owned();
+            Some((gateway, Health::down(Reason::BackendUnavailable, worded(condition))))
+        });
+        PublishedRoute { id: self.id(), failures: failures.collect(), paths }
+    }
 }
 
-fn condition<'p>(parent: &'p Value, wanted: &str) -> Option<&'p Value> {
-    as_items(&parent["conditions"]).iter().find(|condition| condition["type"] == wanted)
+/// Returns a condition that the controller of a route's parent has set to `False`.
+fn failed<'p>(parent: &'p Value, wanted: &str) -> Option<&'p Value> {
+    as_items(&parent["conditions"])
+        .iter()
+        .find(|condition| condition["type"] == wanted && condition["status"] == "False")
 }
 
-/// Returns the condition with which the controller of a route's parent refuses it.
 fn refused(parent: &Value) -> Option<&Value> {
-    condition(parent, "Accepted").filter(|condition| condition["status"] == "False")
+    failed(parent, "Accepted")
 }
 
-/// Judges a route that no listener of these published Gateways accepts. They serve its host for other routes.
-fn refusal(route: &Resource, gateways: &[&MemberId]) -> Option<Health> {
-    let is_listed = |parent: &&Value| gateways.iter().any(|id| parent["parentRef"]["name"] == *id.key.name);
-    let parents = as_items(&route.status["parents"]).iter().filter(is_listed);
-    let conditions: Vec<&Value> = parents.map(refused).collect::<Option<_>>()?;
-    let condition = conditions.first()?;
-    // A namespace that may not use the Gateway says nothing about the host.
-    Some(if condition["reason"] == "NotAllowedByListeners" {
-        State::Warning.because(worded(condition))
-    } else {
-        Health::down(Reason::NotAccepted, worded(condition))
-    })
-}
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
 
-fn behind_gateway(facts: &mut Facts, source: &RouteSource, object: &Resource) -> PublishedRoute {
-    let id: MemberId = source.key(object.key()).member();
-    facts.routes.entry(id.clone()).or_default().was_served = true;
-    let accepted = as_items(&object.status["parents"]).iter().filter(|parent| refused(parent).is_none());
-    let failures = accepted.filter_map(|parent| {
-        let condition =
-            condition(parent, "ResolvedRefs").filter(|condition| condition["status"] == "False")?;
-        let gateway = as_text(&parent["parentRef"]["name"]).to_owned();
-        Some((gateway, Health::down(Reason::BackendUnavailable, worded(condition))))
-    });
-    let failures = failures.collect();
-    let backends = as_items(&object.spec["rules"]).iter().flat_map(|rule| as_items(&rule["backendRefs"]));
-    let weighted = Vec::from_iter(backends.filter(|backend| backend["weight"] != 0));
-    let mut services = Vec::from_iter((source.references)(object, SERVICE));
-    services.retain(|key| weighted.iter().any(|backend| backend["name"] == *key.name));
-    PublishedRoute { id, failures, services }
+    use super::*;
+
+    #[test]
+    fn a_route_is_refused_only_if_all_its_published_gateways_say_so() {
+        let parent = |name: &str, status: &str, reason: &str| {
+            let condition = json!({ "type": "Accepted", "status": status, "reason": reason, "message": "m" });
+            json!({ "parentRef": { "name": name }, "conditions": [condition] })
+        };
+        let (accepted, refused) = (parent("a", "True", "Accepted"), parent("b", "False", "NoMatchingParent"));
+        let down = || Situation::RefusedByGateway(Health::down(Reason::NotAccepted, "NoMatchingParent: m"));
+        let stranger = Situation::RefusedByGateway(State::Warning.because("NotAllowedByListeners: m"));
+        for (parents, gateways, has_rules, expected) in [
+            (json!([]), "", true, Situation::Served),
+            (json!([refused]), "", false, Situation::NoRule),
+            (json!([]), "a", false, Situation::Published),
+            (json!([accepted, refused]), "a b", false, Situation::Published),
+            (json!([accepted, refused]), "b", false, down()),
+            (json!([parent("b", "False", "NotAllowedByListeners")]), "b", false, stranger),
+        ] {
+            let route = Resource { status: json!({ "parents": parents }), ..Resource::default() };
+            let keys = Vec::from_iter(gateways.split_whitespace().map(|name| Key::new("default", name)));
+            assert_eq!(
+                Situation::of(&route, has_rules, &Vec::from_iter(&keys)),
+                expected,
+                "{parents} {gateways}"
+            );
+        }
+    }
 }

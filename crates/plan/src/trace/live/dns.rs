@@ -6,6 +6,7 @@ use super::state::{Destination, Live, Resolved, Zone, tunnel_of};
 use crate::dns::tunnel_target;
 use crate::model::finding::Step;
 use crate::routing::index::TunnelSource;
+use crate::trace::aliases::Endless;
 use crate::trace::facts::{self, Facts, ZoneState, foreign_tunnel, is_foreign};
 use crate::trace::resource::{Balancer, PoolOrigin};
 use crate::trace::result::{Health, Link, Repair, State};
@@ -69,6 +70,14 @@ impl Corrector<'_> {
         let Some(link) = way.links.first_mut() else { return };
         let remark = link.health.outage.is_none().then(|| link.health.clone());
         *link = Step::Zone.link(&zone.name, inactive.unwrap_or(Health::OK).or_worse(remark));
+        // Without a Zone, the cluster does not know how deep the host is.
+        if link.health.state == State::Ok
+            && way.is_proxied == Some(true)
+            && self.declared.asks_for_record
+            && let Some(doubt) = zone::certificate(self.facts, self.host, &zone.name, &zone.facts)
+        {
+            link.add_fault(Reason::CertificateNotCovering, doubt);
+        }
     }
 
     fn follow(&mut self, zone: &Zone) {
@@ -83,6 +92,9 @@ impl Corrector<'_> {
         if let Some(alias) = self.declared_alias(resolved) {
             let holder = self.facts.hosts.get(alias).and_then(|named| named.holders().next());
             self.result.repair = holder.cloned().map_or(Repair::None, Repair::Other);
+        }
+        if let Some(endless) = self.live.endless_aliases(self.host) {
+            self.endless(&endless);
         }
         match resolved.destination {
             Destination::Unknown(_) => return,
@@ -104,6 +116,24 @@ impl Corrector<'_> {
             let why = "it is not proxied in Cloudflare, but its target needs the proxy";
             self.report(why, true);
         }
+    }
+
+    fn endless(&mut self, endless: &Endless<'_>) {
+        let Endless::Circle(names) = endless else {
+            if self.declared.links.get(1).is_some_and(|record| record.health.state <= State::Ok) {
+                self.result.repair = Repair::None;
+                self.report(&endless.message(), false);
+            }
+            return;
+        };
+        let is_changed =
+            |pair: &&[&str]| self.facts.cnames.get(pair[0]).is_none_or(|target| target != pair[1]);
+        let holder = names
+            .windows(2)
+            .filter(is_changed)
+            .find_map(|pair| self.facts.hosts.get(pair[0])?.holders().next());
+        self.result.repair = holder.cloned().map_or(Repair::None, Repair::Other);
+        self.report(&format!("in Cloudflare, {}", endless.message()), true);
     }
 
     /// Returns the alias at which the records end, if the manifests lead there too. The host's own record is then right.

@@ -16,17 +16,17 @@ use serde_json::Value;
 
 use super::reads::LiveRead;
 use super::state::{
-    ListedApplication, Live, Logins, Record, Records, Subject, Tunnel, TunnelRules, TunnelStatus, Zone,
-    digest, domains,
+    JudgedAddress, ListedApplication, Live, Logins, Organization, Record, Records, Subject, Tunnel,
+    TunnelRules, TunnelStatus, Zone, digest,
 };
-use crate::model::finding::Step;
+use crate::model::finding::{Entry, Step};
 use crate::model::{MemberId, ReadFault};
 use crate::routing::reconcile::NO_CONFIGURATION;
 use crate::trace::checked::{ACTIVE, Unread};
 use crate::trace::facts::{self, ANY, Application, ZoneState, push};
-use crate::trace::policies::{Listed, Login, Policy, Reference, Rules, admission};
+use crate::trace::policies::{Admission, Listed, Policies, Policy, Reference, Rules, admission};
 use crate::trace::resource::{Balancer, Pool, PoolOrigin, WrittenRule};
-use crate::trace::result::Health;
+use crate::trace::result::{Access, Health};
 
 /// The types of application that ask the visitors of their addresses for a login. A bookmark has an address too.
 const PROTECTING: [&str; 5] = ["", "self_hosted", "ssh", "vnc", "rdp"];
@@ -47,6 +47,11 @@ impl Live {
             }
             PARAMETERS_KIND => drop(self.tunnels.insert(id.to_owned(), tunnel(parent, object))),
             CONFIGURATION_KIND => self.add_rules(parent, as_items(&object["config"]["ingress"])),
+            _ if read.subject.is_organization() => {
+                if let Some(logins) = self.logins.get_mut(parent) {
+                    logins.organization = Some(organization(object));
+                }
+            }
             APPLICATION_KIND => self.logins.entry(parent.clone()).or_default().add_application(object),
             POLICY_KIND | GROUP_KIND | PROVIDER_KIND => {
                 let Some(logins) = self.logins.get_mut(parent) else { return };
@@ -81,6 +86,8 @@ impl Live {
                 self.add_rules(parent, &[]);
                 Ok(())
             }
+            // Such an account has no login.
+            (Err(ReadFault::Api(error)), _) if read.is_optional && error.lacks_zero_trust() => Ok(()),
             (outcome, _) => outcome,
         };
         self.asked.insert(read.subject.clone(), outcome.is_ok());
@@ -89,7 +96,10 @@ impl Live {
             (RECORD_KIND, Ok(())) => add_empty(&mut self.records, parent),
             (BALANCER_KIND, Ok(())) => add_empty(&mut self.balancers, parent),
             (POOL_KIND, Ok(())) => add_empty(&mut self.pools, parent),
-            (APPLICATION_KIND, Ok(())) if id.is_none() => add_empty(&mut self.logins, parent),
+            // A token without the permission gets an empty list too, which only a managed application would reveal.
+            (APPLICATION_KIND, Ok(())) if id.is_none() && !read.is_optional => {
+                add_empty(&mut self.logins, parent)
+            }
             (_, Ok(())) => {}
             (_, Err(fault)) => self.fail(read, &fault),
         }
@@ -98,8 +108,9 @@ impl Live {
     /// Judges the applications, once no read is left.
     pub fn finish(&mut self) {
         let is_known = |account: &String| {
-            let of_account =
-                |subject: &&Subject| subject.kind == APPLICATION_KIND && subject.parent == *account;
+            let of_account = |subject: &&Subject| {
+                subject.kind == APPLICATION_KIND && subject.parent == *account && !subject.is_organization()
+            };
             self.asked.iter().filter(|(subject, _)| of_account(subject)).all(|(_, is_read)| *is_read)
         };
         self.logins.retain(|account, _| is_known(account));
@@ -115,16 +126,27 @@ impl Live {
             _ => {}
         }
         self.has_all_zones &= read.unread.step != Step::Zone;
+        let table = kinds::kind(kind);
+        let permission =
+            match table.and_then(|table| table.parent_read).filter(|_| read.subject.is_organization()) {
+                Some(organization) => organization.permission.reads,
+                None => table.map(|table| table.permissions.read.reads).unwrap_or_default(),
+            };
         let (is_denied, why) = match fault {
             ReadFault::Api(error) if error.may_lack_permission() => {
-                let permission = kinds::kind(kind).map(|kind| kind.permissions.read.reads);
-                (true, format!("the token may lack {:?}: {}", permission.unwrap_or_default(), error.text()))
+                (true, format!("the token may lack {permission:?}: {}", error.text()))
             }
             ReadFault::Api(error) => (false, error.text()),
             ReadFault::Cause(cause) => (false, cause.to_string()),
         };
         let unread =
             Unread { message: format!("cannot read {}: {why}", read.unread.message), ..read.unread.clone() };
+        // An account that does not use Access may refuse its routes in any way.
+        let is_refused = matches!(fault, ReadFault::Api(error) if ![Class::Transient, Class::RateLimited].contains(&error.class()));
+        if is_refused && read.is_optional && unread.step == Step::Access {
+            self.skipped.get_or_insert(format!("changes in the dashboard may be missed: {}", unread.message));
+            return;
+        }
         if !is_denied {
             self.interrupted.push(unread.clone());
         }
@@ -150,7 +172,12 @@ impl Live {
                     .collect(),
             },
         };
-        let facts = facts::Zone { state, is_partial: object["type"] == "partial", has_id: true };
+        let facts = facts::Zone {
+            state,
+            is_partial: object["type"] == "partial",
+            has_id: true,
+            certificates: Vec::new(),
+        };
         let (account, credentials) = (subject.parent.clone(), Vec::from_iter(subject.credential));
         zones.push(Zone { id: id.to_owned(), name, account, facts, credentials });
     }
@@ -179,11 +206,7 @@ fn add_empty<T: Default>(lists: &mut BTreeMap<String, T>, parent: &str) {
 impl Records {
     fn add(&mut self, object: &Value) {
         let name = canonical(as_text(&object["name"]));
-        for domain in domains(&name) {
-            if !self.names.insert(digest(domain)) {
-                break;
-            }
-        }
+        self.names.insert(digest(name.as_str()));
         let target = match as_text(&object["type"]) {
             "A" | "AAAA" => None,
             "CNAME" => {
@@ -249,14 +272,45 @@ fn pool(object: &Value) -> Pool {
     }
 }
 
+fn organization(object: &Value) -> Organization {
+    let exempt = as_items(&object["deny_unmatched_requests_exempted_zone_names"]).iter();
+    Organization {
+        team: as_text(&object["auth_domain"]).split('.').next().unwrap_or_default().to_owned(),
+        denies_outside: (object["deny_unmatched_requests"] == true)
+            .then(|| exempt.map(|zone| canonical(as_text(zone))).collect()),
+    }
+}
+
+/// Returns the addresses of an application, each with the patterns of the paths that its overrides make public.
+fn addresses(object: &Value) -> BTreeMap<String, Vec<String>> {
+    let mut addresses = BTreeMap::<_, Vec<_>>::new();
+    for destination in as_items(&object["destinations"]) {
+        let Some(uri) = destination["uri"].as_str() else { continue };
+        let public = as_items(&destination["overrides"]).iter().filter(|entry| entry["behavior"] == "public");
+        let patterns = public.map(|entry| {
+            format!("/{}", as_text(&entry["path_pattern"]).trim_start_matches('/').to_ascii_lowercase())
+        });
+        addresses.entry(uri.to_ascii_lowercase()).or_default().extend(patterns);
+    }
+    if let Some(domain) = object["domain"].as_str() {
+        addresses.entry(domain.to_ascii_lowercase()).or_default();
+    }
+    addresses
+}
+
+/// Returns an application as it acts at the paths of an override.
+fn overridden(application: &Application, pattern: &str) -> Arc<Application> {
+    let why = format!("an override of its destination makes {pattern:?} public");
+    let admission = Some(Admission { entry: Entry::Public, access: Access::Public, why, is_open: false });
+    Arc::new(Application { admission, has_policy: true, ..application.clone() })
+}
+
 fn policy(object: &Value) -> Policy {
     Policy::read(format!("its policy {:?}", as_text(&object["name"])), object, "")
 }
 
 impl Logins {
     fn add_application(&mut self, object: &Value) {
-        let destinations = as_items(&object["destinations"]).iter().map(|destination| &destination["uri"]);
-        let addresses = destinations.chain([&object["domain"]]).filter_map(Value::as_str);
         let protects = PROTECTING.contains(&as_text(&object["type"]));
         let mut entries = Vec::from_iter(as_items(&object["policies"]));
         entries.sort_by_key(|entry| entry["precedence"].as_u64());
@@ -274,9 +328,9 @@ impl Logins {
         let providers = as_items(&object["allowed_idps"]).iter().map(|id| Reference::Id(as_text(id).into()));
         let application = ListedApplication {
             name: as_text(&object["name"]).to_owned(),
-            addresses: if protects { addresses.map(str::to_ascii_lowercase).collect() } else { [].into() },
+            addresses: if protects { addresses(object) } else { BTreeMap::new() },
             audience: object["aud"].as_str().map(str::to_owned),
-            login: Login { policies, providers: providers.collect() },
+            policies: Policies { listed: policies, providers: providers.collect() },
         };
         self.applications.insert(as_text(&object["id"]).to_owned(), application);
     }
@@ -287,18 +341,27 @@ impl Logins {
                 id: MemberId { kind: APPLICATION_KIND, key: Key::new("", &listed.name) },
                 health: Health::OK,
                 audience: listed.audience,
-                admission: Some(admission(&listed.login, self)),
+                admission: Some(admission(&listed.policies, self)),
                 intended: None,
-                has_policy: !listed.login.policies.is_empty(),
-                has_own_policy: listed.login.policies.iter().any(|policy| matches!(policy, Listed::Own(_))),
+                has_policy: !listed.policies.listed.is_empty(),
+                has_own_policy: listed.policies.listed.iter().any(|policy| matches!(policy, Listed::Own(_))),
                 // Only a manifest can be advised.
                 is_open_on_purpose: true,
             });
-            for address in listed.addresses {
-                let host = split(&address).0;
+            for (text, patterns) in listed.addresses {
+                let host = split(&text).0;
                 let all =
                     self.by_host.entry(if host.contains('*') { ANY } else { host }.to_owned()).or_default();
-                push(all, (address, Arc::clone(&application)));
+                let overrides =
+                    patterns.into_iter().map(|pattern| (pattern.clone(), overridden(&application, &pattern)));
+                push(
+                    all,
+                    JudgedAddress {
+                        text,
+                        application: Arc::clone(&application),
+                        overrides: overrides.collect(),
+                    },
+                );
             }
         }
     }

@@ -1,84 +1,165 @@
-//! Says who may enter by the applications that Cloudflare has, and compares that with what the manifests say.
+//! Says who may enter by the applications and the organization that Cloudflare has, and compares that with the manifests.
 
 use kinds::Reason;
+use kinds::names::routing::CONFIGURATION_KIND;
 
+use super::state::AccessSettings;
 use crate::model::finding::{Entry, Step};
+use crate::trace::address::{self, Address};
 use crate::trace::facts::{Application, Facts};
-use crate::trace::login::{self, Address, Login, Request};
-use crate::trace::result::{Access, Health, Repair, State};
+use crate::trace::login::{self, Context, Login};
+use crate::trace::result::{Access, Health, Link, Repair, State};
 
-/// Corrects the `declared` verdict on a request. `may_open` is false if the manifests themselves send it past the login, or
-/// if nothing serves it.
-pub(in crate::trace) fn judge(
+/// What Cloudflare has for one request, besides its [`Context`].
+#[derive(Clone, Copy)]
+pub(in crate::trace) struct InCloudflare<'c, 'l> {
+    pub(in crate::trace) settings: &'c AccessSettings<'l>,
+    /// The team whose tokens its tunnel rule requires.
+    pub(in crate::trace) required_team: Option<&'c str>,
+    /// False if the manifests themselves send it past the login, or if nothing serves it.
+    pub(in crate::trace) is_exposed: bool,
+}
+
+/// The way in which a login in Cloudflare fails.
+enum Failure<'a> {
+    /// cloudflared refuses the visitors that Access admits, for this reason.
+    TokenRefused(String),
+    /// The same, because the team has another name now.
+    TeamRenamed { required: &'a str, team: &'a str },
+    /// The organization denies the request, because no application covers it.
+    Uncovered,
+    /// The application denies every request, for this reason.
+    AdmitsNobody(&'static str),
+    /// This application's manifests keep out strangers who get in, for this reason.
+    Opened(&'a Application, String),
+}
+
+/// Corrects the `declared` verdict on a request.
+pub(in crate::trace) fn judge<'f>(
     facts: &Facts,
-    request: &Request<'_>,
-    addresses: &[Address<'_>],
-    declared: Login,
-    may_open: bool,
+    context: &Context<'_, 'f>,
+    cloudflare: InCloudflare<'_, 'f>,
+    mut declared: Login,
 ) -> Login {
-    let own = login::deciding(request.addresses, request.host, &request.probe.start);
-    let own = Vec::from_iter(own.into_iter().filter(|application| !facts.deleted.contains(&application.id)));
-    let all = login::deciding(addresses, request.host, &request.probe.start);
-    let admitted =
-        |application: &Application| application.admission.as_ref().map(|admission| admission.access);
-    if all.iter().any(|other| admitted(other) != admitted(all[0])) {
+    let (path, settings) = (&context.request.start, cloudflare.settings);
+    let mut own = address::deciding(context.addresses, context.host, path);
+    own.retain(|application| !facts.deleted.contains(&application.id));
+    let all = address::deciding(&settings.addresses, context.host, path);
+    if !address::agree(&all) {
+        if let Some(link) = declared.link.as_mut().filter(|_| cloudflare.is_exposed) {
+            doubt_overlap(link, context, &own, &all);
+        }
         return Login { access: Access::Unknown, entry: Entry::Unknown, ..declared };
     }
     let actual = all.iter().copied().max_by_key(|application| is_among(&own, application));
-    let (mut login, mut fault) = judge_application(request, addresses, actual);
-    let Some(mut link) = declared.link.or(login.link.take()).or_else(|| {
-        (fault.is_some() || !own.is_empty()).then(|| Step::Access.link("no application", Health::UNCHECKED))
-    }) else {
-        return Login { advice: declared.advice, ..login };
-    };
-    let ((mut repair, delete), opening) = (repair_of(&own, actual), opening(&own, actual, &login));
-    let admits = |own: &&Application| {
-        own.intended
-            .as_ref()
-            .is_some_and(|intended| ![Entry::Nobody, Entry::Unknown].contains(&intended.entry))
-    };
-    let has_closed = login.entry == Entry::Nobody && !login.lacks_policy && own.iter().any(admits);
+    let mut login = judge_application(context, &settings.addresses, actual);
+    let has_closed =
+        login.entry == Entry::Nobody && !login.lacks_policy && own.iter().any(|own| admits_someone(own));
     login.lacks_policy |= has_closed;
-    if link.health.outage.is_some() {
-        fault = None;
-    }
-    if let Some(why) = fault {
-        let health = Health::down(Reason::AccessTokenRefused, format!("{why}{delete}"));
-        link.add_found(Reason::AccessTokenRefused, health, repair);
-        link.health = request.of_rule(link.health);
-        link.object = own.first().map(|own| own.id.clone());
-    } else if login.lacks_policy && !declared.lacks_policy && link.health.outage.is_none() {
-        let cause = if has_closed {
-            "its policies in Cloudflare admit nobody"
-        } else {
-            "it has no policy in Cloudflare"
-        };
-        let why = format!("{cause}, so every request is denied{delete}");
-        link.add_found(Reason::NoAccessPolicy, State::Warning.because(why), repair);
-        link.object = own.first().map(|own| own.id.clone());
-    } else if declared.bypassed.is_some() && login.entry == Entry::Public {
-        login.bypassed = declared.bypassed;
-    } else if let Some((application, why)) = opening
-        && may_open
-    {
-        let why = format!("{why}{delete}");
-        if request.way.is_proxied == Some(false) {
-            repair = request.way.asked_by.clone().map_or(Repair::None, Repair::Other);
+    let mut link = declared.link.take().or(login.link.take());
+    // The cluster may know the cause already, such as a rule that is closed or an application that does not exist.
+    let is_explained = link.as_ref().is_some_and(|link| link.health.outage.is_some());
+    let failure = match refusal(context, cloudflare, actual).filter(|_| !is_explained) {
+        Some(refusal) => Some(refusal),
+        None if login.lacks_policy && !declared.lacks_policy && !is_explained => {
+            Some(Failure::AdmitsNobody(if has_closed {
+                "its policies in Cloudflare admit nobody"
+            } else {
+                "it has no policy in Cloudflare"
+            }))
         }
-        link.add_found(Reason::LoginChanged, State::Broken.because(&why), repair);
-        link.object = Some(application.id.clone());
-        login.bypassed = Some((application.id.clone(), Reason::LoginChanged, why));
+        None if declared.bypassed.is_some() && login.entry == Entry::Public => {
+            login.bypassed = declared.bypassed;
+            None
+        }
+        None if cloudflare.is_exposed => opening(&own, actual, &login),
+        None => None,
+    };
+    if failure.is_some() || !own.is_empty() {
+        link.get_or_insert_with(|| Step::Access.link("no application", Health::UNCHECKED));
     }
-    Login { link: Some(link), advice: declared.advice, ..login }
+    if let (Some(failure), Some(link)) = (failure, &mut link) {
+        link.object = own.first().map(|own| own.id.clone());
+        failure.add(context, repair_of(&own, actual), link, &mut login);
+    }
+    Login { link, advice: declared.advice, ..login }
+}
+
+impl Failure<'_> {
+    /// `fix` is what to do in Cloudflare if no reconcile repairs it.
+    fn add(
+        self,
+        context: &Context<'_, '_>,
+        (mut repair, fix): (Repair, String),
+        link: &mut Link,
+        login: &mut Login,
+    ) {
+        let refused = |link: &mut Link, why: String, repair: Repair| {
+            link.add_found(Reason::AccessTokenRefused, Health::down(Reason::AccessTokenRefused, why), repair);
+            link.health = context.of_rule(link.health.clone());
+        };
+        match self {
+            Self::TokenRefused(why) => {
+                refused(link, format!("cloudflared answers 403, because {why}{fix}"), repair)
+            }
+            Self::TeamRenamed { required, team } => {
+                let why = format!(
+                    "cloudflared answers 502, because its rule requires a token of the team {required:?}, but the team's name is {team:?}"
+                );
+                let route = context.request.rule.and_then(|rule| rule.route.as_ref());
+                match route.filter(|route| route.kind != CONFIGURATION_KIND && link.object.is_some()) {
+                    // The rule has the name from the application's status.
+                    Some(_) => refused(link, why, Repair::Own),
+                    None => {
+                        link.object = None;
+                        refused(
+                            link,
+                            format!("{why}; correct the rule's originRequest.access.teamName"),
+                            Repair::None,
+                        );
+                    }
+                }
+            }
+            Self::Uncovered => {
+                let why = "Cloudflare answers with error 1050, because \"Require Cloudflare Access Protection\" is on and no \
+                           application covers it; exempt the zone there, or give the host an application, with a bypass policy if it is public";
+                link.add_found(Reason::NoAccessPolicy, Health::down(Reason::NoAccessPolicy, why), repair);
+                (login.access, login.entry) = (Access::Protected, Entry::Nobody);
+            }
+            Self::AdmitsNobody(cause) => {
+                let why = format!("{cause}, so every request is denied{fix}");
+                link.add_found(Reason::NoAccessPolicy, State::Warning.because(why), repair);
+            }
+            Self::Opened(application, cause) => {
+                let why = format!("it is more open in Cloudflare than its application says: {cause}{fix}");
+                if context.way.is_proxied == Some(false) {
+                    repair = context.way.asked_by.clone().map_or(Repair::None, Repair::Other);
+                }
+                link.add_found(Reason::LoginChanged, State::Broken.because(&why), repair);
+                link.object = Some(application.id.clone());
+                login.bypassed = Some((application.id.clone(), Reason::LoginChanged, why));
+            }
+        }
+    }
 }
 
 fn is_among(own: &[&Application], actual: &Application) -> bool {
     own.iter().any(|own| own.audience == actual.audience)
 }
 
+fn admits_someone(application: &Application) -> bool {
+    application
+        .intended
+        .as_ref()
+        .is_some_and(|intended| ![Entry::Nobody, Entry::Unknown].contains(&intended.entry))
+}
+
 /// Returns the object whose reconcile undoes a change of the login, or else what to do in Cloudflare.
 fn repair_of(own: &[&Application], actual: Option<&Application>) -> (Repair, String) {
     match actual {
+        Some(actual) if own.is_empty() => {
+            (Repair::None, format!("; correct the application {:?} there", actual.id.key.name))
+        }
         Some(actual) if !is_among(own, actual) => {
             let name = &actual.id.key.name;
             (
@@ -95,42 +176,56 @@ fn repair_of(own: &[&Application], actual: Option<&Application>) -> (Repair, Str
     }
 }
 
-/// Returns the verdict of the application that decides in Cloudflare, and why cloudflared refuses its visitors if it does.
-fn judge_application(
-    request: &Request<'_>,
-    addresses: &[Address<'_>],
-    application: Option<&Application>,
-) -> (Login, Option<&'static str>) {
-    let Some((application, admission)) = application.and_then(|one| Some((one, one.admission.as_ref()?)))
-    else {
-        let why = "cloudflared answers 403, because no application in Cloudflare issues the token that its rule requires";
-        let admission = "no Access application covers it".to_owned();
-        return (Login { admission, ..Login::PUBLIC }, request.audiences.map(|_| why));
+/// Returns the verdict of the application that decides in Cloudflare.
+fn judge_application<'f>(
+    context: &Context<'_, 'f>,
+    addresses: &[Address<'f>],
+    actual: Option<&Application>,
+) -> Login {
+    let Some(application @ Application { admission: Some(admission), .. }) = actual else {
+        return Login { admission: "no Access application covers it".to_owned(), ..Login::PUBLIC };
     };
-    let request = Request { addresses, instead: None, ..*request };
-    let login = login::of_admission(&request, application, admission, Health::OK);
-    let why = match admission.access {
-        Access::Public => "cloudflared answers 403, because a bypass policy in Cloudflare issues no token",
-        _ => {
-            "cloudflared answers 403, because the application in Cloudflare issues another token than its rule requires"
-        }
-    };
+    let login = login::of_admission(
+        &Context { addresses, instead: None, ..*context },
+        application,
+        admission,
+        Health::OK,
+    );
     let admission = match admission.why.as_str() {
-        _ if request.way.is_proxied == Some(false) => {
-            "it is not proxied, so visitors pass no login".to_owned()
-        }
-        "" => "its login has a policy that admits someone".to_owned(),
-        why => why.to_owned(),
+        _ if context.way.is_proxied == Some(false) => "it is not proxied, so visitors pass no login",
+        "" => "its login has a policy that admits someone",
+        why => why,
     };
-    (Login { bypassed: None, admission, ..login }, login::refusal(&request, application).map(|_| why))
+    Login { bypassed: None, admission: admission.to_owned(), ..login }
 }
 
-/// Returns the application whose manifests keep out strangers who get in, with the cause.
-fn opening<'a>(
-    own: &[&'a Application],
+/// Returns why the organization or cloudflared refuses a visitor whom no policy denies.
+fn refusal<'a>(
+    context: &Context<'_, '_>,
+    InCloudflare { settings, required_team, is_exposed }: InCloudflare<'a, '_>,
     actual: Option<&Application>,
-    login: &Login,
-) -> Option<(&'a Application, String)> {
+) -> Option<Failure<'a>> {
+    let Some(application) = actual else {
+        if settings.denies_uncovered && is_exposed && context.way.is_proxied == Some(true) {
+            return Some(Failure::Uncovered);
+        }
+        let why = "no application in Cloudflare issues the token that its rule requires";
+        return context.audiences.map(|_| Failure::TokenRefused(why.to_owned()));
+    };
+    if login::refusal(&Context { instead: None, ..*context }, application).is_some() {
+        return Some(Failure::TokenRefused(match &application.admission {
+            Some(admission) if admission.access == Access::Public => {
+                format!("in Cloudflare, {}, so visitors get no token", admission.why)
+            }
+            _ => "the application in Cloudflare issues another token than its rule requires".to_owned(),
+        }));
+    }
+    let (required, team) = required_team.zip(settings.team)?;
+    (!required.eq_ignore_ascii_case(team)).then_some(Failure::TeamRenamed { required, team })
+}
+
+/// Returns the failure if the manifests of an application keep out strangers who get in.
+fn opening<'a>(own: &[&'a Application], actual: Option<&Application>, login: &Login) -> Option<Failure<'a>> {
     let intended = own.iter().filter_map(|application| Some((*application, application.intended.as_ref()?)));
     let (application, intended) = intended.min_by_key(|(_, intended)| (intended.entry, intended.access))?;
     let is_wider = match (intended.entry, actual.and_then(|actual| actual.admission.as_ref())) {
@@ -145,7 +240,20 @@ fn opening<'a>(
                 || (intended.access, admission.access) == (Access::Protected, Access::Partial)
         }
     };
-    is_wider.then(|| {
-        (application, format!("it is more open in Cloudflare than its application says: {}", login.admission))
-    })
+    is_wider.then(|| Failure::Opened(application, login.admission.clone()))
+}
+
+/// Warns if one of `all` applications, of which it is not known which decides, is more open than the manifests.
+fn doubt_overlap(link: &mut Link, context: &Context<'_, '_>, own: &[&Application], all: &[&Application]) {
+    for actual in all.iter().copied() {
+        let login = judge_application(context, &[], Some(actual));
+        if let Some(Failure::Opened(application, cause)) = opening(own, Some(actual), &login) {
+            let why = format!(
+                "in Cloudflare, the application {:?} covers it too and may take precedence: {cause}; correct or delete it there",
+                actual.id.key.name
+            );
+            link.object = Some(application.id.clone());
+            return link.add_fault(Reason::AccessNotReady, State::Warning.because(why));
+        }
+    }
 }

@@ -19,4 +19,4 @@ pub(super) mod tunnel;
 
 pub use self::reads::{Credential, LiveRead, Wanted};
 pub use self::state::Live;
-pub(super) use self::state::{TunnelStatus, digest};
+pub(super) use self::state::{AccessSettings, TunnelStatus, digest};

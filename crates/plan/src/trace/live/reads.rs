@@ -23,6 +23,9 @@ use crate::trace::facts::{ANY, Facts};
 use crate::trace::policies::{Directory, Listed};
 use crate::trace::resource::PoolOrigin;
 
+/// Stands for the Zero Trust organization among an account's applications, because it has no kind of its own.
+const ORGANIZATION: &str = "organization";
+
 /// What the cluster manages with one token.
 #[derive(Clone, Debug, Default)]
 pub struct Credential {
@@ -159,6 +162,10 @@ impl Subject {
     fn one(kind: &'static str, parent: &str, id: &str) -> Self {
         Self { id: Some(id.to_owned()), ..Self::list(kind, parent) }
     }
+
+    pub(super) fn is_organization(&self) -> bool {
+        self.kind == APPLICATION_KIND && self.id.as_deref() == Some(ORGANIZATION)
+    }
 }
 
 impl Round<'_> {
@@ -178,6 +185,9 @@ impl Round<'_> {
         let kind = kinds::kind(subject.kind)?;
         let list = ObjectList::all(kind, account, &subject.parent).pop()?;
         let (request, paging) = match &subject.id {
+            _ if subject.is_organization() => {
+                (Request::new(Method::Get, kind.parent_read?.path, &[account]).ok()?, None)
+            }
             Some(id) => (list.get(kind.routes.item, id)?, None),
             None if kind.name == PARAMETERS_KIND => {
                 (list.request()?.0, Some(Paging::Pages(ALL_TUNNELS_PAGE)))
@@ -340,29 +350,53 @@ impl Round<'_> {
         }
     }
 
+    /// Adds all that decides a login, in each account that has an application of the cluster or a zone of its hosts.
     fn logins(&mut self) {
+        let (live, wanted) = (self.live, self.wanted);
         let has_any = |credential: &Credential| !credential.applications.is_empty();
-        for Credential { account, applications, .. } in
-            self.wanted.credentials.iter().filter(|one| has_any(one))
-        {
-            let list = Subject::list(APPLICATION_KIND, account);
-            self.require(list, has_any, (Step::Access, "the Access applications".into()));
-            let Some(logins) = self.live.logins.get(account) else { continue };
-            // Cloudflare leaves out of the list what the token may not read.
-            for (id, zone) in applications.iter().filter(|(id, _)| !logins.applications.contains_key(*id)) {
-                let subject = Subject::one(APPLICATION_KIND, account, id);
-                let has_it = |credential: &Credential| credential.applications.contains_key(id);
-                let read = self.require(subject, has_it, (Step::Access, format!("Access application {id}")));
-                if let Some((read, request)) = read.zip(zone.as_ref().and_then(|zone| in_zone(zone, id))) {
-                    read.request = request;
+        let managed =
+            BTreeSet::from_iter(wanted.credentials.iter().filter(|one| has_any(one)).map(|one| &one.account));
+        let zones = live
+            .zones
+            .values()
+            .flatten()
+            .filter(|zone| live.asked.contains_key(&Subject::list(RECORD_KIND, &zone.id)));
+        for account in BTreeSet::from_iter(zones.map(|zone| &zone.account).chain(managed.iter().copied())) {
+            let mut subjects = vec![(Subject::list(APPLICATION_KIND, account), "the Access applications")];
+            if let Some(logins) = live.logins.get(account) {
+                self.unlisted_applications(account, logins);
+                subjects.push((
+                    Subject::one(APPLICATION_KIND, account, ORGANIZATION),
+                    "the Zero Trust organization",
+                ));
+                subjects.extend(
+                    self.referenced(logins)
+                        .into_iter()
+                        .map(|(kind, what)| (Subject::list(kind, account), what)),
+                );
+            }
+            for (subject, what) in subjects {
+                if let Some(read) = self.require(subject, has_any, (Step::Access, what.into())) {
+                    // Each application in the list comes with its policies, and reports it if it cannot read the organization.
+                    let is_covered = read.subject.kind == POLICY_KIND || read.subject.is_organization();
+                    read.is_optional = is_covered || !managed.contains(account);
                 }
             }
-            for (kind, what) in self.referenced(logins) {
-                let read = self.require(Subject::list(kind, account), has_any, (Step::Access, what.into()));
-                // Each application in the list comes with its policies.
-                if let Some(read) = read.filter(|read| read.subject.kind == POLICY_KIND) {
-                    read.is_optional = true;
-                }
+        }
+    }
+
+    /// Adds the cluster's applications that the list lacks. Cloudflare leaves out what the token may not read.
+    fn unlisted_applications(&mut self, account: &str, logins: &Logins) {
+        let credentials = self.wanted.credentials.iter().filter(|credential| credential.account == account);
+        for (id, zone) in credentials.flat_map(|credential| &credential.applications) {
+            if logins.applications.contains_key(id) {
+                continue;
+            }
+            let subject = Subject::one(APPLICATION_KIND, account, id);
+            let has_it = |credential: &Credential| credential.applications.contains_key(id);
+            let read = self.require(subject, has_it, (Step::Access, format!("Access application {id}")));
+            if let Some((read, request)) = read.zip(zone.as_ref().and_then(|zone| in_zone(zone, id))) {
+                read.request = request;
             }
         }
     }
@@ -377,9 +411,9 @@ impl Round<'_> {
         };
         let (mut has_policies, mut has_providers) = (false, false);
         let mut rules = Vec::from_iter(logins.groups.values());
-        for application in logins.applications.values().filter(|one| one.addresses.iter().any(is_wanted)) {
-            has_providers |= !application.login.providers.is_empty();
-            for listed in &application.login.policies {
+        for application in logins.applications.values().filter(|one| one.addresses.keys().any(is_wanted)) {
+            has_providers |= !application.policies.providers.is_empty();
+            for listed in &application.policies.listed {
                 let Listed::Reusable(reference) = listed else { continue };
                 let policy = logins.policy(reference);
                 // A dry run changes a policy only in its own list.

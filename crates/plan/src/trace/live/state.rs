@@ -7,10 +7,11 @@ use std::sync::Arc;
 use kinds::names::routing::TUNNEL_DOMAIN;
 
 use crate::dns::host::covering;
+use crate::trace::address::{Address, Override};
+use crate::trace::aliases::{ALIASES_MAX, Endless};
 use crate::trace::checked::Unread;
-use crate::trace::facts::{self, ALIASES_MAX, ANY, Application, ZoneState};
-use crate::trace::login::Address;
-use crate::trace::policies::{Directory, Login, Policy, Reference, Rules};
+use crate::trace::facts::{self, ANY, Application, ZoneState};
+use crate::trace::policies::{Directory, Policies, Policy, Reference, Rules};
 use crate::trace::resource::{Balancer, Pool, WrittenRule};
 
 /// What Cloudflare has on the way of some hosts.
@@ -18,6 +19,8 @@ use crate::trace::resource::{Balancer, Pool, WrittenRule};
 pub struct Live {
     /// What could not be read.
     pub unread: Vec<Unread>,
+    /// Says what the token may not read of Access, although the check does not depend on it.
+    pub skipped: Option<String>,
     /// The part of `unread` that says nothing about the token's permissions, and so may end by itself.
     pub(in crate::trace) interrupted: Vec<Unread>,
     /// Whether it shows the writes of a dry run, which has neither connections nor the records of custom domains.
@@ -64,7 +67,7 @@ pub(in crate::trace) struct Zone {
 #[derive(Debug, Default)]
 pub(super) struct Records {
     pub(super) addresses: BTreeMap<Box<str>, Record>,
-    /// The digests of all names with a record of any type, and of the names above them. No wildcard answers for these.
+    /// The digests of all names with a record of any type.
     pub(super) names: BTreeSet<u64>,
     /// The names that a CNAME points at. Thousands of records share one.
     pub(super) targets: BTreeSet<Arc<str>>,
@@ -109,16 +112,42 @@ pub(super) struct Logins {
     pub(super) groups: BTreeMap<String, Rules>,
     /// Whether each provider is the one-time PIN.
     pub(super) providers: BTreeMap<String, bool>,
-    /// The judged applications, each with one of its addresses, by the host of that address.
-    pub(super) by_host: BTreeMap<String, Vec<(String, Arc<Application>)>>,
+    pub(super) organization: Option<Organization>,
+    /// The addresses of the judged applications, by their host.
+    pub(super) by_host: BTreeMap<String, Vec<JudgedAddress>>,
+}
+
+/// The Zero Trust organization of an account.
+#[derive(Debug)]
+pub(super) struct Organization {
+    pub(super) team: String,
+    /// Set if it denies the requests that no application covers. Has the names of the zones that are exempt.
+    pub(super) denies_outside: Option<Vec<String>>,
+}
+
+#[derive(Debug)]
+pub(super) struct JudgedAddress {
+    pub(super) text: String,
+    pub(super) application: Arc<Application>,
+    pub(super) overrides: Vec<Override>,
+}
+
+/// What decides in Cloudflare who may enter a host.
+pub(in crate::trace) struct AccessSettings<'l> {
+    pub(in crate::trace) addresses: Vec<Address<'l>>,
+    /// The team that issues the tokens, if the organization is known.
+    pub(super) team: Option<&'l str>,
+    /// Whether the organization denies the requests that no application covers.
+    pub(super) denies_uncovered: bool,
 }
 
 #[derive(Debug)]
 pub(super) struct ListedApplication {
     pub(super) name: String,
-    pub(super) addresses: BTreeSet<String>,
+    /// Each with the patterns of the paths that its overrides make public.
+    pub(super) addresses: BTreeMap<String, Vec<String>>,
     pub(super) audience: Option<String>,
-    pub(super) login: Login,
+    pub(super) policies: Policies,
 }
 
 /// What answers for a host.
@@ -160,10 +189,16 @@ pub(super) fn tunnel_of(target: &str) -> Option<&str> {
 }
 
 impl Records {
-    /// Returns the record that answers for a host, with its name. A wildcard does not answer for a name that exists.
+    /// Returns the record that answers for a host, with its name. A record of any type hides the wildcards above it, but on
+    /// Cloudflare's standard name servers, a name that only has records below it does not.
     fn answering(&self, host: &str) -> Option<(&str, &Record)> {
-        let closest = domains(host).find(|name| self.names.contains(&digest(name)))?;
-        let name = if closest == host { host.to_owned() } else { format!("*.{closest}") };
+        let exists = |name: &str| self.names.contains(&digest(name));
+        let mut name = host.to_owned();
+        if !exists(host) {
+            let closest =
+                domains(host).skip(1).find(|domain| exists(&format!("*.{domain}")) || exists(domain))?;
+            name = format!("*.{closest}");
+        }
         self.addresses.get_key_value(name.as_str()).map(|(name, record)| (&**name, record))
     }
 }
@@ -219,20 +254,26 @@ impl Live {
         with_record.or(delegated).or(pending.first().copied())
     }
 
-    /// Follows a host's load balancer, or else its record. The proxy follows the aliases in the zone's account itself.
+    /// Follows a host's load balancer, or else its record. If any record on the way is proxied, the proxy gets the requests,
+    /// and follows the aliases in the zone's account itself.
     pub(super) fn resolve<'l>(&'l self, zone: &'l Zone, host: &str) -> Resolved<'l> {
-        let (mut destination, is_proxied) = self.answer(zone, host);
-        let mut alias = None;
+        let (destination, is_proxied) = self.answer(zone, host);
+        let own = Resolved { destination, is_proxied, alias: None };
+        let mut last = own;
         for _ in 0..ALIASES_MAX {
-            let (Destination::Elsewhere(Some(name)), Some(true)) = (destination, is_proxied) else { break };
+            let Destination::Elsewhere(Some(name)) = last.destination else { break };
             let Some(next) = self.zone_of(name).filter(|next| next.account == zone.account) else { break };
-            alias = Some(name);
-            match self.answer(next, name).0 {
+            let (destination, is_proxied) = self.answer(next, name);
+            last.alias = Some(name);
+            if is_proxied == Some(true) && next.facts.state != ZoneState::Paused {
+                last.is_proxied = is_proxied;
+            }
+            match destination {
                 Destination::Nowhere | Destination::Elsewhere(None) => break,
-                next => destination = next,
+                next => last.destination = next,
             }
         }
-        Resolved { destination, is_proxied, alias }
+        if last.is_proxied == Some(true) { last } else { own }
     }
 
     fn answer<'l>(&'l self, zone: &'l Zone, host: &str) -> (Destination<'l>, Option<bool>) {
@@ -261,6 +302,14 @@ impl Live {
         }
     }
 
+    /// Returns why the CNAME records of a host lead to no address, whether they are proxied or not.
+    pub(super) fn endless_aliases<'l>(&'l self, host: &'l str) -> Option<Endless<'l>> {
+        Endless::of(host, |name| match self.answer(self.zone_of(name)?, name).0 {
+            Destination::Elsewhere(target) => target,
+            _ => None,
+        })
+    }
+
     /// Returns the alias at which the records of a host end, if that has no record.
     pub(in crate::trace) fn missing_alias(&self, host: &str) -> Option<&str> {
         let alias = self.resolve(self.zone_of(host)?, host).alias?;
@@ -285,16 +334,26 @@ impl Live {
         self.tunnels.get(id)
     }
 
-    /// Returns the addresses of the applications that match a host, if those of its account are known.
-    pub(in crate::trace) fn addresses(&self, host: &str) -> Option<Vec<Address<'_>>> {
-        let logins = match self.zone_of(host) {
+    /// Returns what decides who may enter a host, if the applications of its account are known.
+    pub(in crate::trace) fn access_settings(&self, host: &str) -> Option<AccessSettings<'_>> {
+        let zone = self.zone_of(host);
+        let logins = match zone {
             Some(zone) => self.logins.get(&zone.account)?,
             // A token for Access alone sees no zone.
             None if self.zones.is_empty() && self.logins.len() == 1 => self.logins.values().next()?,
             None => return None,
         };
         let all = [host, ANY].into_iter().filter_map(|name| logins.by_host.get(name)).flatten();
-        Some(all.filter_map(|(text, application)| Address::of(text, application, host)).collect())
+        let addresses = all.filter_map(|JudgedAddress { text, application, overrides }| {
+            Some(Address::of(text, application, host)?.with_overrides(overrides))
+        });
+        let organization = logins.organization.as_ref();
+        let exempt = organization.and_then(|organization| organization.denies_outside.as_ref());
+        Some(AccessSettings {
+            addresses: addresses.collect(),
+            team: organization.map(|organization| organization.team.as_str()).filter(|team| !team.is_empty()),
+            denies_uncovered: exempt.zip(zone).is_some_and(|(exempt, zone)| !exempt.contains(&zone.name)),
+        })
     }
 
     /// Whether Cloudflare has answered: no read has failed except for lack of a permission, and not all have.

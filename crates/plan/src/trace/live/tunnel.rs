@@ -1,17 +1,22 @@
 //! The links of a tunnel and of its rule, as Cloudflare has them.
 
+use std::cell::OnceCell;
+use std::collections::{BTreeMap, BTreeSet};
+
 use kinds::Reason;
 
 use super::state::{Live, TunnelStatus};
 use crate::model::finding::Step;
 use crate::routing::index::TunnelSource;
 use crate::routing::model::{forwards, matches_all};
-use crate::trace::facts::{Facts, Rule, is_foreign};
-use crate::trace::origin::{self, NO_CONNECTION};
-use crate::trace::probe::{self, Probe};
+use crate::trace::facts::{Facts, is_foreign};
+use crate::trace::matcher::Matcher;
+use crate::trace::request::{Request, Rules};
 use crate::trace::resource::WrittenRule;
 use crate::trace::result::{Health, Link, State};
+use crate::trace::rule::{Closed, Rule};
 use crate::trace::services::Backend;
+use crate::trace::tunnel::{self, NO_CONNECTION};
 
 /// What a tunnel in Cloudflare does with a request.
 #[derive(Clone, Copy)]
@@ -41,7 +46,7 @@ pub(in crate::trace) fn links(
     };
     link.tunnel = Some(tunnel.name.clone());
     if tunnel.is_missing() {
-        return Some(vec![Link { health: origin::deleted_tunnel(), ..link }]);
+        return Some(vec![Link { health: tunnel::deleted_tunnel(), ..link }]);
     }
     if live.zone_of(host).is_some_and(|zone| zone.account != tunnel.account) {
         let why = "it belongs to another account than the zone; use a tunnel of the zone's account";
@@ -55,57 +60,87 @@ pub(in crate::trace) fn links(
         (status, _) => status == TunnelStatus::Connected,
     };
     let connector = match own {
-        Some(own) => origin::connector_of(facts, own, Some(is_connected)),
+        Some(own) => tunnel::connector_of(facts, own, Some(is_connected)),
         None if is_connected => Step::Connector.link("cloudflared", Health::OK),
         None => Step::Connector.link("cloudflared", Health::down(Reason::TunnelDown, NO_CONNECTION)),
     };
     Some(vec![link, Link { tunnel: Some(tunnel.name.clone()), ..connector }])
 }
 
-/// Finds the rule in Cloudflare that takes a probe's requests. `declared` are the manifests' rules for the host.
-pub(in crate::trace) fn served<'l>(
-    live: &'l Live,
-    tunnel: &str,
-    host: &str,
-    probe: &Probe<'_>,
-    declared: &[&Rule],
-) -> Served<'l> {
-    let Some(rules) = live.rules.get(tunnel) else { return Served::Unknown };
-    let rules = rules.of(host);
-    let matches = |rule: &&WrittenRule| probe::matches(rule.path.as_deref(), &probe.start);
-    let same = probe.rule.and_then(|asked| rules.iter().position(|rule| has_same_key(asked, rule)));
-    let found = match same {
-        // A probe stands for the requests that the manifests' earlier rules leave to its own.
-        Some(position) => {
-            let is_added = |rule: &&WrittenRule| !declared.iter().any(|other| has_same_key(other, rule));
-            rules[..position].iter().copied().filter(is_added).find(matches).or(Some(rules[position]))
-        }
-        None => rules.iter().copied().find(matches),
-    };
-    found.map_or(Served::Unmatched, Served::By)
+/// The host and the path of a rule, with one spelling for all expressions that match every path.
+type Place<'r> = (&'r str, Option<&'r str>);
+
+fn place<'r>(host: &'r str, path: Option<&'r str>) -> Place<'r> {
+    (host, path.filter(|path| !matches_all(Some(path))))
 }
 
 fn has_same_key(declared: &Rule, live: &WrittenRule) -> bool {
-    let (one, other) = (declared.path.as_deref(), live.path.as_deref());
-    declared.host == live.host && (one == other || matches_all(one) && matches_all(other))
+    place(&declared.host, declared.path.as_deref()) == place(&live.host, live.path.as_deref())
+}
+
+/// The rules of a tunnel in Cloudflare that the requests for a host can reach.
+pub(in crate::trace) struct LiveRules<'l> {
+    /// In the order of cloudflared.
+    all: Vec<&'l WrittenRule>,
+    positions: BTreeMap<Place<'l>, usize>,
+    /// Finds among those that no manifest has.
+    added: OnceCell<Matcher>,
+    matcher: OnceCell<Matcher>,
+}
+
+impl<'l> LiveRules<'l> {
+    /// Returns `None` unless they were read.
+    pub(in crate::trace) fn of(live: &'l Live, tunnel: &str, host: &str) -> Option<Self> {
+        let all = live.rules.get(tunnel)?.of(host);
+        let places = all.iter().map(|rule| place(&rule.host, rule.path.as_deref()));
+        let positions = places.zip(0..all.len()).rev().collect();
+        Some(Self { all, positions, added: OnceCell::new(), matcher: OnceCell::new() })
+    }
+
+    fn matcher(&self, is_included: impl Fn(&WrittenRule) -> bool) -> Matcher {
+        let included = self.all.iter().enumerate().filter(|(_, rule)| is_included(rule));
+        Matcher::new(included.map(|(position, rule)| (position, rule.path.as_deref())))
+    }
+
+    /// Finds the rule that takes a request. `declared` are the manifests' rules for the host.
+    pub(in crate::trace) fn served(&self, request: &Request<'_>, declared: &Rules<'_>) -> Served<'l> {
+        let same = request
+            .rule
+            .and_then(|asked| self.positions.get(&place(&asked.host, asked.path.as_deref())).copied());
+        let position = match same {
+            // A request stands for those that the manifests' earlier rules leave to its own.
+            Some(own) => {
+                let added = self.added.get_or_init(|| {
+                    let places = BTreeSet::from_iter(
+                        declared.all.iter().map(|rule| place(&rule.host, rule.path.as_deref())),
+                    );
+                    self.matcher(|rule| !places.contains(&place(&rule.host, rule.path.as_deref())))
+                });
+                Some(added.first(&request.start).map_or(own, |first| first.min(own)))
+            }
+            None => self.matcher.get_or_init(|| self.matcher(|_| true)).first(&request.start),
+        };
+        position.map_or(Served::Unmatched, |position| Served::By(self.all[position]))
+    }
 }
 
 /// One request at a tunnel whose rules are known.
-pub(in crate::trace) struct Arrival<'a> {
+pub(in crate::trace) struct Arrival<'a, 'f> {
     pub(in crate::trace) tunnel: &'a TunnelSource,
     /// The Host header that cloudflared gets.
     pub(in crate::trace) host: &'a str,
     /// The manifests' rules for the host, and the one of them that asks for the request.
-    pub(in crate::trace) rules: &'a [&'a Rule],
+    pub(in crate::trace) rules: &'a Rules<'f>,
     pub(in crate::trace) asked: Option<&'a Rule>,
-    /// The rule in Cloudflare that matches.
+    /// The rules in Cloudflare, and the one of them that matches.
+    pub(in crate::trace) live_rules: &'a LiveRules<'f>,
     pub(in crate::trace) actual: Option<&'a WrittenRule>,
     /// Whether the operator has reported that it cannot write the tunnel's rules.
     pub(in crate::trace) is_unsynced: bool,
 }
 
 /// Returns the links of the rule and of its backend.
-pub(in crate::trace) fn route_links(facts: &Facts, live: &Live, arrival: &Arrival<'_>) -> Vec<Link> {
+pub(in crate::trace) fn route_links(facts: &Facts, live: &Live, arrival: &Arrival<'_, '_>) -> Vec<Link> {
     let Arrival { tunnel, actual, .. } = *arrival;
     let Some((asked, route)) = arrival.asked.and_then(|rule| Some((rule, rule.route.as_ref()?))) else {
         return unasked(facts, live, arrival);
@@ -113,9 +148,20 @@ pub(in crate::trace) fn route_links(facts: &Facts, live: &Live, arrival: &Arriva
     let is_own = facts.tunnel_id(&asked.tunnel) == facts.tunnel_id(tunnel);
     let is_same =
         actual.is_some_and(|rule| rule.service == asked.service && rule.audiences == asked.audiences);
-    let mut links = origin::route_links(facts, asked, route);
+    let mut links = tunnel::route_links(facts, asked, route);
     // A rule that the manifests close is closed or about to be, and they know the cause.
-    if is_own && (is_same || !forwards(&asked.service)) {
+    if is_own && !forwards(&asked.service) {
+        return tunnel::with_reported_error(asked, links);
+    }
+    if is_own && is_same {
+        return links;
+    }
+    // kflare itself closes such a rule, so that is no difference.
+    if is_own
+        && actual.is_some_and(|rule| !is_answer(rule) && has_same_key(asked, rule))
+        && let Some(Closed::InCloudflare(cause) | Closed::IfNew(cause)) = asked.closed()
+    {
+        links[0].health = cause.clone();
         return links;
     }
     if !is_own {
@@ -171,12 +217,12 @@ fn backend_link(facts: &Facts, rule: &WrittenRule, tunnel: &TunnelSource) -> Lin
         true => Backend::Outside(rule.service.clone()),
         false => facts.backends.resolve(&rule.service, tunnel),
     };
-    origin::backend_link(facts, &backend)
+    tunnel::backend_link(facts, &backend)
 }
 
 /// Judges a request for which no manifest has a rule.
-fn unasked(facts: &Facts, live: &Live, arrival: &Arrival<'_>) -> Vec<Link> {
-    let Arrival { tunnel, host, rules, actual, .. } = *arrival;
+fn unasked(facts: &Facts, live: &Live, arrival: &Arrival<'_, '_>) -> Vec<Link> {
+    let Arrival { tunnel, host, rules, live_rules, actual, .. } = *arrival;
     if let Some(rule) = actual.filter(|rule| is_answer(rule)) {
         let mut backend = backend_link(facts, rule, tunnel);
         if let Some(reason) = backend.health.outage {
@@ -184,14 +230,14 @@ fn unasked(facts: &Facts, live: &Live, arrival: &Arrival<'_>) -> Vec<Link> {
         }
         return vec![Step::Route.link("rule in Cloudflare", Health::OK), backend];
     }
-    let named = facts.tunnel_id(tunnel).and_then(|id| live.rules.get(id)).map(|rules| rules.of(host));
     // Nothing asks for `/` if the host's rules are for other paths, or close it.
-    if rules.iter().all(|rule| rule.host.is_empty())
-        && named.iter().flatten().any(|rule| !rule.host.is_empty())
+    if rules.all.iter().all(|rule| rule.host.is_empty())
+        && live_rules.all.iter().any(|rule| !rule.host.is_empty())
     {
         return vec![Step::Route.link("rules in Cloudflare", Health::UNCHECKED)];
     }
-    let mut link = origin::no_route(facts, host, tunnel, rules, true);
+    let mut link =
+        rules.no_route.get_or_init(|| tunnel::no_route(facts, host, tunnel, &rules.all, true)).clone();
     if live.is_alias(host) && !facts.has_rule(host) {
         link.health = State::Unchecked.because("an alias for other hosts needs none");
     } else if let Some(reason) = link.health.outage {

@@ -120,7 +120,7 @@ fn new_routes_show_their_hosts_and_warnings() {
                 Note: HTTPRoute default/orphan references Gateway default/egde, which was not found.
                 Note: assuming that the controller of Gateway default/proxy accepts HTTPRoute default/published.
                 Plan: 4 to create, 1 to change, 0 to delete, 1 to update in Kubernetes only, 2 blocked.
-                kflare would send 2 writes to Cloudflare and 1 patch to Kubernetes. Planning took 5 reads.
+                kflare would send 2 writes to Cloudflare and 1 patch to Kubernetes. Planning took 6 reads.
             "#]],
         );
     });
@@ -174,7 +174,7 @@ fn the_tunnel_of_a_gateway_is_created_and_deleted_with_it() {
                   https://team.example.com/  default/team  1     Service default/origin port 80
 
                 Plan: 3 to create, 1 to change, 0 to delete, 3 to update in Kubernetes only.
-                kflare would send 3 writes to Cloudflare and 7 patches to Kubernetes. Planning took 11 reads.
+                kflare would send 3 writes to Cloudflare and 7 patches to Kubernetes. Planning took 12 reads.
             "#]],
         );
         shows(
@@ -190,7 +190,7 @@ fn the_tunnel_of_a_gateway_is_created_and_deleted_with_it() {
                   -  _ctic_managed.web.example.com  TXT    example.com  will be deleted (names a managed tunnel)
 
                 Plan: 0 to create, 1 to change, 3 to delete.
-                kflare would send 4 writes to Cloudflare and 4 patches to Kubernetes. Planning took 16 reads.
+                kflare would send 4 writes to Cloudflare and 4 patches to Kubernetes. Planning took 17 reads.
             "#]],
         );
     });

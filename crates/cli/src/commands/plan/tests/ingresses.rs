@@ -142,7 +142,7 @@ fn a_new_ingress_and_then_what_a_run_makes_of_it() {
                   https://app.example.com/api  edge    2     Service default/api port 8080
 
                 Plan: 3 to create, 1 to change, 0 to delete, 1 to update in Kubernetes only.
-                kflare would send 3 writes to Cloudflare and 1 patch to Kubernetes. Planning took 5 reads.
+                kflare would send 3 writes to Cloudflare and 1 patch to Kubernetes. Planning took 6 reads.
             "#]],
         );
         assert_eq!(code(&findings), CHANGES);
@@ -196,7 +196,7 @@ fn an_edit_moves_rules_and_records_of_hosts() {
                   https://shop.example.com/v2  edge    2     Service default/api port 8080
 
                 Plan: 2 to create, 1 to change, 2 to delete.
-                kflare would send 2 writes to Cloudflare and 0 patches to Kubernetes. Planning took 5 reads.
+                kflare would send 2 writes to Cloudflare and 0 patches to Kubernetes. Planning took 6 reads.
             "#]],
         );
         apply(world, &edited);
@@ -247,7 +247,7 @@ fn a_deletion_takes_rules_and_records_along() {
                   -  _ctic_managed.app.example.com  TXT    example.com  will be deleted (names a managed tunnel)
 
                 Plan: 0 to create, 1 to change, 2 to delete.
-                kflare would send 2 writes to Cloudflare and 1 patch to Kubernetes. Planning took 5 reads.
+                kflare would send 2 writes to Cloudflare and 1 patch to Kubernetes. Planning took 6 reads.
             "#]],
         );
         assert_eq!(code(&findings), CHANGES);
@@ -292,7 +292,7 @@ fn what_is_left_out_is_told_path_by_path() {
                   ! DNSRecordConflict: cannot create the DNS record for host "app.example.com": it has a record of type A that kflare did not create; use another host, or, if the record is no longer needed, set annotation kflare.dev/adoption-policy to "adopt", which replaces it for good
 
                 Plan: 1 to create, 1 to change, 0 to delete, 1 to update in Kubernetes only, 1 blocked.
-                kflare would send 2 writes to Cloudflare and 1 patch to Kubernetes. Planning took 5 reads.
+                kflare would send 2 writes to Cloudflare and 1 patch to Kubernetes. Planning took 6 reads.
             "#]],
         );
         assert_eq!(code(&findings), BLOCKED);

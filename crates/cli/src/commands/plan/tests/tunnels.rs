@@ -73,7 +73,7 @@ fn tunnels_that_are_yet_to_be_made_have_rules_and_records() {
               https://b.example.com/  edge/two  1     Service default/web port 80
 
             Plan: 6 to create, 2 to change, 0 to delete, 4 to update in Kubernetes only.
-            kflare would send 5 writes to Cloudflare and 12 patches to Kubernetes. Planning took 8 reads.
+            kflare would send 5 writes to Cloudflare and 12 patches to Kubernetes. Planning took 9 reads.
         "#]]);
     })
     .unwrap();
@@ -100,7 +100,7 @@ fn a_host_that_another_tunnel_has_is_told_with_its_tunnel() {
                   ! DNSRecordConflict: the DNS record for host "web.example.com" points at tunnel "edge" because Ingress default/web uses that host there; it is still served, and moves once no route names that tunnel; until then, this Ingress gets traffic only if it was served there too
 
                 Plan: 0 to create, 1 to change, 0 to delete, 1 to update in Kubernetes only, 1 blocked.
-                kflare would send 1 write to Cloudflare and 1 patch to Kubernetes. Planning took 7 reads.
+                kflare would send 1 write to Cloudflare and 1 patch to Kubernetes. Planning took 8 reads.
             "#]],
         );
         let facts = json::render(&findings);
@@ -151,7 +151,7 @@ fn a_class_that_goes_takes_the_rules_of_its_tunnel_and_of_no_other() {
 
                 Note: kflare does not serve the class of Ingress default/a: it gets no rules, and any that kflare created are removed.
                 Plan: 0 to create, 1 to change, 2 to delete, 1 to update in Kubernetes only.
-                kflare would send 2 writes to Cloudflare and 2 patches to Kubernetes. Planning took 7 reads.
+                kflare would send 2 writes to Cloudflare and 2 patches to Kubernetes. Planning took 8 reads.
             "#]],
         );
     });

@@ -416,6 +416,7 @@ fn a_plan_says_when_the_token_may_not_see_what_it_would_create_or_leave_open() {
 
             Visitors
             ? this view is incomplete: cannot read the zones: the token may lack "Zone: Read": Authentication error (10000)
+              changes in the dashboard may be missed: cannot read the Zero Trust organization: the token may lack "Access: Organizations, Identity Providers, and Groups: Read": Authentication error (10000)
 
             Plan: 0 to create, 0 to change, 2 to delete.
         "#]].assert_eq(&text::changes(&findings, Style::default()));

@@ -179,8 +179,8 @@ fn a_change_of_a_login_is_reported_and_left_as_it_is() {
           FAIL  Hosts: 1 of 1 down: web.example.com; the causes are above
         cf set access-application web.example.com {"policies":["@access-policy/Open"]}
           ["kflare_host_down AccessApplication AccessTokenRefused"]
-          Access (AccessApplication default/web): cloudflared answers 403, because a bypass policy in Cloudflare issues no token; to restore it, set annotation kflare.dev/reconcile-at on the AccessApplication to a new value, or to keep the change, set kflare.dev/paused
-          FAIL  AccessApplication default/web: AccessTokenRefused: cloudflared answers 403, because a bypass policy in Cloudflare issues no token; to restore it, set annotation kflare.dev/reconcile-at on the AccessApplication to a new value, or to keep the change, set kflare.dev/paused
+          Access (AccessApplication default/web): cloudflared answers 403, because in Cloudflare, its policy "Open" lets everyone bypass Access, so visitors get no token; to restore it, set annotation kflare.dev/reconcile-at on the AccessApplication to a new value, or to keep the change, set kflare.dev/paused
+          FAIL  AccessApplication default/web: AccessTokenRefused: cloudflared answers 403, because in Cloudflare, its policy "Open" lets everyone bypass Access, so visitors get no token; to restore it, set annotation kflare.dev/reconcile-at on the AccessApplication to a new value, or to keep the change, set kflare.dev/paused
           FAIL  Hosts: 1 of 1 down: web.example.com; the causes are above
         cf set access-application web.example.com {"policies":[{"name":"tmp","decision":"bypass","include":[{"everyone":{}}]}]}
           ["kflare_host_open AccessApplication LoginChanged"]
@@ -189,7 +189,7 @@ fn a_change_of_a_login_is_reported_and_left_as_it_is() {
           FAIL  Hosts: 1 of 1 more open than their login: web.example.com
         cf create access-application web.example.com/admin {"policies":["@access-policy/Open"]}
           ["kflare_host_open AccessApplication LoginChanged"]
-          Access (AccessApplication default/web): it is more open in Cloudflare than its application says: its policy "Open" lets everyone bypass Access; delete the application "web.example.com/admin" there, or declare it as an AccessApplication
+          at /admin, Access (AccessApplication default/web): it is more open in Cloudflare than its application says: its policy "Open" lets everyone bypass Access; delete the application "web.example.com/admin" there, or declare it as an AccessApplication
           FAIL  AccessApplication default/web: LoginChanged: at /admin, it is more open in Cloudflare than its application says: its policy "Open" lets everyone bypass Access; delete the application "web.example.com/admin" there, or declare it as an AccessApplication
           FAIL  Hosts: 1 of 1 more open than their login: web.example.com
     "#]].assert_eq(&out);
@@ -248,7 +248,7 @@ fn a_host_behind_an_alias_is_judged_by_the_tunnel_whoever_made_it() {
 }
 
 #[test]
-fn a_check_that_finds_nothing_new_takes_five_calls_and_one_write() {
+fn a_check_that_finds_nothing_new_takes_six_calls_and_one_write() {
     checking(&format!("{LOGIN}\nsettle\n{DELETE_RECORD}"), async |runner| {
         let is_of_registry =
             |line: &&sandbox::request_log::Line| line.path.contains("name.contains") || line.method != "GET";
@@ -256,7 +256,7 @@ fn a_check_that_finds_nothing_new_takes_five_calls_and_one_write() {
         runner.world.kubernetes.log().reset();
         runner.world.advance(INTERVAL).await;
         let calls = runner.world.cloudflare.log().lines().iter().filter(|line| !is_of_registry(line)).count();
-        assert_eq!((calls, runner.world.kubernetes.log().writes(), series(&runner.world).len()), (5, 1, 1));
+        assert_eq!((calls, runner.world.kubernetes.log().writes(), series(&runner.world).len()), (6, 1, 1));
     });
 }
 

@@ -2,7 +2,9 @@
 
 mod aliases;
 mod balancers;
+mod dashboard;
 mod ended_warnings;
+mod expected;
 mod findings;
 mod host_check;
 mod marks;
@@ -11,6 +13,7 @@ mod overview;
 mod pair;
 mod recipes;
 mod renamed;
+mod requests;
 mod stories;
 mod tenants;
 mod unread;
@@ -100,8 +103,9 @@ fn each_broken_route_is_named_with_its_fix() {
             ok    1 healthy
 
             Broken hosts
-            FAIL  typo.example.com      public: Route (Ingress default/typo): IngressClass cloudflare-tunel
-                                          does not exist; set spec.ingressClassName to cloudflare-tunnel
+            FAIL  typo.example.com      public: at /, Route (Ingress default/typo): IngressClass
+                                          cloudflare-tunel does not exist; set spec.ingressClassName to
+                                          cloudflare-tunnel
             FAIL  taken.example.com     public: DNS (CNAME to the tunnel): DNSRecordConflict: cannot create
                                           the DNS record for host "taken.example.com": it has a record of type A
                                           that kflare did not create; use another host, or, if the record is no
@@ -112,12 +116,12 @@ fn each_broken_route_is_named_with_its_fix() {
             FAIL  paused.example.com    public: Route (Ingress default/paused): paused or observed, so changes
                                           are not applied; remove annotation kflare.dev/paused or
                                           kflare.dev/management-policy
-            FAIL  parent.example.com    public: Route (HTTPRoute default/parent): Gateway default/egde does
-                                          not exist; create it, or correct spec.parentRefs
+            FAIL  parent.example.com    public: at /, Route (HTTPRoute default/parent): Gateway default/egde
+                                          does not exist; create it, or correct spec.parentRefs
             FAIL  login.example.com     protection unknown: Access (no application): requests return 503,
                                           because AccessApplication default/gone does not exist; create it, or
                                           correct annotation kflare.dev/access
-            FAIL  listener.example.com  public: Route (HTTPRoute default/listener): NoMatchingParent: no
+            FAIL  listener.example.com  public: at /, Route (HTTPRoute default/listener): NoMatchingParent: no
                                           listener of Gateway default/edge has the sectionName and port in
                                           spec.parentRefs; remove them, or use one of http (port 80)
             FAIL  gone.example.com      public: Service (unavailable, so visitors get 503): Service

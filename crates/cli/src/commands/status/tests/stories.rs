@@ -47,7 +47,7 @@ const BALANCED: &str = r#"cf create tunnel green config_src=cloudflare config="{
     "#;
 
 /// Returns the step that applies one of kflare's resources. `metadata` starts with its name.
-fn resource(kind: &str, metadata: &str, spec: &str) -> String {
+pub(super) fn resource(kind: &str, metadata: &str, spec: &str) -> String {
     let parent = if spec.contains("zoneRef") || spec.starts_with("tunnelRef") {
         ""
     } else {
@@ -58,7 +58,7 @@ fn resource(kind: &str, metadata: &str, spec: &str) -> String {
     ))
 }
 
-fn object(yaml: &str) -> String {
+pub(super) fn object(yaml: &str) -> String {
     format!("apply {}\n", crate::manifest::parse("a.yaml", &format!("---\n{{{yaml}}}")).unwrap()[0].object)
 }
 

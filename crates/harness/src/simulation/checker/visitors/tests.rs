@@ -85,17 +85,10 @@ fn a_missing_record_is_excused_only_if_no_manifest_asks_for_it() {
 }
 
 #[test]
-fn a_login_from_elsewhere_is_excused_only_in_a_cluster_without_applications() {
-    let stranger = format!("cf create access-application {HOST}");
-    let spec = json!({ "accountRef": { "name": "main" }, "domain": "other.example.com" });
-    let own = resource("AccessApplication", "other", &spec);
-    excuses_only(&stranger, &format!("{stranger}\n{own}"), "403 denied");
-}
-
-#[test]
 fn an_edit_in_the_dashboard_is_no_excuse() {
     for edit in [
         "cf delete record web.example.com CNAME",
+        "cf create access-application web.example.com",
         "cf disconnect tunnel edge",
         "cf set zone example.com status=moved",
     ] {

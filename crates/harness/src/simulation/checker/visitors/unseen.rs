@@ -1,7 +1,7 @@
 //! Recognises the causes of a wrong verdict that the host check does not read or that count as no outage, and asks for their excuses.
 
 use kinds::Reason;
-use kinds::names::routing::{APPLICATION_KIND, RECORD_KIND};
+use kinds::names::routing::RECORD_KIND;
 use serde_json::Value;
 
 use super::super::account;
@@ -29,7 +29,7 @@ pub(super) fn excuses_failure(visit: &Visit<'_>) -> bool {
             Excuse::UnmanagedRecord.covers(!visit.host.asks_for_record)
                 || Excuse::PausedWithoutZone.covers(is_paused_without_zone(visit))
         }
-        End::Denied | End::TokenRefused => Excuse::UnmanagedLogin.covers(is_login_unmanaged(visit)),
+        End::Denied | End::TokenRefused => false,
         _ => {
             Excuse::RefusedRoute.covers(is_refused(visit))
                 || Excuse::StandbyPath.covers(is_only_in_standby(visit))
@@ -46,9 +46,7 @@ pub(super) fn excuses_outage(visit: &Visit<'_>, verdict: &str) -> bool {
 
 /// Whether kflare may be wrong about who may enter here.
 pub(super) fn excuses_entry(visit: &Visit<'_>) -> bool {
-    Excuse::UnmanagedLogin.covers(is_login_unmanaged(visit))
-        || Excuse::RefusedRoute.covers(is_refused(visit))
-        || Excuse::PrivateHostname.covers(is_only_private(visit))
+    Excuse::RefusedRoute.covers(is_refused(visit)) || Excuse::PrivateHostname.covers(is_only_private(visit))
 }
 
 fn is_unresolved(visit: &Visit<'_>) -> bool {
@@ -117,12 +115,6 @@ fn is_only_in_standby(visit: &Visit<'_>) -> bool {
     }
     let covers = |own: &Request| own.path == UNNAMED_PATH || visit.request.path.starts_with(&own.path);
     hosts(serving).get(visit.name).is_some_and(|host| !host.paths.iter().any(covers))
-}
-
-/// Whether the request meets an application, while the cluster has none in Cloudflare.
-fn is_login_unmanaged(visit: &Visit<'_>) -> bool {
-    let own = visit.cluster.kubernetes.list(APPLICATION_KIND);
-    visit.route.login.is_some() && own.iter().all(|resource| named_ids(APPLICATION_KIND, resource).is_empty())
 }
 
 /// Whether the request's resource is paused, while no Zone is in Cloudflare, so that no account is known to be in use.

@@ -28,7 +28,7 @@ pub mod preview;
 mod publish;
 pub(crate) mod publishers;
 mod route_annotations;
-mod rules;
+pub(super) mod rules;
 mod status;
 pub mod unserved;
 

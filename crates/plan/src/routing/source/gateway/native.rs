@@ -259,27 +259,29 @@ fn destination(exposed: &mut Exposed, rule: &Rule, options: &Options) -> (PathOu
     if let Some(to) = &rule.origin {
         let is_https = ["https", "kubernetes.io/wss"].contains(&&*to.app_protocol.to_ascii_lowercase());
         let (url, mut origin) = exposed.connect(to, is_https, options);
-        if to.looks_like_tls && url.starts_with("http:") {
+        if to.looks_like_tls && url.starts_with("http:") && !options.names_scheme {
             let text = format!(
-                "{url} is accessed over plain HTTP; if it expects TLS, set the appProtocol of the Service's port to \"https\""
+                "{url} is accessed over plain HTTP; set the appProtocol of the Service's port to \"https\" if it expects TLS, \
+                 or else to \"http\""
             );
-            exposed.notice(Advisory, Reason::PlainHTTP, text);
+            exposed.doubt_protocol(&url, Reason::PlainHTTP, text);
         }
         if let Some(host) = &rule.host_header {
             Arc::make_mut(&mut origin).http_host_header = Some(host.clone());
         }
         return (PathOutcome::Leads(url), origin);
     }
-    let why = match (&rule.dropped, &rule.unresolved) {
-        (Some(why), _) => {
+    let outcome = match (&rule.dropped, &rule.unresolved, &rule.closed_by) {
+        (Some(why), ..) => {
             exposed.notice(Blocking, Reason::RuleSkipped, why);
-            "the rule is dropped"
+            PathOutcome::Dropped(why.clone())
         }
-        (None, Some(Problem(_, why))) => {
+        (None, Some(Problem(_, why)), _) => {
             exposed.notice(Blocking, Reason::BackendUnavailable, format!("a rule returns 500: {why}"));
-            why
+            PathOutcome::Failed(why.clone())
         }
-        (None, None) => "the rule reaches no backend",
+        (None, None, Some(why)) => PathOutcome::Dropped(why.clone()),
+        (None, None, None) => PathOutcome::Failed("the rule reaches no backend".to_owned()),
     };
-    (PathOutcome::Failed(why.to_owned()), OriginSettings::none())
+    (outcome, OriginSettings::none())
 }

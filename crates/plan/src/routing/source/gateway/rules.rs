@@ -75,6 +75,8 @@ pub(super) struct Rule {
     pub(super) host_header: Option<String>,
     /// The reason why it is dropped, starting with the field.
     pub(super) dropped: Option<String>,
+    /// The reason why a rule of the same route is dropped, if that closes all of them.
+    pub(super) closed_by: Option<String>,
     /// The first of its backends that cannot be used.
     pub(super) unresolved: Option<Problem>,
     /// The fields that it is served without.
@@ -107,15 +109,15 @@ pub(super) fn translate(route: &Resource, inputs: &Inputs<'_>) -> Result<Vec<Rul
         rules.push(rule);
     }
     // The requests that an invalid expression was meant for could match any other path.
-    let is_closed = rules.iter().any(|rule| rule.has_invalid_path);
-    for rule in rules.iter_mut().filter(|rule| is_closed || rule.dropped.is_some()) {
-        rule.origin = None;
+    let closed_by = rules.iter().find(|rule| rule.has_invalid_path).and_then(|rule| rule.dropped.clone());
+    for rule in rules.iter_mut().filter(|rule| closed_by.is_some() || rule.dropped.is_some()) {
+        (rule.origin, rule.closed_by) = (None, closed_by.clone());
     }
     Ok(rules)
 }
 
 /// Whether the filters of a rule do nothing but redirect to HTTPS.
-pub(super) fn redirects_to_https(filters: &[Value]) -> bool {
+pub(in crate::routing::source) fn redirects_to_https(filters: &[Value]) -> bool {
     let [filter] = filters else { return false };
     let to = &filter["requestRedirect"];
     to["scheme"] == "https"

@@ -253,22 +253,24 @@ impl<'a> ExposureBuilder<'a> {
                 PathOutcome::Unknown(why)
             }
             Resolved::Reached(to) => {
-                if to.looks_like_tls && self.options.scheme == "http" {
+                let url = self.exposed.connect(&to, false, &self.options).0;
+                let port = format_args!("port {} of Service {:?}", to.port, service.name);
+                if to.is_h2c() && !self.options.names_scheme {
                     let text = format!(
-                        "port {} of Service {:?} is accessed over plain HTTP; if it expects TLS, set annotation {BACKEND_PROTOCOL} to \"https\"",
-                        to.port, service.name
+                        "{port} has appProtocol {}, but cloudflared cannot speak HTTP/2 without TLS, so requests may return \
+                         502; use another port, or, if it also accepts HTTP/1.1, set annotation {BACKEND_PROTOCOL} to \"http\"",
+                        to.app_protocol
                     );
-                    self.exposed.notice(Advisory, Reason::PlainHTTP, text);
+                    self.exposed.doubt_protocol(&url, Reason::UnsupportedProtocol, text);
                 }
-                if to.is_h2c() && self.is_http() {
+                if to.looks_like_tls && !self.options.names_scheme {
                     let text = format!(
-                        "port {} of Service {:?} has appProtocol {}, but cloudflared cannot speak HTTP/2 without TLS, so \
-                         requests may return 502; use a port that accepts HTTP/1.1 or TLS",
-                        to.port, service.name, to.app_protocol
+                        "{port} is accessed over plain HTTP; set annotation {BACKEND_PROTOCOL} to \"https\" if it expects TLS, \
+                         or else to \"http\""
                     );
-                    self.exposed.notice(Advisory, Reason::UnsupportedProtocol, text);
+                    self.exposed.doubt_protocol(&url, Reason::PlainHTTP, text);
                 }
-                PathOutcome::Leads(self.exposed.connect(&to, false, &self.options).0)
+                PathOutcome::Leads(url)
             }
         }
     }

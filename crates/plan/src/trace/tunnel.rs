@@ -1,12 +1,13 @@
 //! The links from a tunnel to a Pod: the tunnel, its connector, the route and the Service.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use kinds::names::routing::{CONFIGURATION_KIND, GATEWAY_KIND, PARAMETERS_KIND};
 use kinds::{Key, Reason};
 
-use super::facts::{Connector, DEPLOYMENT, ENDPOINT_SLICE, Facts, Rule, Tunnel};
+use super::facts::{Connector, DEPLOYMENT, ENDPOINT_SLICE, Facts, Tunnel};
 use super::result::{Health, Link, State};
+use super::rule::{Closed, Rule};
 use super::services::{Backend, Service, Slice};
 use crate::model::MemberId;
 use crate::model::finding::{Impact, Step};
@@ -103,40 +104,46 @@ fn without_deployment(tunnel: &Tunnel) -> Health {
 
 /// The links for the route of a rule and for its backend.
 pub(super) fn route_links(facts: &Facts, rule: &Rule, route: &MemberId) -> Vec<Link> {
-    let named = facts.hosts.get(&rule.host);
     let mut health = facts.held(route).cloned().unwrap_or(Health::OK);
     if facts.surroundings.is_operator_stopped {
         let why = "the operator has no available Pod, so changes are not applied; run `kflare check`";
         health = health.or_worse([State::Warning.because(why)]);
     }
-    // Only the operator knows of some edits that it holds back, such as one that names a file that cloudflared lacks.
-    let reports = facts.reports(route, &rule.host).into_iter();
-    let unapplied = reports
-        .filter(|report| report.finding.step == Step::Route && report.finding.impact == Impact::Unapplied);
-    health = health.or_worse(unapplied.map(|report| report.health(&rule.host, true)));
-    // A route that lost the path or the host has no link of its own.
-    for other in named.iter().flat_map(|named| &named.routes) {
-        let notices = facts.notices(&other.id, &rule.host).into_iter();
-        let notices = notices.filter(|notice| ![Step::Service, Step::Access].contains(&notice.finding.step));
-        let elsewhere = (other.tunnel != rule.tunnel && other.id != *route)
-            .then_some("it gets no requests, because DNS points at this tunnel; use one class for the host");
-        let messages = notices.map(|notice| notice.message.as_str()).chain(elsewhere);
-        health = health.or_worse(messages.map(|why| State::Warning.because(format!("{}: {why}", other.id))));
-    }
+    health = health.or_worse(rule.warnings.as_ref().and_then(|warnings| warnings.harmless.clone()));
     let mut links = vec![Step::Route.link_of(route, health), backend_link(facts, &rule.backend)];
-    if route.kind != GATEWAY_KIND {
-        return links;
+    if route.kind == GATEWAY_KIND {
+        add_published(facts, rule, route, &mut links);
     }
-    for published in named.iter().flat_map(|named| &named.published) {
-        let failures = published.failures.iter().filter(|(gateway, _)| *gateway == *route.key.name);
-        let health = Health::OK.or_worse(failures.map(|(_, failure)| failure.clone()));
+    links
+}
+
+/// Adds the error that the operator reports of a rule to its [links](route_links).
+pub(super) fn with_reported_error(rule: &Rule, mut links: Vec<Link>) -> Vec<Link> {
+    if let (Some(Closed::InCloudflare(error)), Some(route)) = (rule.closed(), links.first_mut()) {
+        route.health = error.clone();
+    }
+    links
+}
+
+/// Adds the links of the HTTPRoutes to which a published Gateway passes the requests for a host.
+fn add_published(facts: &Facts, rule: &Rule, gateway: &MemberId, links: &mut Vec<Link>) {
+    let is_closed = matches!(rule.closed(), Some(Closed::ForLogin(health)) if health.outage.is_some());
+    for published in facts.hosts.get(&rule.host).iter().flat_map(|named| &named.published) {
+        let failures = published.failures.iter().filter(|(name, _)| *name == *gateway.key.name);
+        let mut health = Health::OK.or_worse(failures.map(|(_, failure)| failure.clone()));
+        if is_closed {
+            let notices = facts.notices(&published.id, &rule.host);
+            let lacks_login = notices.iter().filter(|notice| notice.reason == Reason::AccessNotReady);
+            health =
+                health.or_worse(lacks_login.map(|notice| notice.judge(&rule.host, true, &notice.message)));
+        }
         links.push(Step::Route.link_of(&published.id, health));
-        links.extend(published.services.iter().map(|key| Link {
+        let services = published.paths.iter().flat_map(|path| &path.services).map(|(key, _)| key);
+        links.extend(BTreeSet::from_iter(services).into_iter().map(|key| Link {
             object: Some(published.id.clone()),
             ..Step::Service.link(key, service_health(facts, key, None))
         }));
     }
-    links
 }
 
 pub(super) fn backend_link(facts: &Facts, backend: &Backend) -> Link {
@@ -154,6 +161,14 @@ pub(super) fn backend_link(facts: &Facts, backend: &Backend) -> Link {
         }
         Backend::Service(key, None) => Step::Service.link(key, service_health(facts, key, None)),
         Backend::Outside(address) => Step::Origin.link(address, Health::UNCHECKED),
+        Backend::Ambiguous { address, service, is_likely } => {
+            let state = if *is_likely { State::Warning } else { State::Unchecked };
+            let advice = format!(
+                "no Service {service} is known; if you mean one, write {}.{}.svc, and if you mean another server, write its full name with a final dot",
+                service.name, service.namespace
+            );
+            Step::Origin.link(address, state.because(advice))
+        }
     }
 }
 
@@ -231,7 +246,7 @@ pub(super) fn no_route(
         rule.host == host && rule.route.as_ref().is_some_and(|route| route.kind == CONFIGURATION_KIND)
     };
     let has_rule = rules.iter().any(|rule| rule.host == host);
-    let health = if facts.aliases.contains(host) && !facts.has_rule(host) {
+    let health = if facts.is_only_alias(host) {
         State::Unchecked.because("an alias for other hosts needs none")
     } else if host.starts_with('*') && !has_rule && routes.is_empty() {
         State::Unchecked.because("a wildcard record needs none; the hosts below it have their own")
@@ -253,18 +268,11 @@ pub(super) fn no_route(
             || named.is_some_and(|named| {
                 !(named.records.is_empty() && named.balancers.is_empty() && named.publications.is_empty())
             });
-        if is_asked_for || !routes.is_empty() || is_origin_host(facts, host) {
+        if is_asked_for || !routes.is_empty() || facts.origin_hosts.contains(host) {
             Health::down(Reason::HostNotServed, why)
         } else {
             State::Broken.because(why)
         }
     };
     Step::Route.link("none", health)
-}
-
-/// Whether a load balancer sends its requests to a tunnel under this name.
-fn is_origin_host(facts: &Facts, host: &str) -> bool {
-    let balancers = facts.hosts.values().flat_map(|named| &named.balancers);
-    let mut origins = balancers.flat_map(|balancer| &balancer.pools).flat_map(|pool| &pool.tunnels);
-    origins.any(|(_, sent)| sent.as_deref() == Some(host))
 }

@@ -1,0 +1,102 @@
+//! Chooses the requests to follow for a host: one for each path that a rule, application or Worker route treats differently.
+
+use std::cell::OnceCell;
+use std::collections::BTreeSet;
+
+use super::facts::Facts;
+use super::matcher::Matcher;
+use super::result::Link;
+use super::rule::Rule;
+use super::services::Backend;
+use crate::routing::index::TunnelSource;
+use crate::routing::model::{Path, PathKind, matches_all};
+
+/// A path that stands for all requests that are treated alike.
+pub(super) struct Request<'f> {
+    pub(super) label: String,
+    /// The text that their paths start with.
+    pub(super) start: String,
+    pub(super) is_exact: bool,
+    /// The tunnel rule that serves them.
+    pub(super) rule: Option<&'f Rule>,
+}
+
+impl<'f> Request<'f> {
+    pub(super) fn of_path(label: &str, is_exact: bool, rules: &Rules<'f>) -> Self {
+        let label = if ["", "/*"].contains(&label) { "/" } else { label };
+        let start = label.trim_end_matches('*').to_owned();
+        let rule = rules.first(&start).filter(|rule| rule.serves());
+        Self { label: label.to_owned(), start, is_exact, rule }
+    }
+
+    pub(super) fn of_rule(rule: &'f Rule) -> Self {
+        let expression = rule.path.as_deref().filter(|path| !matches_all(Some(path)));
+        let path = Path::of_expression(expression.or(Some("/")));
+        let mut start = path.literal_start();
+        if start.is_empty() {
+            start.push('/');
+        }
+        // `^/admin` also matches `/admins`, which an application for `/admin` does not cover.
+        let rest = path.text.split_once(&start).map_or("", |(_, rest)| rest);
+        let starts_with = |prefixes: &[&str]| prefixes.iter().any(|prefix| rest.starts_with(prefix));
+        let ends_segment = starts_with(&["/", "(/|$)"]) && !starts_with(&["/?", "/*"]);
+        if path.kind == PathKind::Expression && !ends_segment && !rule.is_protected {
+            start.push('~');
+        }
+        let suffix = match path.kind {
+            PathKind::Exact => " (exact)",
+            PathKind::Expression => " (regex)",
+            PathKind::Prefix => "",
+        };
+        Self { label: path.text + suffix, start, is_exact: path.kind == PathKind::Exact, rule: Some(rule) }
+    }
+}
+
+/// The declared rules of a tunnel that the requests for a host can reach. What all requests share is computed once.
+#[derive(Default)]
+pub(super) struct Rules<'f> {
+    /// In the order of cloudflared.
+    pub(super) all: Vec<&'f Rule>,
+    /// The link for the requests that none of them serves.
+    pub(super) no_route: OnceCell<Link>,
+    matcher: OnceCell<Matcher>,
+    audiences: OnceCell<BTreeSet<&'f str>>,
+}
+
+impl<'f> Rules<'f> {
+    pub(super) fn of(facts: &'f Facts, host: &str, tunnel: &TunnelSource) -> Self {
+        let of_host = facts.matching(host).flat_map(|named| &named.rules);
+        let mut all = Vec::from_iter(of_host.filter(|rule| rule.tunnel == *tunnel));
+        all.sort_by_key(|rule| rule.position);
+        let last = all.iter().position(|rule| matches_all(rule.path.as_deref()));
+        all.truncate(last.map_or(all.len(), |position| position + 1));
+        Self { all, ..Self::default() }
+    }
+
+    fn first(&self, path: &str) -> Option<&'f Rule> {
+        let paths = self.all.iter().map(|rule| rule.path.as_deref());
+        Some(self.all[self.matcher.get_or_init(|| Matcher::new(paths.enumerate())).first(path)?])
+    }
+
+    /// Whether one of them requires the token of the application with this audience.
+    pub(super) fn require_token(&self, audience: &str) -> bool {
+        let all = self.all.iter().filter_map(|rule| rule.audiences.as_ref()).flatten();
+        self.audiences.get_or_init(|| all.map(String::as_str).collect()).contains(audience)
+    }
+
+    /// One request for each rule and each of the `others`. `/` stands for the remaining paths, if they may be served.
+    pub(super) fn requests<'p>(&self, others: impl Iterator<Item = (&'p str, bool)>) -> Vec<Request<'f>> {
+        let mut requests =
+            Vec::from_iter(self.all.iter().filter(|rule| rule.serves()).map(|rule| Request::of_rule(rule)));
+        requests.extend(others.map(|(path, is_exact)| Request::of_path(path, is_exact, self)));
+        let has_root = requests.iter().any(|request| request.label == "/" && !request.is_exact);
+        if requests.is_empty()
+            || !has_root && self.all.last().is_none_or(|rule| rule.backend != Backend::NotFound)
+        {
+            requests.push(Request::of_path("/", false, self));
+        }
+        requests.sort_by(|a, b| (&a.label, a.is_exact).cmp(&(&b.label, b.is_exact)));
+        requests.dedup_by(|a, b| (&a.label, a.is_exact) == (&b.label, b.is_exact));
+        requests
+    }
+}
