@@ -138,8 +138,8 @@ async fn share() -> Result<Row, BenchError> {
 /// Measures one of [`COUNTED`].
 pub(super) async fn count(name: &'static str) -> Result<Row, BenchError> {
     match name {
-        SMALL => calls(name, 1_000, 5).await,
-        LARGE => calls(name, HOSTS_LARGE, 8).await,
+        SMALL => calls(name, 1_000, 6).await,
+        LARGE => calls(name, HOSTS_LARGE, 9).await,
         _ => share().await,
     }
 }

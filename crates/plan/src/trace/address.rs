@@ -56,8 +56,9 @@ impl<'f> Address<'f> {
 /// Unlike an address, the pattern of an override covers the paths below it only if it ends with a wildcard.
 fn is_overridden(pattern: &str, path: &str) -> bool {
     let path = path.to_ascii_lowercase();
-    let parents = path.match_indices('/').map(|(slash, _)| &path[..slash]).filter(|_| pattern.ends_with('*'));
-    parents.chain([path.as_str()]).any(|parent| matches_pattern(pattern, parent, '/'))
+    let mut parents = path.match_indices('/').map(|(slash, _)| &path[..slash]);
+    matches_pattern(pattern, &path, '/')
+        || pattern.ends_with('*') && parents.any(|parent| matches_pattern(pattern, parent, '/'))
 }
 
 pub(super) fn declared<'f>(facts: &'f Facts, name: &str) -> Vec<Address<'f>> {

@@ -20,7 +20,7 @@ pub(super) enum CauseOrder {
     NotReconciled,
     /// A cause that a whole zone, tunnel or load balancer shares must not hide an object's own.
     Shared,
-    /// A Service that is scaled to zero pages nobody, and so must hide nothing that does.
+    /// A Service that is scaled to zero fires no critical alert, and so must hide no cause that does.
     ScaledToZero,
 }
 

@@ -48,10 +48,7 @@ pub(super) fn resolve(facts: &Facts, host: &str) -> Way {
     }
     let (zone, is_active) = zone::link(facts, host, named, &reported, &way);
     let certificate = zone::declared_certificate(facts, host, named, &reported, &way);
-    // A route has a Warning that says the same.
-    if reported.with(Reason::CertificateNotCovering).is_none() {
-        way.advice.extend(way.asked_by.clone().zip(certificate.as_ref().map(|doubt| doubt.message.clone())));
-    }
+    way.advice.extend(way.asked_by.clone().zip(certificate.as_ref().map(|doubt| doubt.message.clone())));
     let is_in_doubt = way.links.iter().any(|link| link.step != Step::Pool && link.health.state > State::Ok);
     // A remark on an unproxied load balancer is often that very fact.
     if way.is_proxied == Some(true) && (!is_active || is_in_doubt) {
@@ -73,20 +70,18 @@ pub(super) fn resolve(facts: &Facts, host: &str) -> Way {
 
 /// Judges CNAME records that lead to no address.
 fn endless_aliases(facts: &Facts, host: &str) -> Option<Health> {
-    let is_balanced = |name: &str| {
-        facts.hosts.get(name).is_some_and(|named| named.balancers.iter().any(|balancer| balancer.is_serving))
+    // A load balancer answers in place of the record, and one that is not in sync may point elsewhere.
+    let has_its_record = |named: &HostFacts| {
+        named.balancers.iter().all(|balancer| !balancer.is_serving)
+            && named.records.iter().all(|record| record.standing == Standing::InSync)
     };
-    let endless =
-        Endless::of(host, |name| facts.cnames.get(name).map(String::as_str).filter(|_| !is_balanced(name)))?;
-    let is_written = |name: &&str| {
-        let mut records = facts.hosts.get(*name).into_iter().flat_map(|named| &named.records);
-        records.all(|record| record.standing == Standing::InSync)
+    let target = |name: &str| {
+        let target = facts.cnames.get(name)?;
+        has_its_record(facts.hosts.get(name)?).then_some(target.as_str())
     };
-    Some(match &endless {
-        Endless::Circle(names) if names.iter().all(is_written) => {
-            Health::down(Reason::HostNotServed, endless.message())
-        }
-        Endless::Circle(_) | Endless::TooMany => State::Warning.because(endless.message()),
+    Some(match Endless::of(host, target)? {
+        circle @ Endless::Circle(_) => Health::down(Reason::HostNotServed, circle.message()),
+        too_many @ Endless::TooMany => State::Warning.because(too_many.message()),
     })
 }
 

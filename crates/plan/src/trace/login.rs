@@ -6,7 +6,7 @@ use kinds::{Reason, names};
 use super::address::{self, Address};
 use super::facts::{Application, Facts};
 use super::policies::Admission;
-use super::request::{Request, Rules};
+use super::request::{DeclaredRules, Request};
 use super::result::{Access, Health, Link, State};
 use super::rule::Closed;
 use super::way::{Instead, Way};
@@ -50,7 +50,7 @@ pub(super) struct Context<'c, 'f> {
     pub(super) host: &'c str,
     pub(super) request: &'c Request<'f>,
     pub(super) addresses: &'c [Address<'f>],
-    pub(super) rules: &'c Rules<'f>,
+    pub(super) rules: &'c DeclaredRules<'f>,
     pub(super) way: &'c Way,
     /// Set if the request does not reach the rule.
     pub(super) instead: Option<Instead>,

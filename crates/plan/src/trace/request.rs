@@ -22,7 +22,7 @@ pub(super) struct Request<'f> {
 }
 
 impl<'f> Request<'f> {
-    pub(super) fn of_path(label: &str, is_exact: bool, rules: &Rules<'f>) -> Self {
+    pub(super) fn of_path(label: &str, is_exact: bool, rules: &DeclaredRules<'f>) -> Self {
         let label = if ["", "/*"].contains(&label) { "/" } else { label };
         let start = label.trim_end_matches('*').to_owned();
         let rule = rules.first(&start).filter(|rule| rule.serves());
@@ -54,7 +54,7 @@ impl<'f> Request<'f> {
 
 /// The declared rules of a tunnel that the requests for a host can reach. What all requests share is computed once.
 #[derive(Default)]
-pub(super) struct Rules<'f> {
+pub(super) struct DeclaredRules<'f> {
     /// In the order of cloudflared.
     pub(super) all: Vec<&'f Rule>,
     /// The link for the requests that none of them serves.
@@ -63,7 +63,7 @@ pub(super) struct Rules<'f> {
     audiences: OnceCell<BTreeSet<&'f str>>,
 }
 
-impl<'f> Rules<'f> {
+impl<'f> DeclaredRules<'f> {
     pub(super) fn of(facts: &'f Facts, host: &str, tunnel: &TunnelSource) -> Self {
         let of_host = facts.matching(host).flat_map(|named| &named.rules);
         let mut all = Vec::from_iter(of_host.filter(|rule| rule.tunnel == *tunnel));

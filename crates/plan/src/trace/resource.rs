@@ -128,7 +128,7 @@ impl WrittenRule {
             path: path.map(str::to_owned),
             service,
             audiences: (check["required"] == true).then(|| audiences.collect()),
-            team: check["teamName"].as_str().filter(|_| check["required"] == true).map(Box::from),
+            team: (check["required"] == true).then(|| as_text(&check["teamName"]).into()),
         }
     }
 }

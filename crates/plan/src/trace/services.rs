@@ -9,6 +9,7 @@ use kinds::{Key, Resource};
 use super::result::Health;
 use crate::routing::index::{Index, TunnelSource};
 use crate::routing::model::{NOT_FOUND, SERVICE, WatchScope};
+use crate::routing::source::Port;
 
 /// The domains that private networks use, although they are not public top-level domains.
 const PRIVATE_DOMAINS: [&str; 7] = ["corp", "home", "internal", "lan", "local", "localdomain", "test"];
@@ -110,7 +111,7 @@ impl Services {
 
     /// Whether a namespace exists, and its Services are known.
     fn has_namespace(&self, name: &str) -> bool {
-        let Some(stored) = self.stored.as_ref().filter(|_| !self.scope.excludes(name)) else { return false };
+        let (Some(stored), false) = (&self.stored, self.scope.excludes(name)) else { return false };
         // An operator may lack the right to watch Namespaces.
         self.namespaces.contains(name)
             || stored.range(Key::new(name, "")..).next().is_some_and(|(key, _)| key.namespace == name)
@@ -141,6 +142,16 @@ impl Backends {
         });
         let slices = slices.or(services.has_all_slices.then_some(&[]));
         Service::Found((service.spec["clusterIP"] != "None").then(|| ports.collect()), slices)
+    }
+
+    /// Whether a rule's name for a port of a Service stands for this number.
+    pub(super) fn is_port(&self, service: &Key, port: &Port, number: u16) -> bool {
+        match port {
+            Port::Number(own) => *own == u64::from(number),
+            Port::Name(name) => {
+                matches!(self.service(service), Service::Found(Some(ports), _) if ports.contains(&(number, name.clone())))
+            }
+        }
     }
 
     /// Reads the `service` of a rule.
@@ -180,6 +191,8 @@ impl Backends {
         let has_namespace = services.is_some_and(|services| services.has_namespace(&service.namespace));
         if services.is_some_and(|services| services.contains(&service)) || has_namespace && is_certain {
             Backend::Service(service, port)
+        } else if !has_namespace && !is_certain {
+            Backend::Outside(address())
         } else {
             Backend::Ambiguous { address: address(), service, is_likely: has_namespace }
         }
@@ -221,7 +234,7 @@ mod tests {
             ("nas.home", "likely"),
             ("grafana", "likely"),
             ("grafana.deleted", "unlikely"),
-            ("example.com", "unlikely"),
+            ("example.com", "outside"),
             ("localhost", "outside"),
             ("10.0.0.1", "outside"),
         ] {

@@ -14,7 +14,7 @@ use super::live::login::InCloudflare;
 use super::live::tunnel::{Arrival, LiveRules, Served};
 use super::live::{self, AccessSettings, Live};
 use super::login::{self, Context, Login};
-use super::request::{Request, Rules};
+use super::request::{DeclaredRules, Request};
 use super::result::{Access, Health, Link, Outcome, Repair, State, Trace};
 use super::rule::{Doubt, Rule};
 use super::way::{Through, Way};
@@ -58,7 +58,7 @@ struct Actual<'f> {
 #[derive(Default)]
 struct Branch<'f> {
     through: Option<Through>,
-    rules: Rules<'f>,
+    rules: DeclaredRules<'f>,
     live_rules: Option<LiveRules<'f>>,
     /// Whether the tunnel may have other rules than the manifests', which a login does not cover.
     may_serve_more: bool,
@@ -143,14 +143,14 @@ impl<'f> Tracer<'f> {
     }
 
     /// Returns the manifests' rules for the host. They say which paths are asked for, also of a tunnel that is not theirs.
-    fn rules(&self, through: &Through) -> Rules<'f> {
+    fn rules(&self, through: &Through) -> DeclaredRules<'f> {
         let host = through.host.as_deref().unwrap_or(self.host);
-        let rules = Rules::of(self.facts, host, &through.tunnel);
+        let rules = DeclaredRules::of(self.facts, host, &through.tunnel);
         if self.is_expected(through) || rules.all.iter().any(|rule| !rule.host.is_empty()) {
             return rules;
         }
         match self.facts.covering(host).find_map(|(_, named)| named.rules.first()) {
-            Some(other) => Rules::of(self.facts, host, &other.tunnel),
+            Some(other) => DeclaredRules::of(self.facts, host, &other.tunnel),
             None => rules,
         }
     }
@@ -201,7 +201,7 @@ impl<'f> Tracer<'f> {
         all
     }
 
-    fn requests(&self, rules: &Rules<'f>) -> Vec<Request<'f>> {
+    fn requests(&self, rules: &DeclaredRules<'f>) -> Vec<Request<'f>> {
         let actual =
             self.actual.iter().flat_map(|actual| &actual.access).flat_map(|access| &access.addresses);
         let of_applications =
@@ -248,7 +248,7 @@ impl<'f> Tracer<'f> {
     }
 
     /// Returns the findings about the rule of a URL, and about the closest path that covers it.
-    fn findings_at_url(&self, request: &Request<'f>, rules: &Rules<'f>) -> Vec<CheckFinding<'f>> {
+    fn findings_at_url(&self, request: &Request<'f>, rules: &DeclaredRules<'f>) -> Vec<CheckFinding<'f>> {
         let closest = LazyCell::new(|| {
             let covering = self.requests(rules).into_iter().filter(|other| {
                 other.start == request.start

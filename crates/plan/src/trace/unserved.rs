@@ -1,15 +1,21 @@
 //! Follows the requests of an object that has no rule for them, such as a refused route, and judges it by what they meet.
 
+use std::cell::Cell;
+
 use kinds::names::routing::GATEWAY_KIND;
 
 use super::facts::HostFacts;
-use super::request::Request;
 use super::result::{Link, State, Trace};
 use super::rule::{Asks, Rule, Unserved};
-use super::services::Backend;
+use super::services::{Backend, Backends};
 use super::tracer::{Taker, Tracer};
 use crate::model::finding::Step;
+use crate::routing::model::{Path, PathKind};
 use crate::routing::source::DeclaredPath;
+
+/// The paths without a rule that are followed for one host. Each may be tried against every regular expression of the host, and
+/// any namespace can write both. The others count as failing.
+const PATHS_MAX: usize = 100;
 
 /// What a request meets in place of the rule that was asked for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -22,53 +28,58 @@ enum Meets {
     SomethingEarlier,
     /// The rule of a shorter path or of a wildcard leads to a backend that does not expect it.
     OtherBackend,
-    /// No rule matches, or the host does not lead to a tunnel.
-    NoRule,
+    /// No rule matches, the one that does is closed, or the host does not lead to a tunnel.
+    NoBackend,
 }
 
 impl Meets {
     const fn fails(self) -> bool {
-        matches!(self, Self::OtherBackend | Self::NoRule)
+        matches!(self, Self::OtherBackend | Self::NoBackend)
     }
 
     /// Judges a rule that takes the requests for a path of `host`.
-    fn at_rule(rule: &Rule, host: &str, asked: &DeclaredPath) -> Self {
-        let own = Request::of_rule(rule);
-        let is_asked = |(service, port): &(_, Option<u16>)| matches!(&rule.backend, Backend::Service(key, own) if key == service && (port.is_none() || port == own));
-        if asked.services.iter().any(is_asked) {
-            Self::OwnBackend
-        } else if rule.host == host
-            && own.start.trim_end_matches('~') == asked.start
-            && (asked.is_exact || !own.is_exact)
-        {
-            Self::RuleForItsPath
-        } else {
-            Self::OtherBackend
+    fn at_rule(rule: &Rule, host: &str, asked: &DeclaredPath, backends: &Backends) -> Self {
+        let Path { text, kind, .. } = Path::of_expression(rule.path.as_deref());
+        let is_same_path =
+            rule.host == host && asked.is_same_path(&DeclaredPath::new(&text, kind, Vec::new()));
+        match &rule.backend {
+            // kflare closes the paths of a protected route that it cannot serve.
+            Backend::Status(status) if status.starts_with('5') => Self::NoBackend,
+            Backend::Service(key, Some(number))
+                if asked
+                    .services
+                    .iter()
+                    .any(|(service, port)| service == key && backends.is_port(key, port, *number)) =>
+            {
+                Self::OwnBackend
+            }
+            _ if is_same_path => Self::RuleForItsPath,
+            _ => Self::OtherBackend,
         }
     }
 
     /// Judges a published Gateway, which passes the requests to one of the paths that it has accepted for the host.
     fn at_gateway<'p>(accepted: impl Iterator<Item = &'p DeclaredPath>, asked: &DeclaredPath) -> Self {
-        let covering =
-            accepted.filter(|path| covers(path, &asked.start) && (asked.is_exact || !path.is_exact));
-        match covering.max_by_key(|path| path.start.len()) {
+        let covering = accepted.filter(|path| {
+            asked.is_same_path(path) || path.kind == PathKind::Prefix && covers(path, &asked.start)
+        });
+        match covering.max_by_key(|path| (asked.is_same_path(path), path.start.len())) {
             Some(path) if asked.services.iter().any(|service| path.services.contains(service)) => {
                 Self::OwnBackend
             }
-            Some(path) if path.start == asked.start => Self::RuleForItsPath,
+            Some(path) if asked.is_same_path(path) => Self::RuleForItsPath,
             Some(_) => Self::OtherBackend,
-            None => Self::NoRule,
+            None => Self::NoBackend,
         }
     }
 }
 
 fn covers(path: &DeclaredPath, url: &str) -> bool {
-    let rest = url.strip_prefix(path.start.trim_end_matches('/'));
-    if path.is_exact {
-        url == path.start
-    } else {
-        rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
+    if path.kind == PathKind::Exact {
+        return url == path.start;
     }
+    url.strip_prefix(path.start.trim_end_matches('/'))
+        .is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
 }
 
 /// The objects that name one host without serving it.
@@ -77,34 +88,49 @@ struct OfHost<'t, 'f> {
     /// The host, or the wildcard that covers it.
     name: &'f str,
     named: &'f HostFacts,
+    /// The number of paths that were followed so far.
+    followed: Cell<usize>,
 }
 
 impl OfHost<'_, '_> {
     /// Follows the requests for a path, or the one for `url` below it.
     fn meets(&self, asked: &DeclaredPath, url: Option<&str>) -> Meets {
+        if self.followed.replace(self.followed.get() + 1) >= PATHS_MAX {
+            return Meets::NoBackend;
+        }
         let below = format!("{}/", asked.start.trim_end_matches('/'));
-        let path = url.unwrap_or(if asked.is_exact { &asked.start } else { &below });
-        match self.tracer.taker(path) {
+        match self.tracer.taker(url.unwrap_or(if asked.kind == PathKind::Exact {
+            &asked.start
+        } else {
+            &below
+        })) {
             Taker::Worker | Taker::OtherCluster => Meets::SomethingEarlier,
             Taker::Rule(rule) if rule.route.as_ref().is_some_and(|route| route.kind == GATEWAY_KIND) => {
                 Meets::at_gateway(self.named.published.iter().flat_map(|route| &route.paths), asked)
             }
-            Taker::Rule(rule) => Meets::at_rule(rule, self.name, asked),
-            Taker::None => Meets::NoRule,
+            Taker::Rule(rule) => Meets::at_rule(rule, self.name, asked, &self.tracer.facts.backends),
+            Taker::None => Meets::NoBackend,
         }
     }
 
-    /// Returns the label of the first request of an object that fails although the host is served.
-    fn failing<'u>(&self, unserved: &'u Unserved, url: Option<&str>) -> Option<&'u str> {
+    /// Returns the first request of an object that fails although the host is served, as its label and its link.
+    fn failing<'u>(&self, unserved: &'u Unserved, url: Option<&str>) -> Option<(&'u str, Link)> {
         unserved.link.health.outage?;
-        match &unserved.asks {
-            Asks::Nothing | Asks::Host => None,
-            Asks::Worker => url.is_none().then_some("not served"),
+        let (label, meets) = match &unserved.asks {
+            Asks::Worker if url.is_none() => ("not served", Meets::NoBackend),
+            Asks::Nothing | Asks::Host | Asks::Worker => return None,
             Asks::Paths(paths) => {
-                let mut asked = paths.iter().filter(|path| url.is_none_or(|url| covers(path, url)));
-                asked.find(|path| self.meets(path, url).fails()).map(|path| path.text.as_str())
+                let asked = paths.iter().filter(|path| url.is_none_or(|url| covers(path, url)));
+                asked
+                    .map(|path| (path.text.as_str(), self.meets(path, url)))
+                    .find(|(_, meets)| meets.fails())?
             }
+        };
+        let mut link = unserved.link.clone();
+        if meets == Meets::OtherBackend {
+            link.health.message.insert_str(0, "its requests reach another route's backend, because ");
         }
+        Some((label, link))
     }
 }
 
@@ -112,22 +138,23 @@ impl OfHost<'_, '_> {
 /// those requests.
 pub(super) fn add(tracer: &Tracer<'_>, url: Option<&str>, is_served: bool, traces: &mut Vec<Trace>) {
     let Some((name, named)) = tracer.facts.covering(tracer.host).next() else { return };
-    let host = OfHost { tracer, name, named };
+    let host = OfHost { tracer, name, named, followed: Cell::new(0) };
     match (url, is_served) {
         (None, true) => {
             for unserved in named.unserved.iter().filter(|unserved| unserved.asks != Asks::Nothing) {
                 match (host.failing(unserved, None), traces.first_mut()) {
-                    (Some(path), _) => traces.push(Trace::apart(path, unserved.link.clone())),
+                    (Some((path, link)), _) => traces.push(Trace::apart(path, link)),
                     (None, Some(first)) => first.links.push(harmless(&unserved.link)),
                     (None, None) => {}
                 }
             }
         }
-        (None, false) => explain(named.unserved.iter(), traces),
-        (Some(_), _) => {
-            let failing = named.unserved.iter().find(|unserved| host.failing(unserved, url).is_some());
-            explain(failing.or(named.unserved.first().filter(|_| !is_served)).into_iter(), traces);
-        }
+        (None, false) => explain(named.unserved.iter().map(cause), traces),
+        (Some(_), _) => match named.unserved.iter().find_map(|unserved| host.failing(unserved, url)) {
+            Some((_, link)) => explain([link].into_iter(), traces),
+            None if !is_served => explain(named.unserved.iter().take(1).map(cause), traces),
+            None => {}
+        },
     }
     if named.is_kept && (url.is_none() || !is_served) {
         let why = "it stays public with paths that no route here asks for, because another cluster holds them; if that \
@@ -146,17 +173,21 @@ fn harmless(link: &Link) -> Link {
     Link { health: link.health.clone().at_most_warning(""), ..link.clone() }
 }
 
-/// Adds to the first trace why these objects do not serve it.
-fn explain<'u>(all: impl Iterator<Item = &'u Unserved>, traces: &mut [Trace]) {
-    let Some(Trace { links, .. }) = traces.first_mut() else { return };
-    let explained = links.iter().find(|link| link.step == Step::Route).and_then(|link| link.object.clone());
-    for Unserved { link, asks } in all.filter(|unserved| unserved.link.object != explained) {
-        let mut link = link.clone();
-        if *asks == Asks::Nothing {
-            link.health.outage = None;
-        }
-        links.push(link);
+/// Returns the link of an object whose host is not served. That is no outage if it asks kflare for nothing.
+fn cause(Unserved { link, asks }: &Unserved) -> Link {
+    let mut link = link.clone();
+    if *asks == Asks::Nothing {
+        link.health.outage = None;
     }
+    link
+}
+
+/// Adds these links to the first trace, except that of an object whose outage it shows already.
+fn explain(added: impl Iterator<Item = Link>, traces: &mut [Trace]) {
+    let Some(Trace { links, .. }) = traces.first_mut() else { return };
+    let shown = links.iter().find(|link| link.step == Step::Route && link.health.outage.is_some());
+    let shown = shown.and_then(|link| link.object.clone());
+    links.extend(added.filter(|link| link.object != shown));
 }
 
 #[cfg(test)]
@@ -166,22 +197,26 @@ mod tests {
     use super::Meets::*;
     use super::*;
     use crate::routing::index::TunnelSource;
+    use crate::routing::model::PathKind::{Exact, Expression, Prefix};
+    use crate::routing::source::Port;
 
-    fn path(text: &str, path_type: &str, service: &str) -> DeclaredPath {
-        DeclaredPath::new(text, path_type, vec![(Key::new("default", service), Some(80))])
+    fn path(text: &str, kind: PathKind, service: &str) -> DeclaredPath {
+        DeclaredPath::new(text, kind, vec![(Key::new("default", service), Port::Number(80))])
     }
 
     #[test]
     fn a_request_without_its_rule_fails_only_at_a_backend_that_does_not_expect_it() {
         for (host, expression, asked, expected) in [
-            ("a", "/", path("/api", "Prefix", "web"), OwnBackend),
-            ("*", "/", path("/", "Prefix", "web"), OwnBackend),
-            ("a", "/", path("/", "Prefix", "api"), RuleForItsPath),
-            ("a", "^/api(/|$)", path("/api/", "Prefix", "api"), RuleForItsPath),
-            ("a", "^/api", path("/api(/|$)(.*)", "ImplementationSpecific", "api"), RuleForItsPath),
-            ("a", "^/$", path("/", "Prefix", "api"), OtherBackend),
-            ("a", "/", path("/api", "Exact", "api"), OtherBackend),
-            ("*", "/", path("/", "Prefix", "api"), OtherBackend),
+            ("a", "/", path("/api", Prefix, "web"), OwnBackend),
+            ("*", "/", path("/", Prefix, "web"), OwnBackend),
+            ("a", "/", path("/", Prefix, "api"), RuleForItsPath),
+            ("a", "/", path("/", Expression, "api"), RuleForItsPath),
+            ("a", "^/api(/|$)", path("/api/", Prefix, "api"), RuleForItsPath),
+            ("a", "^/v[12]", path("/v[12]", Expression, "api"), RuleForItsPath),
+            ("a", "^/$", path("/", Prefix, "api"), OtherBackend),
+            ("a", "/", path("/", Exact, "api"), OtherBackend),
+            ("a", "/", path("/(api|auth)/.*", Expression, "api"), OtherBackend),
+            ("*", "/", path("/", Prefix, "api"), OtherBackend),
         ] {
             let rule = Rule {
                 tunnel: TunnelSource::Default,
@@ -195,18 +230,23 @@ mod tests {
                 is_protected: false,
                 warnings: None,
             };
-            assert_eq!(Meets::at_rule(&rule, "a", &asked), expected, "{host} {expression} {asked:?}");
+            assert_eq!(
+                Meets::at_rule(&rule, "a", &asked, &Backends::default()),
+                expected,
+                "{host} {expression} {asked:?}"
+            );
         }
     }
 
     #[test]
     fn a_published_gateway_passes_it_to_the_longest_path_that_it_has_accepted() {
-        let accepted = [path("/app", "PathPrefix", "web"), path("/app/api", "PathPrefix", "api")];
+        let accepted = [path("/app", Prefix, "web"), path("/app/api", Prefix, "api")];
         for (asked, expected) in [
-            (path("/app/api/v2", "PathPrefix", "api"), OwnBackend),
-            (path("/app/api", "PathPrefix", "new"), RuleForItsPath),
-            (path("/app/api/v2", "PathPrefix", "web"), OtherBackend),
-            (path("/apple", "PathPrefix", "web"), NoRule),
+            (path("/app/api/v2", Prefix, "api"), OwnBackend),
+            (path("/app/api", Prefix, "new"), RuleForItsPath),
+            (path("/app/api", Exact, "new"), OtherBackend),
+            (path("/app/api/v2", Prefix, "web"), OtherBackend),
+            (path("/apple", Prefix, "web"), NoBackend),
         ] {
             assert_eq!(Meets::at_gateway(accepted.iter(), &asked), expected, "{asked:?}");
         }

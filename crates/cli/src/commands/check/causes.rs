@@ -8,7 +8,7 @@ use plan::model::finding::{self, Impact, Remark};
 use plan::model::policy::is_paused;
 use plan::routing::model::events::is_about_standby;
 use plan::routing::model::watched::Watched;
-use plan::trace::Host;
+use plan::trace::{Host, State};
 
 use super::groups::Groups;
 use super::report::{Report, Verdict};
@@ -20,8 +20,14 @@ use crate::cluster::{Events, Snapshot, is_in_sync};
 const TOLERATED: [Reason; 3] = [Reason::LookupFailed, Reason::NotAccepted, Reason::OwnerConflict];
 
 /// The Warnings about what this command reads itself, and so knows better.
-const CHECKED: [Reason; 3] =
-    [Reason::ConnectorUnavailable, Reason::ConfigurationNotApplied, Reason::ZoneNotActive];
+const CHECKED: [Reason; 6] = [
+    Reason::CertificateNotCovering,
+    Reason::PlainHTTP,
+    Reason::UnsupportedProtocol,
+    Reason::ConnectorUnavailable,
+    Reason::ConfigurationNotApplied,
+    Reason::ZoneNotActive,
+];
 
 /// Reports each cause once, with its resources and the number of others that only wait for those.
 pub(super) fn of_resources(report: &mut Report, snapshot: &Snapshot, resources: &Resources) {
@@ -101,6 +107,18 @@ fn problem(resource: &Resource) -> Option<String> {
     }
 }
 
+/// Returns the hosts whose visitors get no error from this cluster.
+pub(super) fn working(hosts: &[Host]) -> BTreeSet<&str> {
+    let working = hosts.iter().filter(|host| host.is_standby || host.state <= State::Warning);
+    working.map(|host| host.name.as_str()).collect()
+}
+
+/// Whether a Warning about these hosts reaches no visitor, so that it fails no check.
+pub(super) fn all_work<'h>(hosts: impl Iterator<Item = &'h str>, working: &BTreeSet<&str>) -> bool {
+    let mut hosts = hosts.peekable();
+    hosts.peek().is_some() && hosts.all(|host| working.contains(host))
+}
+
 /// Reports the Ingresses or published Gateways that are not served, or that have Warnings since their last sync.
 pub(super) fn of_routes(
     report: &mut Report,
@@ -109,8 +127,7 @@ pub(super) fn of_routes(
     events: &Events,
     hosts: &[Host],
 ) {
-    let standbys =
-        BTreeSet::from_iter(hosts.iter().filter(|host| host.is_standby).map(|host| host.name.as_str()));
+    let working = working(hosts);
     let (mut failing, mut doubtful) = (Groups::default(), Groups::default());
     for route in routes {
         let mut warnings = BTreeMap::new();
@@ -137,11 +154,8 @@ pub(super) fn of_routes(
             let is_failure = finding.is_some_and(|finding| match finding.impact {
                 Impact::Advice | Impact::Elsewhere | Impact::ZonePending => false,
                 Impact::Waits | Impact::Unapplied => !TOLERATED.contains(&finding.reason),
-                // The error of a standby reaches no visitor.
                 Impact::Error => {
-                    let mut hosts =
-                        traffic::hosts(route).filter(|host| finding.scope.includes(host)).peekable();
-                    hosts.peek().is_none() || hosts.any(|host| !standbys.contains(host))
+                    !all_work(traffic::hosts(route).filter(|host| finding.scope.includes(host)), &working)
                 }
             });
             let groups = if is_failure { &mut failing } else { &mut doubtful };

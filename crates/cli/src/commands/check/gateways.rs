@@ -6,11 +6,15 @@ use kinds::Resource;
 use plan::model::policy::{forbids_writes, is_paused};
 use plan::routing::model::{RoutingConfig, Selection};
 use plan::routing::source::gateway::objects::{GATEWAY, GATEWAY_CLASS, HTTP_ROUTE};
+use plan::routing::source::gateway::unserved::current_conditions;
 use plan::routing::source::{RouteSource, Topology};
+use plan::trace::Host;
 use serde_json::Value;
 
+use super::causes::{all_work, working};
 use super::groups::Groups;
 use super::report::{Report, Verdict};
+use super::traffic;
 use crate::cluster::{ClusterError, RIGHTS, Snapshot};
 
 const SUBJECT: &str = "Gateway API";
@@ -20,6 +24,8 @@ const SUBJECT: &str = "Gateway API";
 pub(super) struct Served {
     /// The published Gateways, which show their problems only in Events.
     pub(super) published: Vec<Resource>,
+    /// The routes with a dropped rule, each with that problem. Only their hosts show whether it fails a request.
+    pub(super) dropping: Vec<(Resource, String)>,
     /// The routes, each with a tunnel that serves it.
     pub(super) routes: Vec<(Selection, Resource)>,
 }
@@ -59,15 +65,44 @@ pub(super) fn check(
         if snapshot.installation.config.settings.observes_only || is_frozen(object) {
             frozen.add(kind, object.key(), "paused or observed".to_owned(), 0);
         } else if let Some(problem) = problem(object, routing) {
-            causes.add(kind, object.key(), problem, 0);
+            if *kind == HTTP_ROUTE.kind && only_drops_rules(object, routing) {
+                served.dropping.push(((*object).clone(), problem));
+            } else {
+                causes.add(kind, object.key(), problem, 0);
+            }
         }
     }
-    if causes.is_empty() {
+    if causes.is_empty() && served.dropping.is_empty() {
         report.add(Verdict::Passed, SUBJECT, format!("none of {} objects is failing", checked.len()));
     }
     frozen.report(report, Verdict::Warning);
     causes.report(report, Verdict::Failed);
     served
+}
+
+/// Reports the routes with a dropped rule. That fails the check only if one of their hosts does not work.
+pub(super) fn report_dropping(report: &mut Report, routes: Vec<(Resource, String)>, hosts: &[Host]) {
+    let (working, mut failing, mut doubtful) = (working(hosts), Groups::default(), Groups::default());
+    for (route, problem) in routes {
+        let groups = if all_work(traffic::hosts(&route), &working) { &mut doubtful } else { &mut failing };
+        groups.add(HTTP_ROUTE.kind, route.key(), problem, 0);
+    }
+    doubtful.report(report, Verdict::Warning);
+    failing.report(report, Verdict::Failed);
+}
+
+fn only_drops_rules(route: &Resource, routing: &RoutingConfig) -> bool {
+    let conditions = current_conditions(route, routing.sources.gateway_controller.as_deref());
+    let is_dropping = |condition: &&Value| {
+        ["UnsupportedValue", kinds::Reason::RuleSkipped.name()]
+            .iter()
+            .any(|reason| condition["reason"] == *reason)
+    };
+    let mut failing = conditions
+        .into_iter()
+        .filter(|condition| (condition["status"] == "True") == (condition["type"] == "PartiallyInvalid"))
+        .peekable();
+    !route.is_deleting() && failing.peek().is_some() && failing.all(|condition| is_dropping(&condition))
 }
 
 fn is_frozen(object: &Resource) -> bool {

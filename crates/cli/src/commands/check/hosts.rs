@@ -91,9 +91,13 @@ impl Hosts {
 
     fn report_differences(&self, report: &mut Report) {
         let (mut failing, mut doubtful) = (Groups::default(), Groups::default());
+        let reported = BTreeSet::from_iter(report.lines.iter().map(|line| line.message.as_str()));
         let advice = self.all.iter().flat_map(|host| &host.advice);
         for (object, message) in BTreeSet::from_iter(advice.map(|advice| (&advice.object, &advice.message))) {
-            doubtful.add(object.kind, object.key.clone(), message.clone(), 0);
+            // The Warning of an Ingress may have said the same.
+            if !reported.iter().any(|line| line.ends_with(message)) {
+                doubtful.add(object.kind, object.key.clone(), message.clone(), 0);
+            }
         }
         let standbys =
             BTreeSet::from_iter(self.all.iter().flat_map(|host| &host.standbys).map(|one| &one.object));
@@ -125,14 +129,17 @@ impl Hosts {
             return;
         };
         let names = listed(&Vec::from_iter(down.iter().map(|host| host.name.clone())));
+        let errors = self.differences.iter().filter(|difference| difference.finding.impact == Impact::Error);
+        let differing = BTreeSet::from_iter(errors.map(|difference| &difference.object));
         let cause = first.cause().unwrap_or_default();
         let why = match (report.failures(), down.len()) {
             (0, 1) => cause,
             (0, _) => format!("for {}, the cause is {cause}", first.name),
             // Only the next host check brings these to `kflare status`.
-            _ if self.differences.iter().any(|difference| difference.finding.impact == Impact::Error) => {
+            _ if down.iter().flat_map(|host| &host.down).all(|down| differing.contains(&down.object)) => {
                 "the causes are above".to_owned()
             }
+            _ if !differing.is_empty() => "the causes are above, or in `kflare status`".to_owned(),
             _ => "`kflare status` has the cause for each".to_owned(),
         };
         report.add(Verdict::Failed, "Hosts", format!("{} of {count} down: {names}; {why}", down.len()));

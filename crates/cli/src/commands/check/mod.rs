@@ -198,6 +198,7 @@ impl Check {
         for (of, routes) in [(INGRESS, ingresses), (GATEWAY, served.published)] {
             causes::of_routes(report, of, &routes, &snapshot.events, &hosts.all);
         }
+        gateways::report_dropping(report, served.dropping, &hosts.all);
         hosts.report(report, snapshot);
     }
 

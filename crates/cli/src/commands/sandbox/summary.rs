@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use harness::world::World;
 use kinds::Reason;
 use plan::model::finding::Step;
-use plan::trace::{Access, Host, follow};
+use plan::trace::{Access, Host, State, follow};
 
 use super::row::{Row, WITHOUT_PODS};
 use crate::output::{Cell, Page, TableStyle, Tone, lines, terminal};
@@ -44,7 +44,11 @@ pub(super) fn hosts(world: &World) -> Vec<HostRow> {
 
 fn ranked(host: &Host) -> ([bool; 5], HostRow) {
     let root = host.paths.iter().find(|trace| trace.path == "/").or(host.paths.first());
-    let last = root.and_then(|trace| trace.links.last());
+    let links = root.map_or(&[][..], |trace| &trace.links);
+    let last = links.iter().rfind(|link| link.step >= Step::Service).or(links.last());
+    // The sandbox's zones are pending, which says nothing about a real one.
+    let mut others = host.paths.iter().flat_map(|trace| &trace.links).filter(|link| link.step != Step::Zone);
+    let has_warning = !host.advice.is_empty() || others.any(|link| link.health.state == State::Warning);
     let is_down = host.down.iter().any(|down| !WITHOUT_PODS.contains(&down.reason));
     // The sandbox lacks the classes and Gateways of the real cluster's other controllers.
     let is_skipped = is_down && host.down.iter().all(|down| down.reason == Reason::NotAccepted);
@@ -58,6 +62,8 @@ fn ranked(host: &Host) -> ([bool; 5], HostRow) {
         (("-", Tone::Faint), "not served here")
     } else if is_down {
         (("FAIL", Tone::Bad), words(host.access, host.entry))
+    } else if has_warning {
+        (("warn", Tone::Unsure), words(host.access, host.entry))
     } else {
         (("ok", Tone::Good), words(host.access, host.entry))
     };

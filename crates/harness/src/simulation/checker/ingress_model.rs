@@ -219,11 +219,20 @@ impl Traffic {
         let served = self.ingresses.iter().enumerate();
         let served = served.filter(|(_, (_, standing))| *standing == RouteState::Served);
         for (owner, (ingress, _)) in served {
-            let backend = |host: &str, backend| Backend {
-                namespace: access::home(&present, name_of(ingress), host).to_owned(),
-                service: target(world, ingress, backend),
-                logins: nginx_model::logins(facts, ingress, host)
-                    .unwrap_or_else(|| access::logins(world, &present, name_of(ingress), host)),
+            let backend = |host: &str, backend| {
+                let service = target(world, ingress, backend);
+                // A path without a Service has nothing that a restriction would have to close.
+                let restricted = if service.starts_with("http_status:") {
+                    None
+                } else {
+                    nginx_model::logins(facts, ingress, host)
+                };
+                Backend {
+                    namespace: access::home(&present, name_of(ingress), host).to_owned(),
+                    logins: restricted
+                        .unwrap_or_else(|| access::logins(world, &present, name_of(ingress), host)),
+                    service,
+                }
             };
             for rule in rules(ingress) {
                 if is_canary(ingress) && stable_hosts.contains(text(rule, "/host")) {

@@ -213,15 +213,20 @@ pub(crate) fn is_at_rest(all: &[(&Exposed, Option<&TunnelName>)], tunnels: &Tunn
     for (exposed, through) in all {
         named.extend(exposed.named().iter().filter_map(url).map(|url| (url, through.map(|it| &*it.id))));
     }
-    named.sort_unstable_by_key(|((host, _), _)| *host);
+    named.sort_unstable();
+    // For each host, the tunnel that all its paths use, if they agree.
+    let by_host = named.chunk_by(|((one, _), _), ((other, _), _)| one == other);
+    let agreed = by_host.filter_map(|paths| {
+        let ((host, _), first) = paths.first()?;
+        Some((*host, paths.iter().all(|(_, through)| through == first).then_some(*first).flatten()))
+    });
+    let agreed = BTreeMap::from_iter(agreed);
     tunnels.iter().all(|(tunnel, rules)| {
-        let mut hosts = named.chunk_by(|one, other| one.0.0 == other.0.0).peekable();
         rules.iter().copied().flatten().all(|((host, path), rule)| {
-            while hosts.next_if(|all| all.iter().take(1).any(|((named, _), _)| *named < &**host)).is_some() {}
-            let mut of_host =
-                hosts.peek().copied().into_iter().flatten().take_while(|((named, _), _)| named == host);
-            of_host.clone().all(|(_, through)| *through == Some(tunnel))
-                && (rule.service == NOT_FOUND || of_host.any(|((_, named), _)| *named == path.as_deref()))
+            let is_named =
+                || named.binary_search_by_key(&(host.as_str(), path.as_deref()), |(url, _)| *url).is_ok();
+            agreed.get(host.as_str()).is_none_or(|through| *through == Some(tunnel))
+                && (rule.service == NOT_FOUND || is_named())
         })
     })
 }

@@ -88,7 +88,7 @@ ingresses: [{name: kubernetes-dashboard/dashboard, tls: true, rules: [
             dashboard.example.com / -> http://dashboard-proxy.kubernetes-dashboard.svc.cluster.local:443 (kubernetes-dashboard/dashboard)
             *  -> http_status:404 (last)
             kubernetes-dashboard/dashboard Warning TLSIgnored: spec.tls is ignored because TLS passthrough is not supported; clients get Cloudflare's edge certificate
-            kubernetes-dashboard/dashboard Warning PlainHTTP: port 443 of Service "dashboard-proxy" is accessed over plain HTTP; if it expects TLS, set annotation kflare.dev/backend-protocol to "https"
+            kubernetes-dashboard/dashboard Warning PlainHTTP: port 443 of Service "dashboard-proxy" is accessed over plain HTTP; set annotation kflare.dev/backend-protocol to "https" if it expects TLS, or else to "http"
         "#]],
     );
 }
@@ -167,8 +167,8 @@ ingresses: [{name: kubernetes-dashboard/dashboard, tls: true, rules: [
             dashboard.example.com / -> http://proxy.kubernetes-dashboard.svc.cluster.local:443 (kubernetes-dashboard/dashboard)
             *  -> http_status:404 (last)
             kubernetes-dashboard/dashboard Warning TLSIgnored: spec.tls is ignored because TLS passthrough is not supported; clients get Cloudflare's edge certificate
-            kubernetes-dashboard/dashboard Warning PlainHTTP: port 443 of Service "proxy" is accessed over plain HTTP; if it expects TLS, set annotation kflare.dev/backend-protocol to "https"
-            kubernetes-dashboard/dashboard Warning PlainHTTP: port 8443 of Service "proxy" is accessed over plain HTTP; if it expects TLS, set annotation kflare.dev/backend-protocol to "https"
+            kubernetes-dashboard/dashboard Warning PlainHTTP: port 443 of Service "proxy" is accessed over plain HTTP; set annotation kflare.dev/backend-protocol to "https" if it expects TLS, or else to "http"
+            kubernetes-dashboard/dashboard Warning PlainHTTP: port 8443 of Service "proxy" is accessed over plain HTTP; set annotation kflare.dev/backend-protocol to "https" if it expects TLS, or else to "http"
         "#]],
     );
 }
@@ -186,7 +186,7 @@ ingresses:
             b.example.com / -> http://web-a.apps.svc.cluster.local:80 {"httpHostHeader":"[::1]:8080"} (apps/port)
             grpc.example.com / -> http://grpc.apps.svc.cluster.local:80 (apps/grpc)
             *  -> http_status:404 (last)
-            apps/grpc Warning UnsupportedProtocol: port 80 of Service "grpc" has appProtocol kubernetes.io/h2c, but cloudflared cannot speak HTTP/2 without TLS, so requests may return 502; use a port that accepts HTTP/1.1 or TLS
+            apps/grpc Warning UnsupportedProtocol: port 80 of Service "grpc" has appProtocol kubernetes.io/h2c, but cloudflared cannot speak HTTP/2 without TLS, so requests may return 502; use another port, or, if it also accepts HTTP/1.1, set annotation kflare.dev/backend-protocol to "http"
             apps/url Warning AnnotationNotEnforced: annotation kflare.dev/http-host-header is "http://inner.local/", so the origin gets an empty Host header; write only a host and, if needed, a port
         "#]],
     );
@@ -314,7 +314,7 @@ ingresses:
             a.example.com /?(.*) -> http://web-a.apps.svc.cluster.local:80 (apps/web)
             *  -> http_status:404 (last)
             apps/web Warning BackendUnavailable: path "/a" of host "a.example.com" returns 503: port 53 of Service apps/dns is not a TCP port
-            apps/web Warning PlainHTTP: port 54 of Service "dns" is accessed over plain HTTP; if it expects TLS, set annotation kflare.dev/backend-protocol to "https"
+            apps/web Warning PlainHTTP: port 54 of Service "dns" is accessed over plain HTTP; set annotation kflare.dev/backend-protocol to "https" if it expects TLS, or else to "http"
             apps/typo Warning TransformFailed: invalid value "a;b" for annotation kflare.dev/allowed-namespaces, expect names of namespaces separated by commas, or "*"; the existing tunnel rules are kept
         "#]],
     );

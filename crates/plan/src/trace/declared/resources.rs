@@ -13,7 +13,8 @@ use crate::dns::tunnel_target;
 use crate::model::finding::Step;
 use crate::model::resources::zone_kind;
 use crate::routing::index::TunnelSource;
-use crate::routing::source::DeclaredPath;
+use crate::routing::model::PathKind;
+use crate::routing::source::{DeclaredPath, Port};
 use crate::trace::facts::{
     self, ANY, Connector, Domain, Facts, HostFacts, PrivateRoute, Route, WorkerRoute, push,
 };
@@ -203,11 +204,13 @@ fn add_configuration(
         let backend = facts.backends.resolve(&rule.service, &tunnel);
         if configuration.is_beaten {
             let path = |services| {
-                DeclaredPath::new(rule.path.as_deref().unwrap_or("/"), "RegularExpression", services)
+                DeclaredPath::new(rule.path.as_deref().unwrap_or("/"), PathKind::Expression, services)
             };
             let asks = match backend {
                 Backend::NotFound => Asks::Host,
-                Backend::Service(key, port) => Asks::Paths(vec![path(vec![(key, port)])]),
+                Backend::Service(key, Some(port)) => {
+                    Asks::Paths(vec![path(vec![(key, Port::Number(port.into()))])])
+                }
                 _ => Asks::Paths(vec![path(Vec::new())]),
             };
             facts

@@ -158,7 +158,8 @@ pub(super) fn add(facts: &mut Facts, routes: Routes, all: &Resources<'_>) {
             .is_some_and(|all| all.iter().all(|exposed| has_all_requests(exposed)));
         if source.route.is_optional || !is_complete || incomplete.contains(&key) {
             let object: Resource = serde_json::from_slice(&stored).unwrap_or_default();
-            unserved::Route { source, object: &object, topology: &topology, resolved: &resolved }.add(facts);
+            unserved::Manifest { source, object: &object, topology: &topology, resolved: &resolved }
+                .add(facts);
         }
     }
 }

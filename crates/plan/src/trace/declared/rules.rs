@@ -29,8 +29,8 @@ pub(super) fn add_notices<'n>(facts: &mut Facts, notices: impl Iterator<Item = (
     }
 }
 
-/// What the routes of one tunnel say about their rules.
-struct Causes<'e> {
+/// Explains the rules of one tunnel by what their routes say.
+struct Explainer<'e> {
     /// By route, host and path. Only routes with a problem are listed.
     outcomes: BTreeMap<(&'e RouteKey, &'e str, &'e str), Vec<&'e PathOutcome>>,
     /// By route, and then by the URL of an origin or by host.
@@ -46,37 +46,37 @@ pub(super) fn add(facts: &mut Facts, all: &[Arc<Exposed>], tunnel: &TunnelSource
     }
     let findings =
         Vec::from_iter(assembled.notices.iter().map(|(route, notice)| (route, notice, notice.finding())));
-    let mut causes = Causes::new(all, withheld);
+    let mut explainer = Explainer::new(all, withheld);
     for (route, notice, finding) in
         findings.iter().filter(|(_, notice, _)| notice.reason() == Reason::AccessTokenRefused)
     {
         for host in finding.scope.named() {
-            causes.doubts.entry((route, host)).or_insert_with(|| Doubt::Token(notice.to_string()));
+            explainer.doubts.entry((route, host)).or_insert_with(|| Doubt::Token(notice.to_string()));
         }
     }
     for (position, assembled) in assembled.rules.into_iter().enumerate() {
-        let rule = causes.rule(facts, tunnel, position, &assembled);
+        let rule = explainer.rule(facts, tunnel, position, &assembled);
         push(&mut facts.host_mut(&rule.host).rules, rule);
     }
 }
 
-impl<'e> Causes<'e> {
+impl<'e> Explainer<'e> {
     fn new(all: &'e [Arc<Exposed>], withheld: &'e Withheld) -> Self {
-        let mut causes = Self { outcomes: BTreeMap::new(), doubts: BTreeMap::new(), withheld };
+        let mut explainer = Self { outcomes: BTreeMap::new(), doubts: BTreeMap::new(), withheld };
         for Exposed { route, notices, paths, doubts, .. } in all.iter().map(Arc::as_ref) {
             let doubts = doubts
                 .iter()
                 .map(|(url, advice)| ((&route.key, url.as_str()), Doubt::Protocol(advice.clone())));
-            causes.doubts.extend(doubts);
+            explainer.doubts.extend(doubts);
             if notices.is_empty() && paths.iter().all(|path| matches!(path.outcome, PathOutcome::Leads(_))) {
                 continue;
             }
             for path in paths {
                 let place = (&route.key, path.host.as_str(), path.path.trim_end_matches('/'));
-                causes.outcomes.entry(place).or_default().push(&path.outcome);
+                explainer.outcomes.entry(place).or_default().push(&path.outcome);
             }
         }
-        causes
+        explainer
     }
 
     fn rule(&self, facts: &Facts, tunnel: &TunnelSource, position: usize, assembled: &rules::Rule) -> Rule {
@@ -112,8 +112,9 @@ impl<'e> Causes<'e> {
             .into_iter()
             .find_map(|subject| self.doubts.get(&(route, subject)))
             .cloned();
-        let mut withheld = self.withheld.get(route).into_iter().flatten().filter(|_| !rule.is_protected);
-        let withheld = withheld.find(|(host, _)| host.as_ref().is_none_or(|host| *host == rule.host));
+        let mut withheld = self.withheld.get(route).into_iter().flatten();
+        let withheld = withheld
+            .find(|(host, _)| !rule.is_protected && host.as_ref().is_none_or(|host| *host == rule.host));
         let closed = withheld.map(|(_, notice)| {
             let why = notice
                 .as_ref()
@@ -131,7 +132,7 @@ impl<'e> Causes<'e> {
         let path = Path::of_expression(rule.path.as_deref()).text;
         let outcomes = self.outcomes.get(&(route, &rule.host, path.trim_end_matches('/')));
         let failure = match outcomes {
-            Some(outcomes) => outcomes.iter().find_map(|outcome| failure(outcome, &rule.service, route.kind)),
+            Some(outcomes) => outcomes.iter().find_map(|outcome| failure(outcome, &rule.service, route)),
             // A default backend and the rule that closes an invalid expression have no path of the manifest.
             None => {
                 const CAUSES: [Reason; 3] =
@@ -160,9 +161,11 @@ impl<'e> Causes<'e> {
 }
 
 /// Returns the outage of a path, if it is one for which a rule gets this `service`.
-fn failure(outcome: &PathOutcome, service: &str, kind: &str) -> Option<Health> {
+fn failure(outcome: &PathOutcome, service: &str, route: &RouteKey) -> Option<Health> {
     let (reason, why) = match (outcome, service == FAILED) {
-        (PathOutcome::Dropped(why), true) => return Some(Health::down(Reason::RuleSkipped, why)),
+        (PathOutcome::Dropped(why), true) => {
+            return Some(Health::down(Reason::RuleSkipped, format!("{}: {why}", route.member())));
+        }
         (PathOutcome::Failed(why), true) | (PathOutcome::Unknown(why), false) => {
             (Reason::BackendUnavailable, why.clone())
         }
@@ -170,5 +173,5 @@ fn failure(outcome: &PathOutcome, service: &str, kind: &str) -> Option<Health> {
         (PathOutcome::Refused(why), false) => (Reason::PathRefused, why.clone()),
         _ => return None,
     };
-    Some(Health::down(reason, format!("{why}; correct the {kind} or the Service")))
+    Some(Health::down(reason, format!("{why}; correct the {} or the Service", route.kind)))
 }

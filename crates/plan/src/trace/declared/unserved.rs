@@ -22,7 +22,7 @@ use crate::trace::rule::{Asks, Unserved};
 pub(super) type Resolved<'v> = BTreeMap<MemberId, Vec<&'v Exposed>>;
 
 /// One route, with what is needed to say why a host of it is not served.
-pub(super) struct Route<'r> {
+pub(super) struct Manifest<'r> {
     pub(super) source: &'r RouteSource,
     pub(super) object: &'r Resource,
     pub(super) topology: &'r Topology,
@@ -63,7 +63,7 @@ impl Situation {
     }
 }
 
-impl Route<'_> {
+impl Manifest<'_> {
     fn id(&self) -> MemberId {
         self.source.key(self.object.key()).member()
     }
@@ -102,11 +102,10 @@ impl Route<'_> {
                 }
                 Situation::RefusedByGateway(health) => (health, Asks::for_paths(paths)),
                 Situation::NoRule => {
-                    let Some((health, is_meant)) = self.explain(facts, host) else { continue };
+                    let Some((health, asks)) = self.explain(facts, host, paths) else { continue };
                     let class =
                         if self.source.route.is_optional { NAMESPACE } else { self.source.class.kind };
-                    let health = facts.unknown(&[PARAMETERS_KIND, class]).unwrap_or(health);
-                    (health, if is_meant { Asks::for_paths(paths) } else { Asks::Nothing })
+                    (facts.unknown(&[PARAMETERS_KIND, class]).unwrap_or(health), asks)
                 }
             };
             let named = facts.hosts.entry(host.to_owned()).or_default();
@@ -125,8 +124,8 @@ impl Route<'_> {
         refused.collect()
     }
 
-    /// Also returns whether the route seems meant for kflare. Returns `None` if it asks for nothing at this host.
-    fn explain(&self, facts: &Facts, host: &str) -> Option<(Health, bool)> {
+    /// Returns why the route has no rule for these `paths` of a host, or `None` if that is no mistake.
+    fn explain(&self, facts: &Facts, host: &str, paths: Vec<DeclaredPath>) -> Option<(Health, Asks)> {
         let id = self.id();
         let was_served = facts.was_served(&id) || was_served(id.kind, self.object, std::iter::empty());
         let notices = facts.notices(&id, host);
@@ -135,13 +134,16 @@ impl Route<'_> {
         let held = facts.held(&id).filter(|held| held.outage.is_some()).cloned();
         match (refusal, judged.chain(held).reduce(|worst, next| worst.or_worse([next]))) {
             // The mistakes of a route do not affect a host that it may not use.
-            (Some(refusal), _) => Some((State::Warning.because(&refusal.message), true)),
-            (None, Some(worst)) => Some((worst, true)),
+            (Some(refusal), _) => Some((State::Warning.because(&refusal.message), Asks::Host)),
+            (None, Some(worst)) => Some((worst, Asks::for_paths(paths))),
             // An Ingress that is served has a notice for each host that it asks for in vain.
             (None, None) if facts.was_served(&id) && !self.source.route.is_optional => None,
             (None, None) => {
                 let (why, is_meant) = (self.source.explain_unserved)(self.object, self.topology);
-                Some((Health::down(Reason::NotAccepted, why), is_meant))
+                Some((
+                    Health::down(Reason::NotAccepted, why),
+                    if is_meant { Asks::for_paths(paths) } else { Asks::Nothing },
+                ))
             }
         }
     }

@@ -32,12 +32,27 @@ fn attach_at_host(facts: &Facts, named: &mut HostFacts) {
     for rule in &mut named.rules {
         let Some(route) = rule.route.as_ref() else { continue };
         let own = by_route.entry(route.clone()).or_insert_with(|| OfRoute::new(facts, route, &host));
-        let mut others = named.routes.iter().take_while(|_| has_several_tunnels);
-        let elsewhere = others.find(|other| other.tunnel != rule.tunnel && other.id != *route).map(|other| {
-            let why = "it gets no requests, because DNS points at this tunnel; use one class for the host";
-            State::Warning.because(format!("{}: {why}", other.id))
+        let harmless = own.unapplied.clone().or_else(|| {
+            let (other, why) = match &of_host {
+                Some((other, why)) => (other, why.as_str()),
+                None if has_several_tunnels => {
+                    let other = named
+                        .routes
+                        .iter()
+                        .find(|other| other.tunnel != rule.tunnel && other.id != *route)?;
+                    (
+                        &other.id,
+                        "it gets no requests, because DNS points at this tunnel; use one class for the host",
+                    )
+                }
+                None => return None,
+            };
+            Some(State::Warning.because(if other == route {
+                why.to_owned()
+            } else {
+                format!("{other}: {why}")
+            }))
         });
-        let harmless = own.unapplied.clone().or_else(|| of_host.clone()).or(elsewhere);
         let closed = if route.kind == CONFIGURATION_KIND { None } else { own.closing(rule) };
         if harmless.is_some() || closed.is_some() {
             let warnings = rule.warnings.get_or_insert_default();
@@ -46,8 +61,8 @@ fn attach_at_host(facts: &Facts, named: &mut HostFacts) {
     }
 }
 
-/// Returns the first problem in the manifests of a host's routes. A route that has lost its paths has no link of its own.
-fn first_notice(facts: &Facts, named: &HostFacts, host: &str) -> Option<Health> {
+/// Returns the first problem in the manifests of a host's routes, with its route. One that has lost its paths has no link of its own.
+fn first_notice(facts: &Facts, named: &HostFacts, host: &str) -> Option<(MemberId, String)> {
     let is_shown = named
         .rules
         .iter()
@@ -58,7 +73,7 @@ fn first_notice(facts: &Facts, named: &HostFacts, host: &str) -> Option<Health> 
         .flat_map(|route| facts.notices(&route.id, host).into_iter().map(move |notice| (route, notice)));
     // The link of a rule that answers with an error has such a notice already.
     let (route, notice) = all.find(|(_, notice)| !(is_shown && CLOSING.contains(&notice.finding.step)))?;
-    Some(State::Warning.because(format!("{}: {}", route.id, notice.message)))
+    Some((route.id.clone(), notice.message.clone()))
 }
 
 /// What the Warnings about one route say about one host.

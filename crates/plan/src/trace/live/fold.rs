@@ -126,12 +126,11 @@ impl Live {
             _ => {}
         }
         self.has_all_zones &= read.unread.step != Step::Zone;
-        let table = kinds::kind(kind);
-        let permission =
-            match table.and_then(|table| table.parent_read).filter(|_| read.subject.is_organization()) {
-                Some(organization) => organization.permission.reads,
-                None => table.map(|table| table.permissions.read.reads).unwrap_or_default(),
-            };
+        let permission = match kinds::kind(kind).map(|table| (table.permissions.read, table.parent_read)) {
+            Some((_, Some(organization))) if read.subject.is_organization() => organization.permission.reads,
+            Some((own, _)) => own.reads,
+            None => "",
+        };
         let (is_denied, why) = match fault {
             ReadFault::Api(error) if error.may_lack_permission() => {
                 (true, format!("the token may lack {permission:?}: {}", error.text()))

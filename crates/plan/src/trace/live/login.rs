@@ -46,7 +46,9 @@ pub(in crate::trace) fn judge<'f>(
     own.retain(|application| !facts.deleted.contains(&application.id));
     let all = address::deciding(&settings.addresses, context.host, path);
     if !address::agree(&all) {
-        if let Some(link) = declared.link.as_mut().filter(|_| cloudflare.is_exposed) {
+        if cloudflare.is_exposed
+            && let Some(link) = &mut declared.link
+        {
             doubt_overlap(link, context, &own, &all);
         }
         return Login { access: Access::Unknown, entry: Entry::Unknown, ..declared };
@@ -59,28 +61,28 @@ pub(in crate::trace) fn judge<'f>(
     let mut link = declared.link.take().or(login.link.take());
     // The cluster may know the cause already, such as a rule that is closed or an application that does not exist.
     let is_explained = link.as_ref().is_some_and(|link| link.health.outage.is_some());
-    let failure = match refusal(context, cloudflare, actual).filter(|_| !is_explained) {
-        Some(refusal) => Some(refusal),
-        None if login.lacks_policy && !declared.lacks_policy && !is_explained => {
+    let failure = match refusal(context, cloudflare, actual) {
+        Some(refusal) if !is_explained => Some(refusal),
+        _ if login.lacks_policy && !declared.lacks_policy && !is_explained => {
             Some(Failure::AdmitsNobody(if has_closed {
                 "its policies in Cloudflare admit nobody"
             } else {
                 "it has no policy in Cloudflare"
             }))
         }
-        None if declared.bypassed.is_some() && login.entry == Entry::Public => {
+        _ if declared.bypassed.is_some() && login.entry == Entry::Public => {
             login.bypassed = declared.bypassed;
             None
         }
-        None if cloudflare.is_exposed => opening(&own, actual, &login),
-        None => None,
+        _ if cloudflare.is_exposed => opening(&own, actual, &login),
+        _ => None,
     };
     if failure.is_some() || !own.is_empty() {
         link.get_or_insert_with(|| Step::Access.link("no application", Health::UNCHECKED));
     }
     if let (Some(failure), Some(link)) = (failure, &mut link) {
         link.object = own.first().map(|own| own.id.clone());
-        failure.add(context, repair_of(&own, actual), link, &mut login);
+        failure.add(context, repair_of(&own, actual, context.audiences.is_some()), link, &mut login);
     }
     Login { link, advice: declared.advice, ..login }
 }
@@ -154,17 +156,21 @@ fn admits_someone(application: &Application) -> bool {
         .is_some_and(|intended| ![Entry::Nobody, Entry::Unknown].contains(&intended.entry))
 }
 
-/// Returns the object whose reconcile undoes a change of the login, or else what to do in Cloudflare.
-fn repair_of(own: &[&Application], actual: Option<&Application>) -> (Repair, String) {
+/// Returns the object whose reconcile undoes a change of the login, or else what to do in Cloudflare. `needs_token` says that the rule requires one.
+fn repair_of(own: &[&Application], actual: Option<&Application>, needs_token: bool) -> (Repair, String) {
     match actual {
-        Some(actual) if own.is_empty() => {
-            (Repair::None, format!("; correct the application {:?} there", actual.id.key.name))
-        }
+        Some(actual) if own.is_empty() => (
+            Repair::None,
+            format!("; correct the policies of the application {:?} in the dashboard", actual.id.key.name),
+        ),
         Some(actual) if !is_among(own, actual) => {
-            let name = &actual.id.key.name;
+            let (name, more) =
+                (&actual.id.key.name, if needs_token { " and give the path a route of its own" } else { "" });
             (
                 Repair::None,
-                format!("; delete the application {name:?} there, or declare it as an AccessApplication"),
+                format!(
+                    "; delete the application {name:?} there, or adopt it with an AccessApplication{more}"
+                ),
             )
         }
         // An update would destroy such a policy, so kflare holds it back.

@@ -11,7 +11,7 @@ use crate::routing::index::TunnelSource;
 use crate::routing::model::{forwards, matches_all};
 use crate::trace::facts::{Facts, is_foreign};
 use crate::trace::matcher::Matcher;
-use crate::trace::request::{Request, Rules};
+use crate::trace::request::{DeclaredRules, Request};
 use crate::trace::resource::WrittenRule;
 use crate::trace::result::{Health, Link, State};
 use crate::trace::rule::{Closed, Rule};
@@ -103,7 +103,7 @@ impl<'l> LiveRules<'l> {
     }
 
     /// Finds the rule that takes a request. `declared` are the manifests' rules for the host.
-    pub(in crate::trace) fn served(&self, request: &Request<'_>, declared: &Rules<'_>) -> Served<'l> {
+    pub(in crate::trace) fn served(&self, request: &Request<'_>, declared: &DeclaredRules<'_>) -> Served<'l> {
         let same = request
             .rule
             .and_then(|asked| self.positions.get(&place(&asked.host, asked.path.as_deref())).copied());
@@ -130,7 +130,7 @@ pub(in crate::trace) struct Arrival<'a, 'f> {
     /// The Host header that cloudflared gets.
     pub(in crate::trace) host: &'a str,
     /// The manifests' rules for the host, and the one of them that asks for the request.
-    pub(in crate::trace) rules: &'a Rules<'f>,
+    pub(in crate::trace) rules: &'a DeclaredRules<'f>,
     pub(in crate::trace) asked: Option<&'a Rule>,
     /// The rules in Cloudflare, and the one of them that matches.
     pub(in crate::trace) live_rules: &'a LiveRules<'f>,

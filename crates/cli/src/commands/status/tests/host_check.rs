@@ -189,8 +189,8 @@ fn a_change_of_a_login_is_reported_and_left_as_it_is() {
           FAIL  Hosts: 1 of 1 more open than their login: web.example.com
         cf create access-application web.example.com/admin {"policies":["@access-policy/Open"]}
           ["kflare_host_open AccessApplication LoginChanged"]
-          at /admin, Access (AccessApplication default/web): it is more open in Cloudflare than its application says: its policy "Open" lets everyone bypass Access; delete the application "web.example.com/admin" there, or declare it as an AccessApplication
-          FAIL  AccessApplication default/web: LoginChanged: at /admin, it is more open in Cloudflare than its application says: its policy "Open" lets everyone bypass Access; delete the application "web.example.com/admin" there, or declare it as an AccessApplication
+          at /admin, Access (AccessApplication default/web): it is more open in Cloudflare than its application says: its policy "Open" lets everyone bypass Access; delete the application "web.example.com/admin" there, or adopt it with an AccessApplication
+          FAIL  AccessApplication default/web: LoginChanged: at /admin, it is more open in Cloudflare than its application says: its policy "Open" lets everyone bypass Access; delete the application "web.example.com/admin" there, or adopt it with an AccessApplication
           FAIL  Hosts: 1 of 1 more open than their login: web.example.com
     "#]].assert_eq(&out);
 }

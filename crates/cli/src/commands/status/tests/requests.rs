@@ -65,7 +65,7 @@ fn a_redirect_to_https_takes_no_host_down_unless_nothing_else_serves_it() {
     let serving = site("site", "https", &format!("{{{TO_WEB}}}"));
     let check =
         assert_verdict(&(redirect.clone() + &serving), Expected { host: SITE, ..warns("has no effect") });
-    assert!(check.contains("HTTPRoute default/redirect"), "{check}");
+    assert!(check.contains("warn  HTTPRoute default/redirect") && !check.contains("FAIL"), "{check}");
     let down = fails(&["kflare_host_down HTTPRoute RuleSkipped"], "has no effect");
     assert_verdict(&redirect, Expected { host: SITE, ..down });
 }
@@ -74,7 +74,7 @@ fn a_redirect_to_https_takes_no_host_down_unless_nothing_else_serves_it() {
 fn a_dropped_rule_is_an_outage_of_its_path_and_the_line_names_both() {
     let redirect = "matches: [{path: {type: Exact, value: /.well-known/carddav}}], filters: [{type: RequestRedirect, \
                     requestRedirect: {path: {type: ReplaceFullPath, replaceFullPath: /remote.php/dav}}}]";
-    let line = "at /.well-known/carddav (exact), Service (unavailable, so visitors get 500): spec.rules[1].filters[0]: \
+    let line = "at /.well-known/carddav (exact), Service (unavailable, so visitors get 500): HTTPRoute default/site: spec.rules[1].filters[0]: \
                 cloudflared cannot apply this RequestRedirect filter";
     let steps = gateway() + &site("site", "https", &format!("{{{TO_WEB}}}, {{{redirect}}}"));
     assert_verdict(
@@ -109,13 +109,39 @@ fn a_second_route_is_judged_by_what_its_requests_meet() {
             warns("Ingress default/second"),
         ),
         (typo, "", path("/api", "web", 80), warns("does not exist")),
+        (typo, "", path("/api", "web", 80).replace("number: 80", "name: http"), warns("does not exist")),
+        (
+            typo,
+            "",
+            path("/api", "api", 80).replace("number: 80", "name: http"),
+            fails(&refused, "reach another route's backend"),
+        ),
+        (typo, "kflare.dev/access: gone", path("/api", "web", 80), fails(&refused, "at /api, ")),
         (typo, "", path("/", "api", 80), warns("does not exist")),
         (typo, "", path("/api", "api", 80), fails(&refused, "at /api, Route (Ingress default/second)")),
         (class, "kflare.dev/connect-timeout: soon", path("/api", "web", 80), warns("connect-timeout")),
         (class, "kflare.dev/connect-timeout: soon", path("/api", "api", 80), fails(&invalid, "at /api, ")),
     ] {
-        assert_verdict(&(api.clone() + &second(class, annotations, &[("web", &rule)])), expected);
+        let check = assert_verdict(&(api.clone() + &second(class, annotations, &[("web", &rule)])), expected);
+        // An edit that cannot be applied fails the check in any case.
+        assert!(
+            !check.contains("FAIL") || !expected.series.is_empty() || annotations.contains("soon"),
+            "{check}"
+        );
     }
+}
+
+#[test]
+fn a_backend_of_another_kind_behind_a_published_gateway_is_no_missing_service() {
+    in_world(options(), async |world| {
+        serve_both(world, "").await;
+        let backend = json!({"group": "gateway.envoyproxy.io", "kind": "Backend", "name": "nas"});
+        let spec = json!({"spec": {"rules": [{"backendRefs": [backend]}]}});
+        world.kubernetes.patch("HTTPRoute", Some("default"), "shop", spec).unwrap();
+        run(world).await;
+        let host = followed(&read(world, world.ways().0).await, "shop.example.com", None);
+        assert_eq!(host.state, State::Ok, "{host:#?}");
+    });
 }
 
 #[test]
@@ -169,12 +195,18 @@ fn a_proxied_host_below_the_universal_certificate_is_a_doubt_until_the_zone_list
     let route = second("cloudflare-tunnel", "", &[("api.staging", &path("/", "web", 80))]);
     for (steps, expected) in [
         (record(true), doubt),
-        (route, doubt),
+        (route.clone(), doubt),
+        (format!("{route}{ZONE}annotate zone/example-com kflare.dev/edge-certificates=*"), OK),
         (record(false), OK),
         (listed("*.dev.example.com"), doubt),
         (listed("*.dev.example.com,*.staging.example.com"), OK),
     ] {
-        assert_verdict(&steps, Expected { host: "api.staging.example.com", ..expected });
+        let check = assert_verdict(&steps, Expected { host: "api.staging.example.com", ..expected });
+        assert_eq!(
+            check.matches("universal certificate").count(),
+            usize::from(expected.state == State::Warning),
+            "{check}"
+        );
     }
 }
 

@@ -20,7 +20,7 @@ mod class;
 mod conditions;
 mod effect;
 mod filter;
-mod grant;
+pub(super) mod grant;
 mod native;
 pub mod objects;
 pub(crate) mod opt_out;

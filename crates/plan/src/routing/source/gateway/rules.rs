@@ -22,6 +22,9 @@ use crate::routing::source::interface::Inputs;
 /// Regular expressions that match the whole of every path.
 const EVERY_PATH: [&str; 6] = [".*", "/.*", "/(.*)", "^/.*", "^/.*$", "^.*$"];
 
+/// The way to keep a rule that cloudflared cannot serve.
+const OTHER_CONTROLLER: &str = "use another controller's Gateway and publish that with annotation";
+
 #[derive(Default, Deserialize)]
 #[serde(default)]
 struct Spec {
@@ -99,7 +102,7 @@ pub(super) fn translate(route: &Resource, inputs: &Inputs<'_>) -> Result<Vec<Rul
         if redirects_to_https(&spec.filters) {
             // A 500 would hide the site, because both listeners share the tunnel's rules.
             rule.dropped = Some(format!(
-                "{at}.filters: cloudflared cannot redirect to HTTPS, so the rule has no effect; remove it, and turn on Always Use HTTPS for the zone"
+                "{at}.filters: cloudflared cannot redirect to HTTPS, so the rule has no effect; remove the rule, or the HTTPRoute if it has no other, and turn on Always Use HTTPS for the zone"
             ));
         } else {
             rule.read_matches(&at, &spec, inputs.around.compiles);
@@ -129,7 +132,7 @@ pub(in crate::routing::source) fn redirects_to_https(filters: &[Value]) -> bool 
 impl Rule {
     fn drop_for(&mut self, field: String, what: &str) {
         self.dropped.get_or_insert_with(|| {
-            format!("{field}: cloudflared cannot {what}, so the rule is not served; remove it, or use another controller's Gateway and publish that with annotation {PUBLISH_THROUGH}")
+            format!("{field}: cloudflared cannot {what}, so the rule is not served; remove it, or {OTHER_CONTROLLER} {PUBLISH_THROUGH}")
         });
     }
 
@@ -194,7 +197,9 @@ impl Rule {
         inputs: &Inputs<'_>,
     ) -> Result<(), String> {
         if spec.backend_refs.iter().filter(|one| has_weight(one)).count() > 1 {
-            self.drop_for(format!("{at}.backendRefs"), "split requests by weight");
+            self.dropped.get_or_insert_with(|| {
+                format!("{at}.backendRefs: cloudflared cannot split requests by weight, so the rule is not served; keep one backend, or {OTHER_CONTROLLER} {PUBLISH_THROUGH}")
+            });
         }
         for (number, reference) in spec.backend_refs.iter().enumerate() {
             let at = format!("{at}.backendRefs[{number}]");
