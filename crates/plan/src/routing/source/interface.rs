@@ -8,6 +8,7 @@ use kinds::{Key, Resource};
 use serde_json::Value;
 
 use super::Topology;
+use super::declared_paths::DeclaredPaths;
 use crate::model::{MemberId, Projection, RouteKey};
 use crate::routing::model::{
     Assignment, Exposed, ExposureContext, Notice, RouteIdentity, Selection, SourceSettings, Watched,
@@ -44,6 +45,8 @@ pub struct RouteSource {
     pub(crate) inherit: fn(&mut Meta, &Meta),
     /// Resolves a route into its hosts, paths and origins. One that cannot be parsed is returned as held.
     pub(crate) expose: fn(&Resource, &Assignment, &Inputs<'_>) -> Exposed,
+    /// Returns the requests that a route asks for.
+    pub(crate) declared_paths: fn(&Resource) -> DeclaredPaths<'_>,
     /// Returns the address in a route's status, whichever controller wrote it.
     pub address: fn(&Resource) -> Option<&str>,
     /// Says why kflare does not serve a route, and whether the route seems meant for kflare.

@@ -16,7 +16,7 @@ use kinds::json::items;
 use kinds::names::routing::GATEWAY_KIND;
 use kinds::{Key, Resource};
 
-pub(crate) use self::declared_paths::{DeclaredPath, Port, declared_paths};
+pub(crate) use self::declared_paths::{DeclaredPath, DeclaredPaths, Port};
 pub use self::interface::RouteSource;
 pub use self::topology::Topology;
 use super::model::{Exposed, Objects, RoutingConfig, SERVICE, Selection, Watched};

@@ -12,7 +12,7 @@ use crate::model::MemberId;
 use crate::model::finding::Step;
 use crate::routing::model::{Exposed, PathOutcome};
 use crate::routing::source::gateway::objects::GATEWAY;
-use crate::routing::source::{DeclaredPath, RouteSource, Topology, declared_paths, was_served};
+use crate::routing::source::{DeclaredPath, RouteSource, Topology, was_served};
 use crate::trace::facts::{Facts, NAMESPACE, PublishedRoute, push};
 use crate::trace::health::worded;
 use crate::trace::result::{Health, State};
@@ -79,7 +79,7 @@ impl Manifest<'_> {
             facts.deleted.insert(id.clone());
         }
         let (refused_paths, mut published) = (self.refused_paths(), None);
-        for (host, mut paths) in declared_paths(self.object) {
+        for (host, mut paths) in (self.source.declared_paths)(self.object) {
             let is_publishing =
                 |key: &&Key| self.serves(&MemberId { kind: GATEWAY_KIND, key: (*key).clone() }, host);
             let gateways = Vec::from_iter(parents.iter().filter(is_publishing));

@@ -11,7 +11,7 @@ use crate::routing::model::watched::Watched;
 use crate::routing::source::Topology;
 
 /// The object that a reference names, if it is of this core kind.
-pub(in crate::routing::source) fn target(from: &Resource, reference: &Value, kind: &str) -> Option<Key> {
+pub(super) fn target(from: &Resource, reference: &Value, kind: &str) -> Option<Key> {
     (text(reference, "group", "").is_empty() && text(reference, "kind", kind) == kind).then(|| {
         Key::new(text(reference, "namespace", &from.metadata.namespace), text(reference, "name", ""))
     })

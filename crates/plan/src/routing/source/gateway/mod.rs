@@ -18,9 +18,10 @@ mod access;
 mod attach;
 mod class;
 mod conditions;
+mod declared_paths;
 mod effect;
 mod filter;
-pub(super) mod grant;
+mod grant;
 mod native;
 pub mod objects;
 pub(crate) mod opt_out;
@@ -28,7 +29,7 @@ pub mod preview;
 mod publish;
 pub(crate) mod publishers;
 mod route_annotations;
-pub(super) mod rules;
+mod rules;
 mod status;
 pub mod unserved;
 
@@ -59,6 +60,7 @@ pub(crate) const ROUTES: RouteSource = RouteSource {
     tunnels: |_, _| Vec::new(),
     inherit: native::inherit,
     expose: native::expose,
+    declared_paths: declared_paths::read,
     address: |_| None,
     status: StatusForm::Conditions(status::of_route),
 };

@@ -120,7 +120,7 @@ pub(super) fn translate(route: &Resource, inputs: &Inputs<'_>) -> Result<Vec<Rul
 }
 
 /// Whether the filters of a rule do nothing but redirect to HTTPS.
-pub(in crate::routing::source) fn redirects_to_https(filters: &[Value]) -> bool {
+pub(super) fn redirects_to_https(filters: &[Value]) -> bool {
     let [filter] = filters else { return false };
     let to = &filter["requestRedirect"];
     to["scheme"] == "https"

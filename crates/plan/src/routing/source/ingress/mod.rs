@@ -2,6 +2,7 @@
 
 mod builder;
 mod class;
+mod declared_paths;
 mod foreign;
 mod objects;
 mod paths;
@@ -61,6 +62,7 @@ pub(crate) const SOURCE: RouteSource = RouteSource {
     expose: |ingress, _, inputs| {
         expose(ingress, inputs.around).protected(class::requirement(ingress, inputs.topology), inputs)
     },
+    declared_paths: declared_paths::read,
     address: status::address,
     explain_unserved: unserved::explain,
     status: StatusForm::Address(status::with_address),
