@@ -45,6 +45,19 @@ impl<'g> Listener<'g> {
         self.is_https() || self.0["protocol"] == "HTTP"
     }
 
+    /// Says why its routes are not served, if it has a filter. cloudflared can apply none, and one may be a login.
+    pub(super) fn filter_problem(self, gateway: &Resource) -> Option<String> {
+        let mut lists = self.0["filters"].as_object()?.values();
+        lists.any(|filters| !as_items(filters).is_empty()).then(|| {
+            format!(
+                "cloudflared cannot apply the filters of listener {} of Gateway {}, so its routes are not served; remove them, and use \
+                 an AccessApplication for a login",
+                self.name(),
+                gateway.key()
+            )
+        })
+    }
+
     /// For each entry of `allowedRoutes.kinds`, whether it is HTTPRoute.
     pub(super) fn kinds(self) -> impl Iterator<Item = bool> {
         let kinds = as_items(&self.0["allowedRoutes"]["kinds"]).iter();

@@ -148,13 +148,21 @@ pub(super) fn expose(route: &Resource, assignment: &Assignment, inputs: &Inputs<
     exposed.protected(access::of_route(route, &its, topology), inputs)
 }
 
-/// The hosts of a route on these Gateways, each with the precedence of its best listener.
+/// The listener that gets the requests for a host. Of several, the smallest does.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct HostListener {
+    precedence: Precedence,
+    /// Why the rules are closed on it.
+    problem: Option<String>,
+}
+
+/// The hosts of a route on these Gateways, each with its listener.
 fn hosts(
     route: &Resource,
     gateways: &[&Resource],
     topology: &Topology,
     exposed: &mut Exposed,
-) -> BTreeMap<Option<String>, Precedence> {
+) -> BTreeMap<Option<String>, HostListener> {
     let (mut hosts, mut shadowed) = (BTreeMap::new(), BTreeSet::new());
     for gateway in gateways {
         for one in attachments(route, gateway, topology) {
@@ -165,9 +173,10 @@ fn hosts(
             let others =
                 one.listener.more_specific(gateway).filter(|other| covers(one.host.as_deref(), other));
             exposed.isolated_hosts.extend(others.map(str::to_owned));
-            let best = hosts.entry(one.host).or_insert(Precedence::Http);
-            if one.listener.is_https() {
-                *best = Precedence::Https;
+            let precedence = if one.listener.is_https() { Precedence::Https } else { Precedence::Http };
+            let listener = HostListener { precedence, problem: one.listener.filter_problem(gateway) };
+            if hosts.get(&one.host).is_none_or(|best| listener < *best) {
+                hosts.insert(one.host, listener);
             }
         }
     }
@@ -209,29 +218,41 @@ pub(super) fn close_for_client_certificates(rules: &mut [Rule], gateways: &[&Res
     let Some(gateway) = gateways.iter().find(|gateway| !gateway.spec["tls"]["frontend"].is_null()) else {
         return;
     };
+    let why = "cloudflared cannot verify client certificates, so the rule is not served; remove it, and require them in Cloudflare";
+    drop_all(rules, &format!("spec.tls.frontend of Gateway {}: {why}", gateway.key()));
+}
+
+pub(super) fn drop_all(rules: &mut [Rule], why: &str) {
     for rule in rules {
-        let why = "cloudflared cannot verify client certificates, so the rule is not served; remove it, and require them in Cloudflare";
-        (rule.origin, rule.dropped) =
-            (None, Some(format!("spec.tls.frontend of Gateway {}: {why}", gateway.key())));
+        (rule.origin, rule.dropped) = (None, Some(why.to_owned()));
     }
 }
 
 fn add_rules(
     exposed: &mut Exposed,
     rules: &[Rule],
-    hosts: &BTreeMap<Option<String>, Precedence>,
+    hosts: &BTreeMap<Option<String>, HostListener>,
     options: &Options,
 ) {
     let mut best: BTreeMap<(&Option<String>, &Option<String>), Exposure> = BTreeMap::new();
+    for (host, listener) in hosts {
+        if let Some(why) = &listener.problem {
+            let scope = host.as_deref().map_or(Scope::All, Scope::host);
+            exposed.notice_about(scope, Blocking, Reason::RuleSkipped, why.clone());
+        }
+    }
     for rule in rules {
-        let (outcome, origin) = destination(exposed, rule, options);
-        let service = if let PathOutcome::Leads(url) = &outcome { url } else { FAILED };
-        for (host, of_listener) in hosts {
+        let own = destination(exposed, rule, options);
+        for (host, listener) in hosts {
+            let closed =
+                listener.problem.clone().map(|why| (PathOutcome::Dropped(why), OriginSettings::none()));
+            let (outcome, origin) = closed.as_ref().unwrap_or(&own);
+            let service = if let PathOutcome::Leads(url) = outcome { url } else { FAILED };
             for RulePath { path, expression, precedence } in &rule.paths {
                 let new = Exposure {
                     expression: expression.clone(),
-                    precedence: precedence.unwrap_or(*of_listener),
-                    is_dropped: rule.dropped.is_some(),
+                    precedence: precedence.unwrap_or(listener.precedence),
+                    is_dropped: rule.dropped.is_some() || closed.is_some(),
                     ..Exposure::new(host.clone(), path.clone(), service.to_owned(), origin.clone())
                 };
                 // Among equal matches, the first rule wins.

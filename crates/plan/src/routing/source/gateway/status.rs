@@ -124,21 +124,24 @@ fn abandoned(gateway: &Resource, results: &Results<'_>) -> Option<Value> {
     Some(json!({ "addresses": null, "conditions": conditions.done(), "listeners": null }))
 }
 
+fn listeners_problem(gateway: &Resource) -> Option<Problem> {
+    let unsupported =
+        Vec::from_iter(Listener::all(gateway).filter(|one| !one.is_supported()).map(Listener::name));
+    let message = if unsupported.is_empty() {
+        Listener::all(gateway).find_map(|listener| listener.filter_problem(gateway))?
+    } else {
+        format!("the protocol of listener {} is not supported; use HTTP or HTTPS", unsupported.join(", "))
+    };
+    Some(Problem("ListenersNotValid", message))
+}
+
 fn native_status(gateway: &Resource, results: &Results<'_>, notices: &mut Vec<Notice>) -> Value {
     let topology = results.inputs.topology;
-    let unsupported: Vec<&str> =
-        Listener::all(gateway).filter(|one| !one.is_supported()).map(Listener::name).collect();
-    let of_listeners = (!unsupported.is_empty()).then(|| {
-        Problem(
-            "ListenersNotValid",
-            format!(
-                "the protocol of listener {} is not supported; use HTTP or HTTPS",
-                unsupported.join(", ")
-            ),
-        )
-    });
+    let of_listeners = listeners_problem(gateway);
+    let is_valid =
+        |listener: Listener<'_>| listener.is_supported() && listener.filter_problem(gateway).is_none();
     let refusal = class::gateway_problem(gateway, topology)
-        .or(of_listeners.clone().filter(|_| !Listener::all(gateway).any(Listener::is_supported)));
+        .or(of_listeners.clone().filter(|_| !Listener::all(gateway).any(is_valid)));
     let mut conditions = Conditions::new(gateway, &gateway.status, results.time);
     match (&refusal, &of_listeners) {
         (None, Some(Problem(reason, message))) => conditions.set("Accepted", "True", reason, message),
@@ -185,8 +188,11 @@ fn listener_conditions(
 ) -> Value {
     let before = as_items(&gateway.status["listeners"]).iter().find(|one| one["name"] == listener.name());
     let mut conditions = Conditions::new(gateway, before.unwrap_or(&Value::Null), results.time);
-    let protocol = (!listener.is_supported())
-        .then(|| Problem("UnsupportedProtocol", "the protocol must be HTTP or HTTPS".to_owned()));
+    let unsupported = if listener.is_supported() {
+        listener.filter_problem(gateway).map(|why| Problem("UnsupportedValue", why))
+    } else {
+        Some(Problem("UnsupportedProtocol", "the protocol must be HTTP or HTTPS".to_owned()))
+    };
     let kinds = listener
         .kinds()
         .any(|is_valid| !is_valid)
@@ -199,9 +205,9 @@ fn listener_conditions(
         };
         Some(Problem(reason, format!("tls.certificateRefs: {why}; tls can also be removed, because clients get Cloudflare's edge certificate")))
     });
-    conditions.check("Accepted", protocol.as_ref());
+    conditions.check("Accepted", unsupported.as_ref());
     conditions.check("ResolvedRefs", kinds.as_ref().or(tls.as_ref()));
-    let invalid = protocol.or(kinds.filter(|_| !listener.takes_routes())).or(tls).or(refusal.cloned());
+    let invalid = unsupported.or(kinds.filter(|_| !listener.takes_routes())).or(tls).or(refusal.cloned());
     conditions.check("Programmed", invalid.map(|Problem(_, message)| Problem("Invalid", message)).as_ref());
     conditions.done()
 }
@@ -242,10 +248,16 @@ fn parent_conditions(
     let topology = results.inputs.topology;
     let mut rules = rules::translate(route, results.inputs).unwrap_or_default();
     native::close_for_client_certificates(&mut rules, &[gateway]);
+    let attached = attach::attach(route, reference, gateway, topology);
+    let closed: Option<Vec<String>> =
+        attached.iter().flatten().map(|one| one.listener.filter_problem(gateway)).collect();
+    if let Some([why, ..]) = closed.as_deref() {
+        native::drop_all(&mut rules, why);
+    }
     let dropped: Vec<&str> = rules.iter().filter_map(|rule| rule.dropped.as_deref()).collect();
     let unsupported = (!dropped.is_empty())
         .then(|| Problem("UnsupportedValue", format!("Dropped Rule {}", dropped.join(". Dropped Rule "))));
-    let refusal = attach::attach(route, reference, gateway, topology).err();
+    let refusal = attached.err();
     conditions.check(
         "Accepted",
         refusal.as_ref().or(unsupported.as_ref().filter(|_| dropped.len() == rules.len())),
