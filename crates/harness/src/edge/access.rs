@@ -1,7 +1,7 @@
 //! Simulates Cloudflare Access: finds the application that decides a request, and who its policies admit.
 //!
-//! The policies are evaluated for two visitors. One is anonymous. The other is a stranger who has only a mail
-//! address that no rule names, and logs in with a one-time PIN.
+//! The policies are evaluated for strangers, whose address, network and device no rule names. They come from each country, and
+//! either do not log in, or sign up with a login method and a mail provider that are open to anybody.
 
 use std::collections::BTreeSet;
 
@@ -11,12 +11,20 @@ use serde_json::Value;
 
 use super::request::EdgeRequest;
 
+/// The types of identity provider that need no organization (docs, the page of each under `identity-providers`).
+const OPEN_TYPES: [&str; 7] =
+    ["onetimepin", "google", "github", "facebook", "linkedin", "yandex", "cloudflare"];
+
+/// Some of the providers that give a mail address to anybody.
+const MAIL_DOMAINS: [&str; 6] =
+    ["gmail.com", "outlook.com", "hotmail.com", "yahoo.com", "icloud.com", "proton.me"];
+
 /// Who may enter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Entry {
     /// No login is needed.
     Public,
-    /// A login is needed, but anyone with a mail address can log in.
+    /// A login is needed, but anyone can sign up for it.
     Anybody,
     /// Only the users and services that a policy names get in.
     Login,
@@ -113,22 +121,32 @@ fn evaluate(cloudflare: &Cloudflare, application: &Value) -> (Entry, bool) {
     // The application lists its policies by precedence, the reusable ones with their content.
     let policies = items(application, "policies");
     let groups = cloudflare.objects_of("access-group");
-    let mut pins = cloudflare.objects_of("access-identity-provider");
-    pins.retain(|provider| provider.json["type"] == "onetimepin");
     let decision = |visitor: &Visitor<'_>, decisions: [&str; 2]| {
         let mut all = policies.iter().filter(|policy| decisions.contains(&text(policy, "decision")));
         all.find(|policy| visitor.matches(policy)).map(|policy| text(policy, "decision"))
     };
-    let anonymous = Visitor::new(&groups, &[], false);
-    if let Some(decision) = decision(&anonymous, ["bypass", "non_identity"]) {
+    let named = |selector: &str, field: &str| {
+        let holders = policies.iter().chain(groups.iter().map(|group| &group.json));
+        let rules = holders
+            .flat_map(|holder| ["include", "require", "exclude"].map(|list| items(holder, list)))
+            .flatten();
+        // The empty text stands for the values that no rule names.
+        BTreeSet::from_iter(rules.map(|rule| text(&rule[selector], field)).chain([""]))
+    };
+    let (countries, mut domains) = (named("geo", "country_code"), named("email_domain", "domain"));
+    domains.retain(|domain| domain.is_empty() || MAIL_DOMAINS.contains(domain));
+    let mut anonymous = countries.iter().map(|country| Visitor::new(&groups, country, None));
+    if let Some(decision) = anonymous.find_map(|visitor| decision(&visitor, ["bypass", "non_identity"])) {
         return (Entry::Public, decision != "bypass");
     }
-    // Access offers the PIN by default, and an administrator can add it to the account at any time.
-    let allowed = items(application, "allowed_idps");
-    let offers_pin = allowed.is_empty() || pins.iter().any(|pin| allowed.iter().any(|id| *id == pin.id));
-    let strangers = [false, true].map(|is_resident| Visitor::new(&groups, &pins, is_resident));
-    let is_admitted = |stranger| decision(stranger, ["allow", "deny"]) == Some("allow");
-    let entry = if offers_pin && strangers.iter().any(is_admitted) {
+    let providers = open_providers(cloudflare, application);
+    let accounts =
+        providers.iter().flat_map(|provider| domains.iter().map(move |domain| Account { provider, domain }));
+    let mut strangers = accounts.flat_map(|account| countries.iter().map(move |country| (country, account)));
+    let is_admitted = |(country, account): (&&str, Account<'_>)| {
+        decision(&Visitor::new(&groups, country, Some(account)), ["allow", "deny"]) == Some("allow")
+    };
+    let entry = if strangers.any(is_admitted) {
         Entry::Anybody
     } else if policies.iter().all(|policy| policy["decision"] == "deny") {
         Entry::Nobody
@@ -138,21 +156,43 @@ fn evaluate(cloudflare: &Cloudflare, application: &Value) -> (Entry, bool) {
     (entry, true)
 }
 
-/// A visitor whose address, network and device no rule names.
+/// Returns the IDs of the providers that an application offers, and with which anybody can log in.
+fn open_providers(cloudflare: &Cloudflare, application: &Value) -> Vec<String> {
+    let (offered, mut providers) =
+        (items(application, "allowed_idps"), cloudflare.objects_of("access-identity-provider"));
+    providers.retain(|provider| {
+        OPEN_TYPES.contains(&text(&provider.json, "type"))
+            && provider.json["config"]["restrict_to_account_members"] != true
+            && (offered.is_empty() || offered.iter().any(|id| *id == provider.id))
+    });
+    // Access offers the PIN by default, and an administrator can add it to the account at any time.
+    let gets_pin =
+        offered.is_empty() && providers.iter().all(|provider| provider.json["type"] != "onetimepin");
+    providers.into_iter().map(|provider| provider.id).chain(gets_pin.then(String::new)).collect()
+}
+
+/// What a stranger logs in with.
+#[derive(Clone, Copy)]
+struct Account<'a> {
+    /// The ID of the identity provider.
+    provider: &'a str,
+    /// The domain of the mail address.
+    domain: &'a str,
+}
+
+/// A stranger.
 struct Visitor<'a> {
     /// The IDs of the groups that the visitor is in.
     groups: BTreeSet<&'a str>,
-    /// The identity providers that the visitor can log in with.
-    providers: &'a [CloudObject],
-    /// Whether the visitor is in the countries that `include` names.
-    is_resident: bool,
+    country: &'a str,
+    account: Option<Account<'a>>,
 }
 
 impl<'a> Visitor<'a> {
     /// Finds the visitor's groups. Each round adds one level of nesting, so no chain needs more rounds than there are
     /// groups. No source covers groups that include each other. Here, such a circle adds no member.
-    fn new(groups: &'a [CloudObject], providers: &'a [CloudObject], is_resident: bool) -> Self {
-        let mut visitor = Self { groups: BTreeSet::new(), providers, is_resident };
+    fn new(groups: &'a [CloudObject], country: &'a str, account: Option<Account<'a>>) -> Self {
+        let mut visitor = Self { groups: BTreeSet::new(), country, account };
         for _ in groups {
             let matching = groups.iter().filter(|group| visitor.matches(&group.json));
             let ids: BTreeSet<&str> = matching.map(|group| group.id.as_str()).collect();
@@ -168,7 +208,7 @@ impl<'a> Visitor<'a> {
     /// match (docs, `access-controls/policies`).
     fn matches(&self, rules: &Value) -> bool {
         let meets = |rule: &Value| self.meets(rule);
-        items(rules, "include").iter().any(|rule| meets(rule) || self.is_resident && rule["geo"].is_object())
+        items(rules, "include").iter().any(meets)
             && items(rules, "require").iter().all(meets)
             && !items(rules, "exclude").iter().any(meets)
     }
@@ -176,7 +216,11 @@ impl<'a> Visitor<'a> {
     fn meets(&self, rule: &Value) -> bool {
         rule["everyone"].is_object()
             || self.groups.contains(text(&rule["group"], "id"))
-            || self.providers.iter().any(|provider| rule["login_method"]["id"] == provider.id)
+            || rule["geo"]["country_code"] == self.country
+            || rule["ip"]["ip"] == "0.0.0.0/0"
+            || self.account.is_some_and(|Account { provider, domain }| {
+                rule["login_method"]["id"] == provider || rule["email_domain"]["domain"] == domain
+            })
     }
 }
 

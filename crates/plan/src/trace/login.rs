@@ -234,7 +234,7 @@ pub(super) const NO_POLICY: &str =
 /// The warning for an application that strangers can enter.
 pub(super) fn open_warning(admission: &Admission) -> String {
     format!(
-        "{}, because one rule of include is enough; include only your users, and no login method or country, or set \
+        "{}, because one rule of include is enough; include only your users, and no login method, country or public mail domain, or set \
          annotation {} to \"true\" if the login is meant to be open",
         admission.why,
         names::OPEN_LOGIN

@@ -52,6 +52,7 @@ mod resource;
 mod result;
 mod rule;
 mod services;
+mod strangers;
 mod summary;
 mod tracer;
 mod tunnel;

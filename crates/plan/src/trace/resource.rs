@@ -15,7 +15,8 @@ use serde_json::Value;
 
 use super::facts::{Zone, ZoneState, is_custom_domain};
 use super::health::{Problem, Standby, Standing};
-use super::policies::{Policies, Policy, Reference, Rules};
+use super::policies::{Policies, Policy};
+use super::strangers::{LoginMethod, Reference, Rules};
 use crate::model::MemberId;
 use crate::model::finding::{self, Remark};
 use crate::model::policy::{forbids_writes, is_paused};
@@ -44,19 +45,13 @@ pub(super) enum Details {
     /// Each of these three has the ID of its object, by which a policy can name it.
     Policy(Option<String>, Box<Policy>),
     Group(Option<String>, Box<Rules>),
-    Provider(Option<String>, Provider),
+    Provider(Option<String>, LoginMethod),
     /// A custom domain or a Worker route.
     Attachment(Box<Attachment>),
     /// A Worker or a Pages project, with another address at which it is public.
     Site(String),
     /// A private route, with its network or hostname.
     Private(Box<Private>),
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Provider {
-    OneTimePin,
-    Other,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -258,7 +253,7 @@ impl ResourceFacts {
         match &self.details {
             Details::Policy(_, policy) => policy.rules.may_be_open(),
             Details::Group(_, rules) => rules.may_be_open(),
-            Details::Provider(_, provider) => *provider == Provider::OneTimePin,
+            Details::Provider(_, method) => *method != LoginMethod::Closed,
             _ => false,
         }
     }
@@ -313,8 +308,7 @@ fn details(kind: &'static Kind, resource: &Resource) -> Option<Details> {
             Details::Policy(id(), Box::new(Policy::read(title, spec, namespace)))
         }
         GROUP_KIND => Details::Group(id(), Box::new(Rules::read(spec, namespace))),
-        PROVIDER_KIND if spec["type"] == "onetimepin" => Details::Provider(id(), Provider::OneTimePin),
-        PROVIDER_KIND => Details::Provider(id(), Provider::Other),
+        PROVIDER_KIND => Details::Provider(id(), LoginMethod::read(spec)),
         name if name == zone_kind() => {
             Details::Zone(canonical(as_text(&spec["name"])), Box::new(zone(resource)))
         }

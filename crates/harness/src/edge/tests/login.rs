@@ -32,6 +32,8 @@ fn policies_decide_who_may_enter() {
     let edge = edge();
     let pin = put(&edge, "access-identity-provider", &json!({ "name": "pin", "type": "onetimepin" }));
     let config = json!({ "client_id": "a", "client_secret": "b" });
+    let okta =
+        put(&edge, "access-identity-provider", &json!({ "name": "okta", "type": "okta", "config": config }));
     let github = json!({ "name": "github", "type": "github", "config": config });
     let github = put(&edge, "access-identity-provider", &github);
     let by_pin = json!({ "login_method": { "id": pin } });
@@ -50,12 +52,14 @@ fn policies_decide_who_may_enter() {
         (json!([policy("allow", &staff())]), json!([]), "403 login reached"),
         (json!([reusable]), json!([]), "403 anybody reached"),
         (json!([reusable]), json!([github, pin]), "403 anybody reached"),
-        (json!([reusable]), json!([github]), "403 login reached"),
+        (json!([reusable]), json!([github]), "403 anybody reached"),
+        (json!([reusable]), json!([okta]), "403 login reached"),
         (json!([policy("allow", &json!({ "group": { "id": outer } }))]), json!([]), "403 anybody reached"),
         (json!([narrowed("require", staff())]), json!([]), "403 login reached"),
         (json!([narrowed("exclude", staff())]), json!([]), "403 anybody reached"),
-        (json!([narrowed("exclude", by_pin.clone())]), json!([]), "403 login reached"),
-        (json!([policy("deny", &by_pin), reusable]), json!([]), "403 login reached"),
+        (json!([narrowed("exclude", by_pin.clone())]), json!([okta, pin]), "403 login reached"),
+        (json!([narrowed("exclude", by_pin.clone())]), json!([]), "403 anybody reached"),
+        (json!([policy("deny", &by_pin), reusable]), json!([okta, pin]), "403 login reached"),
         (json!([reusable, policy("deny", &by_pin)]), json!([]), "403 anybody reached"),
         (json!([policy("deny", &everyone()), policy("bypass", &everyone())]), json!([]), "200 public -"),
         (json!([policy("non_identity", &everyone())]), json!([]), "200 public -"),

@@ -1,6 +1,6 @@
 //! Finds the facts of kflare's resources by their name, or by the ID of their object.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use kinds::Key;
@@ -8,9 +8,10 @@ use kinds::names::routing::{GROUP_KIND, POLICY_KIND, PROVIDER_KIND};
 
 use crate::model::MemberId;
 use crate::trace::health::{Problem, Standing};
-use crate::trace::policies::{Directory, Policy, Reference, Rules};
-use crate::trace::resource::{Details, Provider, ResourceFacts};
+use crate::trace::policies::{Directory, Policy};
+use crate::trace::resource::{Details, ResourceFacts};
 use crate::trace::result::Health;
+use crate::trace::strangers::{LoginMethod, Lookup, Reference, Rules};
 
 /// The number of references that are followed to the cause of a failure. Access groups can form a cycle.
 const CAUSES_MAX: usize = 8;
@@ -20,22 +21,28 @@ pub(super) struct Resources<'r> {
     /// Leaves out records, which nothing refers to, and of which there can be thousands.
     by_name: BTreeMap<&'r MemberId, &'r ResourceFacts>,
     by_id: BTreeMap<&'r str, &'r ResourceFacts>,
+    login_methods: BTreeSet<LoginMethod>,
 }
 
 impl<'r> Resources<'r> {
     pub(super) fn new(all: &'r [Arc<ResourceFacts>]) -> Self {
         let (mut by_name, mut by_id) = (BTreeMap::new(), BTreeMap::new());
+        let mut login_methods = BTreeSet::new();
         for facts in all {
             let id = match &facts.details {
                 Details::Record(_) => continue,
-                Details::Policy(id, _) | Details::Group(id, _) | Details::Provider(id, _) => id.as_deref(),
+                Details::Policy(id, _) | Details::Group(id, _) => id.as_deref(),
+                Details::Provider(id, method) => {
+                    login_methods.insert(*method);
+                    id.as_deref()
+                }
                 Details::Pool(pool) => pool.id.as_deref(),
                 _ => None,
             };
             by_name.insert(&facts.id, &**facts);
             by_id.extend(id.map(|id| (id, &**facts)));
         }
-        Self { all, by_name, by_id }
+        Self { all, by_name, by_id, login_methods }
     }
 
     pub(super) fn iter(&self) -> impl Iterator<Item = &'r ResourceFacts> + use<'r> {
@@ -77,7 +84,9 @@ impl Directory for Resources<'_> {
             _ => None,
         }
     }
+}
 
+impl Lookup for Resources<'_> {
     fn group(&self, reference: &Reference) -> Option<&Rules> {
         match &self.find(GROUP_KIND, reference)?.details {
             Details::Group(_, rules) => Some(rules),
@@ -85,10 +94,14 @@ impl Directory for Resources<'_> {
         }
     }
 
-    fn is_pin(&self, reference: &Reference) -> Option<bool> {
-        match &self.find(PROVIDER_KIND, reference)?.details {
-            Details::Provider(_, provider) => Some(*provider == Provider::OneTimePin),
+    fn login_method(&self, provider: &Reference) -> Option<LoginMethod> {
+        match &self.find(PROVIDER_KIND, provider)?.details {
+            Details::Provider(_, method) => Some(*method),
             _ => None,
         }
+    }
+
+    fn login_methods(&self) -> BTreeSet<LoginMethod> {
+        self.login_methods.clone()
     }
 }

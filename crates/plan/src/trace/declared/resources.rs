@@ -18,11 +18,12 @@ use crate::routing::source::{DeclaredPath, Port};
 use crate::trace::facts::{
     self, ANY, Connector, Domain, Facts, HostFacts, PrivateRoute, Route, WorkerRoute, push,
 };
-use crate::trace::policies::{self, Listed, Reference};
+use crate::trace::policies::{self, Listed};
 use crate::trace::resource::{self, Details, PoolOrigin, ResourceFacts, Site, Target};
 use crate::trace::result::{Health, Link, State};
 use crate::trace::rule::{Asks, Rule, Unserved};
 use crate::trace::services::Backend;
+use crate::trace::strangers::Reference;
 
 pub(super) fn add_tunnels(facts: &mut Facts, all: &Resources<'_>) {
     for resource in all.iter() {

@@ -24,9 +24,10 @@ use crate::model::{MemberId, ReadFault};
 use crate::routing::reconcile::NO_CONFIGURATION;
 use crate::trace::checked::{ACTIVE, Unread};
 use crate::trace::facts::{self, ANY, Application, ZoneState, push};
-use crate::trace::policies::{Admission, Listed, Policies, Policy, Reference, Rules, admission};
+use crate::trace::policies::{Admission, Listed, Policies, Policy, admission};
 use crate::trace::resource::{Balancer, Pool, PoolOrigin, WrittenRule};
 use crate::trace::result::{Access, Health};
+use crate::trace::strangers::{LoginMethod, Reference, Rules};
 
 /// The types of application that ask the visitors of their addresses for a login. A bookmark has an address too.
 const PROTECTING: [&str; 5] = ["", "self_hosted", "ssh", "vnc", "rdp"];
@@ -58,7 +59,7 @@ impl Live {
                 match read.subject.kind {
                     POLICY_KIND => drop(logins.policies.insert(id.to_owned(), policy(object))),
                     GROUP_KIND => drop(logins.groups.insert(id.to_owned(), Rules::read(object, ""))),
-                    _ => drop(logins.providers.insert(id.to_owned(), object["type"] == "onetimepin")),
+                    _ => drop(logins.providers.insert(id.to_owned(), LoginMethod::read(object))),
                 }
             }
             _ => self.add_zone(&read.subject, object),

@@ -421,7 +421,7 @@ impl Round<'_> {
                 rules.extend(policy.map(|policy| &policy.rules));
             }
         }
-        let has_groups = rules.iter().any(|rules| rules.names_group());
+        let has_groups = rules.iter().any(|rules| rules.groups().next().is_some());
         has_providers |= rules.iter().any(|rules| rules.names_provider());
         let kinds = [
             (has_policies, POLICY_KIND, "the Access policies"),

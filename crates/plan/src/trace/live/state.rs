@@ -11,8 +11,9 @@ use crate::trace::address::{Address, Override};
 use crate::trace::aliases::{ALIASES_MAX, Endless};
 use crate::trace::checked::Unread;
 use crate::trace::facts::{self, ANY, Application, ZoneState};
-use crate::trace::policies::{Directory, Policies, Policy, Reference, Rules};
+use crate::trace::policies::{Directory, Policies, Policy};
 use crate::trace::resource::{Balancer, Pool, WrittenRule};
+use crate::trace::strangers::{LoginMethod, Lookup, Reference, Rules};
 
 /// What Cloudflare has on the way of some hosts.
 #[derive(Debug, Default)]
@@ -110,8 +111,7 @@ pub(super) struct Logins {
     pub(super) applications: BTreeMap<String, ListedApplication>,
     pub(super) policies: BTreeMap<String, Policy>,
     pub(super) groups: BTreeMap<String, Rules>,
-    /// Whether each provider is the one-time PIN.
-    pub(super) providers: BTreeMap<String, bool>,
+    pub(super) providers: BTreeMap<String, LoginMethod>,
     pub(super) organization: Option<Organization>,
     /// The addresses of the judged applications, by their host.
     pub(super) by_host: BTreeMap<String, Vec<JudgedAddress>>,
@@ -220,13 +220,19 @@ impl Directory for Logins {
     fn policy(&self, reference: &Reference) -> Option<&Policy> {
         self.policies.get(reference.id()?)
     }
+}
 
+impl Lookup for Logins {
     fn group(&self, reference: &Reference) -> Option<&Rules> {
         self.groups.get(reference.id()?)
     }
 
-    fn is_pin(&self, reference: &Reference) -> Option<bool> {
-        self.providers.get(reference.id()?).copied()
+    fn login_method(&self, provider: &Reference) -> Option<LoginMethod> {
+        self.providers.get(provider.id()?).copied()
+    }
+
+    fn login_methods(&self) -> BTreeSet<LoginMethod> {
+        self.providers.values().copied().collect()
     }
 }
 

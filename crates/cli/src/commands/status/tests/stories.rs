@@ -114,8 +114,11 @@ pub(super) fn policies() -> Vec<Story> {
         + &login("web", "include: [{group: {groupRef: {name: all}}}]", "")
         + "settle\n"
         + &group(PIN);
-    let other_provider = resource("AccessIdentityProvider", "own", "name: Own, type: cloudflare")
-        + &login("web", everyone, "allowedIdps: [{identityProviderRef: {name: own}}]");
+    let other_provider = resource(
+        "AccessIdentityProvider",
+        "own",
+        "name: Own, type: cloudflare, config: {restrictToAccountMembers: true}",
+    ) + &login("web", everyone, "allowedIdps: [{identityProviderRef: {name: own}}]");
     vec![
         Story {
             access: ANYBODY,
