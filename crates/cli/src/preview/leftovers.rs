@@ -243,7 +243,7 @@ pub(crate) fn shown(routes: Routes, columns: Option<usize>) -> String {
     let (named, urls) = (Default::default(), Vec::new());
     let served = RoutingPlan {
         routes,
-        logins: plan::trace::Facts::default(),
+        facts: operator::preview::PredictedFacts::default(),
         named,
         all: true,
         urls,

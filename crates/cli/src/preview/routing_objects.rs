@@ -121,10 +121,14 @@ impl Overlaid {
         !of.is_optional || self.live.has_gateways
     }
 
-    /// Whether one of the cluster's Services is changed or deleted.
-    pub(crate) fn changes_service(&self) -> bool {
-        let mut services = self.live.objects.keys().filter(|(kind, _)| *kind == SERVICE.kind);
-        services.any(|name| self.changed.contains(name) || !self.objects.contains_key(name))
+    /// Whether an object is new or deleted, or gets another spec.
+    pub(crate) fn has_changes(&self) -> bool {
+        let is_deleted = |(name, live): (&(&'static str, Key), &Object)| {
+            self.objects
+                .get(name)
+                .is_none_or(|object| object.is_deleting() && live.metadata.deletion_timestamp.is_none())
+        };
+        !self.changed.is_empty() || self.live.objects.iter().any(is_deleted)
     }
 
     /// The ID of the tunnel that an earlier Gateway with this key has left in Cloudflare.

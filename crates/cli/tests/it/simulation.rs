@@ -4,11 +4,15 @@ use std::convert::Infallible;
 use std::path::Path;
 use std::sync::atomic::{AtomicU64, Ordering};
 
+use cli::commands::plan::for_seed;
 use harness::budget;
+use harness::simulation::checker::visitors::Planner;
 use harness::simulation::{
     FIRST_ACCESS_SEED, FIRST_CHARTS_SEED, FIRST_CLUSTERS_SEED, FIRST_GRANTS_SEED, FIRST_MIXED_SEED,
     FIRST_MOVES_SEED, FIRST_PAIR_SEED, FIRST_PUBLISHER_SEED, in_order, request_log, run_seed, sweep,
 };
+use operator::preview::Visitors;
+use plan::trace::VisitorChange;
 
 /// Seeds that are run here, and their budget; `.ci/full seeds` runs thousands of new ones.
 const SEEDS: u64 = 40;
@@ -75,18 +79,41 @@ fn seeds_converge_and_keep_every_promise() {
         .chain(budget::sample(&kept, KEPT_BUDGET).into_iter().map(|(seed, _)| *seed))
         .collect();
     let failures = all(&seeds, |seed| {
-        run_seed(*seed, true).err().map(|failure| failure.to_string()).into_iter().collect()
+        run_seed(*seed, true, for_seed).err().map(|failure| failure.to_string()).into_iter().collect()
     });
     assert!(failures.is_empty(), "{} seeds fail:\n{}", failures.len(), failures.join("\n"));
 }
 
 #[test]
+fn the_edge_catches_a_plan_that_misses_a_host_or_raises_a_false_alarm() {
+    let silent: Planner = |_, _| Box::pin(async { Ok(Visitors::default()) });
+    let alarmed: Planner = |world, edit| {
+        Box::pin(async {
+            let mut visitors = for_seed(world, edit).await?;
+            let invented = visitors
+                .view
+                .changes
+                .first()
+                .map(|change| VisitorChange { host: "planted.example.com".to_owned(), ..change.clone() });
+            visitors.view.changes.extend(invented);
+            Ok(visitors)
+        })
+    };
+    for (planner, problem) in [(silent, "lacks one of"), (alarmed, "which the edge does not show")] {
+        let is_caught =
+            |seed| run_seed(seed, false, planner).is_err_and(|failure| failure.to_string().contains(problem));
+        assert!((FIRST_CHARTS_SEED..).take(8).any(is_caught), "{problem}");
+    }
+}
+
+#[test]
 fn the_known_seeds_still_fail() {
     let known = seeds_in("known_seeds.txt");
-    let passing = all(&budget::sample(&known, KEPT_BUDGET), |(seed, note)| match run_seed(*seed, false) {
-        Ok(run) if !note.starts_with("excused:") || run.excuses.is_empty() => vec![seed.to_string()],
-        Ok(_) | Err(_) => Vec::new(),
-    });
+    let passing =
+        all(&budget::sample(&known, KEPT_BUDGET), |(seed, note)| match run_seed(*seed, false, for_seed) {
+            Ok(run) if !note.starts_with("excused:") || run.excuses.is_empty() => vec![seed.to_string()],
+            Ok(_) | Err(_) => Vec::new(),
+        });
     assert!(passing.is_empty(), "move these from known_seeds.txt to seeds.txt: {passing:?}");
 }
 

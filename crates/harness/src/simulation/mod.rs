@@ -27,6 +27,7 @@ pub use self::crash_sweep::{Sweep, sweep};
 pub use self::end_state::EndState;
 pub use self::excuses::Excuse;
 pub use self::fault_sweep::{Covered, FaultPlan, FaultSweep, InjectedFault, WATCHES, fault_plan, faults};
+pub use self::generate::last_edit::Edit;
 pub use self::generate::{
     FIRST_ACCESS_SEED, FIRST_CHARTS_SEED, FIRST_CLUSTERS_SEED, FIRST_GRANTS_SEED, FIRST_MIXED_SEED,
     FIRST_MOVES_SEED, FIRST_PAIR_SEED, FIRST_PUBLISHER_SEED, GeneratedWorld, draw,

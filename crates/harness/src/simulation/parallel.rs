@@ -8,6 +8,7 @@ use std::sync::mpsc::{self, Receiver};
 use std::sync::{Condvar, Mutex, PoisonError};
 use std::thread;
 
+use super::checker::visitors::Planner;
 use super::problems::Problems;
 use super::seed::{SeedFailure, SeedRun, run_seed};
 
@@ -42,10 +43,11 @@ pub fn run_seeds<E>(
     first: u64,
     count: u64,
     shrinks: bool,
+    planner: Planner,
     mut tell: impl FnMut(u64, Outcome) -> Result<(), E>,
 ) -> Result<(), E> {
     let seed = |at: u64| first.saturating_add(at);
-    in_order(count, |at| caught(seed(at), shrinks), |at, outcome| tell(seed(at), outcome))
+    in_order(count, |at| caught(seed(at), shrinks, planner), |at, outcome| tell(seed(at), outcome))
 }
 
 /// Does `work` for each number below `count` on all cores and tells what came of it, in order; ends early when `tell`
@@ -104,8 +106,8 @@ fn report_in_order<R, E>(
 }
 
 /// A run that panics is a failure with its seed's number. No checker has judged it, so it counts as unsafe.
-fn caught(seed: u64, shrinks: bool) -> Outcome {
-    catch_unwind(AssertUnwindSafe(|| run_seed(seed, shrinks))).unwrap_or_else(|_| {
+fn caught(seed: u64, shrinks: bool, planner: Planner) -> Outcome {
+    catch_unwind(AssertUnwindSafe(|| run_seed(seed, shrinks, planner))).unwrap_or_else(|_| {
         let problems = Problems::safety("the run panicked: its words stand above");
         Err(Box::new(SeedFailure { seed, problems, script: Vec::new(), is_repaired: false }))
     })
@@ -118,12 +120,13 @@ mod tests {
     #[test]
     fn seeds_are_told_in_order() {
         let (mut told, first) = (Vec::new(), crate::simulation::FIRST_PUBLISHER_SEED);
-        let done: Result<(), ()> = run_seeds(first + 7, 5, false, |seed, _| {
+        let planner: Planner = |_, _| Box::pin(async { Ok(Default::default()) });
+        let done: Result<(), ()> = run_seeds(first + 7, 5, false, planner, |seed, _| {
             told.push(seed - first);
             Ok(())
         });
         assert_eq!((told, done), (vec![7, 8, 9, 10, 11], Ok(())));
-        assert_eq!(run_seeds(first, 5, false, |_, _| Err("stop")), Err("stop"));
+        assert_eq!(run_seeds(first, 5, false, planner, |_, _| Err("stop")), Err("stop"));
     }
 
     #[test]

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 
-use super::checker::visitors::{Expects, run_watched};
+use super::checker::visitors::{Expects, Planner, misjudged_edit, run_watched};
 use super::excuses::{self, Excuse};
 use super::generate::{
     FIRST_CHARTS_SEED, FIRST_CLUSTERS_SEED, FIRST_GRANTS_SEED, FIRST_MIXED_SEED, FIRST_MOVES_SEED,
@@ -53,15 +53,17 @@ impl std::fmt::Display for SeedFailure {
     }
 }
 
-/// Runs a seed; with `shrinks`, a failure comes with as few steps as still fail.
-pub fn run_seed(seed: u64, shrinks: bool) -> Result<SeedRun, Box<SeedFailure>> {
+/// Runs a seed; with `shrinks`, a failure comes with as few steps as still fail. `planner` previews a last edit.
+pub fn run_seed(seed: u64, shrinks: bool, planner: Planner) -> Result<SeedRun, Box<SeedFailure>> {
     let drawn = with_values(draw(seed));
     let count = |world: &World| world.kubernetes.log().total() + world.cloudflare.log().total();
-    match excuses::counted(|| attempt(&drawn, count)) {
+    match excuses::counted(|| attempt_planning(&drawn, Some(planner), async |_| (), count)) {
         (Ok(requests), excuses) => Ok(SeedRun { seed, requests, excuses }),
         (Err(problems), _) => {
             let (drawn, problems) = if shrinks {
-                shrink::shrink(drawn, |drawn| attempt(drawn, |_| ()).err())
+                shrink::shrink(drawn, |drawn| {
+                    attempt_planning(drawn, Some(planner), async |_| (), |_| ()).err()
+                })
             } else {
                 (drawn, problems)
             };
@@ -89,6 +91,16 @@ fn attempt_with<R>(
     plant: impl AsyncFnOnce(&World),
     read: impl FnOnce(&World) -> R,
 ) -> Result<R, Problems> {
+    attempt_planning(drawn, None, plant, read)
+}
+
+/// Like [`attempt_with`], and lets the edge judge the plan of a last edit.
+fn attempt_planning<R>(
+    drawn: &GeneratedWorld,
+    planner: Option<Planner>,
+    plant: impl AsyncFnOnce(&World),
+    read: impl FnOnce(&World) -> R,
+) -> Result<R, Problems> {
     let text =
         std::iter::once(&drawn.world).chain(&drawn.lines).map(String::as_str).collect::<Vec<_>>().join("\n");
     let script = Script::parse(&format!("seed {}", drawn.seed), Path::new(""), &text);
@@ -105,7 +117,7 @@ fn attempt_with<R>(
         plant(world).await;
         let mut problems;
         if drawn.seed >= FIRST_CHARTS_SEED {
-            problems = Box::pin(judge_one_cluster(world, drawn)).await;
+            problems = Box::pin(judge_one_cluster(world, drawn, planner)).await;
         } else if drawn.seed >= FIRST_PAIR_SEED {
             problems = Box::pin(pair::run(world)).await.map_err(|status| Problems::other(status.message))?;
         } else if only_moves {
@@ -124,7 +136,7 @@ fn attempt_with<R>(
                 .map_err(|status| Problems::other(status.message))?;
             problems.append(checker::drawn_promises(world));
         } else {
-            problems = Box::pin(judge_one_cluster(world, drawn)).await;
+            problems = Box::pin(judge_one_cluster(world, drawn, planner)).await;
         }
         problems.append(gaps);
         if problems.is_empty() { Ok(read(world)) } else { Err(problems) }
@@ -136,8 +148,13 @@ fn attempt_with<R>(
     lived.map_err(|error| Problems::other(error.to_string()))?
 }
 
-async fn judge_one_cluster(world: &mut World, drawn: &GeneratedWorld) -> Problems {
+async fn judge_one_cluster(world: &mut World, drawn: &GeneratedWorld, planner: Option<Planner>) -> Problems {
     let mut problems = quiet_phase(world, drawn.is_repaired).await;
+    if problems.is_empty()
+        && let Some(planner) = planner
+    {
+        problems.other.extend(Box::pin(misjudged_edit(world, drawn.seed, planner)).await);
+    }
     if problems.is_empty() && (!drawn.is_small() || drawn.seed.is_multiple_of(DELETED_EVERY)) {
         problems = end_phase(world).await;
     }

@@ -171,6 +171,11 @@ impl World {
         self.options.drift_interval = interval;
     }
 
+    /// Turns host ownership on for the operators that are started from now on.
+    pub fn own_hosts(&mut self) {
+        self.options.own_hosts = true;
+    }
+
     /// Turns the host check of this cluster's operators on or off, without a restart.
     pub fn set_host_check_interval(&self, interval: Option<std::time::Duration>) {
         self.replicas.iter().for_each(|replica| replica.operator.set_host_check_interval(interval));

@@ -93,6 +93,15 @@ impl Configuration {
         Ok(String::from_utf8_lossy(address.hostname()).to_ascii_lowercase())
     }
 
+    /// Returns the decoded path of a URL. A client requests `/` for an empty one.
+    ///
+    /// # Errors
+    /// Fails if the URL is invalid.
+    pub fn path_of_url(url: &str) -> Result<String, AddressError> {
+        let path = Address::parse(url)?.path;
+        Ok(if path.is_empty() { "/".to_owned() } else { String::from_utf8_lossy(&path).into_owned() })
+    }
+
     /// The CA bundles that cloudflared reads when loading the configuration, each with its rule index. A connector
     /// rejects the configuration if one is missing or has no certificates, which kflare cannot check.
     pub fn certificate_files(&self) -> impl Iterator<Item = (usize, &str)> {

@@ -63,6 +63,11 @@ impl<'c> HostReader<'c> {
         self.wanted.add(facts);
     }
 
+    /// Adds the zones below the wildcards of its applications.
+    pub(crate) fn add_wildcards(&mut self, facts: &Facts) {
+        self.wanted.add_wildcards(facts);
+    }
+
     /// Adds the tokens that a cluster uses for its hosts. `routing` has the default tunnel's, if the cluster's routes are not loaded.
     pub(crate) async fn add_tokens(&mut self, shared: &Shared, routing: Option<&RoutingConfig>) {
         let sources = if self.wanted.is_empty() { Vec::new() } else { sources(&shared.lock(), routing) };

@@ -35,7 +35,7 @@ use tokio::time::Instant;
 
 pub use self::read_only::Secrets;
 pub use self::routing_objects::{Extent, RoutingObjects};
-pub use self::visitors::{Ended, Visitors, read_hosts};
+pub use self::visitors::{Ended, PredictedFacts, Visitors, read_hosts};
 use crate::cache::{Cache, Source};
 use crate::cloudflare::Cloudflare;
 use crate::cloudflare::transport::Transport;
@@ -103,8 +103,6 @@ pub struct Preview {
     pub assumptions: BTreeSet<String>,
     /// The predicted tunnel rules and DNS records for routes, if the preview included them.
     pub routes: Option<Routes>,
-    /// What a trace needs of all resources, as they are predicted. Empty without `routes`.
-    pub facts: Vec<Arc<plan::trace::ResourceFacts>>,
     /// The order of the rules in each phase that has a planned write.
     pub phases: Vec<PhaseOrder>,
     /// The rules that Cloudflare was to validate, but could not.
@@ -193,10 +191,9 @@ pub async fn preview_with_end(
     let mut acts = overlay.acts();
     acts.retain(|act| !routes.as_ref().is_some_and(|routes| routes.is_unsaid(act)));
     let (reads, restless) = (count.get(), reconciles.restless);
-    let facts = if routes.is_some() { state.cache.facts() } else { Vec::new() };
     drop(state);
-    let preview = Preview { objects, acts, tokens, reads, restless, routes, facts, ..details(&overlay) };
-    (preview, Ended { context, overlay, count })
+    let preview = Preview { objects, acts, tokens, reads, restless, routes, ..details(&overlay) };
+    (preview, Ended::new(context, overlay, count))
 }
 
 /// Wakes, once, each resource that waits for the rules of a tunnel. The dry run may have written them since, and the operator

@@ -1,13 +1,17 @@
 //! Reads the way of each host for the commands: as it is, or before and after the writes of a dry run.
 
-use std::sync::Arc;
+use std::collections::BTreeSet;
+use std::ops::Deref;
+use std::sync::{Arc, LazyLock};
 
 use cf_api::budget::Class;
+use kinds::names::routing::{GROUP_KIND, POLICY_KIND};
 use kube::Client;
+use plan::model::{MemberId, Request, Write};
 use plan::routing::index::TunnelSource;
 use plan::routing::model::DefaultTunnelAccess;
 use plan::trace::live::Live;
-use plan::trace::{Facts, Moment, VisitorChange, visitor_changes};
+use plan::trace::{Edit, Facts, Moment, VisitorsView};
 
 use super::read_only::{self, Count};
 use super::{World, context, shared};
@@ -16,19 +20,40 @@ use crate::config::Config;
 use crate::hosts::reader::{HostReader, View};
 use crate::reconcile::Context;
 use crate::reconcile::overlay::Overlay;
+use crate::state::Shared;
+
+/// What a trace knows of the cluster at the end of a dry run. It is built on first use.
+#[derive(Clone, Debug)]
+pub struct PredictedFacts(Arc<LazyLock<Facts, Box<dyn FnOnce() -> Facts + Send>>>);
+
+impl Default for PredictedFacts {
+    fn default() -> Self {
+        Self(Arc::new(LazyLock::new(Box::new(Facts::default))))
+    }
+}
+
+impl Deref for PredictedFacts {
+    type Target = Facts;
+
+    fn deref(&self) -> &Facts {
+        &self.0
+    }
+}
 
 /// The state at the end of a dry run.
 pub struct Ended {
-    pub(super) context: Context,
-    pub(super) overlay: Overlay,
-    pub(super) count: Count,
+    /// The hosts, as they would be.
+    pub facts: PredictedFacts,
+    context: Context,
+    overlay: Overlay,
+    count: Count,
 }
 
 /// What the writes of a dry run change for visitors.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Visitors {
-    /// The hosts that go down, are withdrawn or admit more people.
-    pub changes: Vec<VisitorChange>,
+    /// The hosts whose visitors would notice.
+    pub view: VisitorsView,
     /// What could not be read, so that there may be more.
     pub unread: Vec<String>,
     /// What the token may not read, although no manifest needs that.
@@ -37,38 +62,65 @@ pub struct Visitors {
     pub reads: usize,
 }
 
+/// Returns the facts of a cluster, with the ID of the default tunnel that the dry run has found.
+fn facts_of(cluster: &Shared, ended: &Shared) -> Facts {
+    let default_tunnel =
+        ended.lock().routing.as_ref().and_then(|index| index.default_tunnel_id().map(str::to_owned));
+    let mut declared = cluster.lock().declared_so_far();
+    // A pending zone is not the edit's doing, and must not hide what is.
+    declared.surroundings.is_sandbox = true;
+    if let Some(routes) = &mut declared.routes {
+        routes.default_tunnel = default_tunnel;
+    }
+    declared.into_facts()
+}
+
 impl Ended {
+    pub(super) fn new(context: Context, overlay: Overlay, count: Count) -> Self {
+        for member in overlay.undo_clashes() {
+            if let Some(kind) = kinds::kind(member.kind) {
+                context.shared.lock().take_deletion(kind, &member.key, None);
+            }
+        }
+        let shared = Arc::clone(&context.shared);
+        let facts = PredictedFacts(Arc::new(LazyLock::new(Box::new(move || facts_of(&shared, &shared)))));
+        Self { facts, context, overlay, count }
+    }
+
+    /// Returns the resources whose objects the dry run has changed, and the updated policies and groups with their IDs.
+    fn written(&self) -> (BTreeSet<MemberId>, Vec<(MemberId, String)>) {
+        let (mut written, mut policies) = (BTreeSet::new(), Vec::new());
+        let writes =
+            self.overlay.acts().into_iter().filter(|act| matches!(act.request, Request::Cloudflare { .. }));
+        for part in writes.flat_map(|act| act.parts) {
+            if let (Write::Update(id, _), POLICY_KIND | GROUP_KIND) = (part.write, part.member.kind) {
+                policies.push((part.member.clone(), id));
+            }
+            written.insert(part.member);
+        }
+        policies.sort();
+        policies.dedup();
+        (written, policies)
+    }
+
     /// Compares each host with its state in the world that the manifests were applied to.
     pub async fn visitors(self, before: World, config: &Config) -> Visitors {
         let (earlier, mut reader) = (self.count.get(), HostReader::new(&self.context));
         let interruptions = self.overlay.interruptions();
-        for member in self.overlay.undo_clashes() {
-            if let Some(kind) = kinds::kind(member.kind) {
-                self.context.shared.lock().take_deletion(kind, &member.key, None);
-            }
-        }
         let clusters = [shared(before, config), Arc::clone(&self.context.shared)];
-        let default_tunnel = clusters[1]
-            .lock()
-            .routing
-            .as_ref()
-            .and_then(|index| index.default_tunnel_id().map(str::to_owned));
-        let facts = clusters.each_ref().map(|cluster| {
-            let mut declared = cluster.lock().declared_so_far();
-            // A pending zone is not the edit's doing, and must not hide what is.
-            declared.surroundings.is_sandbox = true;
-            if let Some(routes) = &mut declared.routes {
-                routes.default_tunnel.clone_from(&default_tunnel);
-            }
-            declared.into_facts()
-        });
-        facts.iter().for_each(|facts| reader.add_hosts(facts));
+        let facts = [&facts_of(&clusters[0], &clusters[1]), &*self.facts];
+        for facts in facts {
+            reader.add_hosts(facts);
+            reader.add_wildcards(facts);
+        }
         for cluster in &clusters {
             reader.add_tokens(cluster, config.routing.as_ref()).await;
         }
-        let live =
+        let mut live =
             [reader.read(View::Before(&self.overlay)).await, reader.read(View::After(&self.overlay)).await];
-        let [before, after] = [0, 1].map(|at| Moment { facts: &facts[at], live: &live[at] });
+        let (written, policies) = self.written();
+        live[1].add_side_effects(facts[0], facts[1], &written);
+        let [before, after] = [0, 1].map(|at| Moment { facts: facts[at], live: &live[at] });
         let flags = config.routing.as_ref().and_then(|routing| routing.flags.as_ref());
         let has_default_tunnel =
             flags.is_some_and(|flags| !matches!(flags.access, DefaultTunnelAccess::Unsaid));
@@ -83,8 +135,8 @@ impl Ended {
         }
         unread.sort();
         unread.dedup();
-        let changes = visitor_changes(before, after, has_default_tunnel);
-        Visitors { changes, unread, skipped: live[0].skipped.clone(), reads: self.count.get() - earlier }
+        let view = Edit { before, after, written: &written, policies: &policies, has_default_tunnel }.view();
+        Visitors { view, unread, skipped: live[0].skipped.clone(), reads: self.count.get() - earlier }
     }
 }
 

@@ -91,8 +91,7 @@ pub struct LoginAt {
 }
 
 /// Returns the application that decides about a URL, if one covers it.
-#[must_use]
-pub fn login_at(facts: &Facts, host: &str, path: &str) -> Option<LoginAt> {
+pub(super) fn login_at(facts: &Facts, host: &str, path: &str) -> Option<LoginAt> {
     let all = deciding(&declared(facts, host), host, path).into_iter().map(|application| LoginAt {
         application: application.id.key.clone(),
         entry: application.admission.as_ref().map_or(Entry::Unknown, |admission| admission.entry),

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use ipnet::IpNet;
+use kinds::names::routing::WORKER_ROUTE_KIND;
 use kinds::{Key, Kind, Reason};
 
 use super::aliases::ALIASES_MAX;
@@ -34,6 +35,17 @@ pub(super) const ANY: &str = "*";
 /// Whether a kind attaches one hostname to a product, as the custom domains of Workers, Pages and R2 do.
 pub(super) fn is_custom_domain(kind: &Kind) -> bool {
     kind.identity.conflict == Reason::HostnameConflict && kind.identity.fixed_key
+}
+
+/// Whether a kind is a custom domain or a Worker route.
+pub(super) fn is_attachment(kind: &Kind) -> bool {
+    kind.name == WORKER_ROUTE_KIND || is_custom_domain(kind)
+}
+
+/// Whether an attachment can refer to a kind, as to a Worker.
+pub(super) fn is_site(kind: &Kind) -> bool {
+    let attachments = kinds::KINDS.iter().filter(|other| is_attachment(other));
+    attachments.flat_map(|attachment| attachment.references).any(|reference| reference.kind == kind.name)
 }
 
 /// What applies to all hosts.
@@ -194,6 +206,7 @@ pub(super) struct Domain {
     /// Whether Cloudflare creates the host's record.
     pub(super) has_record: bool,
     pub(super) is_attached: bool,
+    pub(super) is_disabled: bool,
 }
 
 #[derive(Debug)]

@@ -125,7 +125,7 @@ fn state_of(tunnel: &Tunnel, status: TunnelStatus) -> Option<TunnelState> {
             matches!(tunnel.status.as_deref(), Some("down" | "inactive")).then_some(TunnelState::Connected)
         }
         _ if matches!(tunnel.connector, Connector::Unavailable { .. }) => None,
-        TunnelStatus::Inactive | TunnelStatus::Down => Some(TunnelState::Down),
+        TunnelStatus::Inactive | TunnelStatus::Down | TunnelStatus::Stopped => Some(TunnelState::Down),
     }
 }
 

@@ -22,7 +22,7 @@
 //! 3. The `tracer` passes each request through the `zone`, the `balancer` or the `dns` records, the `login`, the `worker` routes and
 //!    the `tunnel`. [`follow`] adds what is `unserved` or `unwritten`, and gives the verdict on the host.
 //! 4. [`live`] holds what was just read from Cloudflare. [`compare`] follows a host with and without it, for `kflare check` and for
-//!    [`HostChecks`], whose result returns to step 2. [`visitor_changes`] follows each host before and after a dry run.
+//!    [`HostChecks`], whose result returns to step 2. An [`Edit`] follows each host before and after a dry run.
 //!
 //! # Guarantees
 //!
@@ -37,11 +37,14 @@ mod causes;
 mod checked;
 mod compare;
 pub mod declared;
+mod destination;
 mod dns;
+mod end;
 mod facts;
 mod follow;
 mod health;
 mod host_check;
+mod kinds_read;
 pub mod live;
 mod login;
 mod matcher;
@@ -64,18 +67,21 @@ mod way;
 mod worker;
 mod zone;
 
-pub use self::address::{LoginAt, login_at};
+pub use self::address::LoginAt;
 pub use self::checked::{Checked, HostCheck, TunnelState, Unread};
 pub use self::compare::{Comparison, Difference, compare};
+pub use self::destination::{Destination, Destinations};
+pub use self::end::MatchedRule;
 pub use self::facts::{Connector, DEPLOYMENT, ENDPOINT_SLICE, EVENT, Facts, NAMESPACE, Surroundings};
 pub use self::follow::follow;
 pub use self::health::{awaited, is_in_sync, own_health};
 pub use self::host_check::{HostChecks, shortest_pause};
+pub use self::kinds_read::is_read;
 pub use self::resource::ResourceFacts;
 pub use self::result::{Access, Affected, Health, Host, Link, Outcome, State, Trace};
 pub use self::services::Slice;
 pub use self::summary::Summary;
 pub use self::tunnel::{connector_link, tunnel_link};
-pub use self::visitors::{Effect, Moment, VisitorChange, visitor_changes};
+pub use self::visitors::{Edit, Effect, Moment, Question, Unjudged, VisitorChange, VisitorsView};
 pub use self::zone::zone_health;
 pub use crate::model::finding::{Entry, Step};

@@ -5,6 +5,7 @@ use std::net::IpAddr;
 use ipnet::IpNet;
 use kinds::hooks::domain_name::is_below;
 
+use super::end::End;
 use super::facts::{Facts, PrivateRoute};
 use super::result::{Access, Health, Link, Outcome, Trace};
 use super::services::Backend;
@@ -77,6 +78,8 @@ fn trace(facts: &Facts, route: &PrivateRoute) -> Trace {
         links,
         asked_by,
         start: String::new(),
+        is_exact: false,
+        end: End::Unknown,
         admission: String::new(),
     }
 }

@@ -73,7 +73,7 @@ impl<'f> DeclaredRules<'f> {
         Self { all, ..Self::default() }
     }
 
-    fn first(&self, path: &str) -> Option<&'f Rule> {
+    pub(super) fn first(&self, path: &str) -> Option<&'f Rule> {
         let paths = self.all.iter().map(|rule| rule.path.as_deref());
         Some(self.all[self.matcher.get_or_init(|| Matcher::new(paths.enumerate())).first(path)?])
     }

@@ -8,12 +8,12 @@ use kinds::hooks::domain_name::{canonical, matches_pattern};
 use kinds::json::{as_items, as_text};
 use kinds::names::routing::{
     APPLICATION_KIND, CONFIGURATION_KIND, GROUP_KIND, PARAMETERS_KIND, POLICY_KIND, POOL_KIND, PROVIDER_KIND,
-    PUBLISHER_KIND, RECORD_KIND, WORKER_ROUTE_KIND,
+    PUBLISHER_KIND, RECORD_KIND,
 };
 use kinds::{Key, Kind, Reason, Resource, names};
 use serde_json::Value;
 
-use super::facts::{Zone, ZoneState, is_custom_domain};
+use super::facts::{Zone, ZoneState, is_attachment, is_site};
 use super::health::{Problem, Standby, Standing};
 use super::policies::{Policies, Policy};
 use super::strangers::{LoginMethod, Reference, Rules};
@@ -214,12 +214,6 @@ impl ResourceFacts {
         })
     }
 
-    /// Whether a write to its object may change what the visitors of a host get.
-    #[must_use]
-    pub const fn is_on_way(&self) -> bool {
-        !matches!(self.details, Details::Other | Details::Site(_) | Details::Private(_))
-    }
-
     /// Whether a change from `before` to `after` may change the [warning](super::declared::login_warnings) of this application.
     #[must_use]
     pub fn is_login_affected(&self, before: Option<&Self>, after: Option<&Self>) -> bool {
@@ -313,9 +307,7 @@ fn details(kind: &'static Kind, resource: &Resource) -> Option<Details> {
             Details::Zone(canonical(as_text(&spec["name"])), Box::new(zone(resource)))
         }
         _ if kind.overrides_records => Details::Balancer(Box::new(balancer(resource))),
-        name if name == WORKER_ROUTE_KIND || is_custom_domain(kind) => {
-            Details::Attachment(Box::new(attachment(kind, resource, host()?)))
-        }
+        _ if is_attachment(kind) => Details::Attachment(Box::new(attachment(kind, resource, host()?))),
         _ if kind.hooks.tenancy.reach.is_some() => Details::Private(Box::new(Private {
             address: host()?,
             tunnel: target(kind, resource, PARAMETERS_KIND),
@@ -324,7 +316,7 @@ fn details(kind: &'static Kind, resource: &Resource) -> Option<Details> {
         _ => {
             let is_public = spec["workersDev"] == true || spec["previewsEnabled"] == true;
             let address = resource.status_str("/subdomain").or(is_public.then_some("workers.dev"));
-            Details::Site(address?.to_owned())
+            Details::Site(address.filter(|_| is_site(kind))?.to_owned())
         }
     })
 }

@@ -5,6 +5,7 @@ use std::fmt::Display;
 use kinds::Reason;
 use serde::Serialize;
 
+use super::end::End;
 use crate::model::MemberId;
 use crate::model::finding::{Entry, Finding, Impact, Scope, Step};
 
@@ -220,6 +221,11 @@ pub struct Trace {
     /// The text that the paths of its requests start with. Empty if it stands for none.
     #[serde(skip)]
     pub(super) start: String,
+    /// Whether `start` is their whole path.
+    #[serde(skip)]
+    pub(super) is_exact: bool,
+    #[serde(skip)]
+    pub(super) end: End,
     /// Why it has its entry in Cloudflare, if that was read.
     #[serde(skip)]
     pub(super) admission: String,
@@ -230,8 +236,9 @@ impl Trace {
     pub(super) fn apart(path: &str, link: Link) -> Self {
         let outcome = if link.health.outage.is_some() { Outcome::Error } else { Outcome::Unknown };
         let (access, entry, asked_by) = (Access::Unknown, Entry::Unknown, link.object.clone());
-        let (start, admission) = Default::default();
-        Self { path: path.to_owned(), access, entry, outcome, links: vec![link], asked_by, start, admission }
+        let (start, is_exact, admission) = Default::default();
+        let (path, links) = (path.to_owned(), vec![link]);
+        Self { path, access, entry, outcome, links, asked_by, start, is_exact, end: End::Unknown, admission }
     }
 }
 

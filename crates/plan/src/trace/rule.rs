@@ -85,6 +85,8 @@ pub(super) enum Asks {
     Nothing,
     /// Only that the host is served, as a rule without paths and a redirect to HTTPS do.
     Host,
+    /// A host that belongs to another namespace.
+    OthersHost,
     /// These paths.
     Paths(Vec<DeclaredPath>),
     /// A Worker, whose place no rule can take.

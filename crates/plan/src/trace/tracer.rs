@@ -9,6 +9,7 @@ use kinds::names::routing::CONFIGURATION_KIND;
 
 use super::address::{self, Address};
 use super::checked::CheckFinding;
+use super::end::End;
 use super::facts::{Facts, WorkerRoute, is_foreign};
 use super::live::login::InCloudflare;
 use super::live::tunnel::{Arrival, LiveRules, Served};
@@ -353,9 +354,28 @@ impl<'f> Tracer<'f> {
         }
         let (path, start) = (request.label.clone(), request.start.clone());
         let admission = std::mem::take(&mut login.admission);
-        let trace = Trace { path, access, entry, outcome, links, asked_by, start, admission };
+        let (is_exact, end) = (request.is_exact, self.end(passage, has_worker));
+        let trace = Trace { path, access, entry, outcome, links, asked_by, start, is_exact, end, admission };
         let doubt = request.rule.and_then(Rule::doubt).cloned();
         Some(Followed { trace, login, has_rule: request.rule.is_some(), spare_fault, doubt })
+    }
+
+    fn end(&self, passage: &Passage<'_, 'f>, has_worker: bool) -> End {
+        let Passage { branch: Branch { through, rules, .. }, request, .. } = passage;
+        let is_unresolved = |actual: &Actual<'_>| actual.is_unresolved || actual.live.lacks_zone(self.host);
+        match (through, passage.served, request.rule) {
+            _ if self.actual.as_ref().is_some_and(is_unresolved) => End::Unresolved,
+            _ if self.way.is_proxied == Some(false) => End::DnsOnly,
+            (None, ..) if self.way.origin.is_none() => End::Unknown,
+            _ if has_worker => End::Worker,
+            (None | Some(Through { instead: Some(_), .. }), ..) => End::Origin,
+            _ if passage.is_unrouted => End::Unrouted,
+            (Some(through), Served::By(rule), asked) => End::at_live(&through.tunnel, rule, asked),
+            (Some(_), Served::Unmatched, _) => End::NoRule,
+            (Some(_), Served::Unknown, asked) => {
+                asked.or_else(|| rules.first(&request.start)).map_or(End::Unknown, End::at_declared)
+            }
+        }
     }
 
     /// What the requests get that arrive at a tunnel, unless one of its links is down.

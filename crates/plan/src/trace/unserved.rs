@@ -61,7 +61,7 @@ impl Meets {
     /// Judges a published Gateway, which passes the requests to one of the paths that it has accepted for the host.
     fn at_gateway<'p>(accepted: impl Iterator<Item = &'p DeclaredPath>, asked: &DeclaredPath) -> Self {
         let covering = accepted.filter(|path| {
-            asked.is_same_path(path) || path.kind == PathKind::Prefix && covers(path, &asked.start)
+            asked.is_same_path(path) || path.kind == PathKind::Prefix && path.covers(&asked.start)
         });
         match covering.max_by_key(|path| (asked.is_same_path(path), path.start.len())) {
             Some(path) if asked.services.iter().any(|service| path.services.contains(service)) => {
@@ -72,14 +72,6 @@ impl Meets {
             None => Self::NoBackend,
         }
     }
-}
-
-fn covers(path: &DeclaredPath, url: &str) -> bool {
-    if path.kind == PathKind::Exact {
-        return url == path.start;
-    }
-    url.strip_prefix(path.start.trim_end_matches('/'))
-        .is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
 }
 
 /// The objects that name one host without serving it.
@@ -118,9 +110,9 @@ impl OfHost<'_, '_> {
         unserved.link.health.outage?;
         let (label, meets) = match &unserved.asks {
             Asks::Worker if url.is_none() => ("not served", Meets::NoBackend),
-            Asks::Nothing | Asks::Host | Asks::Worker => return None,
+            Asks::Nothing | Asks::Host | Asks::OthersHost | Asks::Worker => return None,
             Asks::Paths(paths) => {
-                let asked = paths.iter().filter(|path| url.is_none_or(|url| covers(path, url)));
+                let asked = paths.iter().filter(|path| url.is_none_or(|url| path.covers(url)));
                 asked
                     .map(|path| (path.text.as_str(), self.meets(path, url)))
                     .find(|(_, meets)| meets.fails())?
@@ -144,7 +136,7 @@ pub(super) fn add(tracer: &Tracer<'_>, url: Option<&str>, is_served: bool, trace
             for unserved in named.unserved.iter().filter(|unserved| unserved.asks != Asks::Nothing) {
                 match (host.failing(unserved, None), traces.first_mut()) {
                     (Some((path, link)), _) => traces.push(Trace::apart(path, link)),
-                    (None, Some(first)) => first.links.push(harmless(&unserved.link)),
+                    (None, Some(first)) => first.links.push(without_outage(unserved, named)),
                     (None, None) => {}
                 }
             }
@@ -169,8 +161,15 @@ pub(super) fn add(tracer: &Tracer<'_>, url: Option<&str>, is_served: bool, trace
     }
 }
 
-fn harmless(link: &Link) -> Link {
-    Link { health: link.health.clone().at_most_warning(""), ..link.clone() }
+/// Returns the link of an object whose requests do not count as failing.
+fn without_outage(Unserved { link, asks }: &Unserved, named: &HostFacts) -> Link {
+    // Another namespace's wildcard gets the visitors. That pages nobody, because any tenant can ask for such a name.
+    let health = if *asks == Asks::OthersHost && named.holders().next().is_none() {
+        State::Broken.because(&link.health.message)
+    } else {
+        link.health.clone().at_most_warning("")
+    };
+    Link { health, ..link.clone() }
 }
 
 /// Returns the link of an object whose host is not served. That is no outage if it asks kflare for nothing.

@@ -7,6 +7,7 @@ use clap::{Args, ValueEnum};
 use serde_json::Value;
 use url::Url;
 
+use super::gate::{self, FailOn};
 use crate::flags::{
     DeletionPolicy, IngressArguments, ManifestArguments, OperatorFlags, Overrides, OwnershipArguments,
     ScopeArguments, trimmed,
@@ -74,6 +75,24 @@ pub struct PlanArguments {
     #[arg(long, env = "KFLARE_FAIL_ON_DATA_LOSS", value_parser = BoolishValueParser::new(), conflicts_with = "no_cluster")]
     pub fail_on_data_loss: bool,
 
+    /// Exit with 1 if a host has one of these effects, separated by commas
+    ///
+    /// The plan also fails if it changes the way of a host and cannot judge the result.
+    #[arg(
+        long,
+        env = "KFLARE_FAIL_ON",
+        value_name = "EFFECT",
+        value_delimiter = ',',
+        conflicts_with = "no_cluster"
+    )]
+    pub fail_on: Vec<FailOn>,
+
+    /// A host that may be public despite --fail-on (repeatable, or separated by commas)
+    ///
+    /// A * stands for any characters within one label, as in *.preview.example.com or pr-*.example.com.
+    #[arg(long, env = "KFLARE_ALLOW_PUBLIC", value_name = "HOST", value_delimiter = ',', value_parser = gate::parse_host)]
+    pub allow_public: Vec<String>,
+
     /// Path to the kubeconfig file
     ///
     /// Defaults to KUBECONFIG, then ~/.kube/config, then the pod's service account.
@@ -105,7 +124,7 @@ pub struct PlanArguments {
     #[command(flatten)]
     pub ownership: OwnershipArguments,
 
-    /// Show the tunnel, rule and Service that would serve this URL or hostname (repeatable)
+    /// Show the tunnel rule and Service, or the Worker, that would serve this URL or hostname (repeatable)
     #[arg(long, env = "KFLARE_URL", value_name = "URL", value_parser = parse_url)]
     pub url: Vec<String>,
 
@@ -210,7 +229,7 @@ and to get the token Secrets. The API token needs only read permissions, except 
 
 Exit codes:
   0  No changes
-  1  The plan failed, a resource is blocked, or --fail-on-data-loss applies
+  1  The plan failed, a resource is blocked, or a --fail-on flag applies
   2  There are changes, and nothing is blocked
 
 A resource can be blocked by a conflict, an API error or a missing parent, for example. Paused resources do not
@@ -225,6 +244,10 @@ Examples:
 
   # Write a pull request comment that includes the effect of removed files
   kflare plan -k cloudflare/ --prune -l team=platform -o markdown
+
+  # Fail if a host goes down, or if strangers would reach any but this one
+  kflare plan -f apps/ --fail-on down,public,new-public \\
+    --allow-public www.example.com
 
   # Show drift for the whole cluster
   kflare plan --all

@@ -80,6 +80,8 @@ pub(super) struct Findings {
     pub(super) lacks_routes: bool,
     /// Whether `--fail-on-data-loss` fails the plan.
     pub(super) is_refused: bool,
+    /// Why `--fail-on` fails it.
+    pub(super) gate_failures: Vec<String>,
     /// Whether the Ingresses of the default tunnel are left out, because the flags name none.
     pub(super) omits_routes: bool,
 }
@@ -298,10 +300,11 @@ impl Findings {
         }
     }
 
-    /// Whether the plan contains any write, rule change or newly observed object.
+    /// Whether the plan contains any write, rule change, newly observed object or change for visitors.
     pub(super) fn has_changes(&self) -> bool {
         let observes = |object: &Finding| object.has(|deed| matches!(deed, Action::Observe(_)));
         !self.acts.is_empty()
+            || !self.visitors.view.changes.is_empty()
             || self.has_cluster && self.objects.iter().any(observes)
             || self.served.as_ref().is_some_and(RoutingPlan::changes_rules)
     }

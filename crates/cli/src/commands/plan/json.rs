@@ -44,7 +44,7 @@ pub(super) fn render(findings: &Findings) -> Value {
         "apart": findings.apart.iter().map(object).collect::<Vec<_>>(),
         "requests": findings.acts.iter().map(request).collect::<Vec<_>>(),
         "notes": findings.notes,
-        "visitors": super::visitors::json(&findings.visitors),
+        "visitors": super::visitors::json(findings),
     });
     if !findings.phases.is_empty() {
         plan["phases"] = findings.phases.iter().map(phase).collect();

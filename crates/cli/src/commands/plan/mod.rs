@@ -12,6 +12,7 @@ mod dry_run;
 mod exported;
 mod fields;
 mod finding;
+mod gate;
 mod json;
 mod losses;
 mod markdown;
@@ -22,6 +23,7 @@ mod phases;
 mod risks;
 pub(crate) mod routing_inputs;
 mod settings;
+mod simulated;
 #[cfg(test)]
 pub(crate) mod tests;
 mod text;
@@ -34,25 +36,21 @@ use std::process::ExitCode;
 use std::sync::Arc;
 
 use anyhow::Context;
-use futures::future::LocalBoxFuture;
-use harness::scenario::ObjectName;
 use jiff::Timestamp;
-use kinds::Key;
 use operator::cache::scope::EVERYWHERE;
 use operator::preview::{Scope, Visitors, World, preview};
 use operator::telemetry::log;
 use operator::{Config, Transport};
-use plan::MemberId;
 use plan::routing::source::gateway::objects::GATEWAY;
-use plan::trace::declared::Declared;
 use serde_json::Value;
 
 pub use self::arguments::{Output, PlanArguments};
 use self::dry_run::{DryRun, Planner};
 use self::finding::Findings;
-use self::overlay::{Intent, Layer, OverlayError};
+use self::overlay::{Intent, OverlayError};
 use self::routing_inputs::RoutingInputs;
 use self::settings::Settings;
+pub use self::simulated::{for_scenario, for_seed};
 use crate::cloudflare::TOKEN;
 use crate::cloudflare::calls::Calls;
 use crate::cluster;
@@ -83,6 +81,7 @@ pub(crate) fn execute(arguments: &PlanArguments, calls: &Arc<Calls>) -> anyhow::
     if arguments.fail_on_data_loss {
         findings.refuse_data_loss();
     }
+    findings.gate_failures = gate::failures(&findings.visitors, &arguments.fail_on, &arguments.allow_public);
     let text = match arguments.output {
         Output::Text => {
             let colour = terminal::wants_colour(&io::stdout());
@@ -98,7 +97,7 @@ pub(crate) fn execute(arguments: &PlanArguments, calls: &Arc<Calls>) -> anyhow::
 }
 
 fn exit_code(findings: &Findings) -> ExitCode {
-    if findings.is_blocked() || findings.is_refused {
+    if findings.is_blocked() || findings.is_refused || !findings.gate_failures.is_empty() {
         ExitCode::from(BLOCKED)
     } else if findings.is_at_rest() {
         ExitCode::SUCCESS
@@ -190,32 +189,6 @@ async fn inventory(
     Inventory::read_for_routes(client, server, &EVERYWHERE, handle).await
 }
 
-/// Runs the `plan` step of a scenario. Returns the text that `kflare plan` would print for one resource and the
-/// resources related to it.
-pub fn for_scenario(
-    clients: (kube::Client, Transport, Config),
-    now: Timestamp,
-    object: &ObjectName,
-) -> LocalBoxFuture<'_, anyhow::Result<String>> {
-    Box::pin(within(clients, now, object))
-}
-
-async fn within(
-    (client, cloudflare, config): (kube::Client, Transport, Config),
-    now: Timestamp,
-    object: &ObjectName,
-) -> anyhow::Result<String> {
-    let inventory = Inventory::read(client, "the sandbox".to_owned(), &ProgressHandle::default()).await?;
-    let mut overlay = Layer::new(Some(&inventory), now)?.over(Vec::new(), Intent::Apply, None).await?;
-    let kind = kinds::kind(&object.resource.kind)
-        .with_context(|| format!("cannot plan resources of kind {}", object.resource.kind))?;
-    let member = MemberId::new(kind, Key::new(object.namespace.clone(), object.name.clone()));
-    let scope = Scope::Around([member].into());
-    let before = std::mem::take(&mut overlay.world);
-    let preview = preview(Some(inventory.client.clone()), cloudflare, before, &scope, &config).await;
-    Ok(text::changes(&Findings::of(preview, &overlay), Style::default()))
-}
-
 /// The inputs of a plan.
 #[derive(Clone)]
 #[expect(clippy::struct_excessive_bools, reason = "each is an independent option")]
@@ -253,18 +226,15 @@ async fn find(
     let lacks_routes = inputs.is_lacking;
     let DryRun { mut found, ended, overlay, laid, config, concerned, has_hosts, unread } =
         Box::pin(planner.run(&question, inputs)).await?;
-    let mut visitors = Visitors::default();
+    let (mut visitors, facts) = (Visitors::default(), ended.facts.clone());
     // Without a cluster, nothing says what is served now.
-    let is_affected = |inventory: &Inventory| {
-        visitors::is_affected(&found, &overlay) || visitors::may_lose_backend(inventory, laid.as_ref())
-    };
-    if inventory.is_some_and(is_affected) {
+    if inventory.is_some() && visitors::is_affected(&found, &overlay, laid.as_ref()) {
         visitors = Box::pin(planner.visitors(&question, (ended, laid.as_ref(), &config), has_hosts)).await?;
         // Otherwise the routes were read again.
         visitors.unread.extend(if has_hosts { unread } else { Vec::new() });
     }
     found.reads += visitors.reads;
-    let (routes, resources) = (found.routes.take(), std::mem::take(&mut found.facts));
+    let routes = found.routes.take();
     let mut findings = Findings { lacks_routes, visitors, ..Findings::of(found, &overlay) };
     if let Some((laid, ingress)) =
         laid.as_ref().zip(config.routing.as_ref()).filter(|_| !question.has_deployment)
@@ -285,10 +255,9 @@ async fn find(
     findings.note_doubts();
     if let (Some(routes), Some(laid)) = (routes, laid) {
         let (all, urls, named) = (question.all, question.urls.to_vec(), laid.named);
-        let logins = Declared { resources, ..Declared::default() }.into_facts();
         findings.add_routing_plan(RoutingPlan {
             routes,
-            logins,
+            facts,
             named,
             all,
             urls,

@@ -44,7 +44,7 @@ pub(super) fn changes(findings: &Findings, style: Style) -> String {
         out.push('\n');
     }
     out.extend([rule_order(findings, style), ingresses(findings, style), notes(findings)]);
-    let view = visitors::text(&findings.visitors, style);
+    let view = visitors::text(findings, style);
     if !view.is_empty() {
         let gap = if out.is_empty() || out.ends_with("\n\n") { "" } else { "\n" };
         let _ = writeln!(out, "{gap}{}\n{view}", paint(Tone::Strong, "Visitors", style));
@@ -313,8 +313,8 @@ pub(super) fn summary(findings: &Findings) -> String {
     if counts.paused > 0 {
         let _ = write!(text, ", {} paused", counts.paused);
     }
-    text.push_str(&visitors::summary(&findings.visitors));
-    let is_counted = findings.visitors.changes.iter().any(|change| change.effect == Effect::Public);
+    text.push_str(&visitors::summary(findings));
+    let is_counted = findings.visitors.view.changes.iter().any(|change| change.effect == Effect::Public);
     match findings.served.as_ref().map_or(0, |served| served.routes.opened.len()) {
         0 => {}
         _ if is_counted => {}

@@ -1,104 +1,171 @@
-//! The visitors' view of a plan: the hosts that go down, become public or admit more people.
+//! The visitors' view of a plan: the hosts whose visitors, or strangers, would notice a change.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 
-use kinds::names::routing::CONFIGURATION_KIND;
 use operator::preview::{Preview, Visitors};
-use plan::model::{MemberId, Request};
+use plan::model::{MemberId, Request, listed};
 use plan::predict::shown;
-use plan::trace::{Effect, ResourceFacts, VisitorChange};
+use plan::trace::{Effect, Question, Unjudged, VisitorChange, is_read};
 use serde_json::{Value, json};
 
+use super::finding::Findings;
 use super::overlay::Overlay;
 use crate::output::{Style, Tone, harmless};
-use crate::preview::inventory::Inventory;
 use crate::preview::routing_objects::Overlaid;
 
 /// The hosts that are named for one cause. An edit of a tunnel can have thousands, which `--verbose` and JSON list.
 const HOSTS_SHOWN: usize = 10;
 
-/// Whether a dry run has written something on the way of a host.
-pub(super) fn is_affected(preview: &Preview, overlay: &Overlay) -> bool {
-    let is_on_way = |member: &MemberId| {
-        // Routing and publishers write only what is on one.
-        let Some(kind) = kinds::kind(member.kind) else { return true };
-        let mut states =
-            overlay.before.get(member).into_iter().chain(preview.objects.get(member).into_iter().flatten());
-        states.any(|resource| {
-            ResourceFacts::of(kind, &member.key, resource).is_some_and(|facts| facts.is_on_way())
-        })
+/// Parts of the names of the phases whose rules block or redirect requests.
+const STOPPING_PHASES: [&str; 3] = ["firewall", "ratelimit", "redirect"];
+
+/// The effects that scripts expect under `visitors.changes`.
+const FIRST_EFFECTS: [Effect; 4] = [Effect::Down, Effect::Public, Effect::AdmitsMore, Effect::Withdrawn];
+
+/// Whether a dry run has changed an object of a kind that a trace reads.
+pub(super) fn is_affected(preview: &Preview, overlay: &Overlay, laid: Option<&Overlaid>) -> bool {
+    let is_edited = |member: &&MemberId| {
+        let (before, after) =
+            (overlay.before.get(member), preview.objects.get(member).and_then(Option::as_ref));
+        before.map(|resource| &resource.spec) != after.map(|resource| &resource.spec)
     };
     let writes = preview.acts.iter().filter(|act| matches!(act.request, Request::Cloudflare { .. }));
-    !preview.published.is_empty() || writes.flat_map(|act| &act.parts).any(|part| is_on_way(&part.member))
+    let written = writes.flat_map(|act| &act.parts).map(|part| &part.member);
+    // The members without a kind are those of routing.
+    written
+        .chain(overlay.named.keys().filter(is_edited))
+        .any(|member| kinds::kind(member.kind).is_none_or(is_read))
+        || laid.is_some_and(Overlaid::has_changes)
 }
 
-/// Whether a Service changes that a TunnelConfiguration may name. Unlike a route's, its rules are not written again.
-pub(super) fn may_lose_backend(inventory: &Inventory, laid: Option<&Overlaid>) -> bool {
-    laid.is_some_and(Overlaid::changes_service)
-        && inventory.objects.keys().any(|member| member.kind == CONFIGURATION_KIND)
+/// Whether a kind is a rule that blocks or redirects requests, or a list for such rules.
+fn may_stop_requests(kind: &kinds::Kind) -> bool {
+    kind.list_name.is_some()
+        || kind.phases().any(|phase| STOPPING_PHASES.iter().any(|part| phase.contains(part)))
 }
 
-const fn words(effect: Effect) -> (&'static str, &'static str, Tone) {
-    match effect {
-        Effect::Down => ("goes down", "go down", Tone::Bad),
-        Effect::Public => ("becomes public", "become public", Tone::Bad),
-        Effect::AdmitsMore => ("admits more people", "admit more people", Tone::Unsure),
-        Effect::Withdrawn => ("is withdrawn", "are withdrawn", Tone::Faint),
+/// The WAF and redirect rules that a plan changes. No trace follows them.
+fn unjudged_rules(findings: &Findings) -> BTreeSet<&MemberId> {
+    let writes = findings.acts.iter().filter(|act| matches!(act.request, Request::Cloudflare { .. }));
+    let members = writes.flat_map(|act| &act.parts).map(|part| &part.member);
+    members.filter(|member| kinds::kind(member.kind).is_some_and(may_stop_requests)).collect()
+}
+
+/// How the view shows an effect. The signs are those of a diff, which a pull request colours.
+struct Words {
+    sign: char,
+    of_one: &'static str,
+    of_many: &'static str,
+    tone: Tone,
+}
+
+const fn words(effect: Effect) -> Words {
+    let (sign, of_one, of_many, tone) = match effect {
+        Effect::Down => ('!', "goes down", "go down", Tone::Bad),
+        Effect::Public => ('!', "becomes public", "become public", Tone::Bad),
+        Effect::NewPublic => ('!', "is new and public", "are new and public", Tone::Bad),
+        Effect::AdmitsMore => ('!', "admits more people", "admit more people", Tone::Unsure),
+        Effect::OtherNamespace => ('!', "reaches another namespace", "reach another namespace", Tone::Unsure),
+        Effect::GetsLogin => ('~', "gets a login", "get a login", Tone::Unsure),
+        Effect::Withdrawn => (' ', "is withdrawn", "are withdrawn", Tone::Faint),
+        Effect::New => ('+', "is new, behind a login", "are new, behind a login", Tone::Good),
+    };
+    Words { sign, of_one, of_many, tone }
+}
+
+/// Says what is not known about a host.
+fn question(Unjudged { question, host, message }: &Unjudged) -> String {
+    match question {
+        Question::Served => format!("cannot tell whether {host} is still served: {message}"),
+        Question::Entry => format!("cannot tell who may enter {host}: {message}"),
     }
 }
 
-/// Renders one entry for each effect and cause. The signs are those of a diff, which a pull request colours.
-pub(super) fn text(visitors: &Visitors, style: Style) -> String {
+/// Renders one entry for each effect and cause, then what the view cannot judge, and why the gate fails.
+pub(super) fn text(findings: &Findings, style: Style) -> String {
+    let Visitors { view, unread, skipped, .. } = &findings.visitors;
+    let count = |all: usize| if style.verbose { all } else { all.min(HOSTS_SHOWN) };
     let mut groups: BTreeMap<(Effect, &str), Vec<&VisitorChange>> = BTreeMap::new();
-    for change in &visitors.changes {
+    for change in &view.changes {
         groups.entry((change.effect, &change.message)).or_default().push(change);
     }
     let mut out = String::new();
+    let mut add = |line: String, tone: Tone| {
+        _ = writeln!(out, "{}", tone.paint(&harmless(&shown(&line)), style.colour))
+    };
     for ((effect, message), changes) in groups {
-        let (verb, _, tone) = words(effect);
-        let sign = if effect == Effect::Withdrawn { ' ' } else { '!' };
-        let count = if style.verbose { changes.len() } else { changes.len().min(HOSTS_SHOWN) };
-        for VisitorChange { host, path, .. } in &changes[..count] {
-            let line = format!(
-                "{sign} {} {verb}",
-                harmless(&format!("{host}{}", path.as_deref().unwrap_or_default()))
-            );
-            let _ = writeln!(out, "{}", tone.paint(&line, style.colour));
+        let (Words { sign, of_one, tone, .. }, (named, rest)) =
+            (words(effect), changes.split_at(count(changes.len())));
+        for VisitorChange { host, path, .. } in named {
+            add(format!("{sign} {host}{} {of_one}", path.as_deref().unwrap_or_default()), tone);
         }
-        if count < changes.len() {
-            let _ = writeln!(out, "{sign} and {} more (--verbose lists them)", changes.len() - count);
+        if !rest.is_empty() {
+            add(format!("{sign} and {} more (--verbose lists them)", rest.len()), Tone::Plain);
         }
-        let _ = writeln!(out, "      {}", harmless(&shown(message)));
+        add(format!("      {message}"), Tone::Plain);
     }
-    for why in &visitors.unread {
-        let _ = writeln!(out, "? this view is incomplete: {}", harmless(&shown(why)));
+    for (policy, hosts) in &view.protected {
+        let hosts = match hosts.split_at(count(hosts.len())) {
+            ([], _) => "no host".to_owned(),
+            (named, []) => named.join(", "),
+            (named, rest) => format!("{} and {} more", named.join(", "), rest.len()),
+        };
+        add(format!("  {policy} changes, and protects {hosts}"), Tone::Faint);
     }
-    if let Some(skipped) = &visitors.skipped {
-        let _ = writeln!(out, "  {skipped}");
+    let (named, rest) = view.unjudged.split_at(count(view.unjudged.len()));
+    named.iter().for_each(|host| add(format!("? {}", question(host)), Tone::Plain));
+    if !rest.is_empty() {
+        add(format!("? and {} more (--verbose lists them)", rest.len()), Tone::Plain);
     }
+    let rules = Vec::from_iter(unjudged_rules(findings).into_iter().map(MemberId::to_string));
+    if !rules.is_empty() {
+        add(format!("? this view cannot judge WAF and redirect rules: {}", listed(&rules)), Tone::Plain);
+    }
+    unread.iter().for_each(|why| add(format!("? this view is incomplete: {why}"), Tone::Plain));
+    skipped.iter().for_each(|skipped| add(format!("  {skipped}"), Tone::Plain));
+    findings.gate_failures.iter().for_each(|failure| add(format!("- {failure}"), Tone::Bad));
     out
 }
 
 /// The part of the summary line. It contains no text from users.
-pub(super) fn summary(visitors: &Visitors) -> String {
+pub(super) fn summary(findings: &Findings) -> String {
+    let mut hosts: BTreeMap<Effect, BTreeSet<&str>> = BTreeMap::new();
+    for change in &findings.visitors.view.changes {
+        hosts.entry(change.effect).or_default().insert(&change.host);
+    }
     let mut out = String::new();
-    for effect in [Effect::Down, Effect::Public, Effect::AdmitsMore] {
-        let changes = visitors.changes.iter().filter(|change| change.effect == effect);
-        let (one, many, _) = words(effect);
-        match BTreeSet::from_iter(changes.map(|change| &change.host)).len() {
-            0 => {}
-            1 => _ = write!(out, "; 1 host {one}"),
-            count => _ = write!(out, "; {count} hosts {many}"),
-        }
+    for (effect, hosts) in
+        hosts.iter().filter(|(effect, _)| ![Effect::Withdrawn, Effect::New].contains(effect))
+    {
+        let _ = match hosts.len() {
+            1 => write!(out, "; 1 host {}", words(*effect).of_one),
+            count => write!(out, "; {count} hosts {}", words(*effect).of_many),
+        };
     }
     out
 }
 
-pub(super) fn json(visitors: &Visitors) -> Value {
-    let changes = visitors
+pub(super) fn json(findings: &Findings) -> Value {
+    let Visitors { view, unread, .. } = &findings.visitors;
+    let changes = view
         .changes
         .iter()
         .map(|change| VisitorChange { message: shown(&change.message).into(), ..change.clone() });
-    json!({ "changes": Vec::from_iter(changes), "unread": visitors.unread })
+    let (changes, others): (Vec<_>, Vec<_>) =
+        changes.partition(|change| FIRST_EFFECTS.contains(&change.effect));
+    let policy = |(member, hosts): &(MemberId, Vec<String>)| {
+        let mut policy = super::json::name(member);
+        policy["hosts"] = json!(hosts);
+        policy
+    };
+    json!({
+        "changes": changes,
+        "otherChanges": others,
+        "policies": Vec::from_iter(view.protected.iter().map(policy)),
+        "unjudgedHosts": view.unjudged,
+        "unjudgedRules": Vec::from_iter(unjudged_rules(findings).into_iter().map(super::json::name)),
+        "unread": unread,
+        "failures": findings.gate_failures,
+    })
 }

@@ -9,6 +9,7 @@ use std::process::ExitCode;
 use harness::simulation::{self, Excuse, SeedFailure, SeedRun};
 
 use super::arguments::SeedArguments;
+use crate::commands::plan::for_seed;
 use crate::output::{Progress, Tone, terminal};
 
 /// Where each sort of scenario starts, besides the general one.
@@ -65,10 +66,16 @@ pub(crate) fn execute(arguments: &SeedArguments) -> anyhow::Result<ExitCode> {
     };
     if arguments.all_sorts {
         for seeds in across_sorts(arguments.seed, arguments.seeds) {
-            simulation::run_seeds(seeds.start, seeds.end - seeds.start, !arguments.no_shrink, &mut record)?;
+            simulation::run_seeds(
+                seeds.start,
+                seeds.end - seeds.start,
+                !arguments.no_shrink,
+                for_seed,
+                &mut record,
+            )?;
         }
     } else {
-        simulation::run_seeds(arguments.seed, arguments.seeds, !arguments.no_shrink, record)?;
+        simulation::run_seeds(arguments.seed, arguments.seeds, !arguments.no_shrink, for_seed, record)?;
     }
     drop(progress);
     print_excuses(&mut out, &excused)?;

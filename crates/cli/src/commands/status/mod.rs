@@ -5,7 +5,7 @@
 mod arguments;
 mod html;
 #[cfg(test)]
-mod tests;
+pub(crate) mod tests;
 mod text;
 mod watch;
 

@@ -7,7 +7,8 @@ use plan::routing::tunnel::opened::Opened;
 use plan::routing::tunnel::rules::{Rule, Source};
 use serde_json::{Value, json};
 
-use super::{Difference, MatchedRule, RoutingPlan, UrlMatch, differences, refusal, rerouted};
+use super::urls::{NumberedRule, Served, UrlMatch};
+use super::{Difference, RoutingPlan, differences, refusal};
 
 /// Renders the value of the plan's `ingresses` key.
 pub(crate) fn render(served: &RoutingPlan) -> Value {
@@ -19,14 +20,14 @@ pub(crate) fn render(served: &RoutingPlan) -> Value {
         "tunnels": served.tunnels().map(|one| tunnel(one, served)).collect::<Vec<_>>(),
         "unread": served.unread(),
         "hosts": hosts(served),
-        "urls": served.reached().iter().map(reached).collect::<Vec<_>>(),
+        "urls": served.reached(true).iter().map(reached).collect::<Vec<_>>(),
         "told": told(served),
     })
 }
 
 fn tunnel(tunnel: &TunnelRoutes, served: &RoutingPlan) -> Value {
     let object = tunnel.object.as_ref().map(|key| json!({ "namespace": key.namespace, "name": key.name }));
-    let rerouted = rerouted(tunnel).into_iter().map(|(key, change)| {
+    let rerouted = tunnel.rerouted.iter().map(|(key, change)| {
         json!({ "namespace": key.namespace, "name": key.name, "message": change.to_string() })
     });
     json!({
@@ -92,20 +93,24 @@ fn host(zone: &str, plan: &HostPlan) -> Value {
     json!({ "host": plan.host, "zone": zone, "outcome": outcome, "why": why, "writes": writes })
 }
 
-fn reached(reached: &UrlMatch) -> Value {
-    match &reached.rule {
-        Ok(MatchedRule { tunnel: (id, _), number, service, is_protected, is_refused, login }) => {
-            let mut json = json!({ "url": reached.url, "tunnel": shown(id), "rule": number, "service": service, "protected": is_protected });
-            if let Some(login) = login {
-                json["entry"] = json!(login.entry);
-            }
-            if *is_refused {
-                json["refused"] = true.into();
-            }
-            json
+fn reached(UrlMatch { url, served, login }: &UrlMatch) -> Value {
+    let mut json = match served {
+        Served::ByRule(NumberedRule { tunnel: (id, _), number, service, is_protected, .. }) => {
+            json!({ "url": url, "tunnel": shown(id), "rule": number, "service": service, "protected": is_protected })
         }
-        Err(why) => json!({ "url": reached.url, "unknown": why }),
+        // Scripts expect either a rule or `unknown`.
+        Served::ByWorker(route) => {
+            json!({ "url": url, "worker": route, "unknown": format!("the Worker of {route} answers") })
+        }
+        Served::Otherwise(why) => return json!({ "url": url, "unknown": why }),
+    };
+    if let Some(login) = login {
+        json["entry"] = json!(login.entry);
     }
+    if matches!(served, Served::ByRule(rule) if rule.is_refused) {
+        json["refused"] = true.into();
+    }
+    json
 }
 
 fn told(served: &RoutingPlan) -> Vec<Value> {

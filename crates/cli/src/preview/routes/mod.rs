@@ -3,34 +3,26 @@
 
 pub(crate) mod json;
 pub(crate) mod text;
+mod urls;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use kinds::cloudflared::Configuration;
-use kinds::hooks::access_application::split;
+use operator::preview::PredictedFacts;
 use plan::model::{Act, RouteKey, Write, is_placeholder_id};
-use plan::routing::index::preview::{LiveState, Routes, TunnelRoutes, UrlMatcher};
-use plan::routing::model::{Exposed, Notice, PathOutcome, UNAVAILABLE};
+use plan::routing::index::preview::{LiveState, Routes, TunnelRoutes};
+use plan::routing::model::{Exposed, Notice, UNAVAILABLE};
 use plan::routing::source::ingress::INGRESS;
-use plan::routing::tunnel::migration::{RoutingChange, routing_changes};
-use plan::trace::{Facts, LoginAt, login_at};
 use serde_json::Value;
 
 use super::counts::Counts;
 use crate::manifest::Location;
 
-/// Punctuation that is literal both in a URL path and in a regular expression.
-const PLAIN: &str = "/-_~";
-
-/// Replaces the `*` of a wildcard host in an example URL.
-const ANY_LABEL: &str = "any";
-
 /// The dry-run result for routes, and the selection of it to show.
 #[derive(Debug)]
 pub(crate) struct RoutingPlan {
     pub(crate) routes: Routes,
-    /// The applications and their policies, as they would be.
-    pub(crate) logins: Facts,
+    /// What the trace of a URL knows.
+    pub(crate) facts: PredictedFacts,
     /// The routes that the manifests affect, each with the location of the manifest.
     pub(crate) named: BTreeMap<RouteKey, Location>,
     /// Whether to show all routes.
@@ -50,29 +42,6 @@ pub(crate) enum Difference {
     New,
     /// The current rules were not read, or kflare does not manage them.
     Unknown,
-}
-
-/// The result of matching a URL against the tunnel rules.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct UrlMatch {
-    pub(crate) url: String,
-    /// The matching rule, or the reason why there is none.
-    pub(crate) rule: Result<MatchedRule, String>,
-}
-
-/// The tunnel rule that matches a URL.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct MatchedRule {
-    /// The tunnel's ID and display name.
-    pub(crate) tunnel: (String, String),
-    /// The rule's position, starting at 1.
-    pub(crate) number: usize,
-    pub(crate) service: String,
-    pub(crate) is_protected: bool,
-    /// Whether cloudflared answers 403, because the route's Access application does not cover the URL.
-    pub(crate) is_refused: bool,
-    /// The application that decides who may enter, if one covers the URL.
-    pub(crate) login: Option<LoginAt>,
 }
 
 impl RoutingPlan {
@@ -99,13 +68,11 @@ impl RoutingPlan {
     /// includes a tunnel that would be created although no route uses it yet.
     pub(crate) fn tunnels(&self) -> impl Iterator<Item = &TunnelRoutes> {
         let is_open = self.named.is_empty() && self.urls.is_empty();
-        let matcher = UrlMatcher::new(&self.routes);
-        let reached = self.urls.iter().filter_map(|url| matcher.reached(url).ok());
-        let reached: BTreeSet<&str> = reached.map(|found| found.tunnel.tunnel.id.as_str()).collect();
+        let reached = self.tunnels_of_urls();
         self.routes.tunnels.iter().filter(move |tunnel| {
             let is_shown = |one: &Exposed| is_open || self.is_shown(&one.route.key);
             let is_asked_for =
-                tunnel.exposed.iter().any(|one| is_shown(one)) || reached.contains(tunnel.tunnel.id.as_str());
+                tunnel.exposed.iter().any(|one| is_shown(one)) || reached.contains(&tunnel.tunnel.id);
             let is_made = self.all
                 && is_placeholder_id(&tunnel.tunnel.id)
                 && matches!(tunnel.live, LiveState::Known(_));
@@ -190,32 +157,6 @@ impl RoutingPlan {
     pub(crate) fn changes_rules(&self) -> bool {
         self.routes.tunnels.iter().any(|tunnel| self.changes(tunnel))
     }
-
-    /// Matches the `--url` values, and an example URL for each literal path of the selected routes.
-    pub(crate) fn reached(&self) -> Vec<UrlMatch> {
-        let exposed = self.routes.tunnels.iter().flat_map(|tunnel| &tunnel.exposed);
-        let shown = exposed.filter(|one| self.is_shown(&one.route.key));
-        let mut urls: Vec<String> = self.urls.clone();
-        let mut seen = BTreeSet::from_iter(urls.clone());
-        urls.extend(shown.flat_map(|one| urls_of(one)).filter(|url| seen.insert(url.clone())));
-        let matcher = UrlMatcher::new(&self.routes);
-        urls.into_iter().map(|url| UrlMatch { rule: self.reach(&matcher, &url), url }).collect()
-    }
-
-    fn reach(&self, matcher: &UrlMatcher<'_>, url: &str) -> Result<MatchedRule, String> {
-        let found = matcher.reached(url)?;
-        let tunnel = (found.tunnel.tunnel.id.clone(), called(found.tunnel));
-        let host = Configuration::host_of_url(url).map_err(|error| error.to_string())?;
-        let (_, path) = split(url.split_once("//").map_or(url, |(_, rest)| rest));
-        Ok(MatchedRule {
-            login: login_at(&self.logins, &host, path.split(['?', '#']).next().unwrap_or(path)),
-            tunnel,
-            number: found.number,
-            service: found.rule.service.clone(),
-            is_protected: found.rule.is_protected,
-            is_refused: found.is_refused,
-        })
-    }
 }
 
 /// A route's name, after its kind unless it is an Ingress.
@@ -254,35 +195,9 @@ pub(crate) fn is_reordered(tunnel: &TunnelRoutes) -> bool {
         && BTreeSet::from_iter(live) == BTreeSet::from_iter(wanted)
 }
 
-/// The changes in routing that the tunnel's routes get without an edit, each with the route that it concerns.
-pub(crate) fn rerouted(tunnel: &TunnelRoutes) -> Vec<(RouteKey, RoutingChange)> {
-    match &tunnel.live {
-        LiveState::Known(live) if !tunnel.is_others => routing_changes(&tunnel.exposed, live, &tunnel.rules),
-        _ => Vec::new(),
-    }
-}
-
 /// Whether a planned write is for routes rather than for one of kflare's custom resources.
 pub(crate) fn is_for_routes(act: &Act) -> bool {
     act.parts.iter().any(|part| kinds::kind(part.member.kind).is_none())
-}
-
-/// An example URL for each path that gets a rule, has a host and is not a regular expression.
-fn urls_of(exposed: &Exposed) -> impl Iterator<Item = String> {
-    let is_plain = |path: &str| {
-        path.starts_with('/') && path.chars().all(|c| c.is_ascii_alphanumeric() || PLAIN.contains(c))
-    };
-    let paths = exposed.paths.iter().filter(|path| !matches!(path.outcome, PathOutcome::Refused(_)));
-    let named =
-        paths.filter(move |path| !path.host.is_empty() && (path.path.is_empty() || is_plain(&path.path)));
-    named.map(|path| {
-        let host = path
-            .host
-            .strip_prefix('*')
-            .map_or_else(|| path.host.clone(), |rest| format!("{ANY_LABEL}{rest}"));
-        let path = if path.path.is_empty() { "/" } else { &path.path };
-        format!("https://{}{path}", host.to_ascii_lowercase())
-    })
 }
 
 /// The form in which rules are compared, which treats missing and empty fields alike.

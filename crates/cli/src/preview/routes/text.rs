@@ -13,9 +13,8 @@ use plan::routing::tunnel::rules::Source;
 use plan::trace::{Entry, LoginAt};
 use serde_json::Value;
 
-use super::{
-    Difference, MatchedRule, RoutingPlan, differences, is_reordered, label, refusal, rerouted, service_in,
-};
+use super::urls::{NumberedRule, Served, UrlMatch};
+use super::{Difference, RoutingPlan, differences, is_reordered, label, refusal, service_in};
 use crate::output::{Cell, Style, TableStyle, Tone, harmless, is_in_context, lines};
 
 /// Indentation of table rows.
@@ -117,7 +116,7 @@ fn rules(out: &mut String, served: &RoutingPlan, tunnel: &TunnelRoutes, style: S
         let (host, path) = (rule.host.as_deref().unwrap_or("*"), rule.path.as_deref().unwrap_or(""));
         [sign, (index + 1).to_string().into(), host.into(), path.into(), from.into(), service.into()]
     };
-    let shows_all = style.verbose || is_reordered(tunnel) || !rerouted(tunnel).is_empty();
+    let shows_all = style.verbose || is_reordered(tunnel) || !tunnel.rerouted.is_empty();
     let is_shown =
         |at: usize| shows_all || is_in_context(at, &differences, |it| *it != Difference::Unchanged);
     let shown = tunnel.rules.iter().enumerate().filter(|(at, _)| is_shown(*at));
@@ -140,7 +139,7 @@ fn rules(out: &mut String, served: &RoutingPlan, tunnel: &TunnelRoutes, style: S
     if hidden > 0 {
         let _ = writeln!(out, "{INDENT}({hidden} more without changes; --verbose shows all)");
     }
-    for (key, change) in rerouted(tunnel) {
+    for (key, change) in &tunnel.rerouted {
         let text = harmless(&format!("Routing changes for {}: {change}", key.member())).to_string();
         let _ = writeln!(out, "{INDENT}{}", Tone::Unsure.paint(&text, style.colour));
     }
@@ -235,13 +234,12 @@ fn plain(value: &Value) -> String {
 
 /// Shows the `--url` values and, with `has_examples`, a URL for each path.
 fn urls(out: &mut String, served: &RoutingPlan, has_examples: bool, style: Style) {
-    let mut reached = served.reached();
-    reached.retain(|reached| has_examples || served.urls.contains(&reached.url));
+    let reached = served.reached(has_examples);
     if reached.is_empty() {
         return;
     }
-    let row = |reached: &super::UrlMatch| match &reached.rule {
-        Ok(MatchedRule { tunnel: (_, tunnel), number, service, is_protected, is_refused, login }) => {
+    let row = |UrlMatch { url, served, login }: &UrlMatch| match served {
+        Served::ByRule(NumberedRule { tunnel: (_, tunnel), number, service, is_protected, is_refused }) => {
             let to = service_in(service).unwrap_or_else(|| service.clone());
             let to = if *is_refused {
                 "cloudflared answers 403, because the route's Access application does not cover the URL"
@@ -249,9 +247,13 @@ fn urls(out: &mut String, served: &RoutingPlan, has_examples: bool, style: Style
             } else {
                 to + &login_words(login.as_ref(), *is_protected)
             };
-            [reached.url.clone().into(), tunnel.clone().into(), number.to_string().into(), to.into()]
+            [url.clone().into(), tunnel.clone().into(), number.to_string().into(), to.into()]
         }
-        Err(why) => [reached.url.clone().into(), "".into(), "".into(), Cell::new(why, Tone::Unsure)],
+        Served::ByWorker(route) => {
+            let to = format!("the Worker of {route}{}", login_words(login.as_ref(), false));
+            [url.clone().into(), "".into(), "".into(), to.into()]
+        }
+        Served::Otherwise(why) => [url.clone().into(), "".into(), "".into(), Cell::new(why, Tone::Unsure)],
     };
     title(out, "Request routing", style);
     table(out, ["URL", "TUNNEL", "RULE", "BACKEND"], &reached.iter().map(row).collect::<Vec<_>>(), style);

@@ -10,6 +10,7 @@ mod faults;
 mod gateway;
 mod grants;
 mod ingress;
+pub(super) mod last_edit;
 mod mixed;
 mod moves;
 mod objects;

@@ -189,7 +189,11 @@ impl Overlay {
         };
         // Created objects are appended even if they do not match the list's filter. This is harmless, because callers
         // compare the key themselves.
-        let items = items.iter().filter_map(|item| now(&item)).chain(inner.made(place).cloned()).collect();
+        let rejected = inner.rejected_so_far(place, read);
+        let made = inner.made(place).filter(|object| {
+            !rejected.contains(object.pointer(wire).and_then(Value::as_str).unwrap_or_default())
+        });
+        let items = items.iter().filter_map(|item| now(&item)).chain(made.cloned()).collect();
         ReadResponse::Many { items, one_page: *one_page }
     }
 

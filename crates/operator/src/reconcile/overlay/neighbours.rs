@@ -137,6 +137,23 @@ impl Inner {
         }
     }
 
+    /// Returns the IDs of the creates that a read of routing must not see, because they would only succeed once a route has deleted
+    /// its own record.
+    pub(super) fn rejected_so_far(&self, place: &Collection, read: &Read) -> BTreeSet<&str> {
+        let is_of_routing = read.members.iter().all(|member| kinds::kind(member.kind).is_none());
+        let (Some(kind), Some(creates), true) =
+            (kinds::kind(place.0), self.neighbours.creates.get(place), is_of_routing)
+        else {
+            return BTreeSet::new();
+        };
+        let clashes = BTreeMap::from_iter(self.clashes(kind, place, creates));
+        creates
+            .iter()
+            .filter(|create| clashes.contains_key(&create.member))
+            .map(|create| create.id.as_str())
+            .collect()
+    }
+
     /// Compares each create with the objects that remain at the end of the plan, and with the earlier creates.
     fn clashes(&self, kind: &Kind, place: &Collection, creates: &[Create]) -> Vec<(MemberId, String)> {
         let (Some(first), Some(written)) = (creates.first(), self.objects.get(place)) else {

@@ -5,7 +5,8 @@ pub(crate) use kinds::names::ingress as key;
 
 pub(crate) const ANY_ROUTE: &str = "Ingress or HTTPRoute";
 
-pub(crate) const ANY_ROUTES: &str = "HTTPRoutes or Ingresses";
+/// Names the kinds of route in a message.
+pub const ANY_ROUTES: &str = "HTTPRoutes or Ingresses";
 
 /// Names a class in a message that is about no particular object.
 pub const CLASS: &str = "IngressClass or GatewayClass";

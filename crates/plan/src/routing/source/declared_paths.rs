@@ -35,6 +35,17 @@ impl DeclaredPath {
         Self { text: text.to_owned(), start, kind: path.kind, services }
     }
 
+    /// Whether it matches the path of a request. An expression is taken to match all that starts as it does.
+    pub(crate) fn covers(&self, path: &str) -> bool {
+        let rest = path.strip_prefix(self.start.trim_end_matches('/'));
+        match self.kind {
+            PathKind::Exact => path == self.start,
+            PathKind::Prefix | PathKind::Expression => {
+                rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
+            }
+        }
+    }
+
     /// Whether both match the same requests.
     pub(crate) fn is_same_path(&self, other: &Self) -> bool {
         match (self.kind, other.kind) {

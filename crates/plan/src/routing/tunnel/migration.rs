@@ -10,7 +10,7 @@ use super::live::LiveRule;
 use crate::RouteKey;
 use crate::limits::NAMES_SHOWN;
 use crate::routing::model::sources::key::PATH_MATCH;
-use crate::routing::model::{Exposed, Exposure, NOT_FOUND, PathKind, matches_all};
+use crate::routing::model::{Exposed, Exposure, KnownRules, NOT_FOUND, PathKind, matches_all};
 use crate::routing::tunnel::rules::{Rule, Source};
 
 /// A change in routing that needs no change to a manifest, with the way to keep the old behaviour.
@@ -79,11 +79,12 @@ pub enum RoutingChange {
 }
 
 /// Returns the changes from the `live` to the `wanted` rules of a tunnel, each with the Ingress that it concerns.
-#[must_use]
-pub fn routing_changes(
+/// `edited` has the rules of the manifests that are replaced, whose changes are the user's own.
+pub(crate) fn routing_changes(
     all: &[Arc<Exposed>],
     live: &[Value],
     wanted: &[Rule],
+    edited: &KnownRules,
 ) -> Vec<(RouteKey, RoutingChange)> {
     let live: Vec<LiveRule<'_>> = live.iter().map(LiveRule::read).collect();
     let services: BTreeMap<_, _> = live.iter().map(|rule| ((rule.host, rule.path), rule.service)).collect();
@@ -95,7 +96,10 @@ pub fn routing_changes(
             let host = exposure.host.as_deref();
             let is_replaced = |former: &&String| {
                 let place = (host, Some(former.as_str()));
-                services.get(&place) == Some(&exposure.service.as_str()) && !places.contains(&place)
+                let rule = || (exposure.host.clone(), Some(String::clone(former)), exposure.service.clone());
+                services.get(&place) == Some(&exposure.service.as_str())
+                    && !places.contains(&place)
+                    && !edited.contains_key(&rule())
             };
             let change =
                 exposure.former.iter().find(is_replaced).and_then(|former| of_path(exposure, former));

@@ -13,11 +13,11 @@ fn check(yaml: &str, expected: &Expect) {
     let world = World::read(yaml);
     let all = world.exposed();
     let wanted = assemble(&all, &world.live, &RetainedRules::new(), "cluster.local").rules;
-    let changes = routing_changes(&all, &world.live, &wanted);
+    let changes = routing_changes(&all, &world.live, &wanted, &Default::default());
     let lines: Vec<String> = changes.iter().map(|(key, change)| format!("{key}: {change}\n")).collect();
     expected.assert_eq(&lines.concat());
     let applied: Vec<Value> = wanted.iter().map(Rule::to_json).collect();
-    assert_eq!(routing_changes(&all, &applied, &wanted), []);
+    assert_eq!(routing_changes(&all, &applied, &wanted, &Default::default()), []);
 }
 
 #[test]

@@ -425,7 +425,8 @@ fn add_attachment(
     } else {
         let disabled = attachment.is_disabled.then(|| State::Warning.because("its spec disables it"));
         let link = Step::Origin.link_of(&resource.id, health.or_worse(disabled));
-        let domain = Domain { link, has_record: attachment.has_record, is_attached: attachment.is_attached };
+        let resource::Attachment { has_record, is_attached, is_disabled, .. } = *attachment;
+        let domain = Domain { link, has_record, is_attached, is_disabled };
         push(&mut facts.host_mut(&attachment.host).domains, domain);
     }
 }

@@ -134,7 +134,10 @@ impl Manifest<'_> {
         let held = facts.held(&id).filter(|held| held.outage.is_some()).cloned();
         match (refusal, judged.chain(held).reduce(|worst, next| worst.or_worse([next]))) {
             // The mistakes of a route do not affect a host that it may not use.
-            (Some(refusal), _) => Some((State::Warning.because(&refusal.message), Asks::Host)),
+            (Some(refusal), _) => {
+                let why = format!("{}: {}", refusal.reason.name(), refusal.message);
+                Some((State::Warning.because(why), Asks::OthersHost))
+            }
             (None, Some(worst)) => Some((worst, Asks::for_paths(paths))),
             // An Ingress that is served has a notice for each host that it asks for in vain.
             (None, None) if facts.was_served(&id) && !self.source.route.is_optional => None,

@@ -1,6 +1,7 @@
 //! Reduces Cloudflare's responses to facts, one object at a time.
 
 use std::collections::BTreeMap;
+use std::net::IpAddr;
 use std::sync::Arc;
 
 use cf_api::error::Class;
@@ -115,7 +116,13 @@ impl Live {
             self.asked.iter().filter(|(subject, _)| of_account(subject)).all(|(_, is_read)| *is_read)
         };
         self.logins.retain(|account, _| is_known(account));
-        self.logins.values_mut().for_each(Logins::judge);
+        for logins in self.logins.values_mut() {
+            let listed = std::mem::take(&mut logins.applications);
+            if self.is_predicted {
+                logins.applications.clone_from(&listed);
+            }
+            logins.judge(listed);
+        }
     }
 
     fn fail(&mut self, read: &LiveRead, fault: &ReadFault) {
@@ -218,7 +225,23 @@ impl Records {
         self.targets.extend(target.clone());
         // Cloudflare proxies all addresses of a name if one is proxied.
         let is_proxied = object["proxied"] == true;
-        self.addresses.entry(name.into()).or_insert(Record { target, is_proxied }).is_proxied |= is_proxied;
+        let is_private = as_text(&object["content"]).parse().is_ok_and(is_private);
+        let record = self.addresses.entry(name.into()).or_insert(Record { target, is_proxied, is_private });
+        record.is_proxied |= is_proxied;
+        record.is_private &= is_private;
+    }
+}
+
+fn is_private(address: IpAddr) -> bool {
+    match address {
+        IpAddr::V4(address) => {
+            // 100.64.0.0/10 is for carriers, and for VPNs such as Tailscale.
+            let is_shared = matches!(address.octets(), [100, 64..128, ..]);
+            address.is_private() || address.is_loopback() || address.is_link_local() || is_shared
+        }
+        IpAddr::V6(address) => {
+            address.is_unique_local() || address.is_loopback() || address.is_unicast_link_local()
+        }
     }
 }
 
@@ -260,7 +283,7 @@ fn pool(object: &Value) -> Pool {
     }
     let read = |origin: &&Value| {
         let address = canonical(as_text(&origin["address"]));
-        let name = if address.parse::<std::net::IpAddr>().is_ok() { String::new() } else { address };
+        let name = if address.parse::<IpAddr>().is_ok() { String::new() } else { address };
         (PoolOrigin::Address(name), origin["header"]["Host"][0].as_str().map(canonical))
     };
     Pool {
@@ -335,8 +358,8 @@ impl Logins {
         self.applications.insert(as_text(&object["id"]).to_owned(), application);
     }
 
-    fn judge(&mut self) {
-        for listed in std::mem::take(&mut self.applications).into_values() {
+    fn judge(&mut self, applications: BTreeMap<String, ListedApplication>) {
+        for listed in applications.into_values() {
             let application = Arc::new(Application {
                 id: MemberId { kind: APPLICATION_KIND, key: Key::new("", &listed.name) },
                 health: Health::OK,

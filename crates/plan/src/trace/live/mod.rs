@@ -13,6 +13,7 @@
 pub(super) mod dns;
 mod fold;
 pub(super) mod login;
+pub(super) mod planned;
 mod reads;
 mod state;
 pub(super) mod tunnel;

@@ -76,6 +76,13 @@ impl Wanted {
         }
     }
 
+    /// Adds the wildcards of applications, because they also cover the hosts that were made in the dashboard.
+    pub fn add_wildcards(&mut self, facts: &Facts) {
+        for (address, _) in facts.hosts.get(ANY).iter().flat_map(|named| &named.applications) {
+            self.hosts.entry(split(address).0.into()).or_default();
+        }
+    }
+
     /// Whether there is no host.
     #[must_use]
     pub fn is_empty(&self) -> bool {
@@ -414,11 +421,15 @@ impl Round<'_> {
         for application in logins.applications.values().filter(|one| one.addresses.keys().any(is_wanted)) {
             has_providers |= !application.policies.providers.is_empty();
             for listed in &application.policies.listed {
-                let Listed::Reusable(reference) = listed else { continue };
-                let policy = logins.policy(reference);
-                // A dry run changes a policy only in its own list.
-                has_policies |= policy.is_none() || self.live.is_predicted;
-                rules.extend(policy.map(|policy| &policy.rules));
+                match listed {
+                    Listed::Own(policy) => rules.push(&policy.rules),
+                    Listed::Reusable(reference) => {
+                        let policy = logins.policy(reference);
+                        // A dry run changes a policy only in its own list.
+                        has_policies |= policy.is_none() || self.live.is_predicted;
+                        rules.extend(policy.map(|policy| &policy.rules));
+                    }
+                }
             }
         }
         let has_groups = rules.iter().any(|rules| rules.groups().next().is_some());

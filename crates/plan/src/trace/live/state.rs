@@ -74,11 +74,13 @@ pub(super) struct Records {
     pub(super) targets: BTreeSet<Arc<str>>,
 }
 
-#[derive(Debug)]
+#[derive(Debug, PartialEq, Eq)]
 pub(super) struct Record {
     /// `None` for an address.
     pub(super) target: Option<Arc<str>>,
     pub(super) is_proxied: bool,
+    /// Whether the internet reaches none of its addresses.
+    pub(super) is_private: bool,
 }
 
 #[derive(Debug)]
@@ -96,6 +98,8 @@ pub(in crate::trace) enum TunnelStatus {
     /// It has never had a connection.
     Inactive,
     Down,
+    /// A dry run has deleted its cloudflared.
+    Stopped,
     /// It was deleted, or the account never had it.
     Missing,
 }
@@ -107,7 +111,7 @@ pub(super) struct TunnelRules(pub(super) Vec<(usize, WrittenRule)>);
 /// The Access objects of an account.
 #[derive(Debug, Default)]
 pub(super) struct Logins {
-    /// By ID.
+    /// By ID. Once they are judged, only a dry run keeps them.
     pub(super) applications: BTreeMap<String, ListedApplication>,
     pub(super) policies: BTreeMap<String, Policy>,
     pub(super) groups: BTreeMap<String, Rules>,
@@ -141,7 +145,7 @@ pub(in crate::trace) struct AccessSettings<'l> {
     pub(super) denies_uncovered: bool,
 }
 
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(super) struct ListedApplication {
     pub(super) name: String,
     /// Each with the patterns of the paths that its overrides make public.
@@ -191,7 +195,7 @@ pub(super) fn tunnel_of(target: &str) -> Option<&str> {
 impl Records {
     /// Returns the record that answers for a host, with its name. A record of any type hides the wildcards above it, but on
     /// Cloudflare's standard name servers, a name that only has records below it does not.
-    fn answering(&self, host: &str) -> Option<(&str, &Record)> {
+    pub(super) fn answering(&self, host: &str) -> Option<(&str, &Record)> {
         let exists = |name: &str| self.names.contains(&digest(name));
         let mut name = host.to_owned();
         if !exists(host) {
@@ -301,7 +305,7 @@ impl Live {
         match (records, record) {
             (None, _) => (Destination::Unknown(zone), None),
             (Some(_), None) => (Destination::Nowhere, None),
-            (Some(_), Some((_, Record { target, is_proxied }))) => {
+            (Some(_), Some((_, Record { target, is_proxied, .. }))) => {
                 let tunnel = target.as_deref().and_then(tunnel_of).map(Destination::Tunnel);
                 (tunnel.unwrap_or(Destination::Elsewhere(target.as_deref())), Some(*is_proxied))
             }
@@ -322,18 +326,16 @@ impl Live {
         matches!(self.resolve(self.zone_of(alias)?, alias).destination, Destination::Nowhere).then_some(alias)
     }
 
+    /// Whether a host is in none of the zones. A token that sees no zone at all says nothing about that.
+    pub(in crate::trace) fn lacks_zone(&self, host: &str) -> bool {
+        self.has_all_zones
+            && !self.zones.is_empty()
+            && !domains(host).any(|name| self.zones.contains_key(name))
+    }
+
     /// Whether a CNAME points at this name.
     pub(super) fn is_alias(&self, name: &str) -> bool {
         self.records.values().any(|records| records.targets.contains(name))
-    }
-
-    /// The names whose records lead to a tunnel, whether a manifest asks for them or not.
-    pub(in crate::trace) fn tunnel_hosts(&self) -> impl Iterator<Item = &str> {
-        let names = self.records.values().flat_map(|records| records.addresses.keys().map(|name| &**name));
-        names.filter(|name| {
-            let resolved = self.zone_of(name).map(|zone| self.resolve(zone, name));
-            resolved.is_some_and(|resolved| matches!(resolved.destination, Destination::Tunnel(_)))
-        })
     }
 
     pub(in crate::trace) fn tunnel(&self, id: &str) -> Option<&Tunnel> {

@@ -60,6 +60,10 @@ pub(in crate::trace) fn links(
         (status, _) => status == TunnelStatus::Connected,
     };
     let connector = match own {
+        _ if tunnel.status == TunnelStatus::Stopped => {
+            let why = "kflare deletes it, because the Tunnel loses spec.cloudflared.managed; keep that, unless another cloudflared runs";
+            Step::Connector.link("cloudflared", Health::down(Reason::TunnelDown, why))
+        }
         Some(own) => tunnel::connector_of(facts, own, Some(is_connected)),
         None if is_connected => Step::Connector.link("cloudflared", Health::OK),
         None => Step::Connector.link("cloudflared", Health::down(Reason::TunnelDown, NO_CONNECTION)),

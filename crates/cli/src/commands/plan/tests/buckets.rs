@@ -43,13 +43,13 @@ fn a_plan_says_when_a_bucket_becomes_public_or_loses_objects() {
         expect_test::expect![[r#"
                   Cloudflare will delete every object under "tmp/" once it is 7 days old (lifecycle rule "old").
                   R2Bucket it becomes public at https://cdn.example.com.
-            Plan: 3 to create, 0 to change, 0 to delete, 1 to update in Kubernetes only; stored data becomes public; stored data will expire.
+            Plan: 3 to create, 0 to change, 0 to delete, 1 to update in Kubernetes only; 1 host is new and public; stored data becomes public; stored data will expire.
             Plan: 0 to create, 2 to change, 0 to delete.
                   This change destroys data.
                   Cloudflare will delete every object in the bucket once it is 7 days old (lifecycle rule "old").
                   R2Bucket it becomes public at https://cdn.example.com.
             Note: --fail-on-data-loss: the change of R2Bucket default/it destroys data.
-            Plan: 0 to create, 2 to change, 0 to delete; stored data becomes public; stored data will expire.
+            Plan: 0 to create, 2 to change, 0 to delete; 1 host is new and public; stored data becomes public; stored data will expire.
             Plan: 0 to create, 1 to change, 0 to delete.
             Plan: 0 to create, 0 to change, 3 to delete"#]].assert_eq(&shown);
     });

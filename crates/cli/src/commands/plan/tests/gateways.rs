@@ -119,7 +119,13 @@ fn new_routes_show_their_hosts_and_warnings() {
 
                 Note: HTTPRoute default/orphan references Gateway default/egde, which was not found.
                 Note: assuming that the controller of Gateway default/proxy accepts HTTPRoute default/published.
-                Plan: 4 to create, 1 to change, 0 to delete, 1 to update in Kubernetes only, 2 blocked.
+
+                Visitors
+                ! native.example.com is new and public
+                ! published.example.com is new and public
+                      no AccessApplication covers it
+
+                Plan: 4 to create, 1 to change, 0 to delete, 1 to update in Kubernetes only, 2 blocked; 2 hosts are new and public.
                 kflare would send 2 writes to Cloudflare and 1 patch to Kubernetes. Planning took 6 reads.
             "#]],
         );
@@ -173,7 +179,11 @@ fn the_tunnel_of_a_gateway_is_created_and_deleted_with_it() {
                   URL                        TUNNEL        RULE  BACKEND
                   https://team.example.com/  default/team  1     Service default/origin port 80
 
-                Plan: 3 to create, 1 to change, 0 to delete, 3 to update in Kubernetes only.
+                Visitors
+                ! team.example.com is new and public
+                      no AccessApplication covers it
+
+                Plan: 3 to create, 1 to change, 0 to delete, 3 to update in Kubernetes only; 1 host is new and public.
                 kflare would send 3 writes to Cloudflare and 7 patches to Kubernetes. Planning took 12 reads.
             "#]],
         );

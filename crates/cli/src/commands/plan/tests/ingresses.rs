@@ -141,7 +141,11 @@ fn a_new_ingress_and_then_what_a_run_makes_of_it() {
                   https://app.example.com/     edge    3     Service default/web port 80
                   https://app.example.com/api  edge    2     Service default/api port 8080
 
-                Plan: 3 to create, 1 to change, 0 to delete, 1 to update in Kubernetes only.
+                Visitors
+                ! app.example.com is new and public
+                      no AccessApplication covers it
+
+                Plan: 3 to create, 1 to change, 0 to delete, 1 to update in Kubernetes only; 1 host is new and public.
                 kflare would send 3 writes to Cloudflare and 1 patch to Kubernetes. Planning took 6 reads.
             "#]],
         );
@@ -195,7 +199,11 @@ fn an_edit_moves_rules_and_records_of_hosts() {
                   https://shop.example.com/    edge    3     Service default/web port 80
                   https://shop.example.com/v2  edge    2     Service default/api port 8080
 
-                Plan: 2 to create, 1 to change, 2 to delete.
+                Visitors
+                ! shop.example.com is new and public
+                      no AccessApplication covers it
+
+                Plan: 2 to create, 1 to change, 2 to delete; 1 host is new and public.
                 kflare would send 2 writes to Cloudflare and 0 patches to Kubernetes. Planning took 6 reads.
             "#]],
         );
@@ -323,7 +331,7 @@ fn a_bad_annotation_keeps_what_stands() {
                   ! TransformFailed: invalid value "yes please" for annotation cloudflare-tunnel-ingress-controller.strrl.dev/proxy-ssl-verify, available values: "on" or "off"; the existing tunnel rules are kept
 
                 Plan: 0 to create, 0 to change, 0 to delete, 1 blocked.
-                kflare would send 0 writes to Cloudflare and 0 patches to Kubernetes. Planning took 4 reads.
+                kflare would send 0 writes to Cloudflare and 0 patches to Kubernetes. Planning took 6 reads.
             "#]],
         );
         assert_eq!(code(&findings), BLOCKED);
@@ -341,10 +349,10 @@ fn an_ingress_of_another_class_is_passed_over() {
             &expect![[r#"
                 Note: kflare does not serve the class of Ingress default/app: it gets no rules, and any that kflare created are removed.
                 No changes.
-                kflare would send 0 writes to Cloudflare and 0 patches to Kubernetes. Planning took 0 reads.
+                kflare would send 0 writes to Cloudflare and 0 patches to Kubernetes. Planning took 3 reads.
             "#]],
         );
-        assert_eq!((code(&findings), findings.reads), (0, 0));
+        assert_eq!(code(&findings), 0);
     });
 }
 

@@ -2,12 +2,14 @@
 
 pub(crate) mod access_routes;
 mod attribution;
+mod audiences;
 pub(crate) mod balancers;
 mod bills;
 mod buckets;
 pub(crate) mod clusters;
 mod doubts;
 mod exported;
+mod gate;
 pub(crate) mod gateways;
 mod generated_secrets;
 mod hostile;
@@ -32,6 +34,8 @@ mod visitors;
 mod workers;
 
 use harness::world::{Options, World};
+use kinds::Key;
+use plan::MemberId;
 use plan::routing::model::config::{DefaultTunnel, DefaultTunnelAccess, RoutingConfig};
 use plan::routing::model::sources::SourceSettings;
 

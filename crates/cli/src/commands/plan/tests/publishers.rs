@@ -56,10 +56,12 @@ fn a_plan_shows_the_records_that_a_service_changes() {
             Note: Service default/typo: host "typo.example.org": it is in no zone that the token can access; correct it, or leave it out with spec.domains of the DNSPublisher.
 
             Visitors
+            ! new.example.com is new and public
+                  no AccessApplication covers it
               old.example.com is withdrawn
                   no manifest asks for it
 
-            Plan: 2 to create, 1 to change, 2 to delete.
+            Plan: 2 to create, 1 to change, 2 to delete; 1 host is new and public.
         "#]].assert_eq(&text::changes(&findings, Style::default()));
         let findings = ask(world, Ask::delete(&web("192.0.2.1"))).await.unwrap();
         let publisher = json::render(&findings)["objects"]

@@ -112,6 +112,11 @@ fn deleting_a_zone_waits_or_lists_what_is_lost_with_it() {
             - DNSRecord default/www  a.yaml:6
                   will delete A www.example.com 192.0.2.1 from Cloudflare
 
+            Visitors
+              kept.example.com is withdrawn
+              www.example.com is withdrawn
+                  no manifest asks for it
+
             Plan: 0 to create, 0 to change, 2 to delete, 1 to retain, 3 more objects lost.
         "#]]
         .assert_eq(&text(&findings));

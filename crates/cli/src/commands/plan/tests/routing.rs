@@ -1,10 +1,14 @@
 //! Tests which backend a plan finds for a URL, and plans of Ingresses before kflare is installed.
 
-use plan::routing::index::preview::UrlMatcher;
-
 use super::ingresses::{SHOP, furnish, options};
 use super::output::code;
 use super::*;
+
+async fn service_at(world: &World, manifests: &str, path: &str) -> String {
+    let url = format!("https://app.example.com{path}");
+    let findings = ask(world, Ask { urls: &[&url], ..Ask::apply(manifests) }).await.unwrap();
+    json::render(&findings)["ingresses"]["urls"][0]["service"].to_string()
+}
 
 #[test]
 fn a_request_reaches_only_the_backend_of_its_path() {
@@ -26,13 +30,9 @@ fn a_request_reaches_only_the_backend_of_its_path() {
             ("/admin|/debug(", "ImplementationSpecific", "/debug", ":503"),
         ] {
             let manifests = SHOP.replace("/api, pathType: Prefix", &format!("'{path}', pathType: {kind}"));
-            let routes = ask(world, Ask::apply(&manifests)).await.unwrap().served.unwrap().routes;
             for request in requests.split(' ') {
-                let rule = UrlMatcher::new(&routes)
-                    .reached(&format!("https://app.example.com{request}"))
-                    .unwrap()
-                    .rule;
-                assert!(rule.service.contains(backend), "{request} matches {rule}");
+                let service = service_at(world, &manifests, request).await;
+                assert!(service.contains(backend), "{request} reaches {service}");
             }
         }
     });
@@ -76,15 +76,6 @@ fn a_path_that_is_removed_beside_a_paused_ingress_is_not_shown_as_kept() {
         let paused = SHOP.replace("{name: app}", "{name: old, annotations: {kflare.dev/paused: 'true'}}");
         apply(world, &paused.replace("app.example", "old.example"));
         run(world).await;
-        let findings = ask(world, Ask::apply(&SHOP.replace("path: /api", "path: /v2"))).await.unwrap();
-        let routes = findings.served.unwrap().routes;
-        assert!(
-            UrlMatcher::new(&routes)
-                .reached("https://app.example.com/api")
-                .unwrap()
-                .rule
-                .service
-                .contains("//web.")
-        );
+        assert!(service_at(world, &SHOP.replace("path: /api", "path: /v2"), "/api").await.contains("//web."));
     });
 }

@@ -78,6 +78,9 @@ fn the_order_is_shown_before_and_after_and_the_operator_sends_the_same_writes() 
               +      -      4  WAFCustomRule default/d
                      3      5  WAFCustomRule default/b
 
+            Visitors
+            ? this view cannot judge WAF and redirect rules: WAFCustomRule default/c, WAFCustomRule default/d
+
             Plan: 1 to create, 1 to change, 0 to delete.
         "#]]
         .assert_eq(&text::changes(&findings, Style::default()));
@@ -126,6 +129,10 @@ fn a_long_phase_shows_only_the_rules_near_a_change() {
               +      -      6  WAFCustomRule default/r29
 
             Note: the effect of these manifests on WAFCustomRule default/r10, WAFCustomRule default/r11, WAFCustomRule default/r12, WAFCustomRule default/r13, WAFCustomRule default/r14 and 20 more is unknown, because of an error that also occurs without them: cannot create the rule: exceeded the maximum number of rules in the phase http_request_firewall_custom: 6 out of 5 (50001).
+
+            Visitors
+            ? this view cannot judge WAF and redirect rules: WAFCustomRule default/r29
+
             Plan: 1 to create, 0 to change, 0 to delete.
         "#]]
         .assert_eq(&text::changes(&findings, Style::default()));

@@ -72,7 +72,12 @@ fn tunnels_that_are_yet_to_be_made_have_rules_and_records() {
               https://a.example.com/  edge/one  1     Service default/web port 80
               https://b.example.com/  edge/two  1     Service default/web port 80
 
-            Plan: 6 to create, 2 to change, 0 to delete, 4 to update in Kubernetes only.
+            Visitors
+            ! a.example.com is new and public
+            ! b.example.com is new and public
+                  no AccessApplication covers it
+
+            Plan: 6 to create, 2 to change, 0 to delete, 4 to update in Kubernetes only; 2 hosts are new and public.
             kflare would send 5 writes to Cloudflare and 12 patches to Kubernetes. Planning took 9 reads.
         "#]]);
     })

@@ -379,6 +379,9 @@ fn an_edit_is_blocked_while_the_token_is_rate_limited() {
             ! DNSRecord default/www  a.yaml:1
                   RateLimited: cannot list the existing objects: Cloudflare answered HTTP 429, and its rate limit blocks the token until 2026-01-01T00:00:21Z
 
+            Visitors
+            ? this view is incomplete: cannot read the zones: Cloudflare answered HTTP 429, and its rate limit blocks the token until 2026-01-01T00:00:26Z
+
             Plan: 0 to create, 0 to change, 0 to delete, 3 blocked.
         "#]].assert_eq(&text::changes(&findings, Style::default()));
     });
@@ -415,10 +418,12 @@ fn a_plan_says_when_the_token_may_not_see_what_it_would_create_or_leave_open() {
                   Not checked: what serves web.example.com (the token sees no zone for it)
 
             Visitors
+            ! web.example.com becomes public
+                  no Access application covers it
             ? this view is incomplete: cannot read the zones: the token may lack "Zone: Read": Authentication error (10000)
               changes in the dashboard may be missed: cannot read the Zero Trust organization: the token may lack "Access: Organizations, Identity Providers, and Groups: Read": Authentication error (10000)
 
-            Plan: 0 to create, 0 to change, 2 to delete.
+            Plan: 0 to create, 0 to change, 2 to delete; 1 host becomes public.
         "#]].assert_eq(&text::changes(&findings, Style::default()));
     });
 }

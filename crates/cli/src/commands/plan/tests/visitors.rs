@@ -13,32 +13,34 @@ use serde_json::json;
 use super::clusters::{perform, with_options};
 use super::*;
 
-const HOST: &str = "shop.example.com";
-const ME: &str = "{email: {email: me@example.com}}";
-const RULE: &str = "{hostname: shop.example.com, service: 'http://web.default.svc:80'}";
+pub(super) const HOST: &str = "shop.example.com";
+pub(super) const ME: &str = "{email: {email: me@example.com}}";
+pub(super) const RULE: &str = "{hostname: shop.example.com, service: 'http://web.default.svc:80'}";
 const OTHER_RULE: &str = "{hostname: other.example.com, service: 'http://web.default.svc:80'}";
 
 /// Long enough for a handover, a rename's grace period and a peer's answer.
 const APPLIED_WITHIN: Duration = Duration::from_secs(10 * 60);
 
-fn object(api: &str, kind: &str, metadata: &str, spec: &str) -> String {
+pub(super) fn object(api: &str, kind: &str, metadata: &str, spec: &str) -> String {
     format!("---\n{{apiVersion: {api}, kind: {kind}, metadata: {{name: {metadata}}}, spec: {{{spec}}}}}\n")
 }
 
-fn resource(kind: &str, metadata: &str, spec: &str) -> String {
+pub(super) fn resource(kind: &str, metadata: &str, spec: &str) -> String {
     let parent = match kind {
-        "DNSRecord" | "LoadBalancer" => "zoneRef: {name: example-com}, ",
+        "DNSRecord" | "LoadBalancer" | "WAFCustomRule" | "WorkerCustomDomain" | "WorkerRoute" => {
+            "zoneRef: {name: example-com}, "
+        }
         "TunnelConfiguration" => "",
         _ => "accountRef: {name: main}, ",
     };
     object(kinds::names::API_VERSION, kind, metadata, &format!("{parent}{spec}"))
 }
 
-fn tunnel(name: &str) -> String {
+pub(super) fn tunnel(name: &str) -> String {
     resource("Tunnel", name, &format!("name: {name}"))
 }
 
-fn class(tunnel: &str) -> String {
+pub(super) fn class(tunnel: &str) -> String {
     let parameters = format!(
         "{{apiGroup: kflare.dev, kind: Tunnel, name: {tunnel}, namespace: default, scope: Namespace}}"
     );
@@ -46,7 +48,7 @@ fn class(tunnel: &str) -> String {
     object("networking.k8s.io/v1", "IngressClass", tunnel, &spec)
 }
 
-fn ingress(class: &str, service: &str, annotations: &str) -> String {
+pub(super) fn ingress(class: &str, service: &str, annotations: &str) -> String {
     let path = format!(
         "{{path: /, pathType: Prefix, backend: {{service: {{name: {service}, port: {{number: 80}}}}}}}}"
     );
@@ -54,7 +56,7 @@ fn ingress(class: &str, service: &str, annotations: &str) -> String {
     object("networking.k8s.io/v1", "Ingress", &format!("shop, annotations: {{{annotations}}}"), &spec)
 }
 
-fn gateway_object(kind: &str, name: &str, spec: &str) -> String {
+pub(super) fn gateway_object(kind: &str, name: &str, spec: &str) -> String {
     object("gateway.networking.k8s.io/v1", kind, name, spec)
 }
 
@@ -75,15 +77,15 @@ fn http_route(parent: &str, host: &str) -> String {
     )
 }
 
-fn configuration(tunnel: &str, rule: &str) -> String {
+pub(super) fn configuration(tunnel: &str, rule: &str) -> String {
     resource("TunnelConfiguration", tunnel, &format!("tunnelRef: {{name: {tunnel}}}, ingress: [{rule}]"))
 }
 
-fn record(name: &str, spec: &str) -> String {
+pub(super) fn record(name: &str, spec: &str) -> String {
     resource("DNSRecord", name, &format!("name: {name}, {spec}"))
 }
 
-fn tunnel_record(name: &str, tunnel: &str) -> String {
+pub(super) fn tunnel_record(name: &str, tunnel: &str) -> String {
     record(name, &format!("type: CNAME, tunnelRef: {{name: {tunnel}}}"))
 }
 
@@ -100,11 +102,11 @@ fn balancer(more: &str) -> String {
     resource("LoadBalancer", "shop", &format!("name: {HOST}, {pools}, {more}"))
 }
 
-fn policy(rule: &str) -> String {
+pub(super) fn policy(rule: &str) -> String {
     resource("AccessPolicy", "staff", &format!("name: Staff, decision: allow, include: [{rule}]"))
 }
 
-fn application() -> String {
+pub(super) fn application() -> String {
     resource(
         "AccessApplication",
         "shop",
@@ -113,7 +115,7 @@ fn application() -> String {
 }
 
 #[derive(Clone)]
-enum Edit {
+pub(super) enum Edit {
     Apply(String),
     Delete(String),
 }
@@ -205,7 +207,7 @@ fn of_resources() -> [SetUp; 3] {
     ]
 }
 
-async fn serve(world: &mut World, manifests: &str) {
+pub(super) async fn serve(world: &mut World, manifests: &str) {
     apply(world, manifests);
     world.advance(Duration::from_secs(120)).await;
     for tunnel in world.cloudflare.tunnels().iter().filter(|tunnel| tunnel["status"] == "inactive") {
@@ -215,7 +217,7 @@ async fn serve(world: &mut World, manifests: &str) {
 }
 
 /// Runs `test` in a cluster that serves these manifests, beside the tunnels `blue` and `spare` and a login for [`HOST`].
-fn serving(manifests: &str, has_standby: bool, test: impl AsyncFnOnce(&mut World)) {
+pub(super) fn serving(manifests: &str, has_standby: bool, test: impl AsyncFnOnce(&mut World)) {
     with_options("gateway=on", "apply ../load_balancer/zone.yaml", async |runner| {
         let login = policy(ME) + &application();
         // A class makes the routes the owners of its tunnel's rules.
@@ -238,7 +240,7 @@ fn visit(world: &World) -> Option<Entry> {
     Edge::new(&world.kubernetes, &world.cloudflare).visit(HOST, "/")
 }
 
-async fn plan_of(world: &mut World, edit: &Edit) -> Findings {
+pub(super) async fn plan_of(world: &mut World, edit: &Edit) -> Findings {
     // A running operator would renew its Lease meanwhile.
     world.crash();
     let findings = match edit {
@@ -249,7 +251,7 @@ async fn plan_of(world: &mut World, edit: &Edit) -> Findings {
     findings.unwrap()
 }
 
-async fn carry_out(world: &mut World, edit: &Edit) {
+pub(super) async fn carry_out(world: &mut World, edit: &Edit) {
     match edit {
         Edit::Apply(manifests) => apply(world, manifests),
         Edit::Delete(manifests) => {
@@ -277,7 +279,7 @@ fn check_table(set_ups: [SetUp; 3], expected: &expect_test::Expect) {
                 assert_eq!(visit(world), Some(Entry::Login), "{name}");
                 let findings = plan_of(world, edit).await;
                 let effects = Vec::from_iter(
-                    findings.visitors.changes.iter().map(|change| (&*change.host, change.effect)),
+                    findings.visitors.view.changes.iter().map(|change| (&*change.host, change.effect)),
                 );
                 carry_out(world, edit).await;
                 let is_right = match (visit(world), effects.as_slice()) {
@@ -291,6 +293,7 @@ fn check_table(set_ups: [SetUp; 3], expected: &expect_test::Expect) {
                 assert!(is_right, "{name}, {edit_name}: the edge shows {:?} after\n{text}", visit(world));
                 let said = findings
                     .visitors
+                    .view
                     .changes
                     .first()
                     .map(|change| format!(" {:?}: {}", change.effect, change.message));
@@ -398,6 +401,11 @@ fn the_view_is_in_every_format_and_has_the_hosts_that_were_made_in_the_dashboard
                   "message": "it leads to tunnel spare: the tunnel has no rule for it in Cloudflare"
                 }
               ],
+              "failures": [],
+              "otherChanges": [],
+              "policies": [],
+              "unjudgedHosts": [],
+              "unjudgedRules": [],
               "unread": []
             }
         "#]]
@@ -425,7 +433,7 @@ fn a_plan_names_the_hosts_that_lose_their_service_their_alias_or_their_users() {
             Edit::Apply(object("v1", "Service", "web", "ports: [{name: http, port: 8080}]")),
             Edit::Apply(policy(ME).replace("allow", "deny")),
         ] {
-            let changes = plan_of(world, &edit).await.visitors.changes;
+            let changes = plan_of(world, &edit).await.visitors.view.changes;
             let hosts = changes
                 .iter()
                 .map(|change| format!("{} {:?}: {}", change.host, change.effect, change.message));
@@ -433,7 +441,7 @@ fn a_plan_names_the_hosts_that_lose_their_service_their_alias_or_their_users() {
         }
         expect![[r#"
             shop.example.com Down: no route of the tunnel matches this host and path; add one; wiki.example.com Down: it leads to tunnel spare: the tunnel has no rule for it in Cloudflare
-            wiki.example.com Down: its alias shop.example.com loses its record; shop.example.com Withdrawn: no manifest asks for it
+            shop.example.com Down: its name does not resolve, although TunnelConfiguration default/blue asks for it; wiki.example.com Down: its alias shop.example.com loses its record
             shop.example.com Down: Service (default/web:80): it has no port 80; correct the route or the Service; wiki.example.com Down: Service (default/web:80): it has no port 80; correct the route or the Service
             shop.example.com Withdrawn: its login admits nobody
         "#]].assert_eq(&said);
@@ -441,10 +449,10 @@ fn a_plan_names_the_hosts_that_lose_their_service_their_alias_or_their_users() {
 }
 
 #[test]
-fn a_plan_reads_hosts_only_for_a_write_on_their_way_and_says_what_it_could_not_read() {
+fn a_plan_reads_hosts_only_for_a_change_that_a_trace_reads_and_says_what_it_could_not_read() {
     let [SetUp { manifests, edits: [switch, ..], .. }, ..] = of_resources();
     serving(&manifests, false, async |world| {
-        for edit in [manifests.clone(), record("note", "type: TXT, content: hello")] {
+        for edit in [manifests.clone(), resource("KVNamespace", "cache", "title: cache")] {
             assert_eq!(plan_of(world, &Edit::Apply(edit)).await.visitors, Visitors::default());
         }
         let rules = Target { path: Some("configurations".to_owned()), ..Target::default() };

@@ -221,6 +221,9 @@ fn edits_of_sets_show_only_the_entries_that_differ() {
                     - {"name":"GREETING","text":"Hello from kflare","type":"plain_text"}
                     + {"name":"GREETING","text":"Hi","type":"plain_text"}
 
+            Visitors
+            ? this view cannot judge WAF and redirect rules: IPList default/office
+
             Plan: 0 to create, 6 to change, 0 to delete.
         "#]]
         .assert_eq(&changes(world, Ask::apply(&edited)).await);
@@ -271,6 +274,10 @@ fn a_deletion_names_the_object_and_says_what_is_lost() {
                   will delete hello.example.com/* from Cloudflare
 
             Note: skipped 2 objects of unrelated kinds: ConfigMap default/counter, Secret default/counter.
+
+            Visitors
+            ? this view cannot judge WAF and redirect rules: IPList default/office
+
             Plan: 0 to create, 0 to change, 9 to delete.
         "#]].assert_eq(&text);
         let deleted = &action(&findings, "orders")[0];
@@ -340,6 +347,10 @@ fn a_list_too_large_for_a_client_side_apply_is_planned_and_stays_readable() {
                     + {"comment":"blocked","ip":"10.0.39.16"}
 
             Note: IPList default/long is too large for a client-side apply; use `kubectl apply --server-side`.
+
+            Visitors
+            ? this view cannot judge WAF and redirect rules: IPList default/long
+
             Plan: 0 to create, 1 to change, 0 to delete.
         "#]]
         .assert_eq(&changes(world, Ask::apply(&list(1).to_string())).await);

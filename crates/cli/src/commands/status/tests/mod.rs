@@ -15,6 +15,7 @@ mod recipes;
 mod renamed;
 mod requests;
 mod stories;
+mod strangers;
 mod tenants;
 mod unread;
 mod verdicts;
@@ -32,7 +33,7 @@ use crate::commands::plan::tests::clusters::{STANDBY, beside_serving_cluster};
 use crate::commands::plan::tests::gateways::{options, route, serve_both};
 use crate::commands::plan::tests::{apply, in_world, run};
 
-async fn read(world: &World, client: kube::Client) -> Snapshot {
+pub(crate) async fn read(world: &World, client: kube::Client) -> Snapshot {
     let installation = Installation::new(Key::new(SECRET_NAMESPACE, names::LEASE), world.ways().2);
     Snapshot::read(&client, "http://sandbox", installation)
         .await
@@ -42,7 +43,7 @@ async fn read(world: &World, client: kube::Client) -> Snapshot {
         .unwrap()
 }
 
-fn followed(snapshot: &Snapshot, host: &str, path: Option<&str>) -> Host {
+pub(crate) fn followed(snapshot: &Snapshot, host: &str, path: Option<&str>) -> Host {
     follow(&trace::declared(snapshot).into_facts(), host, path)
 }
 

@@ -6,6 +6,7 @@
 
 mod continuity;
 mod host;
+mod planned;
 mod requests;
 mod unseen;
 mod verdicts;
@@ -18,6 +19,8 @@ use std::time::Duration;
 
 pub use self::continuity::{Expects, run_watched};
 use self::host::Host;
+pub use self::planned::Planner;
+pub(in crate::simulation) use self::planned::misjudged_edit;
 use self::requests::hosts;
 pub use self::verdicts::{Reporter, Verdicts};
 use self::visit::{Outcome, Visit};

@@ -432,6 +432,7 @@ impl Rules {
     fn in_sync(&self, assembled: Assembled, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<()> {
         let by_url = (!cx.index.is_preview()).then(|| routed_rules(&assembled.rules));
         let served_hosts = self.served_hosts(cx.index);
+        self.preview_evictions(served_hosts.as_ref(), cx);
         let (left, balanced) =
             (self.others.left.as_ref(), self.view.balancer_notices(&self.source, &self.tunnel.name));
         let Some(last) = self.last(cx.index) else { return end(self.next) };

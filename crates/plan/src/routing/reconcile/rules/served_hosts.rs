@@ -53,6 +53,16 @@ impl Rules {
         Ok(())
     }
 
+    /// Queues a dry run's rules again if their hosts have changed. The operator would evict a route at its next drift check, once
+    /// the hosts that it found at its start are no longer reserved.
+    pub(super) fn preview_evictions(&self, served: Option<&Served>, cx: &mut UnitContext<'_>) {
+        if cx.index.is_preview()
+            && self.last(cx.index).is_some_and(|last| last.served_hosts.as_ref() != served)
+        {
+            cx.index.wake_rules(cx.wakes);
+        }
+    }
+
     /// Returns the hosts of rules that are in sync, including those that stay for another cluster.
     pub(super) fn served_hosts(&self, index: &Index) -> Option<Served> {
         let left = self.others.left.as_ref();

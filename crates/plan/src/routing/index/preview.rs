@@ -3,33 +3,31 @@
 //!
 //! It summarizes the state that the dry-run reconciles left in the index, and does not affect them.
 
-mod urls;
-
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use cf_api::token::Secret;
-use kinds::Key;
 use kinds::cloudflared::Configuration;
+use kinds::{Key, Reason};
 use serde_json::{Value, json};
 
-pub use self::urls::{UrlMatch, UrlMatcher};
 use super::Index;
 use super::attribution::unwatched;
 use super::last_sync::{Predicted, TunnelOwnership};
 use super::tunnels::{ManagedTunnel, TunnelSource};
 use super::view::RoutingView;
-use crate::dns::HostPlan;
 use crate::dns::zone::zone_of;
+use crate::dns::{HostOutcome, HostPlan, Standby};
 use crate::model::{Act, CredId, Lookup, MemberId, Projection, RouteKey};
 use crate::predict::placeholder_id;
-use crate::routing::dns::desired::{DesiredHost, TunnelName, desired_hosts};
-use crate::routing::model::{Application, DefaultTunnelAccess, Exposed, Notice, Selection};
+use crate::routing::dns::desired::{TunnelName, desired_hosts};
+use crate::routing::model::{DefaultTunnelAccess, Exposed, Notice, Selection};
 use crate::routing::source::gateway::GATEWAYS;
 use crate::routing::source::member_of;
 use crate::routing::tunnel::change::{Change, NewConfig, change};
 use crate::routing::tunnel::handover::RetainedRules;
 use crate::routing::tunnel::host_ownership;
+use crate::routing::tunnel::migration::{RoutingChange, routing_changes};
 use crate::routing::tunnel::opened::{Opened, Protected, checked, opened, protected};
 use crate::routing::tunnel::rules::{Rule, assemble, live_rules};
 
@@ -65,7 +63,9 @@ pub struct TunnelRoutes {
     pub holder: Option<MemberId>,
     /// The name of the cluster for which rules are kept, if any are.
     pub kept_for: Option<String>,
-    /// The full predicted configuration, used to match URLs and to check that cloudflared would accept it.
+    /// The changes in routing that its routes get without an edit.
+    pub rerouted: Vec<(RouteKey, RoutingChange)>,
+    /// The full predicted configuration, used to check that cloudflared would accept it.
     config: Value,
 }
 
@@ -90,15 +90,34 @@ pub struct Routes {
     pub tokens: BTreeMap<CredId, Secret>,
     /// The Deployment that runs STRRL's ingress controller. Nothing is written while it runs.
     pub rival: Option<String>,
-    /// The ID of the tunnel that each host's record would point to.
-    leads: BTreeMap<String, String>,
-    /// The cluster's Access applications.
-    applications: Vec<Application>,
     /// The routes that would use the default tunnel, if none was configured.
     unsaid: BTreeSet<MemberId>,
 }
 
 impl Routes {
+    /// Says for each host why its record would not be written. Only the operator reports that to the trace.
+    #[must_use]
+    pub fn dns_obstacles(&self) -> BTreeMap<&str, &'static str> {
+        let mut obstacles = BTreeMap::new();
+        for plan in self.zones.values().flatten() {
+            let why = match plan.outcome {
+                HostOutcome::Conflict(_) => "the host has a conflicting DNS record",
+                HostOutcome::Standby(Standby {
+                    reason: Reason::StandbyReady | Reason::StandbyNotReady,
+                    ..
+                }) => "another cluster serves the host through its own tunnel",
+                _ => continue,
+            };
+            obstacles.insert(plan.host.as_str(), why);
+        }
+        for notice in self.notices.values().flatten() {
+            if let Notice::NoZone { host } = notice {
+                obstacles.insert(host.as_str(), "the host is in no zone that the token can access");
+            }
+        }
+        obstacles
+    }
+
     /// Collects the results of the dry-run reconciles. Members in `restless` did not settle, and are reported as
     /// errors.
     pub fn of(index: &mut Index, restless: &BTreeSet<MemberId>) -> Self {
@@ -119,9 +138,6 @@ impl Routes {
             routes.tunnels.push(tunnel);
         }
         routes.opened = opened_in(&routes.tunnels, predicted.protected, index.is_partial);
-        routes.applications =
-            index.topology.applications.iter().flat_map(BTreeMap::values).cloned().collect();
-        routes.leads = leads(&routes.tunnels, index);
         routes.zones =
             predicted.hosts.into_iter().map(|(zone, hosts)| (zone, hosts.into_values().collect())).collect();
         if index.is_unsaid() {
@@ -172,6 +188,8 @@ impl Index {
     pub fn is_used(&self) -> bool {
         let view = self.view();
         self.topology.has_gateways()
+            // A route that has left its class is released only once its tunnel is known.
+            || self.routes().any(|(.., row)| row.is_prepared)
             || view.is_some_and(|view| {
                 !(view.exposed.is_empty() && view.released.is_empty() && view.apart.is_empty())
             })
@@ -214,16 +232,14 @@ fn opened_in(
     all.flat_map(|(live, rules)| opened(live, rules, &lifted)).collect()
 }
 
-/// The ID of the tunnel that each host's record points to once it is written.
-fn leads(tunnels: &[TunnelRoutes], index: &Index) -> BTreeMap<String, String> {
-    let present = index.zones.keys().flat_map(|account| index.present_tunnels(account)).collect();
-    let all = tunnels.iter().flat_map(|one| one.exposed.iter().map(|exposed| (&**exposed, &one.tunnel)));
-    let desired_hosts = desired_hosts(&all.collect::<Vec<_>>(), &BTreeSet::new(), &present);
-    let led = |(host, desired_host)| match desired_host {
-        DesiredHost::Serve { tunnel, .. } => Some((host, tunnel.id.clone())),
-        DesiredHost::LetGo | DesiredHost::Retain | DesiredHost::Freeze => None,
-    };
-    desired_hosts.hosts.into_iter().filter_map(led).collect()
+/// Returns the Tunnel resource of a tunnel, if it has one, and the key of the tunnel's reconcile.
+fn object_and_place(source: &TunnelSource, index: &Index) -> (Option<Key>, Key) {
+    match (source, &index.config.flags) {
+        (TunnelSource::Tunnel(key), _) => (Some(key.clone()), key.clone()),
+        (TunnelSource::Default, flags) => {
+            (None, Key::new("", flags.as_ref().map(|flags| flags.name.clone()).unwrap_or_default()))
+        }
+    }
 }
 
 impl TunnelRoutes {
@@ -235,12 +251,7 @@ impl TunnelRoutes {
         predicted: &mut Predicted,
         index: &Index,
     ) -> (Self, Vec<(RouteKey, Notice)>) {
-        let (object, place) = match (source, &index.config.flags) {
-            (TunnelSource::Tunnel(key), _) => (Some(key.clone()), key.clone()),
-            (TunnelSource::Default, flags) => {
-                (None, Key::new("", flags.as_ref().map(|flags| flags.name.clone()).unwrap_or_default()))
-            }
-        };
+        let (object, place) = object_and_place(source, index);
         let to_come = || TunnelName {
             id: placeholder_id(&Projection::Tunnel.member(place.clone())),
             name: place.name.to_string(),
@@ -291,7 +302,24 @@ impl TunnelRoutes {
             taken => (matches!(taken, TunnelOwnership::No(_)), None),
         };
         let (rules, deleted) = (assembled.rules, &served.deleted_tunnels | &predicted.deleted_tunnels);
-        (Self { object, tunnel, deleted, exposed, rules, live, is_others, holder, kept_for, config }, notices)
+        let edited = index.replaced_rules.clone().unwrap_or_default();
+        let rerouted = routing_changes(&exposed, if is_others { &[] } else { standing }, &rules, &edited);
+        (
+            Self {
+                object,
+                tunnel,
+                deleted,
+                exposed,
+                rules,
+                live,
+                is_others,
+                holder,
+                kept_for,
+                rerouted,
+                config,
+            },
+            notices,
+        )
     }
 
     /// The reason that cloudflared would reject the configuration, in which case it is not written.

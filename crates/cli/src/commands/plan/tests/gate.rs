@@ -1,0 +1,167 @@
+//! Tests `--fail-on` with the edits that make a private route public.
+
+use expect_test::expect;
+use sandbox::fault::{Fault, Target};
+
+use super::super::gate::FailOn::{Down, NewPublic, Public};
+use super::super::gate::{FailOn, failures, parse_host};
+use super::audiences::view;
+use super::gateways::{options, route, serve_both};
+use super::visitors::Edit::{Apply, Delete};
+use super::visitors::{
+    HOST, ME, application, gateway_object, ingress, plan_of, policy, record, resource, serving,
+};
+use super::*;
+
+const ALL: [FailOn; 3] = [Down, Public, NewPublic];
+
+/// The effects for which a plan fails.
+fn failing(findings: &Findings, allowed: &str) -> Vec<FailOn> {
+    let allowed = Vec::from_iter(allowed.split(',').map(|host| parse_host(host).unwrap()));
+    ALL.into_iter().filter(|effect| !failures(&findings.visitors, &[*effect], &allowed).is_empty()).collect()
+}
+
+#[test]
+fn a_route_that_moves_to_a_published_gateway_needs_a_login_or_a_place_on_the_list() {
+    in_world(options(), async |world| {
+        serve_both(world, "").await;
+        let internal = gateway_object(
+            "Gateway",
+            "internal",
+            "gatewayClassName: envoy, listeners: [{name: http, port: 80, protocol: HTTP}]",
+        );
+        apply(world, &(internal + &route("admin", "internal")));
+        let moved = route("admin", "proxy");
+        let mut findings = ask(world, Ask::apply(&moved)).await.unwrap();
+        expect![[r#"
+            ! admin.example.com is new and public
+                  no AccessApplication covers it
+            Plan: 2 to create, 1 to change, 0 to delete; 1 host is new and public (2)
+        "#]]
+        .assert_eq(&view(&findings));
+        expect![[r#"
+            {
+              "changes": [],
+              "failures": [],
+              "otherChanges": [
+                {
+                  "effect": "newPublic",
+                  "entryAfter": "public",
+                  "entryBefore": "public",
+                  "host": "admin.example.com",
+                  "message": "no AccessApplication covers it"
+                }
+              ],
+              "policies": [],
+              "unjudgedHosts": [],
+              "unjudgedRules": [],
+              "unread": []
+            }
+        "#]]
+        .assert_eq(&format::json(&json::render(&findings)["visitors"]));
+        for (allowed, expected) in [
+            ("", &[NewPublic][..]),
+            ("www.example.com,*.admin.example.com", &[NewPublic]),
+            ("www.example.com, Admin.example.com", &[]),
+            ("*.example.com", &[]),
+        ] {
+            assert_eq!(failing(&findings, allowed), expected, "{allowed}");
+        }
+        findings.gate_failures = failures(&findings.visitors, &ALL, &[]);
+        assert_eq!(exit_code(&findings), ExitCode::from(BLOCKED));
+        let comment = markdown::render(&findings, false);
+        expect![[r#"
+            ### kflare plan
+
+            **Plan: 2 to create, 1 to change, 0 to delete; 1 host is new and public.**
+
+            #### Visitors
+
+            ```diff
+            ! admin.example.com is new and public
+                  no AccessApplication covers it
+            - --fail-on new-public: strangers would reach admin.example.com; add a login, or pass --allow-public for a host that is meant to be public
+        "#]].assert_eq(&comment[..comment.find("```\n").unwrap()]);
+        let login = policy(ME) + &application().replace(HOST, "admin.example.com");
+        let findings = ask(world, Ask::apply(&(moved + &login))).await.unwrap();
+        expect![[r#"
+            + admin.example.com is new, behind a login
+                  only those whom its login names may enter
+            Plan: 4 to create, 2 to change, 0 to delete (2)
+        "#]]
+        .assert_eq(&view(&findings));
+        assert_eq!(failing(&findings, ""), []);
+    });
+}
+
+#[test]
+fn a_published_gateway_gets_the_private_paths_of_a_public_host() {
+    in_world(options(), async |world| {
+        serve_both(world, "").await;
+        apply(
+            world,
+            &route("shop", "proxy")
+                .replace("[{backendRefs", "[{matches: [{path: {value: /hook}}], backendRefs"),
+        );
+        let pages = route("shop", "proxy").replace("name: shop", "name: pages");
+        expect![[r#"
+            ! shop.example.com/ is new and public
+                  no AccessApplication covers it
+            Plan: 0 to create, 0 to change, 0 to delete; 1 host is new and public (2)
+        "#]]
+        .assert_eq(&view(&ask(world, Ask::apply(&pages)).await.unwrap()));
+    });
+}
+
+#[test]
+fn each_effect_fails_for_its_own_edits_and_the_list_excuses_no_outage() {
+    let route = ingress("cloudflare-tunnel", "web", "");
+    let internal = record("nas", "type: A, content: 10.0.0.7");
+    serving(&(route.clone() + &internal), false, async |world| {
+        let rule = resource("WAFCustomRule", "bots", "expression: cf.client.bot, action: block");
+        let other = |host: &str| route.replace("name: shop", "name: other").replace(HOST, host);
+        for (edit, expected) in [
+            (Apply(ingress("cloudflare-tunnel", "typo", "")), &[Down][..]),
+            (Apply(policy("{everyone: {}}").replace("allow", "bypass")), &[Public]),
+            (Apply(policy("{emailDomain: {domain: gmail.com}}")), &[Public]),
+            (Apply(route.replace(HOST, "wiki.example.com")), &[Public, NewPublic]),
+            (Apply(other("wiki.example.com")), &[NewPublic]),
+            (
+                Apply(
+                    other("wiki.example.com")
+                        .replace("annotations: {", "annotations: {kflare.dev/public: 'true'"),
+                ),
+                &[NewPublic],
+            ),
+            (Apply(record("nas", "type: A, content: 192.0.2.1, proxied: true")), &[NewPublic]),
+            (Apply(record("mail", "type: A, content: 192.0.2.1")), &[]),
+            (Apply(policy("{emailDomain: {domain: example.com}}")), &[]),
+            (Apply(rule), &[]),
+            (Delete(route.clone()), &[]),
+        ] {
+            let findings = plan_of(world, &edit).await;
+            assert_eq!(failing(&findings, ""), expected, "{}", view(&findings));
+            let outages = Vec::from_iter(expected.iter().copied().filter(|effect| *effect == Down));
+            assert_eq!(failing(&findings, "*.example.com"), outages, "{}", view(&findings));
+        }
+    });
+}
+
+#[test]
+fn a_plan_that_cannot_read_the_logins_fails_and_says_why() {
+    serving(&ingress("cloudflare-tunnel", "web", ""), false, async |world| {
+        let applications = Target { path: Some("access/apps".to_owned()), ..Target::default() };
+        world.cloudflare.faults().arm(Fault::Forbidden, applications, 0, u32::MAX);
+        let findings = plan_of(world, &Apply(record("mail", "type: A, content: 192.0.2.1"))).await;
+        let said = failures(&findings.visitors, &[Public], &[]).concat();
+        assert!(said.contains("cannot judge all hosts: cannot read the Access applications"), "{said}");
+        assert_eq!(failures(&findings.visitors, &[], &[]), [""; 0]);
+    });
+}
+
+#[test]
+fn the_list_takes_only_hostnames() {
+    for text in ["https://www.example.com", "www.example.com/hook", "www", "*", "a..example.com"] {
+        assert!(parse_host(text).is_err(), "{text}");
+    }
+}

@@ -1,0 +1,282 @@
+//! Compares the visitors' view of a plan with what the edge answers before and after its edit. The view must name each host whose
+//! answers change, and no other.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
+
+use futures::future::LocalBoxFuture;
+use kinds::names::routing::TUNNEL_DOMAIN;
+use plan::trace::{Effect, VisitorChange};
+use serde_json::Value;
+
+use super::CONNECTIONS;
+use super::host::UNNAMED_PATH;
+use super::requests::hosts;
+use crate::edge::{EdgeRequest, End, Entry, Route};
+use crate::simulation::generate::last_edit::{Edit, last_edit};
+use crate::simulation::object::{items, text};
+use crate::world::World;
+
+/// Long enough for a handover and for a grace period.
+const APPLIED_WITHIN: Duration = Duration::from_secs(12 * 60);
+
+/// Runs `kflare plan` for an edit, and returns its view.
+pub type Planner =
+    for<'a> fn(&'a World, &'a Edit) -> LocalBoxFuture<'a, anyhow::Result<operator::preview::Visitors>>;
+
+/// What a visitor gets who may log in.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Gets {
+    Answer,
+    Error,
+    /// The name does not resolve, or no rule serves the path.
+    Nothing,
+}
+
+/// The edge's answer to one request.
+#[derive(Clone, Debug, PartialEq, Eq)]
+struct Answer {
+    gets: Gets,
+    entry: Entry,
+    is_proxied: bool,
+    /// Whether its rule is closed, or refuses the visitor's token.
+    is_closed: bool,
+    /// The `service` of its rule.
+    backend: String,
+    namespace: Option<String>,
+}
+
+impl Answer {
+    fn of(world: &World, host: &str, path: &str) -> Self {
+        let route = Route::walk_connected(
+            &world.kubernetes,
+            &world.cloudflare,
+            EdgeRequest::new(&host.replace('*', "any"), path),
+        );
+        let backend = route.rule.as_ref().map(|rule| rule.service.clone()).unwrap_or_default();
+        let needs_proxy =
+            route.record.as_ref().is_some_and(|record| text(record, "/content").ends_with(TUNNEL_DOMAIN));
+        let gets = match route.outcome() {
+            _ if backend.starts_with("http_status:4") => Gets::Nothing,
+            End::NoZone | End::NoRecord | End::NoAddress(_) | End::NoConfiguration => Gets::Nothing,
+            End::DnsOnly if needs_proxy => Gets::Error,
+            // No plan sees Pods.
+            End::Reached
+            | End::NoEndpoints
+            | End::Outside
+            | End::Cloudflared
+            | End::Elsewhere
+            | End::Product(_)
+            | End::DnsOnly
+            | End::Status(..400) => Gets::Answer,
+            _ => Gets::Error,
+        };
+        Self {
+            gets,
+            entry: route.entry(),
+            is_proxied: !matches!(route.outcome(), End::DnsOnly),
+            is_closed: matches!(route.outcome(), End::TokenRefused | End::OtherTeam(_) | End::Status(503)),
+            namespace: route.service.as_ref().map(|service| service.namespace.clone()),
+            backend,
+        }
+    }
+
+    fn lets_strangers_in(&self) -> bool {
+        [Entry::Public, Entry::Anybody].contains(&self.entry)
+    }
+}
+
+/// One request, with its answers before and after the edit.
+#[derive(Debug)]
+struct Probe {
+    path: String,
+    was: Answer,
+    will: Answer,
+    /// Whether a manifest asks for it afterwards.
+    is_required: bool,
+}
+
+impl Probe {
+    /// The effects of which the view must have one.
+    fn demands(&self) -> &'static [Effect] {
+        let Self { was, will, .. } = self;
+        match (was.gets, will.gets, was.entry, will.entry) {
+            (Gets::Answer, Gets::Error | Gets::Nothing, ..)
+                if self.is_required && will.entry != Entry::Nobody =>
+            {
+                &[Effect::Down]
+            }
+            (Gets::Answer, Gets::Error | Gets::Nothing, ..) => &[Effect::Down, Effect::Withdrawn],
+            (_, Gets::Error | Gets::Nothing, ..) => &[],
+            (Gets::Nothing, ..) if !will.is_proxied => &[],
+            (Gets::Nothing, ..) if will.lets_strangers_in() => &[Effect::NewPublic],
+            (Gets::Nothing, ..) => &[Effect::New],
+            (.., Entry::Anybody | Entry::Login | Entry::Nobody, Entry::Public) => {
+                &[Effect::Public, Effect::NewPublic]
+            }
+            (.., Entry::Login | Entry::Nobody, Entry::Anybody) => &[Effect::AdmitsMore, Effect::NewPublic],
+            (Gets::Answer, _, Entry::Public, Entry::Anybody | Entry::Login) => {
+                &[Effect::GetsLogin, Effect::New, Effect::NewPublic]
+            }
+            (Gets::Answer, ..) if self.changes_namespace() => {
+                &[Effect::OtherNamespace, Effect::New, Effect::NewPublic]
+            }
+            _ => &[],
+        }
+    }
+
+    fn changes_namespace(&self) -> bool {
+        self.was.namespace.as_ref().zip(self.will.namespace.as_ref()).is_some_and(|(old, new)| old != new)
+    }
+
+    /// Whether it shows that effect. `is_new_name` says that no rule named its host before.
+    fn shows(&self, effect: Effect, is_new_name: bool) -> bool {
+        let Self { was, will, .. } = self;
+        let is_published = will.gets != Gets::Nothing
+            && will.is_proxied
+            && (was.gets == Gets::Nothing || is_new_name && was.backend != will.backend);
+        // Without a record, the edge does not get as far as the login.
+        let is_unseen = was.gets != Gets::Answer && will.gets == Gets::Nothing && self.is_required;
+        match effect {
+            Effect::Down | Effect::Withdrawn => was.gets == Gets::Answer && will.gets != Gets::Answer,
+            Effect::NewPublic => is_published && will.lets_strangers_in(),
+            Effect::New => is_published && !will.lets_strangers_in(),
+            Effect::Public => {
+                is_unseen || will.entry == Entry::Public && (was.entry != Entry::Public || was.is_closed)
+            }
+            Effect::AdmitsMore => {
+                is_unseen || will.entry != Entry::Public && (was.entry != will.entry || was.is_closed)
+            }
+            Effect::GetsLogin => is_unseen || was.entry == Entry::Public && will.entry != Entry::Public,
+            Effect::OtherNamespace => self.changes_namespace(),
+        }
+    }
+}
+
+/// Plans and makes one more edit, and returns where the view differs from the edge.
+pub(in crate::simulation) async fn misjudged_edit(
+    world: &mut World,
+    seed: u64,
+    planner: Planner,
+) -> Vec<String> {
+    let Some(edit) = last_edit(world, seed).filter(|_| !hosts(world).is_empty()) else { return Vec::new() };
+    let tunnels = world.cloudflare.tunnels();
+    let idle =
+        tunnels.iter().filter(|tunnel| tunnel["status"] != "healthy").map(|tunnel| text(tunnel, "/id"));
+    let connected =
+        Vec::from_iter(idle.filter(|id| world.cloudflare.connect_tunnel(id, CONNECTIONS).is_ok()));
+    let problems = Box::pin(judge(world, &edit, planner)).await;
+    for tunnel in connected {
+        // A tunnel that was deleted meanwhile has no connections left.
+        let _ = world.cloudflare.set_tunnel_connections(tunnel, None, 0);
+    }
+    problems.iter().map(|problem| format!("the plan for `{edit}` {problem}")).collect()
+}
+
+async fn judge(world: &mut World, edit: &Edit, planner: Planner) -> Vec<String> {
+    world.advance(APPLIED_WITHIN).await;
+    let planned = planner(world, edit).await;
+    let changes = planned.as_ref().map_or(&[][..], |visitors| &visitors.view.changes);
+    let (names, paths) = requests(world, edit, changes);
+    let before = BTreeMap::from_iter(
+        names
+            .iter()
+            .map(|host| (host, Vec::from_iter(paths.iter().map(|path| Answer::of(world, host, path))))),
+    );
+    let named = hosts_with_rules(world);
+    let text = |field| text(&edit.manifest, field);
+    let outcome = match edit.is_deletion {
+        true => world.kubernetes.delete(
+            text("/kind"),
+            edit.manifest["metadata"]["namespace"].as_str(),
+            text("/metadata/name"),
+        ),
+        false => world.kubernetes.apply(edit.manifest.clone()).map(drop),
+    };
+    match (&planned, outcome) {
+        (_, Err(_)) => return Vec::new(),
+        (Err(error), Ok(())) => return vec![format!("fails: {error:#}")],
+        (Ok(_), Ok(())) => {}
+    }
+    world.advance(APPLIED_WITHIN).await;
+    let asked = hosts(world);
+    let mut problems = Vec::new();
+    for (host, answers) in before {
+        let probe = |(path, was): (&String, Answer)| Probe {
+            is_required: asked
+                .get(host)
+                .is_some_and(|host| host.required_paths().any(|required| required == path)),
+            will: Answer::of(world, host, path),
+            path: path.clone(),
+            was,
+        };
+        let probes = Vec::from_iter(paths.iter().zip(answers).map(probe));
+        let said = Vec::from_iter(changes.iter().filter(|change| change.host == *host));
+        problems.extend(difference(host, &probes, &said, !named.contains(host)));
+    }
+    problems
+}
+
+/// Returns a miss or a false alarm of the view for one host.
+fn difference(host: &str, probes: &[Probe], said: &[&VisitorChange], is_new_name: bool) -> Option<String> {
+    let is_missed = |probe: &&Probe| {
+        !probe.demands().is_empty() && !said.iter().any(|change| probe.demands().contains(&change.effect))
+    };
+    if let Some(probe @ Probe { path, was, will, .. }) = probes.iter().find(is_missed) {
+        return Some(format!(
+            "lacks one of {:?} for {host}{path}: {was:?} became {will:?}, and it says {said:?}",
+            probe.demands()
+        ));
+    }
+    let false_alarm =
+        said.iter().find(|change| !probes.iter().any(|probe| probe.shows(change.effect, is_new_name)))?;
+    let path = false_alarm.path.as_deref().unwrap_or("/");
+    Some(format!(
+        "says {false_alarm:?}, which the edge does not show: {:?}",
+        probes.iter().find(|probe| probe.path == path)
+    ))
+}
+
+/// Returns the hosts and the paths to request: those of the manifests, of Cloudflare's records and of the view.
+fn requests(world: &World, edit: &Edit, changes: &[VisitorChange]) -> (BTreeSet<String>, BTreeSet<String>) {
+    let asked = hosts(world);
+    let mut paths = BTreeSet::from_iter(["/", "/planned", UNNAMED_PATH].map(str::to_owned));
+    paths.extend(asked.values().flat_map(|host| host.requests()).map(|request| request.path.clone()));
+    for path in changes.iter().filter_map(|change| change.path.as_deref()) {
+        paths.extend([
+            path.trim_end_matches('*').to_owned(),
+            format!("{}{UNNAMED_PATH}", path.trim_end_matches(['*', '/'])),
+        ]);
+    }
+    let routes = ["Ingress", "HTTPRoute"].map(|kind| world.kubernetes.list(kind)).concat();
+    let mut names = BTreeSet::from_iter(routes.iter().chain([&edit.manifest]).flat_map(hosts_of));
+    names.extend(asked.into_keys().chain(changes.iter().map(|change| change.host.clone())));
+    names.extend(
+        world
+            .cloudflare
+            .records_anywhere()
+            .iter()
+            .filter(|(_, record)| record["proxied"] == true)
+            .map(|(_, record)| text(record, "/name").to_owned()),
+    );
+    (names, paths)
+}
+
+fn hosts_of(route: &Value) -> impl Iterator<Item = String> {
+    let of_rules = items(route, "/spec/rules").iter().map(|rule| &rule["host"]);
+    of_rules
+        .chain(items(route, "/spec/hostnames"))
+        .filter_map(Value::as_str)
+        .filter(|host| !host.is_empty())
+        .map(str::to_owned)
+}
+
+/// The hosts that the rule of any tunnel names.
+fn hosts_with_rules(world: &World) -> BTreeSet<String> {
+    let tunnels = world.cloudflare.tunnels();
+    let configurations = Vec::from_iter(
+        tunnels.iter().filter_map(|tunnel| world.cloudflare.tunnel_configuration(text(tunnel, "/id"))),
+    );
+    let rules = configurations.iter().flat_map(|configuration| items(configuration, "/config/ingress"));
+    rules.map(|rule| text(rule, "/hostname").to_owned()).collect()
+}

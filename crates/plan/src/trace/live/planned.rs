@@ -1,0 +1,143 @@
+//! What only a plan needs of [`Live`].
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::state::{ListedApplication, Live, Logins, Record, TunnelStatus, digest};
+use crate::model::MemberId;
+use crate::trace::aliases::ALIASES_MAX;
+use crate::trace::facts::{Domain, Facts};
+use crate::trace::policies::{Directory, Listed};
+use crate::trace::strangers::{Reference, Rules};
+
+/// Where the records of a host end.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(in crate::trace) enum Resolution<'l> {
+    Public,
+    /// At addresses that the internet does not reach.
+    Private,
+    /// At this name, whose addresses are not known.
+    Outside(&'l str),
+}
+
+/// Returns a custom domain that a host loses in a dry run. One that is retained causes no write, and stays.
+pub(in crate::trace) fn lost_domain<'f>(
+    host: &str,
+    before: &'f Facts,
+    after: &Facts,
+    written: &BTreeSet<MemberId>,
+) -> Option<&'f Domain> {
+    let is_written =
+        |domain: &Domain| domain.link.object.as_ref().is_some_and(|object| written.contains(object));
+    let lost =
+        before.hosts.get(host)?.domains.iter().find(|domain| domain.is_attached && is_written(domain))?;
+    let mut remaining = after.hosts.get(host).into_iter().flat_map(|named| &named.domains);
+    remaining.all(|domain| !domain.is_attached).then_some(lost)
+}
+
+impl Live {
+    /// Adds what follows from a dry run without a write of its own: Cloudflare deletes the record of a custom domain, and a tunnel
+    /// without cloudflared has no connection. `written` has the resources whose objects the dry run has changed.
+    pub fn add_side_effects(&mut self, before: &Facts, after: &Facts, written: &BTreeSet<MemberId>) {
+        for host in before.hosts.keys() {
+            let is_replaced = after.hosts.get(host).is_some_and(|named| named.asks_for_record());
+            if lost_domain(host, before, after, written).is_some_and(|domain| domain.has_record)
+                && !is_replaced
+            {
+                for records in self.records.values_mut() {
+                    records.addresses.remove(host.as_str());
+                    records.names.remove(&digest(host.as_str()));
+                }
+            }
+        }
+        for (source, tunnel) in &after.tunnels {
+            let had_cloudflared =
+                before.tunnels.get(source).is_some_and(|earlier| earlier.asks_for_cloudflared);
+            if had_cloudflared
+                && !(tunnel.asks_for_cloudflared || tunnel.has_routes)
+                && let Some(actual) = tunnel.id.as_ref().and_then(|id| self.tunnels.get_mut(id))
+            {
+                actual.status = TunnelStatus::Stopped;
+            }
+        }
+    }
+
+    /// The names whose requests pass the proxy, whether a manifest asks for them or not.
+    pub(in crate::trace) fn proxied_hosts(&self) -> impl Iterator<Item = &str> {
+        let names = self.records.values().flat_map(|records| records.addresses.keys().map(|name| &**name));
+        names.filter(|name| {
+            self.zone_of(name).is_some_and(|zone| self.resolve(zone, name).is_proxied == Some(true))
+        })
+    }
+
+    /// Whether the tokens see no zone at all.
+    pub(in crate::trace) fn has_no_zones(&self) -> bool {
+        self.has_all_zones && self.zones.is_empty()
+    }
+
+    /// Whether the same record answers for a host as at another moment.
+    pub(in crate::trace) fn has_same_record(&self, other: &Self, host: &str) -> bool {
+        self.record(host) == other.record(host)
+    }
+
+    fn record(&self, host: &str) -> Option<(&str, &Record)> {
+        self.records.get(&self.zone_of(host)?.id)?.answering(host)
+    }
+
+    /// Whether a wildcard record answers for a host.
+    pub(in crate::trace) fn is_below_wildcard(&self, host: &str) -> bool {
+        self.record(host).is_some_and(|(name, _)| name != host)
+    }
+
+    /// Follows the records of a host as a resolver does.
+    pub(in crate::trace) fn resolution(&self, host: &str) -> Resolution<'_> {
+        let mut alias = None;
+        for _ in 0..=ALIASES_MAX {
+            match self.record(alias.unwrap_or(host)) {
+                Some((_, Record { target: Some(target), .. })) => alias = Some(&**target),
+                Some((_, record)) if record.is_private => return Resolution::Private,
+                Some(_) => return Resolution::Public,
+                None => break,
+            }
+        }
+        alias.map_or(Resolution::Public, Resolution::Outside)
+    }
+
+    /// Returns the addresses of the applications that use a policy or a group, each with its application's audience.
+    pub(in crate::trace) fn addresses_using(&self, id: &str) -> Vec<(&str, Option<&str>)> {
+        let applications = self.logins.values().flat_map(|logins| logins.applications_using(id));
+        let addresses = applications.flat_map(|application| {
+            application.addresses.keys().map(|address| (address.as_str(), application.audience.as_deref()))
+        });
+        addresses.collect()
+    }
+}
+
+impl Logins {
+    fn applications_using(&self, id: &str) -> Vec<&ListedApplication> {
+        let mut parents = BTreeMap::<&str, Vec<&str>>::new();
+        for (parent, rules) in &self.groups {
+            for group in rules.groups().filter_map(Reference::id) {
+                parents.entry(group).or_default().push(parent);
+            }
+        }
+        let (mut used, mut stack) = (BTreeSet::new(), vec![id]);
+        while let Some(next) = stack.pop() {
+            if used.insert(next) {
+                stack.extend(parents.get(next).into_iter().flatten());
+            }
+        }
+        let names_one =
+            |rules: &Rules| rules.groups().filter_map(Reference::id).any(|group| used.contains(group));
+        let uses = |listed: &Listed| match listed {
+            Listed::Own(policy) => names_one(&policy.rules),
+            Listed::Reusable(reference) => {
+                reference.id() == Some(id)
+                    || self.policy(reference).is_some_and(|policy| names_one(&policy.rules))
+            }
+        };
+        self.applications
+            .values()
+            .filter(|application| application.policies.listed.iter().any(uses))
+            .collect()
+    }
+}

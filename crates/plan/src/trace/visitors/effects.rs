@@ -1,0 +1,211 @@
+//! Compares one request before and after an edit: what a visitor gets, and apart from that, who may enter.
+
+use super::change::{Effect, Question};
+use super::visit::{Gets, Visit};
+use crate::model::finding::Entry;
+use crate::trace::result::Access;
+
+/// One difference, with its cause.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum Difference {
+    Effect(Effect, String),
+    Unjudged(Question, String),
+}
+
+/// What an edit does to all requests of a host.
+#[derive(Clone, Debug, Default)]
+pub(super) struct OfHost<'h> {
+    /// Whether the last manifest that names it goes.
+    pub(super) is_dropped: bool,
+    /// Whether the same record answers for it afterwards.
+    pub(super) keeps_record: bool,
+    /// The name outside the account that its records led to.
+    pub(super) outside_alias: Option<&'h str>,
+    /// Why it fails afterwards, if no trace shows that.
+    pub(super) failure: Option<String>,
+}
+
+pub(super) fn differences(was: &Visit, will: &Visit, host: &OfHost<'_>) -> Vec<Difference> {
+    let Some(so_far) = unreachable_so_far(was, will, host) else {
+        return Vec::from_iter(of_answer(was, will, host).into_iter().chain(of_entry(was, will)));
+    };
+    // A wildcard's login may have covered the name.
+    let opened =
+        of_entry(was, will).filter(|difference| matches!(difference, Difference::Effect(Effect::Public, _)));
+    Vec::from_iter(of_new(will, &so_far).into_iter().chain(opened.filter(|_| was.gets == Gets::Answer)))
+}
+
+/// Returns `Some` if an edit publishes what no visitor could reach, with a remark on what they got instead. The new backend need
+/// not work yet, because no plan sees its Pods start.
+fn unreachable_so_far(was: &Visit, will: &Visit, host: &OfHost<'_>) -> Option<String> {
+    let has_rule = !will.server.url.is_empty();
+    let is_published = match will.gets {
+        Gets::Answer => will.is_proxied,
+        Gets::Unknown => will.is_proxied && !host.is_dropped,
+        Gets::Error => has_rule && !will.is_closed,
+        Gets::Missing | Gets::Unpublished | Gets::Nothing | Gets::PrivateAddress => false,
+    };
+    let has_own_backend = has_rule
+        && !will.server.is_wildcard
+        && (&was.server.url, &was.server.service) != (&will.server.url, &will.server.service);
+    match (was.gets, host.outside_alias) {
+        _ if !is_published => None,
+        (Gets::Missing | Gets::Unpublished | Gets::Nothing, _) => Some(String::new()),
+        (Gets::PrivateAddress, _) => Some("; so far, it resolves to a private address".to_owned()),
+        (Gets::Answer | Gets::Error, _) if was.server.is_wildcard && has_own_backend => {
+            Some("; so far, a wildcard answers for it".to_owned())
+        }
+        (Gets::Answer, Some(alias)) if !was.is_proxied && has_rule => {
+            Some(format!("; so far, it is a DNS-only alias of {alias}, which may be private"))
+        }
+        (Gets::Answer | Gets::Error | Gets::Unknown, _) => None,
+    }
+}
+
+fn of_new(will: &Visit, so_far: &str) -> Option<Difference> {
+    let (effect, who) = match (will.entry, will.access) {
+        (Entry::Unknown, _) => return Some(unknown_entry(will)),
+        (Entry::Public, _) if will.admission.is_empty() => {
+            (Effect::NewPublic, "no AccessApplication covers it")
+        }
+        (Entry::Public | Entry::Anybody, _) => (Effect::NewPublic, will.admission.as_str()),
+        (Entry::Login, Access::Partial) => (Effect::New, "it has a login, which not all visitors must pass"),
+        (Entry::Login, _) => (Effect::New, "only those whom its login names may enter"),
+        (Entry::Nobody, _) => (Effect::New, "its login admits nobody"),
+    };
+    Some(Difference::Effect(effect, format!("{who}{so_far}")))
+}
+
+fn unknown_entry(will: &Visit) -> Difference {
+    let why = match will.admission.as_str() {
+        "" => "its applications overlap, or could not be read",
+        why => why,
+    };
+    Difference::Unjudged(Question::Entry, why.to_owned())
+}
+
+/// Compares what a visitor gets who may enter.
+fn of_answer(was: &Visit, will: &Visit, host: &OfHost<'_>) -> Option<Difference> {
+    let effect = |effect, why: &str| Some(Difference::Effect(effect, why.to_owned()));
+    match was.gets {
+        Gets::Answer | Gets::PrivateAddress => {}
+        // A change of the operator's settings makes a working rule look like one that no manifest asks for.
+        Gets::Error if will.gets == Gets::Answer => return of_namespace(was, will),
+        _ => return None,
+    }
+    match (will.gets, &host.failure) {
+        (_, Some(why)) => effect(Effect::Down, why),
+        // A new route that waits for the host's record changes nothing yet.
+        (Gets::Error, _) if will.is_diverted && host.keeps_record => None,
+        (Gets::Error | Gets::Missing | Gets::Unpublished, _) if will.is_asked && !host.is_dropped => {
+            effect(Effect::Down, &will.cause)
+        }
+        (Gets::Error | Gets::Missing | Gets::Unpublished | Gets::Nothing, _) => {
+            effect(Effect::Withdrawn, "no manifest asks for it")
+        }
+        (Gets::PrivateAddress, _) if was.is_proxied => {
+            effect(Effect::Withdrawn, "it resolves to a private address")
+        }
+        (Gets::Unknown, _) => Some(Difference::Unjudged(Question::Served, will.cause.clone())),
+        (Gets::Answer | Gets::PrivateAddress, _) => of_namespace(was, will),
+    }
+}
+
+fn of_namespace(was: &Visit, will: &Visit) -> Option<Difference> {
+    let (old, new) = was.server.service.as_ref().zip(will.server.service.as_ref())?;
+    (old.namespace != new.namespace).then(|| {
+        Difference::Effect(
+            Effect::OtherNamespace,
+            format!("its visitors get Service {new} in place of {old}"),
+        )
+    })
+}
+
+/// Compares who may enter. An outage does not matter to that, because it may end at any time.
+fn of_entry(was: &Visit, will: &Visit) -> Option<Difference> {
+    let is_there =
+        |visit: &Visit| [Gets::Answer, Gets::Error, Gets::Missing, Gets::Unknown].contains(&visit.gets);
+    if !is_there(was) || !is_there(will) || will.is_closed {
+        return None;
+    }
+    let (effect, why) = match (if was.is_closed { Entry::Login } else { was.entry }, will.entry) {
+        (Entry::Public | Entry::Anybody | Entry::Login, Entry::Nobody)
+            if was.gets == Gets::Answer && will.gets == Gets::Answer =>
+        {
+            (Effect::Withdrawn, "its login admits nobody")
+        }
+        (Entry::Anybody | Entry::Login | Entry::Nobody, Entry::Unknown) => return Some(unknown_entry(will)),
+        (Entry::Public, Entry::Anybody) => (Effect::GetsLogin, will.admission.as_str()),
+        (Entry::Public, Entry::Login) => (Effect::GetsLogin, "only those whom its login names may enter"),
+        (Entry::Unknown, Entry::Public) if !was.has_login => return None,
+        (Entry::Unknown | Entry::Anybody | Entry::Login | Entry::Nobody, Entry::Public) => {
+            (Effect::Public, will.admission.as_str())
+        }
+        (Entry::Unknown | Entry::Login | Entry::Nobody, Entry::Anybody) => {
+            (Effect::AdmitsMore, will.admission.as_str())
+        }
+        (Entry::Nobody, Entry::Login) => (Effect::AdmitsMore, "its login has admitted nobody so far"),
+        (Entry::Login, Entry::Login) if (was.access, will.access) == (Access::Protected, Access::Partial) => {
+            (Effect::AdmitsMore, will.admission.as_str())
+        }
+        _ => return None,
+    };
+    Some(Difference::Effect(effect, why.to_owned()))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::Effect::*;
+    use super::Entry::{Anybody, Login, Nobody};
+    use super::Gets::{Answer, Error, Missing, Nothing, PrivateAddress, Unpublished};
+    use super::*;
+    use crate::trace::visitors::visit::Server;
+
+    const OPEN: Entry = Entry::Public;
+
+    fn visit((gets, entry): (Gets, Entry)) -> Visit {
+        Visit {
+            gets,
+            is_asked: gets != Nothing,
+            is_proxied: gets != PrivateAddress,
+            is_closed: false,
+            is_diverted: false,
+            has_login: entry != OPEN,
+            entry,
+            access: entry.access(),
+            admission: String::new(),
+            server: Server { url: "http://web".to_owned(), ..Server::default() },
+            cause: String::new(),
+        }
+    }
+
+    #[test]
+    fn what_a_visitor_gets_and_who_may_enter_change_independently() {
+        for (was, will, expected) in [
+            ((Answer, Login), (Answer, Login), &[][..]),
+            ((Answer, Login), (Error, OPEN), &[Down, Public]),
+            ((Error, Login), (Answer, OPEN), &[Public]),
+            ((Error, Login), (Error, Anybody), &[AdmitsMore]),
+            ((Error, OPEN), (Answer, OPEN), &[]),
+            ((Answer, OPEN), (Answer, Login), &[GetsLogin]),
+            ((Answer, Login), (Answer, Nobody), &[Withdrawn]),
+            ((Answer, Login), (Nothing, OPEN), &[Withdrawn]),
+            ((Answer, Login), (PrivateAddress, OPEN), &[Withdrawn]),
+            ((Answer, OPEN), (Unpublished, OPEN), &[Down]),
+            ((Unpublished, Login), (Unpublished, OPEN), &[]),
+            ((Nothing, OPEN), (Answer, Login), &[New]),
+            ((Nothing, Login), (Error, OPEN), &[NewPublic]),
+            ((Nothing, OPEN), (Missing, OPEN), &[]),
+            ((Missing, OPEN), (Answer, Anybody), &[NewPublic]),
+            ((PrivateAddress, OPEN), (Answer, OPEN), &[NewPublic]),
+            ((Nothing, OPEN), (PrivateAddress, OPEN), &[]),
+        ] {
+            let found = differences(&visit(was), &visit(will), &OfHost::default());
+            let effects = found.iter().map(|difference| match difference {
+                Difference::Effect(effect, _) => *effect,
+                Difference::Unjudged(..) => panic!("{found:?}"),
+            });
+            assert_eq!(Vec::from_iter(effects), expected, "{was:?} {will:?}");
+        }
+    }
+}

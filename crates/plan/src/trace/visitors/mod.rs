@@ -1,0 +1,192 @@
+//! Says what an edit changes for visitors, by following each host before and after it.
+
+mod change;
+mod effects;
+mod renames;
+mod visit;
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use kinds::hooks::access_application::split;
+
+pub use self::change::{Effect, Question, Unjudged, VisitorChange, VisitorsView};
+use self::effects::{Difference, OfHost, differences};
+use self::renames::FormerHosts;
+pub use self::visit::Moment;
+use self::visit::{Gets, Place, UNNAMED, Visits};
+use super::address;
+use super::live::planned::{Resolution, lost_domain};
+use crate::dns::host::matches_pattern;
+use crate::model::MemberId;
+use crate::routing::index::TunnelSource;
+
+/// A dry run, with the moments at its start and at its end.
+#[derive(Clone, Copy)]
+pub struct Edit<'e> {
+    /// Its start.
+    pub before: Moment<'e>,
+    /// Its end.
+    pub after: Moment<'e>,
+    /// The resources whose objects it has changed.
+    pub written: &'e BTreeSet<MemberId>,
+    /// The policies and groups that it has updated, each with its ID.
+    pub policies: &'e [(MemberId, String)],
+    /// Whether it knows the default tunnel. Otherwise it has not written that tunnel's rules, and its hosts are left out.
+    pub has_default_tunnel: bool,
+}
+
+impl<'e> Edit<'e> {
+    /// Follows all hosts.
+    #[must_use]
+    pub fn view(self) -> VisitorsView {
+        let moments = [self.before, self.after];
+        // A host that was made in the dashboard may have an alias, a tunnel or a login that changes.
+        let mut hosts = BTreeSet::from_iter(
+            moments.iter().flat_map(|moment| moment.facts.names().chain(moment.live.proxied_hosts())),
+        );
+        let protected =
+            self.policies.iter().map(|(member, id)| (member.clone(), self.protected_by(id, &hosts)));
+        let mut view = VisitorsView { protected: protected.collect(), ..VisitorsView::default() };
+        hosts.retain(|host| {
+            self.has_default_tunnel || !moments.iter().any(|moment| uses_default_tunnel(*moment, host))
+        });
+        let mut former_hosts = FormerHosts::new(self.before);
+        for host in hosts {
+            self.add_host(host, &mut former_hosts, &mut view);
+        }
+        view.changes.sort();
+        view.unjudged.sort();
+        view.unjudged.dedup();
+        view
+    }
+
+    fn add_host(self, host: &'e str, former_hosts: &mut FormerHosts<'e>, view: &mut VisitorsView) {
+        let (old, new, of_host) =
+            (Visits::new(self.before, host), Visits::new(self.after, host), self.of_host(host));
+        let (mut changes, mut noticed) = (Vec::new(), BTreeSet::new());
+        let mut failing = 0;
+        let places = &old.places() | &new.places();
+        for place in &places {
+            let (Some(was), Some(will)) = (old.at(place), new.at(place)) else { continue };
+            let differences = differences(&was, &will, &of_host);
+            if !differences.is_empty() || was.gets == Gets::Answer {
+                noticed.insert(place);
+            } else if was.gets == Gets::Error {
+                failing += 1;
+            }
+            for difference in differences {
+                let (effect, mut message) = match difference {
+                    Difference::Effect(effect, message) => (effect, message),
+                    Difference::Unjudged(question, message) => {
+                        view.unjudged.push(Unjudged { question, host: host.to_owned(), message });
+                        continue;
+                    }
+                };
+                let mut former_host = None;
+                if effect == Effect::NewPublic
+                    && let Some((route, former)) =
+                        will.server.object.as_ref().zip(former_hosts.with_login(host, place, &will.server))
+                {
+                    message = format!("{route} had a login at {former}, but here, {message}");
+                    former_host = Some(former.to_owned());
+                }
+                let (host, entry_before, entry_after) = (host.to_owned(), was.entry, will.entry);
+                changes.push((
+                    place,
+                    VisitorChange {
+                        effect,
+                        host,
+                        path: None,
+                        entry_before,
+                        entry_after,
+                        message,
+                        former_host,
+                    },
+                ));
+            }
+        }
+        view.changes.extend(with_paths(changes, &noticed, failing));
+    }
+
+    fn of_host(self, host: &str) -> OfHost<'e> {
+        let Self { before, after, .. } = self;
+        let resolution = before.live.resolution(host);
+        let lost_alias =
+            after.live.missing_alias(host).filter(|alias| before.live.missing_alias(host) != Some(alias));
+        let outside_alias = if let Resolution::Outside(alias) = resolution { Some(alias) } else { None };
+        let failure = match (lost_alias, lost_domain(host, before.facts, after.facts, self.written)) {
+            (Some(alias), _) => Some(format!("its alias {alias} loses its record")),
+            (None, Some(domain))
+                if !domain.has_record
+                    && outside_alias.is_some()
+                    && after.live.resolution(host) == resolution =>
+            {
+                Some(format!("{} goes, but its record stays", domain.link.name))
+            }
+            (None, _) => None,
+        };
+        let (is_dropped, keeps_record) =
+            (before.lists(host) && !after.lists(host), before.live.has_same_record(after.live, host));
+        OfHost { is_dropped, keeps_record, outside_alias, failure }
+    }
+
+    /// Returns the addresses at which a policy or a group decides, with the known `hosts` below each wildcard.
+    fn protected_by(self, id: &str, hosts: &BTreeSet<&str>) -> Vec<String> {
+        let mut protected = BTreeSet::new();
+        for (address, audience) in self.after.live.addresses_using(id) {
+            let (pattern, path) = split(address);
+            let decides = |host: &str| {
+                self.after.live.access_settings(host).is_some_and(|settings| {
+                    let deciding = address::deciding(&settings.addresses, host, path.trim_end_matches('*'));
+                    deciding.iter().any(|application| application.audience.as_deref() == audience)
+                })
+            };
+            if pattern.contains('*') {
+                let below = hosts.iter().filter(|host| matches_pattern(pattern, host, '.') && decides(host));
+                protected.extend(below.map(|host| format!("{host}{path}")));
+            }
+            protected.insert(address.to_owned());
+        }
+        protected.into_iter().collect()
+    }
+}
+
+fn uses_default_tunnel(moment: Moment<'_>, host: &str) -> bool {
+    let mut routes = moment.facts.hosts.get(host).into_iter().flat_map(|named| &named.routes);
+    routes.any(|route| route.tunnel == TunnelSource::Default)
+}
+
+/// Gives each change its path, or merges those that all `noticed` places of their host share. The host has that many other
+/// places, which are `failing` already.
+fn with_paths(
+    changes: Vec<(&Place, VisitorChange)>,
+    noticed: &BTreeSet<&Place>,
+    failing: usize,
+) -> Vec<VisitorChange> {
+    let mut groups = BTreeMap::<_, Vec<_>>::new();
+    for (place, change) in changes {
+        groups.entry((change.effect, change.message.clone())).or_default().push((place, change));
+    }
+    let mut all = Vec::new();
+    for ((effect, _), group) in groups {
+        if group.len() == noticed.len()
+            && (failing == 0 || [Effect::Down, Effect::Withdrawn].contains(&effect))
+        {
+            // The gate needs the most open one.
+            all.extend(group.into_iter().map(|(_, change)| change).min_by_key(|change| change.entry_after));
+            continue;
+        }
+        let places = BTreeSet::from_iter(group.iter().map(|(place, _)| *place));
+        for (place, change) in group {
+            let twin = Place { start: place.start.clone(), is_exact: !place.is_exact };
+            let start = place.start.trim_end_matches(UNNAMED);
+            let path = match (place.is_exact, places.contains(&twin)) {
+                (true, true) => continue,
+                (false, false) if noticed.contains(&twin) => format!("{}/*", start.trim_end_matches('/')),
+                _ => start.to_owned(),
+            };
+            all.push(VisitorChange { path: Some(path), ..change });
+        }
+    }
+    all
+}

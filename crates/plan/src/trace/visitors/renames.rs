@@ -1,0 +1,73 @@
+//! Finds the host at which the route of a newly public one had a login.
+
+use std::cell::OnceCell;
+use std::collections::{BTreeMap, BTreeSet};
+
+use kinds::names::routing::CONFIGURATION_KIND;
+
+use super::visit::{Gets, Moment, Place, Server, Visit, Visits};
+use crate::model::MemberId;
+use crate::model::finding::Entry;
+
+/// The hosts of each route before an edit. They are followed only for a route that gets a public one.
+pub(super) struct FormerHosts<'m> {
+    before: Moment<'m>,
+    by_route: OnceCell<BTreeMap<&'m MemberId, BTreeSet<&'m str>>>,
+    followed: BTreeMap<MemberId, Vec<(&'m str, Place, Visit)>>,
+}
+
+impl<'m> FormerHosts<'m> {
+    pub(super) const fn new(before: Moment<'m>) -> Self {
+        Self { before, by_route: OnceCell::new(), followed: BTreeMap::new() }
+    }
+
+    /// Returns another host of the route that now serves `place`, unless strangers could enter at one of them.
+    pub(super) fn with_login(&mut self, host: &str, place: &Place, server: &Server) -> Option<&'m str> {
+        let (before, route) = (self.before, server.object.as_ref()?);
+        let hosts = self.by_route.get_or_init(|| hosts_by_route(before)).get(route)?;
+        if hosts.iter().all(|other| *other == host) {
+            return None;
+        }
+        let visits = self.followed.entry(route.clone()).or_insert_with(|| served(before, route, hosts));
+        // A TunnelConfiguration has the rules of unrelated applications.
+        let is_same_backend =
+            |visit: &Visit| route.kind != CONFIGURATION_KIND || visit.server.url == server.url;
+        let others = || visits.iter().filter(|(other, _, visit)| *other != host && is_same_backend(visit));
+        let has_place = others().any(|(_, other, _)| other == place);
+        let mut alike = others().filter(|(_, other, _)| !has_place || other == place).peekable();
+        let (first, ..) = alike.peek()?;
+        let keeps_out = |visit: &Visit| visit.is_closed || visit.entry >= Entry::Login;
+        Some(*first).filter(|_| alike.all(|(.., visit)| keeps_out(visit)))
+    }
+}
+
+fn hosts_by_route(moment: Moment<'_>) -> BTreeMap<&MemberId, BTreeSet<&str>> {
+    let mut all = BTreeMap::<_, BTreeSet<_>>::new();
+    for (host, named) in &moment.facts.hosts {
+        let of_rules =
+            named.rules.iter().filter(|rule| !rule.host.is_empty()).filter_map(|rule| rule.route.as_ref());
+        for route in named.holders().chain(of_rules) {
+            all.entry(route).or_default().insert(host.as_str());
+        }
+    }
+    all
+}
+
+/// Returns the requests that a route serves at these hosts.
+fn served<'m>(
+    moment: Moment<'m>,
+    route: &MemberId,
+    hosts: &BTreeSet<&'m str>,
+) -> Vec<(&'m str, Place, Visit)> {
+    let mut all = Vec::new();
+    for host in hosts {
+        let visits = Visits::new(moment, host);
+        all.extend(
+            visits.places().into_iter().filter_map(|place| Some((*host, place.clone(), visits.at(&place)?))),
+        );
+    }
+    all.retain(|(.., visit)| {
+        visit.server.object.as_ref() == Some(route) && [Gets::Answer, Gets::Error].contains(&visit.gets)
+    });
+    all
+}

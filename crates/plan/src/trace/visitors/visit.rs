@@ -1,0 +1,258 @@
+//! Reduces the traces of one host, at one moment, to what a visitor gets and who may enter.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use kinds::names::routing::GATEWAY_KIND;
+use kinds::{Key, Reason};
+
+use crate::model::MemberId;
+use crate::model::finding::{Entry, Step};
+use crate::routing::model::PathKind;
+use crate::routing::source::DeclaredPath;
+use crate::trace::end::{End, MatchedRule};
+use crate::trace::facts::{Facts, PublishedRoute, is_foreign};
+use crate::trace::follow::Follower;
+use crate::trace::live::Live;
+use crate::trace::live::planned::Resolution;
+use crate::trace::result::{Access, Link, Outcome, Trace};
+use crate::trace::services::Backend;
+
+/// Ends a path that stands for those that only start like it. No manifest is likely to name such a path.
+pub(super) const UNNAMED: char = '~';
+
+/// The outages of a host that was served, and whose objects were then changed in Cloudflare.
+const DRIFT: [Reason; 3] = [Reason::RecordChanged, Reason::RuleChanged, Reason::BalancerChanged];
+
+/// The cluster and Cloudflare at one time.
+#[derive(Clone, Copy)]
+pub struct Moment<'m> {
+    /// What the cluster declares.
+    pub facts: &'m Facts,
+    /// What Cloudflare has.
+    pub live: &'m Live,
+}
+
+impl Moment<'_> {
+    pub(super) fn lists(self, host: &str) -> bool {
+        self.facts.hosts.get(host).is_some_and(|named| named.is_listed)
+    }
+}
+
+/// One path, or all paths below it.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Place {
+    pub(super) start: String,
+    pub(super) is_exact: bool,
+}
+
+impl Place {
+    /// The path of one of its requests.
+    fn sample(&self) -> String {
+        if self.is_exact || self.start.ends_with(UNNAMED) {
+            self.start.clone()
+        } else {
+            format!("{}/{UNNAMED}", self.start.trim_end_matches('/'))
+        }
+    }
+}
+
+/// What a visitor who may enter gets.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Gets {
+    Answer,
+    /// It was published, but fails.
+    Error,
+    /// Cloudflare has no record or no rule for it, which is an outage.
+    Missing,
+    /// The same, and a route asks for it, but nothing asks for its record.
+    Unpublished,
+    /// It is not served, and nothing asks for it.
+    Nothing,
+    /// An address that the internet does not reach.
+    PrivateAddress,
+    Unknown,
+}
+
+/// What serves a request.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(super) struct Server {
+    /// The route, record or custom domain.
+    pub(super) object: Option<MemberId>,
+    /// The rule's `service`.
+    pub(super) url: String,
+    pub(super) service: Option<Key>,
+    /// Whether a wildcard takes the request, because nothing names its host.
+    pub(super) is_wildcard: bool,
+}
+
+/// One request at one moment.
+#[derive(Clone, Debug)]
+pub(super) struct Visit {
+    pub(super) gets: Gets,
+    /// Whether a manifest asks for it.
+    pub(super) is_asked: bool,
+    pub(super) is_proxied: bool,
+    /// Whether its rule is closed, or refuses its token, so that strangers stay out whatever Access does.
+    pub(super) is_closed: bool,
+    /// Whether a record that no manifest asks for leads it away from its route.
+    pub(super) is_diverted: bool,
+    pub(super) has_login: bool,
+    pub(super) entry: Entry,
+    pub(super) access: Access,
+    /// Why it has that entry.
+    pub(super) admission: String,
+    pub(super) server: Server,
+    /// Why it fails, or is not known.
+    pub(super) cause: String,
+}
+
+/// The requests of one host at one moment.
+pub(super) struct Visits<'m> {
+    moment: Moment<'m>,
+    host: &'m str,
+    follower: Follower<'m>,
+    /// The worst trace of each place that a manifest names.
+    traces: BTreeMap<Place, Trace>,
+}
+
+impl<'m> Visits<'m> {
+    pub(super) fn new(moment: Moment<'m>, host: &'m str) -> Self {
+        let (follower, whole) = Follower::start(moment.facts, Some(moment.live), host);
+        let mut traces = BTreeMap::<Place, Trace>::new();
+        for trace in whole.paths.into_iter().filter(|trace| !trace.start.is_empty()) {
+            let place = Place { start: trace.start.clone(), is_exact: trace.is_exact };
+            if traces.get(&place).is_none_or(|known| fails(&trace) && !fails(known)) {
+                traces.insert(place, trace);
+            }
+        }
+        Self { moment, host, follower, traces }
+    }
+
+    /// The places that manifests name, also behind a published Gateway.
+    pub(super) fn places(&self) -> BTreeSet<Place> {
+        let paths = self.published(self.host).flat_map(|route| &route.paths);
+        let behind_gateway =
+            paths.map(|path| Place { start: path.start.clone(), is_exact: path.kind == PathKind::Exact });
+        self.traces.keys().cloned().chain(behind_gateway).collect()
+    }
+
+    /// Returns `None` if only enrolled devices reach the host.
+    pub(super) fn at(&self, place: &Place) -> Option<Visit> {
+        if let Some(trace) = self.traces.get(place).filter(|trace| trace.end != End::Unrouted) {
+            return Some(self.visit(place, trace, true));
+        }
+        let traces =
+            self.follower.at(&place.sample()).paths.into_iter().filter(|trace| !trace.start.is_empty());
+        let trace = traces.min_by_key(|trace| !fails(trace))?;
+        let is_of_route =
+            |link: &Link| link.step == Step::Route && link.object.is_some() && link.health.outage.is_some();
+        let has_rule =
+            matches!(&trace.end, End::Rule(rule) if rule.declared.is_some() && status(rule).is_none());
+        Some(self.visit(place, &trace, has_rule || trace.links.iter().any(is_of_route)))
+    }
+
+    fn published(&self, host: &str) -> impl Iterator<Item = &'m PublishedRoute> + use<'m> {
+        self.moment.facts.hosts.get(host).into_iter().flat_map(|named| &named.published).map(|route| &**route)
+    }
+
+    fn visit(&self, place: &Place, trace: &Trace, is_asked: bool) -> Visit {
+        let outages = || trace.links.iter().filter(|link| link.health.outage.is_some());
+        // What the manifests say is the cause, and what Cloudflare then lacks only follows from it.
+        let cause = outages().min_by_key(|link| link.found.is_some() && link.step != Step::Access);
+        let server = self.server(place, trace);
+        let closes = |reason: Reason| [Reason::AccessNotReady, Reason::AccessTokenRefused].contains(&reason);
+        Visit {
+            gets: if server.is_some() { self.gets(trace, is_asked) } else { Gets::Nothing },
+            is_asked,
+            is_proxied: trace.end != End::DnsOnly,
+            is_closed: outages().any(|link| link.health.outage.is_some_and(closes)),
+            is_diverted: [End::DnsOnly, End::Origin].contains(&trace.end)
+                && cause.is_some_and(|link| link.step == Step::DNS),
+            has_login: trace.links.iter().any(|link| link.step == Step::Access),
+            entry: trace.entry,
+            access: trace.access,
+            admission: trace.admission.clone(),
+            server: server.unwrap_or_default(),
+            cause: match (cause, &trace.end, &trace.asked_by) {
+                (Some(link), ..) => {
+                    link.found.as_ref().map_or_else(|| link.cause(), |found| found.message.clone())
+                }
+                (None, End::Unresolved, Some(route)) => {
+                    format!("its name does not resolve, although {route} asks for it")
+                }
+                (None, End::Unresolved, None) => "its name does not resolve".to_owned(),
+                (None, End::Unknown, _) => {
+                    "the records or the tunnel rules on its way are not known".to_owned()
+                }
+                (None, ..) => "the tunnel has no rule for it".to_owned(),
+            },
+        }
+    }
+
+    fn gets(&self, trace: &Trace, is_asked: bool) -> Gets {
+        let Moment { facts, live } = self.moment;
+        let mut outages = trace.links.iter().filter_map(|link| link.health.outage).peekable();
+        let is_failing = outages.peek().is_some();
+        let is_absent = match &trace.end {
+            End::Unresolved | End::NoRule | End::Unrouted => true,
+            // kflare closes a rule with a 5xx status.
+            End::Rule(rule) => status(rule).is_some_and(|status| status.starts_with('4') || !is_failing),
+            End::Unknown => live.has_no_zones() && !self.moment.lists(self.host),
+            End::DnsOnly | End::Origin | End::Worker => false,
+        };
+        let domains = facts.hosts.get(self.host).map_or(&[][..], |named| &named.domains);
+        let is_disabled = !domains.is_empty() && domains.iter().all(|domain| domain.is_disabled);
+        // No manifest says whether a host from the dashboard is still wanted.
+        let is_wanted = trace.asked_by.is_some() && trace.end == End::Unresolved
+            || !self.moment.lists(self.host) && trace.end != End::Unknown;
+        match &trace.end {
+            _ if is_absent && !is_asked || is_disabled => Gets::Nothing,
+            _ if is_absent && outages.any(|reason| DRIFT.contains(&reason)) => Gets::Error,
+            _ if is_absent && is_failing => Gets::Missing,
+            _ if is_absent && is_wanted => Gets::Unpublished,
+            _ if is_absent => Gets::Nothing,
+            _ if is_failing => Gets::Error,
+            End::DnsOnly if live.resolution(self.host) == Resolution::Private => Gets::PrivateAddress,
+            End::Unknown => Gets::Unknown,
+            _ => Gets::Answer,
+        }
+    }
+
+    /// Returns `None` if a published Gateway has no route for the request.
+    fn server(&self, place: &Place, trace: &Trace) -> Option<Server> {
+        let Moment { facts, live } = self.moment;
+        let End::Rule(rule) = &trace.end else {
+            let is_wildcard = live.is_below_wildcard(self.host);
+            return Some(Server { object: trace.asked_by.clone(), is_wildcard, ..Server::default() });
+        };
+        let object = rule.declared.as_ref().map(|(route, _)| route.clone());
+        let service = match facts.backends.resolve(&rule.service, &rule.tunnel) {
+            Backend::Service(key, _) if !is_foreign(&rule.tunnel) => Some(key),
+            _ => None,
+        };
+        let server =
+            Server { object, url: rule.service.clone(), service, is_wildcard: rule.host != self.host };
+        let mut paths = self
+            .published(&rule.host)
+            .flat_map(|route| route.paths.iter().map(move |path| (route, path)))
+            .peekable();
+        if server.object.as_ref().is_none_or(|object| object.kind != GATEWAY_KIND) || paths.peek().is_none() {
+            return Some(server);
+        }
+        let (sample, rank) =
+            (place.sample(), |path: &DeclaredPath| (path.kind == PathKind::Exact, path.start.len()));
+        let (route, path) =
+            paths.filter(|(_, path)| path.covers(&sample)).max_by_key(|(_, path)| rank(path))?;
+        let service = path.services.first().map(|(key, _)| key.clone());
+        Some(Server { object: Some(route.id.clone()), service, ..server })
+    }
+}
+
+fn fails(trace: &Trace) -> bool {
+    trace.outcome == Outcome::Error
+}
+
+/// Returns the status of a rule that only answers with an error.
+fn status(rule: &MatchedRule) -> Option<&str> {
+    rule.service.strip_prefix("http_status:").filter(|status| status.starts_with(['4', '5']))
+}
