@@ -162,7 +162,7 @@ pub async fn preview_with_end(
     loop {
         let slices = run.next(&shared, &mut reconciles, &mut now);
         if slices.is_empty() {
-            if retry_unserved(&shared, &reconciles, &mut retried) {
+            if retry_waiting(&shared, &reconciles, &mut retried) {
                 continue;
             }
             break;
@@ -196,18 +196,22 @@ pub async fn preview_with_end(
     (preview, Ended::new(context, overlay, count))
 }
 
-/// Wakes, once, each resource that waits for the rules of a tunnel. The dry run may have written them since, and the operator
-/// would see that at its next try. Returns whether there was one.
-fn retry_unserved(shared: &Shared, reconciles: &ReconcileCounts, retried: &mut BTreeSet<MemberId>) -> bool {
+/// Wakes, once, each resource that waits for the rules of a tunnel, or whose deletion waits for a host to go. The dry run may have
+/// written those since, and the operator would see that at its next try. Returns whether there was one.
+fn retry_waiting(shared: &Shared, reconciles: &ReconcileCounts, retried: &mut BTreeSet<MemberId>) -> bool {
     let mut state = shared.lock();
     let is_waiting = |member: &&MemberId| {
-        kinds::kind(member.kind).is_some_and(|kind| kind.balancing.is_some())
-            && !retried.contains(*member)
+        let reason = match kinds::kind(member.kind) {
+            Some(kind) if kind.balancing.is_some() => Reason::HostNotServed,
+            Some(kind) if kind.hooks.exposure.opens.is_some() => Reason::InUse,
+            _ => return false,
+        };
+        !retried.contains(*member)
             && state
                 .cache
                 .get(member.kind, &member.key)
                 .found()
-                .is_some_and(|resource| resource.has_reason(Reason::HostNotServed))
+                .is_some_and(|resource| resource.has_reason(reason))
     };
     let waiting = BTreeSet::from_iter(reconciles.counts.keys().filter(is_waiting).cloned());
     let has_any = !waiting.is_empty();

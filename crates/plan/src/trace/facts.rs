@@ -109,6 +109,8 @@ pub(super) struct HostFacts {
     pub(super) unserved: Vec<Unserved>,
     /// The HTTPRoutes that a published Gateway serves.
     pub(super) published: Vec<Arc<PublishedRoute>>,
+    /// Set if a route asks a Gateway of kflare for it in vain. That is no outage, because any namespace can do so.
+    pub(super) refusal: Option<Box<str>>,
 }
 
 impl HostFacts {

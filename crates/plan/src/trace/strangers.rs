@@ -88,6 +88,8 @@ enum Selector {
     /// A country, or a network that has all addresses.
     Place,
     MailProvider(&'static str),
+    /// The way in which a user has logged in, such as with a second factor, or their risk score.
+    Assurance,
     /// It names people, devices or networks, and so matches no stranger.
     Named,
 }
@@ -103,6 +105,8 @@ impl Selector {
             Self::Group(Reference::read(group, "groupRef", namespace))
         } else if rule.get("geo").is_some() || as_text(&rule["ip"]["ip"]).ends_with("/0") {
             Self::Place
+        } else if field("authMethod", "auth_method").or(field("userRiskScore", "user_risk_score")).is_some() {
+            Self::Assurance
         } else if let Some(mail) = field("emailDomain", "email_domain") {
             let domain = as_text(&mail["domain"]).trim().trim_start_matches('@');
             let provider = MAIL_PROVIDERS.split(' ').find(|known| known.eq_ignore_ascii_case(domain));
@@ -260,14 +264,15 @@ impl<'r> Strangers<'r> {
             (Selector::Everyone, _) => Matched::All,
             (Selector::Group(group), _) => self.groups.get(group).copied().unwrap_or(Matched::Unknown),
             (Selector::Place, _) | (Selector::MailProvider(_), Some(_)) => Matched::Part,
+            // A one-time PIN has no second factor.
+            (Selector::Assurance, Some(own)) if own != LoginMethod::PIN => Matched::Part,
             (Selector::LoginMethod(provider), Some(own)) => match self.lookup.login_method(provider) {
                 Some(method) if method == own => Matched::All,
                 Some(_) => Matched::Nobody,
                 None => Matched::Unknown,
             },
-            (Selector::Named, _) | (Selector::MailProvider(_) | Selector::LoginMethod(_), None) => {
-                Matched::Nobody
-            }
+            (Selector::Assurance | Selector::Named, _)
+            | (Selector::MailProvider(_) | Selector::LoginMethod(_), None) => Matched::Nobody,
         }
     }
 }

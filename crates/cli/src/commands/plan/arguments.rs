@@ -77,7 +77,7 @@ pub struct PlanArguments {
 
     /// Exit with 1 if a host has one of these effects, separated by commas
     ///
-    /// The plan also fails if it changes the way of a host and cannot judge the result.
+    /// The plan also fails if it cannot judge a host that it affects.
     #[arg(
         long,
         env = "KFLARE_FAIL_ON",

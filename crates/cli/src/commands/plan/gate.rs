@@ -33,7 +33,7 @@ impl FailOn {
 
     /// Says why these hosts fail the plan, and what to do.
     fn failure(self, hosts: &str) -> String {
-        let fix = "add a login, or pass --allow-public for a host that is meant to be public";
+        let fix = "require a login that names its users, or pass --allow-public for a host that is meant to be public";
         match self {
             Self::Down => format!("--fail-on down: {hosts} would go down"),
             Self::Public => {
@@ -49,21 +49,21 @@ pub(super) fn failures(visitors: &Visitors, effects: &[FailOn], allowed: &[Strin
     let is_excused = |effect: FailOn, host: &str| {
         effect != FailOn::Down && allowed.iter().any(|pattern| matches_pattern(pattern, host, '.'))
     };
-    let named = |hosts: BTreeSet<&String>| {
-        (!hosts.is_empty()).then(|| listed(&Vec::from_iter(hosts.into_iter().cloned())))
-    };
+    let named = |hosts: BTreeSet<String>| (!hosts.is_empty()).then(|| listed(&Vec::from_iter(hosts)));
     let (mut failures, mut unjudged) = (Vec::new(), BTreeSet::new());
     for effect in BTreeSet::from_iter(effects.iter().copied()) {
         let changes = visitors.view.changes.iter().filter(|change| effect.applies_to(change));
-        let hosts = changes.map(|change| &change.host).filter(|host| !is_excused(effect, host));
-        failures.extend(named(hosts.collect()).map(|hosts| effect.failure(&hosts)));
+        let places = changes
+            .filter(|change| !is_excused(effect, &change.host))
+            .map(|change| format!("{}{}", change.host, change.path.as_deref().unwrap_or_default()));
+        failures.extend(named(places.collect()).map(|hosts| effect.failure(&hosts)));
         let question = if effect == FailOn::Down { Question::Served } else { Question::Entry };
         let open = visitors
             .view
             .unjudged
             .iter()
             .filter(|host| host.question == question && !is_excused(effect, &host.host));
-        unjudged.extend(open.map(|host| &host.host));
+        unjudged.extend(open.map(|host| host.host.clone()));
     }
     failures.extend(
         named(unjudged)
@@ -88,7 +88,7 @@ pub(super) fn parse_host(text: &str) -> Result<String, &'static str> {
         Ok(host)
     } else {
         Err(
-            "use a hostname such as www.example.com, or a wildcard such as *.preview.example.com, without a scheme or a path",
+            "use a hostname such as www.example.com, or a wildcard such as *.preview.example.com, without a scheme or a path; separate several with commas",
         )
     }
 }

@@ -12,6 +12,7 @@ use crate::model::MemberId;
 use crate::model::finding::Step;
 use crate::routing::model::{Exposed, PathOutcome};
 use crate::routing::source::gateway::objects::GATEWAY;
+use crate::routing::source::gateway::preview::refusal;
 use crate::routing::source::{DeclaredPath, RouteSource, Topology, was_served};
 use crate::trace::facts::{Facts, NAMESPACE, PublishedRoute, push};
 use crate::trace::health::worded;
@@ -109,6 +110,11 @@ impl Manifest<'_> {
                 }
             };
             let named = facts.hosts.entry(host.to_owned()).or_default();
+            if asks == Asks::Nothing
+                && let Some(why) = refusal(self.object, self.topology)
+            {
+                named.refusal = Some(format!("{id} asks for it, but {why}").into());
+            }
             named.is_listed |= asks != Asks::Nothing;
             push(&mut named.unserved, Unserved { link: Step::Route.link_of(&id, health), asks });
         }
@@ -129,13 +135,13 @@ impl Manifest<'_> {
         let id = self.id();
         let was_served = facts.was_served(&id) || was_served(id.kind, self.object, std::iter::empty());
         let notices = facts.notices(&id, host);
-        let refusal = notices.iter().find(|notice| notice.reason == Reason::HostNotAllowed);
+        let denial = notices.iter().find(|notice| notice.reason == Reason::HostNotAllowed);
         let judged = notices.iter().rev().map(|notice| notice.judge(host, was_served, &notice.message));
         let held = facts.held(&id).filter(|held| held.outage.is_some()).cloned();
-        match (refusal, judged.chain(held).reduce(|worst, next| worst.or_worse([next]))) {
+        match (denial, judged.chain(held).reduce(|worst, next| worst.or_worse([next]))) {
             // The mistakes of a route do not affect a host that it may not use.
-            (Some(refusal), _) => {
-                let why = format!("{}: {}", refusal.reason.name(), refusal.message);
+            (Some(denial), _) => {
+                let why = format!("{}: {}", denial.reason.name(), denial.message);
                 Some((State::Warning.because(why), Asks::OthersHost))
             }
             (None, Some(worst)) => Some((worst, Asks::for_paths(paths))),

@@ -33,6 +33,9 @@ use crate::trace::strangers::{LoginMethod, Reference, Rules};
 /// The types of application that ask the visitors of their addresses for a login. A bookmark has an address too.
 const PROTECTING: [&str; 5] = ["", "self_hosted", "ssh", "vnc", "rdp"];
 
+/// The addresses that Cloudflare's documentation gives for a host without an origin.
+const PLACEHOLDERS: [&str; 3] = ["100::", "192.0.2.0", "192.0.2.1"];
+
 impl Live {
     /// Takes one object of a response.
     pub fn fold(&mut self, read: &LiveRead, object: &Value) {
@@ -226,7 +229,14 @@ impl Records {
         // Cloudflare proxies all addresses of a name if one is proxied.
         let is_proxied = object["proxied"] == true;
         let is_private = as_text(&object["content"]).parse().is_ok_and(is_private);
-        let record = self.addresses.entry(name.into()).or_insert(Record { target, is_proxied, is_private });
+        let is_placeholder = PLACEHOLDERS.contains(&as_text(&object["content"]));
+        let record = self.addresses.entry(name.into()).or_insert(Record {
+            target,
+            is_proxied,
+            is_private,
+            is_placeholder,
+        });
+        record.is_placeholder &= is_placeholder;
         record.is_proxied |= is_proxied;
         record.is_private &= is_private;
     }

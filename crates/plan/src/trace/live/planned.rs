@@ -15,6 +15,8 @@ pub(in crate::trace) enum Resolution<'l> {
     Public,
     /// At addresses that the internet does not reach.
     Private,
+    /// At addresses that are reserved for examples, as for a host that only a Worker serves.
+    Placeholder,
     /// At this name, whose addresses are not known.
     Outside(&'l str),
 }
@@ -95,6 +97,7 @@ impl Live {
             match self.record(alias.unwrap_or(host)) {
                 Some((_, Record { target: Some(target), .. })) => alias = Some(&**target),
                 Some((_, record)) if record.is_private => return Resolution::Private,
+                Some((_, record)) if record.is_placeholder => return Resolution::Placeholder,
                 Some(_) => return Resolution::Public,
                 None => break,
             }

@@ -81,6 +81,8 @@ pub(super) struct Record {
     pub(super) is_proxied: bool,
     /// Whether the internet reaches none of its addresses.
     pub(super) is_private: bool,
+    /// Whether all are those that Cloudflare recommends for a host without an origin.
+    pub(super) is_placeholder: bool,
 }
 
 #[derive(Debug)]

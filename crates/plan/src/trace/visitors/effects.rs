@@ -19,14 +19,24 @@ pub(super) struct OfHost<'h> {
     pub(super) is_dropped: bool,
     /// Whether the same record answers for it afterwards.
     pub(super) keeps_record: bool,
+    /// Whether its address afterwards is one at which no server answers.
+    pub(super) has_placeholder: bool,
+    /// Why a Gateway no longer accepts a route that asks for it.
+    pub(super) refusal: Option<&'h str>,
     /// The name outside the account that its records led to.
     pub(super) outside_alias: Option<&'h str>,
     /// Why it fails afterwards, if no trace shows that.
     pub(super) failure: Option<String>,
 }
 
-pub(super) fn differences(was: &Visit, will: &Visit, host: &OfHost<'_>) -> Vec<Difference> {
-    let Some(so_far) = unreachable_so_far(was, will, host) else {
+/// `is_moved_in` says that the request gets a route that strangers could not reach so far.
+pub(super) fn differences(
+    was: &Visit,
+    will: &Visit,
+    host: &OfHost<'_>,
+    is_moved_in: bool,
+) -> Vec<Difference> {
+    let Some(so_far) = unreachable_so_far(was, will, host, is_moved_in) else {
         return Vec::from_iter(of_answer(was, will, host).into_iter().chain(of_entry(was, will)));
     };
     // A wildcard's login may have covered the name.
@@ -37,7 +47,7 @@ pub(super) fn differences(was: &Visit, will: &Visit, host: &OfHost<'_>) -> Vec<D
 
 /// Returns `Some` if an edit publishes what no visitor could reach, with a remark on what they got instead. The new backend need
 /// not work yet, because no plan sees its Pods start.
-fn unreachable_so_far(was: &Visit, will: &Visit, host: &OfHost<'_>) -> Option<String> {
+fn unreachable_so_far(was: &Visit, will: &Visit, host: &OfHost<'_>, is_moved_in: bool) -> Option<String> {
     let has_rule = !will.server.url.is_empty();
     let is_published = match will.gets {
         Gets::Answer => will.is_proxied,
@@ -55,6 +65,9 @@ fn unreachable_so_far(was: &Visit, will: &Visit, host: &OfHost<'_>) -> Option<St
         (Gets::Answer | Gets::Error, _) if was.server.is_wildcard && has_own_backend => {
             Some("; so far, a wildcard answers for it".to_owned())
         }
+        (Gets::Answer | Gets::Error, _) if is_moved_in && has_own_backend => {
+            Some("; so far, another route answers for it".to_owned())
+        }
         (Gets::Answer, Some(alias)) if !was.is_proxied && has_rule => {
             Some(format!("; so far, it is a DNS-only alias of {alias}, which may be private"))
         }
@@ -70,7 +83,7 @@ fn of_new(will: &Visit, so_far: &str) -> Option<Difference> {
         }
         (Entry::Public | Entry::Anybody, _) => (Effect::NewPublic, will.admission.as_str()),
         (Entry::Login, Access::Partial) => (Effect::New, "it has a login, which not all visitors must pass"),
-        (Entry::Login, _) => (Effect::New, "only those whom its login names may enter"),
+        (Entry::Login, _) => (Effect::New, "only the users that its policies name can log in"),
         (Entry::Nobody, _) => (Effect::New, "its login admits nobody"),
     };
     Some(Difference::Effect(effect, format!("{who}{so_far}")))
@@ -100,8 +113,12 @@ fn of_answer(was: &Visit, will: &Visit, host: &OfHost<'_>) -> Option<Difference>
         (Gets::Error | Gets::Missing | Gets::Unpublished, _) if will.is_asked && !host.is_dropped => {
             effect(Effect::Down, &will.cause)
         }
-        (Gets::Error | Gets::Missing | Gets::Unpublished | Gets::Nothing, _) => {
-            effect(Effect::Withdrawn, "no manifest asks for it")
+        (Gets::Error | Gets::Missing | Gets::Unpublished | Gets::Nothing, _) => match host.refusal {
+            Some(why) => effect(Effect::Down, why),
+            None => effect(Effect::Withdrawn, "no manifest asks for it"),
+        },
+        (Gets::Answer, _) if was.server.is_worker && host.has_placeholder && !will.server.is_worker => {
+            effect(Effect::Down, "no Worker takes it any more, and its record has only a placeholder address")
         }
         (Gets::PrivateAddress, _) if was.is_proxied => {
             effect(Effect::Withdrawn, "it resolves to a private address")
@@ -134,9 +151,12 @@ fn of_entry(was: &Visit, will: &Visit) -> Option<Difference> {
         {
             (Effect::Withdrawn, "its login admits nobody")
         }
+        (_, Entry::Unknown) if will.gets == Gets::Missing => return None,
         (Entry::Anybody | Entry::Login | Entry::Nobody, Entry::Unknown) => return Some(unknown_entry(will)),
         (Entry::Public, Entry::Anybody) => (Effect::GetsLogin, will.admission.as_str()),
-        (Entry::Public, Entry::Login) => (Effect::GetsLogin, "only those whom its login names may enter"),
+        (Entry::Public, Entry::Login) => {
+            (Effect::GetsLogin, "only the users that its policies name can log in")
+        }
         (Entry::Unknown, Entry::Public) if !was.has_login => return None,
         (Entry::Unknown | Entry::Anybody | Entry::Login | Entry::Nobody, Entry::Public) => {
             (Effect::Public, will.admission.as_str())
@@ -200,7 +220,7 @@ mod tests {
             ((PrivateAddress, OPEN), (Answer, OPEN), &[NewPublic]),
             ((Nothing, OPEN), (PrivateAddress, OPEN), &[]),
         ] {
-            let found = differences(&visit(was), &visit(will), &OfHost::default());
+            let found = differences(&visit(was), &visit(will), &OfHost::default(), false);
             let effects = found.iter().map(|difference| match difference {
                 Difference::Effect(effect, _) => *effect,
                 Difference::Unjudged(..) => panic!("{found:?}"),

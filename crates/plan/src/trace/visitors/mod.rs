@@ -68,7 +68,9 @@ impl<'e> Edit<'e> {
         let places = &old.places() | &new.places();
         for place in &places {
             let (Some(was), Some(will)) = (old.at(place), new.at(place)) else { continue };
-            let differences = differences(&was, &will, &of_host);
+            let is_moved_in = was.server.object != will.server.object
+                && former_hosts.was_private(host, place, &will.server);
+            let differences = differences(&was, &will, &of_host, is_moved_in);
             if !differences.is_empty() || was.gets == Gets::Answer {
                 noticed.insert(place);
             } else if was.gets == Gets::Error {
@@ -127,7 +129,9 @@ impl<'e> Edit<'e> {
         };
         let (is_dropped, keeps_record) =
             (before.lists(host) && !after.lists(host), before.live.has_same_record(after.live, host));
-        OfHost { is_dropped, keeps_record, outside_alias, failure }
+        let refusal = after.refusal(host).filter(|why| before.refusal(host) != Some(why));
+        let has_placeholder = after.live.resolution(host) == Resolution::Placeholder;
+        OfHost { is_dropped, keeps_record, has_placeholder, outside_alias, refusal, failure }
     }
 
     /// Returns the addresses at which a policy or a group decides, with the known `hosts` below each wildcard.

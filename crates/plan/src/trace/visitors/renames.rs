@@ -1,4 +1,4 @@
-//! Finds the host at which the route of a newly public one had a login.
+//! Finds out whether the route of a newly public host or path was private so far: behind a login elsewhere, or not kflare's.
 
 use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
@@ -13,12 +13,33 @@ use crate::model::finding::Entry;
 pub(super) struct FormerHosts<'m> {
     before: Moment<'m>,
     by_route: OnceCell<BTreeMap<&'m MemberId, BTreeSet<&'m str>>>,
+    unserved: OnceCell<BTreeSet<&'m MemberId>>,
     followed: BTreeMap<MemberId, Vec<(&'m str, Place, Visit)>>,
+    /// The results for a route's new hosts, by route, place and backend. One route may rename thousands.
+    known: BTreeMap<(MemberId, Place, String), Option<&'m str>>,
 }
 
 impl<'m> FormerHosts<'m> {
     pub(super) const fn new(before: Moment<'m>) -> Self {
-        Self { before, by_route: OnceCell::new(), followed: BTreeMap::new() }
+        Self {
+            before,
+            by_route: OnceCell::new(),
+            unserved: OnceCell::new(),
+            followed: BTreeMap::new(),
+            known: BTreeMap::new(),
+        }
+    }
+
+    /// Whether the route that now serves `place` existed, but had a login or was not served by kflare.
+    pub(super) fn was_private(&mut self, host: &str, place: &Place, server: &Server) -> bool {
+        let (before, Some(route)) = (self.before, &server.object) else { return false };
+        if self.by_route.get_or_init(|| hosts_by_route(before)).contains_key(route) {
+            return self.with_login(host, place, server).is_some();
+        }
+        let unserved = before.facts.hosts.values().flat_map(|named| &named.unserved);
+        self.unserved
+            .get_or_init(|| unserved.filter_map(|unserved| unserved.link.object.as_ref()).collect())
+            .contains(route)
     }
 
     /// Returns another host of the route that now serves `place`, unless strangers could enter at one of them.
@@ -28,6 +49,10 @@ impl<'m> FormerHosts<'m> {
         if hosts.iter().all(|other| *other == host) {
             return None;
         }
+        let key = (!hosts.contains(host)).then(|| (route.clone(), place.clone(), server.url.clone()));
+        if let Some(known) = key.as_ref().and_then(|key| self.known.get(key)) {
+            return *known;
+        }
         let visits = self.followed.entry(route.clone()).or_insert_with(|| served(before, route, hosts));
         // A TunnelConfiguration has the rules of unrelated applications.
         let is_same_backend =
@@ -35,9 +60,11 @@ impl<'m> FormerHosts<'m> {
         let others = || visits.iter().filter(|(other, _, visit)| *other != host && is_same_backend(visit));
         let has_place = others().any(|(_, other, _)| other == place);
         let mut alike = others().filter(|(_, other, _)| !has_place || other == place).peekable();
-        let (first, ..) = alike.peek()?;
+        let first = alike.peek().map(|(first, ..)| *first);
         let keeps_out = |visit: &Visit| visit.is_closed || visit.entry >= Entry::Login;
-        Some(*first).filter(|_| alike.all(|(.., visit)| keeps_out(visit)))
+        let former = first.filter(|_| alike.all(|(.., visit)| keeps_out(visit)));
+        self.known.extend(key.map(|key| (key, former)));
+        former
     }
 }
 

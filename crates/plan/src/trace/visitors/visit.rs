@@ -32,7 +32,11 @@ pub struct Moment<'m> {
     pub live: &'m Live,
 }
 
-impl Moment<'_> {
+impl<'m> Moment<'m> {
+    pub(super) fn refusal(self, host: &str) -> Option<&'m str> {
+        self.facts.hosts.get(host)?.refusal.as_deref()
+    }
+
     pub(super) fn lists(self, host: &str) -> bool {
         self.facts.hosts.get(host).is_some_and(|named| named.is_listed)
     }
@@ -62,7 +66,7 @@ pub(super) enum Gets {
     Answer,
     /// It was published, but fails.
     Error,
-    /// Cloudflare has no record or no rule for it, which is an outage.
+    /// Cloudflare has no record for it, or no rule that kflare could write, which is an outage.
     Missing,
     /// The same, and a route asks for it, but nothing asks for its record.
     Unpublished,
@@ -83,6 +87,7 @@ pub(super) struct Server {
     pub(super) service: Option<Key>,
     /// Whether a wildcard takes the request, because nothing names its host.
     pub(super) is_wildcard: bool,
+    pub(super) is_worker: bool,
 }
 
 /// One request at one moment.
@@ -211,6 +216,8 @@ impl<'m> Visits<'m> {
             _ if is_absent && is_failing => Gets::Missing,
             _ if is_absent && is_wanted => Gets::Unpublished,
             _ if is_absent => Gets::Nothing,
+            // Such a rule may be waiting for somebody to remove its authentication filter.
+            _ if outages.any(|reason| reason == Reason::RuleSkipped) => Gets::Missing,
             _ if is_failing => Gets::Error,
             End::DnsOnly if live.resolution(self.host) == Resolution::Private => Gets::PrivateAddress,
             End::Unknown => Gets::Unknown,
@@ -223,15 +230,26 @@ impl<'m> Visits<'m> {
         let Moment { facts, live } = self.moment;
         let End::Rule(rule) = &trace.end else {
             let is_wildcard = live.is_below_wildcard(self.host);
-            return Some(Server { object: trace.asked_by.clone(), is_wildcard, ..Server::default() });
+            let is_worker = trace.end == End::Worker;
+            return Some(Server {
+                object: trace.asked_by.clone(),
+                is_wildcard,
+                is_worker,
+                ..Server::default()
+            });
         };
         let object = rule.declared.as_ref().map(|(route, _)| route.clone());
         let service = match facts.backends.resolve(&rule.service, &rule.tunnel) {
             Backend::Service(key, _) if !is_foreign(&rule.tunnel) => Some(key),
             _ => None,
         };
-        let server =
-            Server { object, url: rule.service.clone(), service, is_wildcard: rule.host != self.host };
+        let server = Server {
+            object,
+            url: rule.service.clone(),
+            service,
+            is_wildcard: rule.host != self.host,
+            is_worker: false,
+        };
         let mut paths = self
             .published(&rule.host)
             .flat_map(|route| route.paths.iter().map(move |path| (route, path)))

@@ -50,9 +50,15 @@ impl Layer<'_> {
         topology.set_parameters(self.objects.values().map(|(kind, it)| (kind.name, bare(it))));
         for route in laid.named.keys() {
             let name = (route.kind, route.key());
+            let is_new_gateway = route.kind == GATEWAY.kind && laid.in_cluster(GATEWAY, &name.1).is_none();
             let Some(object) = laid.objects.get_mut(&name).filter(|it| !it.is_deleting()) else { continue };
             if route.kind == GATEWAY.kind {
                 self.overlay.notes.extend(preview::gateway_note(object, &topology));
+                if is_new_gateway && preview::assume_address(object, &topology) {
+                    self.overlay
+                        .notes
+                        .push(format!("assuming that the controller of Gateway {route} gives it an address"));
+                }
             } else if route.kind == HTTP_ROUTE.kind {
                 let is_changed = |key: &Key| {
                     laid.changed.contains(&name) || laid.changed.contains(&(GATEWAY.kind, key.clone()))

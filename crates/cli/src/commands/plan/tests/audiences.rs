@@ -184,7 +184,7 @@ fn a_wildcard_login_covers_the_public_hosts_and_a_policy_names_them() {
             &expect![[r#"
                 ~ web.example.com gets a login
                 ~ www.example.com gets a login
-                      only those whom its login names may enter
+                      only the users that its policies name can log in
                 Plan: 2 to create, 0 to change, 0 to delete; 2 hosts get a login (2)
             "#]],
         )
@@ -328,7 +328,7 @@ fn a_first_install_gets_a_count_and_a_rule_is_not_judged() {
             ! and 187 more (--verbose lists them)
                   no Access application covers it
             + shop.example.com is new, behind a login
-                  only those whom its login names may enter
+                  only the users that its policies name can log in
             ? this view cannot judge WAF and redirect rules: WAFCustomRule default/bots
             Plan: 200 to create, 1 to change, 0 to delete, 1 to update in Kubernetes only, 104 blocked; 197 hosts are new and public (1)
         "#]].assert_eq(&view(&plan_of(world, &Apply(hosts.collect::<String>() + &others)).await));

@@ -6,10 +6,10 @@ use sandbox::fault::{Fault, Target};
 use super::super::gate::FailOn::{Down, NewPublic, Public};
 use super::super::gate::{FailOn, failures, parse_host};
 use super::audiences::view;
-use super::gateways::{options, route, serve_both};
+use super::gateways::{gateway, options, route, serve_both};
 use super::visitors::Edit::{Apply, Delete};
 use super::visitors::{
-    HOST, ME, application, gateway_object, ingress, plan_of, policy, record, resource, serving,
+    HOST, ME, application, gateway_object, ingress, plan_of, policy, record, resource, serve, serving,
 };
 use super::*;
 
@@ -80,13 +80,13 @@ fn a_route_that_moves_to_a_published_gateway_needs_a_login_or_a_place_on_the_lis
             ```diff
             ! admin.example.com is new and public
                   no AccessApplication covers it
-            - --fail-on new-public: strangers would reach admin.example.com; add a login, or pass --allow-public for a host that is meant to be public
+            - --fail-on new-public: strangers would reach admin.example.com; require a login that names its users, or pass --allow-public for a host that is meant to be public
         "#]].assert_eq(&comment[..comment.find("```\n").unwrap()]);
         let login = policy(ME) + &application().replace(HOST, "admin.example.com");
         let findings = ask(world, Ask::apply(&(moved + &login))).await.unwrap();
         expect![[r#"
             + admin.example.com is new, behind a login
-                  only those whom its login names may enter
+                  only the users that its policies name can log in
             Plan: 4 to create, 2 to change, 0 to delete (2)
         "#]]
         .assert_eq(&view(&findings));
@@ -164,4 +164,86 @@ fn the_list_takes_only_hostnames() {
     for text in ["https://www.example.com", "www.example.com/hook", "www", "*", "a..example.com"] {
         assert!(parse_host(text).is_err(), "{text}");
     }
+}
+
+#[test]
+fn a_gateway_that_stops_accepting_a_route_takes_it_down_and_a_new_one_gets_an_address() {
+    serving_both(async |world| {
+        for (name, parent) in [("shop", "proxy"), ("web", "edge")] {
+            let findings =
+                ask(world, Ask::apply(&route(name, &format!("{parent}, sectionName: typo")))).await.unwrap();
+            assert_eq!(failing(&findings, ""), [Down], "{}", view(&findings));
+        }
+        let second = gateway("second, annotations: {kflare.dev/publish-through: cloudflare-tunnel}", "envoy");
+        expect![[r#"
+            ! blog.example.com is new and public
+                  no AccessApplication covers it
+            Plan: 2 to create, 1 to change, 0 to delete, 1 to update in Kubernetes only; 1 host is new and public (2)
+        "#]]
+            .assert_eq(&view(&ask(world, Ask::apply(&(second + &route("blog", "second")))).await.unwrap()));
+    });
+}
+
+#[test]
+fn a_private_route_that_joins_a_public_host_or_loses_its_filter_is_new() {
+    serving_both(async |world| {
+        let admin = |parent: &str| {
+            let rule = "[{matches: [{path: {value: /admin}}], backendRefs: [{name: admin";
+            route("shop", parent)
+                .replace("name: shop", "name: admin")
+                .replace("[{backendRefs: [{name: origin", rule)
+        };
+        apply(world, "{apiVersion: v1, kind: Service, metadata: {name: admin}, spec: {ports: [{port: 80}]}}");
+        let filter = "[{filters: [{type: ExtensionRef, extensionRef: {group: example.com, kind: Auth, name: a}}], backendRefs";
+        expect![[r#"
+            No changes (0)
+        "#]]
+        .assert_eq(&view(&ask(world, Ask::apply(&admin("proxy"))).await.unwrap()));
+        world.start();
+        serve(
+            world,
+            &(gateway("internal", "envoy")
+                + &admin("internal")
+                + &route("web", "edge").replace("[{backendRefs", filter)),
+        )
+        .await;
+        expect![[r#"
+            ! web.example.com is new and public
+                  no AccessApplication covers it
+            ! shop.example.com/admin is new and public
+                  no AccessApplication covers it; so far, another route answers for it
+            Plan: 0 to create, 1 to change, 0 to delete; 2 hosts are new and public (2)
+        "#]]
+        .assert_eq(&view(&plan_of(world, &Apply(admin("proxy") + &route("web", "edge"))).await));
+    });
+}
+
+#[test]
+fn a_worker_leaves_a_placeholder_behind_and_a_record_goes_with_its_login() {
+    let worker = resource("WorkerScript", "api", "name: api, script: 'export default { fetch() {} }'");
+    let route = resource("WorkerRoute", "api", "pattern: 'shop.example.com/*', workerScriptRef: {name: api}");
+    let placeholder = record("shop", "type: AAAA, content: '100::', proxied: true");
+    serving(&(worker + &route + &placeholder), false, async |world| {
+        expect![[r#"
+            ! shop.example.com goes down
+                  no Worker takes it any more, and its record has only a placeholder address
+            Plan: 0 to create, 0 to change, 1 to delete; 1 host goes down (2)
+        "#]]
+        .assert_eq(&view(&plan_of(world, &Delete(route.clone())).await));
+        expect![[r#"
+              shop.example.com is withdrawn
+                  no manifest asks for it
+            Plan: 0 to create, 0 to change, 3 to delete (2)
+        "#]]
+        .assert_eq(&view(&plan_of(world, &Delete(application() + &placeholder + &route)).await));
+    });
+}
+
+fn serving_both(test: impl AsyncFnOnce(&mut World)) {
+    in_world(options(), async |world| {
+        serve_both(world, "").await;
+        serve(world, "").await;
+        world.crash();
+        test(world).await;
+    });
 }

@@ -32,7 +32,7 @@ fn class(parameters: &str) -> String {
     object("GatewayClass", "cloudflare-tunnel", &format!("controllerName: kflare.dev/gateway{parameters}"))
 }
 
-fn gateway(name: &str, class: &str) -> String {
+pub(super) fn gateway(name: &str, class: &str) -> String {
     object(
         "Gateway",
         name,

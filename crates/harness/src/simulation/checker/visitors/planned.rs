@@ -129,7 +129,7 @@ impl Probe {
         self.was.namespace.as_ref().zip(self.will.namespace.as_ref()).is_some_and(|(old, new)| old != new)
     }
 
-    /// Whether it shows that effect. `is_new_name` says that no rule named its host before.
+    /// Whether it shows that effect. `is_new_name` says that no rule named its host before, or that a route has changed its controller.
     fn shows(&self, effect: Effect, is_new_name: bool) -> bool {
         let Self { was, will, .. } = self;
         let is_published = will.gets != Gets::Nothing
@@ -185,6 +185,16 @@ async fn judge(world: &mut World, edit: &Edit, planner: Planner) -> Vec<String> 
     );
     let named = hosts_with_rules(world);
     let text = |field| text(&edit.manifest, field);
+    let live = world.kubernetes.get(
+        text("/kind"),
+        edit.manifest["metadata"]["namespace"].as_str(),
+        text("/metadata/name"),
+    );
+    let is_moved = live.is_some_and(|live| {
+        ["ingressClassName", "parentRefs"]
+            .iter()
+            .any(|field| live["spec"][field] != edit.manifest["spec"][field])
+    });
     let outcome = match edit.is_deletion {
         true => world.kubernetes.delete(
             text("/kind"),
@@ -212,7 +222,7 @@ async fn judge(world: &mut World, edit: &Edit, planner: Planner) -> Vec<String> 
         };
         let probes = Vec::from_iter(paths.iter().zip(answers).map(probe));
         let said = Vec::from_iter(changes.iter().filter(|change| change.host == *host));
-        problems.extend(difference(host, &probes, &said, !named.contains(host)));
+        problems.extend(difference(host, &probes, &said, is_moved || !named.contains(host)));
     }
     problems
 }

@@ -114,6 +114,32 @@ pub fn route_notes(route: &Resource, topology: &Topology) -> Vec<String> {
     parents(route).filter_map(why).map(|why| format!("HTTPRoute {} {why}", route.key())).collect()
 }
 
+/// Explains why a Gateway that kflare serves or publishes leaves out a host of a route, unless its filter means to.
+pub(crate) fn refusal(route: &Resource, topology: &Topology) -> Option<String> {
+    parents(route).filter(|_| !route.is_deleting()).find_map(|(key, reference)| {
+        let gateway = topology.get(GATEWAY, key.clone())?;
+        let is_asked = match class::mode(gateway, topology) {
+            Mode::Native => true,
+            Mode::Published => filter::admits(gateway, route),
+            Mode::Foreign => false,
+        };
+        is_asked.then(|| match attach(route, reference, gateway, topology) {
+            Err(problem) => problem.1,
+            Ok(_) => format!("no listener of Gateway {key} accepts this host"),
+        })
+    })
+}
+
+/// Gives a published Gateway that is yet to be created the address that its controller will. Returns whether it needs one.
+pub fn assume_address(gateway: &mut Resource, topology: &Topology) -> bool {
+    let needs_one = publish::uses_address(gateway, topology);
+    if needs_one {
+        gateway.status =
+            json!({ "addresses": [{ "type": "Hostname", "value": "known-after-apply.invalid" }] });
+    }
+    needs_one
+}
+
 /// Explains why a Gateway is not served, unless it is plainly another controller's.
 #[must_use]
 pub fn gateway_note(gateway: &Resource, topology: &Topology) -> Option<String> {
