@@ -17,8 +17,8 @@ pub(super) enum Difference {
 pub(super) struct OfHost<'h> {
     /// Whether the last manifest that names it goes.
     pub(super) is_dropped: bool,
-    /// Whether the same record answers for it afterwards.
-    pub(super) keeps_record: bool,
+    /// Whether it gets its first route, but keeps its record.
+    pub(super) awaits_record: bool,
     /// Whether its address afterwards is one at which no server answers.
     pub(super) has_placeholder: bool,
     /// Why a Gateway no longer accepts a route that asks for it.
@@ -109,7 +109,7 @@ fn of_answer(was: &Visit, will: &Visit, host: &OfHost<'_>) -> Option<Difference>
     match (will.gets, &host.failure) {
         (_, Some(why)) => effect(Effect::Down, why),
         // A new route that waits for the host's record changes nothing yet.
-        (Gets::Error, _) if will.is_diverted && host.keeps_record => None,
+        (Gets::Error, _) if will.is_diverted && host.awaits_record => None,
         (Gets::Error | Gets::Missing | Gets::Unpublished, _) if will.is_asked && !host.is_dropped => {
             effect(Effect::Down, &will.cause)
         }

@@ -127,11 +127,14 @@ impl<'e> Edit<'e> {
             }
             (None, _) => None,
         };
-        let (is_dropped, keeps_record) =
-            (before.lists(host) && !after.lists(host), before.live.has_same_record(after.live, host));
+        let is_dropped = before.lists(host) && !after.lists(host);
+        let has_route =
+            |moment: Moment<'_>| moment.facts.hosts.get(host).is_some_and(|named| !named.routes.is_empty());
+        let awaits_record =
+            has_route(after) && !has_route(before) && before.live.has_same_record(after.live, host);
         let refusal = after.refusal(host).filter(|why| before.refusal(host) != Some(why));
         let has_placeholder = after.live.resolution(host) == Resolution::Placeholder;
-        OfHost { is_dropped, keeps_record, has_placeholder, outside_alias, refusal, failure }
+        OfHost { is_dropped, awaits_record, has_placeholder, outside_alias, refusal, failure }
     }
 
     /// Returns the addresses at which a policy or a group decides, with the known `hosts` below each wildcard.
