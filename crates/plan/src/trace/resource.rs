@@ -316,7 +316,11 @@ fn details(kind: &'static Kind, resource: &Resource) -> Option<Details> {
         _ => {
             let is_public = spec["workersDev"] == true || spec["previewsEnabled"] == true;
             let address = resource.status_str("/subdomain").or(is_public.then_some("workers.dev"));
-            Details::Site(address.filter(|_| is_site(kind))?.to_owned())
+            let address = address?;
+            if !is_site(kind) {
+                return None;
+            }
+            Details::Site(address.to_owned())
         }
     })
 }

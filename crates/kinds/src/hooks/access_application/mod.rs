@@ -122,7 +122,10 @@ fn compared(wire: &Value, body: &Value) -> Option<[Value; 2]> {
 }
 
 fn kept(spec: &Value, wire: &Value) -> Option<String> {
-    let destination = addresses::private(wire).pop().filter(|_| !has_private_destinations(spec))?;
+    if has_private_destinations(spec) {
+        return None;
+    }
+    let destination = addresses::private(wire).pop()?;
     Some(format!(
         "the private destination {} is not in the spec, and is kept; add it to spec.destinations, or remove it in the dashboard",
         destination.get("cidr").unwrap_or(&destination["hostname"])

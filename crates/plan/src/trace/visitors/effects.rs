@@ -39,10 +39,14 @@ pub(super) fn differences(
     let Some(so_far) = unreachable_so_far(was, will, host, is_moved_in) else {
         return Vec::from_iter(of_answer(was, will, host).into_iter().chain(of_entry(was, will)));
     };
+    let mut all = Vec::from_iter(of_new(will, &so_far));
     // A wildcard's login may have covered the name.
-    let opened =
-        of_entry(was, will).filter(|difference| matches!(difference, Difference::Effect(Effect::Public, _)));
-    Vec::from_iter(of_new(will, &so_far).into_iter().chain(opened.filter(|_| was.gets == Gets::Answer)))
+    if was.gets == Gets::Answer
+        && let Some(opened @ Difference::Effect(Effect::Public, _)) = of_entry(was, will)
+    {
+        all.push(opened);
+    }
+    all
 }
 
 /// Returns `Some` if an edit publishes what no visitor could reach, with a remark on what they got instead. The new backend need

@@ -62,7 +62,7 @@ impl<'m> FormerHosts<'m> {
         let mut alike = others().filter(|(_, other, _)| !has_place || other == place).peekable();
         let first = alike.peek().map(|(first, ..)| *first);
         let keeps_out = |visit: &Visit| visit.is_closed || visit.entry >= Entry::Login;
-        let former = first.filter(|_| alike.all(|(.., visit)| keeps_out(visit)));
+        let former = if alike.all(|(.., visit)| keeps_out(visit)) { first } else { None };
         self.known.extend(key.map(|key| (key, former)));
         former
     }

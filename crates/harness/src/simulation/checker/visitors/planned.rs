@@ -159,7 +159,10 @@ pub(in crate::simulation) async fn misjudged_edit(
     seed: u64,
     planner: Planner,
 ) -> Vec<String> {
-    let Some(edit) = last_edit(world, seed).filter(|_| !hosts(world).is_empty()) else { return Vec::new() };
+    if hosts(world).is_empty() {
+        return Vec::new();
+    }
+    let Some(edit) = last_edit(world, seed) else { return Vec::new() };
     let tunnels = world.cloudflare.tunnels();
     let idle =
         tunnels.iter().filter(|tunnel| tunnel["status"] != "healthy").map(|tunnel| text(tunnel, "/id"));

@@ -116,7 +116,10 @@ pub fn route_notes(route: &Resource, topology: &Topology) -> Vec<String> {
 
 /// Explains why a Gateway that kflare serves or publishes leaves out a host of a route, unless its filter means to.
 pub(crate) fn refusal(route: &Resource, topology: &Topology) -> Option<String> {
-    parents(route).filter(|_| !route.is_deleting()).find_map(|(key, reference)| {
+    if route.is_deleting() {
+        return None;
+    }
+    parents(route).find_map(|(key, reference)| {
         let gateway = topology.get(GATEWAY, key.clone())?;
         let is_asked = match class::mode(gateway, topology) {
             Mode::Native => true,

@@ -140,8 +140,10 @@ fn native_status(gateway: &Resource, results: &Results<'_>, notices: &mut Vec<No
     let of_listeners = listeners_problem(gateway);
     let is_valid =
         |listener: Listener<'_>| listener.is_supported() && listener.filter_problem(gateway).is_none();
-    let refusal = class::gateway_problem(gateway, topology)
-        .or(of_listeners.clone().filter(|_| !Listener::all(gateway).any(is_valid)));
+    let mut refusal = class::gateway_problem(gateway, topology);
+    if refusal.is_none() && !Listener::all(gateway).any(is_valid) {
+        refusal.clone_from(&of_listeners);
+    }
     let mut conditions = Conditions::new(gateway, &gateway.status, results.time);
     match (&refusal, &of_listeners) {
         (None, Some(Problem(reason, message))) => conditions.set("Accepted", "True", reason, message),
@@ -207,7 +209,8 @@ fn listener_conditions(
     });
     conditions.check("Accepted", unsupported.as_ref());
     conditions.check("ResolvedRefs", kinds.as_ref().or(tls.as_ref()));
-    let invalid = unsupported.or(kinds.filter(|_| !listener.takes_routes())).or(tls).or(refusal.cloned());
+    let without_kind = if listener.takes_routes() { None } else { kinds };
+    let invalid = unsupported.or(without_kind).or(tls).or(refusal.cloned());
     conditions.check("Programmed", invalid.map(|Problem(_, message)| Problem("Invalid", message)).as_ref());
     conditions.done()
 }
