@@ -15,15 +15,16 @@ pub fn reduced(slice: &EndpointSlice) -> Option<(Key, Slice)> {
     let ports = slice.ports.iter().flatten().map(|port| port.name.clone().unwrap_or_default());
     Some((
         service,
-        Slice { ports: ports.collect(), endpoints: slice.endpoints.iter().filter_map(endpoint).collect() },
+        Slice { ports: ports.collect(), endpoints: slice.endpoints.iter().map(endpoint).collect() },
     ))
 }
 
-/// Kubernetes sends requests to a terminating Pod that still serves, if no other is ready. One that has stopped is as good as gone.
-fn endpoint(endpoint: &Endpoint) -> Option<(String, bool)> {
+/// Kubernetes sends requests to a terminating Pod that still serves, if no other is ready. One that has stopped still counts
+/// as a Pod that is not ready, because on a lost node it stays for as long as the node is gone.
+fn endpoint(endpoint: &Endpoint) -> (String, bool) {
     let conditions = endpoint.conditions.clone().unwrap_or_default();
     let serves = conditions.ready != Some(false) || conditions.serving == Some(true);
     let pod =
         endpoint.target_ref.as_ref().and_then(|target| target.name.as_ref()).or(endpoint.addresses.first());
-    (serves || conditions.terminating != Some(true)).then(|| (pod.cloned().unwrap_or_default(), serves))
+    (pod.cloned().unwrap_or_default(), serves)
 }

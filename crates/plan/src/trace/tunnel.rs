@@ -213,8 +213,11 @@ fn endpoints_health(slices: &[Slice], port: Option<&String>) -> Health {
         (_, 0) if slices.iter().any(|slice| !slice.endpoints.is_empty()) => {
             (Reason::EndpointsNotReady, "its Pods have no port with the name in targetPort; correct it")
         }
-        (_, 0) => (Reason::NoEndpoints, "start its Pods, or correct its spec.selector"),
-        (0, _) => (Reason::EndpointsNotReady, "check the readiness probes and Events of its Pods"),
+        (_, 0) => (
+            Reason::NoEndpoints,
+            "see whether its Pods are Pending or scaled to zero, or correct its spec.selector",
+        ),
+        (0, _) => (Reason::EndpointsNotReady, "check the readiness probes, Events and nodes of its Pods"),
         (ready, all) => return State::Ok.because(format!("{ready} of {all} endpoints ready")),
     };
     Health::down(reason, format!("no ready endpoints; {fix}"))

@@ -363,7 +363,7 @@ fn pods_that_are_not_ready_take_a_host_down_and_no_pods_only_warn() {
             ("http", json!([draining, starting]), ""),
             ("http", json!([starting]), down),
             ("other", json!([endpoint(true, true, false)]), down),
-            ("http", json!([stopped]), idle),
+            ("http", json!([stopped]), down),
             ("http", json!([]), idle),
         ] {
             let slice = json!({

@@ -160,7 +160,7 @@ fn a_trace_shows_the_first_broken_link_and_what_could_not_be_read() {
             FAIL  Connector  kflare-system/controlled-cloudflared-connector: cloudflared has no available Pod: MinimumReplicasUnavailable: Deployment does not have minimum availability; check the Events and logs of its Pods
                   ^ first broken link
             ok    Route      Ingress default/any
-            FAIL  Service    default/origin:80: no ready endpoints; start its Pods, or correct its spec.selector
+            FAIL  Service    default/origin:80: no ready endpoints; see whether its Pods are Pending or scaled to zero, or correct its spec.selector
             shop.example.com/ (public)
             ok    Zone       found in the account
             ok    DNS        CNAME to the tunnel
@@ -168,9 +168,9 @@ fn a_trace_shows_the_first_broken_link_and_what_could_not_be_read() {
             FAIL  Connector  kflare-system/controlled-cloudflared-connector: cloudflared has no available Pod: MinimumReplicasUnavailable: Deployment does not have minimum availability; check the Events and logs of its Pods
                   ^ first broken link
             ok    Route      Gateway default/proxy
-            FAIL  Service    default/origin:80: no ready endpoints; start its Pods, or correct its spec.selector
+            FAIL  Service    default/origin:80: no ready endpoints; see whether its Pods are Pending or scaled to zero, or correct its spec.selector
             ok    Route      HTTPRoute default/shop
-            FAIL  Service    default/origin: no ready endpoints; start its Pods, or correct its spec.selector
+            FAIL  Service    default/origin: no ready endpoints; see whether its Pods are Pending or scaled to zero, or correct its spec.selector
         "#]].assert_eq(&urls.map(|it| traced(&snapshot, it).unwrap()).concat());
 
         let snapshot = read(
