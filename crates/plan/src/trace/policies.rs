@@ -151,9 +151,12 @@ fn allowed<'p>(policy: &'p Policy, logged_in: &mut LoggedIn<'p>) -> Admission {
 }
 
 /// Returns whom a policy admits that asks for no login, and matches these strangers.
-fn without_login(policy: &Policy, matched: Matched) -> Admission {
+fn without_login<'p>(policy: &'p Policy, matched: Matched, inside: &mut Strangers<'p>) -> Admission {
     let (entry, access, effect) = match (policy.decision == Decision::Bypass, matched) {
         (_, Matched::Unknown) => return Admission::unknown(policy),
+        (false, Matched::Nobody) if inside.matched_by(&policy.rules) >= Matched::Part => {
+            (Entry::Login, Access::Partial, "admits some addresses or devices without a login")
+        }
         (false, Matched::Nobody) => return Admission::closed(Entry::Login),
         (true, Matched::Nobody) => (Entry::Login, Access::Partial, "lets some visitors bypass Access"),
         (true, _) if policy.rules.has_exceptions() => {
@@ -174,6 +177,7 @@ fn without_login(policy: &Policy, matched: Matched) -> Admission {
 /// Returns whom the most open policy of an application admits. The Warning, the trace and the plan all ask this function.
 pub(super) fn admission(policies: &Policies, directory: &dyn Directory) -> Admission {
     let (mut anonymous, mut logged_in) = (Strangers::new(None, directory), logged_in(policies, directory));
+    let mut inside = Strangers::inside(directory);
     let mut most_open = Admission::closed(Entry::Nobody);
     for listed in &policies.listed {
         let policy = match listed {
@@ -187,7 +191,7 @@ pub(super) fn admission(policies: &Policies, directory: &dyn Directory) -> Admis
                 continue;
             }
             Some(policy) if policy.decision == Decision::Allow => allowed(policy, &mut logged_in),
-            Some(policy) => without_login(policy, anonymous.matched_by(&policy.rules)),
+            Some(policy) => without_login(policy, anonymous.matched_by(&policy.rules), &mut inside),
             None => Admission {
                 entry: Entry::Unknown,
                 access: Access::Unknown,

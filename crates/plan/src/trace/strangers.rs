@@ -90,7 +90,9 @@ enum Selector {
     MailProvider(&'static str),
     /// The way in which a user has logged in, such as with a second factor, or their risk score.
     Assurance,
-    /// It names people, devices or networks, and so matches no stranger.
+    /// It names networks or devices. A stranger is in none, but a request can come from one without any credential.
+    Address,
+    /// It names people or credentials, and so matches no stranger.
     Named,
 }
 
@@ -105,6 +107,13 @@ impl Selector {
             Self::Group(Reference::read(group, "groupRef", namespace))
         } else if rule.get("geo").is_some() || as_text(&rule["ip"]["ip"]).ends_with("/0") {
             Self::Place
+        } else if rule
+            .get("ip")
+            .or(field("ipList", "ip_list"))
+            .or(field("devicePosture", "device_posture"))
+            .is_some()
+        {
+            Self::Address
         } else if field("authMethod", "auth_method").or(field("userRiskScore", "user_risk_score")).is_some() {
             Self::Assurance
         } else if let Some(mail) = field("emailDomain", "email_domain") {
@@ -164,6 +173,8 @@ enum GroupStep<'r> {
 /// The strangers who have logged in with one method, or who have not logged in.
 pub(super) struct Strangers<'r> {
     method: Option<LoginMethod>,
+    /// Whether some of them use a network or a device that a rule names.
+    may_be_inside: bool,
     lookup: &'r dyn Lookup,
     /// Who of them is in each group that was judged so far.
     groups: BTreeMap<&'r Reference, Matched>,
@@ -204,7 +215,7 @@ impl Rules {
 
     /// Whether it may match a stranger.
     pub(super) fn may_be_open(&self) -> bool {
-        self.include.iter().any(|selector| *selector != Selector::Named)
+        self.include.iter().any(|selector| !matches!(selector, Selector::Address | Selector::Named))
     }
 
     /// Returns the first public mail provider that it includes.
@@ -218,7 +229,12 @@ impl Rules {
 
 impl<'r> Strangers<'r> {
     pub(super) fn new(method: Option<LoginMethod>, lookup: &'r dyn Lookup) -> Self {
-        Self { method, lookup, groups: BTreeMap::new() }
+        Self { method, may_be_inside: false, lookup, groups: BTreeMap::new() }
+    }
+
+    /// Those who have not logged in, but may use a network or a device that a rule names.
+    pub(super) fn inside(lookup: &'r dyn Lookup) -> Self {
+        Self { may_be_inside: true, ..Self::new(None, lookup) }
     }
 
     /// Judges each group once, after the groups that it names. Any namespace can write groups, so the walk keeps its own stack.
@@ -264,6 +280,7 @@ impl<'r> Strangers<'r> {
             (Selector::Everyone, _) => Matched::All,
             (Selector::Group(group), _) => self.groups.get(group).copied().unwrap_or(Matched::Unknown),
             (Selector::Place, _) | (Selector::MailProvider(_), Some(_)) => Matched::Part,
+            (Selector::Address, _) if self.may_be_inside => Matched::Part,
             // A one-time PIN has no second factor.
             (Selector::Assurance, Some(own)) if own != LoginMethod::PIN => Matched::Part,
             (Selector::LoginMethod(provider), Some(own)) => match self.lookup.login_method(provider) {
@@ -271,7 +288,7 @@ impl<'r> Strangers<'r> {
                 Some(_) => Matched::Nobody,
                 None => Matched::Unknown,
             },
-            (Selector::Assurance | Selector::Named, _)
+            (Selector::Address | Selector::Assurance | Selector::Named, _)
             | (Selector::MailProvider(_) | Selector::LoginMethod(_), None) => Matched::Nobody,
         }
     }

@@ -96,7 +96,9 @@ fn a_stranger_is_whoever_no_rule_names() {
                 .unwrap();
             let edit = application(&policies, providers);
             let announced = planned(world, &edit).await["visitors"]["changes"][0]["entryAfter"].clone();
-            assert_eq!(announced, json!((entry != Login).then_some(entry)), "{edit}");
+            // A policy without a login is announced even if it admits no stranger.
+            let is_announced = entry != Login || edit.contains("non_identity");
+            assert_eq!(announced, json!(is_announced.then_some(entry)), "{edit}");
             apply(world, &edit);
             run(world).await;
             assert_eq!(
