@@ -107,6 +107,9 @@ pub const BODY_MAX: usize = 32 * 1024 * 1024;
 /// Maximum number of series of `kflare_host_down`. Each can become an alert, and one cause can take thousands of hosts down.
 pub const HOST_SERIES_MAX: usize = 500;
 
+/// Maximum number of series of `kflare_host_up`. That many add about 1.2 MB to a scrape.
+pub const HOST_UP_SERIES_MAX: usize = 20_000;
+
 /// How many times as long as it took to follow all hosts the result is used, even if a fact changes. However often the
 /// metrics are scraped, that then takes at most a twentieth of a core.
 pub(crate) const TRACE_PAUSE_FACTOR: u32 = 20;

@@ -43,6 +43,11 @@ impl Endpoints {
         *self = Self { unread: why, changes: self.changes + 1, ..Self::default() };
     }
 
+    /// Whether the first list has neither arrived nor failed.
+    pub(super) const fn is_pending(&self) -> bool {
+        !self.is_listed && self.unread.is_none()
+    }
+
     /// Returns the slices of each Service.
     pub(super) fn by_service(&self) -> BTreeMap<Key, Vec<Slice>> {
         let mut all: BTreeMap<Key, Vec<Slice>> = BTreeMap::new();

@@ -17,7 +17,7 @@ use tokio::time::Instant;
 
 use super::{Shared, State};
 use crate::limits::TRACE_PAUSE_FACTOR;
-use crate::telemetry::metrics::HostCheckGauges;
+use crate::telemetry::metrics::{HostCheckGauges, HostGauges};
 
 /// The result of following all hosts.
 #[derive(Debug)]
@@ -26,7 +26,7 @@ pub(super) struct LastTrace {
     digest: u64,
     /// Until then, it is used whatever changes.
     fresh_until: Instant,
-    summary: Arc<Summary>,
+    gauges: Arc<HostGauges>,
 }
 
 /// The last host check.
@@ -56,24 +56,25 @@ impl Shared {
         declared.into_facts()
     }
 
-    /// Returns the problems of all hosts. They are followed again only if a fact has changed, and without the state's lock.
-    pub(super) fn host_problems(&self) -> Arc<Summary> {
+    /// Returns the state of all hosts. They are followed again only if a fact has changed, and without the state's lock.
+    pub(super) fn host_gauges(&self) -> Arc<HostGauges> {
         // Holding this lock meanwhile makes concurrent scrapes share one result.
-        let mut last = self.host_problems.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut last = self.last_trace.lock().unwrap_or_else(PoisonError::into_inner);
         if let Some(last) = last.as_ref().filter(|last| Instant::now() < last.fresh_until) {
-            return Arc::clone(&last.summary);
+            return Arc::clone(&last.gauges);
         }
         let (started, state) = (Instant::now(), self.lock());
         let digest = state.facts_digest();
         if let Some(last) = last.as_ref().filter(|last| last.digest == digest) {
-            return Arc::clone(&last.summary);
+            return Arc::clone(&last.gauges);
         }
-        let declared = state.declared();
+        let (declared, is_complete) = (state.declared(), state.knows_all_hosts());
         drop(state);
-        let summary = Arc::new(Summary::of(&declared.into_facts()));
+        let summary = Summary::of(&declared.into_facts());
+        let gauges = Arc::new(HostGauges::new(summary, is_complete));
         let fresh_until = started + started.elapsed() * TRACE_PAUSE_FACTOR;
-        *last = Some(LastTrace { digest, fresh_until, summary: Arc::clone(&summary) });
-        summary
+        *last = Some(LastTrace { digest, fresh_until, gauges: Arc::clone(&gauges) });
+        gauges
     }
 }
 
@@ -107,6 +108,12 @@ impl State {
         let mut hasher = DefaultHasher::new();
         self.connector_facts().hash(&mut hasher);
         hasher.finish()
+    }
+
+    /// Whether [`Self::declared`] has every host, with its endpoints if those are going to be read.
+    fn knows_all_hosts(&self) -> bool {
+        let awaits_endpoints = self.host_check.is_some() && self.endpoints.is_pending();
+        self.is_synced() && !self.cache.settings.observes_only && !awaits_endpoints
     }
 
     fn facts_digest(&self) -> u64 {

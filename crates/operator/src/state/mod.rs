@@ -97,7 +97,7 @@ pub struct Shared {
     alive: AtomicBool,
     /// What the last probe that got the lock has found.
     was_ready: AtomicBool,
-    host_problems: Mutex<Option<hosts::LastTrace>>,
+    last_trace: Mutex<Option<hosts::LastTrace>>,
     /// The operator's metrics.
     pub metrics: Arc<Metrics>,
 }
@@ -143,7 +143,7 @@ impl Shared {
             source_used: Notify::new(),
             alive: AtomicBool::new(true),
             was_ready: AtomicBool::new(false),
-            host_problems: Mutex::default(),
+            last_trace: Mutex::default(),
             metrics,
         }
     }
@@ -163,7 +163,7 @@ impl Shared {
         let scrape =
             leads.then(|| Scrape { host_check: state.host_check_gauges(), ..Scrape::of(&state.cache) });
         drop(state);
-        let scrape = scrape.map(|scrape| Scrape { hosts: self.host_problems(), ..scrape });
+        let scrape = scrape.map(|scrape| Scrape { hosts: self.host_gauges(), ..scrape });
         self.metrics.scrape(&scrape.unwrap_or_default())
     }
 

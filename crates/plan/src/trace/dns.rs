@@ -154,6 +154,8 @@ fn through_records(facts: &Facts, host: &str, named: &HostFacts, reported: &Repo
             reported.with(Reason::DNSRecordConflict).or(facts.unknown(&[EVENT])).unwrap_or(confirmed);
         way.links.push(Step::DNS.link("CNAME to the tunnel", health));
         way.is_proxied = facts.held(&route.id).is_none().then_some(true);
+        let has_reports = facts.routes.get(&route.id).is_some_and(|route| !route.reports.all().is_empty());
+        way.is_unreported = !is_confirmed && !has_reports && facts.held(&route.id).is_none();
         way.tunnels.push(Through::only(route.tunnel.clone()));
         way.asked_by = Some(route.id.clone());
     }

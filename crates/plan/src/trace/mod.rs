@@ -80,7 +80,7 @@ pub use self::kinds_read::is_read;
 pub use self::resource::ResourceFacts;
 pub use self::result::{Access, Affected, Health, Host, Link, Outcome, State, Trace};
 pub use self::services::Slice;
-pub use self::summary::Summary;
+pub use self::summary::{HostState, Summary};
 pub use self::tunnel::{connector_link, tunnel_link};
 pub use self::visitors::{Edit, Effect, Moment, Question, Unjudged, VisitorChange, VisitorsView};
 pub use self::zone::zone_health;

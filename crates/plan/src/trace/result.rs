@@ -176,6 +176,20 @@ pub enum Access {
     Unknown,
 }
 
+impl Access {
+    /// Its value in JSON and in the metrics.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Public => "public",
+            Self::Partial => "partial",
+            Self::Protected => "protected",
+            Self::Private => "private",
+            Self::Unknown => "unknown",
+        }
+    }
+}
+
 impl Entry {
     /// The label of a path with this entry, unless some visitors bypass its login.
     pub(super) const fn access(self) -> Access {
@@ -270,6 +284,9 @@ pub struct Host {
     /// Whether another cluster or pool gets the requests, so that this cluster's faults reach no visitor.
     #[serde(skip)]
     pub is_standby: bool,
+    /// Whether a request is known to reach its backend, or to leave for one.
+    #[serde(skip)]
+    pub is_up: bool,
 }
 
 impl Host {

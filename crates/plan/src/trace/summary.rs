@@ -1,14 +1,27 @@
-//! Follows every host, and keeps only the problems.
+//! Follows every host, and keeps only its problems and whether it is up.
 
 use kinds::Reason;
 
 use super::facts::Facts;
 use super::follow::follow;
-use super::result::Affected;
+use super::result::{Access, Affected};
 
-/// The problems of all hosts, each sorted by their object.
+/// The little that is kept of every host.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct HostState {
+    /// The hostname, or the network of a private route.
+    pub name: String,
+    /// Whether its requests must pass Access.
+    pub access: Access,
+    /// Whether one of its paths works.
+    pub is_up: bool,
+}
+
+/// The state of all hosts. Each list of problems is sorted by its objects.
 #[derive(Clone, Debug, Default)]
 pub struct Summary {
+    /// Every host, sorted by name.
+    pub all: Vec<HostState>,
     /// The hosts that are down.
     pub down: Vec<Affected>,
     /// The hosts whose Service has no endpoints. They are not among `down`, because scaling to zero is usually meant.
@@ -30,6 +43,7 @@ impl Summary {
             summary.down.append(&mut host.down);
             summary.open.append(&mut host.open);
             summary.standbys.append(&mut host.standbys);
+            summary.all.push(HostState { name: host.name, access: host.access, is_up: host.is_up });
         }
         for list in
             [&mut summary.down, &mut summary.without_endpoints, &mut summary.open, &mut summary.standbys]

@@ -1,17 +1,17 @@
-//! The metrics of the hosts that are down, open or without a ready standby, of the host check, and of the health of origins.
+//! The metrics of the hosts that are up, down, open or without a ready standby, of the host check, and of the health of origins.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use kinds::Reason;
 use plan::model::MemberId;
-use plan::trace::{Affected, Summary};
+use plan::trace::{Affected, HostState, Summary};
 use prometheus_client::encoding::EncodeLabelSet;
 use prometheus_client::metrics::family::Family;
 use prometheus_client::metrics::gauge::{ConstGauge, Gauge};
 use prometheus_client::registry::Registry;
 
 use super::gauge_value;
-use crate::limits::HOST_SERIES_MAX;
+use crate::limits::{HOST_SERIES_MAX, HOST_UP_SERIES_MAX};
 
 /// The length of the longest hostname.
 const HOST_CHARACTERS_MAX: usize = 253;
@@ -24,6 +24,44 @@ struct Labels {
     object_namespace: String,
     object_name: String,
     reason: &'static str,
+}
+
+/// What the metrics say about hosts, until a fact changes.
+#[derive(Debug, Default)]
+pub struct HostGauges {
+    /// Without its list of all hosts.
+    pub(super) problems: Summary,
+    /// `kflare_host_up` and `kflare_hosts` in the text format. Thousands of series are too many to encode at each scrape.
+    pub(super) up: String,
+}
+
+impl HostGauges {
+    /// Unless the summary `is_complete`, no host is called up or gone. Prometheus would remember that for good.
+    #[must_use]
+    pub fn new(mut summary: Summary, is_complete: bool) -> Self {
+        let all = std::mem::take(&mut summary.all);
+        Self { problems: summary, up: if is_complete { encode_up(all) } else { String::new() } }
+    }
+}
+
+fn encode_up(mut hosts: Vec<HostState>) -> String {
+    let (total, each) = ("kflare_hosts", "kflare_host_up");
+    let mut text = format!(
+        "# HELP {total} Hosts, including those past the limit on series.\n\
+         # TYPE {total} gauge\n\
+         {total} {}\n\
+         # HELP {each} 1 if a path of the host reaches its backend, and 0 if none is known to.\n\
+         # TYPE {each} gauge\n",
+        hosts.len()
+    );
+    // A host that works keeps its series, however many others a tenant declares in vain.
+    hosts.sort_by_key(|host| !host.is_up);
+    for HostState { name, access, is_up } in hosts.iter().take(HOST_UP_SERIES_MAX) {
+        let value = if *is_up { "\"} 1\n" } else { "\"} 0\n" };
+        text.extend([each, "{host=\"", &plain(name), "\",access=\"", access.name(), value]);
+    }
+    text.shrink_to_fit();
+    text
 }
 
 pub(super) fn register(registry: &mut Registry, hosts: &Summary) {
@@ -186,8 +224,26 @@ fn in_turns<'h, G: Ord>(
 #[cfg(test)]
 mod tests {
     use kinds::Key;
+    use plan::trace::Access;
 
     use super::*;
+
+    #[test]
+    fn past_the_limit_the_hosts_that_are_up_keep_their_series() {
+        let host = |name: String, is_up: bool| HostState { name, access: Access::Public, is_up };
+        let broken = (0..HOST_UP_SERIES_MAX).map(|n| host(format!("a{n}.example.com"), false));
+        let text = encode_up(broken.chain([host("z\"}.example.com".to_owned(), true)]).collect());
+        assert_eq!(text.lines().filter(|line| line.contains("{host=")).count(), HOST_UP_SERIES_MAX);
+        assert!(text.contains("\nkflare_host_up{host=\"z??.example.com\",access=\"public\"} 1\n"));
+        assert!(text.contains(&format!("\nkflare_hosts {}\n", HOST_UP_SERIES_MAX + 1)));
+    }
+
+    #[test]
+    fn the_label_access_has_the_values_of_the_json_output() {
+        for access in [Access::Public, Access::Partial, Access::Protected, Access::Private, Access::Unknown] {
+            assert_eq!(serde_json::json!(access), access.name());
+        }
+    }
 
     fn down(namespace: &str, name: &str, host: &str) -> Affected {
         let object = MemberId { kind: "Ingress", key: Key::new(namespace, name) };

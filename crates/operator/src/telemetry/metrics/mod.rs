@@ -21,7 +21,7 @@ use prometheus_client::metrics::histogram::Histogram;
 use prometheus_client::registry::Registry;
 
 use self::calls::CallMetrics;
-pub use self::hosts::HostCheckGauges;
+pub use self::hosts::{HostCheckGauges, HostGauges};
 pub use self::rate_limit::{Deferral, RateLimitMetrics};
 use self::reconciles::ReconcileMetrics;
 pub use self::reconciles::{Ended, RunningReconcile};

@@ -9,14 +9,13 @@ use std::sync::Arc;
 use jiff::Timestamp;
 use plan::CredId;
 use plan::decide::account::TOKEN_EXPIRES_AT;
-use plan::trace::Summary;
 use prometheus_client::encoding::EncodeLabelSet;
 use prometheus_client::metrics::counter::ConstCounter;
 use prometheus_client::metrics::family::Family;
 use prometheus_client::metrics::gauge::{ConstGauge, Gauge};
 use prometheus_client::registry::Registry;
 
-use super::hosts::HostCheckGauges;
+use super::hosts::{HostCheckGauges, HostGauges};
 use super::rate_limit::Account;
 use super::{Metrics, encode, gauge_value};
 use crate::cache::Cache;
@@ -32,8 +31,8 @@ pub struct Scrape {
     pub accounts: Vec<(String, CredId)>,
     /// The name of each CloudflareAccount whose token expires, and the Unix time at which it does.
     pub expiries: Vec<(String, i64)>,
-    /// The problems of hosts.
-    pub hosts: Arc<Summary>,
+    /// The state of the hosts.
+    pub hosts: Arc<HostGauges>,
     /// The state of the host check, if it is on.
     pub host_check: Option<HostCheckGauges>,
     /// The pools and health checks that have a result, with that result.
@@ -76,7 +75,7 @@ impl Metrics {
             "Resources by status and reason of the Ready condition",
             resources,
         );
-        super::hosts::register(&mut registry, &scrape.hosts);
+        super::hosts::register(&mut registry, &scrape.hosts.problems);
         scrape.host_check.iter().for_each(|gauges| gauges.register(&mut registry));
         super::hosts::register_health(&mut registry, &scrape.health);
         self.rate_limit.register(&mut registry, &scrape.accounts);
@@ -94,6 +93,7 @@ impl Metrics {
         }
         let mut text = self.text();
         encode(&mut text, &registry);
+        text.push_str(&scrape.hosts.up);
         text
     }
 }

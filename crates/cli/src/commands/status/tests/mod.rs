@@ -7,6 +7,7 @@ mod ended_warnings;
 mod expected;
 mod findings;
 mod host_check;
+mod host_up;
 mod marks;
 mod nested_groups;
 mod overview;

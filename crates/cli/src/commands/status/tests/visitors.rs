@@ -21,7 +21,7 @@ pub(super) fn series(world: &World) -> Vec<String> {
     let label = |line: &str, name: &str| {
         line.split(&format!("{name}=\"")).nth(1).unwrap().split('"').next().unwrap().to_owned()
     };
-    let lines = text.lines().filter(|line| line.contains("{host="));
+    let lines = text.lines().filter(|line| line.contains("{host=") && !line.starts_with("kflare_host_up{"));
     lines
         .map(|line| {
             format!("{} {} {}", line.split('{').next().unwrap(), label(line, "kind"), label(line, "reason"))
@@ -126,7 +126,7 @@ async fn decided(world: &World) -> (Value, u8, bool) {
 
 /// Returns the labels of the host metrics.
 fn labels(declared: Declared) -> Vec<Vec<String>> {
-    let Summary { down, without_endpoints, open, standbys } = Summary::of(&declared.into_facts());
+    let Summary { down, without_endpoints, open, standbys, .. } = Summary::of(&declared.into_facts());
     let label = |host: &plan::trace::Affected| format!("{} {} {:?}", host.host, host.object, host.reason);
     [down, without_endpoints, open, standbys].map(|hosts| hosts.iter().map(label).collect()).into()
 }
