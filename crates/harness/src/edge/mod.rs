@@ -11,6 +11,7 @@
 
 mod access;
 mod balancer;
+mod beside_api;
 mod dns;
 mod origin;
 mod product;
@@ -37,8 +38,10 @@ use sandbox::serve::ResponseBody;
 use tower::Service;
 
 pub use self::access::Entry;
+pub use self::beside_api::{BesideApi, EDGE_PATH};
 pub(crate) use self::request::EdgeRequest;
 pub use self::request::{BadRequest, host_of};
+pub use self::response::RAY_SUFFIX;
 pub(crate) use self::route::{End, Route};
 
 /// The simulated edge, as a tower service that `sandbox::serve` can bind to a port.

@@ -2,10 +2,11 @@
 //! that explains the route as text or JSON.
 
 use http::header::{CACHE_CONTROL, CONTENT_TYPE};
-use http::{Response, StatusCode};
+use http::{HeaderName, HeaderValue, Response, StatusCode};
 use kinds::names::ingress::TUNNEL_DOMAIN;
 use serde_json::{Value, json};
 
+use super::access::Entry;
 use super::route::{End, MatchedRule, Route, member};
 
 /// Cloudflare's error code and HTTP status for a tunnel that cannot be reached (docs,
@@ -21,6 +22,9 @@ const ORIGIN_ERROR: u16 = 1016;
 /// Cloudflare's error code for a request without an Access application (docs,
 /// `access-controls/access-settings/require-access-protection`). The page names no HTTP status.
 const UNMATCHED_ERROR: u16 = 1050;
+
+/// Ends the `cf-ray` of each simulated answer, where Cloudflare names its data centre.
+pub const RAY_SUFFIX: &str = "-SANDBOX";
 
 /// The width of the label column in the text body.
 const NAMES: usize = 8;
@@ -57,6 +61,21 @@ impl End {
             Self::Missing(_) | Self::NoEndpoints | Self::OtherTeam(_) => 502,
             Self::Outside | Self::Cloudflared | Self::Reached | Self::Product(_) => 200,
         }
+    }
+
+    /// Whether the status stands for an answer of Cloudflare, and not for a request that the sandbox cannot follow.
+    const fn is_simulated(&self) -> bool {
+        !matches!(
+            self,
+            Self::Unasked(_)
+                | Self::NoZone
+                | Self::NoRecord
+                | Self::NoAddress(_)
+                | Self::Circle { is_proxied: false, .. }
+                | Self::DnsOnly
+                | Self::Elsewhere
+                | Self::Unsupported
+        )
     }
 
     /// The error code that Cloudflare's error page would show.
@@ -283,7 +302,26 @@ pub(super) fn response(way: &Route, as_json: bool) -> Response<String> {
     // The status is always valid, because the cloudflared model has validated those that come from rules.
     *response.status_mut() = StatusCode::from_u16(way.end.status()).unwrap_or(StatusCode::BAD_GATEWAY);
     let headers = response.headers_mut();
-    headers.insert(CONTENT_TYPE, http::HeaderValue::from_static(kind));
-    headers.insert(CACHE_CONTROL, http::HeaderValue::from_static("no-store"));
+    headers.insert(CONTENT_TYPE, HeaderValue::from_static(kind));
+    headers.insert(CACHE_CONTROL, HeaderValue::from_static("no-store"));
+    for (name, value) in cloudflare_headers(way) {
+        headers.extend(HeaderValue::try_from(value).map(|value| (HeaderName::from_static(name), value)));
+    }
     response
+}
+
+/// Docs, "Cloudflare error diagnostic headers", for `cf-error-type`. No page names `cf-access-domain`, but published responses
+/// of Access have it.
+fn cloudflare_headers(way: &Route) -> Vec<(&'static str, String)> {
+    let mut headers = Vec::new();
+    if way.end.is_simulated() {
+        headers.push(("cf-ray", format!("0000000000000000{RAY_SUFFIX}")));
+    }
+    if matches!(way.end, End::Protected) && way.entry() != Entry::Public {
+        headers.push(("cf-access-domain", way.asked.host.clone()));
+    }
+    if way.end.status() == TUNNEL_STATUS {
+        headers.extend(way.end.error().map(|error| ("cf-error-type", error.to_string())));
+    }
+    headers
 }

@@ -5,7 +5,7 @@ use std::process::ExitCode;
 use std::time::Duration;
 
 use anyhow::{Context, bail};
-use harness::edge::Edge;
+use harness::edge::{BesideApi, Edge};
 use harness::world::values::INIT_VALUES;
 use harness::world::{
     ClusterSpec, Connectors, DefaultTunnelFlags, GatewayApi, Options, SECRET_NAMESPACE, World, gateway,
@@ -137,9 +137,10 @@ async fn serve(
     let kubernetes = serve::on_loopback(arguments.kubernetes_port, world.kubernetes.service())
         .await
         .context("--kubernetes-port: choose another port, or 0 for any")?;
-    let cloudflare = serve::on_loopback(arguments.cloudflare_port, world.cloudflare.service())
-        .await
-        .context("--cloudflare-port: choose another port, or 0 for any")?;
+    let cloudflare =
+        serve::on_loopback(arguments.cloudflare_port, BesideApi::new(&world.kubernetes, &world.cloudflare))
+            .await
+            .context("--cloudflare-port: choose another port, or 0 for any")?;
     let edge = serve::on_loopback(arguments.edge_port, Edge::new(&world.kubernetes, &world.cloudflare))
         .await
         .context("--edge-port: choose another port, or 0 for any")?;
