@@ -117,6 +117,12 @@ edge_answers() { # STATUS PATH [NAME]
 }
 # Access answers 403 whatever lies behind it.
 is_behind_login() { edge_answers 403 "$@" && grep -q 'behind  *200' "$scratch/edge.log"; }
+# CLOUDFLARE_API_URL sends the request to the sandbox's edge.
+visit_confirms_login() {
+    local words
+    read -ra words <<<"$(sed -n 's/^\$ kflare check/check/p' "$QUICK_START")"
+    kflare "${words[@]}" >"$scratch/visit.log" 2>&1 && grep -q '^ok .*blog.example.com/: Access stops strangers' "$scratch/visit.log"
+}
 finds_the_operator() { kflare "$@" >"$scratch/$1.log" 2>&1 && grep -q 'kflare-system/kflare\b' "$scratch/$1.log"; }
 
 quick_start_is_short() {
@@ -136,6 +142,7 @@ quick_start_ends_at_a_login() {
     run_quick_start
     start_workloads
     eventually "the host refuses a request without a token" is_behind_login /
+    eventually "the page's visit confirms the login" visit_confirms_login
     holds "after the quick start, the host refuses a request without an Access token"
     follow "$QUICK_START" '^## Add a login method' '^## '
     product_has access-identity-provider '{"type": "onetimepin"}' >/dev/null || fail "the account has no login method"

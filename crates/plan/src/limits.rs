@@ -356,3 +356,6 @@ pub(crate) const ROUTE_OFFER_PERIOD: Duration = Duration::from_secs(10);
 /// How long after a start a new tunnel rule waits for the DNSPublishers to say which hosts they have. One that cannot reach
 /// Cloudflare must not hold up the routes for long.
 pub const PUBLISHERS_WAIT: Duration = Duration::from_secs(30);
+
+/// Maximum number of paths of one host that `kflare check --visit` requests. Each may wake an application.
+pub const VISITED_PATHS_MAX: usize = 10;

@@ -234,7 +234,7 @@ impl Calls {
     }
 }
 
-fn is_cloudflare(url: &str) -> bool {
+pub(crate) fn is_cloudflare(url: &str) -> bool {
     url.trim_end_matches('/') == BASE_URL
 }
 

@@ -37,7 +37,7 @@ fn the_definitions_hold_together() {
 #[test]
 fn every_flag_has_a_variable() {
     // KUBECONFIG is a list of files and is read by the client itself.
-    let exempt = ["help", "version", "kubeconfig", "scenarios", "rows", "shell", "action", "name"];
+    let exempt = ["help", "version", "kubeconfig", "scenarios", "rows", "shell", "action", "name", "hosts"];
     let mut commands = vec![Cli::command()];
     while let Some(command) = commands.pop() {
         // Hidden flags are exempt. A stray environment variable should not turn on a test setting in an operator.

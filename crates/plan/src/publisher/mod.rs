@@ -49,7 +49,7 @@ pub use self::endpoints::sources_of;
 pub use self::hosts::hosts_of;
 pub use self::inputs::ClusterState;
 pub use self::memory::Memory;
-pub use self::public_address::public_address;
+pub use self::public_address::{is_public, public_address};
 pub use self::publication::Publication;
 pub use self::settings::validate;
 pub use self::source::{RecordSet, Source};

@@ -21,16 +21,7 @@ fn is_of_cloudflare(address: IpAddr) -> bool {
 pub fn public_address(answer: &str, record_type: &str) -> Result<String, String> {
     let text = answer.lines().find_map(|line| line.strip_prefix("ip=")).unwrap_or(answer).trim();
     let address: IpAddr = text.parse().map_err(|_| "its answer is not an IP address".to_owned())?;
-    let is_private = match address.to_canonical() {
-        IpAddr::V4(v4) => {
-            // This network, loopback, multicast and above, and carrier-grade NAT.
-            let is_special = matches!(v4.octets(), [0 | 127 | 224.., ..] | [100, 64..128, ..]);
-            v4.is_private() || v4.is_link_local() || is_special
-        }
-        // Only 2000::/3 is routed globally.
-        IpAddr::V6(v6) => v6.segments()[0] >> 13 != 1,
-    };
-    if is_private {
+    if !is_public(address) {
         Err(format!("it answers {address}, which is not a public address"))
     } else if is_of_cloudflare(address) {
         Err(format!("it answers {address}, which belongs to Cloudflare"))
@@ -40,6 +31,20 @@ pub fn public_address(answer: &str, record_type: &str) -> Result<String, String>
         Err(format!("it answers {address}, which does not fit type {record_type}"))
     } else {
         Ok(address.to_string())
+    }
+}
+
+/// Whether the internet routes an address.
+#[must_use]
+pub fn is_public(address: IpAddr) -> bool {
+    match address.to_canonical() {
+        IpAddr::V4(v4) => {
+            // This network, loopback, multicast and above, and carrier-grade NAT.
+            let is_special = matches!(v4.octets(), [0 | 127 | 224.., ..] | [100, 64..128, ..]);
+            !(v4.is_private() || v4.is_link_local() || is_special)
+        }
+        // Only 2000::/3 is routed globally.
+        IpAddr::V6(v6) => v6.segments()[0] >> 13 == 1,
     }
 }
 

@@ -23,6 +23,7 @@
 //!    the `tunnel`. [`follow`] adds what is `unserved` or `unwritten`, and gives the verdict on the host.
 //! 4. [`live`] holds what was just read from Cloudflare. [`compare`] follows a host with and without it, for `kflare check` and for
 //!    [`HostChecks`], whose result returns to step 2. An [`Edit`] follows each host before and after a dry run.
+//!    [`Targets`] chooses the URLs that a real request can confirm.
 //!
 //! # Guarantees
 //!
@@ -57,6 +58,7 @@ mod rule;
 mod services;
 mod strangers;
 mod summary;
+mod targets;
 mod tracer;
 mod tunnel;
 mod unserved;
@@ -81,6 +83,7 @@ pub use self::resource::ResourceFacts;
 pub use self::result::{Access, Affected, Health, Host, Link, Outcome, State, Trace};
 pub use self::services::Slice;
 pub use self::summary::{HostState, Summary};
+pub use self::targets::{Promise, Skip, Target, Targets};
 pub use self::tunnel::{connector_link, tunnel_link};
 pub use self::visitors::{Edit, Effect, Moment, Question, Unjudged, VisitorChange, VisitorsView};
 pub use self::zone::zone_health;

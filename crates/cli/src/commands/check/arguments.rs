@@ -1,9 +1,12 @@
 //! Command-line flags and help text of `kflare check`.
 
+use std::ffi::OsStr;
 use std::path::PathBuf;
 
-use clap::Args;
-use clap::builder::BoolishValueParser;
+use clap::builder::{BoolishValueParser, TypedValueParser};
+use clap::error::ErrorKind;
+use clap::{Arg, Args, Command};
+use kinds::hooks::domain_name;
 
 use crate::cluster::installation::OperatorArguments;
 use crate::flags::{
@@ -19,6 +22,17 @@ pub struct CheckArguments {
     /// The flags that were given.
     #[command(flatten)]
     pub overrides: Overrides,
+
+    /// Also request each host as a stranger would
+    ///
+    /// Sends a GET over HTTPS to each host that has a proxied record, and fails for an error or a missing login. If
+    /// CLOUDFLARE_API_URL is not Cloudflare's, the requests go to the sandbox at that URL.
+    #[arg(long, env = "KFLARE_VISIT", value_parser = BoolishValueParser::new())]
+    pub visit: bool,
+
+    /// With --visit, request only these hosts
+    #[arg(value_name = "HOST", value_parser = HostParser)]
+    pub hosts: Vec<String>,
 
     /// Check only the token in CLOUDFLARE_API_TOKEN
     ///
@@ -59,6 +73,27 @@ pub struct CheckArguments {
     pub ownership: OwnershipArguments,
 }
 
+/// Reads a hostname, also as the URL of its root.
+#[derive(Clone)]
+struct HostParser;
+
+impl TypedValueParser for HostParser {
+    type Value = String;
+
+    /// Unlike clap's own error, this one does not repeat the value, because a pasted URL can contain a password or token.
+    fn parse_ref(&self, command: &Command, _: Option<&Arg>, value: &OsStr) -> Result<String, clap::Error> {
+        let text = value.to_string_lossy();
+        let host = text.split_once("://").map_or(&*text, |(_, rest)| rest).trim_end_matches('/');
+        match domain_name::parse(host) {
+            Ok(host) if !host.contains(['/', ':', '@', '?', '#']) => Ok(host),
+            _ => {
+                let message = "HOST must be a hostname such as shop.example.com, without a port or a path\n";
+                Err(clap::Error::raw(ErrorKind::ValueValidation, message).with_cmd(command))
+            }
+        }
+    }
+}
+
 const EXAMPLES: &str = "\
 Checks the cluster's version, the CRDs, the operator with its roles, each API token with its account ID and the products
 in use, the zones, the ownership registry and cloudflared. Then it groups what fails by its cause. It only reads, so a
@@ -68,6 +103,9 @@ Exit codes: 0 if nothing fails, also with warnings; 1 if a check fails or the co
 
 Examples:
   kflare check
+
+  # Confirm a host with a real request
+  kflare check --visit shop.example.com
 
   # Check the token in CLOUDFLARE_API_TOKEN before you install kflare
   kflare check --no-cluster --cloudflare-account-id ID

@@ -7,7 +7,8 @@ use operator::preview::read_hosts;
 use plan::model::finding::Impact;
 use plan::model::message::listed;
 use plan::trace::declared::Declared;
-use plan::trace::{Difference, Host, Step, compare, follow};
+use plan::trace::live::Live;
+use plan::trace::{Difference, Facts, Host, Step, Targets, compare, follow};
 
 use super::Check;
 use super::groups::Groups;
@@ -24,6 +25,8 @@ pub(super) struct Hosts {
     unread: Vec<String>,
     /// What the token may not read there, although no manifest needs that.
     skipped: Option<String>,
+    /// What the hosts were followed with, if Cloudflare was asked.
+    compared: Option<(Facts, Live)>,
 }
 
 impl Check {
@@ -52,11 +55,15 @@ impl Check {
             hosts.all.push(if is_explained { comparison.declared } else { comparison.live });
             hosts.differences.extend(comparison.differences);
         }
-        hosts
+        Hosts { compared: Some((facts, live)), ..hosts }
     }
 }
 
 impl Hosts {
+    pub(super) fn targets(&self) -> Option<Targets<'_>> {
+        self.compared.as_ref().map(|(facts, live)| Targets { facts, live })
+    }
+
     /// It runs last, and names the cause of a host that is down only if no other check has failed.
     pub(super) fn report(&self, report: &mut Report, snapshot: &Snapshot) {
         self.report_differences(report);

@@ -1,7 +1,7 @@
 //! The `kflare check` command: finds out why an installation does not work. It changes nothing.
 //!
 //! `setup`, `roles` and `workloads` check the cluster, `accounts`, `probes` and `registry` check Cloudflare, and `causes` and
-//! `gateways` explain the objects that fail. `hosts` compares each host with Cloudflare.
+//! `gateways` explain the objects that fail. `hosts` compares each host with Cloudflare, and `visit` requests it.
 
 mod accounts;
 mod arguments;
@@ -21,6 +21,7 @@ pub(crate) mod tests;
 mod token;
 mod traffic;
 mod tunnel_use;
+mod visit;
 mod workloads;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -43,8 +44,10 @@ use plan::routing::source::ingress::{INGRESS, INGRESS_CLASS};
 
 pub use self::arguments::CheckArguments;
 use self::groups::Groups;
+use self::hosts::Hosts;
 use self::report::{Report, Verdict};
 use self::token::TokenCheck;
+use self::visit::Visits;
 use crate::cloudflare::calls::Calls;
 use crate::cluster::{ClusterError, EVENT, Installation, JUST_STARTED, Secrets, Snapshot};
 use crate::flags::cloudflare_url;
@@ -66,6 +69,14 @@ pub(crate) fn execute(arguments: &CheckArguments, calls: &Arc<Calls>) -> anyhow:
             "--permissions and -f or -k go together: run `kflare check --permissions -f DIR`, or leave out both"
         );
     }
+    if !arguments.visit && !arguments.hosts.is_empty() {
+        bail!(
+            "a HOST needs --visit: run `kflare check --visit HOST`, or `kflare status HOST` to trace it without a request"
+        );
+    }
+    if arguments.visit && (arguments.no_cluster || arguments.permissions) {
+        bail!("--visit takes its hosts from the cluster: leave out --no-cluster and --permissions");
+    }
     let colour = terminal::wants_colour(&io::stdout());
     let (text, json, failures) = if arguments.permissions {
         let manifests = manifest::read(&arguments.filename, &arguments.manifests)?;
@@ -74,7 +85,7 @@ pub(crate) fn execute(arguments: &CheckArguments, calls: &Arc<Calls>) -> anyhow:
     } else {
         let runtime = tokio::runtime::Runtime::new().context("cannot start the runtime")?;
         let progress = Progress::begin("checking");
-        let report = runtime.block_on(Box::pin(checked(arguments, calls)));
+        let report = runtime.block_on(Box::pin(checked(arguments, calls, progress.handle())));
         drop(progress);
         // A lookup in the system's DNS resolver cannot be cancelled, so do not wait for it.
         runtime.shutdown_background();
@@ -85,7 +96,11 @@ pub(crate) fn execute(arguments: &CheckArguments, calls: &Arc<Calls>) -> anyhow:
     Ok(if failures == 0 { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
 
-async fn checked(arguments: &CheckArguments, calls: &Arc<Calls>) -> anyhow::Result<Report> {
+async fn checked(
+    arguments: &CheckArguments,
+    calls: &Arc<Calls>,
+    progress: ProgressHandle,
+) -> anyhow::Result<Report> {
     let cloudflare = calls.transport(&arguments.cloudflare_api_url, ProgressHandle::default())?;
     let given = &arguments.operator.ingress;
     let connected = if arguments.no_cluster { None } else { Some(arguments.cluster.connect().await) };
@@ -97,6 +112,9 @@ async fn checked(arguments: &CheckArguments, calls: &Arc<Calls>) -> anyhow::Resu
                 return Err(error).context("CLOUDFLARE_API_TOKEN is not set, so there is nothing to check");
             }
             report.add(Verdict::Skipped, "Cluster", error);
+            if arguments.visit {
+                visit::not_sent(&mut report, "the hosts come from the cluster");
+            }
         }
         Some(connected) => {
             let (client, server) = connected?;
@@ -105,7 +123,13 @@ async fn checked(arguments: &CheckArguments, calls: &Arc<Calls>) -> anyhow::Resu
                 || operator.deployment.is_some()
                     && arguments.operator.overrides.command_line.contains_key("cloudflare_api_token");
             let has_url = arguments.overrides.has("cloudflare_api_url");
-            report = Check::run(client, server, (cloudflare, has_url), operator).await?;
+            let visits = if arguments.visit {
+                let client = visit::Client::for_api(&arguments.cloudflare_api_url)?;
+                Some(Visits { client, hosts: arguments.hosts.clone(), progress })
+            } else {
+                None
+            };
+            report = Check::run(client, server, (cloudflare, has_url), operator, visits).await?;
             if given.cloudflare_api_token.is_some() && !is_used {
                 report.add(
                     Verdict::Skipped,
@@ -132,6 +156,7 @@ struct Check {
     /// Whether the user named the URL of the Cloudflare API.
     has_url: bool,
     snapshot: Snapshot,
+    visits: Option<Visits>,
 }
 
 impl Check {
@@ -140,12 +165,13 @@ impl Check {
         server: String,
         (cloudflare, has_url): (Transport, bool),
         operator: Box<Installation>,
+        visits: Option<Visits>,
     ) -> Result<Report, ClusterError> {
         let mut report = Report::default();
         setup::version(&mut report, &client, &server).await?;
         let snapshot =
             Snapshot::read(&client, &server, operator).await?.with_health(&client, &server).await?;
-        Self { client, server, cloudflare, has_url, snapshot }.all(&mut report).await;
+        Self { client, server, cloudflare, has_url, snapshot, visits }.all(&mut report).await;
         Ok(report)
     }
 
@@ -200,6 +226,21 @@ impl Check {
         }
         gateways::report_dropping(report, served.dropping, &hosts.all);
         hosts.report(report, snapshot);
+        self.visit(report, &hosts).await;
+    }
+
+    async fn visit(&self, report: &mut Report, hosts: &Hosts) {
+        let Some(visits) = &self.visits else { return };
+        match hosts.targets() {
+            // The hosts of a sandbox are made up, so they may be somebody else's.
+            Some(targets) if visits.client.is_for_sandbox() || !self.snapshot.is_sandbox => {
+                visits.report(report, targets).await;
+            }
+            _ => visit::not_sent(
+                report,
+                "this is the sandbox; set CLOUDFLARE_API_URL as it shows to ask its edge",
+            ),
+        }
     }
 
     /// Recommends `--protect-data` if a prune would destroy something for good.

@@ -92,6 +92,12 @@ fn build(
     if !parsed.as_ref().is_ok_and(fits) {
         return Err(TransportBuildError::BaseUrl(base_url.to_owned()));
     }
+    let client = configure(client_builder()?).build().map_err(TransportBuildError::Client)?;
+    Ok(over(client, base))
+}
+
+/// Configures an HTTP client with the platform's trust store and the connection timeouts. It follows no redirects.
+pub fn client_builder() -> Result<reqwest::ClientBuilder, TransportBuildError> {
     let tls = connect::tls().map_err(|error| match error {
         // The platform verifier has no error variant for an empty trust store.
         rustls::Error::General(text) if text.starts_with("No CA certificates") => {
@@ -99,8 +105,7 @@ fn build(
         }
         other => TransportBuildError::Tls(other),
     })?;
-    let client = configure(bounded(tls)).build().map_err(TransportBuildError::Client)?;
-    Ok(over(client, base))
+    Ok(bounded(tls))
 }
 
 /// Builds a transport that sends every request to one URL, which may have a query. It connects with the address family of

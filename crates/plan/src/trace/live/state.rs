@@ -335,6 +335,19 @@ impl Live {
             && !domains(host).any(|name| self.zones.contains_key(name))
     }
 
+    /// Whether a host has a proxied record in an active zone, if that could be read. The sandbox also serves pending zones.
+    pub(in crate::trace) fn is_proxied(&self, host: &str, is_sandbox: bool) -> Option<bool> {
+        let Some(zone) = self.zone_of(host) else { return self.has_all_zones.then_some(false) };
+        if zone.facts.state != ZoneState::Active && !(is_sandbox && zone.facts.is_awaited()) {
+            return Some(false);
+        }
+        let resolved = self.resolve(zone, host);
+        match resolved.destination {
+            Destination::Unknown(_) => None,
+            _ => Some(resolved.is_proxied == Some(true)),
+        }
+    }
+
     /// Whether a CNAME points at this name.
     pub(super) fn is_alias(&self, name: &str) -> bool {
         self.records.values().any(|records| records.targets.contains(name))

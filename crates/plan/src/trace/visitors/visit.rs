@@ -18,7 +18,7 @@ use crate::trace::result::{Access, Link, Outcome, Trace};
 use crate::trace::services::Backend;
 
 /// Ends a path that stands for those that only start like it. No manifest is likely to name such a path.
-pub(super) const UNNAMED: char = '~';
+pub(in crate::trace) const UNNAMED: char = '~';
 
 /// The outages of a host that was served, and whose objects were then changed in Cloudflare.
 const DRIFT: [Reason; 3] = [Reason::RecordChanged, Reason::RuleChanged, Reason::BalancerChanged];

@@ -12,7 +12,7 @@ const HOST: &str = "web.example.com";
 async fn check_through(world: &World, cloudflare: Transport) -> Report {
     let (client, _, config) = world.ways();
     let operator = Installation::new(Key::new(SECRET_NAMESPACE, names::LEASE), config);
-    Check::run(client, String::new(), (cloudflare, true), operator).await.unwrap()
+    Check::run(client, String::new(), (cloudflare, true), operator, None).await.unwrap()
 }
 
 /// Serves a zone's records in two pages. The host's is alone on the second, until a deletion moves it onto the first.

@@ -38,7 +38,8 @@ async fn now_fails_with(world: &World, expected: &[&str]) -> String {
         || (world.cloudflare.log().writes(), (!world.is_running()).then(|| world.kubernetes.log().writes()));
     let (before, (client, cloudflare, config)) = (writes(), world.ways());
     let operator = Installation::new(Key::new(SECRET_NAMESPACE, names::LEASE), config);
-    let report = Check::run(client, "http://sandbox".to_owned(), (cloudflare, true), operator).await.unwrap();
+    let report =
+        Check::run(client, "http://sandbox".to_owned(), (cloudflare, true), operator, None).await.unwrap();
     let wrapped = report.render(Page::plain(100));
     assert!(wrapped.lines().all(|line| terminal::width(line) <= 100), "{wrapped}");
     let text = report.render(UNWRAPPED);
@@ -54,7 +55,8 @@ async fn now_fails_with(world: &World, expected: &[&str]) -> String {
 pub(crate) async fn checked(world: &World) -> (usize, String) {
     let (client, cloudflare, config) = world.ways();
     let operator = Installation::new(Key::new(SECRET_NAMESPACE, names::LEASE), config);
-    let report = Check::run(client, "http://sandbox".to_owned(), (cloudflare, true), operator).await.unwrap();
+    let report =
+        Check::run(client, "http://sandbox".to_owned(), (cloudflare, true), operator, None).await.unwrap();
     (report.failures(), report.render(UNWRAPPED))
 }
 
@@ -235,7 +237,7 @@ fn the_settings_come_from_the_deployment() {
         let found = async |line| {
             let operator = Installation::find(&client, "", &flags(line), Secrets::Read).await.unwrap();
             assert_eq!(Vec::from_iter(&operator.config.scope.namespaces), ["a", "b"]);
-            Check::run(client.clone(), String::new(), (cloudflare.clone(), true), operator)
+            Check::run(client.clone(), String::new(), (cloudflare.clone(), true), operator, None)
                 .await
                 .unwrap()
                 .render(UNWRAPPED)
@@ -274,7 +276,7 @@ fn the_warnings_of_an_earlier_leader_count_until_the_new_one_has_repeated_its_ow
         let has_warning = async || {
             let (client, cloudflare, config) = world.ways();
             let operator = Installation::new(Key::new(SECRET_NAMESPACE, names::LEASE), config);
-            let report = Check::run(client, String::new(), (cloudflare, true), operator).await.unwrap();
+            let report = Check::run(client, String::new(), (cloudflare, true), operator, None).await.unwrap();
             report.render(UNWRAPPED).contains("FAIL  Ingress default/web: ZoneNotFound")
         };
         for identity in ["first", "second"] {

@@ -9,7 +9,9 @@ fn installation(world: &World) -> Box<Installation> {
 }
 
 async fn check(world: &World, client: Client, cloudflare: Transport) -> anyhow::Result<String> {
-    Ok(Check::run(client, String::new(), (cloudflare, true), installation(world)).await?.render(UNWRAPPED))
+    Ok(Check::run(client, String::new(), (cloudflare, true), installation(world), None)
+        .await?
+        .render(UNWRAPPED))
 }
 
 #[test]
@@ -21,7 +23,8 @@ fn a_check_of_every_kind_names_each_route_that_it_could_not_read() {
         run(world).await;
         let (client, cloudflare, config) = world.ways();
         let snapshot = Snapshot::read(&client, "", installation(world)).await.unwrap();
-        let mut check = Check { client, server: String::new(), cloudflare, has_url: true, snapshot };
+        let mut check =
+            Check { client, server: String::new(), cloudflare, has_url: true, snapshot, visits: None };
         let (resources, _) = check.crds(&mut Report::default()).await;
         let accounts = async |cloudflare: Transport| {
             check.cloudflare = cloudflare;

@@ -1,0 +1,161 @@
+//! Chooses the URLs that a real request can confirm, and says what the manifests promise at each.
+
+use std::collections::BTreeSet;
+
+use kinds::names::routing::APPLICATION_KIND;
+
+use super::address;
+use super::end::{End, MatchedRule};
+use super::facts::Facts;
+use super::follow::follow;
+use super::live::Live;
+use super::result::{Access, Outcome, Trace};
+use super::visitors::UNNAMED;
+use crate::limits::VISITED_PATHS_MAX;
+use crate::model::finding::Entry;
+use crate::routing::model::{Path, PathKind, matches_all};
+
+/// The starts of the services of cloudflared that answer an HTTP request.
+const HTTP_SERVICES: [&str; 7] = ["http://", "https://", "ws://", "wss://", "unix:", "unix+tls:", "hello"];
+
+/// What the manifests say that a stranger meets at a URL.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Promise {
+    /// No login.
+    Public,
+    /// A login.
+    Login,
+    /// A login that some addresses or devices need not pass.
+    LoginWithExceptions,
+    /// A login whose application or policies are not in the cluster, so that it may have a bypass.
+    Unknown,
+}
+
+/// Why a host or a path gets no request.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Skip {
+    /// The host has no proxied record in an active zone of the account. Tenants choose names, so it may be anybody's.
+    NotProxied,
+    /// Its zone or its records were not read.
+    Unread,
+    /// The host stands for many.
+    Wildcard,
+    /// Only enrolled devices reach the host.
+    Private,
+    /// The path is a regular expression or a pattern.
+    Expression,
+    /// Its rule answers with a fixed status.
+    FixedStatus,
+    /// It is public, and its origin does not speak HTTP.
+    NotHttp,
+    /// The host has more paths to visit than [`VISITED_PATHS_MAX`].
+    PastLimit,
+}
+
+/// The requests for one host.
+#[derive(Debug, Default)]
+pub struct Target {
+    /// The shortest served path, and then those with another entry.
+    pub paths: Vec<String>,
+    /// The cause for each path that is left out.
+    pub skipped: Vec<Skip>,
+}
+
+/// The manifests, with what Cloudflare has of their zones.
+#[derive(Clone, Copy)]
+pub struct Targets<'t> {
+    /// Without a host check, because that tells what Cloudflare has and not what is promised.
+    pub facts: &'t Facts,
+    /// What was just read.
+    pub live: &'t Live,
+}
+
+impl Targets<'_> {
+    /// Chooses the paths of a host.
+    pub fn of(self, host: &str) -> Result<Target, Skip> {
+        let followed = follow(self.facts, host, None);
+        if followed.access == Access::Private {
+            return Err(Skip::Private);
+        }
+        if host.contains('*') {
+            return Err(Skip::Wildcard);
+        }
+        match self.live.is_proxied(host, self.facts.surroundings.is_sandbox) {
+            Some(true) => {}
+            None if self.facts.knows(host) => return Err(Skip::Unread),
+            Some(false) | None => return Err(Skip::NotProxied),
+        }
+        let (mut target, mut served) = (Target::default(), BTreeSet::new());
+        for trace in
+            followed.paths.iter().filter(|trace| !trace.start.is_empty() && trace.end != End::Unrouted)
+        {
+            match skip(trace) {
+                Some(skip) => target.skipped.push(skip),
+                None => _ = served.insert((trace.start.len(), &trace.start)),
+            }
+        }
+        let mut first_entry = None;
+        for (_, path) in served {
+            let (entry, _) = self.declared_login(host, path);
+            if first_entry == Some(entry) {
+                continue;
+            }
+            first_entry.get_or_insert(entry);
+            if target.paths.len() < VISITED_PATHS_MAX {
+                target.paths.push(path.clone());
+            } else {
+                target.skipped.push(Skip::PastLimit);
+            }
+        }
+        Ok(target)
+    }
+
+    /// Says what a stranger should meet at a path.
+    #[must_use]
+    pub fn promise(self, host: &str, path: &str) -> Promise {
+        match self.declared_login(host, path) {
+            (Entry::Public, _) => Promise::Public,
+            (Entry::Unknown, _) => Promise::Unknown,
+            (Entry::Login, Access::Partial) => Promise::LoginWithExceptions,
+            (Entry::Anybody | Entry::Login | Entry::Nobody, _) => Promise::Login,
+        }
+    }
+
+    /// Returns whom the manifests admit. Unlike the trace, it also counts a login that kflare has failed to write.
+    fn declared_login(self, host: &str, path: &str) -> (Entry, Access) {
+        const UNKNOWN: (Entry, Access) = (Entry::Unknown, Access::Unknown);
+        if self.facts.unknown(&[APPLICATION_KIND]).is_some() {
+            return UNKNOWN;
+        }
+        let mut applications = address::deciding(&address::declared(self.facts, host), host, path);
+        applications.retain(|application| !self.facts.deleted.contains(&application.id));
+        let admitted = applications.iter().map(|application| {
+            let admission = application.intended.as_ref().or(application.admission.as_ref());
+            admission.map_or(UNKNOWN, |admission| (admission.entry, admission.access))
+        });
+        // Of applications that overlap, the most open one may decide.
+        admitted.min().unwrap_or_else(|| {
+            let is_public =
+                follow(self.facts, host, Some(path)).paths.iter().all(|trace| trace.entry == Entry::Public);
+            if is_public { (Entry::Public, Access::Public) } else { UNKNOWN }
+        })
+    }
+}
+
+fn skip(trace: &Trace) -> Option<Skip> {
+    if trace.start.ends_with(UNNAMED) || trace.start.contains('*') {
+        return Some(Skip::Expression);
+    }
+    let End::Rule(rule) = &trace.end else { return None };
+    let MatchedRule { path, service, declared, .. } = &**rule;
+    if !matches_all(path.as_deref()) && Path::of_expression(path.as_deref()).kind == PathKind::Expression {
+        return Some(Skip::Expression);
+    }
+    if service.starts_with("http_status:") {
+        // kflare also writes such rules, for a missing backend and for the requests that no route takes.
+        let is_asked_for = declared.is_some() && trace.outcome != Outcome::Error;
+        return is_asked_for.then_some(Skip::FixedStatus);
+    }
+    let is_http = HTTP_SERVICES.iter().any(|start| service.starts_with(start));
+    (!is_http && trace.entry == Entry::Public).then_some(Skip::NotHttp)
+}
