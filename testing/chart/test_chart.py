@@ -95,6 +95,12 @@ def quick(*arguments: str) -> Release:
     return Release("--set", "crds.enabled=false", *arguments)
 
 
+def prometheus_rules(*arguments: str) -> dict[str, Object]:
+    """The alerts and recording rules, by name."""
+    (group,) = quick("--set", "metrics.prometheusRule.enabled=true", *arguments).objects["PrometheusRule/edge-kflare"]["spec"]["groups"]
+    return {rule.get("alert") or rule["record"]: rule for rule in group["rules"]}
+
+
 def notes(*arguments: str) -> str:
     with tempfile.TemporaryDirectory() as folder:
         # `helm template` prints no notes, so this copy renders them as a manifest.
@@ -449,8 +455,7 @@ class Predecessors(unittest.TestCase):
             self.assertEqual((unset.env[variable], zero.env[variable]), (default, "0"))
 
     def test_the_token_alert_follows_the_warning_period(self) -> None:
-        release = quick("--set", "metrics.prometheusRule.enabled=true,tokenExpiryWarning=1h30m")
-        rules = {rule["alert"]: rule for rule in release.objects["PrometheusRule/edge-kflare"]["spec"]["groups"][0]["rules"]}
+        rules = prometheus_rules("--set", "tokenExpiryWarning=1h30m")
         self.assertRegex(rules["KflareTokenExpiresSoon"]["expr"], r"< 5400$")
 
     def test_reuse_values_renders_without_the_defaults(self) -> None:
@@ -463,10 +468,34 @@ class Predecessors(unittest.TestCase):
         """Helm then reads the values.yaml of the installed chart, which may have neither."""
         with tempfile.TemporaryDirectory() as folder:
             chart = Path(shutil.copytree(CHART, f"{folder}/kflare"))
-            older = re.sub(r"(?m)^ *(hostCheckInterval|KflareHost\w+):.*\n", "", (CHART / "values.yaml").read_text())
+            older = re.sub(r"(?m)^ *(hostCheckInterval|Kflare(Host|Probe|Login)\w+):.*\n", "", (CHART / "values.yaml").read_text())
             (chart / "values.yaml").write_text(older)
             arguments = ("--set", "crds.enabled=false,metrics.prometheusRule.enabled=true")
             self.assertEqual(Release(*arguments, chart=chart).objects, Release(*arguments).objects)
+
+
+class Alerts(unittest.TestCase):
+    """testing/monitoring tests when they fire."""
+
+    def test_every_rule_selects_and_carries_the_labels_of_its_release(self) -> None:
+        for name, rule in prometheus_rules().items():
+            self.assertEqual((rule["labels"]["job"], rule["labels"]["namespace"]), ("edge-kflare-metrics", "ops"), name)
+            rest, selectors = re.subn(r'[\w:]+\{job="edge-kflare-metrics",namespace="ops"[^}]*\}', "", rule["expr"])
+            self.assertGreater(selectors, 0, name)
+            self.assertNotRegex(rest, r"\{|kflare|ALERTS", name)
+
+    def test_disabling_an_alert_changes_no_other_rule(self) -> None:
+        rules = prometheus_rules()
+        for name in ("KflareHostDown", "KflareHostNeverWorked"):
+            others = {other: rule for other, rule in rules.items() if other != name}
+            self.assertEqual(prometheus_rules("--set", f"metrics.prometheusRule.alerts.{name}.enabled=false"), others)
+
+    def test_host_down_reads_every_unit_of_its_for(self) -> None:
+        durations = {"": 0, "0s": 0, "08m": 480_000, "1h30m15s500ms": 5_415_500, "1y1w1d": 373 * 86_400_000}
+        for duration, milliseconds in durations.items():
+            rule = prometheus_rules("--set", f"metrics.prometheusRule.alerts.KflareHostDown.for={duration}")["KflareHostDown"]
+            self.assertIn(f" > {milliseconds} ", rule["expr"])
+            self.assertNotIn("for", rule)
 
 
 class Scope(unittest.TestCase):

@@ -1,5 +1,6 @@
 # Unit tests of the chart's alerts. .ci/monitoring renders rules.yaml for the release `kflare` in the namespace `ops`, and
-# runs `promtool test rules`. Each series has one sample a minute; `1x9` is ten samples of 1.
+# runs `promtool test rules`. Each series has one sample a minute; `1x9` is ten samples of 1. outages.py tests the timing of
+# the alerts for hosts and probes.
 rule_files: [rules.yaml]
 evaluation_interval: 1m
 
@@ -87,6 +88,73 @@ tests:
               summary: A host is down
               description: "c.example.com of DNSRecord shop/c is down: ZoneNotActive. Run kflare status c.example.com."
               runbook_url: https://docs.example.com/alerts#kflarehostdown
+
+  - name: HostNeverWorked and HostGone name their host
+    interval: 1m
+    input_series:
+      - series: 'kflare_hosts{job="kflare-metrics",namespace="ops",instance="a"}'
+        values: 2x2 1x10
+      - series: 'kflare_host_up{job="kflare-metrics",namespace="ops",instance="a",host="old.example.com",access="public"}'
+        values: 1x2 stale
+      - series: 'kflare_host_up{job="kflare-metrics",namespace="ops",instance="a",host="new.example.com",access="public"}'
+        values: 0x12
+      - series: 'kflare_host_down{job="kflare-metrics",namespace="ops",instance="a",host="new.example.com",kind="Ingress",object_namespace="shop",object_name="new",reason="EndpointsNotReady"}'
+        values: 1x12
+    alert_rule_test:
+      - alertname: KflareHostNeverWorked
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: kflare-metrics, namespace: ops, host: new.example.com, kind: Ingress, object_namespace: shop, object_name: new, reason: EndpointsNotReady}
+            exp_annotations:
+              summary: A host does not work yet
+              description: "new.example.com of Ingress shop/new is down, and Prometheus has never seen it work: EndpointsNotReady. Run kflare status new.example.com."
+              runbook_url: https://docs.example.com/alerts#kflarehostneverworked
+      - alertname: KflareHostGone
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: {severity: info, job: kflare-metrics, namespace: ops, host: old.example.com}
+            exp_annotations:
+              summary: A host is no longer served
+              description: "old.example.com was served until recently, and no route or resource asks for it now. If that is a mistake, restore its manifest or its ingress class."
+              runbook_url: https://docs.example.com/alerts#kflarehostgone
+
+  - name: ProbeFailing and LoginBypassed name their host and its answer
+    interval: 1m
+    input_series:
+      - series: 'kflare_host_up{job="kflare-metrics",namespace="ops",instance="a",host="shop.example.com",access="public"}'
+        values: 1x15
+      - series: 'kflare_probe_http_status_code{job="kflare-metrics",namespace="ops",instance="https://shop.example.com/",host="shop.example.com"}'
+        values: 200 502x14
+      - series: 'kflare_host_up{job="kflare-metrics",namespace="ops",instance="a",host="slow.example.com",access="public"}'
+        values: 1x15
+      - series: 'kflare_probe_http_status_code{job="kflare-metrics",namespace="ops",instance="https://slow.example.com/",host="slow.example.com"}'
+        values: 200 0x14
+      - series: 'kflare_host_up{job="kflare-metrics",namespace="ops",instance="a",host="admin.example.com",access="protected"}'
+        values: 1x15
+      - series: 'kflare_probe_success{job="kflare-metrics",namespace="ops",instance="https://admin.example.com/",host="admin.example.com"}'
+        values: 1x15
+    alert_rule_test:
+      - alertname: KflareProbeFailing
+        eval_time: 12m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: kflare-metrics, namespace: ops, host: shop.example.com}
+            exp_annotations:
+              summary: Requests to a host fail
+              description: "Probes of shop.example.com get status 502, although kflare finds no fault. Run kflare check --visit shop.example.com."
+              runbook_url: https://docs.example.com/alerts#kflareprobefailing
+          - exp_labels: {severity: critical, job: kflare-metrics, namespace: ops, host: slow.example.com}
+            exp_annotations:
+              summary: Requests to a host fail
+              description: "Probes of slow.example.com get no answer, although kflare finds no fault. Run kflare check --visit slow.example.com."
+              runbook_url: https://docs.example.com/alerts#kflareprobefailing
+      - alertname: KflareLoginBypassed
+        eval_time: 12m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: kflare-metrics, namespace: ops, host: admin.example.com}
+            exp_annotations:
+              summary: A probe got past a host's login
+              description: "admin.example.com should ask for a login, but it answers probes without one. Run kflare check --visit admin.example.com."
+              runbook_url: https://docs.example.com/alerts#kflareloginbypassed
 
   - name: HostOpen names the application, and ignores a change of leader
     interval: 1m

@@ -389,8 +389,12 @@ metrics:
       KflareDown: {enabled: true, for: 5m, severity: critical}
       KflareNoLeader: {enabled: true, for: 5m, severity: critical}
       KflareHostDown: {enabled: true, for: 5m, severity: critical}
+      KflareHostNeverWorked: {enabled: true, for: 5m, severity: warning}
+      KflareHostGone: {enabled: true, for: 5m, severity: info}
       KflareHostOpen: {enabled: true, for: 5m, severity: critical}
       KflareHostWithoutEndpoints: {enabled: true, for: 15m, severity: warning}
+      KflareProbeFailing: {enabled: true, for: 10m, severity: critical}
+      KflareLoginBypassed: {enabled: true, for: 10m, severity: critical}
       KflareHostCheckStale: {enabled: true, for: 0s, severity: warning}
       KflareHostCheckIncomplete: {enabled: true, for: 1h, severity: warning}
       KflareStandbyNotReady: {enabled: true, for: 15m, severity: warning}

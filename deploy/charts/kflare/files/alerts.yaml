@@ -1,8 +1,34 @@
-# The alerts of templates/prometheusrule.yaml. It replaces RELEASE with the label matchers of this release and
-# WARNING_SECONDS with tokenExpiryWarning, and takes `enabled`, `for` and `severity` from metrics.prometheusRule.alerts.
+# The rules of templates/prometheusrule.yaml. It takes each alert's `enabled`, `for` and `severity` from
+# metrics.prometheusRule.alerts, adds the release's `job` and `namespace` to every rule, and replaces these words:
+#
+#   RELEASE                   the label matchers of this release
+#   WARNING_SECONDS           tokenExpiryWarning
+#   FOR_MS                    the alert's `for`, in milliseconds. With `measuresTime`, Prometheus does not wait for it again.
+#   STEP_MS                   a twentieth of it
+#   SHORT_MS, LONG_MS         1.6 and 4 times as much: 8 and 20 minutes for a `for` of 5 minutes
+#   RECENT_MS                 30 minutes more than it
 #
 # Where failures must persist, the range is longer than kflare's longest retry delay and shorter than the default `for`.
 # A single failure therefore never fires an alert, and a failure that is retried slowly does.
+
+# Prometheus evaluates the rules in order, so the recording rules come first. They cannot be disabled.
+#
+# This rule reads its own last result, so it remembers a host through an outage of any length. It forgets a host that has
+# had no series for two hours, which is the sum of its ranges.
+- record: kflare:host_worked
+  expr: >-
+    max by (host) (kflare_host_up{RELEASE} == 1)
+    or max by (host) (last_over_time(kflare:host_worked{RELEASE}[1h])) and on (host) last_over_time(kflare_host_up{RELEASE}[1h])
+
+# What is down now, and pages if it stays down. A host is left out only on evidence that it has never worked, so a missing
+# gauge hides no outage. A tunnel can have thousands of hosts, so they share one series. KflareConnectorUnavailable reports
+# a tunnel without a cloudflared Pod.
+- record: kflare:outage
+  expr: >-
+    (max by (host, kind, object_namespace, object_name, reason)
+    (kflare_host_down{RELEASE,reason!~"ConnectorUnavailable|TunnelDown"}) > 0
+    unless on (host) (kflare_host_up{RELEASE,host!=""} unless on (host) kflare:host_worked{RELEASE}))
+    or label_replace(max by (tunnel) (kflare_tunnel_down{RELEASE}) > 0, "reason", "TunnelDown", "", "")
 
 - alert: KflareDown
   expr: absent(up{RELEASE} == 1)
@@ -14,19 +40,48 @@
   summary: kflare has no leader
   description: kflare is running, but no replica holds the Lease, so nothing is reconciled.
 
-# A tunnel can have thousands of hosts, so they share one alert. KflareConnectorUnavailable reports a tunnel without a
-# cloudflared Pod.
+# Prometheus's own `for` starts again after one good scrape, so it would never fire for a crash loop. This rule adds up the
+# time instead, for each host or tunnel whatever the reason. Subqueries make the sum independent of the scrape interval.
+#
+# The first half fires for what is down now, if it was down for long enough or its alert already fires. The second half
+# keeps that alert for five minutes after the last outage, which bridges a crash loop's good moments and a restart of kflare.
 - alert: KflareHostDown
+  measuresTime: true
   expr: >-
-    max by (host, kind, object_namespace, object_name, reason)
-    (kflare_host_down{RELEASE,reason!~"ConnectorUnavailable|TunnelDown"}) > 0
-    or label_replace(max by (tunnel) (kflare_tunnel_down{RELEASE}) > 0, "reason", "TunnelDown", "", "")
+    (kflare:outage{RELEASE} and on (host, tunnel) (
+    count_over_time(max by (host, tunnel) (kflare:outage{RELEASE})[SHORT_MSms:STEP_MSms]) * STEP_MS > FOR_MS
+    or count_over_time(max by (host, tunnel) (kflare:outage{RELEASE})[LONG_MSms:STEP_MSms]) * STEP_MS > 2 * FOR_MS
+    or ALERTS{RELEASE,alertname="KflareHostDown"}))
+    or (last_over_time(kflare:outage{RELEASE}[5m])
+    and ignoring (alertname, alertstate, severity) ALERTS{RELEASE,alertname="KflareHostDown"}
+    unless on (host, tunnel) kflare:outage{RELEASE})
   summary: A host is down
   description: >-
     {{ if eq $labels.reason "TunnelDown" }}Tunnel {{ $labels.tunnel }} has no connection. Hosts that are down: {{ $value }}.
     Run kflare status.{{ else -}}
     {{ $labels.host }} of {{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.object_name }} is down:
     {{ $labels.reason }}. Run kflare status {{ $labels.host }}.{{ end }}
+
+- alert: KflareHostNeverWorked
+  expr: >-
+    max by (host, kind, object_namespace, object_name, reason)
+    (kflare_host_down{RELEASE,reason!~"ConnectorUnavailable|TunnelDown"}) > 0
+    and on (host) (kflare_host_up{RELEASE,host!=""} unless on (host) kflare:host_worked{RELEASE})
+  summary: A host does not work yet
+  description: >-
+    {{ $labels.host }} of {{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.object_name }} is down, and Prometheus
+    has never seen it work: {{ $labels.reason }}. Run kflare status {{ $labels.host }}.
+
+# kflare_hosts is absent while kflare restarts. Past 20,000 hosts, a host can lose its series and still exist.
+- alert: KflareHostGone
+  expr: >-
+    max by (host) (max_over_time(kflare_host_up{RELEASE}[RECENT_MSms])) == 1
+    unless on (host) (kflare_host_up{RELEASE} or kflare_host_down{RELEASE})
+    and on () kflare_hosts{RELEASE} <= 20000
+  summary: A host is no longer served
+  description: >-
+    {{ $labels.host }} was served until recently, and no route or resource asks for it now. If that is a mistake, restore
+    its manifest or its ingress class.
 
 - alert: KflareHostOpen
   expr: max by (host, kind, object_namespace, object_name, reason) (kflare_host_open{RELEASE}) > 0
@@ -42,6 +97,32 @@
   description: >-
     The Service behind {{ $labels.host }} of {{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.object_name }}
     has no endpoints. Unless it is scaled to zero on purpose, run kflare status {{ $labels.host }}.
+
+# The next two alerts need the probes of deploy/probes. They leave out what kflare reports itself, and their default `for`
+# gives the host check time to do so. One outage therefore pages once.
+#
+# Status 0 means no answer. It counts only while another URL answers, because the exporter may have lost its own egress.
+# `instance` is the URL, which must have answered within the last day.
+- alert: KflareProbeFailing
+  expr: >-
+    max by (host) ((kflare_probe_http_status_code{RELEASE} >= 500
+    or kflare_probe_http_status_code{RELEASE} == 0 and on () count(kflare_probe_http_status_code{RELEASE} > 0))
+    and on (instance) last_over_time((kflare_probe_http_status_code{RELEASE} > 0 < 500)[1d:5m]))
+    and on (host) min by (host) (min_over_time(kflare_host_up{RELEASE}[5m])) == 1
+    unless on (host) kflare_host_down{RELEASE}
+  summary: Requests to a host fail
+  description: >-
+    Probes of {{ $labels.host }} get {{ if gt $value 0.0 }}status {{ $value }}{{ else }}no answer{{ end }}, although kflare
+    finds no fault. Run kflare check --visit {{ $labels.host }}.
+
+- alert: KflareLoginBypassed
+  expr: >-
+    max by (host) (kflare_probe_success{RELEASE} == 1)
+    and on (host) kflare_host_up{RELEASE,access="protected"}
+    unless on (host) kflare_host_open{RELEASE}
+  summary: A probe got past a host's login
+  description: >-
+    {{ $labels.host }} should ask for a login, but it answers probes without one. Run kflare check --visit {{ $labels.host }}.
 
 - alert: KflareHostCheckStale
   expr: >-

@@ -9,17 +9,28 @@
 {{- $seconds := sub (mustDateModify $warning $start | unixEpoch) (unixEpoch $start) | toString }}
 {{- $rules := list }}
 {{- range .Files.Get "files/alerts.yaml" | fromYamlArray }}
-{{- $settings := get ($rule.alerts | default dict) .alert | default dict }}
-{{- if $settings.enabled }}
-{{- /* The expressions aggregate these labels away, and Alertmanager routes by them. */}}
-{{- $labels := dict "severity" $settings.severity "namespace" $.Release.Namespace "job" $job }}
+{{- /* The expressions aggregate these labels away. Alertmanager routes by them, and they keep two releases apart. */}}
+{{- $labels := dict "namespace" $.Release.Namespace "job" $job }}
+{{- $settings := get ($rule.alerts | default dict) (.alert | default "") | default dict }}
+{{- if .record }}
+{{- $rules = append $rules (dict "record" .record "expr" (replace "RELEASE" $release .expr) "labels" $labels) }}
+{{- else if $settings.enabled }}
+{{- $_ := set $labels "severity" $settings.severity }}
 {{- $annotations := pick . "summary" "description" }}
 {{- if $rule.runbookURL }}
 {{- $_ := set $annotations "runbook_url" (printf "%s#%s" $rule.runbookURL (lower .alert)) }}
 {{- end }}
-{{- $one := dict "alert" .alert "expr" (replace "WARNING_SECONDS" $seconds .expr | replace "RELEASE" $release) "labels" $labels "annotations" $annotations }}
-{{- with $settings.for }}
-{{- $_ := set $one "for" . }}
+{{- $for := include "kflare.milliseconds" ($settings.for | default "") | int64 }}
+{{- /* A step cannot be 0, which a `for` of 0s would give. */}}
+{{- $step := max 1 (div $for 20) }}
+{{- $numbers := dict "WARNING_SECONDS" $seconds "FOR_MS" $for "STEP_MS" $step "SHORT_MS" (mul 32 $step) "LONG_MS" (mul 80 $step) "RECENT_MS" (add $for 1800000) }}
+{{- $expr := .expr }}
+{{- range $word, $number := $numbers }}
+{{- $expr = replace $word (toString $number) $expr }}
+{{- end }}
+{{- $one := dict "alert" .alert "expr" (replace "RELEASE" $release $expr) "labels" $labels "annotations" $annotations }}
+{{- if and $settings.for (not .measuresTime) }}
+{{- $_ := set $one "for" $settings.for }}
 {{- end }}
 {{- $rules = append $rules $one }}
 {{- end }}
