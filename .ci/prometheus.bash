@@ -22,6 +22,7 @@ start_operator() {
 }
 
 # start_prometheus POD=ADDRESS...: scrapes each, with the labels that a ServiceMonitor adds. Sets prometheus_url.
+# `probe_job` may hold a further scrape configuration, on one line.
 start_prometheus() {
     local address target
     address=$(free_address)
@@ -36,6 +37,7 @@ CONFIGURATION
     for target in "$@"; do
         echo "      - {targets: ['${target#*=}'], labels: {namespace: ops, pod: ${target%=*}}}"
     done >>"$scratch/prometheus.yaml"
+    if [ -n "${probe_job:-}" ]; then echo "  - $probe_job" >>"$scratch/prometheus.yaml"; fi
     "$PROMETHEUS" --config.file "$scratch/prometheus.yaml" --storage.tsdb.path "$scratch/data" \
         --web.listen-address "$address" >"$scratch/prometheus.log" 2>&1 &
     children+=("$!")

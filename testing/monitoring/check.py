@@ -2,7 +2,7 @@
 """check.py PROMETHEUS_URL DASHBOARD [--host-check]: checks the dashboard and the alerts against a Prometheus that scrapes kflare.
 
 Prints each problem and exits with 1 if there is one. .ci/monitoring causes the activity that the checks expect. The queries
-that need the host check are checked only with --host-check, after the activity of .ci/monitoring-hosts.
+that need the host check, probes or an outage are checked only with --host-check, after the activity of .ci/monitoring-hosts.
 """
 
 import json
@@ -19,15 +19,14 @@ from typing import Any
 TIMEOUT_SECONDS = 30
 # Long enough to cover a whole run, so that no result depends on when the activity happened.
 RATE_INTERVAL = "30m"
-SELECTOR = re.compile(r"\b[a-z_]+\{[^}]*\}")
+SELECTOR = re.compile(r"\b[\w:]+\{[^}]*\}")
 LABEL_VALUES = re.compile(r"label_values\((.+), (\w+)\)")
 LEGEND_LABEL = re.compile(r"\{\{(\w+)\}\}")
-HOST_CHECK_METRIC = re.compile(r"kflare_(host_check_|hosts?_without_endpoints|tunnel_down)")
+HOST_CHECK_METRIC = re.compile(r"kflare_(host_check_|hosts?_without_endpoints|tunnel_down|probe_)|kflare:")
 # Alerts whose condition the activity makes true. They may still be pending.
 ACTIVE = {
     "KflareCloudflareErrors",
     "KflareDriftCorrected",
-    "KflareHostDown",
     "KflareHostOpen",
     "KflareRateLimited",
     "KflareReconcileErrors",
@@ -69,7 +68,7 @@ def expand(query: str, variables: dict[str, str]) -> str:
 
 
 def needs_host_check(query: str) -> bool:
-    """Returns true if the query has a metric that may be absent while the host check is off."""
+    """Returns true if the query has a metric that only the activity of .ci/monitoring-hosts is sure to cause."""
     return HOST_CHECK_METRIC.search(query) is not None
 
 
@@ -115,7 +114,7 @@ def alert_problems(prometheus: Prometheus, has_host_check: bool) -> Iterator[str
             yield from missing_series(prometheus, name, rule["query"])
         if rule["health"] != "ok":
             yield f"{name}: {rule.get('lastError', 'not evaluated yet')}"
-        for alert in rule["alerts"]:
+        for alert in rule.get("alerts", []):
             if "<" in alert["annotations"]["description"]:
                 yield f"{name}: broken description: {alert['annotations']['description']}"
     if not has_host_check:

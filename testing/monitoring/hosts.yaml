@@ -61,3 +61,17 @@ spec:
   accountRef: {name: main}
   domain: bypassed.example.com
   policies: [{name: Me, decision: allow, include: [{email: {email: me@example.com}}]}]
+---
+apiVersion: kflare.dev/v1alpha1
+kind: AccessApplication
+metadata: {name: login, namespace: default}
+spec:
+  accountRef: {name: main}
+  domain: login.example.com
+  policies: [{name: Me, decision: allow, include: [{email: {email: me@example.com}}]}]
+---
+# The probes get their 502 from this tunnel. .ci/monitoring-hosts gives it a rule and a record.
+apiVersion: kflare.dev/v1alpha1
+kind: Tunnel
+metadata: {name: bad-gateway, namespace: default}
+spec: {name: bad-gateway, accountRef: {name: main}}
