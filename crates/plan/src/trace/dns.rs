@@ -154,8 +154,11 @@ fn through_records(facts: &Facts, host: &str, named: &HostFacts, reported: &Repo
             reported.with(Reason::DNSRecordConflict).or(facts.unknown(&[EVENT])).unwrap_or(confirmed);
         way.links.push(Step::DNS.link("CNAME to the tunnel", health));
         way.is_proxied = facts.held(&route.id).is_none().then_some(true);
-        let has_reports = facts.routes.get(&route.id).is_some_and(|route| !route.reports.all().is_empty());
-        way.is_unreported = !is_confirmed && !has_reports && facts.held(&route.id).is_none();
+        // A route with a Warning about one host never gets in sync, but its other hosts have been judged, unless a call failed.
+        let reports = facts.routes.get(&route.id).map_or(&[][..], |route| route.reports.all());
+        let is_judged =
+            !reports.is_empty() && reports.iter().all(|report| report.reason != Reason::CloudflareSyncFailed);
+        way.is_unconfirmed = !reported.is_synced && !is_judged && facts.held(&route.id).is_none();
         way.tunnels.push(Through::only(route.tunnel.clone()));
         way.asked_by = Some(route.id.clone());
     }
@@ -211,6 +214,7 @@ fn of_records(facts: &Facts, host: &str, named: &HostFacts, records: &[&Record])
     }
     let contents = Vec::from_iter(records.iter().map(|record| record.content.as_str()));
     way.origin = Some(Step::Origin.link(contents.join(", "), origin));
+    way.is_unconfirmed = records.iter().all(|record| record.standing == Standing::Waiting);
     way.asked_by = records.first().map(|record| record.id.clone());
     way
 }

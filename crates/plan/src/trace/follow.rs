@@ -81,7 +81,7 @@ impl<'f> Follower<'f> {
         let states = paths.iter().flat_map(|trace| &trace.links).map(|link| link.health.state);
         let has_working_path =
             paths.iter().any(|trace| matches!(trace.outcome, Outcome::Reaches | Outcome::Leaves));
-        let is_unreported = public.is_some_and(|public| public.tracer.way.is_unreported);
+        let is_unconfirmed = public.is_some_and(|public| public.tracer.way.is_unconfirmed);
         Host {
             name: self.name.to_owned(),
             state: states.max().unwrap_or(State::Unchecked),
@@ -93,7 +93,7 @@ impl<'f> Follower<'f> {
             standbys: problems.standbys.into_vec(),
             advice: problems.advice.into_vec(),
             is_standby: public.is_some_and(|public| public.is_standby),
-            is_up: has_working_path && !is_unreported,
+            is_up: has_working_path && !is_unconfirmed,
         }
     }
 }

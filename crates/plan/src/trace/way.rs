@@ -30,8 +30,8 @@ pub(super) struct Way {
     pub(super) is_outdated: bool,
     /// Whether the record has yet to be written, so that another one may decide where they go.
     pub(super) is_unwritten: bool,
-    /// Whether the operator has yet to report on the route that asks for the record, which may still find a conflict or no zone.
-    pub(super) is_unreported: bool,
+    /// Whether the operator has yet to confirm any record of the host. It may still find a conflict, or no active zone.
+    pub(super) is_unconfirmed: bool,
     /// The state of the standby, if it could not take the host over.
     pub(super) standby_problem: Option<String>,
     /// The objects with a mistake that only the way shows, such as a pool that Cloudflare does not support, each with the fix.

@@ -82,6 +82,38 @@ fn a_host_that_has_never_worked_is_up_at_no_moment_even_after_a_restart() {
 }
 
 #[test]
+fn a_host_is_not_up_before_its_record_is_written() {
+    with_options(
+        "host-check=5m",
+        "advance 6m\ncf create record old.example.com A content=192.0.2.1",
+        async |runner| {
+            let zone = resource("Zone", "zone", "accountRef: {name: main}, name: example.com");
+            apply(
+                &runner.world,
+                &zone.replace("zone}", "zone, annotations: {kflare.dev/adoption-policy: adopt}}"),
+            );
+            perform(runner, "advance 10s\nfault 503 6 at dns_records").await;
+            let record = resource(
+                "DNSRecord",
+                "paused",
+                "zoneRef: {name: zone}, name: paused, type: A, content: 192.0.2.1",
+            );
+            apply(
+                &runner.world,
+                &record.replace("paused}", "paused, annotations: {kflare.dev/paused: 'true'}}"),
+            );
+            apply(&runner.world, &ingress("old", "web", 80));
+            for _ in 0..120 {
+                runner.world.advance(Duration::from_secs(1)).await;
+                let mut all = gauge(&runner.world);
+                all.retain(|series| !series.starts_with("web."));
+                assert!(all.len() == 2 && all.iter().all(|series| series.ends_with(" 0")), "{all:?}");
+            }
+        },
+    );
+}
+
+#[test]
 fn a_policy_that_admits_addresses_without_a_login_makes_the_access_partial() {
     let (office, token) = ("{ip: {ip: 203.0.113.0/24}}", "{anyValidServiceToken: {}}");
     for (decision, rules, access) in [
