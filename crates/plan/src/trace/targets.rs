@@ -13,7 +13,7 @@ use super::result::{Access, Outcome, Trace};
 use super::visitors::UNNAMED;
 use crate::limits::VISITED_PATHS_MAX;
 use crate::model::finding::Entry;
-use crate::routing::model::{Path, PathKind, matches_all};
+use crate::routing::model::{Path, PathKind};
 
 /// The starts of the services of cloudflared that answer an HTTP request.
 const HTTP_SERVICES: [&str; 7] = ["http://", "https://", "ws://", "wss://", "unix:", "unix+tls:", "hello"];
@@ -23,6 +23,8 @@ const HTTP_SERVICES: [&str; 7] = ["http://", "https://", "ws://", "wss://", "uni
 pub enum Promise {
     /// No login.
     Public,
+    /// No login for many strangers, such as those in one country.
+    PublicWithExceptions,
     /// A login.
     Login,
     /// A login that some addresses or devices need not pass.
@@ -42,7 +44,7 @@ pub enum Skip {
     Wildcard,
     /// Only enrolled devices reach the host.
     Private,
-    /// The path is a regular expression or a pattern.
+    /// The path is a pattern, or a regular expression that gives no URL.
     Expression,
     /// Its rule answers with a fixed status.
     FixedStatus,
@@ -89,9 +91,10 @@ impl Targets<'_> {
         for trace in
             followed.paths.iter().filter(|trace| !trace.start.is_empty() && trace.end != End::Unrouted)
         {
-            match skip(trace) {
+            let path = trace.start.trim_end_matches(UNNAMED);
+            match skip(trace, path) {
                 Some(skip) => target.skipped.push(skip),
-                None => _ = served.insert((trace.start.len(), &trace.start)),
+                None => _ = served.insert((path.len(), path)),
             }
         }
         let mut first_entry = None;
@@ -102,7 +105,7 @@ impl Targets<'_> {
             }
             first_entry.get_or_insert(entry);
             if target.paths.len() < VISITED_PATHS_MAX {
-                target.paths.push(path.clone());
+                target.paths.push(path.to_owned());
             } else {
                 target.skipped.push(Skip::PastLimit);
             }
@@ -114,6 +117,7 @@ impl Targets<'_> {
     #[must_use]
     pub fn promise(self, host: &str, path: &str) -> Promise {
         match self.declared_login(host, path) {
+            (Entry::Public, Access::Partial) => Promise::PublicWithExceptions,
             (Entry::Public, _) => Promise::Public,
             (Entry::Unknown, _) => Promise::Unknown,
             (Entry::Login, Access::Partial) => Promise::LoginWithExceptions,
@@ -142,13 +146,16 @@ impl Targets<'_> {
     }
 }
 
-fn skip(trace: &Trace) -> Option<Skip> {
-    if trace.start.ends_with(UNNAMED) || trace.start.contains('*') {
+/// `path` is the text that the paths of the trace start with.
+fn skip(trace: &Trace, path: &str) -> Option<Skip> {
+    if path.contains('*') {
         return Some(Skip::Expression);
     }
-    let End::Rule(rule) = &trace.end else { return None };
-    let MatchedRule { path, service, declared, .. } = &**rule;
-    if !matches_all(path.as_deref()) && Path::of_expression(path.as_deref()).kind == PathKind::Expression {
+    let End::Rule(rule) = &trace.end else { return (path != trace.start).then_some(Skip::Expression) };
+    let MatchedRule { path: expression, service, declared, .. } = &**rule;
+    // Many charts write a plain path such as `/admin` as an expression, which then matches its own text.
+    let rule_path = Path::of_expression(expression.as_deref());
+    if rule_path.kind == PathKind::Expression && !rule_path.matches(path) {
         return Some(Skip::Expression);
     }
     if service.starts_with("http_status:") {

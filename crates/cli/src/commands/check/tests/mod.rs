@@ -36,10 +36,8 @@ async fn now_fails_with(world: &World, expected: &[&str]) -> String {
     // A running operator renews its Leases meanwhile.
     let writes =
         || (world.cloudflare.log().writes(), (!world.is_running()).then(|| world.kubernetes.log().writes()));
-    let (before, (client, cloudflare, config)) = (writes(), world.ways());
-    let operator = Installation::new(Key::new(SECRET_NAMESPACE, names::LEASE), config);
-    let report =
-        Check::run(client, "http://sandbox".to_owned(), (cloudflare, true), operator, None).await.unwrap();
+    let before = writes();
+    let report = report_of(world).await;
     let wrapped = report.render(Page::plain(100));
     assert!(wrapped.lines().all(|line| terminal::width(line) <= 100), "{wrapped}");
     let text = report.render(UNWRAPPED);
@@ -51,12 +49,15 @@ async fn now_fails_with(world: &World, expected: &[&str]) -> String {
     text
 }
 
-/// Returns the number of failures, and the output.
-pub(crate) async fn checked(world: &World) -> (usize, String) {
+async fn report_of(world: &World) -> Report {
     let (client, cloudflare, config) = world.ways();
     let operator = Installation::new(Key::new(SECRET_NAMESPACE, names::LEASE), config);
-    let report =
-        Check::run(client, "http://sandbox".to_owned(), (cloudflare, true), operator, None).await.unwrap();
+    Check::run(client, "http://sandbox".to_owned(), (cloudflare, true), operator, None).await.unwrap()
+}
+
+/// Returns the number of failures, and the output.
+pub(crate) async fn checked(world: &World) -> (usize, String) {
+    let report = report_of(world).await;
     (report.failures(), report.render(UNWRAPPED))
 }
 
@@ -273,12 +274,7 @@ fn the_warnings_of_an_earlier_leader_count_until_the_new_one_has_repeated_its_ow
     in_world(Options { empty: true, ingress: Some(String::new()), ..Options::default() }, async |world| {
         apply(world, include_str!("../../../../../../scenarios/ingress/class.yaml"));
         apply(world, include_str!("../../../../../../scenarios/ingress/web.yaml"));
-        let has_warning = async || {
-            let (client, cloudflare, config) = world.ways();
-            let operator = Installation::new(Key::new(SECRET_NAMESPACE, names::LEASE), config);
-            let report = Check::run(client, String::new(), (cloudflare, true), operator, None).await.unwrap();
-            report.render(UNWRAPPED).contains("FAIL  Ingress default/web: ZoneNotFound")
-        };
+        let has_warning = async || checked(world).await.1.contains("FAIL  Ingress default/web: ZoneNotFound");
         for identity in ["first", "second"] {
             let operator = repeating(world, identity);
             for seconds in [5, 30, 90] {

@@ -135,11 +135,11 @@ pub(super) async fn visit(
             url = bare(target);
             continue;
         }
-        let (mut verdict, mut text) = chain.judge(&answer, head.status, promise_at(&url));
+        let (mut verdict, mut text) = chain.judge(&answer, &head, promise_at(&url));
         // A redirect from a protected path to a public one may come from the application itself.
         if verdict == Verdict::Passed
             && answer != Answer::StoppedByAccess
-            && promise_at(first) != Promise::Public
+            && !matches!(promise_at(first), Promise::Public | Promise::PublicWithExceptions)
         {
             (verdict, text) = (Verdict::Warning, format!("{text}, but {NOT_STOPPED}"));
         }
@@ -148,12 +148,17 @@ pub(super) async fn visit(
 }
 
 impl Chain {
-    fn may_follow(&self, target: &Url) -> bool {
-        let is_own = self.requested.iter().all(|url| url.origin() == target.origin());
-        is_own && self.requested.len() <= REDIRECTS_MAX && !self.requested.contains(&bare(target))
+    fn is_own(&self, target: &Url) -> bool {
+        self.requested.iter().all(|url| url.origin() == target.origin())
     }
 
-    fn judge(&self, answer: &Answer, status: u16, promise: Promise) -> (Verdict, String) {
+    fn may_follow(&self, target: &Url) -> bool {
+        self.is_own(target)
+            && self.requested.len() <= REDIRECTS_MAX
+            && !self.requested.contains(&bare(target))
+    }
+
+    fn judge(&self, answer: &Answer, head: &Head, promise: Promise) -> (Verdict, String) {
         use Verdict::{Failed, Passed, Skipped, Warning};
         let (verdict, text) = match (answer, promise) {
             (Answer::NotFromEdge, _) => {
@@ -166,15 +171,23 @@ impl Chain {
                 Warning,
                 "Access asks for a login that no manifest has; look for its application in the dashboard",
             ),
+            (Answer::StoppedByAccess, Promise::PublicWithExceptions) => (
+                Skipped,
+                "unknown, because Access stops this machine, but a policy lets other visitors in without a login",
+            ),
             (Answer::StoppedByAccess, _) => {
                 (Passed, "Access stops strangers; nothing behind the login was tested")
             }
-            (Answer::ServerError, _) if status == 500 && self.lacks_query => {
+            (Answer::ServerError, _) if head.status == 500 && self.lacks_query => {
                 (Skipped, "unknown, because the error may come from leaving out the redirect's query")
             }
-            (Answer::ServerError, _) => (Failed, server_error(status)),
-            (Answer::FromCache, Promise::Public) => (Skipped, "unknown, because Cloudflare's cache answers"),
-            (Answer::GotIn, Promise::Public) => (Passed, "the request gets in"),
+            (Answer::ServerError, _) => (Failed, server_error(head)),
+            (Answer::FromCache, Promise::Public | Promise::PublicWithExceptions) => {
+                (Skipped, "unknown, because Cloudflare's cache answers")
+            }
+            (Answer::GotIn, Promise::Public | Promise::PublicWithExceptions) => {
+                (Passed, "the request gets in")
+            }
             (Answer::FromCache | Answer::GotIn, Promise::Login) => (
                 Failed,
                 "the login is missing, and the request gets in; `kflare status` shows the host's application. If this machine \
@@ -189,7 +202,7 @@ impl Chain {
                 "unknown, because the request gets in, but the cluster does not have the login or all its policies",
             ),
             (Answer::Redirect(Some(target)), _) => return self.judge_redirect(target, promise),
-            (Answer::Redirect(None) | Answer::Other, Promise::Public) => (
+            (Answer::Redirect(None) | Answer::Other, Promise::Public | Promise::PublicWithExceptions) => (
                 Skipped,
                 "unknown, because the application, a WAF rule, a rate limit or a missing route may give this status",
             ),
@@ -214,21 +227,32 @@ impl Chain {
             };
         }
         match promise {
-            Promise::Public => (Verdict::Passed, format!("it redirects to {to}")),
+            // The visit has ended on the host itself, so it has not seen where the redirects lead.
+            Promise::Public | Promise::PublicWithExceptions if self.is_own(target) => (
+                Verdict::Skipped,
+                format!("unknown, because it redirects to {to} with a query, or too often"),
+            ),
+            Promise::Public | Promise::PublicWithExceptions => {
+                (Verdict::Passed, format!("it redirects to {to}"))
+            }
             // Redirect rules come before Access.
             _ => (Verdict::Warning, format!("it redirects to {to}, but {NOT_STOPPED}")),
         }
     }
 }
 
-const fn server_error(status: u16) -> &'static str {
-    match status {
-        530 => "the tunnel has no connection (error 1033), or the origin does not resolve (error 1016)",
-        502 => {
-            "cloudflared or the application cannot reach its backend; check the Service's targetPort, the protocol and NetworkPolicies"
+fn server_error(head: &Head) -> &'static str {
+    match (head.status, head.header("cf-error-type").as_deref()) {
+        (530, Some("1033")) => "the tunnel has no connection",
+        (530, Some("1016")) => "the origin does not resolve",
+        (530, _) => "the tunnel has no connection, or the origin does not resolve",
+        (502, _) => {
+            "the backend does not answer; check its Pods, the Service's targetPort, the protocol and NetworkPolicies"
         }
-        503 => "the tunnel has no rules, a rule is closed, or the application is unavailable",
-        520..=526 => "Cloudflare cannot reach the origin, or does not accept its answer",
+        (503, _) => {
+            "the route lacks its Service or its login, the tunnel has no rules, or the application is unavailable"
+        }
+        (520..=526, _) => "Cloudflare cannot reach the origin, or does not accept its answer",
         _ => "the application or its rule answers with an error",
     }
 }

@@ -40,6 +40,7 @@ pub(super) fn not_sent(report: &mut Report, why: &str) {
 impl Visits {
     /// Adds a result for each URL, and one that counts them.
     pub(super) async fn report(&self, report: &mut Report, targets: Targets<'_>) {
+        let first_line = report.lines.len();
         let (urls, skipped) = self.urls(report, targets);
         let total = urls.len();
         let visit = async |url: Url| {
@@ -49,14 +50,21 @@ impl Visits {
             (verdict, format!("{url}: {text}"))
         };
         let mut results = futures::stream::iter(urls).map(visit).buffered(OPEN_VISITS_MAX);
-        let mut verdicts = Vec::new();
+        let mut done = 0;
         while let Some((verdict, text)) = results.next().await {
             report.add(verdict, SUBJECT, text);
-            verdicts.push(verdict);
-            self.progress.set_message(|| format!("visiting: {} of {total} URLs", verdicts.len()));
+            done += 1;
+            self.progress.set_message(|| format!("visiting: {done} of {total} URLs"));
         }
-        let is_confirmed = total > 0 && verdicts.iter().all(|verdict| *verdict == Verdict::Passed);
-        let verdict = if is_confirmed { Verdict::Passed } else { Verdict::Skipped };
+        let verdicts = Vec::from_iter(report.lines[first_line..].iter().map(|line| line.result));
+        // A failure has its own result, and must not count twice.
+        let verdict = if verdicts.contains(&Verdict::Failed) || verdicts.contains(&Verdict::Warning) {
+            Verdict::Warning
+        } else if verdicts.is_empty() || verdicts.contains(&Verdict::Skipped) {
+            Verdict::Skipped
+        } else {
+            Verdict::Passed
+        };
         report.add(verdict, SUBJECT, summary(&verdicts, &skipped));
     }
 
@@ -107,7 +115,7 @@ const fn refusal(skip: Skip) -> &'static str {
         Skip::Private => "only enrolled devices reach it; try it from one of them",
         Skip::Unread => "its records could not be read",
         _ => {
-            "it has no proxied record in an active zone that the manifests use; `kflare status` lists the hosts"
+            "it has no proxied record in an active zone that the manifests use; check the name, or wait if the host is new"
         }
     }
 }

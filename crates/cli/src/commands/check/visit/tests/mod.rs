@@ -89,7 +89,7 @@ fn each_answer_proves_only_what_the_table_says() {
         ("204", Passed, Failed),
         ("301\nlocation: https://a.example.com/", Failed, Failed),
         ("302\nlocation: /\nset-cookie: seen=1", Skipped, Skipped),
-        ("302\nlocation: /?lang=en", Passed, Warning),
+        ("302\nlocation: /?lang=en", Skipped, Warning),
         ("301\nlocation: https://b.example.com/", Passed, Warning),
         ("301\nlocation: http://a.example.com/", Passed, Warning),
         ("301\nlocation: https://a.example.com:8443/", Passed, Warning),
@@ -115,6 +115,12 @@ fn getting_in_fails_only_where_nobody_may() {
         assert_eq!(visit(&[("/", LOGIN)], |_| promise).0, Passed);
         assert_eq!(visit(&[("/", "502")], |_| promise).0, Failed);
     }
+}
+
+#[test]
+fn a_bypass_for_some_strangers_may_stop_this_one() {
+    assert_eq!(visit(&[("/", "200")], |_| Promise::PublicWithExceptions).0, Passed);
+    assert_eq!(visit(&[("/", LOGIN)], |_| Promise::PublicWithExceptions).0, Skipped);
 }
 
 #[test]
@@ -150,7 +156,7 @@ fn five_redirects_are_followed_at_five_requests_a_second_and_without_credentials
         let ((client, requests), url) = (edge(&pages), root());
         let visit = || answers::visit(&client, &url, |_| Promise::Public);
         let ((verdict, text), _) = tokio::join!(visit(), visit());
-        assert!(verdict == Passed && text.contains("it redirects to https://a.example.com/6 (302"), "{text}");
+        assert!(verdict == Skipped && text.contains("it redirects to https://a.example.com/6 "), "{text}");
         let requests = requests.lock().unwrap();
         assert_eq!(requests.len(), 12);
         assert!(requests.windows(6).all(|six| six[5].0 - six[0].0 >= Duration::from_secs(1)));

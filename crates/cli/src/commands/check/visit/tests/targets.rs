@@ -78,7 +78,12 @@ fn each_host_gets_its_shortest_path_and_each_path_with_another_entry() {
             ingress(
                 "shop.example.com",
                 "web",
-                &[("/", "Prefix"), ("/cart", "Prefix"), ("/v[0-9]", "ImplementationSpecific")],
+                &[
+                    ("/", "Prefix"),
+                    ("/cart", "Prefix"),
+                    ("/admin", "ImplementationSpecific"),
+                    ("/v[0-9]", "ImplementationSpecific"),
+                ],
             ),
             login("shop.example.com/admin"),
             ingress("api.example.com", "web", &[("/v1/users", "Prefix"), ("/v1", "Exact")]),
@@ -108,13 +113,13 @@ fn each_host_gets_its_shortest_path_and_each_path_with_another_entry() {
             Passed https://api.example.com/v1: the request gets in (200)
             Passed https://ci.example.com/: Access stops strangers; nothing behind the login was tested (403)
             Passed https://ci.example.com/hook: the request gets in (200)
-            Failed https://gone.example.com/: the tunnel has no rules, a rule is closed, or the application is unavailable (503)
+            Failed https://gone.example.com/: the route lacks its Service or its login, the tunnel has no rules, or the application is unavailable (503)
             Skipped https://legacy.example.com/: unknown, because the answer is not from Cloudflare's edge (404)
             Passed https://shop.example.com/: the request gets in (200)
             Passed https://shop.example.com/admin: Access stops strangers; nothing behind the login was tested (403)
             Passed https://staff.example.com/: Access stops strangers; nothing behind the login was tested (403)
             Passed https://web.example.com/: the request gets in (200)
-            Skipped 7 of 9 URLs confirmed, 1 unknown, 1 failed; not visited: 2 hosts without a proxied record in an active zone, 1 wildcard host, 1 private route, 1 path with a regular expression, 1 path with a fixed status, 1 public origin that is not HTTP
+            Warning 7 of 9 URLs confirmed, 1 unknown, 1 failed; not visited: 2 hosts without a proxied record in an active zone, 1 wildcard host, 1 private route, 1 path with a regular expression, 1 path with a fixed status, 1 public origin that is not HTTP
         "#]].assert_eq(&visited(&runner.world, &[]).await);
         let named = [
             "pr-1.dev.example.com",
@@ -125,11 +130,11 @@ fn each_host_gets_its_shortest_path_and_each_path_with_another_entry() {
         ];
         expect![[r#"
             Failed *.dev.example.com gets no request: it is a wildcard; give a name below it
-            Failed bank.example.net gets no request: it has no proxied record in an active zone that the manifests use; `kflare status` lists the hosts
-            Failed mail.example.com gets no request: it has no proxied record in an active zone that the manifests use; `kflare status` lists the hosts
-            Failed typo.example.com gets no request: it has no proxied record in an active zone that the manifests use; `kflare status` lists the hosts
+            Failed bank.example.net gets no request: it has no proxied record in an active zone that the manifests use; check the name, or wait if the host is new
+            Failed mail.example.com gets no request: it has no proxied record in an active zone that the manifests use; check the name, or wait if the host is new
+            Failed typo.example.com gets no request: it has no proxied record in an active zone that the manifests use; check the name, or wait if the host is new
             Passed https://pr-1.dev.example.com/: the request gets in (200)
-            Passed 1 of 1 URL confirmed, 0 unknown
+            Warning 1 of 5 URLs confirmed, 0 unknown, 4 failed
         "#]].assert_eq(&visited(&runner.world, &named).await);
     });
 }
