@@ -200,6 +200,10 @@ def a_restart_of_kflare_ends_no_alert_and_fires_none(test: Case) -> None:
     test.silent('host="healthy"')
     test.host(ALWAYS, host="new")
     test.silent(f'{PAGE},host="new"')
+    test.fires(f'{NEVER_WORKED},host="new"', minutes(7))
+    test.up(host="admin", access="protected")
+    test.probe(302, 200, minutes(5), host="admin")
+    test.fires(LOGIN_BYPASSED, minutes(17))
 
 
 @case()
@@ -366,7 +370,10 @@ def probes_that_prove_no_outage_do_not_page(test: Case) -> None:
     test.probe(502, 502, ALWAYS, host="new-path", path="/new")
     test.up(minutes(10), host="scaled")
     test.probe(200, 502, minutes(10), host="scaled")
-    test.silent(ANY)
+    test.up(host="one-path-scaled")
+    test.finding("kflare_host_without_endpoints", minutes(10), host="one-path-scaled", reason="NoEndpoints")
+    test.probe(200, 502, minutes(10), host="one-path-scaled", path="/api")
+    test.silent(PAGE)
 
 
 @case()

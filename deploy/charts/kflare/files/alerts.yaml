@@ -62,11 +62,15 @@
     {{ $labels.host }} of {{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.object_name }} is down:
     {{ $labels.reason }}. Run kflare status {{ $labels.host }}.{{ end }}
 
+# The second half keeps the alert while kflare restarts.
 - alert: KflareHostNeverWorked
   expr: >-
     max by (host, kind, object_namespace, object_name, reason)
     (kflare_host_down{RELEASE,reason!~"ConnectorUnavailable|TunnelDown"}) > 0
     and on (host) (kflare_host_up{RELEASE,host!=""} unless on (host) kflare:host_worked{RELEASE})
+    or (max by (host, kind, object_namespace, object_name, reason) (last_over_time(kflare_host_down{RELEASE}[5m]))
+    and on (host, kind, object_namespace, object_name, reason) ALERTS{RELEASE,alertname="KflareHostNeverWorked"}
+    unless on () kflare_host_up{RELEASE})
   summary: A host does not work yet
   description: >-
     {{ $labels.host }} of {{ $labels.kind }} {{ $labels.object_namespace }}/{{ $labels.object_name }} is down, and Prometheus
@@ -109,7 +113,7 @@
     or kflare_probe_http_status_code{RELEASE} == 0 and on () count(kflare_probe_http_status_code{RELEASE} > 0))
     and on (instance) last_over_time((kflare_probe_http_status_code{RELEASE} > 0 < 500)[1d:5m]))
     and on (host) min by (host) (min_over_time(kflare_host_up{RELEASE}[5m])) == 1
-    unless on (host) kflare_host_down{RELEASE}
+    unless on (host) (kflare_host_down{RELEASE} or kflare_host_without_endpoints{RELEASE})
   summary: Requests to a host fail
   description: >-
     Probes of {{ $labels.host }} get {{ if gt $value 0.0 }}status {{ $value }}{{ else }}no answer{{ end }}, although kflare
@@ -118,7 +122,7 @@
 - alert: KflareLoginBypassed
   expr: >-
     max by (host) (kflare_probe_success{RELEASE} == 1)
-    and on (host) kflare_host_up{RELEASE,access="protected"}
+    and on (host) last_over_time(kflare_host_up{RELEASE,access="protected"}[5m])
     unless on (host) kflare_host_open{RELEASE}
   summary: A probe got past a host's login
   description: >-
