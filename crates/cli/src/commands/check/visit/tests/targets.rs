@@ -64,50 +64,55 @@ fn apply_all(world: &World, objects: &[Value]) {
     apply(world, &String::from_iter(objects.iter().map(|object| format!("---\n{object}\n"))));
 }
 
+/// A host of each sort that is visited or left out.
+fn all_sorts_of_hosts() -> Vec<Value> {
+    let (account, tunnel) = (json!({"name": "main"}), json!({"name": "own"}));
+    let mut zone = resource("Zone", "zone", &json!({"accountRef": account, "name": "example.com"}));
+    zone["metadata"]["annotations"] = json!({"kflare.dev/adoption-policy": "adopt"});
+    let rules =
+        [("ssh", "ssh://server.lan:22"), ("staff", "ssh://server.lan:22"), ("closed", "http_status:410")];
+    let rules =
+        rules.map(|(name, service)| json!({"hostname": format!("{name}.example.com"), "service": service}));
+    let mut objects = vec![
+        ingress(
+            "shop.example.com",
+            "web",
+            &[
+                ("/", "Prefix"),
+                ("/cart", "Prefix"),
+                ("/admin", "ImplementationSpecific"),
+                ("/v[0-9]", "ImplementationSpecific"),
+            ],
+        ),
+        login("shop.example.com/admin"),
+        ingress("api.example.com", "web", &[("/v1/users", "Prefix"), ("/v1", "Exact")]),
+        ingress("ci.example.com", "web", &[("/", "Prefix")]),
+        login("ci.example.com"),
+        application("ci.example.com/hook", "bypass", &json!({"everyone": {}})),
+        ingress("gone.example.com", "gone", &[("/", "Prefix")]),
+        ingress("*.dev.example.com", "web", &[("/", "Prefix")]),
+        ingress("bank.example.net", "web", &[("/", "Prefix")]),
+        zone,
+        record("mail", &json!({"type": "A", "content": "192.0.2.1"})),
+        record("legacy", &json!({"type": "A", "content": "192.0.2.1", "proxied": true})),
+        resource("Tunnel", "own", &json!({"accountRef": account, "name": "own"})),
+        resource("TunnelConfiguration", "own", &json!({"tunnelRef": tunnel, "ingress": rules})),
+        resource(
+            "TunnelRoute",
+            "pods",
+            &json!({"accountRef": account, "tunnelRef": tunnel, "network": "10.0.0.0/8"}),
+        ),
+        login("staff.example.com"),
+    ];
+    let to_tunnel = json!({"type": "CNAME", "tunnelRef": tunnel, "proxied": true});
+    objects.extend(["ssh", "staff", "closed"].map(|name| record(name, &to_tunnel)));
+    objects
+}
+
 #[test]
 fn each_host_gets_its_shortest_path_and_each_path_with_another_entry() {
     with_runner("", async |runner| {
-        let (account, tunnel) = (json!({"name": "main"}), json!({"name": "own"}));
-        let mut zone = resource("Zone", "zone", &json!({"accountRef": account, "name": "example.com"}));
-        zone["metadata"]["annotations"] = json!({"kflare.dev/adoption-policy": "adopt"});
-        let rules =
-            [("ssh", "ssh://server.lan:22"), ("staff", "ssh://server.lan:22"), ("closed", "http_status:410")];
-        let rules = rules
-            .map(|(name, service)| json!({"hostname": format!("{name}.example.com"), "service": service}));
-        let mut objects = vec![
-            ingress(
-                "shop.example.com",
-                "web",
-                &[
-                    ("/", "Prefix"),
-                    ("/cart", "Prefix"),
-                    ("/admin", "ImplementationSpecific"),
-                    ("/v[0-9]", "ImplementationSpecific"),
-                ],
-            ),
-            login("shop.example.com/admin"),
-            ingress("api.example.com", "web", &[("/v1/users", "Prefix"), ("/v1", "Exact")]),
-            ingress("ci.example.com", "web", &[("/", "Prefix")]),
-            login("ci.example.com"),
-            application("ci.example.com/hook", "bypass", &json!({"everyone": {}})),
-            ingress("gone.example.com", "gone", &[("/", "Prefix")]),
-            ingress("*.dev.example.com", "web", &[("/", "Prefix")]),
-            ingress("bank.example.net", "web", &[("/", "Prefix")]),
-            zone,
-            record("mail", &json!({"type": "A", "content": "192.0.2.1"})),
-            record("legacy", &json!({"type": "A", "content": "192.0.2.1", "proxied": true})),
-            resource("Tunnel", "own", &json!({"accountRef": account, "name": "own"})),
-            resource("TunnelConfiguration", "own", &json!({"tunnelRef": tunnel, "ingress": rules})),
-            resource(
-                "TunnelRoute",
-                "pods",
-                &json!({"accountRef": account, "tunnelRef": tunnel, "network": "10.0.0.0/8"}),
-            ),
-            login("staff.example.com"),
-        ];
-        let to_tunnel = json!({"type": "CNAME", "tunnelRef": tunnel, "proxied": true});
-        objects.extend(["ssh", "staff", "closed"].map(|name| record(name, &to_tunnel)));
-        apply_all(&runner.world, &objects);
+        apply_all(&runner.world, &all_sorts_of_hosts());
         perform(runner, "advance 2m\ncf connect tunnel own\nadvance 1m").await;
         expect![[r#"
             Passed https://api.example.com/v1: the request gets in (200)
