@@ -233,7 +233,8 @@ everything_is_uninstalled() {
 guides_with_steps_are_followed() {
     local page changes='(kubectl( -n [^ ]+)? (annotate|apply|create|delete|label|patch|replace|scale)|helm (install|upgrade|uninstall)) '
     # The first needs a running controller of STRRL, which `.ci/full pod` upgrades. The second starts a sandbox of its own.
-    local exempt=(migrate-from-strrl.md sandbox.md)
+    # The third needs the Prometheus Operator's CRD, so testing/monitoring/probe-schema runs its command.
+    local exempt=(migrate-from-strrl.md sandbox.md alerts.md)
     for page in docs/*.md; do
         # All shell blocks of the page, without its manifests.
         steps_of "$page" '^' '^' '^(#[^\n]*\n)*apiVersion:' >"$scratch/steps" || continue
