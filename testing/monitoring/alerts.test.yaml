@@ -293,6 +293,42 @@ tests:
           - labels: 'ALERTS{alertname="KflareStandbyNotReady",alertstate="firing",severity="warning",job="kflare-metrics",namespace="ops",host="shop.example.com",kind="Ingress",object_namespace="shop",object_name="web",reason="StandbyNotReady"}'
             value: 1
 
+  - name: StandbyServing fires once after 15 minutes, and ends when the hosts have returned
+    interval: 1m
+    input_series:
+      - series: 'kflare_hosts_on_standby{job="kflare-metrics",namespace="ops",instance="a"}'
+        values: 0x4 3x19 0x5
+      # A replica that is not the leader.
+      - series: 'kflare_hosts_on_standby{job="kflare-metrics",namespace="ops",instance="b"}'
+        values: 0x30
+    alert_rule_test:
+      - alertname: KflareStandbyServing
+        eval_time: 19m
+        exp_alerts: []
+      - alertname: KflareStandbyServing
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: kflare-metrics, namespace: ops}
+            exp_annotations:
+              summary: A standby cluster serves hosts
+              description: >-
+                Hosts that this cluster serves although another cluster has a higher priority: 3. Run kflare status in that
+                cluster to see what it lacks.
+              runbook_url: https://docs.example.com/alerts#kflarestandbyserving
+      - alertname: KflareStandbyServing
+        eval_time: 25m
+        exp_alerts: []
+
+  - name: StandbyServing ignores a failover that ends after ten minutes
+    interval: 1m
+    input_series:
+      - series: 'kflare_hosts_on_standby{job="kflare-metrics",namespace="ops",instance="a"}'
+        values: 0x4 3x10 0x15
+    promql_expr_test:
+      - expr: max_over_time(ALERTS{alertname="KflareStandbyServing",alertstate="firing"}[30m])
+        eval_time: 30m
+        exp_samples: []
+
   - name: OriginUnhealthy ignores a healthy pool and a short failure
     interval: 1m
     input_series:

@@ -37,7 +37,15 @@ ACTIVE = {
 # This series needs a second cluster or a spare pool, which the activity lacks. The alerts' unit tests cover it.
 NOT_CAUSED = "kflare_standby_not_ready{"
 # Alerts that an idle leader and its standby must not trigger.
-SILENT = {"KflareDown", "KflareNoLeader", "KflareWorkqueueBacklog", "KflareBudgetLow", "KflareHostCheckStale", "KflareHostCheckIncomplete"}
+SILENT = {
+    "KflareBudgetLow",
+    "KflareDown",
+    "KflareHostCheckIncomplete",
+    "KflareHostCheckStale",
+    "KflareNoLeader",
+    "KflareStandbyServing",
+    "KflareWorkqueueBacklog",
+}
 
 
 class Prometheus:

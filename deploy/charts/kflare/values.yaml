@@ -398,6 +398,7 @@ metrics:
       KflareHostCheckStale: {enabled: true, for: 0s, severity: warning}
       KflareHostCheckIncomplete: {enabled: true, for: 1h, severity: warning}
       KflareStandbyNotReady: {enabled: true, for: 15m, severity: warning}
+      KflareStandbyServing: {enabled: true, for: 15m, severity: warning}
       KflareOriginUnhealthy: {enabled: true, for: 5m, severity: warning}
       KflareReconcileErrors: {enabled: true, for: 30m, severity: warning}
       KflareWorkqueueBacklog: {enabled: true, for: 1h, severity: warning}

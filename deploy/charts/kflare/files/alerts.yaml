@@ -148,6 +148,13 @@
     The standby cluster or spare pool could not serve {{ $labels.host }} of {{ $labels.kind }}
     {{ $labels.object_namespace }}/{{ $labels.object_name }}. Run kflare status {{ $labels.host }}.
 
+- alert: KflareStandbyServing
+  expr: max(kflare_hosts_on_standby{RELEASE}) > 0
+  summary: A standby cluster serves hosts
+  description: >-
+    Hosts that this cluster serves although another cluster has a higher priority: {{ $value }}. Run kflare status in that
+    cluster to see what it lacks.
+
 - alert: KflareOriginUnhealthy
   expr: min by (kind, object_namespace, object_name) (kflare_origin_healthy{RELEASE}) == 0
   summary: An origin fails Cloudflare's probes
