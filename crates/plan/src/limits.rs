@@ -322,6 +322,9 @@ pub(crate) const SELECTED_VALUE_MAX: usize = 63;
 /// every few seconds.
 pub(crate) const MARKED_HOSTS_MAX: usize = 100;
 
+/// The most shared hosts whose holder the Lease lists. With the longest names, they take half of what its annotations may.
+pub(crate) const HOST_HOLDERS_MAX: usize = 400;
+
 /// The most hashes that a DNSPublisher's status stores, two for a typical host. They take 800 kB, which is about half of what
 /// Kubernetes allows for a resource. A publisher with more keeps them only in memory.
 pub const PUBLISHED_HASHES_MAX: usize = 100_000;

@@ -6,7 +6,7 @@ use kinds::{Reason, names};
 use serde_json::Value;
 
 use crate::dns::{Served, Standby};
-use crate::model::finding::Remark;
+use crate::model::finding::{Remark, has_remark};
 use crate::model::{
     Event, FieldDiff, Hold, Member, Snapshot, context, followed, host_claims, policy, private_network,
 };
@@ -61,8 +61,14 @@ pub(crate) fn of_standby(state: &Standby, has_other_warnings: bool) -> Remark {
 pub(crate) fn of_hold(member: &Member, hold: &Hold) -> Option<Remark> {
     let is_conflict =
         [Reason::AlreadyExists, member.kind.identity.conflict].contains(&member.kind.reported(hold.reason));
+    let is_standby = || {
+        let states = [Remark::StandbyReady, Remark::StandbyNotReady, Remark::TunnelDown];
+        states.into_iter().any(|state| has_remark(&member.object, state))
+    };
     if hold.is_rate_limited {
         Some(Remark::RateLimited)
+    } else if matches!(hold.reason, Reason::Paused | Reason::InvalidSpec) && is_standby() {
+        Some(Remark::StandbyNotReady)
     } else if hold.is_ignored {
         Some(Remark::NotApplied)
     } else {

@@ -34,7 +34,7 @@ fn only_what_cannot_be_had_for_real_is_left_to_virtual_time() {
 }
 
 #[test]
-fn only_who_orders_crashes_or_says_why_is_left_out_of_the_crash_sweep() {
+fn only_a_scenario_that_orders_crashes_is_left_out_of_the_crash_sweep() {
     let wrong = |path: &Path| {
         let script = Script::read(path).unwrap();
         let wants = match (script.setup.sweep, script.has_crash_commands(), &script.unswept) {

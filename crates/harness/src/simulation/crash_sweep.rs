@@ -1,5 +1,5 @@
 //! The crash sweep: reruns a scenario with an operator crash at each write, once before and once after the write is
-//! applied. The final state must match that of a run without a crash.
+//! applied. The promises must hold, and the final state must match that of a run without a crash, unless the scenario is `unswept`.
 
 use std::path::{Path, PathBuf};
 
@@ -10,7 +10,7 @@ use crate::world::{CrashPoint, CrashSide, World};
 /// The result of a crash sweep.
 #[derive(Clone, Debug, Default)]
 pub struct Sweep {
-    /// It says `sweep=off` or `unswept`.
+    /// It says `sweep=off`.
     pub is_skipped: bool,
     /// Crash points visited.
     pub points: u64,
@@ -40,18 +40,19 @@ impl std::fmt::Display for SweepFailure {
     }
 }
 
-/// Sweeps one scenario, at so many of its writes at most; nothing when it says `sweep=off` or `unswept`.
+/// Sweeps one scenario, at so many of its writes at most; nothing when it says `sweep=off`.
 pub fn sweep(path: &Path, most: usize) -> Result<Sweep, RunError> {
     let script = Script::read(path)?;
     let mut found = Sweep::default();
-    if !script.setup.sweep || script.unswept.is_some() {
+    if !script.setup.sweep {
         return Ok(Sweep { is_skipped: true, ..found });
     }
     let (expected, writes, _) = end_of(&script, None)?;
     for point in spread(&points(&script, writes), most) {
         let (end, _, broken) = end_of(&script, Some(point))?;
         found.points += 1;
-        let problems: Vec<String> = expected.difference(&end).into_iter().chain(broken).collect();
+        let difference = if script.unswept.is_some() { None } else { expected.difference(&end) };
+        let problems: Vec<String> = difference.into_iter().chain(broken).collect();
         if !problems.is_empty() {
             let (path, difference) = (path.to_owned(), problems.join("\n"));
             found.failures.push(SweepFailure { path, point, difference });
@@ -93,6 +94,9 @@ fn end_of(script: &Script, crash: Option<CrashPoint>) -> Result<(EndState, u64, 
         world.recover().await;
         let mut broken = checker::promises(world);
         broken.extend(checker::doubled(world));
+        if world.clusters().count() > 1 {
+            broken.extend(checker::failover::harmful_moves(world));
+        }
         Ok((EndState::of(world), writes, broken))
     })
     .map_err(RunError::Runtime)?

@@ -1,5 +1,5 @@
 //! The phases after a scenario with a pair of clusters. It is judged as the incident has left it. Then everything recovers,
-//! and both clusters must stop writing. Then both delete everything, which must leave nothing.
+//! both clusters must stop writing, and the hosts must return to the primary. Then both delete everything, which must leave nothing.
 
 use std::time::Duration;
 
@@ -46,6 +46,7 @@ pub(super) async fn run(world: &mut World) -> Result<Problems, Status> {
     for cluster in world.clusters() {
         problems.append(failover::misplaced(world, cluster));
     }
+    problems.other.extend(failover::left_on_standby(world));
     problems.other.extend(Box::pin(checker::visitors::disagreements(world, None)).await);
 
     for cluster in &clusters {

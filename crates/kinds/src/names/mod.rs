@@ -78,6 +78,9 @@ pub const KEPT_HOSTS: &str = "kflare.dev/kept-hosts";
 /// Annotation on an Event about a route or a published object, with the meaning of its note as JSON.
 pub const FINDING: &str = "kflare.dev/finding";
 
+/// Annotation on kflare's Lease with the namespace that holds each shared host, as JSON.
+pub const HOST_HOLDERS: &str = "kflare.dev/host-holders";
+
 /// Annotation on kflare's Lease with the summary of the last host check, as JSON.
 pub const HOST_CHECK: &str = "kflare.dev/host-check";
 

@@ -99,6 +99,10 @@ impl State {
         self.endpoints.forget(None);
     }
 
+    pub(super) fn hosts_on_standby(&self) -> usize {
+        self.objects_on_standby + self.routing.as_ref().map_or(0, Index::hosts_on_standby)
+    }
+
     pub(super) fn host_check_gauges(&self) -> Option<HostCheckGauges> {
         self.host_check.as_ref().map(|last| last.gauges)
     }

@@ -59,6 +59,8 @@ pub struct State {
     pub(crate) host_check: Option<hosts::LastCheck>,
     /// Without an owner ID: the warning about each list of records that shows a registry, by account ID and URI.
     pub(crate) ignored_registries: BTreeMap<(String, String), String>,
+    /// The [`plan::registry::Registry::objects_on_standby`] of all accounts.
+    pub(crate) objects_on_standby: usize,
     /// Counts the events other than their sources that may affect the hosts of publishers.
     external_changes: u64,
     /// The request budgets, whose limits follow the accounts.
@@ -122,6 +124,7 @@ impl Shared {
             endpoints: Default::default(),
             host_check: None,
             ignored_registries: BTreeMap::new(),
+            objects_on_standby: 0,
             external_changes: 0,
             budgets: Arc::default(),
             running: BTreeMap::new(),
@@ -160,8 +163,11 @@ impl Shared {
         self.metrics.due(&state.queue.depth(), state.is_synced());
         // Every replica has the same cache. Only the leader reports it, so that sums over all Pods are correct.
         let leads = state.since.is_some() && self.is_alive();
-        let scrape =
-            leads.then(|| Scrape { host_check: state.host_check_gauges(), ..Scrape::of(&state.cache) });
+        let scrape = leads.then(|| Scrape {
+            host_check: state.host_check_gauges(),
+            hosts_on_standby: state.hosts_on_standby(),
+            ..Scrape::of(&state.cache)
+        });
         drop(state);
         let scrape = scrape.map(|scrape| Scrape { hosts: self.host_gauges(), ..scrape });
         self.metrics.scrape(&scrape.unwrap_or_default())

@@ -4,6 +4,7 @@
 //! Silence alone moves nothing: a cluster whose operator is down may still serve. What counts is the state of the tunnels.
 
 mod connection;
+pub(crate) mod login_mark;
 mod rules;
 
 use std::collections::BTreeSet;
@@ -38,6 +39,8 @@ pub(crate) struct Site {
     missing_services: Vec<(u64, bool)>,
     /// Whether the cluster has noted that it lacks a login, which the serving tunnel's rules may no longer show.
     pub(crate) has_missing_login: bool,
+    /// Whether its route is paused or invalid. It then takes no host, although its rules can still be given one.
+    pub(crate) is_held: bool,
     /// Whether the cluster is known to have given the host up.
     pub(crate) has_given_up: bool,
     /// Whether the cluster is a predecessor or forgotten.
@@ -66,6 +69,7 @@ impl Site {
             // The annotation may be from before the cluster was forgotten.
             adopts: notes.adopts && !registry.has_rejoined(),
             has_missing_login: false,
+            is_held: false,
             has_given_up: false,
             is_replaced: false,
             is_silent: false,
@@ -161,6 +165,7 @@ impl Move {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Lack {
     Operator,
+    UsableRoute,
     Connection,
     Backend,
     Login,
@@ -174,6 +179,7 @@ impl Lack {
     const fn cause(self) -> &'static str {
         match self {
             Self::Operator => "its operator has stopped renewing its record",
+            Self::UsableRoute => "its route is paused, invalid or in conflict",
             Self::Connection => "its tunnel has no connected cloudflared",
             Self::Backend => "its tunnel lacks a rule or a backend for the host",
             Self::Login => "its route lacks a login that the serving route has",
@@ -280,11 +286,14 @@ pub(crate) fn withdrawal(serving: &Site, standbys: &[Site]) -> Withdrawal {
 /// Says whether a standby is ready, after this subject.
 pub(crate) fn readiness(subject: &str, serving: &Site, standby: &Site) -> Standby {
     match lack(serving, standby) {
+        _ if standby.is_held && !standby.is_silent => not_ready(subject, Lack::UsableRoute),
+        Some(lack) => not_ready(subject, lack),
         None => Standby::new(Reason::StandbyReady, format!("{subject} is ready")),
-        Some(lack) => {
-            Standby::new(Reason::StandbyNotReady, format!("{subject} is not ready, because {}", lack.cause()))
-        }
     }
+}
+
+pub(crate) fn not_ready(subject: &str, lack: Lack) -> Standby {
+    Standby::new(Reason::StandbyNotReady, format!("{subject} is not ready, because {}", lack.cause()))
 }
 
 /// Says where the host is served, and whether this cluster, its `standby`, would take it.
@@ -302,6 +311,9 @@ pub(crate) fn standby_state(registry: &Registry, serving: &Site, standby: &Site)
     } else {
         Served::Elsewhere
     };
+    if standby.is_held {
+        return state;
+    }
     if serving.is_down() && lack(serving, standby) == Some(Lack::Login) {
         state.text += &format!(
             "; add the login here, or delete tunnel {name:?} in the dashboard, which moves the host without its login"

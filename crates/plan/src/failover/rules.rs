@@ -5,10 +5,11 @@ use std::collections::BTreeSet;
 use kinds::json::{items, text};
 use serde_json::Value;
 
+use super::login_mark;
 use crate::dns::host;
 use crate::limits::MISSING_LOGINS_MAX;
 use crate::model::path::{Path, PathKind, covers};
-use crate::registry::Registry;
+use crate::registry::{Cluster, Registry};
 
 /// The host and the path expression of a rule. `None` matches all.
 pub(crate) type Place<'r> = (Option<&'r str>, Option<&'r str>);
@@ -31,6 +32,8 @@ pub(crate) struct Rule {
     answer: Answer,
     /// Whether it needs a login, is closed until that exists, or forbids its requests.
     is_protected: bool,
+    /// Whether it is protected, or a cluster has registered a login for it and is about to write that.
+    needs_login: bool,
 }
 
 impl Rule {
@@ -47,26 +50,24 @@ impl Rule {
             let status = service.strip_prefix("http_status:");
             let answer = match status {
                 None if !registry.lacks_backend(registry.rule(tunnel, host, path)) => Answer::Backend,
-                None | Some("500" | "503") => Answer::Failure,
-                Some(_) => Answer::Refusal,
+                Some(_) if !login_mark::is_failure(service) => Answer::Refusal,
+                _ => Answer::Failure,
             };
             let access = json.pointer("/originRequest/access").or(config.pointer("/originRequest/access"));
-            let awaits_login = || {
+            let has_check = access.is_some_and(|access| access["required"] == true);
+            let is_registered = || {
                 let login = registry.login(tunnel, host, path);
-                registry.clusters.iter().any(|cluster| cluster.holds(login))
+                // A rule that forwards without the login of a long lost cluster is meant to be public.
+                let counts = |cluster: &&Cluster| status.is_some() || registry.is_alive(cluster);
+                registry.clusters.iter().filter(counts).any(|cluster| cluster.holds(login))
             };
-            let is_protected = match status {
-                Some("401" | "403") => true,
-                _ if answer == Answer::Refusal => false,
-                _ => {
-                    access.is_some_and(|access| access["required"] == true)
-                        || (status.is_some() && awaits_login())
-                }
+            let needs_login = match answer {
+                Answer::Refusal => matches!(status, Some("401" | "403")),
+                _ => has_check || login_mark::is_marked(json) || is_registered(),
             };
-            (
-                Self { host: host.map(str::to_owned), path: path.map(str::to_owned), answer, is_protected },
-                service,
-            )
+            let is_protected = needs_login && (has_check || status.is_some());
+            let (host, path) = (host.map(str::to_owned), path.map(str::to_owned));
+            (Self { host, path, answer, is_protected, needs_login }, service)
         })
     }
 
@@ -116,7 +117,8 @@ pub(crate) struct Rules {
 impl Rules {
     /// Stands for traffic that no rule decides, such as that of a private route.
     pub(crate) fn unneeded() -> Self {
-        let all = Rule { host: None, path: None, answer: Answer::Backend, is_protected: false };
+        let all =
+            Rule { host: None, path: None, answer: Answer::Backend, is_protected: false, needs_login: false };
         Self { list: vec![all], namespaces: None }
     }
 
@@ -137,7 +139,7 @@ impl Rules {
     /// Returns the rules that may answer a request without the login that the `serving` ones ask for. A failing rule counts,
     /// because its Service can appear at any time.
     fn without_login_of(&self, serving: &Self) -> impl Iterator<Item = &Rule> {
-        let protected = Vec::from_iter(serving.list.iter().enumerate().filter(|(_, rule)| rule.is_protected));
+        let protected = Vec::from_iter(serving.list.iter().enumerate().filter(|(_, rule)| rule.needs_login));
         let candidates = if self.list == serving.list { &[] } else { self.list.as_slice() };
         let opens = move |(own_position, public): &(usize, &Rule)| {
             protected.iter().any(|(position, protected)| {

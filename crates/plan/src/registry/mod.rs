@@ -23,6 +23,7 @@ mod holdings;
 mod notes;
 mod peers;
 mod predecessors;
+mod priorities;
 mod reading;
 mod record;
 mod rejoining;

@@ -107,12 +107,19 @@ impl Registry {
 
     pub(super) fn rejoined_warning(&self) -> Option<String> {
         let peer = self.siblings().max_by_key(|peer| peer.seniority())?;
-        self.has_rejoined().then(|| {
-            format!(
-                "this cluster was forgotten, so it has rejoined as the junior of cluster {}, with the priority {}, and takes \
-                 no host back; once its manifests and data are current, give it a new --cluster-priority (chart: clusterPriority)",
-                peer.name, self.identity.priority
-            )
-        })
+        let (own, rejoined) = (self.identity.priority, self.registration.rejoined?);
+        if !self.has_rejoined() || own > peer.priority() && own == rejoined.configured {
+            return None;
+        }
+        let advice = if own == rejoined.configured && own < peer.priority() {
+            "lower that cluster's --cluster-priority"
+        } else {
+            "give it a new --cluster-priority"
+        };
+        Some(format!(
+            "this cluster was forgotten, so it has rejoined as the junior of cluster {}, with the priority {own}, and takes \
+             no host back; once its manifests and data are current, {advice} (chart: clusterPriority)",
+            peer.name
+        ))
     }
 }

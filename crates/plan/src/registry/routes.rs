@@ -1,5 +1,7 @@
 //! Names the entries that routes have besides those of their hosts, and says what they tell about the other clusters.
 
+use std::collections::BTreeSet;
+
 use kinds::Key;
 
 use super::{Cluster, Entry, Registry};
@@ -29,6 +31,31 @@ impl Registry {
     /// Returns the [`Entry::object`] which says that a host's route has an adoption policy.
     pub(crate) fn adoption(&self, host: &str) -> u64 {
         self.hash(&["adopt", host])
+    }
+
+    /// Returns the [`Entry::object`] with which a standby says that its route could not take a host.
+    pub(crate) fn held_host(&self, host: &str) -> u64 {
+        self.hash(&["held host", host])
+    }
+
+    /// Returns the [`Entry::object`]s which say that a host has a holder among several namespaces, and that it is this one. The
+    /// first is for a cluster that has no route of that namespace yet.
+    pub(crate) fn host_holder(&self, host: &str, namespace: &str) -> [u64; 2] {
+        [self.hash(&["shared host", host]), self.hash(&["host holder", host, namespace])]
+    }
+
+    /// Returns the one of these namespaces that the registry lists as the holder of a host. The senior cluster decides.
+    pub(crate) fn listed_holder<'n>(
+        &self,
+        host: &str,
+        namespaces: &'n BTreeSet<String>,
+    ) -> Option<&'n String> {
+        let seniority = |namespace: &&String| {
+            let [_, holder] = self.host_holder(host, namespace);
+            let listing = self.own().into_iter().chain(self.peers()).filter(|cluster| cluster.holds(holder));
+            listing.map(Cluster::seniority).max()
+        };
+        namespaces.iter().filter(|namespace| seniority(namespace).is_some()).max_by_key(seniority)
     }
 
     /// Returns the [`Entry::object`] with which a cluster remembers that a tunnel was a peer's, for when that is forgotten.

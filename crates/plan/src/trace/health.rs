@@ -100,10 +100,11 @@ pub(super) struct Standby {
 
 impl Standby {
     pub(super) fn of(resource: &Resource) -> Option<Self> {
-        let (remark, message) = finding::of_resource(resource).filter(|_| is_in_sync(resource))?;
+        let (remark, message) = finding::of_resource(resource)?;
         let health = match remark {
-            Remark::StandbyReady => State::Ok.because(message),
             Remark::StandbyNotReady => State::Warning.because(message),
+            _ if !is_in_sync(resource) => return None,
+            Remark::StandbyReady => State::Ok.because(message),
             Remark::TunnelDown => Health::down(Reason::TunnelDown, message),
             _ => return None,
         };

@@ -4,7 +4,7 @@ use kinds::Resource;
 use kinds::json::as_text;
 use operator::registry::Opened;
 use plan::model::finding::{Remark, of_resource};
-use plan::registry::ignored_warning;
+use plan::registry::{Registry, ignored_warning};
 use plan::routing::model::{Selection, account_kind};
 
 use super::report::{Report, Verdict};
@@ -46,6 +46,12 @@ impl TokenCheck {
     }
 }
 
+fn warning_about_peers(registry: &Registry) -> Option<String> {
+    // A cluster that has rejoined has the priority of its peer, but needs other advice.
+    let equal = registry.equal_priority_warning().filter(|_| !registry.has_rejoined());
+    equal.or_else(|| registry.sibling_warning())
+}
+
 /// Only the operator knows whether its writes succeed, and it says so on the account.
 fn write_error(account: &Resource) -> Option<String> {
     let account = legacy::with_finding(kinds::kind(account_kind())?, account.clone());
@@ -76,7 +82,7 @@ impl Check {
             });
             match (
                 registry.read_error().or(reported).or(missing),
-                other_owner.or_else(|| registry.sibling_warning()),
+                other_owner.or_else(|| warning_about_peers(registry)),
             ) {
                 (Some(why), _) => report.add(Verdict::Failed, SUBJECT, why),
                 (None, Some(warning)) if writes => report.add(Verdict::Warning, SUBJECT, warning),

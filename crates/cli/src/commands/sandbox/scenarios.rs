@@ -102,13 +102,10 @@ fn crash(files: &[PathBuf]) -> anyhow::Result<ExitCode> {
     drop(progress);
     writeln!(out, "{crashes} crashes in {} scenarios, {failures} failures", files.len() - left_out)?;
     if left_out > 0 {
-        writeln!(
-            out,
-            "{left_out} more were skipped: they inject their own crashes (sweep=off) or opt out (unswept)"
-        )?;
+        writeln!(out, "{left_out} more were skipped: they inject their own crashes (sweep=off)")?;
     }
     if crashes == 0 {
-        bail!("no crash was injected: every scenario either writes nothing or uses sweep=off or unswept");
+        bail!("no crash was injected: every scenario either writes nothing or uses sweep=off");
     }
     Ok(if failures == 0 { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }

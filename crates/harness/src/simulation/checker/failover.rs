@@ -1,11 +1,12 @@
 //! Checks where the traffic of a pair goes: no move drops a login or leads to a tunnel that is down, a withdrawn host is not
-//! served, and no host stays on a dead tunnel beside a standby that could serve it.
+//! served, no host stays on a dead tunnel beside a standby that could serve it, and a healthy pair ends with every host on the
+//! cluster with the higher priority.
 
 use jiff::Timestamp;
 use kinds::cloudflared::Configuration;
 use kinds::names;
 use sandbox::cloudflare::{Change, ChangeKind, OUT_OF_BAND, ObjectKind};
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use crate::simulation::excuses::Excuse;
 use crate::simulation::history::{History, before};
@@ -21,6 +22,9 @@ const SLACK: [i64; 2] = [1, 10];
 
 /// The reasons of a route or resource whose object points at an unknown tunnel.
 const CONFLICTS: [&str; 3] = ["DNSRecordConflict", "RouteConflict", "AlreadyExists"];
+
+/// What `docs/reference/registry.md` gives as the mark of a rule that is closed for a login.
+const LOGIN_MARK: &str = "login-required.kflare.invalid";
 
 /// What a tunnel does with a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -57,6 +61,7 @@ fn answers(changes: &[Change], tunnel: &str, host: &str, time: Timestamp) -> [An
             (None, true) => Answer::Login,
             (Some("404"), _) => Answer::NotFound,
             (Some(_), true) => Answer::Closed,
+            (Some(_), false) if rule["originRequest"]["httpHostHeader"] == LOGIN_MARK => Answer::Closed,
             (Some(_), false) => Answer::Failure,
         }
     })
@@ -109,8 +114,6 @@ pub(in crate::simulation) fn misplaced(world: &World, cluster: &World) -> Proble
             continue;
         };
         let [theirs, ours] = [at, &own].map(|tunnel| answers(&facts.changes, tunnel, &host, now));
-        let serves_some =
-            host.is_empty() || ours.iter().any(|answer| matches!(answer, Answer::Public | Answer::Login));
         let has_logins = opened(&theirs, &ours, &[Answer::Public, Answer::Failure]).is_none();
         // A route or resource that is newer than the forgetting cannot know whose tunnel that was, and says so.
         let is_conflict = !world.forgotten.is_empty()
@@ -119,7 +122,7 @@ pub(in crate::simulation) fn misplaced(world: &World, cluster: &World) -> Proble
                 .list("Event")
                 .iter()
                 .any(|event| CONFLICTS.contains(&text(event, "/reason")));
-        let is_stranded = !is_up(at) && is_up(&own) && serves_some && has_logins;
+        let is_stranded = !is_up(at) && is_up(&own) && serves_some(&host, &ours) && has_logins;
         if is_stranded && !Excuse::ForgottenTunnel.covers(is_conflict) {
             problems.other.push(format!(
                 "{key} is on a tunnel that is down, although cluster {} could serve it",
@@ -138,6 +141,49 @@ pub(in crate::simulation) fn misplaced(world: &World, cluster: &World) -> Proble
         problems.safety.extend(left.map(|host| format!("cluster {} still serves {host}", cluster.name)));
     }
     problems
+}
+
+/// Returns the hosts and private routes that have not ended on the cluster with the higher priority. Call it once both have
+/// been healthy for a while. It asks nothing of clusters whose manifests differ.
+pub(in crate::simulation) fn left_on_standby(world: &World) -> Vec<String> {
+    let mut clusters = Vec::from_iter(world.clusters());
+    let priority = |cluster: &World| cluster.options().operator.registry.as_ref().map(|flags| flags.priority);
+    clusters.sort_by_key(|cluster| priority(cluster));
+    let [standby, primary] = clusters[..] else { return Vec::new() };
+    // A forgotten cluster gives up its priority.
+    let is_ranked = priority(standby) < priority(primary) && world.forgotten.is_empty();
+    if !is_ranked || manifests(standby) != manifests(primary) {
+        return Vec::new();
+    }
+    let (facts, now, live) = (History::of(world), world.clock.now(), world.cloudflare.objects());
+    let mut left = Vec::new();
+    for (key, host, own) in wanted(primary) {
+        let at = live.iter().find(|object| object.key == key).and_then(|object| target(&object.json));
+        if at.is_some_and(|at| at != own) && serves_some(&host, &answers(&facts.changes, &own, &host, now)) {
+            left.push(format!(
+                "{key} has not returned to cluster {}, which has the higher priority",
+                primary.name
+            ));
+        }
+    }
+    left
+}
+
+/// Whether a tunnel with these answers has a backend for a host. A private route has no host, and needs none.
+fn serves_some(host: &str, answers: &[Answer]) -> bool {
+    host.is_empty() || answers.iter().any(|answer| matches!(answer, Answer::Public | Answer::Login))
+}
+
+/// Returns what a commit decides about a cluster's routes, Services and resources that point at a tunnel.
+fn manifests(cluster: &World) -> Vec<Value> {
+    let kinds =
+        ["Ingress", "Service", "TunnelConfiguration", "DNSRecord", "TunnelRoute", "TunnelHostnameRoute"];
+    let objects = kinds.into_iter().flat_map(|kind| cluster.kubernetes.list(kind));
+    let declared = |object: Value| {
+        let annotations = [names::ACCESS, names::ADOPTION_POLICY].map(|key| annotation(&object, key));
+        json!([object["kind"], object["metadata"]["name"], annotations, object["spec"]])
+    };
+    objects.filter(|object| !is_going(object)).map(declared).collect()
 }
 
 /// Returns the ID of a cluster's default tunnel, once it has taken that.
@@ -199,7 +245,8 @@ mod tests {
             runner.run().await.unwrap();
             let mut facts = History::of(&runner.world);
             facts.changes.last_mut().unwrap().who = "kflare@green".to_owned();
-            [among(&runner.world, &facts), misplaced(&runner.world, &runner.world).all()].concat().concat()
+            let world = &runner.world;
+            [among(world, &facts), misplaced(world, world).all(), left_on_standby(world)].concat().concat()
         };
         simulate(run).unwrap()
     }
@@ -221,6 +268,9 @@ mod tests {
             found(&format!("apply admin.yaml\n{conflict}\nadvance 2m\n{stranded}"))
                 .contains("could serve it")
         );
+        let outranked = "cf connect tunnel green\ncrash\ncluster green priority=1";
+        assert!(found(&format!("apply admin.yaml\nadvance 2m\n{outranked}")).contains("has not returned"));
+        assert_eq!(found(outranked), "");
         assert!(found("crash\ndelete ingress/web").contains("still serves web.example.com"));
     }
 }

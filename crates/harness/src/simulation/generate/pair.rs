@@ -1,5 +1,6 @@
 //! Generates scenarios with a pair of clusters that have a tunnel each for their routes, and one for a DNSRecord and private
-//! routes. Commits reach one cluster or both, while operators stop, tunnels go down and clusters are lost.
+//! routes. They have the values of `docs/failover.md`. Commits reach one cluster, or both in either order, while operators
+//! stop, tunnels go down and clusters are lost.
 
 use std::collections::BTreeMap;
 
@@ -17,6 +18,9 @@ pub const FIRST_PAIR_SEED: u64 = 7_000_000_000_000;
 /// The most events in a scenario.
 const EVENTS_MAX: usize = 10;
 
+/// In how many of 100 scenarios the last commit reaches both clusters in the end.
+const CATCHES_UP_CHANCE: usize = 60;
+
 /// What a commit can add or remove.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Part {
@@ -27,6 +31,8 @@ enum Part {
     Reports,
     /// The login of `/admin`.
     Login,
+    /// A login of `/admin` whose AccessApplication does not exist.
+    MisspelledLogin,
     RootService,
     ReportsService,
     /// The DNSRecord of the host `app`, and its comment.
@@ -41,12 +47,13 @@ enum Part {
 }
 
 /// Each part, and in how many of 100 scenarios the first commit has it.
-const PARTS: [(Part, usize); 14] = [
+const PARTS: [(Part, usize); 15] = [
     (Part::Root, 90),
     (Part::Admin, 60),
     (Part::Ping, 15),
     (Part::Reports, 50),
     (Part::Login, 70),
+    (Part::MisspelledLogin, 5),
     (Part::RootService, 95),
     (Part::ReportsService, 80),
     (Part::Record, 90),
@@ -85,14 +92,16 @@ pub(super) fn draw(seed: u64) -> GeneratedWorld {
     let lines = vec!["cf create zone example.com status=active".to_owned()];
     let mut pair = Pair { random, git, clusters: Vec::new(), lines };
     pair.install(FIRST_CLUSTER, "edge");
-    let priority = pair.random.pick(&[0, 0, 1, 1, 2]).copied().unwrap_or_default();
-    pair.lines.push(format!("cluster {SECOND_CLUSTER} tunnel={SECOND_CLUSTER} priority={priority}"));
+    pair.lines.push(format!("cluster {SECOND_CLUSTER} tunnel={SECOND_CLUSTER} priority=0"));
     pair.install(SECOND_CLUSTER, SECOND_CLUSTER);
     pair.lines.push("advance 6m".to_owned());
     for _ in 0..2 + pair.random.below(EVENTS_MAX) {
         pair.event();
         let time = pair.random.pick(&["1s", "40s", "3m", "3m", "7m", "17m"]).copied().unwrap_or_default();
         pair.lines.push(format!("advance {time}"));
+    }
+    if pair.random.chance(CATCHES_UP_CHANCE) {
+        (0..pair.clusters.len()).for_each(|position| pair.sync(position));
     }
     GeneratedWorld { seed, world, lines: pair.lines, is_repaired: false }
 }
@@ -117,7 +126,13 @@ impl Pair {
         let position = self.random.below(self.clusters.len());
         let Cluster { name, is_running, is_connected, .. } = self.clusters[position];
         match self.random.below(20) {
-            0..10 => self.commit(),
+            0..9 => self.commit(),
+            9 if self.clusters[position].applied.contains_key("service/root") => {
+                // As `kubectl replace --force` does.
+                let steps = ["delete service/root", "advance 500ms"].map(str::to_owned);
+                self.lines.push(format!("cluster {name}"));
+                self.lines.extend(steps.into_iter().chain([service("root")]));
+            }
             10 => self.sync(position),
             11..15 => {
                 self.run(position, !is_running);
@@ -125,8 +140,9 @@ impl Pair {
             }
             15 => self.run(position, !is_running),
             16 | 17 => self.connect(position, !is_connected),
-            18 if is_running => {
-                let priority = self.random.below(3);
+            18 if is_running && name == SECOND_CLUSTER => {
+                // A person switches to the standby, or back.
+                let priority = self.random.pick(&[0, 2]).copied().unwrap_or_default();
                 self.lines.extend([
                     format!("cluster {name} priority={priority}"),
                     "crash".to_owned(),
@@ -149,10 +165,17 @@ impl Pair {
                 None => self.git.push(part),
             }
         }
-        for position in 0..self.clusters.len() {
-            if self.clusters[position].is_running && self.random.chance(70) {
-                self.sync(position);
+        let mut order = Vec::from_iter(0..self.clusters.len());
+        order.retain(|position| self.clusters[*position].is_running && self.random.chance(80));
+        if self.random.chance(50) {
+            order.reverse();
+        }
+        for (turn, position) in order.into_iter().enumerate() {
+            if turn > 0 && self.random.chance(75) {
+                let lead = self.random.pick(&["2s", "5s", "40s"]).copied().unwrap_or_default();
+                self.lines.push(format!("advance {lead}"));
             }
+            self.sync(position);
         }
     }
 
@@ -225,7 +248,7 @@ fn surroundings(cluster: &str) -> Vec<String> {
 fn manifests(git: &[Part]) -> BTreeMap<String, String> {
     let has = |part| git.contains(&part);
     let metadata = |name: &str, has_login: bool| {
-        let login = has_login.then_some((ACCESS, "web"));
+        let login = has_login.then_some((ACCESS, if has(Part::MisspelledLogin) { "wbe" } else { "web" }));
         let annotations =
             login.into_iter().chain(has(Part::Adoption).then_some((ADOPTION_POLICY, "adopt-or-create")));
         json!({ "name": name, "annotations": BTreeMap::from_iter(annotations) })
@@ -244,7 +267,7 @@ fn manifests(git: &[Part]) -> BTreeMap<String, String> {
         let line = apply(
             "networking.k8s.io/v1",
             "Ingress",
-            &metadata(name, part == Part::Admin && has(Part::Login)),
+            &metadata(name, part == Part::Admin && (has(Part::Login) || has(Part::MisspelledLogin))),
             &spec,
         );
         all.extend(has(part).then(|| (format!("ingress/{name}"), line)));

@@ -131,6 +131,8 @@ impl Registrar {
         }
         let registry = Arc::new(registry);
         lock(&self.seen).insert(account.to_owned(), Arc::clone(&registry));
+        let on_standby = lock(&self.seen).values().map(|registry| registry.objects_on_standby()).sum();
+        context.shared.lock().objects_on_standby = on_standby;
         let has_news = news(&before) != news(&registry) || was_away(&before, &registry);
         if has_news && context.effects.overlay().is_none() {
             self.announce(context, &before, &registry);

@@ -33,6 +33,8 @@ pub struct Scrape {
     pub expiries: Vec<(String, i64)>,
     /// The state of the hosts.
     pub hosts: Arc<HostGauges>,
+    /// The number of hosts and private routes that this cluster serves in place of a peer with a higher priority.
+    pub hosts_on_standby: usize,
     /// The state of the host check, if it is on.
     pub host_check: Option<HostCheckGauges>,
     /// The pools and health checks that have a result, with that result.
@@ -76,6 +78,11 @@ impl Metrics {
             resources,
         );
         super::hosts::register(&mut registry, &scrape.hosts.problems);
+        registry.register(
+            "kflare_hosts_on_standby",
+            "Hosts that this cluster serves although a peer with a higher priority holds them",
+            ConstGauge::new(gauge_value(scrape.hosts_on_standby)),
+        );
         scrape.host_check.iter().for_each(|gauges| gauges.register(&mut registry));
         super::hosts::register_health(&mut registry, &scrape.health);
         self.rate_limit.register(&mut registry, &scrape.accounts);

@@ -1,13 +1,14 @@
 //! Applies `--host-ownership=namespace` to a view. The holders of `dns::namespaces` come first, and then the routes decide
 //! among themselves.
 
-use std::cell::{Cell, RefCell};
+use std::cell::Cell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use kinds::names::routing::PUBLISHER_KIND;
 use kinds::{Key, Reason};
 
+use super::stored_holders::RouteHolders;
 use super::view::{Routed, RoutingView};
 use super::{Index, TunnelSource};
 use crate::dns::host::{covers, is_wildcard};
@@ -17,7 +18,7 @@ use crate::model::finding::{Finding, Impact, Scope};
 use crate::routing::model::{
     Exposed, HostOwnership, Notice, Resources, RouteState, Severity, Wakes, covering,
 };
-use crate::routing::tunnel::host_ownership::{self, LastHolders, Served};
+use crate::routing::tunnel::host_ownership::{self, Served};
 
 /// What routing knows of holders, besides the routes that it caches.
 #[derive(Debug, Default)]
@@ -30,7 +31,7 @@ pub struct OtherHolders {
     are_publishers_awaited: Cell<bool>,
     /// Whether the last view had a route for the host of another namespace's holder. Any holder may then matter, as an alias.
     is_contested: Cell<bool>,
-    last_routes: RefCell<LastHolders>,
+    pub(crate) routes: RouteHolders,
 }
 
 /// A route's host that another namespace holds.
@@ -68,13 +69,13 @@ impl Index {
             refuse(Arc::make_mut(&mut view.exposed[objection.position].exposed), objection);
         }
         let mut all: Vec<_> = view.exposed.iter_mut().map(|one| &mut one.exposed).collect();
-        host_ownership::restrict(
+        view.shared_hosts = host_ownership::restrict(
             &mut all,
             &view.grants,
             &served,
             &permitted,
             &self.config.trusted,
-            &mut self.holders.last_routes.borrow_mut(),
+            &self.holders.routes.stored,
         );
         view.permitted_hosts = permitted.into_iter().map(|(host, _)| host).collect();
         for Objection { position, host, holder, is_live, .. } in objections {

@@ -189,6 +189,8 @@ impl LastRulesSync {
 pub(crate) struct LastRecordsSync {
     /// The ID of the tunnel that each host points at, for the hosts whose routes name different tunnels.
     pub(crate) present_tunnels: BTreeMap<String, String>,
+    /// The number of hosts that this cluster serves although a peer with a higher priority holds them.
+    pub(crate) on_standby: usize,
     /// The change counter up to which the records are in sync.
     pub(crate) at: Option<u64>,
     /// A later change counter that applies to all hosts except these, which were being written.

@@ -5,14 +5,12 @@
 
 use std::collections::BTreeSet;
 
-use kinds::Key;
 use kinds::names::gateway::PUBLISH_THROUGH;
 
 use super::Index;
 use super::stored_marks::{GatewayMarks, Marked};
 use crate::dns::host::is_wildcard;
 use crate::limits::MARKED_HOSTS_MAX;
-use crate::model::Projection;
 use crate::registry::Registry;
 use crate::routing::model::marks::Mark;
 use crate::routing::model::{Exposed, Moment, RouteState, Wakes};
@@ -120,8 +118,8 @@ impl Index {
     }
 
     pub(crate) fn wake_marker(&self, wakes: &mut Wakes) {
-        if self.watches(GATEWAY) && !self.is_preview() {
-            wakes.push(Projection::GatewayMarker.member(Key::new("", self.config.lease)));
+        if self.watches(GATEWAY) {
+            self.wake_lease(wakes);
         }
     }
 }

@@ -20,6 +20,7 @@ use crate::routing::source::RouteSource;
 use crate::routing::source::access::declared;
 use crate::routing::source::gateway::objects::HTTP_ROUTE;
 use crate::routing::source::interface::Inputs;
+use crate::routing::tunnel::host_ownership::SharedHosts;
 
 /// A route that is served or held, with its tunnel.
 #[derive(Clone, Debug, PartialEq)]
@@ -66,6 +67,8 @@ pub struct RoutingView {
     pub(crate) awaited: BTreeSet<String>,
     /// The value of `kflare.dev/allowed-namespaces` for the routes that set it.
     pub(super) grants: BTreeMap<RouteKey, AllowedNamespaces>,
+    /// The hosts that routes of several namespaces name, or have named.
+    pub(crate) shared_hosts: SharedHosts,
     /// The hosts that another namespace holds against their routes, each with the cause. They get no new record.
     pub(crate) foreign_hosts: BTreeMap<String, String>,
     /// The hosts whose holder, which is no route, permits a route.

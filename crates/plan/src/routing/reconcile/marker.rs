@@ -1,14 +1,17 @@
-//! Records on kflare's Lease whether it serves any Gateway, and the marks of published Gateways.
+//! Records on kflare's Lease whether it serves any Gateway, the marks of published Gateways, and the holders of shared hosts.
 //!
 //! A later process that may not read Gateways could otherwise not tell their rules from leftovers, and would remove them.
 
 use cf_api::budget::Class;
 use kinds::Key;
+use kinds::names::HOST_HOLDERS;
 use kinds::names::gateway::{GATEWAY_MARKS, SERVES_GATEWAYS};
 
 use super::step::{Flow, end, send};
 use super::unit::{Unit, UnitContext};
 use super::{Answers, ClusterQuery, ReconcileError, acts};
+use crate::routing::index::Index;
+use crate::routing::index::view::RoutingView;
 use crate::routing::source::gateway::objects::GATEWAY;
 use crate::routing::source::gateway::published_hosts;
 use crate::{NextCheck, Outcome};
@@ -21,6 +24,16 @@ pub(super) struct Marker {
 impl Marker {
     pub(super) const fn new() -> Self {
         Self { after_write: NextCheck::Resync }
+    }
+}
+
+impl Index {
+    /// Reads the holders of shared hosts from the Lease, the first time. A preview needs them only if its `view` has such a host.
+    pub(super) fn load_holders(&mut self, view: &RoutingView, seen: &Answers) -> Flow<()> {
+        if self.holders.routes.is_loaded || (self.is_preview() && view.shared_hosts.is_empty()) {
+            return Ok(());
+        }
+        Ok(self.holders.routes.load(seen.cluster(ClusterQuery::Lease)?).map_err(ReconcileError::fault)?)
     }
 }
 
@@ -52,9 +65,15 @@ impl Unit for Marker {
         let index = &*cx.index;
         let marks = index.marks.annotation();
         let serves = index.rows(GATEWAY).any(|(_, row)| row.is_prepared).then_some("true");
-        let mut outdated = [(SERVES_GATEWAYS, serves), (GATEWAY_MARKS, marks.as_deref())]
-            .into_iter()
-            .filter(|(key, value)| annotations[*key].as_str() != *value);
+        let holders = index.holders.routes.annotation();
+        let mut wanted = Vec::new();
+        if index.watches(GATEWAY) {
+            wanted.extend([(SERVES_GATEWAYS, serves), (GATEWAY_MARKS, marks.as_deref())]);
+        }
+        if index.holders.routes.is_loaded {
+            wanted.push((HOST_HOLDERS, holders.as_deref()));
+        }
+        let mut outdated = wanted.into_iter().filter(|(key, value)| annotations[*key].as_str() != *value);
         let Some(annotation) = outdated.next() else { return Ok(next) };
         self.after_write = if outdated.next().is_some() { NextCheck::Now(seen.class) } else { next };
         let lease = Key::new(&index.config.namespace, index.config.lease);

@@ -13,7 +13,7 @@
 //! | `HostRecords` | zone | `records` | Writes the CNAME and ownership TXT record of each host |
 //! | `PeerTunnels` | account | `peer_tunnels` | Queues the zones when a tunnel that may get or lose hosts goes up or down |
 //! | `Route` | route | `status` or `conditions`; `progress`, `remains` | Writes the finalizer, the status and Events |
-//! | `GatewayMarker` | operator | `marker` | Records whether any Gateway is served, and the marks of published ones |
+//! | `GatewayMarker` | operator | `marker` | Records whether any Gateway is served, the marks of published ones, and the holders of shared hosts |
 //!
 //! A unit asks [`Answers`] for what it needs. If that has not been read yet, `?` returns the read as the next step, and
 //! the unit runs again with the answer.

@@ -13,6 +13,7 @@ use crate::routing::index::last_sync::AccountZones;
 use crate::routing::index::tunnels::ManagedTunnel;
 use crate::routing::index::view::RoutingView;
 use crate::routing::index::{Index, TunnelSource};
+use crate::routing::model::events::is_about_standby;
 use crate::routing::model::{Exposed, Notice, RouteState, Severity};
 
 /// The keys whose values differ between two maps.
@@ -131,6 +132,10 @@ impl Index {
     ) -> Vec<Notice> {
         let served = served.filter(|_| !one.is_held());
         let mut seen = served.map(|served| self.sync_notices(view, served, one, since)).unwrap_or_default();
+        if one.is_held() {
+            let of_zones = self.records.values().filter_map(|zone| zone.beaten.get(&one.route.key)).flatten();
+            seen.extend(of_zones.filter(|notice| is_about_standby(notice.reason())).cloned());
+        }
         // A route that is being deleted gets only the sync errors that block its deletion.
         seen.retain(|notice| {
             one.standing != RouteState::Going

@@ -25,8 +25,19 @@ use crate::routing::source::DEFAULT_SOURCE;
 /// The hosts that a tunnel serves, each with a route that it serves there.
 pub(crate) type Served = BTreeSet<(String, RouteKey)>;
 
-/// The route that last held each host that several namespaces name.
-pub(crate) type LastHolders = BTreeMap<String, RouteKey>;
+/// The namespace that holds each host that several namespaces have named.
+pub(crate) type StoredHolders = BTreeMap<String, String>;
+
+/// The hosts that several namespaces name, and those with a stored holder.
+pub(crate) type SharedHosts = BTreeMap<String, SharedHost>;
+
+/// The namespaces that have a route for a host.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct SharedHost {
+    pub(crate) namespaces: BTreeSet<String>,
+    /// The one of them that holds it, if that is certain enough to be stored.
+    pub(crate) holder: Option<String>,
+}
 
 /// A route's claim to a host. The order of the fields is the order of precedence.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -69,46 +80,62 @@ fn claims(all: &[&mut Arc<Exposed>], tunnels: &[&Served]) -> Vec<Claim> {
     claims
 }
 
-/// Marks the guests of the hosts that several namespaces name, because a rebuild loses the order of their routes. The annotations
-/// decide only while the last holder is unknown, or a guest could keep its share by listing the holder. For the same reason, a
-/// tenant's annotation never makes a guest of a trusted namespace.
+/// Marks the guests of the hosts that several namespaces name, because a rebuild or a standby gets their routes in another order.
+/// The annotations decide only while no holder is stored, or a guest could keep its share by listing the holder. For the same
+/// reason, a tenant's annotation never makes a guest of a trusted namespace.
 fn mark_guests(
     claims: &mut [Claim],
     grants: &BTreeMap<RouteKey, AllowedNamespaces>,
     trusted: &TrustedNamespaces,
-    last: &mut LastHolders,
-) {
-    let before = std::mem::take(last);
+    stored: &StoredHolders,
+) -> SharedHosts {
+    let mut shared = SharedHosts::new();
     claims.sort_by(|one, other| one.host.cmp(&other.host));
     for rivals in claims.chunk_by_mut(|one, other| one.host == other.host) {
-        if rivals.iter().all(|claim| claim.key.namespace == rivals[0].key.namespace) {
+        let stored = stored.get(&rivals[0].host);
+        let is_contested = rivals.iter().any(|claim| claim.key.namespace != rivals[0].key.namespace);
+        if !is_contested && stored.is_none() {
             continue;
         }
-        let served =
-            Vec::from_iter(rivals.iter().filter(|claim| !claim.is_new).map(|claim| claim.key.clone()));
-        let lists = |namespace: &str, other: &str| {
-            let mut own = served.iter().filter(|key| key.namespace == namespace);
-            own.any(|key| grants.get(key).is_some_and(|list| list.includes(other)))
-        };
-        let holder = before.get(&rivals[0].host).filter(|holder| served.contains(holder));
-        for claim in rivals.iter_mut().filter(|claim| !claim.is_new) {
-            let own = &*claim.key.namespace;
-            claim.is_guest = match holder {
-                Some(holder) => holder.namespace != own,
-                None => {
-                    let mut sharers = served
-                        .iter()
-                        .filter(|other| trusted.is_tenant(own) || !trusted.is_tenant(&other.namespace));
-                    sharers.any(|other| lists(&other.namespace, own) && !lists(own, &other.namespace))
-                }
-            };
+        let routes = rivals.iter().filter(|claim| claim.key.name != OF_OTHER_CLUSTERS);
+        let namespaces = BTreeSet::from_iter(routes.map(|claim| claim.key.namespace.to_string()));
+        let mut holder = stored.filter(|holder| namespaces.contains(*holder)).cloned();
+        if let Some(holder) = &holder {
+            for claim in rivals.iter_mut() {
+                claim.is_guest = *claim.key.namespace != **holder;
+            }
+            // The holder may have replaced its route, or this cluster may have refused it so far.
+            if rivals.iter().all(|claim| claim.is_guest || claim.is_new) {
+                rivals.iter_mut().filter(|claim| !claim.is_guest).for_each(|claim| claim.is_new = false);
+            }
+        } else if is_contested {
+            holder = mark_listed_guests(rivals, grants, trusted);
         }
-        if let Some(first) = rivals.iter().min().filter(|first| !first.is_new)
-            && served.iter().all(|key| key.name != OF_OTHER_CLUSTERS)
-        {
-            last.insert(first.host.clone(), first.key.clone());
-        }
+        shared.insert(rivals[0].host.clone(), SharedHost { namespaces, holder });
     }
+    shared
+}
+
+/// Marks the served claims to one host whose namespace another lists, but not the other way round. Returns the holder, unless
+/// that is not served yet, or the routes of a rebuilt cluster are still missing.
+fn mark_listed_guests(
+    rivals: &mut [Claim],
+    grants: &BTreeMap<RouteKey, AllowedNamespaces>,
+    trusted: &TrustedNamespaces,
+) -> Option<String> {
+    let served = Vec::from_iter(rivals.iter().filter(|claim| !claim.is_new).map(|claim| claim.key.clone()));
+    let lists = |namespace: &str, other: &str| {
+        let mut own = served.iter().filter(|key| key.namespace == namespace);
+        own.any(|key| grants.get(key).is_some_and(|list| list.includes(other)))
+    };
+    for claim in rivals.iter_mut().filter(|claim| !claim.is_new) {
+        let own = &*claim.key.namespace;
+        let mut sharers =
+            served.iter().filter(|other| trusted.is_tenant(own) || !trusted.is_tenant(&other.namespace));
+        claim.is_guest = sharers.any(|other| lists(&other.namespace, own) && !lists(own, &other.namespace));
+    }
+    let first = rivals.iter().min().filter(|first| !first.is_new)?;
+    served.iter().all(|key| key.name != OF_OTHER_CLUSTERS).then(|| first.key.namespace.to_string())
 }
 
 /// Removes from each route the hosts that belong to another namespace, with a warning for each. `grants` has the value of
@@ -120,19 +147,26 @@ pub(crate) fn restrict(
     tunnels: &[&Served],
     permitted: &BTreeSet<(String, String)>,
     trusted: &TrustedNamespaces,
-    last: &mut LastHolders,
-) {
+    stored: &StoredHolders,
+) -> SharedHosts {
     let mut claims = claims(all, tunnels);
-    mark_guests(&mut claims, grants, trusted, last);
+    let shared = mark_guests(&mut claims, grants, trusted, stored);
     claims.sort();
     let mut holders: BTreeMap<&str, (usize, &RouteKey)> = BTreeMap::new();
     let mut granted: BTreeMap<(String, &str), AllowedNamespaces> = BTreeMap::new();
     let mut too_late: BTreeMap<(&RouteKey, &str), &RouteKey> = BTreeMap::new();
-    for (rank, Claim { is_new, created, key, host, .. }) in claims.iter().enumerate() {
+    for (rank, Claim { is_new, is_guest, created, key, host }) in claims.iter().enumerate() {
         // Once it is served, the older route would own the host and everything that it covers.
         let is_ours =
             |host: &str| holder_of(host, &holders).is_some_and(|route| route.namespace == key.namespace);
-        let mut served = claims.iter().take_while(|other| *is_new && !other.is_new);
+        // A guest does not, because the holder is stored.
+        let is_invited = *is_guest
+            && holders.get(host.as_str()).is_some_and(|(_, holder)| {
+                granted
+                    .get(&(host.clone(), &*holder.namespace))
+                    .is_some_and(|list| list.includes(&key.namespace))
+            });
+        let mut served = claims.iter().take_while(|other| *is_new && !is_invited && !other.is_new);
         if let Some(evicted) = served.find(|other| {
             let theirs = &other.host;
             let is_covered =
@@ -170,6 +204,7 @@ pub(crate) fn restrict(
             Arc::make_mut(exposed).deny_hosts(deny);
         }
     }
+    shared
 }
 
 /// The entries of one host.

@@ -11,7 +11,7 @@ use crate::dns::{HostOutcome, HostPlan, Publishers, Standby, host_object, list_p
 use crate::failover::Withdrawal;
 use crate::model::unit::Projection;
 use crate::registry::Registry;
-use crate::routing::dns::{LiveRecords, OtherWriters, ZoneScope, plan_zone};
+use crate::routing::dns::{LiveRecords, OtherWriters, Placement, ZoneScope, plan_zone};
 use crate::routing::index::last_sync::Leaving;
 use crate::routing::model::{HostOwnership, Notice};
 use crate::routing::reconcile::registration::ZoneHosts;
@@ -61,6 +61,14 @@ impl Records {
         };
         let mut plans = plan_zone(scope, standing, &others);
         plans.retain(|plan| index.config.domains.includes(&plan.host));
+        if let Some(registry) = registry {
+            for plan in plans.iter().filter(|plan| matches!(plan.outcome, HostOutcome::Conflict(_))) {
+                if let Some(Placement::Elsewhere(state)) = others.placements.get(&plan.host) {
+                    placements.add_conflict(registry, &plan.host, state.served);
+                }
+            }
+            placements.notes.extend(self.holder_objects(index, registry, standing));
+        }
         placements.has_kept_entries = hosts.register(&plans, &others.take_from, &placements.notes, seen)?;
         placements.unregistered = registry.map(|registry| unregistered(registry, &plans)).unwrap_or_default();
         Ok((plans, placements))
@@ -89,6 +97,7 @@ impl Records {
         is_written: bool,
         cx: &mut UnitContext<'_>,
     ) {
+        self.last(cx.index).on_standby = placements.on_standby;
         let before = std::mem::replace(&mut self.last(cx.index).connections, placements.connections.clone());
         if before.is_empty() && !placements.connections.is_empty() {
             cx.wakes.push(Projection::PeerTunnels.member(Key::new("", &self.account)));

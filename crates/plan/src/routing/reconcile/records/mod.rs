@@ -7,6 +7,7 @@ mod detach;
 mod exchange;
 mod external_dns;
 mod finish;
+mod holders;
 mod hosts;
 mod marks;
 mod placement;
@@ -40,7 +41,7 @@ use crate::routing::index::last_sync::{LastRecordsSync, TunnelOwnership};
 use crate::routing::index::tunnels::ManagedTunnel;
 use crate::routing::index::view::RoutingView;
 use crate::routing::index::{Index, Removal, Routed, TunnelSource};
-use crate::routing::model::{ANY_ROUTE, Moment, Notice};
+use crate::routing::model::{ANY_ROUTE, HostOwnership, Moment, Notice};
 use crate::routing::tunnel::handover::{LeavingHost, departures};
 use crate::{MemberId, NextCheck, Outcome, RouteKey};
 
@@ -106,6 +107,7 @@ impl Unit for Records {
         }
         if self.planned.is_none() {
             self.apply_marks(seen, cx)?;
+            self.follow_holders(seen, cx)?;
             self.planned = Some(self.plan(seen, cx)?);
         }
         if !self.is_sending {
@@ -192,6 +194,10 @@ impl Records {
     fn snapshot(zone: &str, class: Class, time: Timestamp, cx: &mut UnitContext<'_>) -> Flow<Self> {
         let (view, index) = (cx.index.view(), &*cx.index);
         let Some((account, facts)) = index.zone(zone) else { return end(NextCheck::Forget) };
+        if index.config.host_ownership == HostOwnership::Namespace && index.has_unread_tunnel() {
+            // Only the live rules say which routes may use their hosts. Their reconcile queues this one.
+            return end(NextCheck::Wait);
+        }
         let asks = |(source, served): (&TunnelSource, &ManagedTunnel)| match &served.taken {
             TunnelOwnership::Asked { zones, .. } if zones.contains(zone) => {
                 Some((source.clone(), served.tunnel.clone()?))

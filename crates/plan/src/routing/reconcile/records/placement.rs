@@ -7,10 +7,10 @@ use cf_api::budget::Class;
 use jiff::Timestamp;
 use kinds::Reason;
 
-use crate::dns::{Standby, host_object};
+use crate::dns::{Served, Standby, host_object};
 use crate::failover::{
-    Connection, Move, Notes, Rule, Rules, Site, Tunnel, Withdrawal, lack, readiness, reason_to_move,
-    standby_state, withdrawal,
+    Connection, Lack, Move, Notes, Rule, Rules, Site, Tunnel, Withdrawal, lack, not_ready, readiness,
+    reason_to_move, standby_state, withdrawal,
 };
 use crate::registry::{Cluster, Expiry, Query, Registry, Situation};
 use crate::routing::dns::desired::{DesiredHost, TunnelName};
@@ -24,13 +24,16 @@ use crate::routing::tunnel::live::namespace_of;
 #[derive(Default)]
 pub(super) struct Placements {
     pub(super) hosts: BTreeMap<String, Placement>,
-    /// For each host that this cluster goes on serving: the state of its standby.
+    /// The state of the standby, for each host that this cluster goes on serving, or that its routes could not take.
     pub(super) standbys: BTreeMap<String, Standby>,
+    /// The number of hosts that this cluster serves although a peer with a higher priority holds them.
+    pub(super) on_standby: usize,
     /// For each host that moves: the Event that follows the write.
     pub(super) moves: BTreeMap<String, Standby>,
     /// The tunnels that the decisions depend on.
     pub(super) connections: BTreeMap<String, Connection>,
-    /// The objects to register: the peers' tunnels that serve hosts, and the Services without which this cluster took some.
+    /// The objects to register: the peers' tunnels that serve hosts, the hosts that this cluster could not take, and the Services
+    /// without which it took others.
     pub(super) notes: BTreeSet<u64>,
     /// What becomes of the hosts on this cluster's tunnels that it has given up, and that no standby takes now.
     pub(super) withdrawals: BTreeMap<String, Withdrawal>,
@@ -43,6 +46,13 @@ pub(super) struct Placements {
 }
 
 impl Placements {
+    /// Notes that this cluster is a standby for a host, and could not take it because of a conflict.
+    pub(super) fn add_conflict(&mut self, registry: &Registry, host: &str, served: Served) {
+        let state = not_ready("is served by another cluster; this cluster, its standby,", Lack::UsableRoute);
+        self.standbys.insert(host.to_owned(), Standby { served, ..state });
+        self.notes.insert(registry.held_host(host));
+    }
+
     /// Whether the zone must be read again soon. A peer registers a change before it writes it, so a reconcile that the registry
     /// has queued may be too early. And only the next reconcile drops an entry that was kept for a deletion.
     pub(super) fn needs_recheck(&self, class: Class) -> bool {
@@ -80,31 +90,61 @@ impl<'a> Placer<'a> {
             {
                 continue;
             }
-            let desired = scope.desired_hosts.hosts.get(host);
-            let wanted = match desired {
+            let at = addresses.iter().find_map(|record| record.tunnel());
+            let wanted = match scope.desired_hosts.hosts.get(host) {
                 Some(DesiredHost::Serve { tunnel, .. }) => Some(&**tunnel),
-                Some(DesiredHost::Freeze) => continue,
+                Some(DesiredHost::Freeze) if scope.desired_hosts.handed_over.contains(host) => continue,
+                Some(DesiredHost::Freeze) => self.tunnel_of_held(host, at.as_deref()),
                 Some(DesiredHost::LetGo | DesiredHost::Retain) | None => None,
             };
             let is_owned = standing.owned.contains(host);
-            match (addresses.iter().find_map(|record| record.tunnel()), wanted) {
-                (Some(at), Some(wanted)) if !self.is_own(&at) => self.place_standby(host, &at, wanted)?,
-                (Some(at), Some(wanted)) if is_owned && wanted.id.eq_ignore_ascii_case(&at) => {
-                    self.place_served(host, &at, false)?
+            match (at.as_deref(), wanted) {
+                (Some(at), Some(wanted)) if !self.is_own(at) => self.place_standby(host, at, wanted)?,
+                (Some(at), Some(wanted)) if is_owned && wanted.id.eq_ignore_ascii_case(at) => {
+                    self.place_served(host, at, false)?
                 }
-                (Some(at), None) if is_owned && self.is_own(&at) => self.place_served(host, &at, true)?,
+                (Some(at), None) if is_owned && self.is_own(at) => self.place_served(host, at, true)?,
                 (None, Some(wanted))
                     if addresses.is_empty()
                         && !is_owned
+                        && !self.is_held(host)
                         && self.registry.is_listed_by_sibling(host_object(self.registry, host)) =>
                 {
                     self.place_missing(host, wanted)?;
                 }
                 _ => {}
             }
+            let is_served_here = match self.result.hosts.get(host) {
+                Some(placement) => matches!(placement, Placement::Take),
+                None => at.is_some_and(|at| self.is_own(&at)),
+            };
+            if is_served_here
+                && self.registry.peers().next().is_some()
+                && let Some(own) = wanted
+                && self.registry.is_outranked_at(host_object(self.registry, host), &own.id)
+            {
+                self.result.on_standby += 1;
+            }
         }
         self.result.kept = leaving.iter().filter(|host| self.is_kept(host)).cloned().collect();
         Ok(self.result)
+    }
+
+    /// Whether the host's records must stay as they are, as for a paused or invalid route.
+    fn is_held(&self, host: &str) -> bool {
+        self.scope.desired_hosts.hosts.get(host) == Some(&DesiredHost::Freeze)
+    }
+
+    /// A held route may not say which tunnel it uses, so this goes by the CNAME, which points `at` one, and by the registry.
+    fn tunnel_of_held(&self, host: &str, at: Option<&str>) -> Option<&'a TunnelName> {
+        let (registry, tunnels) = (self.registry, self.scope.tunnels);
+        let is_registered = |tunnel: &&TunnelName| {
+            registry
+                .own_entries_for(host_object(registry, host))
+                .any(|entry| entry.name == registry.name(&tunnel.id))
+        };
+        let serving = tunnels.iter().find(|tunnel| at.is_some_and(|at| tunnel.id.eq_ignore_ascii_case(at)));
+        serving.or_else(|| tunnels.iter().find(is_registered)).or(tunnels.first())
     }
 
     fn is_kept(&self, host: &str) -> bool {
@@ -125,6 +165,12 @@ impl<'a> Placer<'a> {
         if registry.peers().next().is_none() {
             return Ok(());
         }
+        // A standby whose route has never been usable does not hold the host.
+        let held = registry.held_host(host);
+        if let Some(peer) = registry.peers().find(|peer| peer.holds(held) && registry.may_be_serving(peer)) {
+            let state = not_ready(&self.subject_for(peer), Lack::UsableRoute);
+            self.result.standbys.insert(host.to_owned(), state);
+        }
         let own_names = Vec::from_iter(self.scope.tunnels.iter().map(|own| registry.name(&own.id)));
         let holders = Vec::from_iter(registry.peers_at_host(host_object(registry, host)));
         let mut peers = Vec::from_iter(holders.iter().filter(|(_, name)| !own_names.contains(name)));
@@ -141,7 +187,8 @@ impl<'a> Placer<'a> {
         for (peer, name) in peers {
             let Some(theirs) = self.tunnel_of(peer, *name)? else { continue };
             let standby = self.peer_site(host, &theirs.id, Some(peer))?;
-            if let Some(why) = reason_to_move(&serving, &standby, false).filter(|why| why.is_handover()) {
+            let why = reason_to_move(&serving, &standby, false);
+            if let Some(why) = why.filter(|why| why.is_handover() && !serving.is_held) {
                 let text = format!(
                     "has moved to tunnel {:?} of cluster {}, because {}",
                     theirs.name,
@@ -154,8 +201,7 @@ impl<'a> Placer<'a> {
                 self.result.standbys.remove(host);
                 return Ok(());
             }
-            let subject = format!("is served by this cluster; its standby, cluster {},", peer.name);
-            let state = readiness(&subject, &serving, &standby);
+            let state = readiness(&self.subject_for(peer), &serving, &standby);
             let known = self.result.standbys.entry(host.to_owned()).or_insert_with(|| state.clone());
             if known.reason != Reason::StandbyReady {
                 *known = state;
@@ -170,6 +216,15 @@ impl<'a> Placer<'a> {
             self.result.withdrawals.insert(host.to_owned(), withdrawal);
         }
         Ok(())
+    }
+
+    /// Begins the message about a peer that could take a host from this cluster.
+    fn subject_for(&self, peer: &Cluster) -> String {
+        if peer.priority() > self.registry.identity.priority {
+            format!("is served by this cluster; cluster {}, which has the higher priority,", peer.name)
+        } else {
+            format!("is served by this cluster; its standby, cluster {},", peer.name)
+        }
     }
 
     /// Whether nothing keeps a host from being deleted but the routes of peers with other tunnels than this one.
@@ -202,6 +257,11 @@ impl<'a> Placer<'a> {
             (serving.priority, serving.cluster) = (priority, "a cluster that is not registered".to_owned());
         }
         match reason_to_move(&serving, &standby, registry.identity.fails_over) {
+            _ if standby.is_held => {
+                self.result.notes.insert(registry.held_host(host));
+                let state = standby_state(registry, &serving, &standby);
+                self.result.standbys.insert(host.to_owned(), state);
+            }
             Some(why) => {
                 self.result.notes.extend(standby.missing_services_beyond(&serving));
                 self.take(host, why);
@@ -260,7 +320,9 @@ impl<'a> Placer<'a> {
             adopts: matches!(desired, Some(DesiredHost::Serve { adopter: Some(_), .. })),
             has_missing_service: &|note| registry.own_entries_for(note).next().is_some(),
         };
-        Ok(Site::own(registry, self.tunnel(host, tunnel)?, &notes))
+        let mut site = Site::own(registry, self.tunnel(host, tunnel)?, &notes);
+        site.is_held = self.is_held(host);
+        Ok(site)
     }
 
     /// Without a `peer`, the tunnel is that of a forgotten one.
@@ -268,7 +330,10 @@ impl<'a> Placer<'a> {
         let registry = self.registry;
         let has_note = |note| peer.is_some_and(|peer| peer.holds(note));
         let notes = Notes { adopts: has_note(registry.adoption(host)), has_missing_service: &has_note };
-        Ok(Site::of_peer(registry, (peer, host_object(registry, host)), self.tunnel(host, tunnel)?, &notes))
+        let mut site =
+            Site::of_peer(registry, (peer, host_object(registry, host)), self.tunnel(host, tunnel)?, &notes);
+        site.is_held = has_note(registry.held_host(host));
+        Ok(site)
     }
 
     fn tunnel(&mut self, host: &str, id: &str) -> Flow<Tunnel> {

@@ -38,6 +38,12 @@ impl Index {
         Some(holders)
     }
 
+    /// Counts the hosts of routes that this cluster serves although a peer with a higher priority holds them.
+    #[must_use]
+    pub fn hosts_on_standby(&self) -> usize {
+        self.records.values().map(|zone| zone.on_standby).sum()
+    }
+
     /// Queues the rules and records that may have been kept for another cluster, or because the registry was unreadable.
     pub fn registry_changed(&self, account: &str, wakes: &mut Wakes) {
         for (source, _) in self.within(account) {

@@ -16,7 +16,7 @@ use crate::routing::reconcile::step::Flow;
 use crate::routing::tunnel::dot_segments;
 use crate::routing::tunnel::live::LiveRule;
 use crate::routing::tunnel::rules::{Rule, Source};
-use crate::routing::tunnel::shared::{Peers, Sharing, resolve};
+use crate::routing::tunnel::shared::{Peers, Place, Sharing, resolve};
 
 /// The live rules by their host and path.
 type ByPlace<'l> = BTreeMap<(Option<&'l str>, Option<&'l str>), LiveRule<'l>>;
@@ -187,6 +187,7 @@ impl TunnelRegistry<'_> {
     }
 
     /// Registers the tunnel with its `rules`, as they are before the overrides. If `differs`, the registry is read first.
+    /// Returns the places at which this cluster asks for a login.
     pub(crate) fn register(
         &self,
         rules: &[Rule],
@@ -194,8 +195,8 @@ impl TunnelRegistry<'_> {
         live: &[Value],
         left: &Left<'_>,
         differs: bool,
-    ) -> Flow<()> {
-        let mut entries = Vec::from(self.entries());
+    ) -> Flow<BTreeSet<Place>> {
+        let (mut entries, mut logins) = (Vec::from(self.entries()), BTreeSet::new());
         let of_rule = Entry { name: self.registry.name(&self.tunnel_id), ..entries[0] };
         let has_peers = self.registry.peers().next().is_some();
         let by_place = if has_peers { by_place(live) } else { ByPlace::new() };
@@ -223,10 +224,20 @@ impl TunnelRegistry<'_> {
                 Source::Kept(_) => self.holds(login()) || (rule.is_protected && !forwards(&rule.service)),
                 Source::Declared(_) | Source::Last(_) | Source::Guard => wants_login(rule, exposed),
             };
-            entries.extend(asks_for_login.then(|| Entry { object: login(), ..of_rule }.referring()));
+            if asks_for_login {
+                entries.push(Entry { object: login(), ..of_rule }.referring());
+                logins.insert(rule.place());
+            }
         }
         entries.extend(left.given_up.iter().map(|object| Entry { object: *object, ..of_rule }.referring()));
-        register(self.answers, self.registry, &self.tunnel_id, entries, differs)
+        register(self.answers, self.registry, &self.tunnel_id, entries, differs)?;
+        Ok(logins)
+    }
+
+    /// Whether a peer asks for a login at this place.
+    pub(crate) fn has_login_of_peer(&self, (host, path): &Place) -> bool {
+        let login = self.registry.login(&self.tunnel_id, host.as_deref(), path.as_deref());
+        self.registry.peer_with_login(login).is_some()
     }
 
     /// Returns how this cluster holds a rule, if it does.

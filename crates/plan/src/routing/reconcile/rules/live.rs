@@ -6,7 +6,8 @@ use std::sync::Arc;
 use cf_api::budget::Class;
 use serde_json::{Value, json};
 
-use super::Rules;
+use super::{LoginMarks, Rules};
+use crate::failover::login_mark;
 use crate::limits::READS_MAY_LAG;
 use crate::routing::index::Index;
 use crate::routing::model::UNAVAILABLE;
@@ -77,6 +78,12 @@ impl Rules {
             let copy =
                 || self.live.as_ref().map_or(Lookup::Missing, |it| Lookup::Found(it["config"].clone()));
             predicted.configurations.entry(self.tunnel.id.clone()).or_insert_with(copy);
+        }
+        if self.live_rules().iter().any(login_mark::is_marked)
+            && let Some(answer) = &mut self.live
+            && let Value::Array(rules) = &mut Arc::make_mut(answer)["config"]["ingress"]
+        {
+            self.login_marks = LoginMarks::take_from(rules);
         }
         if self.version < written {
             // A deleted tunnel permanently responds as if it never had rules.

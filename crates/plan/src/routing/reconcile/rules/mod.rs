@@ -4,6 +4,7 @@
 
 mod ca_files;
 mod live;
+mod login_marks;
 mod other_clusters;
 mod served_hosts;
 
@@ -15,6 +16,7 @@ use cf_api::error::Class as ErrorClass;
 use kinds::names::TUNNEL_TAKEN;
 use serde_json::Value;
 
+use self::login_marks::LoginMarks;
 use self::other_clusters::Others;
 use super::registration::TunnelRegistry;
 use super::step::{Flow, end, may_land, send};
@@ -56,6 +58,7 @@ pub(super) struct Rules {
     has_wide_guard: bool,
     /// Whether a peer runs such a release.
     has_older_peer: bool,
+    login_marks: LoginMarks,
     /// The live rules to retain for handovers.
     staying: RetainedRules,
     /// When to reconcile again if the rules end up in sync.
@@ -91,7 +94,7 @@ impl Unit for Rules {
         takeover::yield_to_resource(&self.source, &self.tunnel.id, seen, cx)?;
         if self.write.is_none() {
             self.read(seen, cx)?;
-            self.learn_served_hosts(cx)?;
+            self.learn_served_hosts(seen, cx)?;
             self.check_ca_files(seen, cx)?;
             self.keep_for_balancers(cx);
         }
@@ -116,20 +119,19 @@ impl Unit for Rules {
         write.removal = None;
         cx.wait_for_predecessor(seen)?;
         let (live, writer) = (self.live.as_ref().map(|answer| &answer["config"]), seen.writer(&self.source)?);
-        if self.has_older_peer {
-            let mut rules = Vec::from_iter(write.assembled.rules.iter().map(Rule::to_json));
-            replace_expression(&mut rules, EXPRESSION, FORMER_EXPRESSION);
+        let (rules, marks) = (&write.assembled.rules, &self.login_marks);
+        if self.has_older_peer || rules.iter().any(|rule| marks.is_needed(rule)) {
+            let mut rules = Vec::from_iter(rules.iter().map(|rule| marks.json(rule)));
+            if self.has_older_peer {
+                replace_expression(&mut rules, EXPRESSION, FORMER_EXPRESSION);
+            }
             return send(writer.configuration(
                 &owned,
                 &NewConfig::new(live, &rules),
                 cx.index.is_preview(),
             )?);
         }
-        send(writer.configuration(
-            &owned,
-            &NewConfig::new(live, &write.assembled.rules),
-            cx.index.is_preview(),
-        )?)
+        send(writer.configuration(&owned, &NewConfig::new(live, rules), cx.index.is_preview())?)
     }
 
     fn absorb(&mut self, outcome: Outcome, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<()> {
@@ -193,6 +195,7 @@ impl Rules {
         let (Some(source), Some(view)) = (cx.index.source_of(id).cloned(), cx.index.view()) else {
             return end(NextCheck::Forget);
         };
+        let view = cx.index.store_holders(view, cx.wakes);
         let Some(served) = cx.index.served.get_mut(&source) else { return end(NextCheck::Forget) };
         let Some(tunnel) = served.tunnel.clone() else { return end(NextCheck::Forget) };
         served.may_hold = !served.rules.awaited.is_empty()
@@ -218,6 +221,7 @@ impl Rules {
             version: 0,
             has_wide_guard: false,
             has_older_peer: false,
+            login_marks: LoginMarks::default(),
             staying: RetainedRules::new(),
             next: NextCheck::Drift,
             write: None,
@@ -342,6 +346,7 @@ impl Rules {
                 (Vec::new(), 0..1)
             }
             Change::Nothing if self.has_wide_guard && self.has_older_peer => (Vec::new(), 0..1),
+            Change::Nothing if self.login_marks.differ(&assembled.rules) => (Vec::new(), 0..1),
             Change::Nothing => return self.in_sync(assembled, seen, cx),
             Change::Unknown(why) => {
                 return Err(ReconcileError::fault(format!("cannot read the tunnel's rules: {why}")).into());

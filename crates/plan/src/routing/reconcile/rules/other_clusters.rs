@@ -65,13 +65,14 @@ impl Rules {
             restore_order(&mut whole.rules, &live);
         }
         let sharing = registry.sharing(&whole.rules, &self.exposed, &live, &leaving, &mut left);
-        registry.register(&whole.rules, &self.exposed, &live, &left, differs)?;
+        let logins = registry.register(&whole.rules, &self.exposed, &live, &left, differs)?;
 
         let (mut notices, public_hosts) = (self.still_public(&left), public_hosts(&left));
         notices.extend(self.shared_by_accident(registry, cx));
         let hosts = left.rules.iter().filter_map(|(rule, _)| rule.host.map(str::to_owned)).collect();
         let kept = left.rules.first().map(|(_, why)| LeftRules { hosts, why: why.clone() });
         let leaving = left.leaving;
+        self.login_marks.set_logins(logins, &whole.rules, registry);
         self.note_kept_hosts(public_hosts, registry, seen, cx)?;
         self.store_for_other_units(leaving, has_backend, cx);
         let has_peers = registry.registry.peers().next().is_some();

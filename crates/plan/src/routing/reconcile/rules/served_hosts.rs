@@ -6,8 +6,8 @@ use super::Rules;
 use crate::NextCheck;
 use crate::limits::PUBLISHERS_WAIT;
 use crate::routing::index::Index;
-use crate::routing::index::tunnels::ManagedTunnel;
 use crate::routing::model::config::HostOwnership;
+use crate::routing::reconcile::Answers;
 use crate::routing::reconcile::step::{Flow, end};
 use crate::routing::reconcile::unit::UnitContext;
 use crate::routing::tunnel::host_ownership::{self, Served};
@@ -16,12 +16,14 @@ impl Rules {
     /// With `--host-ownership=namespace`, the snapshot is valid only once it is known which hosts every tunnel serves.
     pub(super) fn learn_served_hosts(
         &mut self,
+        seen: &Answers,
         UnitContext { index, wakes, resources, now, .. }: &mut UnitContext<'_>,
     ) -> Flow<()> {
         if index.config.host_ownership != HostOwnership::Namespace {
             return Ok(());
         }
         if self.last(index).is_some_and(|last| last.served_hosts.is_none()) {
+            index.load_holders(&self.view, seen)?;
             let view = index.view_without_host_ownership().unwrap_or_default();
             let all = view.exposed.iter().map(|one| &*one.exposed);
             let (live, domain) = (self.live_rules(), &index.config.cluster_domain);
@@ -33,14 +35,7 @@ impl Rules {
             index.wake_rules(wakes);
             return end(NextCheck::Wait);
         }
-        // A tunnel that cannot be read is not waited for, so that it does not block the others.
-        let is_unread = |one: &ManagedTunnel| {
-            one.rules.served_hosts.is_none()
-                && one.failure.is_none()
-                && one.rules.failure.is_none()
-                && !one.was_never_ours()
-        };
-        if index.served.values().any(is_unread) {
+        if index.has_unread_tunnel() {
             return end(NextCheck::Wait);
         }
         // A restart must not give a route the host that it was refused before.

@@ -1,0 +1,49 @@
+//! Agrees with the owner's other clusters on the namespace that holds each shared host of a zone.
+
+use super::{Answers, Flow, Records, UnitContext};
+use crate::registry::{Registry, RegistryRequest};
+use crate::routing::dns::LiveRecords;
+use crate::routing::index::Index;
+use crate::routing::model::HostOwnership;
+use crate::routing::reconcile::RegistryStage;
+
+impl Records {
+    /// Gives each shared host to the namespace that the registry lists, if that has a route for it here.
+    pub(super) fn follow_holders(&self, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<()> {
+        if cx.index.config.host_ownership != HostOwnership::Namespace || !cx.index.has_registry {
+            return Ok(());
+        }
+        cx.index.load_holders(&self.view, seen)?;
+        let registry = seen.registry(&self.account, RegistryStage::Cached, RegistryRequest::default())?;
+        for (name, host) in self.view.shared_hosts.iter().filter(|(name, _)| self.is_here(name)) {
+            if let Some(namespace) = registry.listed_holder(name, &host.namespaces) {
+                cx.index.follow_holder(name, namespace, cx.wakes);
+            }
+        }
+        Ok(())
+    }
+
+    /// Returns the objects for the holders of the zone's shared hosts in the registry. Only the cluster that serves a host may be
+    /// the first to list one, because a standby may have got another tenant's route before that of the holder.
+    pub(super) fn holder_objects(
+        &self,
+        index: &Index,
+        registry: &Registry,
+        live: &LiveRecords<'_>,
+    ) -> Vec<u64> {
+        let serves = |host: &str| match live.zone.addresses(host).iter().find_map(|record| record.tunnel()) {
+            Some(id) => self.tunnels.iter().any(|tunnel| tunnel.id.eq_ignore_ascii_case(&id)),
+            // As behind a load balancer, where the writer decides.
+            None => registry.senior().is_none_or(|senior| senior.id == registry.identity.id),
+        };
+        let mut objects = Vec::new();
+        for (host, namespace) in index.holders.routes.stored.iter().filter(|(host, _)| self.is_here(host)) {
+            let [shared, holder] = registry.host_holder(host, namespace);
+            if registry.is_listed_by_owner(holder) || (!registry.is_listed_by_sibling(shared) && serves(host))
+            {
+                objects.extend([shared, holder]);
+            }
+        }
+        objects
+    }
+}
