@@ -300,8 +300,9 @@ pub(crate) fn not_ready(subject: &str, lack: Lack) -> Standby {
 pub(crate) fn standby_state(registry: &Registry, serving: &Site, standby: &Site) -> Standby {
     let (cluster, Tunnel { name, rules, .. }) = (&serving.cluster, &serving.tunnel);
     let is_down = if serving.is_down() { ", which is down" } else { "" };
-    let subject =
-        format!("is served by {cluster} through tunnel {name:?}{is_down}; this cluster, its standby,");
+    let role =
+        if standby.priority > serving.priority { "which has the higher priority" } else { "its standby" };
+    let subject = format!("is served by {cluster} through tunnel {name:?}{is_down}; this cluster, {role},");
     let mut state = readiness(&subject, serving, standby);
     let own_places = &standby.tunnel.rules.served() | &standby.tunnel.rules.failing();
     state.served = if serving.is_down() {

@@ -9,7 +9,7 @@ use super::login_mark;
 use crate::dns::host;
 use crate::limits::MISSING_LOGINS_MAX;
 use crate::model::path::{Path, PathKind, covers};
-use crate::registry::{Cluster, Registry};
+use crate::registry::Registry;
 
 /// The host and the path expression of a rule. `None` matches all.
 pub(crate) type Place<'r> = (Option<&'r str>, Option<&'r str>);
@@ -24,16 +24,25 @@ enum Answer {
     Refusal,
 }
 
+/// What keeps strangers from a rule's backend.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Login {
+    None,
+    /// A cluster has registered a login, but the rule still forwards without it.
+    Pending,
+    /// The rule is closed, and only the registry says that this is for a login.
+    Registered,
+    /// The rule has a token check or the [`login_mark`], or forbids its requests.
+    Written,
+}
+
 /// One rule of a tunnel.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Rule {
     pub(crate) host: Option<String>,
     path: Option<String>,
     answer: Answer,
-    /// Whether it needs a login, is closed until that exists, or forbids its requests.
-    is_protected: bool,
-    /// Whether it is protected, or a cluster has registered a login for it and is about to write that.
-    needs_login: bool,
+    login: Login,
 }
 
 impl Rule {
@@ -55,24 +64,24 @@ impl Rule {
             };
             let access = json.pointer("/originRequest/access").or(config.pointer("/originRequest/access"));
             let has_check = access.is_some_and(|access| access["required"] == true);
-            let is_registered = || {
-                let login = registry.login(tunnel, host, path);
-                // A rule that forwards without the login of a long lost cluster is meant to be public.
-                let counts = |cluster: &&Cluster| status.is_some() || registry.is_alive(cluster);
-                registry.clusters.iter().filter(counts).any(|cluster| cluster.holds(login))
+            let login = match answer {
+                Answer::Refusal if matches!(status, Some("401" | "403")) => Login::Written,
+                Answer::Refusal => Login::None,
+                _ if has_check || login_mark::is_marked(json) => Login::Written,
+                _ if !registry.asks_for_login(tunnel, host, path) => Login::None,
+                _ if status.is_some() => Login::Registered,
+                _ => Login::Pending,
             };
-            let needs_login = match answer {
-                Answer::Refusal => matches!(status, Some("401" | "403")),
-                _ => has_check || login_mark::is_marked(json) || is_registered(),
-            };
-            let is_protected = needs_login && (has_check || status.is_some());
-            let (host, path) = (host.map(str::to_owned), path.map(str::to_owned));
-            (Self { host, path, answer, is_protected, needs_login }, service)
+            (Self { host: host.map(str::to_owned), path: path.map(str::to_owned), answer, login }, service)
         })
     }
 
+    fn is_protected(&self) -> bool {
+        matches!(self.login, Login::Registered | Login::Written)
+    }
+
     fn is_public(&self) -> bool {
-        self.answer != Answer::Refusal && !self.is_protected
+        self.answer != Answer::Refusal && !self.is_protected()
     }
 
     fn place(&self) -> Place<'_> {
@@ -117,8 +126,7 @@ pub(crate) struct Rules {
 impl Rules {
     /// Stands for traffic that no rule decides, such as that of a private route.
     pub(crate) fn unneeded() -> Self {
-        let all =
-            Rule { host: None, path: None, answer: Answer::Backend, is_protected: false, needs_login: false };
+        let all = Rule { host: None, path: None, answer: Answer::Backend, login: Login::None };
         Self { list: vec![all], namespaces: None }
     }
 
@@ -136,10 +144,19 @@ impl Rules {
         self.with(Answer::Failure)
     }
 
+    /// The places whose login would be lost with the registry records of their cluster.
+    pub(crate) fn unwritten_logins(&self) -> impl Iterator<Item = Place<'_>> {
+        self.list
+            .iter()
+            .filter(|rule| matches!(rule.login, Login::Pending | Login::Registered))
+            .map(Rule::place)
+    }
+
     /// Returns the rules that may answer a request without the login that the `serving` ones ask for. A failing rule counts,
     /// because its Service can appear at any time.
     fn without_login_of(&self, serving: &Self) -> impl Iterator<Item = &Rule> {
-        let protected = Vec::from_iter(serving.list.iter().enumerate().filter(|(_, rule)| rule.needs_login));
+        let protected =
+            Vec::from_iter(serving.list.iter().enumerate().filter(|(_, rule)| rule.login != Login::None));
         let candidates = if self.list == serving.list { &[] } else { self.list.as_slice() };
         let opens = move |(own_position, public): &(usize, &Rule)| {
             protected.iter().any(|(position, protected)| {
@@ -159,7 +176,7 @@ impl Rules {
     /// Returns the [`Registry::missing_login`] of each rule that lacks a login of the `serving` ones. One that is `noted` still
     /// counts after the serving tunnel has withdrawn its requests, until these rules get another login.
     pub(crate) fn missing_logins(&self, serving: &Self, registry: &Registry, noted: &[u64]) -> BTreeSet<u64> {
-        let protected = self.list.iter().filter(|rule| rule.is_protected).map(Rule::place);
+        let protected = self.list.iter().filter(|rule| rule.is_protected()).map(Rule::place);
         let logins = BTreeSet::from_iter(protected);
         let hash =
             |rule: &Rule| registry.missing_login([rule.place()].into_iter().chain(logins.iter().copied()));

@@ -108,10 +108,11 @@ impl Registry {
     pub(super) fn rejoined_warning(&self) -> Option<String> {
         let peer = self.siblings().max_by_key(|peer| peer.seniority())?;
         let (own, rejoined) = (self.identity.priority, self.registration.rejoined?);
-        if !self.has_rejoined() || own > peer.priority() && own == rejoined.configured {
+        let is_as_configured = own == rejoined.configured;
+        if !self.has_rejoined() || (is_as_configured && own > peer.priority()) {
             return None;
         }
-        let advice = if own == rejoined.configured && own < peer.priority() {
+        let advice = if is_as_configured && own < peer.priority() {
             "lower that cluster's --cluster-priority"
         } else {
             "give it a new --cluster-priority"

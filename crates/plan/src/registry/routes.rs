@@ -28,6 +28,26 @@ impl Registry {
         self.hash(&["login", tunnel, host.unwrap_or_default(), path.unwrap_or_default()])
     }
 
+    /// Returns the [`Entry::object`] with which a standby remembers a [`Self::login`] that the serving tunnel's rule does not show.
+    pub(crate) fn peer_login(&self, tunnel: &str, host: Option<&str>, path: Option<&str>) -> u64 {
+        self.hash(&["peer login", tunnel, host.unwrap_or_default(), path.unwrap_or_default()])
+    }
+
+    /// Returns true if a cluster that is alive asks for a login on a tunnel's rule. If no such cluster uses the tunnel, the logins
+    /// of lost and forgotten ones count.
+    pub(crate) fn asks_for_login(&self, tunnel: &str, host: Option<&str>, path: Option<&str>) -> bool {
+        let login = self.login(tunnel, host, path);
+        let mut asking = self.clusters.iter().filter(|cluster| cluster.holds(login)).peekable();
+        if asking.peek().is_none()
+            && self.own_entries_for(self.peer_login(tunnel, host, path)).next().is_none()
+        {
+            return false;
+        }
+        let is_in_use =
+            self.clusters.iter().any(|cluster| self.is_alive(cluster) && self.has_tunnel(cluster, tunnel));
+        !is_in_use || asking.any(|cluster| self.is_alive(cluster))
+    }
+
     /// Returns the [`Entry::object`] which says that a host's route has an adoption policy.
     pub(crate) fn adoption(&self, host: &str) -> u64 {
         self.hash(&["adopt", host])

@@ -48,8 +48,10 @@ impl TokenCheck {
 
 fn warning_about_peers(registry: &Registry) -> Option<String> {
     // A cluster that has rejoined has the priority of its peer, but needs other advice.
-    let equal = registry.equal_priority_warning().filter(|_| !registry.has_rejoined());
-    equal.or_else(|| registry.sibling_warning())
+    if registry.has_rejoined() {
+        return registry.sibling_warning();
+    }
+    registry.equal_priority_warning().or_else(|| registry.sibling_warning())
 }
 
 /// Only the operator knows whether its writes succeed, and it says so on the account.

@@ -13,6 +13,7 @@ use crate::simulation::history::{History, UNDER_WAY, before};
 /// Whether a change of a foreign object was asked for by an Ingress within the last seconds.
 pub(super) fn asked_for(facts: &History, change: &Change, seconds: i64) -> bool {
     match (change.object, &change.before) {
+        _ if is_of_earlier_controller(facts, change) => true,
         (ObjectKind::DnsRecord, Some(_)) if deletes_adopted_cname(facts, change, seconds) => true,
         (ObjectKind::DnsRecord, Some(record)) => {
             let host = text(record, "/name");
@@ -43,6 +44,33 @@ pub(super) fn asked_for(facts: &History, change: &Change, seconds: i64) -> bool 
         }
         _ => false,
     }
+}
+
+/// Whether the change concerns a host's records or tunnel that an earlier controller has left to this cluster: the CNAME points
+/// at a tunnel that the cluster has taken, and the ownership TXT record names that tunnel.
+fn is_of_earlier_controller(facts: &History, change: &Change) -> bool {
+    let earlier = facts.changes.iter().take_while(|other| other.at <= change.at);
+    let created = earlier.filter(|other| other.kind == ChangeKind::Create && other.who == OUT_OF_BAND);
+    let created = Vec::from_iter(created.filter_map(|other| other.after.as_ref()));
+    let is_taken = |id: &str| {
+        let mut versions =
+            facts.others_of("Lease").chain(facts.of_kind("Tunnel")).flat_map(|life| &life.versions);
+        versions
+            .any(|version| version.at <= change.at && annotation(&version.object, names::TUNNEL_TAKEN) == id)
+    };
+    created.iter().any(|cname| {
+        let Some(id) = text(cname, "/content").strip_suffix(".cfargotunnel.com") else { return false };
+        let Some(tunnel) = created.iter().find(|tunnel| tunnel["id"] == id) else { return false };
+        let name = format!("{}{}", names::ingress::MARK_PREFIX, text(cname, "/name"));
+        let names_tunnel = |txt: &Value| {
+            text(txt, "/content").replace('\\', "").contains(&format!("\"tunnel\":{}", tunnel["name"]))
+        };
+        let Some(txt) = created.iter().find(|txt| txt["name"] == name && names_tunnel(txt)) else {
+            return false;
+        };
+        let is_configuration = change.object == ObjectKind::TunnelConfiguration && change.id == id;
+        is_taken(id) && (is_configuration || cname["id"] == change.id || txt["id"] == change.id)
+    })
 }
 
 /// Where a mark of ours stands, a CNAME of others is put back to where the host leads.

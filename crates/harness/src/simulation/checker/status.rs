@@ -70,6 +70,7 @@ pub(super) fn repeated_events(facts: &History) -> Vec<String> {
             Reason::ConnectorConflict.name(),
             Reason::ConnectorUnavailable.name(),
             Reason::DeploymentNeeded.name(),
+            Reason::DriftBehind.name(),
             Reason::DriftCorrected.name(),
             Reason::FieldConflict.name(),
             Reason::GuardSkipped.name(),

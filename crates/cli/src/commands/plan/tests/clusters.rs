@@ -77,6 +77,23 @@ fn a_narrowed_rule_is_shown_as_kept_for_the_cluster_that_holds_it() {
 }
 
 #[test]
+fn a_misspelled_login_moves_no_host_and_its_closed_rule_is_then_in_sync() {
+    let misspelled = include_str!("../../../../../../scenarios/ingress/web.yaml")
+        .replace("namespace: default", "namespace: default\n  annotations: {kflare.dev/access: wbe}");
+    let planned = async |world: &World| {
+        let findings = ask(world, Ask::apply(&misspelled)).await.unwrap();
+        text::render(&findings, Style { colour: false, verbose: true, columns: None })
+    };
+    with_runner(&format!("{STANDBY}\ncluster main"), async |runner| {
+        let text = planned(&runner.world).await;
+        assert!(text.contains("http_status:503") && !text.contains("cfargotunnel.com"), "{text}");
+        perform(runner, "annotate ingress/web kflare.dev/access=wbe\nadvance 1m").await;
+        let text = planned(&runner.world).await;
+        assert!(!text.lines().any(|line| line.trim_start().starts_with("- ")), "{text}");
+    });
+}
+
+#[test]
 fn a_plan_waits_for_one_timeout() {
     for path in [None, Some("dns_records".to_owned())] {
         beside_serving_cluster("crash", async |world| {

@@ -1,6 +1,6 @@
 //! Agrees with the owner's other clusters on the namespace that holds each shared host of a zone.
 
-use super::{Answers, Flow, Records, UnitContext};
+use super::{Answers, Flow, Placements, Records, UnitContext};
 use crate::registry::{Registry, RegistryRequest};
 use crate::routing::dns::LiveRecords;
 use crate::routing::index::Index;
@@ -17,6 +17,25 @@ impl Records {
         let registry = seen.registry(&self.account, RegistryStage::Cached, RegistryRequest::default())?;
         for (name, host) in self.view.shared_hosts.iter().filter(|(name, _)| self.is_here(name)) {
             if let Some(namespace) = registry.listed_holder(name, &host.namespaces) {
+                cx.index.follow_holder(name, namespace, cx.wakes);
+            }
+        }
+        Ok(())
+    }
+
+    /// Gives each shared host that the registry does not list to the one namespace for which a peer serves it. That peer has
+    /// no rival for the host yet, and so no reason to list its holder.
+    pub(super) fn follow_serving_peers(
+        &self,
+        placements: &Placements,
+        seen: &Answers,
+        cx: &mut UnitContext<'_>,
+    ) -> Flow<()> {
+        for (name, host) in &self.view.shared_hosts {
+            let Some(namespace) = placements.sole_namespaces.get(name) else { continue };
+            let registry = seen.registry(&self.account, RegistryStage::Cached, RegistryRequest::default())?;
+            if host.namespaces.contains(namespace) && registry.listed_holder(name, &host.namespaces).is_none()
+            {
                 cx.index.follow_holder(name, namespace, cx.wakes);
             }
         }

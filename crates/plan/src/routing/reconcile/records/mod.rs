@@ -108,7 +108,9 @@ impl Unit for Records {
         if self.planned.is_none() {
             self.apply_marks(seen, cx)?;
             self.follow_holders(seen, cx)?;
-            self.planned = Some(self.plan(seen, cx)?);
+            let planned = self.plan(seen, cx)?;
+            self.follow_serving_peers(&planned.placements, seen, cx)?;
+            self.planned = Some(planned);
         }
         if !self.is_sending {
             self.hold_moves(seen, cx)?;
@@ -192,12 +194,16 @@ impl Records {
 
     /// Until kflare owns a tunnel in the account, records are read only to prove ownership.
     fn snapshot(zone: &str, class: Class, time: Timestamp, cx: &mut UnitContext<'_>) -> Flow<Self> {
-        let (view, index) = (cx.index.view(), &*cx.index);
-        let Some((account, facts)) = index.zone(zone) else { return end(NextCheck::Forget) };
-        if index.config.host_ownership == HostOwnership::Namespace && index.has_unread_tunnel() {
-            // Only the live rules say which routes may use their hosts. Their reconcile queues this one.
+        if cx.index.config.host_ownership == HostOwnership::Namespace
+            && cx.index.has_unread_tunnel()
+            && cx.index.zone(zone).is_some()
+        {
+            // Only the live rules say which routes may use their hosts. Their reconcile queues a zone without a digest.
+            cx.index.records.entry(zone.to_owned()).or_default().desired_digest = None;
             return end(NextCheck::Wait);
         }
+        let (view, index) = (cx.index.view(), &*cx.index);
+        let Some((account, facts)) = index.zone(zone) else { return end(NextCheck::Forget) };
         let asks = |(source, served): (&TunnelSource, &ManagedTunnel)| match &served.taken {
             TunnelOwnership::Asked { zones, .. } if zones.contains(zone) => {
                 Some((source.clone(), served.tunnel.clone()?))

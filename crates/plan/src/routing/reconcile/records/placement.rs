@@ -28,12 +28,14 @@ pub(super) struct Placements {
     pub(super) standbys: BTreeMap<String, Standby>,
     /// The number of hosts that this cluster serves although a peer with a higher priority holds them.
     pub(super) on_standby: usize,
+    /// For each host that a peer serves for a single namespace: that namespace.
+    pub(super) sole_namespaces: BTreeMap<String, String>,
     /// For each host that moves: the Event that follows the write.
     pub(super) moves: BTreeMap<String, Standby>,
     /// The tunnels that the decisions depend on.
     pub(super) connections: BTreeMap<String, Connection>,
-    /// The objects to register: the peers' tunnels that serve hosts, the hosts that this cluster could not take, and the Services
-    /// without which it took others.
+    /// The objects to register: the peers' tunnels that serve hosts with their unwritten logins, the hosts that this cluster
+    /// could not take, and the Services without which it took others.
     pub(super) notes: BTreeSet<u64>,
     /// What becomes of the hosts on this cluster's tunnels that it has given up, and that no standby takes now.
     pub(super) withdrawals: BTreeMap<String, Withdrawal>,
@@ -253,6 +255,7 @@ impl<'a> Placer<'a> {
         }
         self.result.notes.insert(registry.peer_tunnel(tunnel));
         let (mut serving, standby) = (self.peer_site(host, tunnel, peer)?, self.own_site(host, &own.id)?);
+        self.learn_from(host, &serving.tunnel);
         if let Some(priority) = unregistered {
             (serving.priority, serving.cluster) = (priority, "a cluster that is not registered".to_owned());
         }
@@ -272,6 +275,17 @@ impl<'a> Placer<'a> {
             }
         }
         Ok(())
+    }
+
+    /// Notes what the rules of the `serving` tunnel say about a host, and this standby must still know once it serves that.
+    fn learn_from(&mut self, host: &str, Tunnel { id, rules, .. }: &Tunnel) {
+        let logins = rules.unwritten_logins().map(|(host, path)| self.registry.peer_login(id, host, path));
+        self.result.notes.extend(logins);
+        if let Some(namespaces) = rules.namespaces.as_ref().filter(|namespaces| namespaces.len() == 1) {
+            self.result
+                .sole_namespaces
+                .extend(namespaces.first().map(|only| (host.to_owned(), only.clone())));
+        }
     }
 
     /// Returns the priority of a peer that has taken a host from this cluster, and has no room for its records.

@@ -73,17 +73,17 @@ impl Rules {
         {
             replace_expression(rules, FORMER_EXPRESSION, EXPRESSION);
         }
-        self.version = answer["version"].as_i64().unwrap_or_default();
-        if let Some(predicted) = &mut cx.index.predicted {
-            let copy =
-                || self.live.as_ref().map_or(Lookup::Missing, |it| Lookup::Found(it["config"].clone()));
-            predicted.configurations.entry(self.tunnel.id.clone()).or_insert_with(copy);
-        }
         if self.live_rules().iter().any(login_mark::is_marked)
             && let Some(answer) = &mut self.live
             && let Value::Array(rules) = &mut Arc::make_mut(answer)["config"]["ingress"]
         {
             self.login_marks = LoginMarks::take_from(rules);
+        }
+        self.version = answer["version"].as_i64().unwrap_or_default();
+        if let Some(predicted) = &mut cx.index.predicted {
+            let copy =
+                || self.live.as_ref().map_or(Lookup::Missing, |it| Lookup::Found(it["config"].clone()));
+            predicted.configurations.entry(self.tunnel.id.clone()).or_insert_with(copy);
         }
         if self.version < written {
             // A deleted tunnel permanently responds as if it never had rules.
