@@ -47,7 +47,11 @@ pub(in crate::simulation) fn target(object: &Value) -> Option<&str> {
 
 /// Returns what a tunnel's rules did with each of the [`PATHS`] of a host at some time.
 fn answers(changes: &[Change], tunnel: &str, host: &str, time: Timestamp) -> [Answer; PATHS.len()] {
-    let is_its = |change: &&Change| change.object == ObjectKind::TunnelConfiguration && change.id == tunnel;
+    // The deletion of a tunnel ends its rules.
+    let is_its = |change: &&Change| {
+        change.id == tunnel
+            && (change.object == ObjectKind::TunnelConfiguration || change.kind == ChangeKind::Delete)
+    };
     let last = changes.iter().filter(is_its).rfind(|change| change.at <= time);
     let config = last.and_then(|change| change.after.as_ref()).map_or(&Value::Null, |after| &after["config"]);
     let Ok(rules) = Configuration::read(config) else { return [Answer::NotFound; PATHS.len()] };
