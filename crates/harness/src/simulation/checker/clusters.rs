@@ -314,9 +314,10 @@ fn among(all: &[Cluster<'_>]) -> Vec<String> {
             };
             let Some(life) = victim(SLACK[0]) else { continue };
             let is_inexact = || all.iter().any(|it| it.facts.disturbances.unseen_since(change.at).is_some());
-            // A cluster that has held an object for so long beside a lost one has had its owner ID renamed.
+            // A cluster that held an object so long ago beside a lost one has had its owner ID renamed since.
+            let long_ago = || Change { at: before(change.at, ALIVE), ..change.clone() };
             let is_of_other_owner =
-                || other.owner() != writer.owner() && writer.holder(change, ALIVE).is_none();
+                || other.owner() != writer.owner() && writer.holder(&long_ago(), SLACK[0]).is_none();
             if (other.is_alive(change) || is_of_other_owner())
                 && !writer.has_taken_from(other)
                 && !Excuse::Race.covers(is_inexact() && victim(SLACK[1]).is_none())
