@@ -122,6 +122,30 @@ fn a_write_to_a_foreign_object_is_detected_unless_a_resource_adopted_it() {
 }
 
 #[test]
+fn the_cname_of_an_earlier_controller_is_foreign_unless_its_txt_names_the_taken_tunnel() {
+    let broken = |named_tunnel: &str, taken_tunnel: &str| {
+        let created = |id: &str, object: Value| Change {
+            after: Some(object),
+            ..change(0, id, OUT_OF_BAND, None, Some("x"))
+        };
+        let content = json!({ "tunnel": named_tunnel }).to_string();
+        let changes = vec![
+            created("t1", json!({ "id": "t1", "name": "edge" })),
+            created("r1", json!({ "id": "r1", "name": "a.example.com", "content": "t1.cfargotunnel.com" })),
+            created("r2", json!({ "id": "r2", "name": "_ctic_managed.a.example.com", "content": content })),
+            change(50, "r1", TOKEN_ID, Some("x"), None),
+        ];
+        let mut tunnel = annotated("kflare.dev/tunnel-taken", taken_tunnel);
+        merge(&mut tunnel, &json!({ "metadata": { "uid": "u2" } }));
+        let versions = vec![version(10, Author::Client, "Tunnel", tunnel)];
+        ownership::unmanaged_writes(&History::new(versions, changes)).len()
+    };
+    assert_eq!(broken("edge", "t1"), 0);
+    assert_eq!(broken("other", "t1"), 1);
+    assert_eq!(broken("edge", "t2"), 1);
+}
+
+#[test]
 fn a_record_that_no_custom_domain_asked_to_replace_is_detected() {
     let broken = |policy: &str, hostname: &str, record_type: &str| {
         let mut deletion = change(50, "r1", TOKEN_ID, Some("x"), None);
