@@ -1,4 +1,7 @@
-//! Runs each scenario under `scenarios/` as a test of its own, named `FOLDER/FILE`, and compares it with its golden file.
+//! Runs each scenario under `scenarios/` as a test of its own, named `FOLDER/FILE`, and checks its output.
+//!
+//! The expected output of a step stands below it, in comments that begin with `#>`. A generated scenario belongs to the
+//! generator, so its transcript is in a `.golden` file beside it.
 //!
 //! The tests are listed at run time, so adding or editing a scenario compiles nothing.
 
@@ -7,18 +10,21 @@
 #[path = "it/repository.rs"]
 mod repository;
 
+use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
-use harness::scenario::{Mode, run_file};
+use harness::scenario::{Mode, Script, run_file};
 use libtest_mimic::{Arguments, Failed, Trial};
 use operator::Portions;
 
-/// Set to 1 to rewrite the golden files. Read their diff before you commit it.
+/// Set to 1 to rewrite the expected output. Read the diff before you commit it.
 const UPDATE: &str = "UPDATE_GOLDENS";
-/// A longer golden file is too long to review.
-const GOLDEN_LINES_MAX: usize = 200;
+/// Begins each line of a step's output.
+const OUTPUT: &str = "#>";
+/// A longer transcript is too long to review.
+const TRANSCRIPT_LINES_MAX: usize = 200;
 /// Guards [`has_batch`]: if fewer scenarios match, it no longer recognises batches.
 const WITH_BATCH_MIN: usize = 10;
 
@@ -44,46 +50,83 @@ fn check(path: &Path) -> Result<(), String> {
         watch_timeouts: is_full,
         ..Mode::default()
     };
-    let transcript = run(path, mode)?;
-    let lines = transcript.lines().count();
-    if lines > GOLDEN_LINES_MAX {
-        return Err(format!(
-            "the transcript has {lines} lines, more than {GOLDEN_LINES_MAX}: split the scenario"
-        ));
-    }
-    let golden = path.with_extension("golden");
+    let actual = run(path, mode)?;
+    let file = expected_file(path);
     if std::env::var(UPDATE).is_ok_and(|value| value == "1") {
-        fs::write(&golden, &transcript).map_err(|error| error.to_string())?;
+        fs::write(&file, &actual).map_err(|error| error.to_string())?;
     }
-    let expected = fs::read_to_string(&golden)
+    let expected = fs::read_to_string(&file)
         .map_err(|_| format!("there is no golden file; run with {UPDATE}=1 and read what it writes"))?;
-    compare(&expected, &transcript)?;
+    compare(&expected, &actual)?;
     if has_batch(path) && is_full {
         // A large zone is reconciled in portions, which must not change the result. A plain `cargo test` omits this run.
         let mode = Mode { portions: Portions { size: 1, ..Portions::default() }, ..mode };
-        let in_portions = run(path, mode).and_then(|transcript| compare(&expected, &transcript));
+        let in_portions = run(path, mode).and_then(|actual| compare(&expected, &actual));
         in_portions.map_err(|error| format!("in portions of one record, {error}"))?;
     }
     Ok(())
 }
 
+fn is_generated(path: &Path) -> bool {
+    path.parent().unwrap().ends_with("stock")
+}
+
+fn expected_file(path: &Path) -> PathBuf {
+    if is_generated(path) { path.with_extension("golden") } else { path.to_owned() }
+}
+
+/// Runs the scenario, and returns the text that its [`expected_file`] should have.
 fn run(path: &Path, mode: Mode) -> Result<String, String> {
-    run_file(path, mode).map(|finished| finished.transcript).map_err(|error| error.to_string())
+    let transcript = run_file(path, mode).map_err(|error| error.to_string())?.transcript;
+    let lines = transcript.lines().count();
+    if lines > TRANSCRIPT_LINES_MAX {
+        return Err(format!(
+            "the transcript has {lines} lines, more than {TRANSCRIPT_LINES_MAX}: split the scenario"
+        ));
+    }
+    Ok(if is_generated(path) { transcript } else { with_output(path, &transcript) })
+}
+
+/// The scenario's text, with the output of each step in place of the earlier one.
+fn with_output(path: &Path, transcript: &str) -> String {
+    let script = Script::read(path).unwrap();
+    let world = script.world.iter().map(|(line, _)| *line);
+    let mut step_lines = world.chain(script.steps.iter().map(|step| step.line));
+    let mut outputs: BTreeMap<usize, Vec<&str>> = BTreeMap::new();
+    let mut step_line = 0;
+    for line in transcript.lines() {
+        if line.starts_with("> ") {
+            step_line = step_lines.next().unwrap();
+        } else {
+            outputs.entry(step_line).or_default().push(line.strip_prefix("  ").unwrap_or(line));
+        }
+    }
+
+    let mut lines = Vec::new();
+    for (line, number) in fs::read_to_string(path).unwrap().lines().zip(1..) {
+        if !line.starts_with(OUTPUT) {
+            lines.push(format!("{line}\n"));
+        }
+        for output in outputs.get(&number).into_iter().flatten() {
+            lines.push(format!("{OUTPUT} {output}\n"));
+        }
+    }
+    lines.concat()
 }
 
 /// Whether several records of one zone are reconciled together in this scenario.
 fn has_batch(path: &Path) -> bool {
-    fs::read_to_string(path.with_extension("golden")).is_ok_and(|text| text.contains("/dns_records/batch"))
+    fs::read_to_string(expected_file(path)).is_ok_and(|text| text.contains("/dns_records/batch"))
 }
 
-fn compare(expected: &str, transcript: &str) -> Result<(), String> {
-    match expected.lines().zip(transcript.lines()).find(|(old, new)| old != new) {
-        Some((old, new)) => {
-            Err(format!("the transcript differs from the golden file:\n  - {old}\n  + {new}"))
-        }
-        None if expected != transcript => {
-            Err("the transcript is longer or shorter than the golden file".into())
-        }
-        None => Ok(()),
+fn compare(expected: &str, actual: &str) -> Result<(), String> {
+    if expected == actual {
+        return Ok(());
     }
+    let same = expected.lines().zip(actual.lines()).take_while(|(old, new)| old == new).count();
+    let [old, new] = [expected, actual].map(|text| text.lines().nth(same).unwrap_or("(the end)"));
+    Err(format!(
+        "the output differs at line {}; to accept it, run with {UPDATE}=1:\n  - {old}\n  + {new}",
+        same + 1
+    ))
 }

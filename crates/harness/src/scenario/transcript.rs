@@ -1,5 +1,5 @@
 //! Builds the transcript of a scenario: each command, the Cloudflare writes that it caused, and the conditions that
-//! changed. The output is sorted and contains no wall-clock times, so that it can be compared with a golden file.
+//! changed. The output is sorted and contains no wall-clock times, so that a test can compare it.
 
 use std::collections::BTreeMap;
 use std::fmt::Write;
