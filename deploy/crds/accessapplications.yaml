@@ -1,10 +1,10 @@
-# Generated from kinds/access_application.toml (sha256 a7063086b9a23ef7d7d25f0455aa5282a3ee78e0ab76335b1ae09ee4317e2a83) by kindgen, do not edit.
+# Generated from kinds/access_application.toml by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/access_application.toml (sha256 a7063086b9a23ef7d7d25f0455aa5282a3ee78e0ab76335b1ae09ee4317e2a83) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/access_application.toml by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: accessapplications.kflare.dev
 spec:

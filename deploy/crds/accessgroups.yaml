@@ -1,10 +1,10 @@
-# Generated from kinds/access_group.toml (sha256 4fdfa5e298ef7cbd937f514605001c736e7be336ed6babcbbe673310d12e5ad4) by kindgen, do not edit.
+# Generated from kinds/access_group.toml by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/access_group.toml (sha256 4fdfa5e298ef7cbd937f514605001c736e7be336ed6babcbbe673310d12e5ad4) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/access_group.toml by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: accessgroups.kflare.dev
 spec:

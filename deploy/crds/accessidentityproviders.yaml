@@ -1,10 +1,10 @@
-# Generated from kinds/access_identity_provider.toml (sha256 421eb6c8bac1a8859a3d99d2a6b1a4a9bf13634894dac36df1ac47b6c3b17543) by kindgen, do not edit.
+# Generated from kinds/access_identity_provider.toml by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/access_identity_provider.toml (sha256 421eb6c8bac1a8859a3d99d2a6b1a4a9bf13634894dac36df1ac47b6c3b17543) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/access_identity_provider.toml by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: accessidentityproviders.kflare.dev
 spec:

@@ -1,10 +1,10 @@
-# Generated from kinds/access_policy.toml (sha256 0a2121222ccde68f20d45333c5dfa0f2b7946d600726af6f9750d16b9da19cf1) by kindgen, do not edit.
+# Generated from kinds/access_policy.toml by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/access_policy.toml (sha256 0a2121222ccde68f20d45333c5dfa0f2b7946d600726af6f9750d16b9da19cf1) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/access_policy.toml by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: accesspolicies.kflare.dev
 spec:

@@ -1,10 +1,10 @@
-# Generated from kinds/access_service_token.toml (sha256 8213b9eb8158feee30157bd017d6b0e8be81af9627c4c015ced9feadec4262c8) by kindgen, do not edit.
+# Generated from kinds/access_service_token.toml by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/access_service_token.toml (sha256 8213b9eb8158feee30157bd017d6b0e8be81af9627c4c015ced9feadec4262c8) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/access_service_token.toml by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: accessservicetokens.kflare.dev
 spec:

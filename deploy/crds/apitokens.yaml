@@ -1,10 +1,10 @@
-# Generated from kinds/api_token.toml (sha256 b9660d05956af974ed452b8b33010a4827e207429314fc00091e19a53d7a6402) by kindgen, do not edit.
+# Generated from kinds/api_token.toml by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/api_token.toml (sha256 b9660d05956af974ed452b8b33010a4827e207429314fc00091e19a53d7a6402) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/api_token.toml by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: apitokens.kflare.dev
 spec:

@@ -1,10 +1,10 @@
-# Generated from kinds/bot_management.toml (sha256 085306e553d9a1f2a015a6fca460df380e6a7c28954c64aa783bae518ce627ba) by kindgen, do not edit.
+# Generated from kinds/bot_management.toml by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/bot_management.toml (sha256 085306e553d9a1f2a015a6fca460df380e6a7c28954c64aa783bae518ce627ba) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/bot_management.toml by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: botmanagements.kflare.dev
 spec:

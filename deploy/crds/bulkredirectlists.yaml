@@ -1,10 +1,10 @@
-# Generated from kinds/bulk_redirect_list.toml (sha256 ebb99ac2da979e6d6aad5749129d11894be03bbb44fab20c593bad2d5f28dccb) by kindgen, do not edit.
+# Generated from kinds/bulk_redirect_list.toml by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/bulk_redirect_list.toml (sha256 ebb99ac2da979e6d6aad5749129d11894be03bbb44fab20c593bad2d5f28dccb) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/bulk_redirect_list.toml by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: bulkredirectlists.kflare.dev
 spec:

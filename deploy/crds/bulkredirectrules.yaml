@@ -1,10 +1,10 @@
-# Generated from kinds/bulk_redirect_rule.toml (sha256 5cc8c17bc74f78af918821a34ba823c88290f12b5f480779919dc594f651ed49) by kindgen, do not edit.
+# Generated from kinds/bulk_redirect_rule.toml by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/bulk_redirect_rule.toml (sha256 5cc8c17bc74f78af918821a34ba823c88290f12b5f480779919dc594f651ed49) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/bulk_redirect_rule.toml by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: bulkredirectrules.kflare.dev
 spec:

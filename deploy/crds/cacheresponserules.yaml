@@ -1,10 +1,10 @@
-# Generated from kinds/cache_response_rule.toml (sha256 d2663ab948604290f0f4097aca5cd3083b2ae7edaef17fd67e4751c60dc5f677) by kindgen, do not edit.
+# Generated from kinds/cache_response_rule.toml by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/cache_response_rule.toml (sha256 d2663ab948604290f0f4097aca5cd3083b2ae7edaef17fd67e4751c60dc5f677) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/cache_response_rule.toml by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: cacheresponserules.kflare.dev
 spec:

@@ -1,10 +1,10 @@
-# Generated from kinds/cache_rule.toml (sha256 2940c08f1a26dc6cee8589b9db78f35269fefaac73fe65a5973c2e88a5433b0d) by kindgen, do not edit.
+# Generated from kinds/cache_rule.toml by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/cache_rule.toml (sha256 2940c08f1a26dc6cee8589b9db78f35269fefaac73fe65a5973c2e88a5433b0d) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/cache_rule.toml by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: cacherules.kflare.dev
 spec:

@@ -1,10 +1,10 @@
-# Generated from kinds/cloudflare_account.toml (sha256 f8282cbc78a875b12911edc61d608d6b4f8bcc229673a01a0875616a7bc842fa) by kindgen, do not edit.
+# Generated from kinds/cloudflare_account.toml by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/cloudflare_account.toml (sha256 f8282cbc78a875b12911edc61d608d6b4f8bcc229673a01a0875616a7bc842fa) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/cloudflare_account.toml by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: cloudflareaccounts.kflare.dev
 spec:

@@ -1,10 +1,10 @@
-# Generated from kinds/compression_rule.toml (sha256 adc8653751abb71511ffb5bc7c5c8f02d3e0987bcab6b42922271f27daf8f349) by kindgen, do not edit.
+# Generated from kinds/compression_rule.toml by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/compression_rule.toml (sha256 adc8653751abb71511ffb5bc7c5c8f02d3e0987bcab6b42922271f27daf8f349) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/compression_rule.toml by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: compressionrules.kflare.dev
 spec:

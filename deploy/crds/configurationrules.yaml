@@ -1,10 +1,10 @@
-# Generated from kinds/configuration_rule.toml (sha256 0a8998c945eaade4b0a49f71bdc2cd7f699c7704a976ba5c7e3c4f745c7a1e64) by kindgen, do not edit.
+# Generated from kinds/configuration_rule.toml by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/configuration_rule.toml (sha256 0a8998c945eaade4b0a49f71bdc2cd7f699c7704a976ba5c7e3c4f745c7a1e64) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/configuration_rule.toml by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: configurationrules.kflare.dev
 spec:

@@ -1,10 +1,10 @@
-# Generated from kinds/custom_error_rule.toml (sha256 ed18a58a5fca153003e23e513af4170b2feaf407c3f9fdf2a6d6ef6556c66801) by kindgen, do not edit.
+# Generated from kinds/custom_error_rule.toml by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/custom_error_rule.toml (sha256 ed18a58a5fca153003e23e513af4170b2feaf407c3f9fdf2a6d6ef6556c66801) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/custom_error_rule.toml by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: customerrorrules.kflare.dev
 spec:

@@ -1,10 +1,10 @@
-# Generated from kinds/d1_database.toml (sha256 2bcc312f8cd2638c46f62897e3ac281ab9d9abf64dda627f5f9e2231d01a69fb) by kindgen, do not edit.
+# Generated from kinds/d1_database.toml by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/d1_database.toml (sha256 2bcc312f8cd2638c46f62897e3ac281ab9d9abf64dda627f5f9e2231d01a69fb) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/d1_database.toml by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: d1databases.kflare.dev
 spec:

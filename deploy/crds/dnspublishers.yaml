@@ -1,10 +1,10 @@
-# Generated from kinds/dns_publisher.toml (sha256 23f653b2fc7b8ac3c81333ef1c5fef95f830824279310b0f47b09de7284d151b) by kindgen, do not edit.
+# Generated from kinds/dns_publisher.toml by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/dns_publisher.toml (sha256 23f653b2fc7b8ac3c81333ef1c5fef95f830824279310b0f47b09de7284d151b) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/dns_publisher.toml by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: dnspublishers.kflare.dev
 spec:

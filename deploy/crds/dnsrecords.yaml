@@ -1,10 +1,10 @@
-# Generated from kinds/dns_record.toml (sha256 5258c38bdc0d06e1368eeeee3af0ac848c03b5a55046bb1b228380d0aebae27d) by kindgen, do not edit.
+# Generated from kinds/dns_record.toml by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/dns_record.toml (sha256 5258c38bdc0d06e1368eeeee3af0ac848c03b5a55046bb1b228380d0aebae27d) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/dns_record.toml by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: dnsrecords.kflare.dev
 spec:

@@ -1,10 +1,10 @@
-# Generated from kinds/email_routing_address.toml (sha256 559f78a69e00963b8a2c358bb8c311e9ce934b24bd705d4bb6a70d4a81b2dd30) by kindgen, do not edit.
+# Generated from kinds/email_routing_address.toml by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/email_routing_address.toml (sha256 559f78a69e00963b8a2c358bb8c311e9ce934b24bd705d4bb6a70d4a81b2dd30) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/email_routing_address.toml by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: emailroutingaddresses.kflare.dev
 spec:

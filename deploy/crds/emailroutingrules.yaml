@@ -1,10 +1,10 @@
-# Generated from kinds/email_routing_rule.toml (sha256 86f3d12c99fa2cb6622cc36a7366e784c0b0559c31d993df9f1c9dd6faf7a0cf) by kindgen, do not edit.
+# Generated from kinds/email_routing_rule.toml by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/email_routing_rule.toml (sha256 86f3d12c99fa2cb6622cc36a7366e784c0b0559c31d993df9f1c9dd6faf7a0cf) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/email_routing_rule.toml by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: emailroutingrules.kflare.dev
 spec:

@@ -1,10 +1,10 @@
-# Generated from kinds/email_routing.toml (sha256 4a1bc06f2c53c641e59f285d94c18a9c5490ee7f021a6dba32e7e959ccad6f9a) by kindgen, do not edit.
+# Generated from kinds/email_routing.toml by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/email_routing.toml (sha256 4a1bc06f2c53c641e59f285d94c18a9c5490ee7f021a6dba32e7e959ccad6f9a) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/email_routing.toml by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: emailroutings.kflare.dev
 spec:

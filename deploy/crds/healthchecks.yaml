@@ -1,10 +1,10 @@
-# Generated from kinds/health_check.toml (sha256 6518823d902e53ae432cce0a73e0a24633332ced3ded34e569a7ce15888d49d7) by kindgen, do not edit.
+# Generated from kinds/health_check.toml by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/health_check.toml (sha256 6518823d902e53ae432cce0a73e0a24633332ced3ded34e569a7ce15888d49d7) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/health_check.toml by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: healthchecks.kflare.dev
 spec:

@@ -1,10 +1,10 @@
-# Generated from kinds/hyperdrive.toml (sha256 b1005eadd1360f417dfb8a2510208e9ddbf1b7414c38b6d40f8a1832f60eed4b) by kindgen, do not edit.
+# Generated from kinds/hyperdrive.toml by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/hyperdrive.toml (sha256 b1005eadd1360f417dfb8a2510208e9ddbf1b7414c38b6d40f8a1832f60eed4b) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/hyperdrive.toml by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: hyperdrives.kflare.dev
 spec:

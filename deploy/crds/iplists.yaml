@@ -1,10 +1,10 @@
-# Generated from kinds/ip_list.toml (sha256 4068ec6ecbb20e631ddd0848140bd6e9418bde2389b3b5c6b1e35c14a94ad4f7) by kindgen, do not edit.
+# Generated from kinds/ip_list.toml by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/ip_list.toml (sha256 4068ec6ecbb20e631ddd0848140bd6e9418bde2389b3b5c6b1e35c14a94ad4f7) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/ip_list.toml by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: iplists.kflare.dev
 spec:

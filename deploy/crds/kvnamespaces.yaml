@@ -1,10 +1,10 @@
-# Generated from kinds/kv_namespace.toml (sha256 fe87760ec3e2bcdfc57b8b8e12a78f89808ac25e5cc817936b528bfadaf68262) by kindgen, do not edit.
+# Generated from kinds/kv_namespace.toml by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/kv_namespace.toml (sha256 fe87760ec3e2bcdfc57b8b8e12a78f89808ac25e5cc817936b528bfadaf68262) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/kv_namespace.toml by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: kvnamespaces.kflare.dev
 spec:

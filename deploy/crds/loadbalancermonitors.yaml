@@ -1,10 +1,10 @@
-# Generated from kinds/load_balancer_monitor.toml (sha256 fa579883e31878a858871b0fb1ecf70db82d8e1bc4dadf8d0ec11d6479f342c5) by kindgen, do not edit.
+# Generated from kinds/load_balancer_monitor.toml by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/load_balancer_monitor.toml (sha256 fa579883e31878a858871b0fb1ecf70db82d8e1bc4dadf8d0ec11d6479f342c5) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/load_balancer_monitor.toml by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: loadbalancermonitors.kflare.dev
 spec:

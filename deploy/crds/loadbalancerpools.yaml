@@ -1,10 +1,10 @@
-# Generated from kinds/load_balancer_pool.toml (sha256 cda59b66f991e7db940a20a590cd0e58ef174805965f597367e762623ae67cd2) by kindgen, do not edit.
+# Generated from kinds/load_balancer_pool.toml by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/load_balancer_pool.toml (sha256 cda59b66f991e7db940a20a590cd0e58ef174805965f597367e762623ae67cd2) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/load_balancer_pool.toml by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: loadbalancerpools.kflare.dev
 spec:

@@ -1,10 +1,10 @@
-# Generated from kinds/load_balancer.toml (sha256 88bda455cd28395aba967fb99356a9676ac8dd2e4f8a56836e506a531b442a41) by kindgen, do not edit.
+# Generated from kinds/load_balancer.toml by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/load_balancer.toml (sha256 88bda455cd28395aba967fb99356a9676ac8dd2e4f8a56836e506a531b442a41) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/load_balancer.toml by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: loadbalancers.kflare.dev
 spec:

@@ -1,10 +1,10 @@
-# Generated from kinds/log_fields_rule.toml (sha256 73ec6f5aa1c4bed51cc321eeda46b3cac143e8a63bd253fb766788fbfdb85e36) by kindgen, do not edit.
+# Generated from kinds/log_fields_rule.toml by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/log_fields_rule.toml (sha256 73ec6f5aa1c4bed51cc321eeda46b3cac143e8a63bd253fb766788fbfdb85e36) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/log_fields_rule.toml by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: logfieldsrules.kflare.dev
 spec:

@@ -1,10 +1,10 @@
-# Generated from kinds/logpush_job.toml (sha256 aef241bb0368f79d1e88f356d52bd4513c16de6471690c5520310d98fbb61775) by kindgen, do not edit.
+# Generated from kinds/logpush_job.toml by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/logpush_job.toml (sha256 aef241bb0368f79d1e88f356d52bd4513c16de6471690c5520310d98fbb61775) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/logpush_job.toml by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: logpushjobs.kflare.dev
 spec:

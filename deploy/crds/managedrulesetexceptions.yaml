@@ -1,10 +1,10 @@
-# Generated from kinds/managed_ruleset_exception.toml (sha256 f7ad776666bc0e6a554dc37e55727028ad189db03f9ae041ed0b624686ac17c5) by kindgen, do not edit.
+# Generated from kinds/managed_ruleset_exception.toml by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/managed_ruleset_exception.toml (sha256 f7ad776666bc0e6a554dc37e55727028ad189db03f9ae041ed0b624686ac17c5) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/managed_ruleset_exception.toml by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: managedrulesetexceptions.kflare.dev
 spec:

@@ -1,10 +1,10 @@
-# Generated from kinds/managed_ruleset.toml (sha256 9fc178d81bf64d9768068bb60e83398b34c3acd4e9b249fb79a5d6f8854007e5) by kindgen, do not edit.
+# Generated from kinds/managed_ruleset.toml by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/managed_ruleset.toml (sha256 9fc178d81bf64d9768068bb60e83398b34c3acd4e9b249fb79a5d6f8854007e5) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/managed_ruleset.toml by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: managedrulesets.kflare.dev
 spec:

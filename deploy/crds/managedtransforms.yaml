@@ -1,10 +1,10 @@
-# Generated from kinds/managed_transform.toml (sha256 19fc9aa883192f7585392f5aefbeba40c8f310cbce51fc47d3a6f30426e194d7) by kindgen, do not edit.
+# Generated from kinds/managed_transform.toml by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/managed_transform.toml (sha256 19fc9aa883192f7585392f5aefbeba40c8f310cbce51fc47d3a6f30426e194d7) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/managed_transform.toml by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: managedtransforms.kflare.dev
 spec:

@@ -1,10 +1,10 @@
-# Generated from kinds/notification_policy.toml (sha256 d4b01b9e9c2917dd3428e7dfe77befe1627a86ad4d511f9103f4fbf697e83560) by kindgen, do not edit.
+# Generated from kinds/notification_policy.toml by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/notification_policy.toml (sha256 d4b01b9e9c2917dd3428e7dfe77befe1627a86ad4d511f9103f4fbf697e83560) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/notification_policy.toml by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: notificationpolicies.kflare.dev
 spec:

@@ -1,10 +1,10 @@
-# Generated from kinds/notification_webhook.toml (sha256 cbb56dcbd07b48e8ebabf10a78f8fa3f64935c7bfd49946f9288171559c8bcc5) by kindgen, do not edit.
+# Generated from kinds/notification_webhook.toml by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/notification_webhook.toml (sha256 cbb56dcbd07b48e8ebabf10a78f8fa3f64935c7bfd49946f9288171559c8bcc5) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/notification_webhook.toml by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: notificationwebhooks.kflare.dev
 spec:

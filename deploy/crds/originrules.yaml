@@ -1,10 +1,10 @@
-# Generated from kinds/origin_rule.toml (sha256 33b5bf5fba666f169d9c58232b1eff727086198a492d1fd86df1b7b6595b386e) by kindgen, do not edit.
+# Generated from kinds/origin_rule.toml by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/origin_rule.toml (sha256 33b5bf5fba666f169d9c58232b1eff727086198a492d1fd86df1b7b6595b386e) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/origin_rule.toml by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: originrules.kflare.dev
 spec:

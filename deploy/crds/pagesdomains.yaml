@@ -1,10 +1,10 @@
-# Generated from kinds/pages_domain.toml (sha256 8a13056f8bb3c05c629586cf85f929fa28282e7a331640872d5d11963bfdefb6) by kindgen, do not edit.
+# Generated from kinds/pages_domain.toml by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/pages_domain.toml (sha256 8a13056f8bb3c05c629586cf85f929fa28282e7a331640872d5d11963bfdefb6) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/pages_domain.toml by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: pagesdomains.kflare.dev
 spec:

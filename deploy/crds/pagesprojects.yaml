@@ -1,10 +1,10 @@
-# Generated from kinds/pages_project.toml (sha256 fc02eca594f673c8c346e6a3593e910309774ce19794fa197413afd8cd75c470) by kindgen, do not edit.
+# Generated from kinds/pages_project.toml by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/pages_project.toml (sha256 fc02eca594f673c8c346e6a3593e910309774ce19794fa197413afd8cd75c470) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/pages_project.toml by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: pagesprojects.kflare.dev
 spec:

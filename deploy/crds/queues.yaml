@@ -1,10 +1,10 @@
-# Generated from kinds/queue.toml (sha256 1a0b7a6bc40ec32c03088b9c79a065f915308d51e04e138ae4f39770cf730550) by kindgen, do not edit.
+# Generated from kinds/queue.toml by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/queue.toml (sha256 1a0b7a6bc40ec32c03088b9c79a065f915308d51e04e138ae4f39770cf730550) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/queue.toml by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: queues.kflare.dev
 spec:

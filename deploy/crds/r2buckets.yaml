@@ -1,10 +1,10 @@
-# Generated from kinds/r2_bucket.toml (sha256 d09ad5dba477b8847f93fd68345ee22ef960335d8699eb68d008bddbbfa5a3a1) by kindgen, do not edit.
+# Generated from kinds/r2_bucket.toml by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/r2_bucket.toml (sha256 d09ad5dba477b8847f93fd68345ee22ef960335d8699eb68d008bddbbfa5a3a1) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/r2_bucket.toml by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: r2buckets.kflare.dev
 spec:

@@ -1,10 +1,10 @@
-# Generated from kinds/r2_custom_domain.toml (sha256 bb54dc33a2b048dd80764750e9c37bb0493dc0bbeacaf98aeabb7a7e0941e616) by kindgen, do not edit.
+# Generated from kinds/r2_custom_domain.toml by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/r2_custom_domain.toml (sha256 bb54dc33a2b048dd80764750e9c37bb0493dc0bbeacaf98aeabb7a7e0941e616) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/r2_custom_domain.toml by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: r2customdomains.kflare.dev
 spec:

@@ -1,10 +1,10 @@
-# Generated from kinds/rate_limit_rule.toml (sha256 f9c65d7e4e2c5c18a8197754ccf3aaccf1bf2494be79741a846ccf1e26f27baa) by kindgen, do not edit.
+# Generated from kinds/rate_limit_rule.toml by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/rate_limit_rule.toml (sha256 f9c65d7e4e2c5c18a8197754ccf3aaccf1bf2494be79741a846ccf1e26f27baa) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/rate_limit_rule.toml by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: ratelimitrules.kflare.dev
 spec:

@@ -1,10 +1,10 @@
-# Generated from kinds/redirect_rule.toml (sha256 86b55bb4231332a2e62b2e2fe4bd462f92f1aa751d51fc80e2c37eb9ad285a64) by kindgen, do not edit.
+# Generated from kinds/redirect_rule.toml by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/redirect_rule.toml (sha256 86b55bb4231332a2e62b2e2fe4bd462f92f1aa751d51fc80e2c37eb9ad285a64) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/redirect_rule.toml by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: redirectrules.kflare.dev
 spec:

@@ -1,10 +1,10 @@
-# Generated from kinds/transform_rule.toml (sha256 5846905e2fc958a078d229eb5ad456131bb9c2b5d701c249b373adab60d9ddcd) by kindgen, do not edit.
+# Generated from kinds/transform_rule.toml by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/transform_rule.toml (sha256 5846905e2fc958a078d229eb5ad456131bb9c2b5d701c249b373adab60d9ddcd) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/transform_rule.toml by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: transformrules.kflare.dev
 spec:

@@ -1,10 +1,10 @@
-# Generated from kinds/tunnel_configuration.toml (sha256 85031f5db97c880b1d76dceb850ff565ccf547b8f4048e08687bf14d70a75411) by kindgen, do not edit.
+# Generated from kinds/tunnel_configuration.toml by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/tunnel_configuration.toml (sha256 85031f5db97c880b1d76dceb850ff565ccf547b8f4048e08687bf14d70a75411) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/tunnel_configuration.toml by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: tunnelconfigurations.kflare.dev
 spec:

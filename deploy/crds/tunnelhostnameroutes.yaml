@@ -1,10 +1,10 @@
-# Generated from kinds/tunnel_hostname_route.toml (sha256 6716ad7b6c7c87f77acee26e6f1384a1ef8cfa3cb9a5ef71e6e1cab479d5cce0) by kindgen, do not edit.
+# Generated from kinds/tunnel_hostname_route.toml by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/tunnel_hostname_route.toml (sha256 6716ad7b6c7c87f77acee26e6f1384a1ef8cfa3cb9a5ef71e6e1cab479d5cce0) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/tunnel_hostname_route.toml by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: tunnelhostnameroutes.kflare.dev
 spec:

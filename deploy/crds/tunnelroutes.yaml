@@ -1,10 +1,10 @@
-# Generated from kinds/tunnel_route.toml (sha256 176a33be9d01846d3c74bc264467317e13cd2e23970389d96ed5698debf670e5) by kindgen, do not edit.
+# Generated from kinds/tunnel_route.toml by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/tunnel_route.toml (sha256 176a33be9d01846d3c74bc264467317e13cd2e23970389d96ed5698debf670e5) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/tunnel_route.toml by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: tunnelroutes.kflare.dev
 spec:

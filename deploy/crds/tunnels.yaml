@@ -1,10 +1,10 @@
-# Generated from kinds/tunnel.toml (sha256 87ed24bef8ae2957ba727d0e65b2060f8ea1969c5a93ef2aaa103fcf932eccb1) by kindgen, do not edit.
+# Generated from kinds/tunnel.toml by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/tunnel.toml (sha256 87ed24bef8ae2957ba727d0e65b2060f8ea1969c5a93ef2aaa103fcf932eccb1) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/tunnel.toml by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: tunnels.kflare.dev
 spec:

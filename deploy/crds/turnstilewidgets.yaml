@@ -1,10 +1,10 @@
-# Generated from kinds/turnstile_widget.toml (sha256 aeef5bf3027b98800297d2b0c6da00eee827691a2b323e7b47ca3d86fc3680a7) by kindgen, do not edit.
+# Generated from kinds/turnstile_widget.toml by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/turnstile_widget.toml (sha256 aeef5bf3027b98800297d2b0c6da00eee827691a2b323e7b47ca3d86fc3680a7) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/turnstile_widget.toml by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: turnstilewidgets.kflare.dev
 spec:

@@ -1,10 +1,10 @@
-# Generated from kinds/virtual_network.toml (sha256 3dc6fca4eab8fb734fc13842a2311a9ea8412e294c32649ddd517c361c3a2a1c) by kindgen, do not edit.
+# Generated from kinds/virtual_network.toml by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/virtual_network.toml (sha256 3dc6fca4eab8fb734fc13842a2311a9ea8412e294c32649ddd517c361c3a2a1c) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/virtual_network.toml by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: virtualnetworks.kflare.dev
 spec:

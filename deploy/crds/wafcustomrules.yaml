@@ -1,10 +1,10 @@
-# Generated from kinds/waf_custom_rule.toml (sha256 f3a9650b2739e4401b0d89f7a057affeb76c5adc953c328fcc23aa8dda12843f) by kindgen, do not edit.
+# Generated from kinds/waf_custom_rule.toml by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/waf_custom_rule.toml (sha256 f3a9650b2739e4401b0d89f7a057affeb76c5adc953c328fcc23aa8dda12843f) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/waf_custom_rule.toml by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: wafcustomrules.kflare.dev
 spec:

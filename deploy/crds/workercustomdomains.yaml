@@ -1,10 +1,10 @@
-# Generated from kinds/worker_custom_domain.toml (sha256 01287abc6ae32f4f3745b1e2bd82d263e3c53d1f95db24108ac4ad512c19966a) by kindgen, do not edit.
+# Generated from kinds/worker_custom_domain.toml by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/worker_custom_domain.toml (sha256 01287abc6ae32f4f3745b1e2bd82d263e3c53d1f95db24108ac4ad512c19966a) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/worker_custom_domain.toml by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: workercustomdomains.kflare.dev
 spec:

@@ -1,10 +1,10 @@
-# Generated from kinds/worker_route.toml (sha256 6ea044b184ec5c5803f17dd6a73e9a90d84d16fd5bc0b8fabb6f1be37c2b6eba) by kindgen, do not edit.
+# Generated from kinds/worker_route.toml by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/worker_route.toml (sha256 6ea044b184ec5c5803f17dd6a73e9a90d84d16fd5bc0b8fabb6f1be37c2b6eba) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/worker_route.toml by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: workerroutes.kflare.dev
 spec:

@@ -1,10 +1,10 @@
-# Generated from kinds/worker_script.toml (sha256 007ffa557d6001525444f6e601637a4643c7fd7c17dac3f278a2533f30b398c6) by kindgen, do not edit.
+# Generated from kinds/worker_script.toml by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/worker_script.toml (sha256 007ffa557d6001525444f6e601637a4643c7fd7c17dac3f278a2533f30b398c6) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/worker_script.toml by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: workerscripts.kflare.dev
 spec:

@@ -1,10 +1,10 @@
-# Generated from kinds/zone.toml (sha256 46650695fb61ef1d5a3abc597dd6069a39884ddc7803555e3e4c241d4d116fe5) by kindgen, do not edit.
+# Generated from kinds/zone.toml by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/zone.toml (sha256 46650695fb61ef1d5a3abc597dd6069a39884ddc7803555e3e4c241d4d116fe5) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/zone.toml by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: zones.kflare.dev
 spec:

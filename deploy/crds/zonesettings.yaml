@@ -1,10 +1,10 @@
-# Generated from kinds/zone_settings.toml (sha256 b1a9b94434151e4ca15cdc4e70c7e21ef64b042012a6ff9070dd05bfa58873d1) by kindgen, do not edit.
+# Generated from kinds/zone_settings.toml by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/zone_settings.toml (sha256 b1a9b94434151e4ca15cdc4e70c7e21ef64b042012a6ff9070dd05bfa58873d1) by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/zone_settings.toml by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   name: zonesettings.kflare.dev
 spec:

@@ -4,8 +4,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/access_application.toml (sha256
-      a7063086b9a23ef7d7d25f0455aa5282a3ee78e0ab76335b1ae09ee4317e2a83) by kindgen,
+    kflare.dev/generated-from: Generated from kinds/access_application.toml by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -2276,8 +2275,8 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/access_group.toml (sha256 4fdfa5e298ef7cbd937f514605001c736e7be336ed6babcbbe673310d12e5ad4)
-      by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/access_group.toml by kindgen,
+      do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     app.kubernetes.io/instance: kflare
@@ -4190,8 +4189,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/access_identity_provider.toml
-      (sha256 421eb6c8bac1a8859a3d99d2a6b1a4a9bf13634894dac36df1ac47b6c3b17543) by
-      kindgen, do not edit.
+      by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     app.kubernetes.io/instance: kflare
@@ -4693,8 +4691,8 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/access_policy.toml (sha256 0a2121222ccde68f20d45333c5dfa0f2b7946d600726af6f9750d16b9da19cf1)
-      by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/access_policy.toml by kindgen,
+      do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     app.kubernetes.io/instance: kflare
@@ -6674,8 +6672,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/access_service_token.toml (sha256
-      8213b9eb8158feee30157bd017d6b0e8be81af9627c4c015ced9feadec4262c8) by kindgen,
+    kflare.dev/generated-from: Generated from kinds/access_service_token.toml by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -7020,8 +7017,8 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/api_token.toml (sha256 b9660d05956af974ed452b8b33010a4827e207429314fc00091e19a53d7a6402)
-      by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/api_token.toml by kindgen, do
+      not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     app.kubernetes.io/instance: kflare
@@ -7376,8 +7373,8 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/bot_management.toml (sha256 085306e553d9a1f2a015a6fca460df380e6a7c28954c64aa783bae518ce627ba)
-      by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/bot_management.toml by kindgen,
+      do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     app.kubernetes.io/instance: kflare
@@ -7655,8 +7652,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/bulk_redirect_list.toml (sha256
-      ebb99ac2da979e6d6aad5749129d11894be03bbb44fab20c593bad2d5f28dccb) by kindgen,
+    kflare.dev/generated-from: Generated from kinds/bulk_redirect_list.toml by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -7948,8 +7944,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/bulk_redirect_rule.toml (sha256
-      5cc8c17bc74f78af918821a34ba823c88290f12b5f480779919dc594f651ed49) by kindgen,
+    kflare.dev/generated-from: Generated from kinds/bulk_redirect_rule.toml by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -8202,8 +8197,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/cache_response_rule.toml (sha256
-      d2663ab948604290f0f4097aca5cd3083b2ae7edaef17fd67e4751c60dc5f677) by kindgen,
+    kflare.dev/generated-from: Generated from kinds/cache_response_rule.toml by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -8754,8 +8748,8 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/cache_rule.toml (sha256 2940c08f1a26dc6cee8589b9db78f35269fefaac73fe65a5973c2e88a5433b0d)
-      by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/cache_rule.toml by kindgen, do
+      not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     app.kubernetes.io/instance: kflare
@@ -9423,8 +9417,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/cloudflare_account.toml (sha256
-      f8282cbc78a875b12911edc61d608d6b4f8bcc229673a01a0875616a7bc842fa) by kindgen,
+    kflare.dev/generated-from: Generated from kinds/cloudflare_account.toml by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -10089,8 +10082,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/compression_rule.toml (sha256
-      adc8653751abb71511ffb5bc7c5c8f02d3e0987bcab6b42922271f27daf8f349) by kindgen,
+    kflare.dev/generated-from: Generated from kinds/compression_rule.toml by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -10357,8 +10349,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/configuration_rule.toml (sha256
-      0a8998c945eaade4b0a49f71bdc2cd7f699c7704a976ba5c7e3c4f745c7a1e64) by kindgen,
+    kflare.dev/generated-from: Generated from kinds/configuration_rule.toml by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -10740,8 +10731,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/custom_error_rule.toml (sha256
-      ed18a58a5fca153003e23e513af4170b2feaf407c3f9fdf2a6d6ef6556c66801) by kindgen,
+    kflare.dev/generated-from: Generated from kinds/custom_error_rule.toml by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -11004,8 +10994,8 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/d1_database.toml (sha256 2bcc312f8cd2638c46f62897e3ac281ab9d9abf64dda627f5f9e2231d01a69fb)
-      by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/d1_database.toml by kindgen, do
+      not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     app.kubernetes.io/instance: kflare
@@ -11237,8 +11227,8 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/dns_publisher.toml (sha256 23f653b2fc7b8ac3c81333ef1c5fef95f830824279310b0f47b09de7284d151b)
-      by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/dns_publisher.toml by kindgen,
+      do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     app.kubernetes.io/instance: kflare
@@ -11774,8 +11764,8 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/dns_record.toml (sha256 5258c38bdc0d06e1368eeeee3af0ac848c03b5a55046bb1b228380d0aebae27d)
-      by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/dns_record.toml by kindgen, do
+      not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     app.kubernetes.io/instance: kflare
@@ -12292,9 +12282,8 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/email_routing_address.toml (sha256
-      559f78a69e00963b8a2c358bb8c311e9ce934b24bd705d4bb6a70d4a81b2dd30) by kindgen,
-      do not edit.
+    kflare.dev/generated-from: Generated from kinds/email_routing_address.toml by
+      kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     app.kubernetes.io/instance: kflare
@@ -12489,8 +12478,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/email_routing_rule.toml (sha256
-      86f3d12c99fa2cb6622cc36a7366e784c0b0559c31d993df9f1c9dd6faf7a0cf) by kindgen,
+    kflare.dev/generated-from: Generated from kinds/email_routing_rule.toml by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -12781,8 +12769,8 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/email_routing.toml (sha256 4a1bc06f2c53c641e59f285d94c18a9c5490ee7f021a6dba32e7e959ccad6f9a)
-      by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/email_routing.toml by kindgen,
+      do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     app.kubernetes.io/instance: kflare
@@ -13055,8 +13043,8 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/health_check.toml (sha256 6518823d902e53ae432cce0a73e0a24633332ced3ded34e569a7ce15888d49d7)
-      by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/health_check.toml by kindgen,
+      do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     app.kubernetes.io/instance: kflare
@@ -13393,8 +13381,8 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/hyperdrive.toml (sha256 b1005eadd1360f417dfb8a2510208e9ddbf1b7414c38b6d40f8a1832f60eed4b)
-      by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/hyperdrive.toml by kindgen, do
+      not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     app.kubernetes.io/instance: kflare
@@ -13698,8 +13686,8 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/ip_list.toml (sha256 4068ec6ecbb20e631ddd0848140bd6e9418bde2389b3b5c6b1e35c14a94ad4f7)
-      by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/ip_list.toml by kindgen, do not
+      edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     app.kubernetes.io/instance: kflare
@@ -13938,8 +13926,8 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/kv_namespace.toml (sha256 fe87760ec3e2bcdfc57b8b8e12a78f89808ac25e5cc817936b528bfadaf68262)
-      by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/kv_namespace.toml by kindgen,
+      do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     app.kubernetes.io/instance: kflare
@@ -14123,9 +14111,8 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/load_balancer_monitor.toml (sha256
-      fa579883e31878a858871b0fb1ecf70db82d8e1bc4dadf8d0ec11d6479f342c5) by kindgen,
-      do not edit.
+    kflare.dev/generated-from: Generated from kinds/load_balancer_monitor.toml by
+      kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     app.kubernetes.io/instance: kflare
@@ -14407,8 +14394,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/load_balancer_pool.toml (sha256
-      cda59b66f991e7db940a20a590cd0e58ef174805965f597367e762623ae67cd2) by kindgen,
+    kflare.dev/generated-from: Generated from kinds/load_balancer_pool.toml by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -14831,8 +14817,8 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/load_balancer.toml (sha256 88bda455cd28395aba967fb99356a9676ac8dd2e4f8a56836e506a531b442a41)
-      by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/load_balancer.toml by kindgen,
+      do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     app.kubernetes.io/instance: kflare
@@ -15169,8 +15155,8 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/log_fields_rule.toml (sha256 73ec6f5aa1c4bed51cc321eeda46b3cac143e8a63bd253fb766788fbfdb85e36)
-      by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/log_fields_rule.toml by kindgen,
+      do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     app.kubernetes.io/instance: kflare
@@ -15493,8 +15479,8 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/logpush_job.toml (sha256 aef241bb0368f79d1e88f356d52bd4513c16de6471690c5520310d98fbb61775)
-      by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/logpush_job.toml by kindgen, do
+      not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     app.kubernetes.io/instance: kflare
@@ -15869,8 +15855,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kflare.dev/generated-from: Generated from kinds/managed_ruleset_exception.toml
-      (sha256 f7ad776666bc0e6a554dc37e55727028ad189db03f9ae041ed0b624686ac17c5) by
-      kindgen, do not edit.
+      by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     app.kubernetes.io/instance: kflare
@@ -16161,8 +16146,8 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/managed_ruleset.toml (sha256 9fc178d81bf64d9768068bb60e83398b34c3acd4e9b249fb79a5d6f8854007e5)
-      by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/managed_ruleset.toml by kindgen,
+      do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     app.kubernetes.io/instance: kflare
@@ -16559,8 +16544,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/managed_transform.toml (sha256
-      19fc9aa883192f7585392f5aefbeba40c8f310cbce51fc47d3a6f30426e194d7) by kindgen,
+    kflare.dev/generated-from: Generated from kinds/managed_transform.toml by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -16778,8 +16762,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/notification_policy.toml (sha256
-      d4b01b9e9c2917dd3428e7dfe77befe1627a86ad4d511f9103f4fbf697e83560) by kindgen,
+    kflare.dev/generated-from: Generated from kinds/notification_policy.toml by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -17104,8 +17087,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/notification_webhook.toml (sha256
-      cbb56dcbd07b48e8ebabf10a78f8fa3f64935c7bfd49946f9288171559c8bcc5) by kindgen,
+    kflare.dev/generated-from: Generated from kinds/notification_webhook.toml by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -17333,8 +17315,8 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/origin_rule.toml (sha256 33b5bf5fba666f169d9c58232b1eff727086198a492d1fd86df1b7b6595b386e)
-      by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/origin_rule.toml by kindgen, do
+      not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     app.kubernetes.io/instance: kflare
@@ -17609,8 +17591,8 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/pages_domain.toml (sha256 8a13056f8bb3c05c629586cf85f929fa28282e7a331640872d5d11963bfdefb6)
-      by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/pages_domain.toml by kindgen,
+      do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     app.kubernetes.io/instance: kflare
@@ -17809,8 +17791,8 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/pages_project.toml (sha256 fc02eca594f673c8c346e6a3593e910309774ce19794fa197413afd8cd75c470)
-      by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/pages_project.toml by kindgen,
+      do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     app.kubernetes.io/instance: kflare
@@ -18564,8 +18546,8 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/queue.toml (sha256 1a0b7a6bc40ec32c03088b9c79a065f915308d51e04e138ae4f39770cf730550)
-      by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/queue.toml by kindgen, do not
+      edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     app.kubernetes.io/instance: kflare
@@ -18771,8 +18753,8 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/r2_bucket.toml (sha256 d09ad5dba477b8847f93fd68345ee22ef960335d8699eb68d008bddbbfa5a3a1)
-      by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/r2_bucket.toml by kindgen, do
+      not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     app.kubernetes.io/instance: kflare
@@ -19232,8 +19214,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/r2_custom_domain.toml (sha256
-      bb54dc33a2b048dd80764750e9c37bb0493dc0bbeacaf98aeabb7a7e0941e616) by kindgen,
+    kflare.dev/generated-from: Generated from kinds/r2_custom_domain.toml by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -19498,8 +19479,8 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/rate_limit_rule.toml (sha256 f9c65d7e4e2c5c18a8197754ccf3aaccf1bf2494be79741a846ccf1e26f27baa)
-      by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/rate_limit_rule.toml by kindgen,
+      do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     app.kubernetes.io/instance: kflare
@@ -19862,8 +19843,8 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/redirect_rule.toml (sha256 86b55bb4231332a2e62b2e2fe4bd462f92f1aa751d51fc80e2c37eb9ad285a64)
-      by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/redirect_rule.toml by kindgen,
+      do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     app.kubernetes.io/instance: kflare
@@ -20136,8 +20117,8 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/transform_rule.toml (sha256 5846905e2fc958a078d229eb5ad456131bb9c2b5d701c249b373adab60d9ddcd)
-      by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/transform_rule.toml by kindgen,
+      do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     app.kubernetes.io/instance: kflare
@@ -20493,8 +20474,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/tunnel_configuration.toml (sha256
-      85031f5db97c880b1d76dceb850ff565ccf547b8f4048e08687bf14d70a75411) by kindgen,
+    kflare.dev/generated-from: Generated from kinds/tunnel_configuration.toml by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -20906,9 +20886,8 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/tunnel_hostname_route.toml (sha256
-      6716ad7b6c7c87f77acee26e6f1384a1ef8cfa3cb9a5ef71e6e1cab479d5cce0) by kindgen,
-      do not edit.
+    kflare.dev/generated-from: Generated from kinds/tunnel_hostname_route.toml by
+      kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     app.kubernetes.io/instance: kflare
@@ -21104,8 +21083,8 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/tunnel_route.toml (sha256 176a33be9d01846d3c74bc264467317e13cd2e23970389d96ed5698debf670e5)
-      by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/tunnel_route.toml by kindgen,
+      do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     app.kubernetes.io/instance: kflare
@@ -21324,8 +21303,8 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/tunnel.toml (sha256 87ed24bef8ae2957ba727d0e65b2060f8ea1969c5a93ef2aaa103fcf932eccb1)
-      by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/tunnel.toml by kindgen, do not
+      edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     app.kubernetes.io/instance: kflare
@@ -21559,8 +21538,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/turnstile_widget.toml (sha256
-      aeef5bf3027b98800297d2b0c6da00eee827691a2b323e7b47ca3d86fc3680a7) by kindgen,
+    kflare.dev/generated-from: Generated from kinds/turnstile_widget.toml by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -21826,8 +21804,8 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/virtual_network.toml (sha256 3dc6fca4eab8fb734fc13842a2311a9ea8412e294c32649ddd517c361c3a2a1c)
-      by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/virtual_network.toml by kindgen,
+      do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     app.kubernetes.io/instance: kflare
@@ -22020,8 +21998,8 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/waf_custom_rule.toml (sha256 f3a9650b2739e4401b0d89f7a057affeb76c5adc953c328fcc23aa8dda12843f)
-      by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/waf_custom_rule.toml by kindgen,
+      do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     app.kubernetes.io/instance: kflare
@@ -22450,8 +22428,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/worker_custom_domain.toml (sha256
-      01287abc6ae32f4f3745b1e2bd82d263e3c53d1f95db24108ac4ad512c19966a) by kindgen,
+    kflare.dev/generated-from: Generated from kinds/worker_custom_domain.toml by kindgen,
       do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
@@ -22705,8 +22682,8 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/worker_route.toml (sha256 6ea044b184ec5c5803f17dd6a73e9a90d84d16fd5bc0b8fabb6f1be37c2b6eba)
-      by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/worker_route.toml by kindgen,
+      do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     app.kubernetes.io/instance: kflare
@@ -22956,8 +22933,8 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/worker_script.toml (sha256 007ffa557d6001525444f6e601637a4643c7fd7c17dac3f278a2533f30b398c6)
-      by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/worker_script.toml by kindgen,
+      do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     app.kubernetes.io/instance: kflare
@@ -23733,8 +23710,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/zone.toml (sha256 46650695fb61ef1d5a3abc597dd6069a39884ddc7803555e3e4c241d4d116fe5)
-      by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/zone.toml by kindgen, do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     app.kubernetes.io/instance: kflare
@@ -24096,8 +24072,8 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
-    kflare.dev/generated-from: Generated from kinds/zone_settings.toml (sha256 b1a9b94434151e4ca15cdc4e70c7e21ef64b042012a6ff9070dd05bfa58873d1)
-      by kindgen, do not edit.
+    kflare.dev/generated-from: Generated from kinds/zone_settings.toml by kindgen,
+      do not edit.
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     app.kubernetes.io/instance: kflare

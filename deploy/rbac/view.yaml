@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 ea44f01d7bba747fd74e92595dcb15e57fed77425381f6cf57cc4142b622846a) by kindgen, do not edit.
+# Generated from kinds/*.toml by kindgen, do not edit.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

@@ -1,4 +1,4 @@
-# Generated from kinds/access_service_token.toml (sha256 8213b9eb8158feee30157bd017d6b0e8be81af9627c4c015ced9feadec4262c8) by kindgen, do not edit.
+# Generated from kinds/access_service_token.toml by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: AccessServiceToken
 metadata:

@@ -1,4 +1,4 @@
-# Generated from kinds/api_token.toml (sha256 b9660d05956af974ed452b8b33010a4827e207429314fc00091e19a53d7a6402) by kindgen, do not edit.
+# Generated from kinds/api_token.toml by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: CloudflareAccount
 metadata:

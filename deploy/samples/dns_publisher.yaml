@@ -1,4 +1,4 @@
-# Generated from kinds/dns_publisher.toml (sha256 23f653b2fc7b8ac3c81333ef1c5fef95f830824279310b0f47b09de7284d151b) by kindgen, do not edit.
+# Generated from kinds/dns_publisher.toml by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: DNSPublisher
 metadata:

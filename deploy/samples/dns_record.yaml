@@ -1,4 +1,4 @@
-# Generated from kinds/dns_record.toml (sha256 5258c38bdc0d06e1368eeeee3af0ac848c03b5a55046bb1b228380d0aebae27d) by kindgen, do not edit.
+# Generated from kinds/dns_record.toml by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: DNSRecord
 metadata:

@@ -1,4 +1,4 @@
-# Generated from kinds/load_balancer.toml (sha256 88bda455cd28395aba967fb99356a9676ac8dd2e4f8a56836e506a531b442a41) by kindgen, do not edit.
+# Generated from kinds/load_balancer.toml by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: LoadBalancer
 metadata:

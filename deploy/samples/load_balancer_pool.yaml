@@ -1,4 +1,4 @@
-# Generated from kinds/load_balancer_pool.toml (sha256 cda59b66f991e7db940a20a590cd0e58ef174805965f597367e762623ae67cd2) by kindgen, do not edit.
+# Generated from kinds/load_balancer_pool.toml by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: LoadBalancerPool
 metadata:

@@ -1,4 +1,4 @@
-# Generated from kinds/logpush_job.toml (sha256 aef241bb0368f79d1e88f356d52bd4513c16de6471690c5520310d98fbb61775) by kindgen, do not edit.
+# Generated from kinds/logpush_job.toml by kindgen, do not edit.
 apiVersion: v1
 kind: Secret
 metadata:

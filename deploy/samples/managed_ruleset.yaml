@@ -1,4 +1,4 @@
-# Generated from kinds/managed_ruleset.toml (sha256 9fc178d81bf64d9768068bb60e83398b34c3acd4e9b249fb79a5d6f8854007e5) by kindgen, do not edit.
+# Generated from kinds/managed_ruleset.toml by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: ManagedRuleset
 metadata:

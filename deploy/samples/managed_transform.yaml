@@ -1,4 +1,4 @@
-# Generated from kinds/managed_transform.toml (sha256 19fc9aa883192f7585392f5aefbeba40c8f310cbce51fc47d3a6f30426e194d7) by kindgen, do not edit.
+# Generated from kinds/managed_transform.toml by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: ManagedTransform
 metadata:

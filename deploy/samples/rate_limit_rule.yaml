@@ -1,4 +1,4 @@
-# Generated from kinds/rate_limit_rule.toml (sha256 f9c65d7e4e2c5c18a8197754ccf3aaccf1bf2494be79741a846ccf1e26f27baa) by kindgen, do not edit.
+# Generated from kinds/rate_limit_rule.toml by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: RateLimitRule
 metadata:

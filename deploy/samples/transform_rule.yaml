@@ -1,4 +1,4 @@
-# Generated from kinds/transform_rule.toml (sha256 5846905e2fc958a078d229eb5ad456131bb9c2b5d701c249b373adab60d9ddcd) by kindgen, do not edit.
+# Generated from kinds/transform_rule.toml by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: TransformRule
 metadata:

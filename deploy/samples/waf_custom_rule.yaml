@@ -1,4 +1,4 @@
-# Generated from kinds/waf_custom_rule.toml (sha256 f3a9650b2739e4401b0d89f7a057affeb76c5adc953c328fcc23aa8dda12843f) by kindgen, do not edit.
+# Generated from kinds/waf_custom_rule.toml by kindgen, do not edit.
 apiVersion: kflare.dev/v1alpha1
 kind: WAFCustomRule
 metadata:

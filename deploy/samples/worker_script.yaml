@@ -1,4 +1,4 @@
-# Generated from kinds/worker_script.toml (sha256 007ffa557d6001525444f6e601637a4643c7fd7c17dac3f278a2533f30b398c6) by kindgen, do not edit.
+# Generated from kinds/worker_script.toml by kindgen, do not edit.
 apiVersion: v1
 kind: ConfigMap
 metadata:

@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 ea44f01d7bba747fd74e92595dcb15e57fed77425381f6cf57cc4142b622846a) by kindgen, do not edit.
+# Generated from kinds/*.toml by kindgen, do not edit.
 # shellcheck shell=bash disable=SC2034
 
 REFERENCED_KINDS=cloudflareaccounts,accessidentityproviders,accessservicetokens,accessgroups,accesspolicies,d1databases,emailroutingaddresses,hyperdrives,kvnamespaces,loadbalancermonitors,notificationwebhooks,queues,r2buckets,pagesprojects,tunnels,loadbalancerpools,virtualnetworks,workerscripts,zones,healthchecks

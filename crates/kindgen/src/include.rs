@@ -9,14 +9,11 @@ use crate::{Source, TableError};
 /// The folder of the fragments.
 pub(crate) const HOME: &str = "kinds/shared/";
 
-/// Parses a table, and returns it with the fragments that it includes.
-pub(crate) fn table<'s>(
-    source: &Source,
-    sources: &'s [Source],
-) -> Result<(Table, Vec<&'s Source>), TableError> {
+/// Parses a table, merged with the fragments that it includes.
+pub(crate) fn table(source: &Source, sources: &[Source]) -> Result<Table, TableError> {
     let mut own: toml::Table = parse(source)?;
     // Parsing the text again gives errors their line numbers.
-    let Some(names) = own.remove("include") else { return Ok((parse(source)?, Vec::new())) };
+    let Some(names) = own.remove("include") else { return parse(source) };
     let wrong =
         |place: String, problem: String| TableError::BadValue { file: source.path.clone(), place, problem };
     let without = own.remove("without");
@@ -47,7 +44,7 @@ pub(crate) fn table<'s>(
         .try_into()
         .map_err(|error: toml::de::Error| wrong(place, error.to_string().trim().replace('\n', " ")))?;
     table.spec.sort_by_key(|field| !table.references.iter().any(|it| it.parent && it.field == field.name));
-    Ok((table, fragments))
+    Ok(table)
 }
 
 /// Removes the key at a dotted path, in which the entries of lists go by their `name`.

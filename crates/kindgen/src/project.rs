@@ -4,7 +4,6 @@
 use std::collections::BTreeSet;
 
 use serde::de::DeserializeOwned;
-use sha2::{Digest, Sha256};
 
 use crate::TableError;
 use crate::reasons::{self, Reason};
@@ -28,8 +27,6 @@ pub struct Source {
 pub struct Kind {
     /// Path of the table.
     pub path: String,
-    /// SHA-256 of the table's text and of the fragment that it includes.
-    pub hash: String,
     /// The file's stem, which names modules and files.
     pub stem: String,
     /// The table.
@@ -45,8 +42,6 @@ pub struct Project {
     pub kinds: Vec<Kind>,
     /// The reasons that tables may name.
     pub reasons: Vec<Reason>,
-    /// SHA-256 of all tables, for files that come from all.
-    pub hash: String,
 }
 
 impl Project {
@@ -60,21 +55,18 @@ impl Project {
         let is_kind =
             |path: &str| path != MANAGER && path != reasons::PATH && !path.starts_with(include::HOME);
         let tables = || sources.iter().filter(|source| is_kind(&source.path));
-        let parsed = tables().map(|source| Ok(include::table(source, sources)?.0));
+        let parsed = tables().map(|source| include::table(source, sources));
         let parsed = parsed.collect::<Result<Vec<_>, TableError>>()?;
         for source in tables() {
             let stem =
                 source.path.rsplit('/').next().unwrap_or_default().trim_end_matches(".toml").to_owned();
-            let (mut table, fragments) = include::table(source, sources)?;
+            let mut table = include::table(source, sources)?;
             expand::table(&mut table, source, &parsed)?;
-            let hash = hash([source].into_iter().chain(fragments).map(|source| source.text.as_str()));
-            kinds.push(Kind { path: source.path.clone(), hash, stem, table });
+            kinds.push(Kind { path: source.path.clone(), stem, table });
         }
         check::kinds(&kinds, &manager, &reasons)?;
         let kinds = parents_first(kinds)?;
-        let tables = sources.iter().filter(|source| source.path != reasons::PATH);
-        let hash = hash(tables.map(|source| source.text.as_str()));
-        let project = Self { manager, kinds, reasons, hash };
+        let project = Self { manager, kinds, reasons };
         project.kinds.iter().try_for_each(|kind| check::scenarios(&project, kind))?;
         Ok(project)
     }
@@ -113,13 +105,6 @@ pub(crate) fn parse<T: DeserializeOwned>(source: &Source) -> Result<T, TableErro
         let line = source.text.get(..start).unwrap_or_default().matches('\n').count() + 1;
         TableError::Format { file: source.path.clone(), line, problem: error.message().to_owned() }
     })
-}
-
-fn hash<'t>(texts: impl IntoIterator<Item = &'t str>) -> String {
-    let mut hasher = Sha256::new();
-    // The CRDs carry the hash, and the test cases at the end of a table should not change them.
-    texts.into_iter().for_each(|text| hasher.update(text.split("\n[[invalid]]").next().unwrap_or(text)));
-    hasher.finalize().iter().map(|byte| format!("{byte:02x}")).collect()
 }
 
 // A kind is placed once the kinds that it references are; among those that could be next, the first by file name.

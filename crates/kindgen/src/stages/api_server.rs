@@ -36,7 +36,7 @@ pub(super) fn files(project: &Project) -> Vec<File> {
         }
         paths.extend(table.routes.collection.rsplit('}').next().map(|path| format!(r#"'{path}[^"]*'"#)));
     }
-    let (origin, referenced, paths) = (origin_of_all(project), referenced.join(","), paths.join(" "));
+    let (origin, referenced, paths) = (origin_of_all(), referenced.join(","), paths.join(" "));
     let text = format!(
         "# {origin}\n# shellcheck shell=bash disable=SC2034\n\nREFERENCED_KINDS={referenced}\n\
          STOCK_PATHS=({paths})\n\nstock_edits() {{\n{edits}}}\n\ninvalid_edits() {{\n{invalid}}}\n"

@@ -21,7 +21,7 @@ data:
 ";
 
 pub(super) fn files(project: &Project) -> Vec<File> {
-    let mut text = format!("# {}\n{HEAD}", origin_of_all(project));
+    let mut text = format!("# {}\n{HEAD}", origin_of_all());
     for kind in &project.kinds {
         let _ = writeln!(
             text,

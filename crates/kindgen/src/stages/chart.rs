@@ -28,7 +28,7 @@ fn rules(project: &Project) -> String {
         ("view", rbac::view_rules(project)),
         ("edit", rbac::edit_rules(project)),
     ];
-    let mut text = format!("# {}\n", origin_of_all(project));
+    let mut text = format!("# {}\n", origin_of_all());
     for (key, mut rules) in lists {
         for rule in &mut rules {
             if rule.resources == ["namespaces"] && rule.names == [project.manager.namespace.as_str()] {

@@ -91,7 +91,7 @@ pub(super) fn files(project: &Project) -> Vec<File> {
         let fields = targets.entry(format!("{kind}\n    group: {group}")).or_default();
         let _ = writeln!(fields, "      - {{{}}}", field.replace("GROUP", group));
     }
-    let mut text = format!("# {}\n{HEAD}", origin_of_all(project));
+    let mut text = format!("# {}\n{HEAD}", origin_of_all());
     for (target, fields) in targets {
         let _ = write!(text, "  - kind: {target}\n    fieldSpecs:\n{fields}");
     }

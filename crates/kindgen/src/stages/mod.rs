@@ -58,10 +58,10 @@ pub const STAGES: &[Stage] = &[
 
 /// What the top of a file says of where it came from: one kind's table.
 fn origin(kind: &Kind) -> String {
-    format!("Generated from {} (sha256 {}) {MARK}.", kind.path, kind.hash)
+    format!("Generated from {} {MARK}.", kind.path)
 }
 
 /// What the top of a file that all tables feed says.
-fn origin_of_all(project: &Project) -> String {
-    format!("Generated from kinds/*.toml (sha256 {}) {MARK}.", project.hash)
+fn origin_of_all() -> String {
+    format!("Generated from kinds/*.toml {MARK}.")
 }

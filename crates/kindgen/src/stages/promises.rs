@@ -17,7 +17,7 @@ The generator derives a scenario for each promise and kind, and for each field w
 ";
 
 pub(super) fn files(project: &Project) -> Vec<File> {
-    let mut text = format!("<!-- {} -->\n{HEAD}", origin_of_all(project));
+    let mut text = format!("<!-- {} -->\n{HEAD}", origin_of_all());
     for promise in PROMISES {
         let _ = writeln!(text, "| `{}` | {} |", promise.name, promise.rule);
     }

@@ -13,7 +13,7 @@ use crate::yaml;
 const RBAC: &str = "rbac.authorization.k8s.io";
 
 pub(super) fn files(project: &Project) -> Vec<File> {
-    let head = format!("# {}\n", origin_of_all(project));
+    let head = format!("# {}\n", origin_of_all());
     let file = |path: &str, text: String| File { path: format!("deploy/{path}"), text: head.clone() + &text };
     let name = &project.manager.name;
     vec![

@@ -9,7 +9,7 @@ use crate::table::Table;
 pub(super) fn files(project: &Project) -> Vec<File> {
     let line = |table: &Table| Some(format!(",\n  {:?}: {}", table.kind, case(table)?));
     let lines: String = project.kinds.iter().filter_map(|kind| line(&kind.table)).collect();
-    let text = format!("{{\n  \"//\": {:?}{lines}\n}}\n", origin_of_all(project));
+    let text = format!("{{\n  \"//\": {:?}{lines}\n}}\n", origin_of_all());
     vec![File { path: "crates/cli/src/commands/selftest/cases.json".to_owned(), text }]
 }
 

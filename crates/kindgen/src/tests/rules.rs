@@ -2,7 +2,7 @@
 
 use expect_test::expect;
 
-use super::{FILES, REAL, root};
+use super::{FILES, root};
 use crate::{Project, TableError, generate, tree};
 
 /// Loads the real tables after replacing `from` by `to` in one file, once.
@@ -38,14 +38,6 @@ fn a_fragment_must_exist_and_not_overlap() {
         ("origin_rule", "max = 65535", "max = \"many\""),
         ("shared/rule", "update = \"patch\"", "update = patch"),
     ]));
-}
-
-#[test]
-fn a_change_of_the_fragment_changes_the_hash_of_the_tables_that_include_it() {
-    let edited = load("shared/rule", "# The parts", "# Parts").expect("a comment is harmless");
-    for (before, after) in REAL.kinds.iter().zip(&edited.kinds) {
-        assert_eq!(before.hash != after.hash, before.table.is_rule(), "{}", before.path);
-    }
 }
 
 #[test]

@@ -1,4 +1,4 @@
-# Generated from kinds/*.toml (sha256 cf11f009f3b55597dd3027f8e8d819d71322e85502633d2b02445780426c26ff) by kindgen, do not edit.
+# Generated from kinds/*.toml by kindgen, do not edit.
 # Argo CD health checks for kflare's resources. Merge them into the existing ConfigMap:
 #   kubectl -n argocd patch configmap argocd-cm --patch-file deploy/argocd/argocd-cm.yaml
 apiVersion: v1

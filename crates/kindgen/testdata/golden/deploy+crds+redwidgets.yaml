@@ -1,11 +1,11 @@
-# Generated from kinds/red_widget.toml (sha256 a97985efafeae88d74059adfeafed08fdb75e30e0bf08e97ce77540f4f2b1d4a) by kindgen, do not edit.
+# Generated from kinds/red_widget.toml by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
-    toys.example/generated-from: Generated from kinds/red_widget.toml (sha256 a97985efafeae88d74059adfeafed08fdb75e30e0bf08e97ce77540f4f2b1d4a) by kindgen, do not edit.
+    toys.example/generated-from: Generated from kinds/red_widget.toml by kindgen, do not edit.
   name: redwidgets.toys.example
 spec:
   group: toys.example

@@ -1,11 +1,11 @@
-# Generated from kinds/shelf.toml (sha256 1771076fa4c369ca5d15542b67124fd72e8bc9ab2f4051f5516803f9e7e4caee) by kindgen, do not edit.
+# Generated from kinds/shelf.toml by kindgen, do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
-    toys.example/generated-from: Generated from kinds/shelf.toml (sha256 1771076fa4c369ca5d15542b67124fd72e8bc9ab2f4051f5516803f9e7e4caee) by kindgen, do not edit.
+    toys.example/generated-from: Generated from kinds/shelf.toml by kindgen, do not edit.
   name: shelves.toys.example
 spec:
   group: toys.example

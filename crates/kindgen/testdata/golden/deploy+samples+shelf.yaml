@@ -1,4 +1,4 @@
-# Generated from kinds/shelf.toml (sha256 1771076fa4c369ca5d15542b67124fd72e8bc9ab2f4051f5516803f9e7e4caee) by kindgen, do not edit.
+# Generated from kinds/shelf.toml by kindgen, do not edit.
 apiVersion: v1
 kind: Namespace
 metadata:

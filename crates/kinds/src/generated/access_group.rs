@@ -1,4 +1,4 @@
-// Generated from kinds/access_group.toml (sha256 4fdfa5e298ef7cbd937f514605001c736e7be336ed6babcbbe673310d12e5ad4) by kindgen, do not edit.
+// Generated from kinds/access_group.toml by kindgen, do not edit.
 //! The metadata of AccessGroup.
 
 use crate::Reason;

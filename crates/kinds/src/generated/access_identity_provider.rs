@@ -1,4 +1,4 @@
-// Generated from kinds/access_identity_provider.toml (sha256 421eb6c8bac1a8859a3d99d2a6b1a4a9bf13634894dac36df1ac47b6c3b17543) by kindgen, do not edit.
+// Generated from kinds/access_identity_provider.toml by kindgen, do not edit.
 //! The metadata of AccessIdentityProvider.
 
 use crate::Reason;

@@ -1,4 +1,4 @@
-// Generated from kinds/access_policy.toml (sha256 0a2121222ccde68f20d45333c5dfa0f2b7946d600726af6f9750d16b9da19cf1) by kindgen, do not edit.
+// Generated from kinds/access_policy.toml by kindgen, do not edit.
 //! The metadata of AccessPolicy.
 
 use crate::Reason;

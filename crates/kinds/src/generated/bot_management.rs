@@ -1,4 +1,4 @@
-// Generated from kinds/bot_management.toml (sha256 085306e553d9a1f2a015a6fca460df380e6a7c28954c64aa783bae518ce627ba) by kindgen, do not edit.
+// Generated from kinds/bot_management.toml by kindgen, do not edit.
 //! The metadata of BotManagement.
 
 use crate::Reason;

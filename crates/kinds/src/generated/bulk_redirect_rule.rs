@@ -1,4 +1,4 @@
-// Generated from kinds/bulk_redirect_rule.toml (sha256 5cc8c17bc74f78af918821a34ba823c88290f12b5f480779919dc594f651ed49) by kindgen, do not edit.
+// Generated from kinds/bulk_redirect_rule.toml by kindgen, do not edit.
 //! The metadata of BulkRedirectRule.
 
 use crate::Reason;

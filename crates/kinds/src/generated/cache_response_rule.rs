@@ -1,4 +1,4 @@
-// Generated from kinds/cache_response_rule.toml (sha256 d2663ab948604290f0f4097aca5cd3083b2ae7edaef17fd67e4751c60dc5f677) by kindgen, do not edit.
+// Generated from kinds/cache_response_rule.toml by kindgen, do not edit.
 //! The metadata of CacheResponseRule.
 
 use crate::Reason;

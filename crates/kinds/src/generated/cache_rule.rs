@@ -1,4 +1,4 @@
-// Generated from kinds/cache_rule.toml (sha256 2940c08f1a26dc6cee8589b9db78f35269fefaac73fe65a5973c2e88a5433b0d) by kindgen, do not edit.
+// Generated from kinds/cache_rule.toml by kindgen, do not edit.
 //! The metadata of CacheRule.
 
 use crate::Reason;

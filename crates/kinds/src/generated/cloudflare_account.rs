@@ -1,4 +1,4 @@
-// Generated from kinds/cloudflare_account.toml (sha256 f8282cbc78a875b12911edc61d608d6b4f8bcc229673a01a0875616a7bc842fa) by kindgen, do not edit.
+// Generated from kinds/cloudflare_account.toml by kindgen, do not edit.
 //! The metadata of CloudflareAccount.
 
 use crate::Reason;

@@ -1,4 +1,4 @@
-// Generated from kinds/compression_rule.toml (sha256 adc8653751abb71511ffb5bc7c5c8f02d3e0987bcab6b42922271f27daf8f349) by kindgen, do not edit.
+// Generated from kinds/compression_rule.toml by kindgen, do not edit.
 //! The metadata of CompressionRule.
 
 use crate::Reason;

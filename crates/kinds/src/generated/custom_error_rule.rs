@@ -1,4 +1,4 @@
-// Generated from kinds/custom_error_rule.toml (sha256 ed18a58a5fca153003e23e513af4170b2feaf407c3f9fdf2a6d6ef6556c66801) by kindgen, do not edit.
+// Generated from kinds/custom_error_rule.toml by kindgen, do not edit.
 //! The metadata of CustomErrorRule.
 
 use crate::Reason;

@@ -1,4 +1,4 @@
-// Generated from kinds/d1_database.toml (sha256 2bcc312f8cd2638c46f62897e3ac281ab9d9abf64dda627f5f9e2231d01a69fb) by kindgen, do not edit.
+// Generated from kinds/d1_database.toml by kindgen, do not edit.
 //! The metadata of D1Database.
 
 use crate::Reason;

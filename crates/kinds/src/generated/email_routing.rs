@@ -1,4 +1,4 @@
-// Generated from kinds/email_routing.toml (sha256 4a1bc06f2c53c641e59f285d94c18a9c5490ee7f021a6dba32e7e959ccad6f9a) by kindgen, do not edit.
+// Generated from kinds/email_routing.toml by kindgen, do not edit.
 //! The metadata of EmailRouting.
 
 use crate::Reason;

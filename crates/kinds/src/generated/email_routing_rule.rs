@@ -1,4 +1,4 @@
-// Generated from kinds/email_routing_rule.toml (sha256 86f3d12c99fa2cb6622cc36a7366e784c0b0559c31d993df9f1c9dd6faf7a0cf) by kindgen, do not edit.
+// Generated from kinds/email_routing_rule.toml by kindgen, do not edit.
 //! The metadata of EmailRoutingRule.
 
 use crate::Reason;

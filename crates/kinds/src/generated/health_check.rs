@@ -1,4 +1,4 @@
-// Generated from kinds/health_check.toml (sha256 6518823d902e53ae432cce0a73e0a24633332ced3ded34e569a7ce15888d49d7) by kindgen, do not edit.
+// Generated from kinds/health_check.toml by kindgen, do not edit.
 //! The metadata of HealthCheck.
 
 use crate::Reason;

@@ -1,4 +1,4 @@
-// Generated from kinds/hyperdrive.toml (sha256 b1005eadd1360f417dfb8a2510208e9ddbf1b7414c38b6d40f8a1832f60eed4b) by kindgen, do not edit.
+// Generated from kinds/hyperdrive.toml by kindgen, do not edit.
 //! The metadata of Hyperdrive.
 
 use crate::Reason;

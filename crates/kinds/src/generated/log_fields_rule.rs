@@ -1,4 +1,4 @@
-// Generated from kinds/log_fields_rule.toml (sha256 73ec6f5aa1c4bed51cc321eeda46b3cac143e8a63bd253fb766788fbfdb85e36) by kindgen, do not edit.
+// Generated from kinds/log_fields_rule.toml by kindgen, do not edit.
 //! The metadata of LogFieldsRule.
 
 use crate::Reason;

@@ -1,4 +1,4 @@
-// Generated from kinds/managed_ruleset_exception.toml (sha256 f7ad776666bc0e6a554dc37e55727028ad189db03f9ae041ed0b624686ac17c5) by kindgen, do not edit.
+// Generated from kinds/managed_ruleset_exception.toml by kindgen, do not edit.
 //! The metadata of ManagedRulesetException.
 
 use crate::Reason;

@@ -1,4 +1,4 @@
-// Generated from kinds/notification_policy.toml (sha256 d4b01b9e9c2917dd3428e7dfe77befe1627a86ad4d511f9103f4fbf697e83560) by kindgen, do not edit.
+// Generated from kinds/notification_policy.toml by kindgen, do not edit.
 //! The metadata of NotificationPolicy.
 
 use crate::Reason;

@@ -1,4 +1,4 @@
-// Generated from kinds/notification_webhook.toml (sha256 cbb56dcbd07b48e8ebabf10a78f8fa3f64935c7bfd49946f9288171559c8bcc5) by kindgen, do not edit.
+// Generated from kinds/notification_webhook.toml by kindgen, do not edit.
 //! The metadata of NotificationWebhook.
 
 use crate::Reason;

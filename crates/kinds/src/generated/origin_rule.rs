@@ -1,4 +1,4 @@
-// Generated from kinds/origin_rule.toml (sha256 33b5bf5fba666f169d9c58232b1eff727086198a492d1fd86df1b7b6595b386e) by kindgen, do not edit.
+// Generated from kinds/origin_rule.toml by kindgen, do not edit.
 //! The metadata of OriginRule.
 
 use crate::Reason;

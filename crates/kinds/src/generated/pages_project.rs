@@ -1,4 +1,4 @@
-// Generated from kinds/pages_project.toml (sha256 fc02eca594f673c8c346e6a3593e910309774ce19794fa197413afd8cd75c470) by kindgen, do not edit.
+// Generated from kinds/pages_project.toml by kindgen, do not edit.
 //! The metadata of PagesProject.
 
 use crate::Reason;

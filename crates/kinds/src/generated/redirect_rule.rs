@@ -1,4 +1,4 @@
-// Generated from kinds/redirect_rule.toml (sha256 86b55bb4231332a2e62b2e2fe4bd462f92f1aa751d51fc80e2c37eb9ad285a64) by kindgen, do not edit.
+// Generated from kinds/redirect_rule.toml by kindgen, do not edit.
 //! The metadata of RedirectRule.
 
 use crate::Reason;

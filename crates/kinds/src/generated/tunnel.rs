@@ -1,4 +1,4 @@
-// Generated from kinds/tunnel.toml (sha256 87ed24bef8ae2957ba727d0e65b2060f8ea1969c5a93ef2aaa103fcf932eccb1) by kindgen, do not edit.
+// Generated from kinds/tunnel.toml by kindgen, do not edit.
 //! The metadata of Tunnel.
 
 use crate::Reason;

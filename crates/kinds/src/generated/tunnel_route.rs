@@ -1,4 +1,4 @@
-// Generated from kinds/tunnel_route.toml (sha256 176a33be9d01846d3c74bc264467317e13cd2e23970389d96ed5698debf670e5) by kindgen, do not edit.
+// Generated from kinds/tunnel_route.toml by kindgen, do not edit.
 //! The metadata of TunnelRoute.
 
 use crate::Reason;

@@ -1,4 +1,4 @@
-// Generated from kinds/virtual_network.toml (sha256 3dc6fca4eab8fb734fc13842a2311a9ea8412e294c32649ddd517c361c3a2a1c) by kindgen, do not edit.
+// Generated from kinds/virtual_network.toml by kindgen, do not edit.
 //! The metadata of VirtualNetwork.
 
 use crate::Reason;

@@ -1,4 +1,4 @@
-// Generated from kinds/worker_route.toml (sha256 6ea044b184ec5c5803f17dd6a73e9a90d84d16fd5bc0b8fabb6f1be37c2b6eba) by kindgen, do not edit.
+// Generated from kinds/worker_route.toml by kindgen, do not edit.
 //! The metadata of WorkerRoute.
 
 use crate::Reason;

@@ -27,7 +27,7 @@ fn module(kind: &Kind) -> File {
 }
 
 fn list(project: &Project) -> String {
-    let mut text = format!("// {}\n", origin_of_all(project));
+    let mut text = format!("// {}\n", origin_of_all());
     text.push_str("//! The metadata and CRD of every kind.\n\n");
     let mut stems: Vec<&str> = project.kinds.iter().map(|kind| kind.stem.as_str()).collect();
     stems.sort_unstable();
