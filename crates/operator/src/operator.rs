@@ -230,12 +230,12 @@ fn shared_state(config: &Config, metrics: Arc<Metrics>) -> Arc<Shared> {
     let queue = Queue::new(config.timings.clone(), config.seed, config.drift_check_interval);
     let mut index = config.routing.clone().map(Index::new);
     if let Some(index) = &mut index {
-        index.deletion_guards = !config.settings.skips_deletion_guards;
-        index.protects_data = config.settings.protects_data;
-        index.default_deletion = config.default_deletion;
-        index.rename_grace = config.settings.rename_grace;
-        index.has_registry = config.registry.is_some();
-        index.topology.scope = config.scope.for_routing();
+        index.settings.deletion_guards = !config.settings.skips_deletion_guards;
+        index.settings.protects_data = config.settings.protects_data;
+        index.settings.default_deletion = config.default_deletion;
+        index.settings.rename_grace = config.settings.rename_grace;
+        index.settings.has_registry = config.registry.is_some();
+        index.watched.topology.scope = config.scope.for_routing();
     }
     let shared = Shared::new(cache, queue, index, metrics);
     let mut state = shared.lock();

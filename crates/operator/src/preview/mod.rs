@@ -184,8 +184,9 @@ pub async fn preview_with_end(
     let routes = state.routing.as_mut().filter(|_| extent != Extent::OwnershipOnly).map(|index| {
         let mut routes = Routes::of(index, &reconciles.restless);
         routes.tokens.clone_from(&tokens);
-        routes.assumed = overlay
-            .predicted(|predicted| predicted.unread.iter().filter(|_| !index.is_partial).cloned().collect());
+        routes.assumed = overlay.predicted(|predicted| {
+            predicted.unread.iter().filter(|_| !index.settings.is_partial).cloned().collect()
+        });
         routes
     });
     let mut acts = overlay.acts();
@@ -367,8 +368,8 @@ fn shared(world: World, config: &Config) -> Arc<Shared> {
     let (traffic, mut known) =
         served.map(|(traffic, routing)| (traffic, Index::for_preview(routing, world.complete))).unzip();
     if let Some(index) = &mut known {
-        index.has_registry = config.registry.is_some();
-        index.protects_data = config.settings.protects_data;
+        index.settings.has_registry = config.registry.is_some();
+        index.settings.protects_data = config.settings.protects_data;
     }
     let shared = Shared::new(cache, queue, known, Arc::new(Metrics::default()));
     if let Some(traffic) = traffic {

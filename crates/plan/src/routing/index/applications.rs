@@ -46,16 +46,16 @@ fn host_texts(application: &Application) -> impl Iterator<Item = String> {
 impl Index {
     /// Reads all applications once they have been listed.
     pub(super) fn load_applications(&mut self, cache: &dyn Resources) {
-        if self.topology.applications.is_none() && cache.is_ready_for(APPLICATION_KIND) {
+        if self.watched.topology.applications.is_none() && cache.is_ready_for(APPLICATION_KIND) {
             let all = cache.all(APPLICATION_KIND).into_iter();
-            self.topology.applications =
+            self.watched.topology.applications =
                 Some(all.filter_map(|one| Some((one.key.clone(), read(&one, cache)?))).collect());
         }
     }
 
     /// Reads one application again, and queues the routes that it protects if that matters to them.
     pub fn application_changed(&mut self, member: &MemberId, cache: &dyn Resources, wakes: &mut Wakes) {
-        let Some(all) = &mut self.topology.applications else { return };
+        let Some(all) = &mut self.watched.topology.applications else { return };
         let (key, now) = (&member.key, read(member, cache));
         if all.get(key) == now.as_ref() {
             return;
@@ -80,8 +80,8 @@ impl Index {
         if affected.is_empty() {
             return;
         }
-        self.changes += 1;
-        let count = self.changes;
+        self.watched.changes += 1;
+        let count = self.watched.changes;
         for (from, key) in affected {
             wakes.push(from.member(&key));
             self.store_mut(from.route).rows.entry(key).and_modify(|row| row.changed = count);
@@ -113,7 +113,7 @@ impl Index {
 
     fn routes_in(&self, namespace: &str) -> impl Iterator<Item = (&'static RouteSource, &Key, &Row)> {
         let watched = SOURCES.iter().filter(|from| self.watches(from.route));
-        watched.filter_map(|from| Some((*from, self.stores.get(from.route.kind)?))).flat_map(
+        watched.filter_map(|from| Some((*from, self.watched.stores.get(from.route.kind)?))).flat_map(
             move |(from, store)| {
                 let rows = store.rows.range(Key::new(namespace, "")..);
                 rows.take_while(move |(key, _)| key.namespace == namespace)
@@ -125,7 +125,7 @@ impl Index {
     /// Queues the applications that a route has begun or ceased to name, so that they record it.
     pub(super) fn wake_named(&self, of: Watched, route: &Key, before: Option<&str>, wakes: &mut Wakes) {
         let now = self.row(of.kind, route).and_then(|row| row.served_application(of));
-        if !self.protects_data || now == before {
+        if !self.settings.protects_data || now == before {
             return;
         }
         for name in [before, now].into_iter().flatten() {
@@ -137,7 +137,7 @@ impl Index {
     #[must_use]
     pub fn deleted_applications(&self, hosts: &BTreeSet<&str>, cache: &dyn Resources) -> Vec<MemberId> {
         let mut deleted = Vec::new();
-        for (key, application) in self.topology.applications.iter().flatten() {
+        for (key, application) in self.watched.topology.applications.iter().flatten() {
             let member = MemberId { kind: APPLICATION_KIND, key: key.clone() };
             let is_changed = |(pattern, _): (&str, &str)| hosts.iter().any(|host| overlaps(pattern, host));
             if cache.is_going(&member) && application.addresses().any(is_changed) {
@@ -161,7 +161,7 @@ impl Index {
         for Opened { url, route } in opened(before, rules, &lifted) {
             let text = format!("{url:?} is now public; if it should need a login, set annotation {ACCESS}");
             wakes.extend(member_of(&route));
-            if let Some(reported) = self.reported.get_mut(&route) {
+            if let Some(reported) = self.memory.reported.get_mut(&route) {
                 reported.queued.push(Notice::of_source(
                     Severity::Advisory,
                     Reason::BecamePublic,
@@ -174,7 +174,7 @@ impl Index {
 
     /// Whether a tunnel has a protected rule of this route.
     pub(super) fn closes(&self, kind: &str, key: &Key) -> bool {
-        let mut rules = self.served.values().filter_map(|one| one.rules.synced.as_deref()).flatten();
+        let mut rules = self.memory.served.values().filter_map(|one| one.rules.synced.as_deref()).flatten();
         rules.any(|rule| {
             rule.is_protected
                 && rule.route().is_some_and(|one| {
@@ -185,7 +185,7 @@ impl Index {
 
     /// The Warnings about Access and load balancers from the rules of all tunnels. Held and published routes get them too.
     pub(crate) fn access_notices(&self, key: &RouteKey) -> impl Iterator<Item = &Notice> {
-        let all = self.served.values().filter_map(|one| one.rules.notices.get(key)).flatten();
+        let all = self.memory.served.values().filter_map(|one| one.rules.notices.get(key)).flatten();
         all.filter(|notice| {
             matches!(
                 notice.reason(),

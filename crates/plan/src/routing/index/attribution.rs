@@ -30,7 +30,7 @@ impl Index {
                 continue;
             }
             let mut store = Store::default();
-            store.apply(from.route, route, version::Source::List, 0, &self.config.sources);
+            store.apply(from.route, route, version::Source::List, 0, &self.settings.config.sources);
             let before =
                 self.view_of(store.rows.iter().map(|(key, row)| (from, key, &**row))).unwrap_or_default();
             // The earlier version of a route already counts as deleted if its Gateway is.
@@ -38,18 +38,18 @@ impl Index {
             for one in before.exposed.iter().flat_map(|one| one.exposed.served()).chain(deleted) {
                 rules.insert((one.host.clone(), one.expression.clone(), one.service.clone()), false);
                 if let (Some(host), Some(predicted), true) =
-                    (&one.host, &mut self.predicted, one.is_protected)
+                    (&one.host, &mut self.memory.predicted, one.is_protected)
                 {
                     predicted.protected.insert((host.clone(), one.expression.clone(), one.service.clone()));
                 }
             }
         }
-        self.replaced_rules = Some(Arc::new(rules));
+        self.settings.replaced_rules = Some(Arc::new(rules));
     }
 
     /// Whether tunnels may have rules to keep for routes that are not watched.
     pub(crate) fn keeps_unwatched(&self) -> bool {
-        self.deletion_guards && !self.topology.scope.namespaces.is_empty()
+        self.settings.deletion_guards && !self.watched.topology.scope.namespaces.is_empty()
             || self.gateway_api() == GatewayApi::Hidden
     }
 }
@@ -96,12 +96,14 @@ pub(crate) fn unwatched(
         .filter(|rule| index.keeps_unwatched() && !served.contains_key(&id(rule)))
         .filter(|rule| !is_watched(rule))
     {
-        let namespace = namespace_of(rule.service, &index.config.cluster_domain)
-            .filter(|one| index.gateway_api() != GatewayApi::Hidden || index.topology.scope.excludes(one));
+        let namespace = namespace_of(rule.service, &index.settings.config.cluster_domain).filter(|one| {
+            index.gateway_api() != GatewayApi::Hidden || index.watched.topology.scope.excludes(one)
+        });
         let is_backend = [UNAVAILABLE, FAILED].contains(&rule.service) || rule.service.contains("://");
-        if namespace
-            .map_or_else(|| is_backend && !is_declared(&rule), |one| index.topology.scope.excludes(one))
-        {
+        if namespace.map_or_else(
+            || is_backend && !is_declared(&rule),
+            |one| index.watched.topology.scope.excludes(one),
+        ) {
             by_namespace.entry(namespace.unwrap_or_default()).or_default().insert(id(&rule), true);
         }
     }

@@ -42,15 +42,16 @@ impl Index {
         exists: bool,
         cache: &dyn Resources,
     ) -> ConnectorNeed {
-        let is_gone = |key: &&Key| self.leads.is_some() && cache.get(PARAMETERS_KIND, key) == Lookup::Missing;
+        let is_gone =
+            |key: &&Key| self.watched.leads.is_some() && cache.get(PARAMETERS_KIND, key) == Lookup::Missing;
         if let Some(key) = labelled.iter().find(is_gone)
             && !self.is_only_way_in(id)
-            && !self.requests.awaits_successor(id, key)
+            && !self.memory.requests.awaits_successor(id, key)
         {
             return ConnectorNeed::End(key.clone());
         }
         let need = self.need_without_request(id, labelled.first(), exists, cache);
-        let Some(key) = self.requests.requester(id) else { return need };
+        let Some(key) = self.memory.requests.requester(id) else { return need };
         let may_serve_routes = self
             .source_of(id)
             .and_then(|source| self.of(source))
@@ -88,7 +89,7 @@ impl Index {
                 let is_owned = served.is_some_and(|served| served.ours().is_some());
                 return if is_owned { ConnectorNeed::Run(source.clone()) } else { ConnectorNeed::Untaken };
             }
-            (None, Some(_)) if self.leads.is_none() => return ConnectorNeed::Later,
+            (None, Some(_)) if self.watched.leads.is_none() => return ConnectorNeed::Later,
             (None, Some(key)) => key,
             (None, None) => return ConnectorNeed::None,
         };
@@ -135,13 +136,13 @@ impl Index {
     /// Whether a class of any controller references the Tunnel, or may do so.
     fn may_be_named(&self, key: &Key) -> bool {
         let may_name = |one| matches!(one, Selection::Unknown(_)) || one == Selection::Tunnel(key.clone());
-        self.topology.selections(true).any(may_name)
+        self.watched.topology.selections(true).any(may_name)
     }
 
     /// Whether kflare writes the rules of the tunnel with this ID for routes.
     #[must_use]
     pub fn serves_routes(&self, id: &str) -> bool {
-        self.served.values().any(|served| served.ours().is_some_and(|tunnel| tunnel.id == id))
+        self.memory.served.values().any(|served| served.ours().is_some_and(|tunnel| tunnel.id == id))
     }
 
     /// The version of the configuration that routes or a TunnelConfiguration have given the tunnel with this ID. It is
@@ -191,7 +192,7 @@ impl Index {
 
     /// Stores the warning about a tunnel's connector for its routes.
     pub fn set_connector_notice(&mut self, id: &str, notice: Option<Notice>, wakes: &mut Wakes) {
-        let served = self.source_of(id).cloned().and_then(|source| self.served.get_mut(&source));
+        let served = self.source_of(id).cloned().and_then(|source| self.memory.served.get_mut(&source));
         let Some(served) = served.filter(|served| served.connector != notice) else { return };
         served.connector = notice;
         self.wake_every_route(wakes);
@@ -206,14 +207,14 @@ impl Index {
         cache: &dyn Resources,
         wakes: &mut Wakes,
     ) {
-        let mut changed = self.requests.set_available(id, is_available);
-        let served = self.source_of(id).cloned().and_then(|source| self.served.get_mut(&source));
+        let mut changed = self.memory.requests.set_available(id, is_available);
+        let served = self.source_of(id).cloned().and_then(|source| self.memory.served.get_mut(&source));
         if let Some(served) = served.filter(|served| served.is_connector_available != is_available) {
             served.is_connector_available = is_available;
             self.wake_gateways(wakes);
             match self.source_of(id) {
                 Some(TunnelSource::Tunnel(key)) => changed.push(key.clone()),
-                _ => changed.extend(self.default_tunnel.iter().cloned()),
+                _ => changed.extend(self.watched.default_tunnel.iter().cloned()),
             }
         }
         let is_outdated = |tunnel: &Resource| {
@@ -227,9 +228,9 @@ impl Index {
 
     /// The cached token of a tunnel that serves routes or asks for a connector.
     pub fn token(&mut self, source: &TunnelSource) -> Option<&mut Option<CachedToken>> {
-        match (self.served.get_mut(source), source) {
+        match (self.memory.served.get_mut(source), source) {
             (Some(served), _) => Some(&mut served.token),
-            (None, TunnelSource::Tunnel(key)) => self.requests.token(key),
+            (None, TunnelSource::Tunnel(key)) => self.memory.requests.token(key),
             (None, TunnelSource::Default) => None,
         }
     }

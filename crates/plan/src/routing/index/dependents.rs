@@ -32,7 +32,7 @@ impl Index {
             Some(account) if account == *member => TunnelSource::Default,
             _ => return Vec::new(),
         };
-        let (Some(view), Some(leads)) = (self.view(), &self.leads) else { return unlisted() };
+        let (Some(view), Some(leads)) = (self.view(), &self.watched.leads) else { return unlisted() };
         // A Tunnel that refers to the default tunnel has a lead only if a class names it. Otherwise the routes need only the
         // tunnel in Cloudflare, and so are its tenants.
         match leads.get(&member.key) {
@@ -108,9 +108,9 @@ impl Index {
     fn may_have_records(&self, served: &ManagedTunnel, view: &RoutingView) -> bool {
         let (Some(tunnel), Some(account)) = (served.ours(), &served.account) else { return false };
         let desired_hosts = self.desired_hosts(view, account).unwrap_or_default();
-        let Some(listed) = self.zones.get(account) else { return !view.exposed.is_empty() };
+        let Some(listed) = self.memory.zones.get(account) else { return !view.exposed.is_empty() };
         listed.zones.iter().any(|ZoneInfo { zone, .. }| {
-            let seen = self.records.get(&zone.id);
+            let seen = self.memory.records.get(&zone.id);
             let may_lead_there = match seen.filter(|seen| seen.at.is_some()) {
                 Some(seen) => seen.tunnels.contains(&tunnel.id),
                 None => desired_hosts.hosts.keys().any(|host| is_below(host, &zone.name)),
@@ -129,7 +129,9 @@ impl Index {
 
     /// The CloudflareAccount that supplies the default tunnel's token.
     fn default_account(&self) -> Option<MemberId> {
-        let DefaultTunnelAccess::Account(name) = &self.config.flags.as_ref()?.access else { return None };
+        let DefaultTunnelAccess::Account(name) = &self.settings.config.flags.as_ref()?.access else {
+            return None;
+        };
         Some(MemberId { kind: account_kind(), key: Key::new("", name) })
     }
 
@@ -147,7 +149,7 @@ impl Index {
         let mut tenants = self.routes_through(&TunnelSource::Default, &view);
         // The default connector runs for as long as the flags configure it, and reconnects if its connections are
         // removed.
-        let runs = self.config.connector.is_some()
+        let runs = self.settings.config.connector.is_some()
             && !self.of(&TunnelSource::Default).is_some_and(ManagedTunnel::was_never_ours);
         if runs {
             tenants.push("the connectors of --cloudflare-tunnel-name".to_owned());
@@ -163,7 +165,7 @@ impl Index {
         let name = object.found().and_then(|object| object.spec_str("/name")).map(canonical);
         let name = name.as_deref();
         let zones: BTreeMap<&String, Vec<Zone>> =
-            self.zones.keys().map(|account| (account, self.zone_names(account))).collect();
+            self.memory.zones.keys().map(|account| (account, self.zone_names(account))).collect();
         let is_elsewhere = |one: &Routed, host: &String| {
             let account = one.source.as_ref().and_then(|source| self.of(source)?.account.as_ref());
             let listed = account.and_then(|account| zones.get(account));

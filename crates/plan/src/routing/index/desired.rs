@@ -25,15 +25,16 @@ impl Index {
     pub(crate) fn set_ownership(&mut self, source: &TunnelSource, now: TunnelOwnership, wakes: &mut Wakes) {
         // The cache can show a new annotation before the reconcile that wrote it gets here, so `Yes` always counts.
         let is_owned = matches!(now, TunnelOwnership::Yes(_));
-        let Some(served) = self.served.get_mut(source).filter(|served| is_owned || served.taken != now)
+        let Some(served) =
+            self.memory.served.get_mut(source).filter(|served| is_owned || served.taken != now)
         else {
             return;
         };
         let before = std::mem::replace(&mut served.taken, now.clone());
         let account = served.account.clone();
         if is_owned {
-            self.changes += 1;
-            served.since = self.changes;
+            self.watched.changes += 1;
+            served.since = self.watched.changes;
             // Routes get their finalizers now. Queued before the zones, they share one batch of records.
             self.wake_gateways(wakes);
         }
@@ -56,7 +57,7 @@ impl Index {
     /// Notes whether a zone has DNS records that prove ownership of a tunnel. The search ends with the first that has.
     pub(crate) fn searched(&mut self, source: &TunnelSource, zone: &str, has_proof: bool, wakes: &mut Wakes) {
         let Some(TunnelOwnership::Asked { zones, refusal }) =
-            self.served.get_mut(source).map(|one| &mut one.taken)
+            self.memory.served.get_mut(source).map(|one| &mut one.taken)
         else {
             return;
         };
@@ -72,12 +73,12 @@ impl Index {
         let Some(served) = self.of(source) else { return false };
         let is_used = view.exposed.iter().any(|one| self.may_use(view, one, source));
         let is_seen = |account: &String| {
-            let zones = self.zones.get(account).map(|index| &index.zones);
+            let zones = self.memory.zones.get(account).map(|index| &index.zones);
             let desired_hosts = self.desired_hosts(view, account).unwrap_or_default();
             // A reconcile that ran while rules were retained left their records in place, so the digest must match too.
             let looked_at = |facts: &ZoneInfo| {
                 let desired_digest = Some(self.digest(&desired_hosts, account, &facts.zone));
-                let seen = self.records.get(&facts.zone.id);
+                let seen = self.memory.records.get(&facts.zone.id);
                 seen.is_some_and(|seen| seen.at >= Some(view.at) && seen.desired_digest == desired_digest)
             };
             zones.is_some_and(|zones| zones.iter().all(looked_at))
@@ -91,7 +92,7 @@ impl Index {
 
     /// Queues the tunnels that no class references, to check whether they can be released.
     pub(crate) fn wake_unreferenced_tunnels(&self, wakes: &mut Wakes) {
-        let left = self.served.iter().filter(|(_, served)| !served.is_named);
+        let left = self.memory.served.iter().filter(|(_, served)| !served.is_named);
         left.for_each(|(source, _)| self.wake_tunnel(source, wakes));
     }
 
@@ -104,20 +105,20 @@ impl Index {
     /// hosts.
     pub fn zone_appears(&self, id: &str, wakes: &mut Wakes) {
         if self.zone(id).is_none() {
-            self.zones.keys().for_each(|account| self.wake_zones(account, wakes));
+            self.memory.zones.keys().for_each(|account| self.wake_zones(account, wakes));
         }
     }
 
     /// Queues the zone in which the record with this ID is at a route's host, because a DNSRecord has claimed,
     /// changed or released it.
     pub fn record_changed(&self, id: &str, wakes: &mut Wakes) {
-        let zones = self.records.iter().filter(|(_, seen)| seen.addresses.contains(id));
+        let zones = self.memory.records.iter().filter(|(_, seen)| seen.addresses.contains(id));
         wakes.extend(zones.map(|(zone, _)| Projection::HostRecords.member(Key::new("", zone))));
     }
 
     /// Queues the zones in which another record is in the way of a route's host.
     pub fn host_freed(&self, wakes: &mut Wakes) {
-        let zones = self.records.iter().filter(|(_, seen)| {
+        let zones = self.memory.records.iter().filter(|(_, seen)| {
             seen.conflicts
                 .values()
                 .any(|it| matches!(it, HostOutcome::Conflict(_) | HostOutcome::Rejected { .. }))
@@ -133,7 +134,7 @@ impl Index {
 
     /// The zones of an account. Empty until they are listed.
     pub(crate) fn zones_of(&self, account: &str) -> &[ZoneInfo] {
-        self.zones.get(account).map_or(&[], |index| &index.zones)
+        self.memory.zones.get(account).map_or(&[], |index| &index.zones)
     }
 
     /// The reason why Cloudflare does not proxy the zone of a host, if it does not.
@@ -144,7 +145,7 @@ impl Index {
 
     /// Finds a zone by ID, and returns it with its account ID.
     pub(crate) fn zone(&self, id: &str) -> Option<(&String, &ZoneInfo)> {
-        self.zones.iter().find_map(|(account, index)| {
+        self.memory.zones.iter().find_map(|(account, index)| {
             index.zones.iter().find(|facts| facts.zone.id == id).map(|facts| (account, facts))
         })
     }
@@ -197,9 +198,10 @@ impl Index {
             .flatten();
         let theirs = routed.filter(|(_, rule)| rule.route.as_ref().is_some_and(|route| held.contains(route)));
         kept.extend(theirs.map(|((host, _), _)| host.clone()));
-        let retained = Vec::from_iter(view.retained.iter().chain(self.retained.keys()));
+        let retained = Vec::from_iter(view.retained.iter().chain(self.memory.retained.keys()));
         // Until all rules are read, the hosts retained for held routes are unknown, so the set is incomplete.
-        let is_complete = !self.is_partial && (is_seen || !self.keeps_unwatched() && held.is_empty());
+        let is_complete =
+            !self.settings.is_partial && (is_seen || !self.keeps_unwatched() && held.is_empty());
         let tunnels = Vec::from_iter(ours().map(|(source, served)| (source, served.ours())));
         let present = self.present_tunnels(account);
         let inputs = format!("{:?}", (tunnels, &kept, &retained, &present, is_complete));
@@ -231,7 +233,7 @@ impl Index {
             self.within(account)
                 .any(|(_, served)| served.is_going && served.ours().is_some_and(|tunnel| tunnel.id == id))
         };
-        let zones = self.zones_of(account).iter().filter_map(|facts| self.records.get(&facts.zone.id));
+        let zones = self.zones_of(account).iter().filter_map(|facts| self.memory.records.get(&facts.zone.id));
         let present = zones.flat_map(|last| &last.present_tunnels).filter(|(_, id)| !is_going(id));
         present.map(|(host, id)| (host.as_str(), id.as_str())).collect()
     }
@@ -270,8 +272,8 @@ impl Index {
         let is_named = |host: &String| {
             view.exposed.iter().any(|one| one.exposed.named_hosts().any(|named| named == host))
         };
-        self.retained.retain(|host, since| view.at < *since || !is_named(host));
-        let accounts: Vec<String> = self.zones.keys().cloned().collect();
+        self.memory.retained.retain(|host, since| view.at < *since || !is_named(host));
+        let accounts: Vec<String> = self.memory.zones.keys().cloned().collect();
         accounts.iter().for_each(|account| self.compare_within(account, view, wakes));
         self.wake_rechecked_zones(view, wakes);
     }
@@ -284,13 +286,15 @@ impl Index {
         let is_inactive = !self.is_preview()
             && self.zones_of(account).iter().any(|facts| facts.inactive.is_some())
             && desired_hosts.hosts.keys().any(|host| self.inactive_zone(account, host).is_some());
-        if (is_outside || is_inactive) && self.zones.get(account).is_some_and(|index| index.at < view.at) {
+        if (is_outside || is_inactive)
+            && self.memory.zones.get(account).is_some_and(|index| index.at < view.at)
+        {
             self.wake_zones(account, wakes);
         }
         for facts in self.zones_of(account).to_vec() {
             let desired_digest = self.digest(&desired_hosts, account, &facts.zone);
             let may_depart = self.may_depart(account, &facts.zone.id);
-            let seen = self.records.entry(facts.zone.id.clone()).or_default();
+            let seen = self.memory.records.entry(facts.zone.id.clone()).or_default();
             seen.desired_digest = seen.desired_digest.filter(|_| !may_depart);
             if seen.desired_digest == Some(desired_digest) && seen.at.is_some() && seen.failure.is_none() {
                 seen.at = seen.at.max(Some(view.at));

@@ -8,7 +8,7 @@ use serde_json::Value;
 
 use super::store::Row;
 use super::view::{Destination, RoutingView};
-use super::{Index, TunnelSource};
+use super::{GatewayApi, Index, TunnelSource};
 use crate::limits::ROUTES_WITHOUT_DELAY_MAX;
 use crate::model::MemberId;
 use crate::routing::model::{HostOwnership, Role, Wakes, Watched};
@@ -17,19 +17,6 @@ use crate::routing::source::access::declared;
 use crate::routing::source::gateway::objects::{GATEWAY, HTTP_ROUTE, LISTENER_SET};
 use crate::routing::source::gateway::{self, Effect, GATEWAYS, ROUTES};
 use crate::routing::source::interface::Children;
-
-/// Whether the kinds of Gateway API can be read.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum GatewayApi {
-    /// That is not known yet, so nothing is reconciled.
-    Unknown,
-    /// They cannot, and no Gateway is served.
-    Off,
-    /// They cannot, but Gateways may be served. Rules that no other route accounts for are kept.
-    Hidden,
-    /// They have been listed.
-    On,
-}
 
 impl Children for Index {
     fn of(&self, parent: Key) -> Box<dyn Iterator<Item = Resource> + '_> {
@@ -48,7 +35,7 @@ impl Children for Index {
     }
 
     fn grpc_routes(&self) -> Vec<&Resource> {
-        self.grpc_routes.values().collect()
+        self.watched.grpc_routes.values().collect()
     }
 }
 
@@ -56,28 +43,31 @@ impl Index {
     /// Stores a GRPCRoute, or without one its deletion, and queues the published Gateways, which warn of it.
     pub fn take_grpc_route(&mut self, key: &Key, route: Option<Resource>, wakes: &mut Wakes) {
         match route {
-            Some(route) => self.grpc_routes.insert(key.clone(), Resource { spec: Value::Null, ..route }),
-            None => self.grpc_routes.remove(key),
+            Some(route) => {
+                self.watched.grpc_routes.insert(key.clone(), Resource { spec: Value::Null, ..route })
+            }
+            None => self.watched.grpc_routes.remove(key),
         };
-        let published = self.topology.all(GATEWAY).filter(|one| one.annotation(PUBLISH_THROUGH).is_some());
+        let published =
+            self.watched.topology.all(GATEWAY).filter(|one| one.annotation(PUBLISH_THROUGH).is_some());
         wakes.extend(published.map(|one| GATEWAYS.member(&one.key())));
     }
 
     /// Forgets the GRPCRoutes that a new list lacks.
     pub fn take_grpc_list(&mut self, held: &BTreeSet<Key>) {
-        self.grpc_routes.retain(|key, _| held.contains(key));
+        self.watched.grpc_routes.retain(|key, _| held.contains(key));
     }
 
     /// Whether the kinds of Gateway API can be read.
     #[must_use]
     pub const fn gateway_api(&self) -> GatewayApi {
-        self.gateway_api
+        self.watched.gateway_api
     }
 
     /// Whether the objects of a kind take part in routing.
     #[must_use]
     pub fn watches(&self, of: Watched) -> bool {
-        !of.is_optional || self.gateway_api == GatewayApi::On
+        !of.is_optional || self.watched.gateway_api == GatewayApi::On
     }
 
     /// Notes that Gateway API cannot be read, and whether an earlier process may have served Gateways.
@@ -87,20 +77,23 @@ impl Index {
 
     /// Notes that all Namespaces are known. Routes are not served before, because a listener can select them by label.
     pub fn namespaces_listed(&mut self, wakes: &mut Wakes) {
-        self.has_namespaces = true;
+        self.watched.has_namespaces = true;
         self.start_gateways(wakes);
     }
 
     /// Starts serving Gateways once everything that they depend on is listed.
     pub(super) fn start_gateways(&mut self, wakes: &mut Wakes) {
         let is_listed = Watched::all().filter(|of| of.is_optional).all(|of| self.is_listed(of));
-        if is_listed && self.has_namespaces && self.config.sources.gateway_controller.is_some() {
+        if is_listed
+            && self.watched.has_namespaces
+            && self.settings.config.sources.gateway_controller.is_some()
+        {
             self.set_gateway_api(GatewayApi::On, wakes);
         }
     }
 
     fn set_gateway_api(&mut self, now: GatewayApi, wakes: &mut Wakes) {
-        if std::mem::replace(&mut self.gateway_api, now) != now {
+        if std::mem::replace(&mut self.watched.gateway_api, now) != now {
             self.changed_everywhere(wakes);
         }
     }
@@ -129,16 +122,16 @@ impl Index {
         wakes: &mut Wakes,
     ) {
         if is_content {
-            self.changes += 1;
-            self.routes_changed = self.changes;
+            self.watched.changes += 1;
+            self.watched.routes_changed = self.watched.changes;
         }
         if !self.watches(of) || !self.is_synced() {
             return;
         }
         let after = self.object(of.kind, key);
         let Effect { mut is_global, is_grant, hosts, retained, statuses } =
-            gateway::effect(of, [before, after.as_ref()], is_content, (&self.topology, self));
-        self.retained.extend(retained.into_iter().map(|host| (host, self.changes)));
+            gateway::effect(of, [before, after.as_ref()], is_content, (&self.watched.topology, self));
+        self.memory.retained.extend(retained.into_iter().map(|host| (host, self.watched.changes)));
         wakes.extend(statuses.iter().map(|key| GATEWAYS.member(key)));
         for (route, row) in self.rows(HTTP_ROUTE).take_while(|_| is_grant) {
             if route.namespace != key.namespace
@@ -153,25 +146,26 @@ impl Index {
         }
         // Only a publisher causes a new mark. One that exists may pass to another Gateway, or end with its own.
         let has_published =
-            self.topology.all(GATEWAY).any(|gateway| gateway.annotation(PUBLISH_THROUGH).is_some());
-        let may_change_marks =
-            (has_published && !self.topology.publishers.0.is_empty()) || !self.marks.is_empty();
+            self.watched.topology.all(GATEWAY).any(|gateway| gateway.annotation(PUBLISH_THROUGH).is_some());
+        let may_change_marks = (has_published && !self.watched.topology.publishers.0.is_empty())
+            || !self.memory.marks.is_empty();
         if may_change_marks && (!hosts.is_empty() || is_content) {
             self.wake_marker(wakes);
         }
         for gateway in hosts {
-            self.changes += 1;
-            self.routes_changed = self.changes;
-            let count = self.changes;
+            self.watched.changes += 1;
+            self.watched.routes_changed = self.watched.changes;
+            let count = self.watched.changes;
             self.store_mut(GATEWAY).rows.entry(gateway.clone()).and_modify(|row| row.changed = count);
-            self.topology
+            self.watched
+                .topology
                 .get(GATEWAY, gateway)
                 .into_iter()
                 .for_each(|one| self.wake_rules_for(&GATEWAYS, one, wakes));
         }
         // Removing the finalizer changes no rule, and neither does the deletion that follows.
         let is_released =
-            after.as_ref().is_some_and(|route| !ROUTES.is_prepared(route, &self.config.sources));
+            after.as_ref().is_some_and(|route| !ROUTES.is_prepared(route, &self.settings.config.sources));
         if is_content && of.kind == HTTP_ROUTE.kind && !is_released {
             before.into_iter().chain(&after).for_each(|route| self.wake_rules_for(&ROUTES, route, wakes));
         }
@@ -179,19 +173,20 @@ impl Index {
 
     /// Queues the rules of the tunnels that a route affects. Each Gateway may have a tunnel, and each costs a read.
     pub(super) fn wake_rules_for(&self, from: &RouteSource, route: &Resource, wakes: &mut Wakes) {
-        if !from.is_prepared(route, &self.config.sources) {
+        if !from.is_prepared(route, &self.settings.config.sources) {
             return;
         }
-        let selected = (from.select)(route, &self.topology).into_iter().map(|one| {
+        let selected = (from.select)(route, &self.watched.topology).into_iter().map(|one| {
             match self.follow(from, one.selection) {
                 Destination::To(source) => self.of(&source)?.ours().map(|_| source),
                 _ => None,
             }
         });
         let selected: Option<BTreeSet<TunnelSource>> = selected.collect();
-        let is_local = self.config.host_ownership == HostOwnership::Shared && declared(route).is_none();
+        let is_local =
+            self.settings.config.host_ownership == HostOwnership::Shared && declared(route).is_none();
         let (selected, key) = (selected.filter(|_| is_local), from.key(route.key()));
-        for (source, served) in &self.served {
+        for (source, served) in &self.memory.served {
             if selected.as_ref().is_none_or(|all| all.contains(source))
                 || served.may_hold
                 || served.rules.may_have(&key)
@@ -212,16 +207,19 @@ impl Index {
         });
         let left = routes.clone().filter(|one| !one.is_prepared()).count();
         if self.is_preview() || left == 0 || routes.count() <= ROUTES_WITHOUT_DELAY_MAX {
-            self.waiting_units.remove(&unit);
+            self.memory.waiting_units.remove(&unit);
             return false;
         }
-        self.waiting_units.insert(unit, left).is_none_or(|before| left < before)
+        self.memory.waiting_units.insert(unit, left).is_none_or(|before| left < before)
     }
 
     /// Whether the labels of a Namespace decide if one of its routes is served.
     pub(super) fn is_selected_by_label(&self, namespace: &str) -> bool {
-        let mut selecting =
-            self.topology.all(GATEWAY).filter(|one| gateway::selects_namespaces(one, &self.topology));
+        let mut selecting = self
+            .watched
+            .topology
+            .all(GATEWAY)
+            .filter(|one| gateway::selects_namespaces(one, &self.watched.topology));
         let routes = || self.rows(HTTP_ROUTE).filter(|(key, _)| key.namespace == namespace);
         // A paused route may no longer name the Gateway that serves it.
         selecting.any(|one| routes().any(|(_, row)| row.is_prepared || row.parents.contains(&one.key())))
@@ -230,9 +228,10 @@ impl Index {
     /// Queues the Gateways whose listeners reference a Secret.
     pub fn secret_changed(&self, secret: &Key, wakes: &mut Wakes) {
         let using = self
+            .watched
             .topology
             .all(GATEWAY)
-            .filter(|one| gateway::certificates(one, &self.topology).contains(secret));
+            .filter(|one| gateway::certificates(one, &self.watched.topology).contains(secret));
         wakes.extend(using.map(|one| GATEWAYS.member(&one.key())));
     }
 

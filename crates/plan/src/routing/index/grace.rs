@@ -11,6 +11,7 @@ use kinds::names::gateway::PUBLISH_THROUGH;
 use kinds::{Key, Resource};
 
 use super::Index;
+use super::last_sync::Grace;
 use crate::RouteKey;
 use crate::limits::ROUTE_OFFER_PERIOD;
 use crate::routing::model::{Moment, Role, RouteState, Wakes, Watched};
@@ -18,27 +19,19 @@ use crate::routing::source::RouteSource;
 use crate::routing::source::gateway::objects::{GATEWAY, HTTP_ROUTE};
 use crate::routing::source::gateway::{GATEWAYS, ROUTES};
 
-/// How far the grace period of a deleted route has got. It begins again after a restart.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) enum Grace {
-    #[default]
-    NotBegun,
-    Until(Moment),
-    /// It ends soon, so a DNSRecord or a DNSPublisher that waits for one of its hosts may replace the records.
-    Offering(Moment),
-    Over,
-}
-
 impl Index {
     fn is_in_grace(&self, from: &RouteSource, object: &Resource) -> bool {
         let is_over = |key: RouteKey| {
-            self.reported.get(&key).is_some_and(|it| it.uid == object.metadata.uid && it.grace == Grace::Over)
+            self.memory
+                .reported
+                .get(&key)
+                .is_some_and(|it| it.uid == object.metadata.uid && it.grace == Grace::Over)
         };
         // An HTTPRoute that has only inherited the deletion of its Gateway has had the Gateway's grace period.
         object.is_deleting()
-            && !self.rename_grace.is_zero()
+            && !self.settings.rename_grace.is_zero()
             && from.route.role != Role::Class
-            && from.is_prepared(object, &self.config.sources)
+            && from.is_prepared(object, &self.settings.config.sources)
             && self.is_deleted(&from.key(object.key()))
             && !is_over(from.key(object.key()))
     }
@@ -57,7 +50,7 @@ impl Index {
         let lingering = self.routes().filter(move |(from, key, row)| {
             let mut gateways = row.parents.iter().filter_map(is_deleted).peekable();
             row.is_deleting && self.is_in_grace(from, &row.object())
-                || from.route.kind == HTTP_ROUTE.kind && self.last_copies.contains_key(key)
+                || from.route.kind == HTTP_ROUTE.kind && self.memory.last_copies.contains_key(key)
                 || gateways.peek().is_some() && gateways.all(|is_deleted| is_deleted)
         });
         lingering.map(|(from, key, _)| from.key(key.clone()))
@@ -67,7 +60,7 @@ impl Index {
     pub(super) fn share(&mut self, of: Watched, key: &Key) {
         let Some(object) = self.object(of.kind, key) else { return };
         let lingering = if of.kind == GATEWAY.kind { self.lingering(&GATEWAYS, &object) } else { None };
-        self.topology.objects.insert((of.kind, key.clone()), lingering.unwrap_or(object));
+        self.watched.topology.objects.insert((of.kind, key.clone()), lingering.unwrap_or(object));
     }
 
     /// Returns when to look at a deleted route again while it is still served, and queues its removal once that is over.
@@ -79,30 +72,30 @@ impl Index {
         wakes: &mut Wakes,
     ) -> Option<Duration> {
         let key = object.key();
-        if from.route.kind == HTTP_ROUTE.kind && self.last_copies.contains_key(&key) {
+        if from.route.kind == HTTP_ROUTE.kind && self.memory.last_copies.contains_key(&key) {
             return self.last_copy_left(&key, now, wakes);
         }
         if !self.is_in_grace(from, object) {
             return None;
         }
-        let offer_period = ROUTE_OFFER_PERIOD.min(self.rename_grace / 3);
-        let grace = &mut self.reported.get_mut(&from.key(key.clone()))?.grace;
+        let offer_period = ROUTE_OFFER_PERIOD.min(self.settings.rename_grace / 3);
+        let grace = &mut self.memory.reported.get_mut(&from.key(key.clone()))?.grace;
         let until = match *grace {
             Grace::Until(until) | Grace::Offering(until) => until,
-            Grace::NotBegun | Grace::Over => now + self.rename_grace,
+            Grace::NotBegun | Grace::Over => now + self.settings.rename_grace,
         };
         if now + offer_period < until {
             *grace = Grace::Until(until);
             return Some((until - now).saturating_sub(offer_period));
         }
         if now < until {
-            self.has_new_offer |= *grace != Grace::Offering(until);
+            self.memory.has_new_offer |= *grace != Grace::Offering(until);
             *grace = Grace::Offering(until);
             return Some(until - now);
         }
         *grace = Grace::Over;
         // Its finalizer must wait for reconciles that begin after this.
-        let count = self.changes + 1;
+        let count = self.watched.changes + 1;
         self.store_mut(from.route).rows.get_mut(&key)?.changed = count;
         if from.route.is_shared() {
             self.share(from.route, &key);
@@ -113,15 +106,16 @@ impl Index {
 
     /// Returns true once after a route has begun to offer its hosts.
     pub fn take_new_offer(&mut self) -> bool {
-        std::mem::take(&mut self.has_new_offer)
+        std::mem::take(&mut self.memory.has_new_offer)
     }
 
     /// The hosts that only routes at the end of their grace period ask for, each with the ID of its tunnel.
     #[must_use]
     pub fn offered_hosts(&self) -> BTreeMap<String, String> {
-        let is_offering =
-            |key| self.reported.get(key).is_some_and(|reported| matches!(reported.grace, Grace::Offering(_)));
-        if !self.reported.values().any(|reported| matches!(reported.grace, Grace::Offering(_))) {
+        let is_offering = |key| {
+            self.memory.reported.get(key).is_some_and(|reported| matches!(reported.grace, Grace::Offering(_)))
+        };
+        if !self.memory.reported.values().any(|reported| matches!(reported.grace, Grace::Offering(_))) {
             return BTreeMap::new();
         }
         let view = self.view().unwrap_or_default();
@@ -154,11 +148,12 @@ impl Index {
         uid: Option<&str>,
         wakes: &mut Wakes,
     ) -> bool {
-        if of.kind != HTTP_ROUTE.kind || self.rename_grace.is_zero() {
+        if of.kind != HTTP_ROUTE.kind || self.settings.rename_grace.is_zero() {
             return false;
         }
         let is_published = |parent: &Key| {
-            self.topology
+            self.watched
+                .topology
                 .get(GATEWAY, parent.clone())
                 .is_some_and(|gateway| gateway.annotation(PUBLISH_THROUGH).is_some())
         };
@@ -168,14 +163,14 @@ impl Index {
             && row.parents.iter().any(is_published)
             && uid.is_none_or(|uid| row.object().metadata.uid == uid);
         if stays {
-            self.last_copies.entry(key.clone()).or_default();
+            self.memory.last_copies.entry(key.clone()).or_default();
             wakes.push(ROUTES.member(key));
         }
         stays
     }
 
     fn last_copy_left(&mut self, key: &Key, now: Moment, wakes: &mut Wakes) -> Option<Duration> {
-        let until = *self.last_copies.get_mut(key)?.get_or_insert(now + self.rename_grace);
+        let until = *self.memory.last_copies.get_mut(key)?.get_or_insert(now + self.settings.rename_grace);
         if until <= now {
             self.remove(HTTP_ROUTE, key, None, wakes);
         }

@@ -50,9 +50,9 @@ impl Index {
         let (routed, zones, ours) =
             (self.routed_rules(account), self.zone_names(account), self.tunnels(account));
         move |host, tunnel| {
-            let Some(zone) = zone_of(host, &zones) else { return self.zones.contains_key(account) };
+            let Some(zone) = zone_of(host, &zones) else { return self.memory.zones.contains_key(account) };
             has_rule(&routed, Some(tunnel), host)
-                && self.records.get(&zone.id).is_some_and(|seen| seen.has_led(host, tunnel, &ours))
+                && self.memory.records.get(&zone.id).is_some_and(|seen| seen.has_led(host, tunnel, &ours))
         }
     }
 
@@ -105,7 +105,7 @@ impl Index {
         now: Moment,
     ) -> (RetainedRules, Option<Duration>) {
         let mut staying = self.of(source).map(|served| self.staying(view, served)).unwrap_or_default();
-        let Some(served) = self.served.get_mut(source) else { return (staying, None) };
+        let Some(served) = self.memory.served.get_mut(source) else { return (staying, None) };
         let since = &mut served.rules.unwanted_since;
         since.retain(|url, _| staying.get(url).is_some_and(|stay| !stay.is_wanted));
         staying.retain(|url, stay| {
@@ -126,19 +126,23 @@ impl Index {
         let went = |served: &ManagedTunnel| {
             served.ours().is_some_and(|tunnel| exposed.was_served_through(&tunnel.id))
         };
-        self.served.iter().find(|(old, served)| Some(*old) != source && went(served)).map(|(old, _)| old)
+        self.memory
+            .served
+            .iter()
+            .find(|(old, served)| Some(*old) != source && went(served))
+            .map(|(old, _)| old)
     }
 
     /// Whether a write to this zone got no response and may still take effect.
     pub(crate) fn may_land(&self, zone: &str) -> bool {
-        self.unanswered.contains_key(&Projection::HostRecords.member(Key::new("", zone)))
-            || self.records.get(zone).is_some_and(|seen| !seen.detached.is_empty())
+        self.memory.unanswered.contains_key(&Projection::HostRecords.member(Key::new("", zone)))
+            || self.memory.records.get(zone).is_some_and(|seen| !seen.detached.is_empty())
     }
 
     /// Whether a record may point to this tunnel even though its zone counts as in sync.
     pub(crate) fn may_have_stray_records(&self, served: &ManagedTunnel) -> bool {
         let Some(tunnel) = served.ours() else { return false };
-        self.records.iter().any(|(zone, seen)| {
+        self.memory.records.iter().any(|(zone, seen)| {
             seen.postponed.iter().any(|departure| departure.from == tunnel.id)
                 || self.may_land(zone) && seen.tunnels.contains(&tunnel.id)
                 || seen.may_inherit_a_write && served.is_inherited()
@@ -156,7 +160,7 @@ impl Index {
 
     /// Whether a zone has a postponed CNAME change that can now proceed.
     pub(crate) fn may_depart(&self, account: &str, zone: &str) -> bool {
-        let mut postponed = self.records.get(zone).into_iter().flat_map(|seen| &seen.postponed);
+        let mut postponed = self.memory.records.get(zone).into_iter().flat_map(|seen| &seen.postponed);
         let routed = self.routed_rules(account);
         postponed.any(|departure| !departure.may_cut_traffic(&routed))
     }
@@ -166,7 +170,7 @@ impl Index {
         // A failing tunnel is already requeued with backoff.
         let waits =
             |served: &ManagedTunnel| !served.rules.awaited.is_empty() && served.rules.failure.is_none();
-        for (source, served) in self.served.iter().filter(|(_, served)| waits(served)) {
+        for (source, served) in self.memory.served.iter().filter(|(_, served)| waits(served)) {
             let Some(account) = &served.account else { continue };
             let has_arrived = self.has_arrived(account);
             let is_there =

@@ -62,7 +62,8 @@ fn catches(route: &Exposed, host: &str) -> bool {
 impl Index {
     /// Removes from each route the hosts that its namespace may not claim.
     pub(super) fn apply_host_ownership(&self, view: &mut RoutingView) {
-        let served: Vec<_> = self.served.values().filter_map(|one| one.rules.served_hosts.as_ref()).collect();
+        let served: Vec<_> =
+            self.memory.served.values().filter_map(|one| one.rules.served_hosts.as_ref()).collect();
         let others = self.other_holders();
         let (objections, permitted) = self.objections(view, &served, &others);
         for objection in objections.iter().filter(|objection| objection.is_live == Some(false)) {
@@ -74,8 +75,8 @@ impl Index {
             &view.grants,
             &served,
             &permitted,
-            &self.config.trusted,
-            &self.holders.routes.stored,
+            &self.settings.config.trusted,
+            &self.memory.holders.routes.stored,
         );
         view.permitted_hosts = permitted.into_iter().map(|(host, _)| host).collect();
         for Objection { position, host, holder, is_live, .. } in objections {
@@ -120,9 +121,9 @@ impl Index {
             let namespace = &one.exposed.claimant(host).key.namespace;
             covering(host).any(|name| others.at(&name).any(|holder| holder.key.namespace != *namespace))
         };
-        self.holders.is_contested.set(held.iter().any(is_foreign));
+        self.memory.holders.is_contested.set(held.iter().any(is_foreign));
         let (mut objections, mut permitted) = (Vec::new(), BTreeSet::new());
-        if !self.holders.is_contested.get() {
+        if !self.memory.holders.is_contested.get() {
             return (objections, permitted);
         }
         let holders = HostHolders { routes: Arc::new(self.holders_among(view)), ..others.clone() };
@@ -185,8 +186,11 @@ impl Index {
 
     /// Judges a route whose host is in none of the rules that have been read. A command that reads none goes by its status.
     fn is_live_without_rules(&self, route: &Routed) -> Option<bool> {
-        let mut tunnels =
-            self.served.iter().filter(|(source, _)| route.source.as_ref().is_none_or(|own| own == *source));
+        let mut tunnels = self
+            .memory
+            .served
+            .iter()
+            .filter(|(source, _)| route.source.as_ref().is_none_or(|own| own == *source));
         match tunnels.all(|(_, tunnel)| {
             tunnel.rules.served_hosts.is_some() || route.source.is_none() && tunnel.was_never_ours()
         }) {
@@ -199,12 +203,15 @@ impl Index {
 
     /// The holders that are no routes. Among tenants, a trusted load balancer also holds the hosts that it sends to its origins.
     fn other_holders(&self) -> HostHolders {
-        let mut all = HostHolders { trusted: self.config.trusted.clone(), ..self.holders.all.clone() };
+        let mut all =
+            HostHolders { trusted: self.settings.config.trusted.clone(), ..self.memory.holders.all.clone() };
         for (sent, asked) in
-            self.balancers.hosts.iter().filter(|(sent, asked)| all.trusted.is_set() && sent != asked)
+            self.watched.balancers.hosts.iter().filter(|(sent, asked)| all.trusted.is_set() && sent != asked)
         {
-            for holder in self.holders.all.resources.at(asked) {
-                if holder.rank == Rank::Balancer && !self.config.trusted.is_tenant(holder.namespace()) {
+            for holder in self.memory.holders.all.resources.at(asked) {
+                if holder.rank == Rank::Balancer
+                    && !self.settings.config.trusted.is_tenant(holder.namespace())
+                {
                     Arc::make_mut(&mut all.resources).insert(sent, holder.clone());
                 }
             }
@@ -217,10 +224,10 @@ impl Index {
     fn shield_balancers(&self, view: &mut RoutingView, others: &HostHolders) {
         let mut caught = Vec::new();
         for (position, Routed { source, exposed }) in view.exposed.iter().enumerate() {
-            let is_tenant = self.config.trusted.is_tenant(&exposed.route.key.namespace);
+            let is_tenant = self.settings.config.trusted.is_tenant(&exposed.route.key.namespace);
             let balanced = source.as_ref().and_then(|source| view.balanced.get(source));
             let mut hosts = BTreeSet::from_iter(balanced.into_iter().flatten());
-            hosts.extend(self.balancers.hosts.iter().take_while(|_| is_tenant).map(|(sent, _)| sent));
+            hosts.extend(self.watched.balancers.hosts.iter().take_while(|_| is_tenant).map(|(sent, _)| sent));
             for host in hosts.into_iter().filter(|host| catches(exposed, host)) {
                 let mut routes = view.exposed.iter().filter(|one| is_active(one) && one.source == *source);
                 if !routes.any(|one| one.exposed.named_hosts().any(|name| name == host)) {
@@ -238,11 +245,11 @@ impl Index {
             if let RouteVerdict::Refused(holder) = holders.for_route(&host, &namespace, &[], true)
                 && holder.rank == Rank::Balancer
             {
-                self.holders.is_contested.set(true);
+                self.memory.holders.is_contested.set(true);
                 let route = Arc::make_mut(route);
                 let restrictions = route.restrictions.get_or_insert_default();
                 restrictions.shielded_hosts.insert(host.clone());
-                restrictions.is_tenant = self.config.trusted.is_tenant(&namespace);
+                restrictions.is_tenant = self.settings.config.trusted.is_tenant(&namespace);
                 if is_balanced {
                     let text = format!(
                         "its rules for other hosts get no new requests for host {host:?}, because that belongs to {holder}; {}",
@@ -263,7 +270,7 @@ impl Index {
         match &route.source {
             Some(TunnelSource::Tunnel(key)) => targets.push(Target::Tunnel(key.clone())),
             Some(TunnelSource::Default) => {
-                targets.extend(self.default_tunnel.iter().cloned().map(Target::Tunnel))
+                targets.extend(self.watched.default_tunnel.iter().cloned().map(Target::Tunnel))
             }
             None => targets.extend(self.tunnel_of_held(route).map(Target::Tunnel)),
         }
@@ -274,7 +281,7 @@ impl Index {
     fn tunnel_of_held(&self, route: &Routed) -> Option<Key> {
         match self.previous_tunnel(&route.exposed, None)? {
             TunnelSource::Tunnel(key) => Some(key.clone()),
-            TunnelSource::Default => self.default_tunnel.first().cloned(),
+            TunnelSource::Default => self.watched.default_tunnel.first().cloned(),
         }
     }
 
@@ -311,7 +318,7 @@ impl Index {
     /// The routes as holders of the hosts that they may use. `None` until they have been listed.
     #[must_use]
     pub fn routes_as_holders(&self) -> Option<Arc<HolderTable>> {
-        if self.config.host_ownership == HostOwnership::Shared {
+        if self.settings.config.host_ownership == HostOwnership::Shared {
             return Some(Arc::default());
         }
         Some(Arc::new(self.holders_among(&self.view()?)))
@@ -323,15 +330,15 @@ impl Index {
             let mut namespaces = covering(host).filter_map(|name| hosts.get(&name)).flatten();
             namespaces.any(|namespace| **namespace != *route.namespace)
         };
-        let mut served = self.served.values().filter_map(|one| one.rules.served_hosts.as_ref());
+        let mut served = self.memory.served.values().filter_map(|one| one.rules.served_hosts.as_ref());
         let is_named = |served: &Served| {
             hosts.keys().any(|host| match is_wildcard(host) {
                 true => served.iter().any(is_affected),
                 false => host_ownership::routes_of(served, host).any(is_affected),
             })
         };
-        if self.holders.is_contested.get() || served.any(is_named) {
-            self.changes += 1;
+        if self.memory.holders.is_contested.get() || served.any(is_named) {
+            self.watched.changes += 1;
             self.wake_rules(wakes);
         }
     }
@@ -339,19 +346,24 @@ impl Index {
     /// Whether a DNSPublisher has yet to say which hosts it has published, and a route asks for a host that has no rule.
     pub(crate) fn awaits_publishers(&self, view: &RoutingView, cache: &dyn Resources) -> bool {
         if self.is_preview()
-            || cache.all(PUBLISHER_KIND).iter().all(|id| self.holders.publishers.contains(&id.key))
+            || cache.all(PUBLISHER_KIND).iter().all(|id| self.memory.holders.publishers.contains(&id.key))
         {
             return false;
         }
-        let served = self.served.values().filter_map(|one| one.rules.served_hosts.as_ref());
+        let served = self.memory.served.values().filter_map(|one| one.rules.served_hosts.as_ref());
         let served: BTreeSet<&str> = served.flatten().map(|(host, _)| host.as_str()).collect();
-        self.holders.are_publishers_awaited.set(view.hosts().iter().any(|host| !served.contains(host)));
-        self.holders.are_publishers_awaited.get()
+        self.memory
+            .holders
+            .are_publishers_awaited
+            .set(view.hosts().iter().any(|host| !served.contains(host)));
+        self.memory.holders.are_publishers_awaited.get()
     }
 
     /// Notes that a DNSPublisher has said which hosts it has published.
     pub fn publisher_reported(&mut self, publisher: &Key, wakes: &mut Wakes) {
-        if self.holders.publishers.insert(publisher.clone()) && self.holders.are_publishers_awaited.take() {
+        if self.memory.holders.publishers.insert(publisher.clone())
+            && self.memory.holders.are_publishers_awaited.take()
+        {
             self.wake_rules(wakes);
         }
     }

@@ -25,13 +25,17 @@ impl Index {
     #[must_use]
     pub fn host_rules(&self) -> Option<HostRules> {
         let mut tunnels = BTreeMap::new();
-        for (source, served) in self.served.iter().filter(|(_, served)| !served.was_never_ours()) {
+        for (source, served) in self.memory.served.iter().filter(|(_, served)| !served.was_never_ours()) {
             let id = served.tunnel.as_ref().map(|tunnel| tunnel.id.clone());
             if id.is_some() || *source == TunnelSource::Default {
                 tunnels.insert(id, source.clone());
             }
         }
-        Some(HostRules { view: self.view()?, cluster_domain: self.config.cluster_domain.clone(), tunnels })
+        Some(HostRules {
+            view: self.view()?,
+            cluster_domain: self.settings.config.cluster_domain.clone(),
+            tunnels,
+        })
     }
 }
 

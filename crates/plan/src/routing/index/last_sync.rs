@@ -313,6 +313,17 @@ impl LastRecordsSync {
     }
 }
 
+/// How far the grace period of a deleted route has got. It begins again after a restart.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum Grace {
+    #[default]
+    NotBegun,
+    Until(Moment),
+    /// It ends soon, so a DNSRecord or a DNSPublisher that waits for one of its hosts may replace the records.
+    Offering(Moment),
+    Over,
+}
+
 /// The Events already published for a route, used to avoid duplicates.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Reported {
@@ -320,7 +331,7 @@ pub(crate) struct Reported {
     pub(crate) queued: Vec<Notice>,
     /// The route's UID. A recreated route starts with no history.
     pub(crate) uid: String,
-    pub(crate) grace: super::grace::Grace,
+    pub(crate) grace: Grace,
     /// The published Events that still apply.
     pub(crate) notices: Vec<crate::Event>,
     /// Whether a published Warning has ceased to apply.

@@ -31,7 +31,8 @@ impl Index {
     /// Notes the blocked hosts of a Gateway, and those by which its successor is recognized. If not all of these fit, those
     /// without a record come first.
     pub(crate) fn note_marked_hosts(&mut self, gateway: &Exposed) {
-        let Some(marked) = self.marks.marked.as_mut().and_then(|marked| marked.get_mut(&name_of(gateway)))
+        let Some(marked) =
+            self.memory.marks.marked.as_mut().and_then(|marked| marked.get_mut(&name_of(gateway)))
         else {
             return;
         };
@@ -48,9 +49,10 @@ impl Index {
         marked.hosts = hosts;
 
         // After a start, the stored hosts count until every zone has been reconciled.
-        let is_known = !self.records.is_empty() && self.records.values().all(|last| last.at.is_some());
+        let is_known =
+            !self.memory.records.is_empty() && self.memory.records.values().all(|last| last.at.is_some());
         let is_blocked = |host: &&String| {
-            self.records.values().any(|last| last.marked.contains(*host))
+            self.memory.records.values().any(|last| last.marked.contains(*host))
                 || (!is_known && marked.blocked.contains(*host))
         };
         marked.blocked = hosts_of(gateway).filter(is_blocked).take(MARKED_HOSTS_MAX).cloned().collect();
@@ -58,7 +60,7 @@ impl Index {
 
     /// Gives a published Gateway the marks of its publishers, of the Gateway that it replaces and of the owner's clusters.
     pub(crate) fn update_marks(&mut self, gateway: &Exposed, registry: Option<&Registry>, wakes: &mut Wakes) {
-        let (Some(rules), Some(all)) = (&gateway.mark_rules, &mut self.marks.marked) else { return };
+        let (Some(rules), Some(all)) = (&gateway.mark_rules, &mut self.memory.marks.marked) else { return };
         if gateway.standing == RouteState::Going {
             return;
         }
@@ -84,37 +86,40 @@ impl Index {
         if marks.is_empty() {
             all.remove(&name);
         } else {
-            let published =
-                self.topology.all(GATEWAY).filter(|other| other.annotation(PUBLISH_THROUGH).is_some());
+            let published = self
+                .watched
+                .topology
+                .all(GATEWAY)
+                .filter(|other| other.annotation(PUBLISH_THROUGH).is_some());
             let others =
                 published.map(|other| other.key().to_string()).filter(|other| *other != name).collect();
             all.entry(name).or_insert(Marked { others, ..Marked::default() }).marks = marks;
         }
         self.wake_marker(wakes);
-        if self.has_registry && !self.is_preview() {
-            self.zones.keys().for_each(|account| self.wake_records(account, wakes));
+        if self.settings.has_registry && !self.is_preview() {
+            self.memory.zones.keys().for_each(|account| self.wake_records(account, wakes));
         }
     }
 
     /// Forgets the Gateways that have been deleted for longer than a rename may take. Returns when the next one is due.
     pub(crate) fn forget_deleted_gateways(&mut self, now: Moment) -> Option<Moment> {
         let existing =
-            BTreeSet::from_iter(self.topology.all(GATEWAY).map(|gateway| gateway.key().to_string()));
-        let earlier = std::mem::take(&mut self.marks.deleted_at);
-        let GatewayMarks { marked, deleted_at } = &mut self.marks;
+            BTreeSet::from_iter(self.watched.topology.all(GATEWAY).map(|gateway| gateway.key().to_string()));
+        let earlier = std::mem::take(&mut self.memory.marks.deleted_at);
+        let GatewayMarks { marked, deleted_at } = &mut self.memory.marks;
         marked.as_mut()?.retain(|name, marked| {
             marked.others.retain(|other| existing.contains(other));
             if existing.contains(name) {
                 return true;
             }
             let since = earlier.get(name).copied().unwrap_or(now);
-            let is_kept = now < since + self.rename_grace;
+            let is_kept = now < since + self.settings.rename_grace;
             if is_kept {
                 deleted_at.insert(name.clone(), since);
             }
             is_kept
         });
-        deleted_at.values().min().map(|since| *since + self.rename_grace)
+        deleted_at.values().min().map(|since| *since + self.settings.rename_grace)
     }
 
     pub(crate) fn wake_marker(&self, wakes: &mut Wakes) {

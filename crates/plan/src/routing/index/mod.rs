@@ -1,8 +1,9 @@
 //! The in-memory state of routing, and the mapping from a watch event to the reconciles it queues.
 //!
-//! The index caches routes, classes and Services, and holds the managed tunnels and the results of the latest
-//! reconciles. Every relevant change increments a *change counter*. A reconcile stores the counter value that it
-//! started from, so comparing two values shows whether its result covers a given edit.
+//! The index has three parts: the [`Settings`], the [`WatchedObjects`], and the [`Memory`] that a restart loses.
+//!
+//! Every relevant change increments a *change counter*. A reconcile stores the counter value that it started from, so
+//! comparing two values shows whether its result covers a given edit.
 
 mod applications;
 pub(crate) mod attribution;
@@ -18,12 +19,14 @@ pub mod host_rules;
 pub(crate) mod last_sync;
 mod marks;
 pub(crate) mod mass_removal;
+mod memory;
 pub mod observation;
 pub mod preview;
 mod publishers;
 mod recheck;
 mod requested;
 mod resolve;
+mod settings;
 mod shared_hosts;
 mod still_served;
 pub(crate) mod store;
@@ -34,114 +37,42 @@ mod token;
 pub(crate) mod tunnels;
 pub mod view;
 mod wakes;
+mod watched;
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::Arc;
-use std::time::Duration;
 
 use kinds::names::routing::{APPLICATION_KIND, BALANCER_KIND, PARAMETERS_KIND, PUBLISHER_KIND};
 use kinds::{Key, Resource};
 
 pub use self::connector::ConnectorNeed;
-pub use self::gateways::GatewayApi;
 pub(crate) use self::last_sync::{
-    AccountZones, LastRecordsSync, LastRulesSync, LeftRules, OwnedTunnel, Predicted, Reported,
-    TunnelOwnership,
+    AccountZones, LastRulesSync, LeftRules, OwnedTunnel, Predicted, TunnelOwnership,
 };
-pub(crate) use self::mass_removal::{PendingRemovals, Removal};
+pub(crate) use self::mass_removal::Removal;
+pub use self::memory::Memory;
+pub use self::settings::Settings;
 pub(crate) use self::store::{Row, Store, StoreChange};
 pub use self::stored_marks::blocked_hosts;
 pub use self::token::{CachedToken, TunnelToken};
 pub(crate) use self::tunnels::ManagedTunnel;
 pub use self::tunnels::TunnelSource;
 pub(crate) use self::view::Routed;
-use super::model::{
-    HostOwnership, KnownRules, Moment, Notice, Objects, Resources, Role, RoutingConfig, Wakes, Watched,
-};
+pub use self::watched::{GatewayApi, WatchedObjects};
+use super::model::{HostOwnership, Objects, Resources, Role, RoutingConfig, Wakes, Watched};
 use super::source::gateway::objects::HTTP_ROUTE;
 use super::source::{RouteSource, SOURCES, Topology};
-use crate::model::{MemberId, RouteKey, Source};
+use crate::model::{RouteKey, Source};
 use crate::protective::{Attempt, on_namespace};
 
 /// The state shared by all routing reconciles.
 #[derive(Debug)]
 pub struct Index {
-    /// The configuration of the controller.
-    pub config: Arc<RoutingConfig>,
-    /// Other routes may exist besides the cached ones, as in a preview without a cluster. No rule or record is then
-    /// removed merely because no cached route declares it.
-    pub is_partial: bool,
-    /// The objects that decide which tunnel serves a route.
-    pub topology: Topology,
-    gateway_api: GatewayApi,
-    /// Whether the Namespaces have been listed.
-    has_namespaces: bool,
-    /// The value of `--deletion-guards`.
-    pub deletion_guards: bool,
-    /// The value of `--protect-data`.
-    pub protects_data: bool,
-    /// The value of `--default-deletion-policy`.
-    pub default_deletion: crate::model::policy::Deletion,
-    /// The value of `--rename-grace-period`.
-    pub rename_grace: Duration,
-    /// Whether `--owner-id` is set.
-    pub has_registry: bool,
-    /// The details that `kflare plan` shows. Set only in a preview.
-    pub(crate) predicted: Option<Predicted>,
-    /// In a preview, the rules of the routes as they are without the manifests.
-    pub(super) replaced_rules: Option<Arc<KnownRules>>,
-    /// The watched objects, by kind.
-    stores: BTreeMap<&'static str, Store>,
-    /// The GRPCRoutes, which only cause warnings.
-    grpc_routes: BTreeMap<Key, Resource>,
-    /// The protective annotations that are misplaced on Namespaces.
-    namespaces: BTreeMap<String, Vec<Attempt>>,
-    /// The change counter.
-    changes: u64,
-    /// The change counter at the last change to a class.
-    classes_changed: u64,
-    /// The change counter at the last change to a route.
-    routes_changed: u64,
-    /// The change counter when the initial lists completed. Routes unchanged since then get no Event for being in
-    /// sync.
-    first: u64,
-    /// The tunnels that serve routes.
-    pub(crate) served: BTreeMap<TunnelSource, ManagedTunnel>,
-    /// The tunnel source for each Tunnel that routes can use. `None` until the Tunnels have been listed.
-    pub(crate) leads: Option<BTreeMap<Key, TunnelSource>>,
-    /// The Tunnel resources that refer to the default tunnel.
-    pub(crate) default_tunnel: BTreeSet<Key>,
-    /// The Tunnels that ask for a connector.
-    requests: requested::Requests,
-    /// The Deployment that runs STRRL's ingress controller. Nothing is written while this is set.
-    pub(crate) rival: Option<String>,
-    /// The listed zones, by account ID.
-    pub(crate) zones: BTreeMap<String, AccountZones>,
-    /// The error for each account whose zones could not be listed.
-    pub(crate) unlisted: BTreeMap<String, Notice>,
-    pub(crate) records: BTreeMap<String, LastRecordsSync>,
-    /// Boxed, because a B-tree's nodes are about half empty.
-    pub(crate) reported: BTreeMap<RouteKey, Box<Reported>>,
-    /// The published hosts that keep their CNAMEs, each with the change counter at its route's deletion. Such a route has no
-    /// finalizer, so nothing else remembers them.
-    pub(crate) retained: BTreeMap<String, u64>,
-    /// The deleted routes of published Gateways that are still cached, each with the end of its grace period once that has begun.
-    last_copies: BTreeMap<Key, Option<Moment>>,
-    /// See [`Self::take_new_offer`].
-    has_new_offer: bool,
-    balancers: balancers::TunnelOrigins,
-    /// The holders of hosts other than routes.
-    pub holders: holders::OtherHolders,
-    /// The routes whose zones are to be listed again because of `kflare.dev/reconcile-at`.
-    rechecks: BTreeSet<RouteKey>,
-    pub(crate) marks: stored_marks::GatewayMarks,
-    /// The units that wait for finalizers, each with the number that were missing.
-    waiting_units: BTreeMap<MemberId, usize>,
-    pub(crate) pending_removals: PendingRemovals,
-    /// When each member last sent a write whose outcome is unknown.
-    pub(crate) unanswered: BTreeMap<MemberId, Moment>,
-    /// When this process first reconciled rules or records.
-    pub(crate) first_reconcile: Option<Moment>,
+    /// What the flags say.
+    pub settings: Settings,
+    /// What the watches have delivered.
+    pub watched: WatchedObjects,
+    /// What a restart forgets.
+    pub memory: Memory,
 }
 
 impl Index {
@@ -149,49 +80,9 @@ impl Index {
     #[must_use]
     pub fn new(config: RoutingConfig) -> Self {
         Self {
-            topology: Topology { is_incomplete: false, ..Topology::of(&config, &Objects::new()) },
-            gateway_api: if config.sources.gateway_controller.is_some() {
-                GatewayApi::Unknown
-            } else {
-                GatewayApi::Off
-            },
-            has_namespaces: false,
-            config: Arc::new(config),
-            is_partial: false,
-            deletion_guards: true,
-            protects_data: false,
-            default_deletion: crate::model::policy::Deletion::default(),
-            rename_grace: Duration::ZERO,
-            has_registry: false,
-            predicted: None,
-            replaced_rules: None,
-            stores: Watched::all().map(|of| (of.kind, Store::default())).collect(),
-            grpc_routes: BTreeMap::new(),
-            namespaces: BTreeMap::new(),
-            changes: 0,
-            classes_changed: 0,
-            routes_changed: 0,
-            first: 0,
-            served: BTreeMap::new(),
-            leads: None,
-            default_tunnel: BTreeSet::new(),
-            requests: requested::Requests::default(),
-            rival: None,
-            zones: BTreeMap::new(),
-            unlisted: BTreeMap::new(),
-            records: BTreeMap::new(),
-            reported: BTreeMap::new(),
-            retained: BTreeMap::new(),
-            last_copies: BTreeMap::new(),
-            has_new_offer: false,
-            balancers: balancers::TunnelOrigins::default(),
-            holders: holders::OtherHolders::default(),
-            rechecks: BTreeSet::new(),
-            marks: stored_marks::GatewayMarks::default(),
-            waiting_units: BTreeMap::new(),
-            pending_removals: PendingRemovals::default(),
-            unanswered: BTreeMap::new(),
-            first_reconcile: None,
+            watched: WatchedObjects::new(&config),
+            settings: Settings::new(config),
+            memory: Memory::default(),
         }
     }
 
@@ -203,28 +94,26 @@ impl Index {
         // Without the cluster, the owner of existing tunnel rules is unknown. Assume that kflare manages them, as is
         // assumed for other existing objects.
         config.adopts_configuration |= !is_complete;
-        let topology = Topology::of(&config, &Objects::new());
-        Self {
-            topology,
-            is_partial: !is_complete,
-            predicted: Some(Predicted::default()),
-            ..Self::new(config)
-        }
+        let mut index = Self::new(config);
+        index.settings.is_partial = !is_complete;
+        index.watched.topology = Topology::of(&index.settings.config, &Objects::new());
+        index.memory.predicted = Some(Predicted::default());
+        index
     }
 
     pub(crate) const fn is_preview(&self) -> bool {
-        self.predicted.is_some()
+        self.memory.predicted.is_some()
     }
 
     /// Whether every watched kind has been listed once.
     #[must_use]
     pub fn is_synced(&self) -> bool {
-        self.gateway_api != GatewayApi::Unknown
+        self.watched.gateway_api != GatewayApi::Unknown
             && Watched::all().all(|of| of.is_optional || self.is_listed(of))
     }
 
     fn is_listed(&self, of: Watched) -> bool {
-        self.stores.get(of.kind).is_some_and(|store| store.is_synced)
+        self.watched.stores.get(of.kind).is_some_and(|store| store.is_synced)
     }
 
     /// Whether every kind that routing reads has been listed, including Tunnels and applications.
@@ -236,8 +125,8 @@ impl Index {
                 .iter()
                 .all(|kind| !cache.watches(kind) || cache.is_ready_for(kind))
             && knows_tunnels
-            && (self.config.host_ownership == HostOwnership::Shared || cache.has_listed_holders())
-            && (self.topology.applications.is_some() || !cache.watches(APPLICATION_KIND))
+            && (self.settings.config.host_ownership == HostOwnership::Shared || cache.has_listed_holders())
+            && (self.watched.topology.applications.is_some() || !cache.watches(APPLICATION_KIND))
     }
 
     /// Runs `change`, then queues the resources whose deletion may be waiting for the routes that it changed.
@@ -247,31 +136,36 @@ impl Index {
         wakes: &mut Wakes,
         change: impl FnOnce(&mut Self, &mut Wakes) -> T,
     ) -> T {
-        let (changes, classes) = (self.changes, (self.classes_changed, self.is_synced()));
+        let (changes, classes) = (self.watched.changes, (self.watched.classes_changed, self.is_synced()));
         let result = change(self, wakes);
         if !classes.1 && self.is_synced() {
-            self.first = self.changes;
+            self.watched.first = self.watched.changes;
         }
-        if classes != (self.classes_changed, self.is_synced()) {
+        if classes != (self.watched.classes_changed, self.is_synced()) {
             self.survey(cache, wakes);
         }
-        if changes != self.changes {
+        if changes != self.watched.changes {
             wakes.extend(self.waiting(cache));
         }
         result
     }
 
     fn store_mut(&mut self, of: Watched) -> &mut Store {
-        self.stores.entry(of.kind).or_default()
+        self.watched.stores.entry(of.kind).or_default()
     }
 
     /// The cached objects of a kind.
     pub(crate) fn rows(&self, of: Watched) -> impl Iterator<Item = (&Key, &Row)> + Clone {
-        self.stores.get(of.kind).into_iter().flat_map(|store| &store.rows).map(|(key, row)| (key, &**row))
+        self.watched
+            .stores
+            .get(of.kind)
+            .into_iter()
+            .flat_map(|store| &store.rows)
+            .map(|(key, row)| (key, &**row))
     }
 
     pub(crate) fn row(&self, kind: &str, key: &Key) -> Option<&Row> {
-        self.stores.get(kind)?.rows.get(key).map(Box::as_ref)
+        self.watched.stores.get(kind)?.rows.get(key).map(Box::as_ref)
     }
 
     /// The cached routes of all sources.
@@ -296,7 +190,7 @@ impl Index {
     /// The `resourceVersion` of every cached object of a kind.
     #[must_use]
     pub fn versions(&self, of: Watched) -> BTreeMap<Key, String> {
-        let exists = |key: &Key| of.kind != HTTP_ROUTE.kind || !self.last_copies.contains_key(key);
+        let exists = |key: &Key| of.kind != HTTP_ROUTE.kind || !self.memory.last_copies.contains_key(key);
         self.rows(of)
             .filter(|(key, _)| exists(key))
             .map(|(key, row)| (key.clone(), row.version.to_string()))
@@ -306,30 +200,30 @@ impl Index {
     /// The current value of the change counter.
     #[must_use]
     pub const fn changes(&self) -> u64 {
-        self.changes
+        self.watched.changes
     }
 
     /// The change counter at the last change to any route or class.
     #[must_use]
     pub fn objects_changed(&self) -> u64 {
-        self.routes_changed.max(self.classes_changed)
+        self.watched.routes_changed.max(self.watched.classes_changed)
     }
 
     /// The change counter at the last change to this route or to any class.
     pub(crate) fn since(&self, key: &RouteKey) -> u64 {
-        self.row(key.kind, &key.key()).map_or(0, |row| row.changed).max(self.classes_changed)
+        self.row(key.kind, &key.key()).map_or(0, |row| row.changed).max(self.watched.classes_changed)
     }
 
     /// Whether a route is unchanged since the initial lists completed.
     pub(crate) fn is_unchanged_since_start(&self, key: &RouteKey) -> bool {
-        self.row(key.kind, &key.key()).is_some_and(|row| row.changed <= self.first)
+        self.row(key.kind, &key.key()).is_some_and(|row| row.changed <= self.watched.first)
     }
 
     /// Caches a version of an object and queues the reconciles that it affects.
     pub fn take(&mut self, of: Watched, mut object: Resource, source: Source, wakes: &mut Wakes) {
         let from = RouteSource::of(of.kind);
         if let Some(from) = from {
-            (from.correct)(&mut object.metadata, self.deletion_guards);
+            (from.correct)(&mut object.metadata, self.settings.deletion_guards);
             self.ignore_adoption(&mut object.metadata);
         }
         let key = object.key();
@@ -337,15 +231,20 @@ impl Index {
             return;
         }
         if of.kind == HTTP_ROUTE.kind {
-            self.last_copies.remove(&key);
+            self.memory.last_copies.remove(&key);
         }
-        let count = self.changes + 1;
+        let count = self.watched.changes + 1;
         let before = self.row(of.kind, &key).filter(|_| of.is_optional).map(Row::object);
         let asks_for_recheck = from.is_some() && self.asks_for_recheck(of.kind, &object);
         let application =
             self.row(of.kind, &key).and_then(|row| row.served_application(of)).map(str::to_owned);
-        let change =
-            self.stores.entry(of.kind).or_default().apply(of, object, source, count, &self.config.sources);
+        let change = self.watched.stores.entry(of.kind).or_default().apply(
+            of,
+            object,
+            source,
+            count,
+            &self.settings.config.sources,
+        );
         self.wake_named(of, &key, application.as_deref(), wakes);
         if of.is_shared() {
             self.share(of, &key);
@@ -371,7 +270,7 @@ impl Index {
                 wakes.extend(from.map(|from| from.member(&key)));
                 // Any edit retries a tunnel that could not be taken, since its rules may have been removed by hand.
                 let refused =
-                    self.served.iter().filter(|(_, one)| matches!(one.taken, TunnelOwnership::No(_)));
+                    self.memory.served.iter().filter(|(_, one)| matches!(one.taken, TunnelOwnership::No(_)));
                 refused.for_each(|(source, _)| self.wake_rules_of(source, wakes));
             }
             StoreChange::Aside => {}
@@ -388,15 +287,20 @@ impl Index {
     ) {
         let attempts: Vec<Attempt> =
             labels.into_iter().flat_map(|labels| on_namespace(name, labels)).collect();
-        self.topology.namespaces.remove(name);
-        self.topology.namespaces.extend(labels.map(|labels| (name.to_owned(), labels.clone())));
+        self.watched.topology.namespaces.remove(name);
+        self.watched.topology.namespaces.extend(labels.map(|labels| (name.to_owned(), labels.clone())));
         let is_selected = self.is_selected_by_label(name)
-            || self.topology.publishers.reads_namespace_labels()
-            || self.topology.network_grants.iter().any(|grant| !grant["namespaces"]["selector"].is_null());
-        if self.namespaces.remove(name).unwrap_or_default() != attempts || is_selected {
+            || self.watched.topology.publishers.reads_namespace_labels()
+            || self
+                .watched
+                .topology
+                .network_grants
+                .iter()
+                .any(|grant| !grant["namespaces"]["selector"].is_null());
+        if self.watched.namespaces.remove(name).unwrap_or_default() != attempts || is_selected {
             self.changed(Role::Class, "Namespace", &Key::new("", name), wakes);
         }
-        self.namespaces.extend((!attempts.is_empty()).then(|| (name.to_owned(), attempts)));
+        self.watched.namespaces.extend((!attempts.is_empty()).then(|| (name.to_owned(), attempts)));
     }
 
     /// Removes a deleted object and queues the reconciles that it affects.
@@ -409,9 +313,9 @@ impl Index {
     fn remove(&mut self, of: Watched, key: &Key, uid: Option<&str>, wakes: &mut Wakes) {
         let Some(row) = self.store_mut(of).delete(key, uid) else { return };
         if of.kind == HTTP_ROUTE.kind {
-            self.last_copies.remove(key);
+            self.memory.last_copies.remove(key);
         }
-        self.topology.objects.remove(&(of.kind, key.clone()));
+        self.watched.topology.objects.remove(&(of.kind, key.clone()));
         if of.is_optional {
             wakes.extend(RouteSource::of(of.kind).map(|from| from.member(key)));
             self.gateway_object_changed((of, key), Some(&row.object()), true, wakes);
@@ -422,7 +326,7 @@ impl Index {
 
     /// Records that a list request is about to be sent.
     pub fn list_begins(&mut self, of: Watched) {
-        let count = self.changes;
+        let count = self.watched.changes;
         self.store_mut(of).list_begins(count);
     }
 
@@ -435,10 +339,10 @@ impl Index {
     }
 
     fn changed(&mut self, role: Role, kind: &str, key: &Key, wakes: &mut Wakes) {
-        self.changes += 1;
+        self.watched.changes += 1;
         match role {
             Role::Route => {
-                self.routes_changed = self.changes;
+                self.watched.routes_changed = self.watched.changes;
                 wakes.extend(RouteSource::of(kind).map(|from| from.member(key)));
                 if self.row(kind, key).is_some_and(|row| !row.is_prepared && row.application.is_none())
                     && !self.closes(kind, key)
@@ -449,7 +353,7 @@ impl Index {
                 }
             }
             Role::Parent | Role::Class => {
-                self.classes_changed = self.changes;
+                self.watched.classes_changed = self.watched.changes;
                 self.wake_every_route(wakes);
             }
             Role::Backend => {

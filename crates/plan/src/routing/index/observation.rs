@@ -22,13 +22,13 @@ impl Index {
     /// Whether this is the operator's own index under `--observe-only`, which only holds the watched objects.
     #[must_use]
     pub fn is_passive(&self) -> bool {
-        self.config.observes_only && !self.is_preview()
+        self.settings.config.observes_only && !self.is_preview()
     }
 
     /// Returns a number that changes with every route, class or Service, or `None` if no route is observed.
     #[must_use]
     pub fn observed_version(&self) -> Option<u64> {
-        let has_any = self.routes().any(|(.., row)| row.is_observed || self.config.observes_only);
+        let has_any = self.routes().any(|(.., row)| row.is_observed || self.settings.config.observes_only);
         (has_any && self.is_synced()).then(|| self.changes())
     }
 
@@ -42,7 +42,9 @@ impl Index {
                 let mut object = row.object();
                 if let Some(from) = RouteSource::of(of.kind)
                     && of.role != Role::Class
-                    && (self.config.observes_only || row.is_observed || row.parents.iter().any(is_observed))
+                    && (self.settings.config.observes_only
+                        || row.is_observed
+                        || row.parents.iter().any(is_observed))
                 {
                     observed.insert(from.key(key.clone()), object.clone());
                     object.metadata.annotations.remove(names::MANAGEMENT_POLICY);

@@ -121,31 +121,32 @@ impl Routes {
     /// Collects the results of the dry-run reconciles. Members in `restless` did not settle, and are reported as
     /// errors.
     pub fn of(index: &mut Index, restless: &BTreeSet<MemberId>) -> Self {
-        let mut predicted = index.predicted.as_mut().map(std::mem::take).unwrap_or_default();
+        let mut predicted = index.memory.predicted.as_mut().map(std::mem::take).unwrap_or_default();
         let Some(view) = index.view() else { return Self::default() };
         let mut routes = Self::default();
         for (key, tunnel) in std::mem::take(&mut predicted.left) {
             index
+                .memory
                 .served
                 .entry(TunnelSource::Tunnel(key))
                 .or_insert_with(|| ManagedTunnel { tunnel: Some(tunnel), ..ManagedTunnel::default() });
         }
-        for (source, served) in &index.served {
+        for (source, served) in &index.memory.served {
             let (tunnel, notices) = TunnelRoutes::of((source, served), &view, &mut predicted, index);
             for (key, notice) in notices {
                 predicted.notices.entry(key).or_default().push(notice);
             }
             routes.tunnels.push(tunnel);
         }
-        routes.opened = opened_in(&routes.tunnels, predicted.protected, index.is_partial);
+        routes.opened = opened_in(&routes.tunnels, predicted.protected, index.settings.is_partial);
         routes.zones =
             predicted.hosts.into_iter().map(|(zone, hosts)| (zone, hosts.into_values().collect())).collect();
         if index.is_unsaid() {
             let default_tunnel = view.exposed.iter().filter(|one| one.source == Some(TunnelSource::Default));
             routes.unsaid = default_tunnel.filter_map(|one| member_of(&one.exposed.route.key)).collect();
         }
-        if index.config.flags.is_none() {
-            for gateway in index.topology.gateways_through(|one| *one == Selection::DefaultTunnel) {
+        if index.settings.config.flags.is_none() {
+            for gateway in index.watched.topology.gateways_through(|one| *one == Selection::DefaultTunnel) {
                 routes.unsaid.insert(GATEWAYS.member(&gateway));
                 routes.unsaid.extend(index.children(gateway).map(|(from, key, _)| from.member(key)));
             }
@@ -159,7 +160,7 @@ impl Routes {
             .filter(|(from, ..)| !from.route.is_optional)
             .map(|(from, key, _)| from.key(key.clone()));
         routes.foreign = all.filter(|key| !ours.contains(key)).collect();
-        routes.rival = index.rival.clone();
+        routes.rival = index.memory.rival.clone();
         let restless = restless.iter().filter(|member| kinds::kind(member.kind).is_none());
         let restless =
             restless.map(|member| format!("{member} does not settle; please report this as a bug"));
@@ -179,7 +180,11 @@ impl Routes {
 impl Index {
     /// Whether the default tunnel is only a placeholder, because the preview was not given one.
     pub(crate) fn is_unsaid(&self) -> bool {
-        self.config.flags.as_ref().is_some_and(|flags| matches!(flags.access, DefaultTunnelAccess::Unsaid))
+        self.settings
+            .config
+            .flags
+            .as_ref()
+            .is_some_and(|flags| matches!(flags.access, DefaultTunnelAccess::Unsaid))
     }
 
     /// Whether any route is served, is being released, or is waiting for a tunnel. Any Gateway counts, because its
@@ -187,7 +192,7 @@ impl Index {
     #[must_use]
     pub fn is_used(&self) -> bool {
         let view = self.view();
-        self.topology.has_gateways()
+        self.watched.topology.has_gateways()
             // A route that has left its class is released only once its tunnel is known.
             || self.routes().any(|(.., row)| row.is_prepared)
             || view.is_some_and(|view| {
@@ -210,8 +215,8 @@ impl Index {
         let released = view.iter().flat_map(|view| view.released.values());
         let speaks = self.within(account).any(|(_, served)| is_open(served))
             || exposed.chain(released).flatten().any(|host| is_here(host))
-            || self.predicted.as_ref().is_some_and(|predicted| predicted.has_live_host(is_here));
-        if let Some(seen) = self.records.get_mut(zone).filter(|_| !speaks) {
+            || self.memory.predicted.as_ref().is_some_and(|predicted| predicted.has_live_host(is_here));
+        if let Some(seen) = self.memory.records.get_mut(zone).filter(|_| !speaks) {
             seen.due_for = None;
         }
         speaks
@@ -234,7 +239,7 @@ fn opened_in(
 
 /// Returns the Tunnel resource of a tunnel, if it has one, and the key of the tunnel's reconcile.
 fn object_and_place(source: &TunnelSource, index: &Index) -> (Option<Key>, Key) {
-    match (source, &index.config.flags) {
+    match (source, &index.settings.config.flags) {
         (TunnelSource::Tunnel(key), _) => (Some(key.clone()), key.clone()),
         (TunnelSource::Default, flags) => {
             (None, Key::new("", flags.as_ref().map(|flags| flags.name.clone()).unwrap_or_default()))
@@ -269,7 +274,8 @@ impl TunnelRoutes {
         let mut exposed = narrowed.through(source);
         let known = exposed.len();
         exposed.extend(unwatched(standing, &BTreeMap::new(), view, index));
-        let mut assembled = assemble(&exposed, standing, &RetainedRules::new(), &index.config.cluster_domain);
+        let mut assembled =
+            assemble(&exposed, standing, &RetainedRules::new(), &index.settings.config.cluster_domain);
         let mut kept_for = None;
         if let Some(shared) = predicted.shared.remove(&tunnel.id) {
             (assembled.rules, kept_for) = (shared.rules, shared.kept_for);
@@ -302,7 +308,7 @@ impl TunnelRoutes {
             taken => (matches!(taken, TunnelOwnership::No(_)), None),
         };
         let (rules, deleted) = (assembled.rules, &served.deleted_tunnels | &predicted.deleted_tunnels);
-        let edited = index.replaced_rules.clone().unwrap_or_default();
+        let edited = index.settings.replaced_rules.clone().unwrap_or_default();
         let rerouted = routing_changes(&exposed, if is_others { &[] } else { standing }, &rules, &edited);
         (
             Self {

@@ -13,18 +13,18 @@ use crate::routing::source::gateway::publishers::RouteFilters;
 impl Index {
     /// Reads the publishers again, and queues the published Gateways if their filters have changed.
     pub fn refresh_publishers(&mut self, cache: &dyn Resources, wakes: &mut Wakes) {
-        let zones = Vec::from_iter(self.zones.keys().flat_map(|account| self.zone_names(account)));
+        let zones = Vec::from_iter(self.memory.zones.keys().flat_map(|account| self.zone_names(account)));
         let mut filters = RouteFilters::default();
         for publisher in list_publishers(cache) {
             let account =
                 cache.get(account_kind(), &Key::new("", text(&publisher.spec["accountRef"], "name")));
             filters.add(&publisher, account.found(), &zones);
         }
-        if filters == self.topology.publishers {
+        if filters == self.watched.topology.publishers {
             return;
         }
-        self.topology.publishers = filters;
-        if self.topology.all(GATEWAY).any(|gateway| gateway.annotation(PUBLISH_THROUGH).is_some()) {
+        self.watched.topology.publishers = filters;
+        if self.watched.topology.all(GATEWAY).any(|gateway| gateway.annotation(PUBLISH_THROUGH).is_some()) {
             self.changed_everywhere(wakes);
         }
     }

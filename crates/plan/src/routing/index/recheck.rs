@@ -32,31 +32,31 @@ impl Index {
         }
         // The hosts of a published Gateway are its own, and an edit of a route that changes none queues nothing.
         for parent in self.row(from.route.kind, key).into_iter().flat_map(|row| &row.parents) {
-            if let Some(gateway) = self.topology.get(GATEWAY, parent.clone())
+            if let Some(gateway) = self.watched.topology.get(GATEWAY, parent.clone())
                 && gateway.annotation(PUBLISH_THROUGH).is_some()
             {
                 self.wake_rules_for(&GATEWAYS, gateway, wakes);
                 routes.push(GATEWAYS.key(parent.clone()));
             }
         }
-        self.rechecks.extend(routes);
+        self.memory.rechecks.extend(routes);
     }
 
     /// Queues the zones that are due, even if they seem to be in sync.
     pub(super) fn wake_rechecked_zones(&mut self, view: &RoutingView, wakes: &mut Wakes) {
-        if self.rechecks.is_empty() {
+        if self.memory.rechecks.is_empty() {
             return;
         }
         // An older view may lack a host that came with the annotation. The edit has queued the rules again.
         let (later, due): (BTreeSet<_>, BTreeSet<_>) =
-            self.rechecks.iter().partition(|key| self.since(key) > view.at);
+            self.memory.rechecks.iter().partition(|key| self.since(key) > view.at);
         let routes = view.exposed.iter().filter(|one| due.contains(&one.exposed.route.key));
-        for account in self.zones.keys() {
+        for account in self.memory.zones.keys() {
             let zones = self.zone_names(account);
             let hosts = routes.clone().flat_map(|one| one.exposed.hosts.iter().flatten());
             let ids = BTreeSet::from_iter(hosts.filter_map(|host| Some(&zone_of(host, &zones)?.id)));
             wakes.extend(ids.into_iter().map(|id| Projection::HostRecords.member(Key::new("", id.clone()))));
         }
-        self.rechecks = later.into_iter().cloned().collect();
+        self.memory.rechecks = later.into_iter().cloned().collect();
     }
 }

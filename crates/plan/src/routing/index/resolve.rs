@@ -27,7 +27,7 @@ impl Index {
     /// Assigns every route to a tunnel. Returns `None` until the caches are synced.
     pub fn view(&self) -> Option<RoutingView> {
         let mut view = self.view_without_host_ownership()?;
-        if self.config.host_ownership == HostOwnership::Namespace {
+        if self.settings.config.host_ownership == HostOwnership::Namespace {
             self.apply_host_ownership(&mut view);
             self.mark_foreign_rules(&mut view);
         }
@@ -54,7 +54,7 @@ impl Index {
     /// Hashes all that [`RoutingView::add`] reads for a route that selects a tunnel and is not being deleted, except
     /// the route itself, its Services and the flags.
     fn shared_inputs(&self) -> DefaultHasher {
-        let tunnels = self.served.iter().map(|(source, one)| {
+        let tunnels = self.memory.served.iter().map(|(source, one)| {
             (
                 source,
                 &one.account,
@@ -77,7 +77,7 @@ impl Index {
             network_grants,
             // Only Gateways read them, whose results are never reused.
             publishers: _,
-        } = &self.topology;
+        } = &self.watched.topology;
         // Routes read only the addresses in a Gateway's status. The rest changes with every route that attaches.
         let objects = objects.iter().map(|((kind, _), Resource { metadata, spec, status })| {
             (kind, Meta { resource_version: String::new(), ..metadata.clone() }, spec, &status["addresses"])
@@ -94,7 +94,8 @@ impl Index {
             network_grants,
         );
         let mut hasher = DefaultHasher::new();
-        format!("{:?}", (topology, &self.namespaces, &self.leads, Vec::from_iter(tunnels))).hash(&mut hasher);
+        format!("{:?}", (topology, &self.watched.namespaces, &self.watched.leads, Vec::from_iter(tunnels)))
+            .hash(&mut hasher);
         hasher
     }
 
@@ -108,11 +109,16 @@ impl Index {
     #[must_use]
     pub fn routes_digest(&self) -> u64 {
         let mut hasher = self.shared_inputs();
-        (self.changes, self.marks.blocked_hosts(), Vec::from_iter(self.last_copies.keys())).hash(&mut hasher);
-        for row in self.stores.values().flat_map(|store| store.rows.values()) {
+        (
+            self.watched.changes,
+            self.memory.marks.blocked_hosts(),
+            Vec::from_iter(self.memory.last_copies.keys()),
+        )
+            .hash(&mut hasher);
+        for row in self.watched.stores.values().flat_map(|store| store.rows.values()) {
             row.version.hash(&mut hasher);
         }
-        for tunnel in self.served.values() {
+        for tunnel in self.memory.served.values() {
             tunnel.rules.noted_hosts.hash(&mut hasher);
         }
         for (route, events, is_synced) in self.standing_events() {
@@ -127,9 +133,10 @@ impl Index {
         shared: Option<DefaultHasher>,
     ) -> Option<RoutingView> {
         let mut view = self.is_synced().then(|| RoutingView {
-            at: self.changes,
+            at: self.watched.changes,
             balanced: self.balanced_hosts(),
             addresses: self
+                .memory
                 .served
                 .iter()
                 .filter_map(|(source, served)| Some((source.clone(), tunnel_target(&served.ours()?.id))))
@@ -170,7 +177,7 @@ impl Index {
     /// Adds a route to a view. Returns whether a [`Resolved`] can stand for the result.
     fn resolve(&self, from: &RouteSource, key: &Key, row: &Row, view: &mut RoutingView) -> bool {
         let (key, mut object) = (from.key(key.clone()), row.object());
-        let assignments = (from.select)(&object, &self.topology);
+        let assignments = (from.select)(&object, &self.watched.topology);
         let (start, others) = (view.exposed.len(), view.apart.len() + view.unrouted.len());
         let mut is_deleting = false;
         self.with_inputs([row].into_iter(), |inputs| {
@@ -202,9 +209,9 @@ impl Index {
             && view.left_for_other_controller.is_empty();
         for exposed in view.exposed.iter_mut().skip(start).map(|one| Arc::make_mut(&mut one.exposed)) {
             if exposed.is_held() {
-                exposed.known_rules.clone_from(&self.replaced_rules);
+                exposed.known_rules.clone_from(&self.settings.replaced_rules);
             }
-            self.config.domains.restrict(exposed);
+            self.settings.config.domains.restrict(exposed);
             is_reusable &= exposed.awaited_hosts.is_empty() && exposed.withdrawn_hosts.is_empty();
         }
         is_reusable
@@ -224,27 +231,30 @@ impl Index {
         let services: Services = named.map(|key| (key.clone(), service(key))).collect();
         let around = ExposureContext {
             services: &services,
-            connector: self.config.connector.as_ref(),
-            cluster_domain: &self.config.cluster_domain,
+            connector: self.settings.config.connector.as_ref(),
+            cluster_domain: &self.settings.config.cluster_domain,
             may_reach: &|namespace, name| self.may_reach(namespace, name),
             compiles: &|expression| {
                 PathExpression::parse(expression).map(drop).map_err(|error| error.to_string())
             },
         };
-        run(&Inputs { topology: &self.topology, around: &around, children: self, account: None })
+        run(&Inputs { topology: &self.watched.topology, around: &around, children: self, account: None })
     }
 
     /// Gives a route the annotations of its parents, and the protective ones of its classes and Namespace.
     fn inherit(&self, from: &RouteSource, object: &mut Resource, assignment: &Assignment) {
         let mut classes = (from.references)(object, from.class);
-        for parent in assignment.parents.iter().filter_map(|key| self.topology.get(GATEWAY, key.clone())) {
+        for parent in
+            assignment.parents.iter().filter_map(|key| self.watched.topology.get(GATEWAY, key.clone()))
+        {
             (from.inherit)(&mut object.metadata, &parent.metadata);
             classes.extend((GATEWAYS.references)(parent, from.class));
         }
-        let classes = classes.into_iter().filter_map(|key| self.topology.get(from.class, key));
-        let on_namespace = self.namespaces.get(&object.metadata.namespace).cloned().unwrap_or_default();
+        let classes = classes.into_iter().filter_map(|key| self.watched.topology.get(from.class, key));
+        let on_namespace =
+            self.watched.namespaces.get(&object.metadata.namespace).cloned().unwrap_or_default();
         for attempt in classes.flat_map(|one| on_class(from.class.kind, &one.metadata)).chain(on_namespace) {
-            protection::inherit(&mut object.metadata, &attempt, self.deletion_guards);
+            protection::inherit(&mut object.metadata, &attempt, self.settings.deletion_guards);
         }
     }
 }

@@ -14,31 +14,33 @@ use crate::routing::tunnel::host_ownership::StoredHolders;
 impl Index {
     /// Stores the holders that the current `view` has found, and forgets those without a route. Returns the view that follows.
     pub(crate) fn store_holders(&mut self, view: RoutingView, wakes: &mut Wakes) -> RoutingView {
-        if !self.holders.routes.is_loaded || self.has_unread_tunnel() {
+        if !self.memory.holders.routes.is_loaded || self.has_unread_tunnel() {
             return view;
         }
         let shared = view.shared_hosts.iter();
         let found = StoredHolders::from_iter(
             shared.filter_map(|(name, host)| Some((name.clone(), host.holder.clone()?))),
         );
-        let is_changed = found != self.holders.routes.stored;
-        if self.has_registry && (is_changed || view.shared_hosts != self.holders.routes.announced) {
-            self.holders.routes.announced.clone_from(&view.shared_hosts);
-            self.zones.keys().for_each(|account| self.wake_records(account, wakes));
+        let is_changed = found != self.memory.holders.routes.stored;
+        if self.settings.has_registry
+            && (is_changed || view.shared_hosts != self.memory.holders.routes.announced)
+        {
+            self.memory.holders.routes.announced.clone_from(&view.shared_hosts);
+            self.memory.zones.keys().for_each(|account| self.wake_records(account, wakes));
         }
         if !is_changed {
             return view;
         }
-        self.holders.routes.stored = found;
+        self.memory.holders.routes.stored = found;
         self.wake_lease(wakes);
         self.view().unwrap_or(view)
     }
 
     /// Makes the namespace that the registry lists the holder of a host.
     pub(crate) fn follow_holder(&mut self, host: &str, namespace: &str, wakes: &mut Wakes) {
-        let before = self.holders.routes.stored.insert(host.to_owned(), namespace.to_owned());
+        let before = self.memory.holders.routes.stored.insert(host.to_owned(), namespace.to_owned());
         if before.as_deref() != Some(namespace) {
-            self.changes += 1;
+            self.watched.changes += 1;
             self.wake_rules(wakes);
             self.wake_lease(wakes);
         }
@@ -46,7 +48,7 @@ impl Index {
 
     /// Whether the hosts that a tunnel serves are unknown. One that cannot be read does not count, or it would block the others.
     pub(crate) fn has_unread_tunnel(&self) -> bool {
-        self.served.values().any(|tunnel| {
+        self.memory.served.values().any(|tunnel| {
             tunnel.rules.served_hosts.is_none()
                 && tunnel.failure.is_none()
                 && tunnel.rules.failure.is_none()
@@ -56,7 +58,7 @@ impl Index {
 
     pub(super) fn wake_lease(&self, wakes: &mut Wakes) {
         if !self.is_preview() {
-            wakes.push(Projection::GatewayMarker.member(Key::new("", self.config.lease)));
+            wakes.push(Projection::GatewayMarker.member(Key::new("", self.settings.config.lease)));
         }
     }
 }

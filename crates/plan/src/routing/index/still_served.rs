@@ -116,8 +116,9 @@ impl Index {
     /// Reads the LoadBalancers and their pools again, and queues the tunnels if one may no longer need a rule.
     pub fn refresh_balancers(&mut self, cache: &dyn Resources, wakes: &mut Wakes) {
         let before = self.balanced_hosts();
-        let previous = std::mem::replace(&mut self.balancers, TunnelOrigins::read(cache));
-        let guards_other_hosts = self.config.trusted.is_set() && previous.hosts != self.balancers.hosts;
+        let previous = std::mem::replace(&mut self.watched.balancers, TunnelOrigins::read(cache));
+        let guards_other_hosts =
+            self.settings.config.trusted.is_set() && previous.hosts != self.watched.balancers.hosts;
         let after = self.balanced_hosts();
         // A rule is only ever kept, so nothing changes until a host is no longer sent to a tunnel that has kept one.
         let has_lost = |source: &TunnelSource, hosts: &BTreeSet<String>| {
@@ -125,7 +126,7 @@ impl Index {
                 && self.of(source).is_some_and(|served| served.rules.keeps_for_balancers)
         };
         if guards_other_hosts || before.iter().any(|(source, hosts)| has_lost(source, hosts)) {
-            self.changes += 1;
+            self.watched.changes += 1;
             self.wake_rules(wakes);
         }
     }
@@ -133,12 +134,12 @@ impl Index {
     /// The hosts whose requests a LoadBalancer may send to each managed tunnel.
     pub(super) fn balanced_hosts(&self) -> BTreeMap<TunnelSource, BTreeSet<String>> {
         let mut hosts = BTreeMap::<_, BTreeSet<_>>::new();
-        for (origin, host) in &self.balancers.origins {
-            for (source, served) in &self.served {
+        for (origin, host) in &self.watched.balancers.origins {
+            for (source, served) in &self.memory.served {
                 let Some(tunnel) = served.ours() else { continue };
                 let is_origin = match origin {
                     Origin::Resource(key) => {
-                        self.leads.as_ref().and_then(|leads| leads.get(key)) == Some(source)
+                        self.watched.leads.as_ref().and_then(|leads| leads.get(key)) == Some(source)
                     }
                     Origin::Any => !served.is_going,
                     Origin::Name(name) => *name == tunnel.name,

@@ -20,7 +20,7 @@ const ADOPTING: [&str; 4] = [ADOPTION_POLICY, ADOPT_HOSTS, ADOPT_EXTERNAL_DNS, T
 impl Index {
     /// Replaces those annotations in kflare's copy of a tenant's route with their Warnings, so that no other module sees them.
     pub(super) fn ignore_adoption(&self, route: &mut Meta) {
-        if !self.config.trusted.is_tenant(&route.namespace) {
+        if !self.settings.config.trusted.is_tenant(&route.namespace) {
             return;
         }
         for key in ADOPTING {
@@ -37,26 +37,27 @@ impl Index {
 
     /// Reads the accounts' grants again, and queues all routes if they have changed.
     pub(super) fn refresh_network_grants(&mut self, cache: &dyn Resources, wakes: &mut Wakes) {
-        if !self.config.trusted.is_set() {
+        if !self.settings.config.trusted.is_set() {
             return;
         }
         let mut grants = Vec::new();
         for id in cache.all(account_kind()) {
             grants.extend(cache.get(id.kind, &id.key).found().into_iter().flat_map(network_grants).cloned());
         }
-        if grants != self.topology.network_grants {
-            self.topology.network_grants = grants;
+        if grants != self.watched.topology.network_grants {
+            self.watched.topology.network_grants = grants;
             self.changed_everywhere(wakes);
         }
     }
 
     /// Says whether the ExternalName Services of a namespace may lead to a name.
     pub(super) fn may_reach(&self, namespace: &str, name: &str) -> Permission {
-        if !self.config.trusted.is_tenant(namespace) {
+        if !self.settings.config.trusted.is_tenant(namespace) {
             return Permission::NotNeeded;
         }
-        let labels = self.topology.namespaces.get(namespace).cloned().map_or(Lookup::Missing, Lookup::Found);
-        if is_target_granted(&self.topology.network_grants, (namespace, &labels), name) {
+        let labels =
+            self.watched.topology.namespaces.get(namespace).cloned().map_or(Lookup::Missing, Lookup::Found);
+        if is_target_granted(&self.watched.topology.network_grants, (namespace, &labels), name) {
             Permission::Granted
         } else {
             Permission::Missing

@@ -163,11 +163,11 @@ impl Index {
         self.refresh_publishers(cache, wakes);
         self.refresh_network_grants(cache, wakes);
         if !has_kinds || !cache.is_ready_for(PARAMETERS_KIND) {
-            self.leads = (!has_kinds).then(BTreeMap::new);
+            self.watched.leads = (!has_kinds).then(BTreeMap::new);
             woken.iter().for_each(|source| self.wake_tunnel(source, wakes));
             return;
         }
-        let named = self.topology.tunnels();
+        let named = self.watched.topology.tunnels();
         let (mut leads, mut served) = (BTreeMap::new(), BTreeSet::from([TunnelSource::Default]));
         let mut default_tunnel = BTreeSet::new();
         for MemberId { key, .. } in cache.all(PARAMETERS_KIND) {
@@ -190,8 +190,8 @@ impl Index {
                 continue;
             }
             let source = TunnelSource::Tunnel(key.clone());
-            let is_new = !self.served.contains_key(&source);
-            let index = self.served.entry(source.clone()).or_default();
+            let is_new = !self.memory.served.contains_key(&source);
+            let index = self.memory.served.entry(source.clone()).or_default();
             let was_named = std::mem::replace(&mut index.is_named, is_named);
             let was_going = std::mem::replace(&mut index.is_going, object.is_deleting());
             if index.learn(facts) || is_new || (was_named, was_going) != (is_named, index.is_going) {
@@ -200,18 +200,20 @@ impl Index {
             leads.insert(key, source.clone());
             served.insert(source);
         }
-        if !self.default_tunnel.is_subset(&default_tunnel) {
+        if !self.watched.default_tunnel.is_subset(&default_tunnel) {
             // Deleting a Tunnel resource may have deleted the default tunnel, which must then be recreated.
             woken.insert(TunnelSource::Default);
         }
-        self.default_tunnel = default_tunnel;
-        if self.config.connector.is_some() {
-            self.requests.refresh(&self.default_tunnel, cache, wakes);
+        self.watched.default_tunnel = default_tunnel;
+        if self.settings.config.connector.is_some() {
+            self.memory.requests.refresh(&self.watched.default_tunnel, cache, wakes);
         }
-        let before = self.served.len();
-        self.served.retain(|source, _| served.contains(source));
-        let is_news = before != self.served.len() || self.leads.as_ref() != Some(&leads) || !woken.is_empty();
-        self.leads = Some(leads);
+        let before = self.memory.served.len();
+        self.memory.served.retain(|source, _| served.contains(source));
+        let is_news = before != self.memory.served.len()
+            || self.watched.leads.as_ref() != Some(&leads)
+            || !woken.is_empty();
+        self.watched.leads = Some(leads);
         woken.iter().for_each(|source| self.wake_tunnel(source, wakes));
         if is_news {
             self.wake_retaining_tunnels(wakes);
@@ -223,9 +225,9 @@ impl Index {
     fn refresh_parameters(&mut self, cache: &dyn Resources, wakes: &mut Wakes) {
         let all = [PARAMETERS_KIND, account_kind()].into_iter().flat_map(|kind| cache.all(kind));
         let all = all.filter_map(|one| Some((one.kind, cache.get(one.kind, &one.key).found()?.clone())));
-        if self.gateway_api == GatewayApi::On
+        if self.watched.gateway_api == GatewayApi::On
             && self.is_ready_to_reconcile(cache)
-            && self.topology.set_parameters(all)
+            && self.watched.topology.set_parameters(all)
         {
             self.wake_gateways(wakes);
         }
@@ -234,7 +236,7 @@ impl Index {
     /// Updates the default tunnel's account from the flags or a CloudflareAccount. Its reconcile finds the tunnel
     /// itself.
     fn refresh_default_tunnel(&mut self, cache: &dyn Resources) -> BTreeSet<TunnelSource> {
-        let Some(flags) = &self.config.flags else { return BTreeSet::new() };
+        let Some(flags) = &self.settings.config.flags else { return BTreeSet::new() };
         let (account, failure) = match &flags.access {
             DefaultTunnelAccess::Given { account, .. } => (Some(account.clone()), None),
             DefaultTunnelAccess::Account(name) => match cache.account_id(account_kind(), &Key::new("", name))
@@ -244,8 +246,8 @@ impl Index {
             },
             DefaultTunnelAccess::Unsaid => (None, None),
         };
-        let is_new = !self.served.contains_key(&TunnelSource::Default);
-        let served = self.served.entry(TunnelSource::Default).or_default();
+        let is_new = !self.memory.served.contains_key(&TunnelSource::Default);
+        let served = self.memory.served.entry(TunnelSource::Default).or_default();
         // The ownership annotation is on the Lease, which only the tunnel's reconcile reads.
         (served.is_named, served.may_be_ours) = (true, !matches!(flags.access, DefaultTunnelAccess::Unsaid));
         // Keep an error from the last reconcile until the next one.
@@ -265,7 +267,8 @@ impl Index {
     /// Whether a Tunnel resource refers to the default tunnel. Until the default tunnel's ID is known, a matching name
     /// is enough, because two reconcilers for one tunnel would overwrite each other's rules.
     fn is_of_flags(&self, object: &Resource, facts: &CachedTunnel) -> bool {
-        let (Some(flags), Some(served)) = (&self.config.flags, self.served.get(&TunnelSource::Default))
+        let (Some(flags), Some(served)) =
+            (&self.settings.config.flags, self.memory.served.get(&TunnelSource::Default))
         else {
             return false;
         };
@@ -283,12 +286,12 @@ impl Index {
     #[must_use]
     pub fn source_of(&self, tunnel: &str) -> Option<&TunnelSource> {
         let is_it = |served: &ManagedTunnel| served.tunnel.as_ref().is_some_and(|one| one.id == tunnel);
-        self.served.iter().find(|(_, served)| is_it(served)).map(|(source, _)| source)
+        self.memory.served.iter().find(|(_, served)| is_it(served)).map(|(source, _)| source)
     }
 
     /// The state of a managed tunnel.
     pub(crate) fn of(&self, source: &TunnelSource) -> Option<&ManagedTunnel> {
-        self.served.get(source)
+        self.memory.served.get(source)
     }
 
     /// The managed tunnels in an account.
@@ -296,7 +299,7 @@ impl Index {
         &'k self,
         account: &'k str,
     ) -> impl Iterator<Item = (&'k TunnelSource, &'k ManagedTunnel)> {
-        self.served.iter().filter(move |(_, served)| served.account.as_deref() == Some(account))
+        self.memory.served.iter().filter(move |(_, served)| served.account.as_deref() == Some(account))
     }
 
     /// If routes use the tunnel with this ID, returns a message that says so.
@@ -305,7 +308,7 @@ impl Index {
         let default_tunnel = |name: &str| {
             Lookup::Found(format!("{ANY_ROUTES} use tunnel {name}, which is the default tunnel"))
         };
-        match (self.source_of(tunnel), &self.config.flags) {
+        match (self.source_of(tunnel), &self.settings.config.flags) {
             (Some(TunnelSource::Tunnel(key)), _) => {
                 Lookup::Found(format!("{ANY_ROUTES} use Tunnel {key}, which an {CLASS} references"))
             }
@@ -314,7 +317,7 @@ impl Index {
                 default_tunnel(&flags.name)
             }
             // The Tunnels that classes reference are unknown until the caches are synced.
-            (None, _) if self.leads.is_none() && cache.has_kinds() => {
+            (None, _) if self.watched.leads.is_none() && cache.has_kinds() => {
                 Lookup::Unknown(format!("the {CLASSES} have not been listed yet"))
             }
             (Some(TunnelSource::Default) | None, _) => Lookup::Missing,
@@ -325,7 +328,7 @@ impl Index {
     pub(crate) fn is_default_tunnel_id(&self, tunnel: &str, cache: &dyn Resources) -> bool {
         let is_named = |flags: &DefaultTunnel| self.is_claimed_by_name(tunnel, &flags.name, cache);
         self.source_of(tunnel) == Some(&TunnelSource::Default)
-            || self.config.flags.as_ref().is_some_and(is_named)
+            || self.settings.config.flags.as_ref().is_some_and(is_named)
     }
 
     /// Whether the default tunnel's ID is still unknown and a Tunnel with its name has this ID. Tunnels known to be in
@@ -345,7 +348,7 @@ impl Index {
 
     /// Queues a tunnel. Its reconcile in turn queues its zones, rules and connector.
     pub(crate) fn wake_tunnel(&self, source: &TunnelSource, wakes: &mut Wakes) {
-        let place = match (source, &self.config.flags) {
+        let place = match (source, &self.settings.config.flags) {
             (TunnelSource::Tunnel(key), _) => key.clone(),
             (TunnelSource::Default, Some(flags)) => Key::new("", flags.name.clone()),
             (TunnelSource::Default, None) => return,
@@ -363,24 +366,27 @@ impl Index {
 
     /// Queues the tunnels and zones that use an account's token, so that failures are retried with the new token.
     pub fn token_changed(&mut self, account: &MemberId, cache: &dyn Resources, wakes: &mut Wakes) {
-        let uses =
-            |source: &TunnelSource| match (source, self.config.flags.as_ref().map(|flags| &flags.access)) {
-                (TunnelSource::Default, Some(DefaultTunnelAccess::Account(name))) => {
-                    account.key == Key::new("", name.clone())
-                }
-                (TunnelSource::Default, _) => false,
-                (TunnelSource::Tunnel(key), _) => {
-                    let tunnel = MemberId { kind: PARAMETERS_KIND, key: key.clone() };
-                    cache.references(&tunnel).contains(&(account.kind, account.key.clone()))
-                }
-            };
-        let sources: Vec<TunnelSource> = self.served.keys().filter(|source| uses(source)).cloned().collect();
+        let uses = |source: &TunnelSource| match (
+            source,
+            self.settings.config.flags.as_ref().map(|flags| &flags.access),
+        ) {
+            (TunnelSource::Default, Some(DefaultTunnelAccess::Account(name))) => {
+                account.key == Key::new("", name.clone())
+            }
+            (TunnelSource::Default, _) => false,
+            (TunnelSource::Tunnel(key), _) => {
+                let tunnel = MemberId { kind: PARAMETERS_KIND, key: key.clone() };
+                cache.references(&tunnel).contains(&(account.kind, account.key.clone()))
+            }
+        };
+        let sources: Vec<TunnelSource> =
+            self.memory.served.keys().filter(|source| uses(source)).cloned().collect();
         sources.iter().for_each(|source| self.retry_with_new_token(source, wakes));
     }
 
     /// Replaces the token that was given as a flag. Returns false if there is none, or if it is the same.
     pub fn replace_default_token(&mut self, new: Secret, wakes: &mut Wakes) -> bool {
-        match Arc::make_mut(&mut self.config).flags.as_mut().map(|flags| &mut flags.access) {
+        match Arc::make_mut(&mut self.settings.config).flags.as_mut().map(|flags| &mut flags.access) {
             Some(DefaultTunnelAccess::Given { token, .. }) if token.fingerprint() != new.fingerprint() => {
                 *token = new
             }
@@ -391,12 +397,12 @@ impl Index {
     }
 
     fn retry_with_new_token(&mut self, source: &TunnelSource, wakes: &mut Wakes) {
-        if let Some(served) = self.served.get_mut(source) {
+        if let Some(served) = self.memory.served.get_mut(source) {
             served.token = None;
         }
         self.wake_tunnel(source, wakes);
         if let Some(account) = self.of(source).and_then(|served| served.account.clone()) {
-            if self.unlisted.contains_key(&account) {
+            if self.memory.unlisted.contains_key(&account) {
                 self.wake_zones(&account, wakes);
             }
             self.wake_records(&account, wakes);

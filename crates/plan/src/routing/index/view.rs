@@ -129,7 +129,7 @@ impl RoutingView {
     ) {
         let selection = assignment.selection.clone();
         let (is_prepared, is_class_gone) =
-            (from.is_prepared(object, &index.config.sources), selection == Selection::ClassMissing);
+            (from.is_prepared(object, &index.settings.config.sources), selection == Selection::ClassMissing);
         let is_unsaid = index.is_unsaid() && selection == Selection::DefaultTunnel;
         let destination = index.follow(from, selection);
         if (is_class_gone || !is_prepared && matches!(destination, Destination::Nowhere(_)))
@@ -148,7 +148,7 @@ impl RoutingView {
         let mut exposed = (from.expose)(object, assignment, &Inputs { account, ..*inputs });
         exposed.check_applications(inputs.topology);
         if let Some(tunnel) = tunnel {
-            tunnel.rules.ca_files.hold_if_refused(&mut exposed, &index.config.trusted);
+            tunnel.rules.ca_files.hold_if_refused(&mut exposed, &index.settings.config.trusted);
         }
         shrink(&mut exposed);
         self.awaited.extend(exposed.awaited_hosts.iter().cloned());
@@ -326,20 +326,22 @@ impl Index {
     /// The hosts that routes serve through a tunnel, each with its oldest route.
     #[must_use]
     pub fn tunnel_hosts(&self) -> BTreeMap<String, RouteKey> {
-        let view = (!self.served.is_empty()).then(|| self.view()).flatten().unwrap_or_default();
+        let view = (!self.memory.served.is_empty()).then(|| self.view()).flatten().unwrap_or_default();
         view.claimants().into_iter().map(|(host, route)| (host.to_owned(), route.clone())).collect()
     }
 
     /// Whether the finalizer on an Ingress of another class may be that of another kflare installation, which uses the
     /// same name for it. Until the Ingress has an address, that is assumed unless this process has served it.
     fn is_of_another_installation(&self, object: &Resource, exposed: &Exposed) -> bool {
-        if let Some(is_ours) = self.reported.get(&exposed.route.key).and_then(|reported| reported.is_ours) {
+        if let Some(is_ours) =
+            self.memory.reported.get(&exposed.route.key).and_then(|reported| reported.is_ours)
+        {
             return !is_ours;
         }
-        let mut tunnels = self
-            .served
-            .values()
-            .flat_map(|served| served.tunnel.iter().map(|tunnel| &tunnel.id).chain(&served.deleted_tunnels));
+        let mut tunnels =
+            self.memory.served.values().flat_map(|served| {
+                served.tunnel.iter().map(|tunnel| &tunnel.id).chain(&served.deleted_tunnels)
+            });
         let is_unclaimed = exposed.address.is_none() && !object.is_deleting();
         is_unclaimed
             || exposed.was_served_elsewhere(None) && !tunnels.any(|id| exposed.was_served_through(id))
@@ -347,13 +349,15 @@ impl Index {
 
     pub(crate) fn follow(&self, from: &RouteSource, selection: Selection) -> Destination {
         match selection {
-            Selection::DefaultTunnel if self.config.flags.is_some() => Destination::To(TunnelSource::Default),
+            Selection::DefaultTunnel if self.settings.config.flags.is_some() => {
+                Destination::To(TunnelSource::Default)
+            }
             Selection::DefaultTunnel => Destination::Others,
             Selection::Foreign | Selection::ClassMissing => Destination::Away,
             Selection::NoTunnel(why) => Destination::Nowhere(Some(why)),
             Selection::Pending => Destination::Nowhere(None),
             Selection::Unknown(why) => Destination::Unknown(why),
-            Selection::Tunnel(tunnel) => match self.leads.as_ref().map(|leads| leads.get(&tunnel)) {
+            Selection::Tunnel(tunnel) => match self.watched.leads.as_ref().map(|leads| leads.get(&tunnel)) {
                 Some(Some(source)) => Destination::To(source.clone()),
                 Some(None) => Destination::Nowhere(Some(format!(
                     "the {} references Tunnel {tunnel}, which does not exist; create it, and check that --controllers includes resources and that kflare watches it",

@@ -14,18 +14,18 @@ impl Index {
     pub fn wake_tunnels(&self, wakes: &mut Wakes) {
         // Nothing can be reconciled before the caches are synced, and the sync queues all tunnels anyway.
         if self.is_synced() {
-            self.served.keys().for_each(|source| self.wake_tunnel(source, wakes));
+            self.memory.served.keys().for_each(|source| self.wake_tunnel(source, wakes));
         }
     }
 
     /// Queues the rules of all tunnels.
     pub fn wake_rules(&self, wakes: &mut Wakes) {
-        self.served.keys().for_each(|source| self.wake_rules_of(source, wakes));
+        self.memory.served.keys().for_each(|source| self.wake_rules_of(source, wakes));
     }
 
     /// Queues the tunnels that may retain rules for routes waiting on another tunnel, which may have become usable.
     pub(crate) fn wake_retaining_tunnels(&self, wakes: &mut Wakes) {
-        let holding = self.served.iter().filter(|(_, served)| served.may_hold);
+        let holding = self.memory.served.iter().filter(|(_, served)| served.may_hold);
         holding.for_each(|(source, _)| self.wake_rules_of(source, wakes));
     }
 
@@ -38,7 +38,7 @@ impl Index {
     /// Queues a tunnel's connector, if kflare owns the tunnel and runs cloudflared.
     pub fn wake_connector(&self, source: &TunnelSource, wakes: &mut Wakes) {
         let ours = self.of(source).and_then(ManagedTunnel::ours);
-        if let (Some(tunnel), Some(_)) = (ours, &self.config.connector) {
+        if let (Some(tunnel), Some(_)) = (ours, &self.settings.config.connector) {
             wakes.push(Projection::Connector.member(Key::new("", tunnel.id.clone())));
         }
     }
@@ -47,8 +47,8 @@ impl Index {
     pub(crate) fn wake_routes(&self, others: impl IntoIterator<Item = RouteKey>, wakes: &mut Wakes) {
         let open = self.routes().filter_map(|(from, key, row)| {
             let key = from.key(key.clone());
-            let settled = self.reported.get(&key).and_then(|reported| reported.settled);
-            (settled < Some(row.changed.max(self.classes_changed))).then_some(key)
+            let settled = self.memory.reported.get(&key).and_then(|reported| reported.settled);
+            (settled < Some(row.changed.max(self.watched.classes_changed))).then_some(key)
         });
         let open: BTreeSet<RouteKey> = open.chain(others).collect();
         wakes.extend(open.iter().filter_map(member_of));

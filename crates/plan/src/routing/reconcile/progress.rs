@@ -37,11 +37,12 @@ impl Index {
             let is_seen = served.rules.at >= Some(since)
                 && self.records_in_sync(served, hosts, since)
                 && !hosts.iter().any(|host| served.rules.is_leaving(host));
-            served.was_never_ours() || is_seen && !self.records.values().any(|seen| seen.may_keep(hosts))
+            served.was_never_ours()
+                || is_seen && !self.memory.records.values().any(|seen| seen.may_keep(hosts))
         };
         match source {
             Some(source) => self.of(source).is_none_or(is_gone),
-            None => self.served.values().all(is_gone),
+            None => self.memory.served.values().all(is_gone),
         }
     }
 
@@ -57,7 +58,7 @@ impl Index {
         let mut all = going.chain(view.released.iter().map(|(key, hosts)| (key, hosts, None)));
         all.all(|(key, hosts, own)| {
             let since = self.since(key);
-            self.served.iter().all(|(source, served)| {
+            self.memory.served.iter().all(|(source, served)| {
                 match own == Some(source) || served.rules.may_have(key) {
                     true => self.is_gone(Some(source), hosts, since),
                     false => {
@@ -66,14 +67,14 @@ impl Index {
                             || self.records_in_sync(served, hosts, since)
                     }
                 }
-            }) && !self.records.values().any(|seen| seen.may_keep(hosts))
+            }) && !self.memory.records.values().any(|seen| seen.may_keep(hosts))
         }) && !retained.chain([&view.retained]).any(|hosts| self.may_have_unlisted_owner_records(hosts))
     }
 
     /// Whether the records of these hosts are as declared.
     pub(super) fn has_records(&self, served: &ManagedTunnel, hosts: &BTreeSet<String>, since: u64) -> bool {
         self.records_in_sync(served, hosts, since)
-            && self.records.values().all(|seen| seen.frozen.is_disjoint(hosts))
+            && self.memory.records.values().all(|seen| seen.frozen.is_disjoint(hosts))
     }
 
     /// Whether `notices` show that other routes keep all of these hosts on the tunnel `source`.
@@ -98,12 +99,15 @@ impl Index {
         let holds = |id| {
             self.zone(id).is_some_and(|(_, facts)| hosts.iter().any(|host| is_below(host, &facts.zone.name)))
         };
-        self.records.iter().any(|(id, seen)| (seen.may_inherit_a_write || self.may_land(id)) && holds(id))
+        self.memory
+            .records
+            .iter()
+            .any(|(id, seen)| (seen.may_inherit_a_write || self.may_land(id)) && holds(id))
     }
 
     /// Warnings for the hosts whose records could not be deleted. They do not block other routes.
     pub(super) fn not_removed(&self, hosts: &BTreeSet<String>) -> impl Iterator<Item = Notice> {
-        let refused = self.records.values().flat_map(|seen| &seen.not_removed);
+        let refused = self.memory.records.values().flat_map(|seen| &seen.not_removed);
         refused.filter(|(host, _)| hosts.contains(*host)).map(|(_, notice)| notice.clone())
     }
 
@@ -114,11 +118,12 @@ impl Index {
         hosts: &BTreeSet<String>,
         since: u64,
     ) -> bool {
-        let zones = served.account.as_ref().and_then(|account| self.zones.get(account));
+        let zones = served.account.as_ref().and_then(|account| self.memory.zones.get(account));
         let Some(AccountZones { zones, .. }) = zones else { return hosts.is_empty() };
         let since = since.max(served.since);
         let holds = |zone: &str| hosts.iter().any(|host| is_below(host, zone));
-        let looked_at = |id: &String| self.records.get(id).is_some_and(|seen| seen.is_in_sync(hosts, since));
+        let looked_at =
+            |id: &String| self.memory.records.get(id).is_some_and(|seen| seen.is_in_sync(hosts, since));
         zones.iter().filter(|facts| holds(&facts.zone.name)).all(|facts| looked_at(&facts.zone.id))
     }
 
@@ -133,7 +138,8 @@ impl Index {
         let served = served.filter(|_| !one.is_held());
         let mut seen = served.map(|served| self.sync_notices(view, served, one, since)).unwrap_or_default();
         if one.is_held() {
-            let of_zones = self.records.values().filter_map(|zone| zone.beaten.get(&one.route.key)).flatten();
+            let of_zones =
+                self.memory.records.values().filter_map(|zone| zone.beaten.get(&one.route.key)).flatten();
             seen.extend(of_zones.filter(|notice| is_about_standby(notice.reason())).cloned());
         }
         // A route that is being deleted gets only the sync errors that block its deletion.
@@ -170,16 +176,16 @@ impl Index {
         notices.extend(served.rules.notices.get(key).into_iter().flatten().cloned());
         notices.extend(served.rules.failure.clone().filter(|_| served.rules.at < Some(since)));
         let Some(account) = &served.account else { return notices };
-        notices.extend(self.unlisted.get(account).cloned());
+        notices.extend(self.memory.unlisted.get(account).cloned());
         let hosts = one.hosts.clone().unwrap_or_default();
-        if self.is_preview() || self.zones.get(account).is_some_and(|listed| listed.at >= since) {
+        if self.is_preview() || self.memory.zones.get(account).is_some_and(|listed| listed.at >= since) {
             let inactive: BTreeSet<_> =
                 hosts.iter().filter_map(|host| self.inactive_zone(account, host)).collect();
             notices.extend(inactive.into_iter().cloned().map(Notice::ZoneInactive));
         }
         let zones = self.zones_of(account).iter();
         let ours = zones.filter(|facts| hosts.iter().any(|host| is_below(host, &facts.zone.name)));
-        for seen in ours.filter_map(|facts| self.records.get(&facts.zone.id)) {
+        for seen in ours.filter_map(|facts| self.memory.records.get(&facts.zone.id)) {
             notices.extend(
                 seen.failure
                     .clone()
@@ -187,11 +193,12 @@ impl Index {
             );
             notices.extend(seen.beaten.get(key).into_iter().flatten().cloned());
         }
-        if let Some(desired_hosts) = self.declared(view, account).filter(|_| self.zones.contains_key(account))
+        if let Some(desired_hosts) =
+            self.declared(view, account).filter(|_| self.memory.zones.contains_key(account))
         {
-            let conflict = |zone: &Zone, host: &str| self.records.get(&zone.id)?.conflicts.get(host);
+            let conflict = |zone: &Zone, host: &str| self.memory.records.get(&zone.id)?.conflicts.get(host);
             let names = self.zone_names(account);
-            let reported = host_notices(&desired_hosts, &names, &self.config.trusted, conflict);
+            let reported = host_notices(&desired_hosts, &names, &self.settings.config.trusted, conflict);
             let tags = one
                 .options
                 .as_ref()

@@ -73,7 +73,7 @@ pub(super) fn owned(
     };
     let last = rules.last().filter(|_| foreign.is_empty()).filter(is_in_use);
     if foreign.is_empty() && last.is_none()
-        || cx.index.config.adopts_configuration
+        || cx.index.settings.config.adopts_configuration
         || is_registered
         || *source == TunnelSource::Default && is_strrl(seen.cluster(ClusterQuery::StrrlTunnel)?)
     {
@@ -84,7 +84,7 @@ pub(super) fn owned(
     let is_unnamed = |rule: &&Value| text(rule, "hostname").is_some_and(|host| !named.contains(host));
     let unnamed: Vec<&Value> = foreign.iter().copied().filter(is_unnamed).chain(last).collect();
     let refusal = Notice::ForeignRules(summary(&foreign));
-    let zones = served.account.as_ref().and_then(|account| cx.index.zones.get(account));
+    let zones = served.account.as_ref().and_then(|account| cx.index.memory.zones.get(account));
     let now = match (&served.taken, zones) {
         _ if !unnamed.is_empty() && is_connected(source, id, seen)? => {
             TunnelOwnership::No(Notice::TunnelInUse(summary(&unnamed)))
@@ -132,13 +132,13 @@ pub(super) fn record(
     let mut act = annotate(source, (TUNNEL_TAKEN, id), seen, cx)?;
     let Request::Kubernetes(patch) = &mut act.request else { return Ok(act) };
     let annotations = &mut patch.body["metadata"]["annotations"];
-    match (source, &cx.index.config.flags) {
+    match (source, &cx.index.settings.config.flags) {
         // The name is in the same write, so that no crash leaves the default tunnel's ID without it.
         (TunnelSource::Default, Some(flags)) => {
             annotations[DEFAULT_TUNNEL] = id.map(|id| recorded_tunnels::value(&flags.name, id)).into();
         }
         // A later deletion must still know that the tunnel has served routes.
-        (TunnelSource::Tunnel(_), _) if id.is_none() && cx.index.protects_data => {
+        (TunnelSource::Tunnel(_), _) if id.is_none() && cx.index.settings.protects_data => {
             annotations[USED_BY] = FORMER_ROUTES.into();
         }
         _ => {}
@@ -174,7 +174,7 @@ pub(super) fn annotate(
     let TunnelSource::Tunnel(key) = source else {
         // Without leader election, the Lease may not exist.
         let exists = !seen.cluster(ClusterQuery::Lease)?.is_null();
-        let lease = Key::new(&cx.index.config.namespace, cx.index.config.lease);
+        let lease = Key::new(&cx.index.settings.config.namespace, cx.index.settings.config.lease);
         return Ok(acts::annotate_lease(&seen.member, lease, exists, annotation));
     };
     match cx.resources.get(PARAMETERS_KIND, key) {

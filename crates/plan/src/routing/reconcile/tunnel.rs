@@ -61,7 +61,7 @@ impl Unit for Tunnel {
             .as_str()
             .ok_or(ReconcileError::fault("Cloudflare returned no ID for the new tunnel"))?;
         self.created = Some(id.to_owned());
-        if let Some(served) = cx.index.served.get_mut(&self.source) {
+        if let Some(served) = cx.index.memory.served.get_mut(&self.source) {
             served.created = Some(cx.now);
         }
         Ok(())
@@ -70,7 +70,7 @@ impl Unit for Tunnel {
     fn report(&mut self, done: &mut Result<NextCheck, ReconcileError>, cx: &mut UnitContext<'_>) {
         // If the account is unresolved, keep the more precise error that was derived from the caches.
         if let (Err(error), TunnelSource::Default) = (done, &self.source)
-            && let Some(served) = cx.index.served.get_mut(&self.source)
+            && let Some(served) = cx.index.memory.served.get_mut(&self.source)
             && (served.tunnel.is_none() && served.account.is_some())
             && served.failure.replace(error.notice()) != served.failure
         {
@@ -115,7 +115,7 @@ impl Tunnel {
             }
         }
         let recorded = takeover::recorded(source, seen, cx)?;
-        let Some(served) = cx.index.served.get_mut(source) else { return Ok(NextCheck::Forget) };
+        let Some(served) = cx.index.memory.served.get_mut(source) else { return Ok(NextCheck::Forget) };
         served.deleted_tunnels = deleted;
         if let Some(why) = unusable {
             served.replace(None, None);
@@ -151,7 +151,7 @@ impl Tunnel {
 
     /// Stores the warning that the default tunnel has another name, for the log and its routes.
     fn report_rename(&self, warning: Option<String>, cx: &mut UnitContext<'_>) {
-        if let Some(served) = cx.index.served.get_mut(&self.source)
+        if let Some(served) = cx.index.memory.served.get_mut(&self.source)
             && served.rename_warning != warning
         {
             cx.effects.warnings.extend(warning.clone());
@@ -178,7 +178,7 @@ impl Tunnel {
         if is_named || !cx.index.is_unused_and_empty(&self.source, &view) {
             return Ok(if is_named { NextCheck::Resync } else { NextCheck::Wait });
         }
-        if let Some(predicted) = &mut cx.index.predicted {
+        if let Some(predicted) = &mut cx.index.memory.predicted {
             predicted.left.extend(tunnel.map(|tunnel| (key.clone(), tunnel)));
         }
         send(takeover::record(&self.source, None, seen, cx)?)
@@ -187,7 +187,7 @@ impl Tunnel {
     /// Queues the tunnel's rules and connector, and the account's zones if they are not listed yet.
     fn wake_dependents(&self, UnitContext { index, wakes, .. }: &mut UnitContext<'_>) {
         let account = index.of(&self.source).and_then(|served| served.account.as_ref());
-        if let Some(account) = account.filter(|account| !index.zones.contains_key(*account)) {
+        if let Some(account) = account.filter(|account| !index.memory.zones.contains_key(*account)) {
             index.wake_zones(account, wakes);
             index.wake_routes([], wakes);
         }

@@ -26,8 +26,8 @@ impl Zones {
         // The token of any working tunnel in the account can list the zones for all of them.
         let source = index.within(account).min_by_key(|(_, served)| served.failure.is_some());
         let Some(source) = source.map(|(source, _)| source.clone()) else {
-            index.zones.remove(account);
-            index.unlisted.remove(account);
+            index.memory.zones.remove(account);
+            index.memory.unlisted.remove(account);
             return end(NextCheck::Forget);
         };
         Ok(Self { account: account.to_owned(), source, at: index.changes() })
@@ -43,20 +43,21 @@ impl Unit for Zones {
         let account = &self.account;
         let listed = seen.list(&self.source, Endpoint::Zones, "list the zones of the account")?;
         let mut zones = ZoneInfo::parse(listed);
-        zones.retain(|one| index.config.domains.overlaps(&one.zone.name));
-        let before = index.zones.insert(account.clone(), AccountZones { zones: zones.clone(), at: self.at });
-        index.unlisted.remove(account);
+        zones.retain(|one| index.settings.config.domains.overlaps(&one.zone.name));
+        let before =
+            index.memory.zones.insert(account.clone(), AccountZones { zones: zones.clone(), at: self.at });
+        index.memory.unlisted.remove(account);
         index.refresh_publishers(*resources, wakes);
         let Some(view) = index.view() else { return Ok(NextCheck::Drift) };
         let is_newer = before.as_ref().is_some_and(|before| before.at < self.at);
         if before.as_ref().is_none_or(|before| before.zones != zones) {
             let mut gone = before.map(|before| before.zones).unwrap_or_default();
             gone.retain(|old| zones.iter().all(|one| one.zone.id != old.zone.id));
-            gone.iter().for_each(|old| drop(index.records.remove(&old.zone.id)));
+            gone.iter().for_each(|old| drop(index.memory.records.remove(&old.zone.id)));
             index.compare_desired(&view, wakes);
             index.wake_handed_over(wakes);
             // Another plan may have room for more records.
-            if index.records.values().any(|last| last.full.is_some()) {
+            if index.memory.records.values().any(|last| last.full.is_some()) {
                 index.wake_records(account, wakes);
             }
             // Records in the new zones may prove ownership of a tunnel.
@@ -90,9 +91,9 @@ impl Unit for Zones {
         // If an earlier list is cached, records can still be written, so routes get no warning.
         if let Err(error) = done
             && error.again != NextCheck::Wait
-            && !cx.index.zones.contains_key(&self.account)
+            && !cx.index.memory.zones.contains_key(&self.account)
         {
-            cx.index.unlisted.insert(self.account.clone(), error.notice());
+            cx.index.memory.unlisted.insert(self.account.clone(), error.notice());
             cx.index.wake_routes([], cx.wakes);
         }
     }

@@ -10,7 +10,9 @@ use crate::routing::reconcile::RegistryStage;
 impl Records {
     /// Gives each shared host to the namespace that the registry lists, if that has a route for it here.
     pub(super) fn follow_holders(&self, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<()> {
-        if cx.index.config.host_ownership != HostOwnership::Namespace || !cx.index.has_registry {
+        if cx.index.settings.config.host_ownership != HostOwnership::Namespace
+            || !cx.index.settings.has_registry
+        {
             return Ok(());
         }
         cx.index.load_holders(&self.view, seen)?;
@@ -56,7 +58,9 @@ impl Records {
             None => registry.senior().is_none_or(|senior| senior.id == registry.identity.id),
         };
         let mut objects = Vec::new();
-        for (host, namespace) in index.holders.routes.stored.iter().filter(|(host, _)| self.is_here(host)) {
+        for (host, namespace) in
+            index.memory.holders.routes.stored.iter().filter(|(host, _)| self.is_here(host))
+        {
             let [shared, holder] = registry.host_holder(host, namespace);
             if registry.is_listed_by_owner(holder) || (!registry.is_listed_by_sibling(shared) && serves(host))
             {

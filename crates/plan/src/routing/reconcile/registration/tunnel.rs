@@ -40,7 +40,7 @@ impl<'a> TunnelRegistry<'a> {
         answers: &'a Answers,
         cx: &UnitContext<'_>,
     ) -> Flow<Option<Self>> {
-        if !cx.index.has_registry {
+        if !cx.index.settings.has_registry {
             return Ok(None);
         }
         let Some(account) = cx.index.of(source).and_then(|served| served.account.as_ref()) else {

@@ -33,14 +33,15 @@ impl Rules {
             unknown,
             &self.exposed,
             &self.tunnel.id,
-            &index.config.cluster_domain,
+            &index.settings.config.cluster_domain,
         );
         for (at, rule) in self.live_rules().iter().enumerate() {
             let file = rule["originRequest"]["caPool"].as_str().filter(|file| !file.is_empty());
-            let lacks_file = file.zip(index.config.connector.as_ref()).is_some_and(|(file, connector)| {
-                !connector.may_have_file(file)
-                    || index.of(&self.source).is_some_and(|tunnel| tunnel.rules.ca_files.is_missing(file))
-            });
+            let lacks_file =
+                file.zip(index.settings.config.connector.as_ref()).is_some_and(|(file, connector)| {
+                    !connector.may_have_file(file)
+                        || index.of(&self.source).is_some_and(|tunnel| tunnel.rules.ca_files.is_missing(file))
+                });
             if (lacks_file || left.contains(&at))
                 && let Some(Value::Object(rule)) = rules.to_mut().get_mut(at)
             {
@@ -80,7 +81,7 @@ impl Rules {
             self.login_marks = LoginMarks::take_from(rules);
         }
         self.version = answer["version"].as_i64().unwrap_or_default();
-        if let Some(predicted) = &mut cx.index.predicted {
+        if let Some(predicted) = &mut cx.index.memory.predicted {
             let copy =
                 || self.live.as_ref().map_or(Lookup::Missing, |it| Lookup::Found(it["config"].clone()));
             predicted.configurations.entry(self.tunnel.id.clone()).or_insert_with(copy);
@@ -105,7 +106,7 @@ impl Rules {
     /// Ends the reconcile of a deleted tunnel. It has no rules, so routes that are being deleted need not wait.
     fn stop(&mut self, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<()> {
         self.next = NextCheck::Resync;
-        let nothing = assemble(&[], &[], &RetainedRules::new(), &cx.index.config.cluster_domain);
+        let nothing = assemble(&[], &[], &RetainedRules::new(), &cx.index.settings.config.cluster_domain);
         let ended = self.in_sync(nothing, seen, cx);
         cx.effects.served_paths = None;
         cx.index.wake_every_route(cx.wakes);

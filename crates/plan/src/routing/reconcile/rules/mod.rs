@@ -196,7 +196,7 @@ impl Rules {
             return end(NextCheck::Forget);
         };
         let view = cx.index.store_holders(view, cx.wakes);
-        let Some(served) = cx.index.served.get_mut(&source) else { return end(NextCheck::Forget) };
+        let Some(served) = cx.index.memory.served.get_mut(&source) else { return end(NextCheck::Forget) };
         let Some(tunnel) = served.tunnel.clone() else { return end(NextCheck::Forget) };
         served.may_hold = !served.rules.awaited.is_empty()
             || served.rules.keeps_for_balancers
@@ -232,7 +232,7 @@ impl Rules {
 
     /// The tunnel's state in the index, or `None` if the source has switched to another tunnel in the meantime.
     fn last<'k>(&self, index: &'k mut Index) -> Option<&'k mut LastRulesSync> {
-        let served = index.served.get_mut(&self.source)?;
+        let served = index.memory.served.get_mut(&self.source)?;
         (served.tunnel.as_ref() == Some(&self.tunnel)).then_some(&mut served.rules)
     }
 
@@ -264,7 +264,7 @@ impl Rules {
     /// Notices another writer unless the tunnel `is_shared` with a peer, and finds the rules to retain for handovers. A preview
     /// retains none.
     fn compare_with_last(&mut self, is_shared: bool, seen: &Answers, cx: &mut UnitContext<'_>) {
-        let is_own_write = cx.index.unanswered.contains_key(&seen.member);
+        let is_own_write = cx.index.memory.unanswered.contains_key(&seen.member);
         if !cx.index.is_preview()
             && let Some(last) = self.last(cx.index)
         {
@@ -303,7 +303,7 @@ impl Rules {
                 &self.exposed,
                 &self.keepable_rules(cx.index),
                 &self.staying,
-                &cx.index.config.cluster_domain,
+                &cx.index.settings.config.cluster_domain,
             ),
         };
         let is_new = |one: &Arc<Exposed>| one.standing == RouteState::Held(HoldReason::MissingFinalizer);
@@ -330,7 +330,7 @@ impl Rules {
         }
         let unwatched = unwatched(self.live_rules(), &served, &self.view, cx.index);
         let new = unwatched.iter().filter(|one| {
-            !last.held.contains(&one.route.key) && !cx.index.topology.scope.namespaces.is_empty()
+            !last.held.contains(&one.route.key) && !cx.index.watched.topology.scope.namespaces.is_empty()
         });
         cx.effects.warnings.extend(new.map(|one| warning(one)));
         self.exposed.extend(unwatched);
@@ -342,7 +342,7 @@ impl Rules {
         let (removed, changed) = match change(&self.config(), &assembled.rules) {
             Change::Put { removed, changed } => (removed, changed),
             // cloudflared that starts without a configuration may never load a later one.
-            Change::Nothing if self.live.is_none() && cx.index.config.connector.is_some() => {
+            Change::Nothing if self.live.is_none() && cx.index.settings.config.connector.is_some() => {
                 (Vec::new(), 0..1)
             }
             Change::Nothing if self.has_wide_guard && self.has_older_peer => (Vec::new(), 0..1),
@@ -360,7 +360,7 @@ impl Rules {
                 ))
             },
         )?;
-        if !removed.is_empty() && cx.index.is_partial {
+        if !removed.is_empty() && cx.index.settings.is_partial {
             // The rules may belong to routes that are not in the index.
             return self.in_sync(assembled, seen, cx);
         }
@@ -375,7 +375,7 @@ impl Rules {
 
     /// Proposes the next shorter list after Cloudflare rejected one as invalid.
     fn fall_back(&mut self, error: ReconcileError, seen: &Answers, cx: &mut UnitContext<'_>) -> Flow<()> {
-        let domain = &cx.index.config.cluster_domain;
+        let domain = &cx.index.settings.config.cluster_domain;
         if matches!(self.fallback, Fallback::WithoutHandovers) {
             self.fallback = Fallback::WithoutSuspects;
             let least = cx.index.required_rules(&self.view, &self.source, &self.staying);
@@ -476,7 +476,7 @@ impl Rules {
         cx.effects.warnings.extend(kept);
         let UnitContext { index, wakes, .. } = cx;
         // If a delayed removal was cancelled and is later planned again, its delay starts over.
-        index.pending_removals.delay(&seen.member, None, cx.now);
+        index.memory.pending_removals.delay(&seen.member, None, cx.now);
         index.compare_desired(&self.view, wakes);
         index.wake_routes(news, wakes);
         index.wake_handed_over(wakes);

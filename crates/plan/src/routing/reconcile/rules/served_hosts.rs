@@ -19,16 +19,16 @@ impl Rules {
         seen: &Answers,
         UnitContext { index, wakes, resources, now, .. }: &mut UnitContext<'_>,
     ) -> Flow<()> {
-        if index.config.host_ownership != HostOwnership::Namespace {
+        if index.settings.config.host_ownership != HostOwnership::Namespace {
             return Ok(());
         }
         if self.last(index).is_some_and(|last| last.served_hosts.is_none()) {
             index.load_holders(&self.view, seen)?;
             let view = index.view_without_host_ownership().unwrap_or_default();
             let all = view.exposed.iter().map(|one| &*one.exposed);
-            let (live, domain) = (self.live_rules(), &index.config.cluster_domain);
+            let (live, domain) = (self.live_rules(), &index.settings.config.cluster_domain);
             let mut served = host_ownership::served_by_rules(live, all, domain);
-            served.extend(host_ownership::reserved(live, domain).filter(|_| index.has_registry));
+            served.extend(host_ownership::reserved(live, domain).filter(|_| index.settings.has_registry));
             if let Some(last) = self.last(index) {
                 last.served_hosts = Some(served);
             }
@@ -40,6 +40,7 @@ impl Rules {
         }
         // A restart must not give a route the host that it was refused before.
         let left = index
+            .memory
             .first_reconcile
             .map_or(PUBLISHERS_WAIT, |first| (first + PUBLISHERS_WAIT).saturating_sub(*now));
         if !left.is_zero() && index.awaits_publishers(&self.view, *resources) {
@@ -62,8 +63,8 @@ impl Rules {
     pub(super) fn served_hosts(&self, index: &Index) -> Option<Served> {
         let left = self.others.left.as_ref();
         let own = self.exposed.len() - usize::from(left.is_some());
-        (index.config.host_ownership == HostOwnership::Namespace).then(|| {
-            let reserved = host_ownership::reserved(self.live_rules(), &index.config.cluster_domain);
+        (index.settings.config.host_ownership == HostOwnership::Namespace).then(|| {
+            let reserved = host_ownership::reserved(self.live_rules(), &index.settings.config.cluster_domain);
             let reserved = reserved.filter(|(host, _)| left.is_some_and(|left| left.hosts.contains(host)));
             reserved.chain(host_ownership::served_by(&self.exposed[..own])).collect()
         })

@@ -1,0 +1,69 @@
+//! What routing has learned from its own reconciles, and a restart forgets.
+//!
+//! A restart can come at any moment, so each field says how it is rebuilt, or what losing it costs. A fact that must
+//! outlast the process belongs on the Lease or on an object instead.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use kinds::Key;
+
+use super::holders::OtherHolders;
+use super::last_sync::{AccountZones, LastRecordsSync, Predicted, Reported};
+use super::mass_removal::PendingRemovals;
+use super::requested::Requests;
+use super::stored_marks::GatewayMarks;
+use super::tunnels::{ManagedTunnel, TunnelSource};
+use crate::model::{MemberId, RouteKey};
+use crate::routing::model::{Moment, Notice};
+
+/// The state of routing that no list of objects brings back. Each process starts with the default.
+#[derive(Debug, Default)]
+pub struct Memory {
+    /// The tunnels that serve routes. The flags and classes name them again, the Lease or the Tunnel says which ones
+    /// kflare has taken, and each one's first reconcile reads its rules and token.
+    pub(crate) served: BTreeMap<TunnelSource, ManagedTunnel>,
+    /// The Tunnels that ask for a connector. They are found again in the cache, and each connector's first reconcile
+    /// reads its token and Deployment.
+    pub(super) requests: Requests,
+    /// The Deployment that runs STRRL's ingress controller. Nothing is written while this is set. The reconciles that write
+    /// look for it again first.
+    pub(crate) rival: Option<String>,
+    /// The zones, by account ID. They are listed again, and no record is written before that.
+    pub(crate) zones: BTreeMap<String, AccountZones>,
+    /// The error for each account whose zones could not be listed. It returns if the next list fails too.
+    pub(crate) unlisted: BTreeMap<String, Notice>,
+    /// The last reconcile of each zone's records. A zone without one is listed again, and its hosts count as not in sync
+    /// until then.
+    pub(crate) records: BTreeMap<String, LastRecordsSync>,
+    /// The Events and the grace period of each route. A Warning that still applies is published once more, and a grace
+    /// period begins again. Boxed, because a B-tree's nodes are about half empty.
+    pub(crate) reported: BTreeMap<RouteKey, Box<Reported>>,
+    /// The published hosts that keep their CNAMEs, each with the change counter at its route's deletion. Such a route has no
+    /// finalizer, so this cannot be rebuilt: a restart before the zone's next reconcile deletes the CNAME, as
+    /// `known_cases.md` says.
+    pub(crate) retained: BTreeMap<String, u64>,
+    /// The deleted routes of published Gateways that are still cached, each with the end of its grace period once that has
+    /// begun. A restart ends that period early, so the host is withdrawn like that of any route that is missing.
+    pub(super) last_copies: BTreeMap<Key, Option<Moment>>,
+    /// Whether a deleted route has just begun to offer its hosts. It offers them again when its new grace period ends.
+    pub(super) has_new_offer: bool,
+    /// The holders of hosts. Those that are routes are read from the Lease. The others are collected from the cache again,
+    /// and the rules wait for them.
+    pub holders: OtherHolders,
+    /// The routes whose zones are to be listed again because of `kflare.dev/reconcile-at`. A start lists every zone anyway.
+    pub(super) rechecks: BTreeSet<RouteKey>,
+    /// The marks of published Gateways. They are read from the Lease, and the wait after a Gateway's deletion begins again.
+    pub(crate) marks: GatewayMarks,
+    /// The units that wait for finalizers, each with the number that were missing. The wait only saves writes, and it
+    /// begins again.
+    pub(super) waiting_units: BTreeMap<MemberId, usize>,
+    /// The large removals that await their confirmation. The wait begins again, so nothing is removed earlier.
+    pub(crate) pending_removals: PendingRemovals,
+    /// When each member last sent a write whose outcome is unknown. A new process assumes such a write for every member,
+    /// at the time of `first_reconcile`.
+    pub(crate) unanswered: BTreeMap<MemberId, Moment>,
+    /// When this process first reconciled rules or records. Each process sets its own.
+    pub(crate) first_reconcile: Option<Moment>,
+    /// The details that `kflare plan` shows. Only a preview has them, and it never restarts.
+    pub(crate) predicted: Option<Predicted>,
+}
