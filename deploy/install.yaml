@@ -13521,8 +13521,7 @@ spec:
                 type: integer
               passwordSecretRef:
                 description: The user's password, from a Secret in the resource's
-                  namespace. Cloudflare never returns it, so a change in the dashboard
-                  goes unnoticed.
+                  namespace.
                 properties:
                   key:
                     description: Key in the Secret.

@@ -128,7 +128,7 @@ spec:
                 minimum: 5
                 type: integer
               passwordSecretRef:
-                description: The user's password, from a Secret in the resource's namespace. Cloudflare never returns it, so a change in the dashboard goes unnoticed.
+                description: The user's password, from a Secret in the resource's namespace.
                 properties:
                   key:
                     description: Key in the Secret.

@@ -210,7 +210,8 @@ reasons! {
     WebhooksNotEnabled => Look,
     /// The account lacks Argo Smart Routing, a paid add-on. Enable it in the Cloudflare dashboard, or remove the setting.
     ArgoNotEnabled => Look,
-    /// The account has no Zero Trust organization. Open Zero Trust in the Cloudflare dashboard and choose a team name.
+    /// The account has no Zero Trust organization. Open Zero Trust in the Cloudflare dashboard, and choose a team name and a
+    /// plan. Cloudflare asks for payment details, but does not charge for the Free plan.
     ZeroTrustNotEnabled => Look,
     /// Cloudflare rejected the Access application, for example because a hostname is in no active zone of the account.
     /// The message has the cause.
@@ -361,7 +362,8 @@ reasons! {
     /// Event on an Ingress: `spec.tls` is ignored, because Cloudflare terminates TLS. You can remove the field.
     TLSIgnored => None,
     /// Event on an Ingress: a rule was skipped because its host is not a valid DNS name, or because it has no paths and
-    /// the Ingress has no default backend. On an HTTPRoute: cloudflared cannot do what a rule asks for. Correct or remove the rule.
+    /// the Ingress has no default backend. On an HTTPRoute: a rule asks for something that
+    /// [cloudflared cannot do](../gateway.md#what-cloudflared-cannot-do), such as a header filter. Correct or remove the rule.
     RuleSkipped => None,
     /// Event on an Ingress: it has an invalid annotation or cannot be parsed. Its existing tunnel rules and DNS records
     /// stay unchanged until you fix the problem named in the message.
@@ -378,8 +380,9 @@ reasons! {
     /// Event on an Ingress: a Service or IngressClass that it references could not be read. Its existing tunnel rules
     /// and DNS records stay unchanged until you fix that object.
     LookupFailed => Wait,
-    /// Event on an Ingress: a path or the default backend returns 503, for example because its Service or port does not
-    /// exist, or because a tenant's ExternalName Service has no grant. Create the Service or correct the backend.
+    /// Event on an Ingress or HTTPRoute: a backend cannot be used, for example because its Service or port does not exist,
+    /// or because a tenant's ExternalName Service has no grant. Its paths return 503 for an Ingress, and 500 for an
+    /// HTTPRoute. Create the Service or correct the backend.
     BackendUnavailable => Wait,
     /// Event on an Ingress: a path has an invalid type, format or regular expression, so its requests return 503.
     /// Correct the path.

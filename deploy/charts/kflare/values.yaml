@@ -457,7 +457,7 @@ cloudflared:
   # -- Number of Pods for each tunnel, or `external` to leave it to an autoscaler. With one, a node drain interrupts the tunnel.
   # @schema {"type": ["integer", "string"], "minimum": 0, "pattern": "^([0-9]+|external)$"}
   replicaCount: 1
-  # -- Protocol for connections to Cloudflare: `auto`, `quic` or `http2`. gRPC needs `http2`.
+  # -- Protocol for connections to Cloudflare: `auto`, `quic` or `http2`.
   protocol: auto
   # -- Further arguments, inserted between `tunnel` and `run`.
   extraArgs: []

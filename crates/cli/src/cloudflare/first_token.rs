@@ -60,7 +60,7 @@ impl Login {
         match self {
             Self::Possible(_) => None,
             Self::NoZeroTrust => Some(
-                "the account has not set up Zero Trust; open it in the dashboard, and choose a team name"
+                "the account has not set up Zero Trust; open it in the dashboard, and choose a team name and a plan"
                     .to_owned(),
             ),
             Self::Missing(permissions) => Some(format!("the token needs {}", joined(permissions))),

@@ -88,7 +88,7 @@ pub(crate) static KIND: Kind = Kind {
         says: None,
         if_set: None,
         reason: Reason::ZeroTrustNotEnabled,
-        advice: Some("open Zero Trust in the Cloudflare dashboard and choose a team name"),
+        advice: Some("open Zero Trust in the Cloudflare dashboard, and choose a team name and a plan"),
         recheck: None,
     }],
     deletion_warning: Some("ends all logins through it, and discards its client secret and SCIM settings"),

@@ -123,7 +123,7 @@ fn ensure_serves(rules: &[Value]) -> anyhow::Result<()> {
     if !rules.iter().any(serves) {
         bail!(
             "none of its rules leads a request to an origin, so the new tunnel would serve no host; check their hostnames, or \
-             if the real rules are in Cloudflare's dashboard, export them with --account-id as docs/export.md describes"
+             if the real rules are in Cloudflare's dashboard, export them with --account-id as docs/move-cloudflared.md describes"
         );
     }
     Ok(())

@@ -293,13 +293,10 @@ impl Feature {
     fn replacement(self) -> Option<String> {
         match self {
             Self::Passthrough => Some(format!("replace it with {}: https", key::BACKEND_PROTOCOL)),
-            Self::BackendProtocol => {
-                // Over QUIC, cloudflared drops the trailers that carry gRPC's status.
-                Some(format!(
-                    "set {} to \"https\"; for gRPC, also set http2-origin, and cloudflared's protocol to http2",
-                    key::BACKEND_PROTOCOL
-                ))
-            }
+            Self::BackendProtocol => Some(format!(
+                "set {} to \"https\"; Cloudflare does not support gRPC on the public hosts of a tunnel",
+                key::BACKEND_PROTOCOL
+            )),
             Self::BackendCertificate => Some(format!("set {} to verify the backend", key::CA_POOL)),
             Self::HostHeader => Some(format!("set {}", key::HTTP_HOST_HEADER)),
             Self::HttpsRedirect => Some("turn on Always Use HTTPS for the zone".to_owned()),
