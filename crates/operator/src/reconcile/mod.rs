@@ -3,6 +3,8 @@
 //! A reconcile gathers a snapshot from the caches, then repeats rounds of reading from Cloudflare, deciding and sending
 //! writes, and finally writes each member's status. The `plan` crate makes the decisions. This module performs the I/O
 //! and feeds the results back to it.
+//!
+//! A reconcile sends each update once, so a write that has changed nothing is repeated only after a backoff.
 
 pub mod age;
 mod assumptions;

@@ -2,6 +2,10 @@
 //!
 //! These guards need only the cluster's state. The shape looks for [losses](crate::shape::losses) in Cloudflare just
 //! before the delete.
+//!
+//! With `--protect-data`, the same guards hold a deletion that would destroy what the kind's table lists under `loses`,
+//! because no manifest can bring that back. `model::managed_id` names the IDs that `--protect-managed-ids=false` exempts. The
+//! deletion policy `delete` lifts all of these guards.
 
 use kinds::{Reason, names};
 

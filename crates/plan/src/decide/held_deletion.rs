@@ -3,6 +3,8 @@
 //! A reconcile first takes the deletion as far as it goes. [`resume_updates`] then turns the waiting members back to their
 //! shape's usual steps, of which only updates are sent. Nothing is created, adopted or rotated. Drift alone is not
 //! corrected, because a change from the dashboard may be what the deletion waits for.
+//!
+//! `shape::token::held` does the same for API tokens, and the promise `held-deletion` tests every kind.
 
 use kinds::Reason;
 use kinds::table::Lifecycle;

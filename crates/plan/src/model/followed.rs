@@ -1,4 +1,6 @@
 //! Completes a spec whose content comes from elsewhere, through `contentFrom`.
+//!
+//! Input that kflare does not fully understand changes no record. The record stays, and the status names the cause.
 
 use std::borrow::Cow;
 

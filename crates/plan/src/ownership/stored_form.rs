@@ -1,6 +1,8 @@
 //! Tolerates a value that Cloudflare accepted but stores in another form, so that it blocks nothing and is not written again.
 //!
 //! The status keeps a hash of these differences. Any other difference, such as a later edit in the dashboard, is written.
+//!
+//! A write is judged by its response or by the next read. One that has left the old value is not in sync.
 
 use kinds::json::as_items;
 use kinds::names;

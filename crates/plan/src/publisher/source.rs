@@ -1,4 +1,6 @@
 //! Defines [`Source`], the DNS records that one Kubernetes object asks for.
+//!
+//! An object that kflare does not fully understand changes no record. Its records stay, and a Warning names the cause.
 
 use std::collections::{BTreeMap, BTreeSet};
 

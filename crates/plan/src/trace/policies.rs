@@ -1,4 +1,7 @@
 //! Decides whom the policies of an application admit, by trying them on strangers.
+//!
+//! Tenants can write these objects, so the walk visits each once, and reaching a limit never means that all is well. The same
+//! holds for `aliases`, `matcher` and `operator::cache::chain`.
 
 use std::collections::BTreeMap;
 

@@ -1,4 +1,7 @@
 //! Follows the requests of an object that has no rule for them, such as a refused route, and judges it by what they meet.
+//!
+//! A host is down only if a request fails. A Warning overrules the trace only if it says that Cloudflare lacks something,
+//! which `unwritten` handles.
 
 use std::cell::Cell;
 

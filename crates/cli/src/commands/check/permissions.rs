@@ -1,4 +1,6 @@
 //! Derives from the kind tables the least token permissions that manifests need.
+//!
+//! These must be exactly the permissions that kflare's calls need. The promise `permissions` tests that for every kind.
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -3,6 +3,9 @@
 //!
 //! `reclaim` finds a resource's object again, `apply` registers it, `standby` leaves changes to a peer that writes them, and
 //! `deletion` keeps the objects that another cluster holds. `pointer` says whose tunnel an object points at. All act on the situation that `registry` reports.
+//!
+//! Before kflare creates an object, it looks for the one that it has recorded, whatever that is called now. Routes do the
+//! same in `routing::model::recorded_tunnels`, and the promise `rebuild` tests every kind.
 
 mod apply;
 mod deletion;

@@ -2,6 +2,9 @@
 //!
 //! The unit `GatewayMarker` stores them on the Lease. Each zone's reconcile lists them in the ownership registry, adds those
 //! of the owner's other clusters, and gives no new record to a host that they block.
+//!
+//! The marks exist because a record may be published or deleted only for something that kflare sees, never because a reason
+//! to hold back has vanished. `publisher::hidden` and `publisher::own_records` keep the same rule.
 
 use std::collections::BTreeSet;
 

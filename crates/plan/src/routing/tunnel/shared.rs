@@ -7,6 +7,9 @@
 //! | Forwards | Missing, or an error | It is written, unless it lacks a login that a peer asks for |
 //! | Forwards, as a standby | Forwards | It stays, and gets this cluster's login if it has none |
 //! | Forwards, as the writer | Forwards | It is written, and keeps a login that a peer asks for |
+//!
+//! So what one cluster lacks never stops a host that another serves, unless a protected route would become public. `failover`
+//! keeps the same rule for clusters with their own tunnels.
 
 use std::collections::BTreeMap;
 
