@@ -7,6 +7,7 @@ use operator::preview::{Ended, Extent, Preview, RoutingObjects, Scope, Visitors,
 use operator::{Config, Transport};
 use plan::MemberId;
 use plan::model::resources::zone_kind;
+use plan::trace::{Effect, VisitorChange};
 
 use super::overlay::{Intent, Layer, Overlay, OverlayError};
 use super::routing_inputs::RoutingInputs;
@@ -121,6 +122,37 @@ impl Planner<'_> {
         let mut visitors = ended.visitors(self.unchanged(laid).await?.world, config).await;
         visitors.unread.extend(inputs.unread.into_iter().chain(inputs.unread_gateways));
         Ok(visitors)
+    }
+
+    /// Drops the new hosts that a dry run without the manifests publishes too, such as that of a custom domain which waits
+    /// for its Worker. Only the hosts of resources outside `concerned` are in question.
+    pub(super) async fn drop_unrelated_hosts(
+        &self,
+        visitors: &mut Visitors,
+        (laid, config): (Option<&Overlaid>, &Config),
+        concerned: &BTreeSet<MemberId>,
+    ) -> Result<(), OverlayError> {
+        let is_in_question = |change: &VisitorChange| {
+            let is_other =
+                |server: &MemberId| kinds::kind(server.kind).is_some() && !concerned.contains(server);
+            matches!(change.effect, Effect::New | Effect::NewPublic)
+                && change.server.as_ref().is_some_and(is_other)
+        };
+        let changes = visitors.view.changes.iter().filter(|change| is_in_question(change));
+        let others = BTreeSet::from_iter(changes.filter_map(|change| change.server.clone()));
+        if others.is_empty() {
+            return Ok(());
+        }
+        let (world, scope) = (self.unchanged(laid).await?.world, Scope::Around(others));
+        let (found, ended) =
+            preview_with_end(self.client(), self.cloudflare.clone(), world, &scope, config).await;
+        let anyway = ended.visitors(self.unchanged(laid).await?.world, config).await;
+        visitors.reads += found.reads + anyway.reads;
+        visitors
+            .view
+            .changes
+            .retain(|change| !is_in_question(change) || !anyway.view.changes.contains(change));
+        Ok(())
     }
 }
 

@@ -232,6 +232,10 @@ async fn find(
         visitors = Box::pin(planner.visitors(&question, (ended, laid.as_ref(), &config), has_hosts)).await?;
         // Otherwise the routes were read again.
         visitors.unread.extend(if has_hosts { unread } else { Vec::new() });
+        if !question.all {
+            Box::pin(planner.drop_unrelated_hosts(&mut visitors, (laid.as_ref(), &config), &concerned))
+                .await?;
+        }
     }
     found.reads += visitors.reads;
     let routes = found.routes.take();

@@ -47,6 +47,9 @@ pub struct VisitorChange {
     /// The host at which the route of a newly public one had a login.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub former_host: Option<String>,
+    /// The route, record or custom domain that serves it afterwards.
+    #[serde(skip)]
+    pub server: Option<MemberId>,
 }
 
 /// What is not known about a host after an edit.

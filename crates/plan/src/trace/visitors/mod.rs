@@ -104,6 +104,7 @@ impl<'e> Edit<'e> {
                         entry_after,
                         message,
                         former_host,
+                        server: will.server.object.clone(),
                     },
                 ));
             }

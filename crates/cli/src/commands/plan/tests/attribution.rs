@@ -84,3 +84,22 @@ fn what_has_drifted_beside_the_manifests_is_not_counted() {
         assert_eq!((code(&all), all.acts.len()), (CHANGES, 1));
     });
 }
+
+#[test]
+fn a_host_that_another_resource_waits_to_publish_is_not_the_manifests_doing() {
+    in_world(Options::default(), async |world| {
+        let www = record("www", "type: A, content: 192.0.2.1");
+        let domain = visitors::resource(
+            "WorkerCustomDomain",
+            "api",
+            "hostname: api.example.com, workerName: undeployed",
+        );
+        apply(world, &format!("{ZONE}{www}{domain}"));
+        run(world).await;
+        let hosts = |findings: Findings| {
+            Vec::from_iter(findings.visitors.view.changes.into_iter().map(|change| change.host))
+        };
+        assert_eq!(hosts(ask(world, Ask::delete(&www)).await.unwrap()), ["www.example.com"]);
+        assert_eq!(hosts(ask(world, Ask::apply(&domain)).await.unwrap()), ["api.example.com"]);
+    });
+}
