@@ -2,6 +2,8 @@
 //!
 //! A checker asks for an excuse only after it has found a violation, and only for that object and time. So the count of an
 //! excuse is the number of runs that would fail without it.
+//!
+//! Each excuse has a test that plants a similar fault, and ends with `assert_refused`.
 
 use std::cell::RefCell;
 use std::collections::BTreeSet;
@@ -35,7 +37,6 @@ excuses! {
     HungWatch: "an edit was missed while a watch hung",
     LateCommit: "a create that had timed out took effect after its retry",
     WrongClock: "the clock was wrong by over five minutes while a create was unconfirmed",
-    Unreadable: "a deletion did not wait for a dependent that the token could not read",
     Unregistered: "another cluster's claim was missing, because Cloudflare refused its registration or a crash delayed it",
     Tie: "two owners wrote to one free host at the same moment, and the DNSRecord got it",
     LostSource: "a DNSRecord lost its source while its create or adoption was unconfirmed, and its record stayed",
@@ -45,50 +46,57 @@ excuses! {
     DashboardRename: "a dashboard edit gave an object the name of another",
     ConcurrentCreate: "another party created the object while kflare's own create was unconfirmed",
     Unreachable: "an object stayed because its resource had lost its account, zone or host",
-    Replaced: "an object stayed because its resource had moved to another",
     NoToken: "a finalizer stayed while the account or Tunnel could not be used",
+    ForgottenTunnel: "a host stayed on the tunnel of a forgotten cluster, and a newer route or resource reported the conflict",
+    ForgottenHolder: "a record or private route was left behind after a cluster had been forgotten",
+    RenamedOwner: "a cluster wrote to an object that it had held for a day beside a lost cluster with its former owner ID",
+    UnreadyParent: "a rebuilt resource lacked its object, because a resource that it refers to was not Ready",
     // The outcome is the safe one.
-    HeldElsewhere: "a deletion waited for a route, domain or rule of another cluster",
+    HeldElsewhere: "a deletion waited for what another cluster has, or for a stopped cluster that may be lost",
+    FreedTunnel: "a stopped operator had not taken the tunnel that another cluster had just given up",
     WaitingDeletion: "a resource whose deletion waited updated an object that a peer holds too",
     CannotServe: "an object on its deleter's tunnel was deleted beside a peer that was silent, or whose tunnel was down",
-    PendingRoute: "a host stayed closed for a protected route that no controller had accepted",
-    Ambiguous: "a DNSRecord adopted none of the several records of a publisher at its host",
     Retry: "a failing resource was retried while everything else was idle",
-    PendingRule: "the managed entry point stayed empty for a resource that was about to write its rule",
     EmptiedList: "a namespace that was kept out removed the last redirects from its own list",
     RefusedRoute: "a route got no rule for a host that another namespace asks for, and said so in a Warning",
-    ForgottenTunnel: "a host stayed on the tunnel of a forgotten cluster, and a newer route or resource reported the conflict",
+    Disabled: "a disabled resource was Ready while a resource that it refers to was not",
+    BlockedAdoption: "an adoption was refused, because it would remove items or conditions that the spec omits",
+    OmittedField: "a field that the spec omits had a value that kflare had not set for this resource",
+    BriefUse: "--protect-data could not tell whether kflare manages an ID, because its use was brief or had ended",
     // The host check does not read what no manifest is about.
     UnmanagedRecord: "a host had no record, and no manifest asks for one",
     PausedWithoutZone: "a paused resource had no record, and its Zone had no zone in Cloudflare",
     PausedBeforeCreate: "a custom domain or load balancer was paused before it was created",
     PrivateHostname: "a private hostname was also public, without a manifest of the same cluster",
-
-    // The host check cannot tell.
+    // The host check or the edge cannot tell.
     UnreadHosts: "a zone, record or tunnel changed in Cloudflare while the token's Secret was unusable",
+    PausedAccount: "a zone, record or tunnel changed in Cloudflare while a paused account hid that its Secret was unusable",
     TwinZone: "the account had two zones of one name, which Cloudflare does not allow",
+    UnseenLogin: "a plan changed who may enter a host that has no record, so the edge could not confirm it",
+    DroppedRule: "a plan called a path new that had answered 500, as a dropped rule does",
     // Cloudflare has no call that makes both changes.
     AddressMove: "a host had no Access application for one call, between the one that gave it up and the one that took it",
     TokenCheck: "a route was closed while its host got another Access application, until its rule checked that one's token",
     CustomDomain: "a host had no record for one call, between a custom domain and a DNS record",
     // The limits that `known_cases.md` or the manual lists.
-    LooksAdopted: "a recreated object counts as adopted",
     MissedRevert: "an edit that is undone during a crash stays",
     ReplacedTunnel: "the records of a deleted tunnel stay",
     StandbyPath: "a standby does not notice that the serving cluster lacks one of its paths",
-    FirstGateway: "a route uses the application of its first Gateway",
     OtherClass: "an Ingress of another class keeps its finalizer",
 }
 
 thread_local! {
     /// A simulation and its checkers run on one thread.
     static USED: RefCell<BTreeSet<Excuse>> = RefCell::default();
+    /// The excuses that a checker has asked for in vain.
+    static REFUSED: RefCell<BTreeSet<Excuse>> = RefCell::default();
 }
 
 impl Excuse {
     /// Returns `applies`, and records that the excuse was needed if it does.
     pub(super) fn covers(self, applies: bool) -> bool {
-        USED.with_borrow_mut(|used| used.extend(applies.then_some(self)));
+        let outcome = if applies { &USED } else { &REFUSED };
+        outcome.with_borrow_mut(|excuses| excuses.insert(self));
         applies
     }
 }
@@ -97,4 +105,30 @@ impl Excuse {
 pub(super) fn counted<R>(run: impl FnOnce() -> R) -> (R, BTreeSet<Excuse>) {
     USED.take();
     (run(), USED.take())
+}
+
+/// Requires that the test so far has made a checker ask for each of these excuses in vain. That shows that its planted fault got
+/// as far as the excuse.
+#[cfg(test)]
+#[track_caller]
+pub(super) fn assert_refused(excuses: &[Excuse]) {
+    let refused = REFUSED.take();
+    assert!(excuses.iter().all(|excuse| refused.contains(excuse)), "only {refused:?} were refused");
+}
+
+#[test]
+fn every_excuse_has_a_planted_fault() {
+    let mut open = vec![std::path::PathBuf::from("src/simulation")];
+    let mut planted = String::new();
+    while let Some(path) = open.pop() {
+        if path.is_dir() {
+            open.extend(path.read_dir().unwrap().map(|entry| entry.unwrap().path()));
+        } else if !path.ends_with("excuses.rs") {
+            let code = std::fs::read_to_string(path).unwrap();
+            let calls = code.split("assert_refused(&[").skip(1);
+            planted.extend(calls.map(|call| format!("{},", call.split(']').next().unwrap())));
+        }
+    }
+    let unplanted = Excuse::ALL.iter().filter(|excuse| !planted.contains(&format!("Excuse::{excuse:?},")));
+    assert_eq!(Vec::from_iter(unplanted), [&Excuse::Race; 0]);
 }

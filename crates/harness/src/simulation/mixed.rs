@@ -7,7 +7,7 @@ use serde_json::json;
 
 use super::checker;
 use super::generate::SECOND_CLUSTER;
-use super::phases::{calm, delete_all, hanging, patch_all};
+use super::phases::{calm, delete_all, hanging_without_cause, patch_all};
 use super::problems::Problems;
 use super::replacement::{converge, written_at_rest};
 use crate::world::{ClusterSpec, FIRST_CLUSTER, World};
@@ -29,7 +29,7 @@ pub(super) async fn run(world: &mut World, seed: u64) -> Result<Problems, Status
     });
     delete_all(world);
     calm(world).await;
-    problems.other.extend(hanging(world, |_| false));
+    problems.other.extend(hanging_without_cause(world));
     problems.append(checker::broken_promises(world));
     problems.safety.extend(checker::taken_records(world));
     problems.safety.extend(checker::foreign_uses(world));

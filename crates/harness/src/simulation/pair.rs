@@ -8,6 +8,7 @@ use sandbox::kubernetes::Status;
 use serde_json::json;
 
 use super::checker::{self, failover};
+use super::excuses::Excuse;
 use super::idle::CALM;
 use super::object::text;
 use super::phases::{delete_all, hanging, patch_all};
@@ -58,12 +59,18 @@ pub(super) async fn run(world: &mut World) -> Result<Problems, Status> {
         world.advance(RENEWAL).await;
     }
     problems.other.extend(world.clusters().flat_map(|cluster| hanging(cluster, |_| false)));
-    let objects = world.cloudflare.objects();
-    let left = objects
-        .iter()
-        .filter(|object| world.forgotten.is_empty() && failover::target(&object.json).is_some());
-    problems.other.extend(left.map(|object| format!("{} is left", object.key)));
+    problems.other.extend(left_behind(world));
     problems.safety.extend(failover::harmful_moves(world));
     problems.append(checker::broken_promises(world));
     Ok(problems)
+}
+
+/// The records and private routes that still point at a tunnel.
+pub(super) fn left_behind(world: &World) -> Vec<String> {
+    let mut objects = world.cloudflare.objects();
+    objects.retain(|object| {
+        failover::target(&object.json).is_some()
+            && !Excuse::ForgottenHolder.covers(!world.forgotten.is_empty())
+    });
+    objects.iter().map(|object| format!("{} is left", object.key)).collect()
 }

@@ -273,6 +273,12 @@ pub(super) fn hanging(world: &World, is_right: impl Fn(&Value) -> bool) -> Vec<S
     .collect()
 }
 
+/// The deletions that have not finished, apart from those that only `retain` can end, and the parents that wait for them.
+pub(super) fn hanging_without_cause(world: &World) -> Vec<String> {
+    let has_stuck = world.resources().iter().any(|(_, resource)| is_stuck(world, resource));
+    hanging(world, |resource| is_stuck(world, resource) || has_stuck && ready(resource).1 == "InUse")
+}
+
 /// Secrets that are still kept from being deleted although no account needs them.
 fn protected_secrets(world: &World) -> Vec<String> {
     let is_ours = |finalizer: &Value| finalizer == names::TOKEN_PROTECTION_FINALIZER;

@@ -14,7 +14,7 @@ use super::generate::SECOND_CLUSTER;
 use super::history::{History, named_ids};
 use super::idle::CALM;
 use super::object::{annotation, is_going, is_ready, key, ready, text};
-use super::phases::{calm, delete_all, hanging, heal, is_stuck, look, patch_all};
+use super::phases::{calm, delete_all, hanging_without_cause, heal, look, patch_all};
 use super::problems::Problems;
 use crate::scenario::forget;
 use crate::world::{ClusterSpec, FIRST_CLUSTER, World};
@@ -50,15 +50,11 @@ pub(super) async fn run(world: &mut World, seed: u64) -> Result<Problems, Status
         patch_all(world, |it| waits_for_another_cluster(world, it).then(|| retain.clone()));
         calm(world).await;
     }
-    // What Cloudflare refuses to delete keeps its parents too.
-    if world.resources().iter().all(|(_, it)| ready(it).1 == "InUse" && !is_stuck(world, it)) {
-        problems.other.extend(hanging(world, |_| false));
-    }
+    problems.other.extend(hanging_without_cause(world));
     world.crash();
     world.enter(staying)?;
-    // A stopped operator cannot take a tunnel that has become free.
-    let new = (&faults(world) - &before).into_iter().filter(|it| !it.contains("not taken"));
-    let new = new.filter(|fault| !is_overwritten(fault, &waiting));
+    let new = (&faults(world) - &before).into_iter();
+    let new = new.filter(|fault| !is_freed_tunnel(world, fault) && !is_overwritten(fault, &waiting));
     problems.other.extend(new.map(|it| format!("after the teardown of the other cluster: {it}")));
     world.start();
     look(world);
@@ -83,8 +79,7 @@ pub(super) async fn run(world: &mut World, seed: u64) -> Result<Problems, Status
     let now = self::held(world);
     for ((kind, id), (namespace, name)) in held.iter().filter(|(object, _)| !now.contains_key(object)) {
         let found = world.kubernetes.get(kind, Some(namespace), name).unwrap_or_default();
-        // A parent that was Ready before is reported itself. One that was not may have served only through its status.
-        if !ready(&found).1.ends_with("NotReady") {
+        if !waits_for_unready(world, &found) {
             problems
                 .other
                 .push(format!("the rebuilt {kind} {namespace}/{name} lacks {id}: {:?}", ready(&found)));
@@ -100,6 +95,20 @@ fn names_of(world: &World, test: impl Fn(&Value) -> bool) -> BTreeSet<String> {
         format!("{kind} {namespace}/{name}")
     };
     world.resources().into_iter().filter(|(_, resource)| test(resource)).map(name).collect()
+}
+
+/// A stopped operator cannot take a tunnel that has become free.
+pub(super) fn is_freed_tunnel(world: &World, fault: &str) -> bool {
+    Excuse::FreedTunnel.covers(fault == checker::NOT_TAKEN && !world.is_running())
+}
+
+/// A parent that was Ready before the rebuild is reported itself. One that was not may have served only through its status.
+pub(super) fn waits_for_unready(world: &World, resource: &Value) -> bool {
+    let kind = ready(resource).1.strip_suffix("NotReady");
+    let is_blamed = |(other_kind, other): &(&str, Value)| {
+        kind.is_some_and(|kind| other_kind.ends_with(kind)) && !is_ready(other)
+    };
+    Excuse::UnreadyParent.covers(world.resources().iter().any(is_blamed))
 }
 
 /// A standby whose deletion waits writes its own spec, once the writer has been silent for long enough.
@@ -122,15 +131,13 @@ pub(super) async fn converge(world: &mut World, clusters: &[ClusterSpec]) -> Res
 
 /// Whether a deletion says that it waits for another cluster, and such a cluster has a resource of the kind that it names.
 pub(super) fn waits_for_another_cluster(world: &World, resource: &Value) -> bool {
-    // The other cluster has stopped, so it may be lost.
-    if ready(resource).2.contains("the deletion waits, because")
-        && ready(resource).2.contains("kflare clusters forget")
-    {
-        return true;
+    let message = ready(resource).2;
+    let mut others = world.clusters().filter(|other| other.name != world.name);
+    if message.contains("the deletion waits, because") && message.contains("kflare clusters forget") {
+        return Excuse::HeldElsewhere.covers(others.any(|other| !other.is_running()));
     }
-    let Some((_, held)) = ready(resource).2.split_once("would destroy or break ") else { return false };
-    let mut others = world.clusters().filter(|it| it.name != world.name).flat_map(World::resources);
-    Excuse::HeldElsewhere.covers(others.any(|(kind, _)| held.starts_with(kind)))
+    let Some((_, held)) = message.split_once("would destroy or break ") else { return false };
+    Excuse::HeldElsewhere.covers(others.flat_map(World::resources).any(|(kind, _)| held.starts_with(kind)))
 }
 
 pub(super) async fn written_at_rest(world: &mut World) -> Option<String> {

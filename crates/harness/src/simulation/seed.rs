@@ -177,6 +177,7 @@ mod tests {
     use tower::ServiceExt;
 
     use super::*;
+    use crate::simulation::excuses::assert_refused;
     use crate::world::{ACCOUNT_ID, TOKEN};
 
     /// The problems of a seed in which kflare's token also sends these creates.
@@ -207,6 +208,7 @@ mod tests {
             let problems = with_creates(&drawn, path, &[body]).other.join("\n");
             assert!(problems.contains("an orphan") && problems.contains("planted"), "{problems}");
         }
+        assert_refused(&[Excuse::WrongClock]);
     }
 
     #[test]
@@ -408,6 +410,7 @@ mod tests {
             [&first, "advance 2m", "crash", "start", "cluster green", &second, "advance 5m", "cluster main"];
         let problems = after_deleting(&steps.map(str::to_owned), "198.51.100.10");
         assert!(problems.contains("took the record of DNSRecord default/h0 in main"), "{problems}");
+        assert_refused(&[Excuse::Tie, Excuse::Unregistered]);
     }
 
     #[test]

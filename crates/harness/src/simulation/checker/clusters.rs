@@ -316,8 +316,10 @@ fn among(all: &[Cluster<'_>]) -> Vec<String> {
             let is_inexact = || all.iter().any(|it| it.facts.disturbances.unseen_since(change.at).is_some());
             // A cluster that held an object so long ago beside a lost one has had its owner ID renamed since.
             let long_ago = || Change { at: before(change.at, ALIVE), ..change.clone() };
-            let is_of_other_owner =
-                || other.owner() != writer.owner() && writer.holder(&long_ago(), SLACK[0]).is_none();
+            let is_of_other_owner = || {
+                other.owner() != writer.owner()
+                    && !Excuse::RenamedOwner.covers(writer.holder(&long_ago(), SLACK[0]).is_some())
+            };
             if (other.is_alive(change) || is_of_other_owner())
                 && !writer.has_taken_from(other)
                 && !Excuse::Race.covers(is_inexact() && victim(SLACK[1]).is_none())
@@ -349,6 +351,7 @@ mod tests {
 
     use super::*;
     use crate::scenario::{Mode, Runner, Script, simulate};
+    use crate::simulation::excuses::assert_refused;
 
     /// Whether the checker objects if the second of two clusters writes 503 for their host after these steps.
     fn objects_to_an_error(steps: &str) -> bool {
@@ -415,9 +418,28 @@ mod tests {
     }
 
     #[test]
+    fn a_write_to_the_object_of_another_owner_is_found_however_long_that_has_been_lost() {
+        let text = "world owner=prod registry=example.com resources=routing drift=24h\napply site.yaml\nsettle\ncrash\n\
+                    cluster green owner=staging stopped\nadvance 25h\ncf set record www ttl=300";
+        let script = Script::parse("test", Path::new("../../scenarios/clusters"), text).unwrap();
+        let run = async {
+            let mut runner = Runner::new(script, Mode { history: true, ..Mode::default() }).unwrap();
+            runner.run().await.unwrap();
+            let mut all = Vec::from_iter(
+                runner.world.clusters().map(|world| Cluster { world, facts: History::of(world) }),
+            );
+            all[0].facts.changes.last_mut().unwrap().who = "kflare@green".to_owned();
+            among(&all).concat()
+        };
+        assert!(simulate(run).unwrap().contains("wrote what DNSRecord default/www in main holds"));
+        assert_refused(&[Excuse::RenamedOwner]);
+    }
+
+    #[test]
     fn the_deletion_of_what_a_standby_could_serve_is_found() {
         assert!(objects_to_a_deletion("settle"));
         assert!(!objects_to_a_deletion("cf disconnect tunnel green"));
+        assert_refused(&[Excuse::CannotServe]);
     }
 
     #[test]
@@ -425,6 +447,7 @@ mod tests {
         let policy = r#"apply {"apiVersion":"kflare.dev/v1alpha1","kind":"AccessPolicy","metadata":{"name":"ci"},"spec":{"accountRef":{"name":"main"},"name":"ci","decision":"non_identity","include":[{"serviceToken":{"tokenRef":{"name":"ci"}}}]}}"#;
         assert!(objects_to_an_update("settle"));
         assert!(!objects_to_an_update(&format!("{policy}\nadvance 6m")));
+        assert_refused(&[Excuse::WaitingDeletion]);
     }
 
     #[test]

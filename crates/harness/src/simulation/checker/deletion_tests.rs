@@ -5,8 +5,9 @@ use serde_json::json;
 use super::exemption_tests::{failing, in_account, resource, zone};
 use super::tests::after;
 use super::{backoff, deletions};
+use crate::simulation::excuses::{Excuse, assert_refused};
 use crate::simulation::history::History;
-use crate::simulation::replacement;
+use crate::simulation::{pair, replacement};
 
 #[test]
 fn a_deletion_may_wait_only_for_what_another_cluster_has() {
@@ -30,6 +31,7 @@ fn a_deletion_may_wait_only_for_what_another_cluster_has() {
         })
     };
     assert!(is_excused("green") && !is_excused("main"));
+    assert_refused(&[Excuse::HeldElsewhere]);
 }
 
 #[test]
@@ -67,4 +69,98 @@ fn a_deletion_may_not_turn_off_a_transform_that_the_spec_does_not_list() {
     );
     let problems = after(&script, |it| deletions::collateral(&it.world, &History::of(&it.world)).concat());
     assert!(problems.contains("add_visitor_location_headers"), "{problems}");
+}
+
+#[test]
+fn a_deletion_may_wait_for_a_lost_cluster_only_while_one_is_stopped() {
+    let is_excused = |state: &str| {
+        let waits =
+            failing("zone/it", "InUse", "the deletion waits, because of green; run kflare clusters forget");
+        after(&format!("crash\n{}{waits}cluster green {state}\ncluster main", zone()), |runner| {
+            replacement::waits_for_another_cluster(&runner.world, &runner.world.kubernetes.list("Zone")[0])
+        })
+    };
+    assert!(is_excused("stopped") && !is_excused(""));
+}
+
+#[test]
+fn a_deletion_may_wait_only_for_a_policy_that_names_its_object() {
+    let is_explained = |named: &str| {
+        let check = |name| json!({ "zoneRef": { "name": "it" }, "name": name, "address": "example.net", "type": "TCP" });
+        let policy = json!({
+            "name": "outage", "alertType": "health_check_status_notification", "emails": ["ops@example.com"],
+            "healthChecks": [{ "healthCheckRef": { "name": named } }], "filters": { "status": ["Unhealthy"] },
+        });
+        let script = [
+            in_account("Zone", "it", json!({ "name": "example.com", "plan": "pro" })),
+            resource("HealthCheck", "it", &check("it")) + &resource("HealthCheck", "other", &check("other")),
+            in_account("NotificationPolicy", "it", policy),
+            "annotate notificationpolicy/it kflare.dev/deletion-policy=retain\nadvance 2m\n\
+             delete notificationpolicy/it\nadvance 1m\ncrash\ndelete healthcheck/it"
+                .to_owned(),
+        ];
+        after(&script.concat(), |runner| {
+            let (world, facts) = (&runner.world, &History::of(&runner.world));
+            deletions::must_wait(world, facts, &world.kubernetes.list("HealthCheck")[0], true)
+        })
+    };
+    assert!(is_explained("it") && !is_explained("other"));
+}
+
+#[test]
+fn a_teardown_excuses_only_the_untaken_tunnel_of_a_stopped_operator() {
+    let is_excused = |steps, fault| after(steps, |runner| replacement::is_freed_tunnel(&runner.world, fault));
+    assert!(is_excused("crash", super::NOT_TAKEN));
+    assert!(
+        !is_excused("settle", super::NOT_TAKEN)
+            && !is_excused("crash", "there is no tunnel for the Ingresses")
+    );
+    assert_refused(&[Excuse::FreedTunnel]);
+}
+
+#[test]
+fn a_rebuilt_resource_may_blame_only_a_kind_that_is_not_ready() {
+    let is_excused = |zone_state: &str| {
+        let spec = json!({ "zoneRef": { "name": "it" }, "name": "a", "type": "TXT", "content": "a" });
+        let blames = failing("dnsrecord/it", "ZoneNotReady", "");
+        let script =
+            format!("{}{}settle\ncrash\n{blames}{zone_state}", zone(), resource("DNSRecord", "it", &spec));
+        after(&script, |runner| {
+            replacement::waits_for_unready(&runner.world, &runner.world.kubernetes.list("DNSRecord")[0])
+        })
+    };
+    assert!(is_excused(&failing("zone/it", "APIError", "")) && !is_excused(""));
+    assert_refused(&[Excuse::UnreadyParent]);
+}
+
+#[test]
+fn a_record_may_be_left_on_a_tunnel_only_after_a_cluster_was_forgotten() {
+    let script = "world owner=prod registry=example.com\ncf create zone example.com\ncf create tunnel edge\n\
+                  cf create record web CNAME content=@tunnel/edge\nsettle";
+    assert_eq!(after(script, |runner| pair::left_behind(&runner.world)), ["CNAME web.example.com is left"]);
+    assert_refused(&[Excuse::ForgottenHolder]);
+}
+
+#[test]
+fn only_a_resource_of_its_own_namespace_passes_an_adoption_on() {
+    let found = |namespace: &str| {
+        let kv = |name| in_account("KVNamespace", name, json!({ "title": "cache" }));
+        let script = format!(
+            "cf create kv cache\n{}annotate kvnamespace/old kflare.dev/adoption-policy=adopt\nadvance 2m\n{}\
+             advance 1m\ndelete kvnamespace/old\nadvance 2m\nannotate kvnamespace/new kflare.dev/deletion-policy=delete\n\
+             delete kvnamespace/new\nadvance 2m\nexpect cf kv cache absent",
+            kv("old"),
+            kv("new")
+        );
+        after(&script, |runner| {
+            let mut versions = runner.world.kubernetes.history_of(|_| true);
+            for version in versions.iter_mut().filter(|version| version.object["metadata"]["name"] == "old") {
+                std::sync::Arc::make_mut(&mut version.object)["metadata"]["namespace"] = json!(namespace);
+            }
+            super::products::unmanaged_writes(&History::new(versions, runner.world.cloudflare.history()))
+                .concat()
+        })
+    };
+    assert_eq!(found("default"), "");
+    assert!(found("other").contains("a foreign object was touched"));
 }

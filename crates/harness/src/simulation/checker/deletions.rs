@@ -56,13 +56,9 @@ pub(super) fn collateral(world: &World, facts: &History) -> Vec<String> {
                 .collect()
         };
         let since = facts.disturbances.unseen_since(change.at).unwrap_or(change.at);
-        // A product that the token may not read blocks no deletion, except for DNS records.
-        let was_unreadable =
-            || facts.disturbances.was_refused(before(since, 1), change.at, |it| it.method == "GET");
-        let lost = lost_since(before(change.at, 1)).into_iter().filter(|it: &String| {
-            !Excuse::Race.covers(!lost_since(before(since, 1)).contains(it))
-                && !Excuse::Unreadable.covers(!it.starts_with("DnsRecord") && was_unreadable())
-        });
+        let lost = lost_since(before(change.at, 1))
+            .into_iter()
+            .filter(|it: &String| !Excuse::Race.covers(!lost_since(before(since, 1)).contains(it)));
         broken.extend(
             lost.map(|it| format!("deleting {kind} {} at {} was at the cost of {it}", change.id, change.at)),
         );
@@ -195,6 +191,11 @@ fn depends_on(other: &Change, own: &Change) -> bool {
         (ObjectKind::Product("email-address"), _) => [json(other), &json(other)["catch_all"]]
             .iter()
             .any(|rule| rule["enabled"] == true && rule["actions"][0]["value"][0] == json(own)["email"]),
+        // An adopted or retained policy outlives its resource, and still reports on what it names.
+        (
+            ObjectKind::Product("load-balancer-pool" | "health-check" | "notification-webhook"),
+            ObjectKind::Product("notification-policy"),
+        ) => json(other).to_string().contains(&own.id),
         (ObjectKind::Product("kv"), _) => binds(&|it| it["namespace_id"] == own.id),
         (ObjectKind::Product("d1"), _) => binds(&|it| it["database_id"] == own.id),
         (ObjectKind::Product("hyperdrive"), _) => binds(&|it| it["id"] == own.id),

@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 
 use super::tests::after;
 use super::{backoff, deletions, known_limits, ownership, paused, ready, reasons, traffic};
-use crate::simulation::excuses;
+use crate::simulation::excuses::{self, Excuse, assert_refused};
 use crate::simulation::history::History;
 use crate::world::World;
 use crate::world::gateway::{OTHER_CONTROLLER, manifest, verdict};
@@ -76,6 +76,7 @@ fn a_restart_excuses_no_field_or_secret_that_the_status_recorded() {
         let (record, lie) = (&world.kubernetes.list("DNSRecord")[0], "although the spec dropped it");
         assert!(!known_limits::missed_a_revert(world, facts, record, lie));
     });
+    assert_refused(&[Excuse::MissedRevert]);
 }
 
 #[test]
@@ -174,6 +175,7 @@ fn a_namespace_that_is_kept_out_may_empty_its_list_and_nothing_else() {
     assert_eq!(written(&json!([]), "items=[]"), "{EmptiedList}");
     assert!(written(&json!([]), "description=mine").contains("kept out"));
     assert!(written(&items, "items=[]").contains("kept out"));
+    assert_refused(&[Excuse::EmptiedList]);
 }
 
 #[test]
@@ -197,6 +199,7 @@ fn a_dashboard_edit_excuses_no_orphan_that_its_resource_had_recognised() {
         in_account("KVNamespace", "it", json!({ "title": "cache" }))
     );
     assert!(excused(&script, super::products::orphans).contains("orphan"));
+    assert_refused(&[Excuse::DashboardEdit]);
 }
 
 fn bucket_with_domain() -> String {
@@ -250,13 +253,12 @@ fn a_reason_that_blames_a_usable_resource_or_an_absent_condition_is_detected() {
 #[test]
 fn an_application_may_not_stay_because_its_own_zone_went_with_it() {
     let application = in_account("AccessApplication", "it", json!({ "domain": "a.example.com" }));
-    let release = |it| format!("delete {it}\npatch {it} {{\"metadata\": {{\"finalizers\": null}}}}\n");
-    let script = format!(
-        "{}{application}advance 2m\ncrash\n{}",
-        zone(),
-        ["zone/it", "accessapplication/it"].map(release).concat()
-    );
-    assert!(!excused(&script, super::products::orphans).contains("Unreachable"));
+    let script = format!("{}{application}advance 2m\n", zone());
+    let deleted = format!("{script}delete zone/it\ndelete accessapplication/it\nadvance 5m");
+    let facts = after(&deleted, |runner| History::of(&runner.world));
+    let orphans = after(&script, |kept| super::products::orphans(&kept.world, &facts));
+    assert!(orphans.concat().contains("Cloudflare: access-application "), "{orphans:?}");
+    assert_refused(&[Excuse::Unreachable]);
 }
 
 #[test]
@@ -296,6 +298,7 @@ fn a_restart_excuses_no_unmarked_record_at_another_host() {
     assert_eq!(problems("crash\nstart\n", "h0"), "{LostSource}");
     assert!(problems("", "h0").contains("lacks a TXT record"));
     assert!(problems("crash\nstart\n", "h1").contains("lacks a TXT record"));
+    assert_refused(&[Excuse::LostSource]);
 }
 
 fn served_ingress() -> String {
@@ -346,6 +349,7 @@ fn an_ingress_may_not_hang_if_its_tunnel_is_allowed() {
         in_account("Tunnel", "edge", json!({ "name": "edge" }))
     );
     assert!(unserved(&script).contains("Ingress web is not let go"));
+    assert_refused(&[Excuse::NoToken]);
 }
 
 #[test]
@@ -361,25 +365,6 @@ fn only_an_ingress_of_another_class_may_outlast_its_deletion() {
         })
     };
     assert!(is_excused("other") && !is_excused("cloudflare-tunnel"));
-}
-
-#[test]
-fn a_route_on_one_protected_gateway_may_not_use_another_application() {
-    let script = format!(
-        r#"world gateway=on
-        cf create zone example.com status=active
-        apply {SCENARIOS}/gateway/base.yaml {SCENARIOS}/gateway/native.yaml
-        annotate gateway/public kflare.dev/access=login
-        advance 2m
-        crash
-        cf set tunnel edge {{"config": {{"ingress": [{}, {{"service": "http_status:404"}}]}}}}"#,
-        json!({
-            "hostname": "web.example.com",
-            "service": "http://web.default.svc.cluster.local:80",
-            "originRequest": { "access": { "required": true, "teamName": "example", "audTag": ["other"] } },
-        })
-    );
-    assert!(unserved(&script).contains(" behind "));
 }
 
 #[test]
@@ -436,6 +421,7 @@ fn a_late_commit_excuses_a_second_record_only_while_it_can_be_the_cause() {
     for before in [resource("DNSRecord", "late", &record) + "advance 5m\n", storage + "advance 10s\n"] {
         assert!(surplus(&before).contains("2 records stood at _a._tcp"), "{before}");
     }
+    assert_refused(&[Excuse::LateCommit]);
 }
 
 #[test]
@@ -451,6 +437,7 @@ fn a_hand_edit_excuses_an_orphan_only_until_kflare_has_repaired_it() {
     };
     assert_eq!(orphans("crash"), "{HandEdit}");
     assert!(orphans("settle").contains("an orphan"));
+    assert_refused(&[Excuse::HandEdit]);
 }
 
 #[test]
@@ -467,6 +454,7 @@ fn a_fault_excuses_a_dropped_secret_only_if_it_was_set_just_before() {
     };
     assert_eq!(dropped("1s"), "{Race}");
     assert!(dropped("5m").contains("dropped the foreign secret THEIRS"));
+    assert_refused(&[Excuse::Race]);
 }
 
 #[test]
@@ -482,6 +470,7 @@ fn a_hung_watch_excuses_a_write_for_a_paused_resource_only_for_a_while() {
     };
     assert_eq!(written("1s"), "{HungWatch}");
     assert!(written("30m").contains("paused are DNSRecord"));
+    assert_refused(&[Excuse::HungWatch]);
 }
 
 #[test]
@@ -490,4 +479,18 @@ fn only_a_rename_in_the_dashboard_excuses_two_objects_of_one_name() {
     let script = tokens + "advance 2m\ncrash\ncf set access-service-token b name=a\n";
     assert_eq!(excused(&script, super::products::duplicates), "kflare made two of access-service-token a");
     assert_eq!(excused(&(script + "advance 1s"), super::products::duplicates), "{DashboardRename}");
+    assert_refused(&[Excuse::DashboardRename]);
+}
+
+#[test]
+fn a_deleted_tunnel_excuses_only_the_records_that_it_had() {
+    let is_excused = |steps: &str| {
+        after(&(served_ingress() + steps), |runner| {
+            let (_, record) = runner.world.cloudflare.records_anywhere().remove(0);
+            known_limits::tunnel_was_replaced(&History::of(&runner.world), "edge", &record)
+        })
+    };
+    assert!(is_excused("crash\ncf delete tunnel edge"));
+    assert!(!is_excused("crash\ncf create tunnel other\ncf delete tunnel other"));
+    assert_refused(&[Excuse::ReplacedTunnel]);
 }

@@ -120,14 +120,9 @@ pub(in crate::simulation) fn misplaced(world: &World, cluster: &World) -> Proble
         let [theirs, ours] = [at, &own].map(|tunnel| answers(&facts.changes, tunnel, &host, now));
         let has_logins = opened(&theirs, &ours, &[Answer::Public, Answer::Failure]).is_none();
         // A route or resource that is newer than the forgetting cannot know whose tunnel that was, and says so.
-        let is_conflict = !world.forgotten.is_empty()
-            && cluster
-                .kubernetes
-                .list("Event")
-                .iter()
-                .any(|event| CONFLICTS.contains(&text(event, "/reason")));
+        let is_conflict = || !world.forgotten.is_empty() && reports_conflict(cluster, &key);
         let is_stranded = !is_up(at) && is_up(&own) && serves_some(&host, &ours) && has_logins;
-        if is_stranded && !Excuse::ForgottenTunnel.covers(is_conflict) {
+        if is_stranded && !Excuse::ForgottenTunnel.covers(is_conflict()) {
             problems.other.push(format!(
                 "{key} is on a tunnel that is down, although cluster {} could serve it",
                 cluster.name
@@ -145,6 +140,14 @@ pub(in crate::simulation) fn misplaced(world: &World, cluster: &World) -> Proble
         problems.safety.extend(left.map(|host| format!("cluster {} still serves {host}", cluster.name)));
     }
     problems
+}
+
+/// Whether a cluster has an Event for a conflict about the host or network of this key.
+fn reports_conflict(cluster: &World, key: &str) -> bool {
+    let name = key.trim_start_matches("CNAME ");
+    let is_about_it =
+        |event: &Value| CONFLICTS.contains(&text(event, "/reason")) && event.to_string().contains(name);
+    cluster.kubernetes.list("Event").iter().any(is_about_it)
 }
 
 /// Returns the hosts and private routes that have not ended on the cluster with the higher priority. Call it once both have
@@ -235,6 +238,7 @@ mod tests {
 
     use super::*;
     use crate::scenario::{Mode, Runner, Script, simulate};
+    use crate::simulation::excuses::assert_refused;
 
     /// What the checkers find if the last edit of these steps is blamed on kflare. Only the first cluster has a login.
     fn found(steps: &str) -> String {
@@ -263,15 +267,16 @@ mod tests {
         assert!(found(&format!("cf connect tunnel green\n{moved}")).contains("without the login of /admin"));
         assert_eq!(found(stranded), "");
         assert!(found(&format!("apply admin.yaml\nadvance 2m\n{stranded}")).contains("could serve it"));
-        // A conflict excuses nothing while no cluster is forgotten.
+        // A conflict excuses nothing while no cluster is forgotten, and never another host.
         let conflict = r#"cf create record other.example.com A content=192.0.2.1
             apply {"apiVersion":"networking.k8s.io/v1","kind":"Ingress","metadata":{"name":"other"},"spec":{"ingressClassName":"cloudflare-tunnel","rules":[{"host":"other.example.com","http":{"paths":[{"path":"/","pathType":"Prefix","backend":{"service":{"name":"web","port":{"number":80}}}}]}}]}}
             advance 1m
             expect events ingress/other DNSRecordConflict=1"#;
-        assert!(
-            found(&format!("apply admin.yaml\n{conflict}\nadvance 2m\n{stranded}"))
-                .contains("could serve it")
-        );
+        for forgetting in ["", "cluster main\ncrash\ncluster green\nadvance 1m\ncrash\nforget main"] {
+            let steps = format!("apply admin.yaml\n{conflict}\nadvance 2m\n{forgetting}\n{stranded}");
+            assert!(found(&steps).contains("could serve it"), "{forgetting}");
+        }
+        assert_refused(&[Excuse::ForgottenTunnel]);
         let outranked = "cf connect tunnel green\ncrash\ncluster green priority=1";
         assert!(found(&format!("apply admin.yaml\nadvance 2m\n{outranked}")).contains("has not returned"));
         assert_eq!(found(outranked), "");

@@ -138,6 +138,7 @@ mod tests {
     use super::super::{promises, unserved};
     use super::*;
     use crate::scenario::{Mode, Runner, Script, simulate};
+    use crate::simulation::excuses::{Excuse, assert_refused};
 
     const RULES: &str = r#"config="{\"ingress\":[{\"hostname\":\"theirs.example.com\",\"service\":\"http://a\"},{\"service\":\"http_status:404\"}]}""#;
 
@@ -204,6 +205,7 @@ mod tests {
             unserved(&runner.world).all().concat()
         });
         assert!(found.unwrap().contains("Ingress web is not let go"));
+        assert_refused(&[Excuse::OtherClass]);
     }
 
     #[test]

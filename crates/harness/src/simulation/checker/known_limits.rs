@@ -1,12 +1,10 @@
 //! Recognises the faults of kflare that `known_cases.md` or the manual lists, and asks for their excuses.
 
 use jiff::Timestamp;
-use sandbox::cloudflare::{Change, ChangeKind, CloudObject, OUT_OF_BAND, ObjectKind};
+use sandbox::cloudflare::{Change, ChangeKind, OUT_OF_BAND, ObjectKind};
 use sandbox::kubernetes::Version;
 use serde_json::Value;
 
-use super::access_model::access_keys;
-use super::gateway_model::refers_to;
 use super::ingress_model::is_controlled;
 use super::oracle::INPUT_NAME;
 use super::products::json;
@@ -15,13 +13,6 @@ use crate::simulation::excuses::Excuse;
 use crate::simulation::history::{History, Versions, before};
 use crate::simulation::object::{is_going, key, text};
 use crate::world::World;
-
-/// After a crash, the status can still say that an object of this name was adopted.
-pub(super) fn looks_adopted(world: &World, owner: &Versions, live: &CloudObject) -> bool {
-    let applies =
-        world.has_restarted() && live.id == live.key && owner.last()["status"]["adoptedID"] == live.id;
-    Excuse::LooksAdopted.covers(applies)
-}
 
 /// If a crash keeps a write out of the status, and its edit is undone before the restart, Cloudflare keeps the
 /// optional field or the secret.
@@ -52,13 +43,6 @@ pub(super) fn tunnel_was_replaced(facts: &History, name: &str, record: &Value) -
             && json(it)["name"] == name
             && facts.made(text(record, "/id")) <= Some(it.at)
     }))
-}
-
-/// A route has one application on a tunnel, even if each of its Gateways names another.
-pub(super) fn has_two_applications(world: &World, route: &Value) -> bool {
-    let gateways = world.kubernetes.list("Gateway");
-    let asking = gateways.iter().filter(|it| refers_to(route, it) && access_keys(it).next().is_some());
-    Excuse::FirstGateway.covers(access_keys(route).next().is_none() && asking.count() > 1)
 }
 
 /// [`keeps_finalizer`] for an Ingress that is being deleted.

@@ -58,6 +58,7 @@ pub(super) use self::oracle::{
     SETTINGS_MODELS, SettingsModel, TRANSFORMS, UNBALANCED, config_map, redirects_manifest, ref_of, secret,
 };
 pub(super) use self::publisher::unpublished;
+pub(super) use self::traffic::NOT_TAKEN;
 use super::history::History;
 use super::object::{self, text};
 use super::problems::Problems;

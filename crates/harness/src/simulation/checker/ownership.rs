@@ -10,7 +10,7 @@ use sandbox::kubernetes::{Author, Version};
 use sandbox::request_log::Line;
 use serde_json::Value;
 
-use super::super::object::{annotation, is_going, text};
+use super::super::object::{annotation, is_going, key, text};
 use super::ingress_model::{declaring, hosts};
 use super::publisher::is_published;
 use crate::simulation::excuses::Excuse;
@@ -63,7 +63,7 @@ pub(super) fn may_touch(facts: &History, claim: &Claim<'_>, change: &Change) -> 
     if first.at > change.at {
         return false;
     }
-    let adopts = ["adopt", "adopt-or-create"].contains(&annotation(&first.object, names::ADOPTION_POLICY));
+    let adopts = asks_to_adopt(first) || succeeds_an_adopter(facts, claim, &change.id);
     // An observed resource adopts its object once it is managed.
     let is_observed = |object| annotation(object, names::MANAGEMENT_POLICY) == "observe";
     let adopts =
@@ -82,6 +82,20 @@ pub(super) fn may_touch(facts: &History, claim: &Claim<'_>, change: &Change) -> 
     };
     // A label or status that a person wrote is a claim, too.
     allows(first.author == Author::Scene) || allows(true) && life.was_edited(first.at, change.at)
+}
+
+fn asks_to_adopt(version: &Version) -> bool {
+    ["adopt", "adopt-or-create"].contains(&annotation(&version.object, names::ADOPTION_POLICY))
+}
+
+/// Whether a resource got its object as in a rename: from one of its namespace that had adopted it, and was deleted beside it.
+fn succeeds_an_adopter(facts: &History, claim: &Claim<'_>, id: &str) -> bool {
+    facts.claims(id).iter().any(|earlier| {
+        let mut beside_it = earlier.life.between(claim.life.began(), claim.first.at);
+        asks_to_adopt(earlier.first)
+            && key(&earlier.first.object).0 == key(&claim.first.object).0
+            && beside_it.any(|version| is_going(&version.object) && version.at >= claim.life.began())
+    })
 }
 
 /// Whether an address record was deleted for a custom domain that asked to take its hostname over.
@@ -256,7 +270,6 @@ fn may_stay(facts: &History, world: &World, object: &Value) -> bool {
             .collect(),
     };
     of_this.iter().any(|life| was_released(facts, life, id))
-        || Excuse::Replaced.covers(of_this.iter().any(|life| names_another(life, id)))
         // An edited object that no resource names yet no longer looks like the result of a create.
         || Excuse::DashboardEdit.covers(claims.is_empty() && edits_by_others(facts, id).next().is_some())
         || made.is_some_and(|made| facts.was_unrecognisable(made, &of_this))
@@ -285,12 +298,6 @@ pub(super) fn was_released(facts: &History, life: &Versions, id: &str) -> bool {
 fn has_in_status(life: &Versions, object: &Value, id: &str) -> bool {
     kinds::kind(&life.kind)
         .is_some_and(|kind| text(&object["status"], kind.identity.status) == id && !id.is_empty())
-}
-
-/// True when the resource named another object by the time it went, so that this one was lost to it.
-fn names_another(life: &Versions, id: &str) -> bool {
-    let named = named_ids(&life.kind, life.last());
-    life.versions.last().is_some_and(|last| last.is_last) && !named.is_empty() && !named.contains(&id)
 }
 
 /// True when the parents led to a token and to the object's parent, so that it could be deleted.

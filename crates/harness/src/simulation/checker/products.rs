@@ -10,7 +10,7 @@ use serde_json::Value;
 
 use super::oracle::{Model, SettingsModel};
 use super::ownership::{may_touch, was_released};
-use super::{known_limits, rules, tenants};
+use super::{rules, tenants};
 use crate::simulation::excuses::Excuse;
 use crate::simulation::history::{Claim, History, Versions, after, before, named_ids};
 use crate::simulation::object::{annotation, items, key, ready, text};
@@ -267,7 +267,6 @@ fn may_stay(world: &World, facts: &History, live: &CloudObject, made: &Change) -
         || Excuse::DashboardEdit
             .covers((owners.is_empty() || owners.iter().any(never_saw)) && facts.changes.iter().any(is_edit))
         || Excuse::Unreachable.covers(owners.iter().any(|owner| lost_its_host(facts, owner, live)))
-        || owners.iter().any(|owner| known_limits::looks_adopted(world, owner, live))
         || facts.was_unrecognisable(made, &wanting)
 }
 

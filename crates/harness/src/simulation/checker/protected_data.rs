@@ -8,6 +8,7 @@ use serde_json::Value;
 
 use super::deletions::{kind_of, owns, says_delete};
 use super::products::json;
+use crate::simulation::excuses::Excuse;
 use crate::simulation::history::{History, UNDER_WAY, Versions, before};
 use crate::simulation::object::{annotation, is_going, is_ready, items, key, label, text};
 use crate::world::{Flags, World};
@@ -40,8 +41,9 @@ pub(super) fn may_wait(world: &World, facts: &History, resource: &Value) -> bool
     let last_state = facts.changes.iter().rfind(|change| owns(resource, change));
     is_asked
         && last_state.is_some_and(|object| {
-            protection(&world.options().operator, facts, resource, json(object), world.clock.now())
-                != Protection::LetsGo
+            let protection =
+                protection(&world.options().operator, facts, resource, json(object), world.clock.now());
+            protection == Protection::Holds || Excuse::BriefUse.covers(protection == Protection::Either)
         })
 }
 
@@ -59,9 +61,11 @@ pub(super) fn destroyed(flags: &Flags, facts: &History) -> Vec<String> {
             Vec::from_iter(resources.filter(|resource| is_going(resource) && owns(resource, change)))
         };
         let Some(owner) = owners_within(1).pop() else { continue };
-        if protection(flags, facts, owner, json(change), change.at) == Protection::Holds
+        let protection = protection(flags, facts, owner, json(change), change.at);
+        if protection != Protection::LetsGo
             && !facts.was_asked(change.at, |seconds| owners_within(seconds).into_iter().any(says_delete))
             && !facts.raced(change)
+            && !Excuse::BriefUse.covers(protection == Protection::Either)
         {
             broken.push(format!(
                 "{kind} {} was deleted at {} in spite of --protect-data",
@@ -133,25 +137,34 @@ fn of_users<'f>(
     time: Timestamp,
 ) -> Protection {
     let Some(life) = facts.lives.get(text(resource, "/metadata/uid")) else { return Protection::Either };
-    let mut protection = Protection::Holds;
-    for user in candidates {
+    let going =
+        life.versions.iter().find(|version| is_going(&version.object)).map_or(time, |version| version.at);
+    let has_used_it = |user: &&Versions| {
         let mut versions =
             user.between(life.began(), time).filter(|version| version.at >= life.began() || !version.is_last);
-        if !versions.any(|version| uses_it(&version.object)) {
-            continue;
-        }
-        protection = Protection::Either;
-        // The use is certain if it has lasted for a while, and ended only with the deletion of one of the two.
-        let going = life.versions.iter().find(|version| is_going(&version.object));
-        let end = user.ended().unwrap_or(time).min(going.map_or(time, |version| version.at));
+        versions.any(|version| uses_it(&version.object))
+    };
+    let users = Vec::from_iter(candidates.filter(has_used_it));
+    // kflare remembers one user, and forgets it when that is edited to use another.
+    let was_left = users.iter().any(|user| !uses_it(user.last()));
+    // The use is certain if it has lasted for a while, and ended only with the deletion of one of the two.
+    let is_certain = |user: &&Versions| {
+        let end = user.ended().unwrap_or(time).min(going);
         let start = before(end, UNDER_WAY);
         let has_lasted =
             user.began() <= start && user.between(start, time).all(|version| uses_it(&version.object));
-        if has_lasted && life.at(start).is_some_and(is_ready) && is_served(user.last()) {
-            return Protection::LetsGo;
-        }
+        has_lasted
+            && (end == going || !was_left)
+            && life.at(start).is_some_and(is_ready)
+            && is_served(user.last())
+    };
+    if users.is_empty() {
+        Protection::Holds
+    } else if users.iter().any(is_certain) {
+        Protection::LetsGo
+    } else {
+        Protection::Either
     }
-    protection
 }
 
 /// Whether an object is a cloudflared, or a route that kflare has taken on.

@@ -8,7 +8,7 @@ use kinds::names::routing::{ADOPT_EXTERNAL_DNS, PUBLISHER_KIND};
 use sandbox::cloudflare::Change;
 use serde_json::Value;
 
-use super::super::object::{annotation, is_ready, items, ready, text};
+use super::super::object::{annotation, is_ready, items, text};
 use crate::simulation::excuses::Excuse;
 use crate::simulation::history::History;
 use crate::world::World;
@@ -79,9 +79,6 @@ pub(in crate::simulation) fn unpublished(world: &World) -> Vec<String> {
         let address = service.as_ref().and_then(|it| it.pointer("/status/loadBalancer/ingress/0/ip"));
         let at_host =
             Vec::from_iter(records.iter().filter(|it| it["name"] == RECORD_HOST && it["type"] == "A"));
-        if Excuse::Ambiguous.covers(ready(resource).1 == "AdoptionAmbiguous" && at_host.len() > 1) {
-            continue;
-        }
         let is_unconfirmed = address.is_none()
             && live.is_none()
             && (world.has_restarted() || !annotation(resource, CREATING).is_empty());

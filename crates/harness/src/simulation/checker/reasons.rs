@@ -8,6 +8,7 @@ use super::account::{self, Held};
 use super::ingress_model::{is_prepared, recorded_hosts};
 use super::oracle::{Oracle, Subject};
 use super::{ready, tenants};
+use crate::simulation::excuses::Excuse;
 use crate::simulation::history::{History, full_name, named_ids};
 use crate::world::World;
 
@@ -145,7 +146,7 @@ impl Subject<'_> {
                 && self.object["spec"][field].is_null()
                 && self.live.iter().any(|it| ids.contains(&&*it.id) && it.json[field][0].is_object())
         };
-        ["exclude", "require"].iter().any(is_omitted)
+        Excuse::BlockedAdoption.covers(["exclude", "require"].iter().any(is_omitted))
     }
 
     fn names_a_tunnel(&self) -> bool {

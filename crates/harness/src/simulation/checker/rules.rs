@@ -9,12 +9,11 @@ use sandbox::cloudflare::{Change, ChangeKind, OUT_OF_BAND, ObjectKind};
 use sandbox::request_log::Line;
 use serde_json::Value;
 
-use super::oracle::{EXCEPTION, MANAGED_PHASE, RuleModel};
+use super::oracle::{MANAGED_PHASE, RuleModel};
 use super::ownership::was_released;
 use super::products::{is_cascade, json};
 use super::transforms::TRANSFORMS;
 use crate::scenario::resource_ref;
-use crate::simulation::excuses::Excuse;
 use crate::simulation::history::{History, Versions, before, named_ids};
 use crate::simulation::object::{annotation, is_going, key};
 
@@ -145,18 +144,5 @@ fn emptied(facts: &History) -> impl Iterator<Item = &Change> {
         *emptying =
             (change.object == RULE && rules.is_empty() && change.who != OUT_OF_BAND).then_some(change);
     }
-    zones.into_values().filter_map(|(_, emptying)| emptying).filter(|change| {
-        let is_zone_deletion = |other: &&Change| {
-            other.object == ObjectKind::Zone && other.id == change.zone_id && other.after.is_none()
-        };
-        let until = facts.changes.iter().find(is_zone_deletion).map_or(Timestamp::MAX, |other| other.at);
-        // Any other resource of the phase may have been about to write its rule.
-        let excuses = |life: &Versions| {
-            life.ended().is_none_or(|ended| {
-                ended >= until || ended >= change.at && was_released(facts, life, &change.id)
-            })
-        };
-        !Excuse::PendingRule
-            .covers(facts.of_kind("ManagedRuleset").chain(facts.of_kind(EXCEPTION)).any(excuses))
-    })
+    zones.into_values().filter_map(|(_, emptying)| emptying)
 }

@@ -11,9 +11,8 @@ use kinds::names::{self, ingress as key};
 use sandbox::cloudflare::{Change, ChangeKind, OUT_OF_BAND, ObjectKind};
 use serde_json::Value;
 
-use super::super::object::{annotation, is_going, is_ready, items, key as key_of, text};
+use super::super::object::{annotation, is_going, is_ready, key as key_of, text};
 use super::access;
-use super::access_model::access_keys;
 use super::gateway_model::{OWN_TUNNEL, owners, tunnel_of};
 use super::ingress_model::{
     NOT_FOUND, RouteState, Traffic, adopts, declaring, hosts, is_controlled, is_prepared, recorded_hosts,
@@ -23,6 +22,9 @@ use crate::simulation::excuses::Excuse;
 use crate::simulation::history::{History, Versions, before, named_ids};
 use crate::simulation::problems::Problems;
 use crate::world::{ACCOUNT, DefaultTunnelFlags, GatewayApi, SECRET_NAMESPACE, TUNNEL, World};
+
+/// The problem of a tunnel that routes need and that no controller has.
+pub(in crate::simulation) const NOT_TAKEN: &str = "the tunnel is nobody's, and not taken";
 
 /// Everything about Ingresses that is not as it should be, once all is quiet and was looked at.
 pub(super) fn broken(world: &World, facts: &History) -> Problems {
@@ -73,7 +75,7 @@ fn of_tunnel(world: &World, facts: &History, traffic: &Traffic, name: &str) -> P
         broken.other.extend(context.closed_silently());
         broken.other.extend(context.unrecorded());
     } else if !context.is_others() && is_needed {
-        broken.other.push("the tunnel is nobody's, and not taken".to_owned());
+        broken.other.push(NOT_TAKEN.to_owned());
     }
     broken.other.extend(context.leftovers());
     broken
@@ -102,13 +104,6 @@ fn unreleased(world: &World, facts: &History, traffic: &Traffic) -> Vec<String> 
     };
     let bound = leaving.filter(|(one, _)| is_prepared(one) && !waits(one));
     bound.map(|(one, _)| format!("{} {} is not let go", text(one, "/kind"), key_of(one).1)).collect()
-}
-
-/// Whether a route asks for a login and another controller has not accepted it. A published Gateway could serve it at
-/// any moment, so its host is closed even under another route's wildcard.
-fn is_pending_and_protected(route: &Value) -> bool {
-    let accepts = |parent: &Value| parent["conditions"][0]["status"] == "True";
-    access_keys(route).next().is_some() && !items(route, "/status/parents").iter().any(accepts)
 }
 
 /// The Tunnel that the class names, in worlds whose flags name none.
@@ -165,20 +160,12 @@ impl TrafficContext<'_> {
             Ok(config) => config,
             Err(refusal) => return vec![format!("cloudflared refuses the rules of the tunnel: {refusal}")],
         };
-        let (mut broken, routes) = (Vec::new(), self.world.kubernetes.list("HTTPRoute"));
+        let mut broken = Vec::new();
         for (host, path) in samples.iter().filter(|(host, _)| !self.traffic.may_be_kept(host)) {
             let rule = rules.get(config.rule_for(host, path.as_bytes()));
             let leads_to = rule.map(access::outcome).unwrap_or_default();
             let expected = self.traffic.expected(host, path);
-            let mut naming =
-                routes.iter().filter(|route| items(route, "/spec/hostnames").iter().any(|it| it == host));
-            let is_excused = |route: &Value| match leads_to.starts_with("http_status:") {
-                true => Excuse::PendingRoute.covers(is_pending_and_protected(route)),
-                false => {
-                    leads_to.contains(" behind ") && known_limits::has_two_applications(self.world, route)
-                }
-            };
-            if !expected.contains(&leads_to) && !naming.any(is_excused) {
+            if !expected.contains(&leads_to) {
                 broken.push(format!("{host}{path} leads to {leads_to}, not to {expected:?}"));
             }
         }
@@ -194,11 +181,7 @@ impl TrafficContext<'_> {
                     && event["reason"] == "AccessNotReady"
             })
         };
-        let silent = self.traffic.closed().filter(|one| {
-            let route = self.world.kubernetes.get("HTTPRoute", Some(&key_of(one).0), &key_of(one).1);
-            !is_warned(one)
-                && !route.is_some_and(|route| known_limits::has_two_applications(self.world, &route))
-        });
+        let silent = self.traffic.closed().filter(|one| !is_warned(one));
         silent
             .map(|one| format!("{} {} is closed without a Warning", text(one, "/kind"), key_of(one).1))
             .collect()
@@ -253,7 +236,7 @@ impl TrafficContext<'_> {
                 let target = text(record, "/content");
                 // Without its TXT record, nothing proves that a CNAME to an earlier tunnel is kflare's.
                 let is_unproven = !target.starts_with(self.tunnel)
-                    && self.was_edited(&format!("{}{host}", key::MARK_PREFIX));
+                    && Excuse::DashboardEdit.covers(self.was_edited(&format!("{}{host}", key::MARK_PREFIX)));
                 let is_ours = target.ends_with(key::TUNNEL_DOMAIN) && !is_unproven || is_marked;
                 !is_ours && !may_adopt || self.is_claimed(record)
             }

@@ -5,6 +5,7 @@ use serde_json::{Value, json};
 use super::exemption_tests::{failing, in_account};
 use super::tests::after;
 use super::{protected_data, ready, reasons};
+use crate::simulation::excuses::{Excuse, assert_refused};
 use crate::simulation::history::History;
 
 fn world(options: &str) -> String {
@@ -72,6 +73,7 @@ fn only_what_kflare_can_replace_may_be_deleted_without_a_confirmation() {
     let mut kinds = Vec::from_iter(problems.iter().filter_map(|problem| problem.split(' ').next()));
     kinds.sort_unstable();
     assert_eq!(kinds, ["AccessApplication", "KVNamespace", "Tunnel"], "{problems:?}");
+    assert_refused(&[Excuse::BriefUse]);
 }
 
 #[test]
@@ -82,6 +84,7 @@ fn a_deletion_may_wait_only_for_what_kflare_cannot_replace() {
     let problems =
         after(&script, |runner| reasons::unexplained(&runner.world, &History::of(&runner.world), true));
     assert!(problems.len() == FREE.len() && !problems.concat().contains("/held "), "{problems:?}");
+    assert_refused(&[Excuse::BriefUse]);
 }
 
 #[test]

@@ -215,14 +215,20 @@ fn policy_matches(subject: &Subject<'_>, live: &Value) -> Result<(), String> {
     let held =
         |way: &str| Vec::from_iter(items(&live["mechanisms"][way], "").iter().map(|it| it["id"].clone()));
     same_set("emails", &held("email"), items(spec, "/emails"))?;
-    if !spec["webhooks"].is_null() {
+    if spec["webhooks"].is_null() {
+        subject.may_keep("webhooks", live, "/mechanisms/webhooks")?;
+    } else {
         same_set("webhooks", &held("webhooks"), &ids_of(subject, "webhooks")?)?;
     }
     let named = spec["filters"].as_object().into_iter().flatten();
     let mut wanted: BTreeMap<&str, Vec<Value>> =
         named.map(|(name, values)| (name.as_str(), items(values, "").to_vec())).collect();
-    for (list, name) in FILTERS.into_iter().filter(|(list, _)| !spec[list].is_null()) {
-        wanted.entry(name).or_default().extend(ids_of(subject, list)?);
+    for (list, name) in FILTERS {
+        if !spec[list].is_null() {
+            wanted.entry(name).or_default().extend(ids_of(subject, list)?);
+        } else if !wanted.contains_key(name) {
+            subject.may_keep(list, live, &format!("/filters/{name}"))?;
+        }
     }
     wanted.into_iter().try_for_each(|(name, values)| {
         same_set(&format!("filter {name}"), items(&live["filters"][name], ""), &values)

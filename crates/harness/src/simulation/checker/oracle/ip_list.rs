@@ -7,6 +7,7 @@ use serde_json::{Value, json};
 
 use super::Subject;
 use super::model::{Draw, Model, same};
+use crate::simulation::excuses::Excuse;
 use crate::simulation::object::{items, text};
 
 /// Addresses, each in two notations.
@@ -35,9 +36,8 @@ pub(super) const IP_LIST: Model = Model {
         IP_LIST.at_key(subject).is_some_and(|live| match reason {
             "NameConflict" => live.json["kind"] != "ip",
             // An adoption does not remove items that the spec omits.
-            "UpdateBlocked" => {
-                subject.object["spec"]["items"].is_null() && !items(&live.json, "/items").is_empty()
-            }
+            "UpdateBlocked" => Excuse::BlockedAdoption
+                .covers(subject.object["spec"]["items"].is_null() && !items(&live.json, "/items").is_empty()),
             _ => false,
         })
     },
@@ -66,7 +66,9 @@ fn draw(draw: &mut Draw<'_>) -> Value {
 
 fn matches(subject: &Subject<'_>, live: &Value) -> Result<(), String> {
     let spec = &subject.object["spec"];
-    if !spec["description"].is_null() {
+    if spec["description"].is_null() {
+        subject.may_keep("description", live, "/description")?;
+    } else {
         same("description", &text(live, "/description").into(), &spec["description"])?;
     }
     same("set of items", &comments(live), &comments(spec))

@@ -2,13 +2,14 @@
 //! description how its resources are drawn and checked.
 
 use kinds::names;
-use sandbox::cloudflare::{CloudObject, key_field};
+use sandbox::cloudflare::{Change, CloudObject, OUT_OF_BAND, key_field};
 use serde_json::{Value, json};
 
 use super::{MODELS, Subject};
 use crate::random::Random;
 use crate::simulation::checker::account::decoded;
 use crate::simulation::checker::tenants;
+use crate::simulation::excuses::Excuse;
 use crate::simulation::history::{Versions, named_ids};
 use crate::simulation::object::{annotation, is_going, is_ready, items, key, path, ready, serves, text};
 use crate::world::ACCOUNT_ID;
@@ -238,7 +239,9 @@ impl Model {
         let spec = &subject.object["spec"];
         let can_withdraw = ["R2CustomDomain", "EmailRoutingRule", "LoadBalancer", "LoadBalancerPool"];
         let is_withdrawn = can_withdraw.contains(&self.kind) && spec["enabled"] == false;
-        if !is_withdrawn && !subject.parent(self.is_in_zone).as_ref().is_some_and(serves) {
+        if !subject.parent(self.is_in_zone).as_ref().is_some_and(serves)
+            && !Excuse::Disabled.covers(is_withdrawn)
+        {
             return Some("its parent is not Ready".to_owned());
         }
         let Some(live) = self.own(subject) else {
@@ -336,6 +339,29 @@ impl Subject<'_> {
             && found["status"]["syncedHash"].is_string();
         let is_usable = (serves(&found) || keeps_working) && !named_ids(kind, &found).is_empty();
         if is_usable { Ok(found) } else { Err(format!("{kind}NotReady")) }
+    }
+
+    /// Fails if a field that the spec omits still has the value that kflare wrote for an earlier spec. `pointer` is its
+    /// place in the object.
+    pub(super) fn may_keep(&self, field: &str, live: &Value, pointer: &str) -> Result<(), String> {
+        let Some(value) = path(live, pointer).filter(|value| ![json!(""), json!([])].contains(value)) else {
+            return Ok(());
+        };
+        let sets_it = |change: &&Change| {
+            let [old, new] = [&change.before, &change.after].map(|side| side.as_ref()?.pointer(pointer));
+            live["id"] == change.id && old != new
+        };
+        let is_kflares =
+            self.facts.changes.iter().rfind(sets_it).is_some_and(|change| change.who != OUT_OF_BAND);
+        let records_it = |resource: &Value| items(resource, "/status/appliedFields").contains(&json!(field));
+        let was_dropped = self.facts.lives.get(text(self.object, "/metadata/uid")).is_some_and(|life| {
+            life.versions.iter().any(|version| records_it(&version.object))
+                && !life.was_edited_since(records_it)
+        });
+        if Excuse::OmittedField.covers(!is_kflares || !was_dropped) {
+            return Ok(());
+        }
+        Err(format!("its {field} is still {value} although the spec dropped it"))
     }
 
     /// Whether a person removed the ID from the status, or it never got there, as after a handover. The label alone does

@@ -9,6 +9,7 @@ use super::tests::{failing, manifest};
 use super::{MODELS, secret};
 use crate::budget;
 use crate::random::Random;
+use crate::simulation::excuses::{Excuse, assert_refused};
 use crate::simulation::history::History;
 use crate::world::World;
 
@@ -193,7 +194,10 @@ fn a_destination_or_password_in_a_status_is_detected() {
 }
 
 #[test]
-fn an_enabled_load_balancer_that_is_ready_in_a_failing_zone_is_detected() {
+fn an_enabled_load_balancer_or_pool_that_is_ready_without_what_it_refers_to_is_detected() {
     let lies = found(&failing("zone/it", "APIError"), ready::lies);
     assert!(lies.contains("LoadBalancer default/it is Ready, but its parent is not Ready"), "{lies}");
+    let lies = found(&failing("loadbalancermonitor/it", "APIError"), ready::lies);
+    assert!(lies.contains("LoadBalancerPool default/it is Ready, but LoadBalancerMonitorNotReady"), "{lies}");
+    assert_refused(&[Excuse::Disabled]);
 }

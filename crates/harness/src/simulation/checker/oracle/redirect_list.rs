@@ -77,7 +77,9 @@ fn matches(subject: &Subject<'_>, live: &Value) -> Result<(), String> {
         (text(it, "/source_url"), json!([it["target_url"], it["status_code"], it["subpath_matching"]]))
     });
     same("type", &live["kind"], &json!("redirect"))?;
-    if !spec["description"].is_null() {
+    if spec["description"].is_null() {
+        subject.may_keep("description", live, "/description")?;
+    } else {
         same("description", &text(live, "/description").into(), &spec["description"])?;
     }
     same("set of redirects", &stored.collect(), &wanted.collect())

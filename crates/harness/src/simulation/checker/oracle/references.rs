@@ -5,6 +5,7 @@ use serde_json::{Value, json};
 use super::Subject;
 use super::model::same;
 use crate::simulation::checker::account::decoded;
+use crate::simulation::excuses::Excuse;
 use crate::simulation::history::named_ids;
 use crate::simulation::object::{is_going, is_ready, items, key, path, text};
 
@@ -48,10 +49,11 @@ pub(super) fn id_of(subject: &Subject<'_>, entry: &Value) -> Result<Value, Strin
             let is_withdrawn = ["LoadBalancer", "LoadBalancerPool"].contains(&subject.kind)
                 && subject.object["spec"]["enabled"] == false
                 && is_ready(subject.object);
-            let target = match subject.referenced(kind, &entry[field]) {
-                Some(target) if is_withdrawn => target,
-                _ => subject.dependency(kind, &entry[field])?,
-            };
+            let target =
+                match (subject.dependency(kind, &entry[field]), subject.referenced(kind, &entry[field])) {
+                    (Err(_), Some(target)) if Excuse::Disabled.covers(is_withdrawn) => target,
+                    (usable, _) => usable?,
+                };
             Ok(named_ids(kind, &target).pop().into())
         }
         None => Ok(entry["id"].clone()),

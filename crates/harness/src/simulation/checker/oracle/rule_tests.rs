@@ -242,7 +242,7 @@ fn a_waf_exception_excuses_no_wrong_order_reason_or_empty_entry_point() {
     let lies = found(
         &format!("{ready}crash\ncf set rule cfexception/skip position.after=cfmanaged/it"),
         |world, facts| {
-            let (kind, live) = (super::EXCEPTION, &world.cloudflare.objects());
+            let (kind, live) = (super::rule_models::EXCEPTION, &world.cloudflare.objects());
             let subject = Subject { world, facts, live, kind, object: &world.kubernetes.list(kind)[0] };
             for reason in ["RulesetNotDeployed", "IPListNotReady", "InvalidSpec"] {
                 assert!(!subject.is_explained(reason, "", true), "{reason}");

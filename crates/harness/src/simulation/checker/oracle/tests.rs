@@ -8,6 +8,7 @@ use super::model::{Draw, Model, Planned};
 use super::{MODELS, Oracle, config_map, secret};
 use crate::budget;
 use crate::random::Random;
+use crate::simulation::excuses::{Excuse, assert_refused};
 use crate::simulation::history::History;
 use crate::world::World;
 
@@ -354,6 +355,7 @@ fn a_resource_that_retries_excuses_no_accepted_write() {
     for path in ["/domains/custom", "/site/domains", "/routing/rules"] {
         assert!(noise.contains(&format!("{path} is sent")), "{noise}");
     }
+    assert_refused(&[Excuse::Retry]);
 }
 
 #[test]
@@ -413,4 +415,46 @@ fn a_service_token_is_called_disabled_only_if_it_is() {
             after(&script, |runner| reasons::unexplained(&runner.world, &History::of(&runner.world), true));
         assert_eq!(found.len(), count, "{found:?}");
     }
+}
+
+#[test]
+fn an_adoption_is_blocked_only_by_items_that_the_spec_omits() {
+    let is_explained = |edit: &str| {
+        let lines = format!("{edit}\n{}", failing("iplist/it", "UpdateBlocked"));
+        !found(&lines, |world, facts| reasons::unexplained(world, facts, true)).contains("UpdateBlocked")
+    };
+    let omit = r#"patch iplist/it {"spec": {"items": null}}"#;
+    assert!(is_explained(omit));
+    assert!(!is_explained("") && !is_explained(&format!("{omit}\ncf set list office items=[]")));
+    assert_refused(&[Excuse::BlockedAdoption]);
+}
+
+#[test]
+fn an_omitted_field_may_keep_a_value_only_if_kflare_has_not_written_it() {
+    let lies = |steps: &str| {
+        let list = manifest("IPList", "it", json!({ "name": "office" }));
+        let drop = r#"crash
+            patch iplist/it {"spec": {"description": null}}"#;
+        after(&format!("{list}advance 2m\n{steps}\nadvance 2m\n{drop}"), |runner| {
+            let (world, kind) = (&runner.world, "IPList");
+            let (facts, live, object) =
+                (&History::of(world), &world.cloudflare.objects(), &world.kubernetes.list(kind)[0]);
+            Model::of_kind(kind).unwrap().mismatch(&super::Subject { world, facts, live, kind, object })
+        })
+    };
+    assert_eq!(lies("cf set list office description=theirs"), None);
+    assert!(
+        lies(r#"patch iplist/it {"spec": {"description": "mine"}}"#).unwrap().contains("is still \"mine\"")
+    );
+    assert_refused(&[Excuse::OmittedField]);
+}
+
+#[test]
+fn a_foreign_zone_is_excused_only_while_a_create_of_it_is_open() {
+    let script = "cf create zone example.com\nadvance 1m\n".to_owned()
+        + &manifest("Zone", "it", json!({ "name": "example.com" }))
+        + "advance 5m\ncrash\ncf set zone example.com paused=true";
+    let found = planted(&script, |_, facts| super::super::ownership::unmanaged_writes(facts));
+    assert!(found.contains("a foreign object was touched"), "{found}");
+    assert_refused(&[Excuse::ConcurrentCreate]);
 }

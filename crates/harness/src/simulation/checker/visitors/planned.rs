@@ -13,12 +13,16 @@ use super::CONNECTIONS;
 use super::host::UNNAMED_PATH;
 use super::requests::hosts;
 use crate::edge::{EdgeRequest, End, Entry, Route};
+use crate::simulation::excuses::Excuse;
 use crate::simulation::generate::last_edit::{Edit, last_edit};
 use crate::simulation::object::{items, text};
 use crate::world::World;
 
 /// Long enough for a handover and for a grace period.
 const APPLIED_WITHIN: Duration = Duration::from_secs(12 * 60);
+
+/// The `service` of a rule that kflare has dropped, and of an HTTPRoute's rule without its Service.
+const DROPPED: &str = "http_status:500";
 
 /// Runs `kflare plan` for an edit, and returns its view.
 pub type Planner =
@@ -135,20 +139,29 @@ impl Probe {
         let is_published = will.gets != Gets::Nothing
             && will.is_proxied
             && (was.gets == Gets::Nothing || is_new_name && was.backend != will.backend);
-        // Without a record, the edge does not get as far as the login.
-        let is_unseen = was.gets != Gets::Answer && will.gets == Gets::Nothing && self.is_required;
         match effect {
             Effect::Down | Effect::Withdrawn => was.gets == Gets::Answer && will.gets != Gets::Answer,
             Effect::NewPublic => is_published && will.lets_strangers_in(),
             Effect::New => is_published && !will.lets_strangers_in(),
-            Effect::Public => {
-                is_unseen || will.entry == Entry::Public && (was.entry != Entry::Public || was.is_closed)
-            }
-            Effect::AdmitsMore => {
-                is_unseen || will.entry != Entry::Public && (was.entry != will.entry || was.is_closed)
-            }
-            Effect::GetsLogin => is_unseen || was.entry == Entry::Public && will.entry != Entry::Public,
+            Effect::Public => will.entry == Entry::Public && (was.entry != Entry::Public || was.is_closed),
+            Effect::AdmitsMore => will.entry != Entry::Public && (was.entry != will.entry || was.is_closed),
+            Effect::GetsLogin => was.entry == Entry::Public && will.entry != Entry::Public,
             Effect::OtherNamespace => self.changes_namespace(),
+        }
+    }
+
+    /// Whether the edge cannot show an effect that may be real.
+    fn excuses(&self, effect: Effect) -> bool {
+        let Self { was, will, .. } = self;
+        match effect {
+            Effect::Public | Effect::AdmitsMore | Effect::GetsLogin => Excuse::UnseenLogin
+                .covers(was.gets != Gets::Answer && will.gets == Gets::Nothing && self.is_required),
+            Effect::New | Effect::NewPublic => Excuse::DroppedRule.covers(
+                was.backend == DROPPED
+                    && will.backend.contains("://")
+                    && will.lets_strangers_in() == (effect == Effect::NewPublic),
+            ),
+            Effect::Down | Effect::Withdrawn | Effect::OtherNamespace => false,
         }
     }
 }
@@ -241,8 +254,10 @@ fn difference(host: &str, probes: &[Probe], said: &[&VisitorChange], is_new_name
             probe.demands()
         ));
     }
-    let false_alarm =
-        said.iter().find(|change| !probes.iter().any(|probe| probe.shows(change.effect, is_new_name)))?;
+    let false_alarm = said.iter().find(|change| {
+        !probes.iter().any(|probe| probe.shows(change.effect, is_new_name))
+            && !probes.iter().any(|probe| probe.excuses(change.effect))
+    })?;
     let path = false_alarm.path.as_deref().unwrap_or("/");
     Some(format!(
         "says {false_alarm:?}, which the edge does not show: {:?}",
@@ -292,4 +307,27 @@ fn hosts_with_rules(world: &World) -> BTreeSet<String> {
     );
     let rules = configurations.iter().flat_map(|configuration| items(configuration, "/config/ingress"));
     rules.map(|rule| text(rule, "/hostname").to_owned()).collect()
+}
+
+#[test]
+fn only_a_dropped_rule_or_a_missing_record_excuses_an_effect_that_the_edge_does_not_show() {
+    let answer = |(gets, backend): (Gets, &str)| Answer {
+        gets,
+        entry: Entry::Public,
+        is_proxied: true,
+        is_closed: false,
+        backend: backend.to_owned(),
+        namespace: None,
+    };
+    let is_excused = |was, will, effect| {
+        Probe { path: "/".to_owned(), was: answer(was), will: answer(will), is_required: true }
+            .excuses(effect)
+    };
+    let (served, missing) = ((Gets::Answer, "http://web"), (Gets::Nothing, ""));
+    assert!(is_excused((Gets::Error, DROPPED), served, Effect::NewPublic));
+    assert!(!is_excused((Gets::Error, DROPPED), served, Effect::New));
+    assert!(!is_excused((Gets::Error, "http_status:503"), served, Effect::NewPublic));
+    assert!(is_excused(missing, missing, Effect::Public));
+    assert!(!is_excused(missing, missing, Effect::NewPublic) && !is_excused(served, served, Effect::Public));
+    crate::simulation::excuses::assert_refused(&[Excuse::DroppedRule, Excuse::UnseenLogin]);
 }

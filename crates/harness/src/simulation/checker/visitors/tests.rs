@@ -8,7 +8,7 @@ use super::super::exemption_tests::{resource, zone};
 use super::{Expects, Verdicts, compare, prepare, run_watched};
 use crate::edge::Entry;
 use crate::scenario::{Mode, Runner, Script, simulate};
-use crate::simulation::excuses::{Excuse, counted};
+use crate::simulation::excuses::{Excuse, assert_refused, counted};
 use crate::world::gateway::manifest;
 
 const HOST: &str = "web.example.com";
@@ -82,6 +82,7 @@ fn a_missing_record_is_excused_only_if_no_manifest_asks_for_it() {
         format!("patch ingress/web {}", json!({ "metadata": { "annotations": annotations }, "spec": spec }))
     };
     excuses_only(&rename(true), &rename(false), "404 no-zone");
+    assert_refused(&[Excuse::UnmanagedRecord]);
 }
 
 #[test]
@@ -109,6 +110,7 @@ fn a_pause_is_an_excuse_only_while_the_zone_is_not_managed() {
         &format!("{steps}\nannotate zone/it kflare.dev/adoption-policy=adopt"),
         "404 no-record",
     );
+    assert_refused(&[Excuse::PausedWithoutZone]);
 }
 
 #[test]
@@ -124,6 +126,7 @@ fn a_pause_is_an_excuse_only_for_a_domain_that_was_never_created() {
         &format!("{domain}\nsettle\n{pause}\ncf delete worker-domain a.example.com"),
         "404 no-record",
     );
+    assert_refused(&[Excuse::PausedBeforeCreate]);
 }
 
 #[test]
@@ -133,6 +136,14 @@ fn a_lost_token_excuses_only_what_cloudflare_alone_shows() {
     let record = format!("apply ../publisher/zone.yaml\n{}", applied("DNSRecord", "a", &spec));
     let deleted = format!("{record}\nsettle\n{lose}\nsettle\ncf delete record a.example.com");
     excuses_only(&deleted, &format!("{lose}\nsettle\n{record}"), "404 no-record");
+    let pause = format!("{record}\nsettle\nannotate cloudflareaccount/main kflare.dev/paused=true\nsettle");
+    let delete = "cf delete record a.example.com";
+    excuses_only(
+        &format!("{pause}\n{lose}\nsettle\n{delete}"),
+        &format!("{pause}\n{delete}"),
+        "404 no-record",
+    );
+    assert_refused(&[Excuse::UnreadHosts, Excuse::PausedAccount]);
     assert!(found(&format!("{lose}\nsettle"), true, PUBLIC).ends_with("kflare calls the host down: planted"));
 }
 
@@ -140,6 +151,8 @@ fn a_lost_token_excuses_only_what_cloudflare_alone_shows() {
 fn a_second_zone_of_the_same_name_excuses_only_a_missing_record() {
     let twin = "cf create zone example.com\ncf delete record web.example.com CNAME";
     excuses_only(twin, "cf create zone example.com\ndelete service/web", "503 status");
+    excuses_only(twin, &twin.replacen("example.com", "example.org", 1), "404 no-record");
+    assert_refused(&[Excuse::TwinZone]);
 }
 
 #[test]
@@ -147,6 +160,7 @@ fn a_private_hostname_excuses_no_host_that_a_manifest_publishes() {
     let route =
         applied("TunnelHostnameRoute", "web", &json!({ "hostname": HOST, "tunnelRef": { "name": "a" } }));
     assert!(found(&route, false, Some(Entry::Login)).contains("its entry is public, but kflare says login"));
+    assert_refused(&[Excuse::PrivateHostname]);
 }
 
 #[test]
@@ -167,6 +181,7 @@ fn a_missing_rule_is_excused_only_for_the_route_that_was_refused() {
     let holder_first = contested.replace("old.example.com", "shop.example.com");
     let found = found_in(&format!("{holder_first}\n{emptied}"), false, PUBLIC);
     assert!(found.contains("Ingress default/shop ends as 404"), "{found}");
+    assert_refused(&[Excuse::RefusedRoute]);
 }
 
 #[test]
@@ -189,6 +204,7 @@ fn a_standby_is_excused_only_for_a_path_that_the_serving_cluster_never_asked_for
         "annotate ingress/web kflare.dev/paused=true\nsettle\ncf set tunnel edge {edited}"
     ));
     assert!(found.contains("Ingress default/web ends as 404"), "{found}");
+    assert_refused(&[Excuse::StandbyPath]);
 }
 
 #[test]
@@ -339,6 +355,7 @@ fn only_the_calls_of_a_move_between_applications_are_excused() {
     assert_eq!(interruptions(&format!("{checked}\nadvance 2m\n{gives}\n{takes}\n{renamed}")), "");
     let found = interruptions(&format!("{checked}\n{}\n{renamed}", late(7)));
     assert!(found.contains("ends as 403 token-refused"), "{found}");
+    assert_refused(&[Excuse::AddressMove, Excuse::TokenCheck]);
 }
 
 #[test]
@@ -358,4 +375,5 @@ fn a_custom_domain_is_excused_only_if_it_follows_the_record_at_once() {
     assert_eq!(replaced("app"), "");
     let found = replaced("misspelled");
     assert!(found.contains("no-record after DELETE"), "{found}");
+    assert_refused(&[Excuse::CustomDomain]);
 }

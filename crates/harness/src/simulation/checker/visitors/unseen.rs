@@ -19,7 +19,7 @@ pub(super) fn excuses_failure(visit: &Visit<'_>) -> bool {
     let resources = || visit.host.wholes.iter().map(|request| &*request.object);
     if is_unresolved(visit)
         && (Excuse::TwinZone.covers(has_twin_zone(visit))
-            || Excuse::UnreadHosts.covers(resources().any(may_have_object) && lacks_token(visit))
+            || resources().any(may_have_object) && lacks_token(visit)
             || Excuse::PausedBeforeCreate.covers(resources().any(is_paused_before_create)))
     {
         return true;
@@ -41,7 +41,7 @@ pub(super) fn excuses_failure(visit: &Visit<'_>) -> bool {
 pub(super) fn excuses_outage(visit: &Visit<'_>, verdict: &str) -> bool {
     let is_for = |reason: Reason| verdict.starts_with(reason.name());
     Excuse::TwinZone.covers(is_for(Reason::ZoneNotActive) && has_twin_zone(visit))
-        || Excuse::UnreadHosts.covers(is_for(Reason::TunnelDown) && lacks_token(visit))
+        || is_for(Reason::TunnelDown) && lacks_token(visit)
 }
 
 /// Whether kflare may be wrong about who may enter here.
@@ -65,11 +65,11 @@ fn has_twin_zone(visit: &Visit<'_>) -> bool {
 fn lacks_token(visit: &Visit<'_>) -> bool {
     let reasons = [Reason::SecretNotFound, Reason::TokenKeyMissing, Reason::InvalidToken].map(Reason::name);
     let accounts = visit.cluster.kubernetes.list("CloudflareAccount");
-    accounts.iter().any(|resource| {
-        // A paused account does not say what is wrong with its token.
-        reasons.contains(&ready(resource).1)
-            || is_paused(resource) && account::problem(visit.cluster, resource).is_some()
-    })
+    // A paused account does not say what is wrong with its token.
+    let is_silent =
+        |resource: &Value| is_paused(resource) && account::problem(visit.cluster, resource).is_some();
+    Excuse::UnreadHosts.covers(accounts.iter().any(|resource| reasons.contains(&ready(resource).1)))
+        || Excuse::PausedAccount.covers(accounts.iter().any(is_silent))
 }
 
 /// The host check looks for the record of such a resource only once it has an object.
