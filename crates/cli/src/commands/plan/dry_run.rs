@@ -5,9 +5,9 @@ use std::collections::BTreeSet;
 use jiff::Timestamp;
 use operator::preview::{Ended, Extent, Preview, RoutingObjects, Scope, Visitors, World, preview_with_end};
 use operator::{Config, Transport};
-use plan::MemberId;
 use plan::model::resources::zone_kind;
 use plan::trace::{Effect, VisitorChange};
+use plan::{Act, MemberId, Request};
 
 use super::overlay::{Intent, Layer, Overlay, OverlayError};
 use super::routing_inputs::RoutingInputs;
@@ -125,18 +125,25 @@ impl Planner<'_> {
     }
 
     /// Drops the new hosts that a dry run without the manifests publishes too, such as that of a custom domain which waits
-    /// for its Worker. Only the hosts of resources outside `concerned` are in question.
+    /// for its Worker. Only the hosts of resources outside `concerned` are in question, and only if none of the `acts` writes a
+    /// kind that they can wait for. No dry run predicts that Cloudflare refuses a domain until then.
     pub(super) async fn drop_unrelated_hosts(
         &self,
         visitors: &mut Visitors,
         (laid, config): (Option<&Overlaid>, &Config),
         concerned: &BTreeSet<MemberId>,
+        acts: &[Act],
     ) -> Result<(), OverlayError> {
+        let writes = acts.iter().filter(|act| matches!(act.request, Request::Cloudflare { .. }));
+        let written = BTreeSet::from_iter(writes.flat_map(|act| &act.parts).map(|part| part.member.kind));
+        let is_unrelated = |server: &MemberId| {
+            let Some(kind) = kinds::kind(server.kind) else { return false };
+            !concerned.contains(server)
+                && !kind.references.iter().any(|reference| written.contains(reference.kind))
+        };
         let is_in_question = |change: &VisitorChange| {
-            let is_other =
-                |server: &MemberId| kinds::kind(server.kind).is_some() && !concerned.contains(server);
             matches!(change.effect, Effect::New | Effect::NewPublic)
-                && change.server.as_ref().is_some_and(is_other)
+                && change.server.as_ref().is_some_and(is_unrelated)
         };
         let changes = visitors.view.changes.iter().filter(|change| is_in_question(change));
         let others = BTreeSet::from_iter(changes.filter_map(|change| change.server.clone()));

@@ -233,8 +233,8 @@ async fn find(
         // Otherwise the routes were read again.
         visitors.unread.extend(if has_hosts { unread } else { Vec::new() });
         if !question.all {
-            Box::pin(planner.drop_unrelated_hosts(&mut visitors, (laid.as_ref(), &config), &concerned))
-                .await?;
+            let inputs = (laid.as_ref(), &config);
+            Box::pin(planner.drop_unrelated_hosts(&mut visitors, inputs, &concerned, &found.acts)).await?;
         }
     }
     found.reads += visitors.reads;

@@ -101,5 +101,8 @@ fn a_host_that_another_resource_waits_to_publish_is_not_the_manifests_doing() {
         };
         assert_eq!(hosts(ask(world, Ask::delete(&www)).await.unwrap()), ["www.example.com"]);
         assert_eq!(hosts(ask(world, Ask::apply(&domain)).await.unwrap()), ["api.example.com"]);
+        let worker =
+            visitors::resource("WorkerScript", "api", "name: undeployed, script: 'export default {}'");
+        assert_eq!(hosts(ask(world, Ask::apply(&worker)).await.unwrap()), ["api.example.com"]);
     });
 }
