@@ -1,4 +1,6 @@
 //! A mutex that records since when it has been held, so that other threads can detect a stuck task without waiting for it.
+//!
+//! If a task holds the state for longer than `STATE_HELD_MAX`, the liveness probe fails.
 
 use std::ops::{Deref, DerefMut};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError, TryLockError};

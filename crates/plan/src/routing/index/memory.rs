@@ -25,8 +25,8 @@ pub struct Memory {
     /// The Tunnels that ask for a connector. They are found again in the cache, and each connector's first reconcile
     /// reads its token and Deployment.
     pub(super) requests: Requests,
-    /// The Deployment that runs STRRL's ingress controller. Nothing is written while this is set. The reconciles that write
-    /// look for it again first.
+    /// The Deployment that runs STRRL's ingress controller. Nothing is written while this is set. Each reconcile of a
+    /// tunnel, its rules or a zone's records looks for it again first.
     pub(crate) rival: Option<String>,
     /// The zones, by account ID. They are listed again, and no record is written before that.
     pub(crate) zones: BTreeMap<String, AccountZones>,
@@ -36,7 +36,8 @@ pub struct Memory {
     /// until then.
     pub(crate) records: BTreeMap<String, LastRecordsSync>,
     /// The Events and the grace period of each route. A Warning that still applies is published once more, and a grace
-    /// period begins again. Boxed, because a B-tree's nodes are about half empty.
+    /// period begins again. The Events about past writes and ended Warnings are lost, but no write depends on them. Boxed,
+    /// because a B-tree's nodes are about half empty.
     pub(crate) reported: BTreeMap<RouteKey, Box<Reported>>,
     /// The published hosts that keep their CNAMEs, each with the change counter at its route's deletion. Such a route has no
     /// finalizer, so this cannot be rebuilt: a restart before the zone's next reconcile deletes the CNAME, as
@@ -47,8 +48,8 @@ pub struct Memory {
     pub(super) last_copies: BTreeMap<Key, Option<Moment>>,
     /// Whether a deleted route has just begun to offer its hosts. It offers them again when its new grace period ends.
     pub(super) has_new_offer: bool,
-    /// The holders of hosts. Those that are routes are read from the Lease. The others are collected from the cache again,
-    /// and the rules wait for them.
+    /// The holders of hosts. Those that are routes are read from the Lease, which has room for `HOST_HOLDERS_MAX`. The
+    /// others are collected from the cache again, and the rules wait up to `PUBLISHERS_WAIT` for those of DNSPublishers.
     pub holders: OtherHolders,
     /// The routes whose zones are to be listed again because of `kflare.dev/reconcile-at`. A start lists every zone anyway.
     pub(super) rechecks: BTreeSet<RouteKey>,
@@ -59,8 +60,8 @@ pub struct Memory {
     pub(super) waiting_units: BTreeMap<MemberId, usize>,
     /// The large removals that await their confirmation. The wait begins again, so nothing is removed earlier.
     pub(crate) pending_removals: PendingRemovals,
-    /// When each member last sent a write whose outcome is unknown. A new process assumes such a write for every member,
-    /// at the time of `first_reconcile`.
+    /// When each member last sent a write whose outcome is unknown. A process that has inherited a tunnel assumes such a
+    /// write for every member, at the time of `first_reconcile`.
     pub(crate) unanswered: BTreeMap<MemberId, Moment>,
     /// When this process first reconciled rules or records. Each process sets its own.
     pub(crate) first_reconcile: Option<Moment>,

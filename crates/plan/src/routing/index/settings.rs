@@ -1,4 +1,4 @@
-//! What routing is told at its start, by the flags or by `kflare plan`. No event changes it.
+//! What routing is told at its start, by the flags or by `kflare plan`. Only a reloaded token changes it.
 
 use std::sync::Arc;
 use std::time::Duration;

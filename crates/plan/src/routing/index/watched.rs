@@ -1,4 +1,5 @@
-//! The objects that routing watches, and what follows from them alone. The first lists after a restart rebuild all of it.
+//! The objects that routing watches, and what follows from them alone. The first lists after a restart rebuild it, apart
+//! from the copies of deleted routes that `Memory::last_copies` names.
 
 use std::collections::{BTreeMap, BTreeSet};
 
