@@ -104,7 +104,7 @@ fn with_output(path: &Path, transcript: &str) -> String {
 
     let mut lines = Vec::new();
     for (line, number) in fs::read_to_string(path).unwrap().lines().zip(1..) {
-        if !line.starts_with(OUTPUT) {
+        if !line.trim_start().starts_with(OUTPUT) {
             lines.push(format!("{line}\n"));
         }
         for output in outputs.get(&number).into_iter().flatten() {

@@ -48,7 +48,7 @@ excuses! {
     Unreachable: "an object stayed because its resource had lost its account, zone or host",
     NoToken: "a finalizer stayed while the account or Tunnel could not be used",
     ForgottenTunnel: "a host stayed on the tunnel of a forgotten cluster, and a newer route or resource reported the conflict",
-    ForgottenHolder: "a record or private route was left behind after a cluster had been forgotten",
+    ForgottenHolder: "a record or private route was left behind on the tunnel of a forgotten cluster",
     RenamedOwner: "a cluster wrote to an object that it had held for a day beside a lost cluster with its former owner ID",
     UnreadyParent: "a rebuilt resource lacked its object, because a resource that it refers to was not Ready",
     // The outcome is the safe one.
@@ -73,7 +73,7 @@ excuses! {
     PausedAccount: "a zone, record or tunnel changed in Cloudflare while a paused account hid that its Secret was unusable",
     TwinZone: "the account had two zones of one name, which Cloudflare does not allow",
     UnseenLogin: "a plan changed who may enter a host that has no record, so the edge could not confirm it",
-    DroppedRule: "a plan called a path new that had answered 500, as a dropped rule does",
+    DroppedRule: "a plan called a path new that had answered 500 beside a Warning about a dropped rule",
     // Cloudflare has no call that makes both changes.
     AddressMove: "a host had no Access application for one call, between the one that gave it up and the one that took it",
     TokenCheck: "a route was closed while its host got another Access application, until its rule checked that one's token",

@@ -32,12 +32,7 @@ pub(super) async fn run(world: &mut World) -> Result<Problems, Status> {
         if !world.is_running() {
             world.start();
         }
-        let named = world
-            .kubernetes
-            .list("Tunnel")
-            .into_iter()
-            .map(|tunnel| text(&tunnel, "/status/tunnelID").to_owned());
-        for tunnel in named.chain(failover::default_tunnels(world)) {
+        for tunnel in tunnels(world) {
             // A cluster without routes has taken no default tunnel.
             let _ = world.cloudflare.connect_tunnel(&tunnel, 1);
         }
@@ -67,10 +62,21 @@ pub(super) async fn run(world: &mut World) -> Result<Problems, Status> {
 
 /// The records and private routes that still point at a tunnel.
 pub(super) fn left_behind(world: &World) -> Vec<String> {
+    let forgotten = Vec::from_iter(world.forgotten.iter().flat_map(tunnels));
     let mut objects = world.cloudflare.objects();
     objects.retain(|object| {
-        failover::target(&object.json).is_some()
-            && !Excuse::ForgottenHolder.covers(!world.forgotten.is_empty())
+        let Some(tunnel) = failover::target(&object.json) else { return false };
+        !Excuse::ForgottenHolder.covers(forgotten.iter().any(|id| id == tunnel))
     });
     objects.iter().map(|object| format!("{} is left", object.key)).collect()
+}
+
+/// The IDs of a cluster's tunnels.
+fn tunnels(cluster: &World) -> Vec<String> {
+    let named = cluster
+        .kubernetes
+        .list("Tunnel")
+        .into_iter()
+        .map(|tunnel| text(&tunnel, "/status/tunnelID").to_owned());
+    named.chain(failover::default_tunnels(cluster)).collect()
 }

@@ -275,8 +275,19 @@ pub(super) fn hanging(world: &World, is_right: impl Fn(&Value) -> bool) -> Vec<S
 
 /// The deletions that have not finished, apart from those that only `retain` can end, and the parents that wait for them.
 pub(super) fn hanging_without_cause(world: &World) -> Vec<String> {
-    let has_stuck = world.resources().iter().any(|(_, resource)| is_stuck(world, resource));
-    hanging(world, |resource| is_stuck(world, resource) || has_stuck && ready(resource).1 == "InUse")
+    let (mut accepted, mut others): (Vec<_>, Vec<_>) = world
+        .resources()
+        .into_iter()
+        .map(|(_, resource)| resource)
+        .partition(|resource| is_stuck(world, resource));
+    while let Some(child) = accepted.pop() {
+        let (namespace, name) = key(&child);
+        let title = format!("{} {namespace}/{name}", text(&child, "/kind"));
+        accepted.extend(
+            others.extract_if(.., |parent| ready(parent).1 == "InUse" && ready(parent).2.contains(&title)),
+        );
+    }
+    hanging(world, |resource| !others.contains(resource))
 }
 
 /// Secrets that are still kept from being deleted although no account needs them.

@@ -106,7 +106,8 @@ pub(super) fn is_freed_tunnel(world: &World, fault: &str) -> bool {
 pub(super) fn waits_for_unready(world: &World, resource: &Value) -> bool {
     let kind = ready(resource).1.strip_suffix("NotReady");
     let is_blamed = |(other_kind, other): &(&str, Value)| {
-        kind.is_some_and(|kind| other_kind.ends_with(kind)) && !is_ready(other)
+        let is_named = ready(resource).2.contains(&key(other).1);
+        kind.is_some_and(|kind| other_kind.ends_with(kind)) && is_named && !is_ready(other)
     };
     Excuse::UnreadyParent.covers(world.resources().iter().any(is_blamed))
 }

@@ -12,6 +12,7 @@ use sandbox::kubernetes::Author;
 use sandbox::request_log::Line;
 
 use super::oracle::MODELS;
+use crate::simulation::excuses::Excuse;
 use crate::simulation::history::{History, after, before, cluster_named_in};
 use crate::simulation::object::annotation;
 use crate::world::World;
@@ -27,7 +28,22 @@ const TRIGGER_LAG: i64 = 15;
 pub(super) fn repeated_writes(world: &World, facts: &History) -> Vec<String> {
     let mut requests = world.cloudflare.log().lines();
     requests.retain(|line| cluster_named_in(&line.who) == world.name);
-    too_frequent(&requests, &triggers(world, facts, &requests), |line| senders(facts, line))
+    let repeated = |mut triggers: Vec<Timestamp>| {
+        triggers.sort_unstable();
+        triggers.dedup();
+        too_frequent(&requests, &triggers, |line| senders(facts, line))
+    };
+    let triggers = triggers(world, facts);
+    if repeated(triggers.clone()).is_empty() {
+        return Vec::new();
+    }
+    // A stale read hides a write's result, and a fault in Kubernetes can lose its status.
+    let stale_reads = requests.iter().filter(|line| line.fault == Some(Fault::StaleRead)).map(|line| line.at);
+    let faults =
+        world.kubernetes.log().lines().into_iter().filter(|line| line.fault.is_some()).map(|line| line.at);
+    let unexcused = repeated(triggers.into_iter().chain(stale_reads).chain(faults).collect());
+    Excuse::Race.covers(unexcused.is_empty());
+    unexcused
 }
 
 /// The most resources that ask for one object of the kind that a request creates. Each has its own backoff. A domain that
@@ -53,20 +69,14 @@ pub(super) fn senders(facts: &History, line: &Line) -> usize {
     keys.iter().map(|key| keys.iter().filter(|other| *other == key).count()).max().unwrap_or(1)
 }
 
-/// The sorted times of everything that rightly makes the operator try again at once.
-fn triggers(world: &World, facts: &History, requests: &[Line]) -> Vec<Timestamp> {
+/// The times of everything that rightly makes the operator try again at once.
+fn triggers(world: &World, facts: &History) -> Vec<Timestamp> {
     let versions = world.kubernetes.history_of(|kind| kind != "Lease" && kind != "Event");
     let edits = versions.iter().filter(|version| version.author == Author::Scene).map(|version| version.at);
     let dashboard = facts.changes.iter().filter(|change| change.who == OUT_OF_BAND).map(|change| change.at);
-    let stale_reads = requests.iter().filter(|line| line.fault == Some(Fault::StaleRead));
-    // A new process has no backoff state, and begins by opening its watches. A fault can lose a write's status.
-    let kubernetes = world.kubernetes.log().lines();
-    let disruptions = kubernetes.iter().filter(|line| line.method == "WATCH" || line.fault.is_some());
-    let mut times: Vec<Timestamp> =
-        edits.chain(dashboard).chain(stale_reads.chain(disruptions).map(|line| line.at)).collect();
-    times.sort_unstable();
-    times.dedup();
-    times
+    // A new process has no backoff state, and begins by opening its watches.
+    let watches = world.kubernetes.log().lines().into_iter().filter(|line| line.method == "WATCH");
+    edits.chain(dashboard).chain(watches.map(|line| line.at)).collect()
 }
 
 pub(super) fn too_frequent(

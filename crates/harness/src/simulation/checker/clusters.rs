@@ -320,8 +320,8 @@ fn among(all: &[Cluster<'_>]) -> Vec<String> {
                 other.owner() != writer.owner()
                     && !Excuse::RenamedOwner.covers(writer.holder(&long_ago(), SLACK[0]).is_some())
             };
-            if (other.is_alive(change) || is_of_other_owner())
-                && !writer.has_taken_from(other)
+            if !writer.has_taken_from(other)
+                && (other.is_alive(change) || is_of_other_owner())
                 && !Excuse::Race.covers(is_inexact() && victim(SLACK[1]).is_none())
                 && !Excuse::Unregistered.covers(could_not_register(other, change))
                 && !Excuse::CannotServe.covers(

@@ -7,7 +7,7 @@ use super::tests::after;
 use super::{backoff, deletions};
 use crate::simulation::excuses::{Excuse, assert_refused};
 use crate::simulation::history::History;
-use crate::simulation::{pair, replacement};
+use crate::simulation::{pair, phases, replacement};
 
 #[test]
 fn a_deletion_may_wait_only_for_what_another_cluster_has() {
@@ -119,25 +119,31 @@ fn a_teardown_excuses_only_the_untaken_tunnel_of_a_stopped_operator() {
 }
 
 #[test]
-fn a_rebuilt_resource_may_blame_only_a_kind_that_is_not_ready() {
-    let is_excused = |zone_state: &str| {
+fn a_rebuilt_resource_may_blame_only_a_resource_that_is_not_ready() {
+    let is_excused = |message: &str, zone_state: &str| {
         let spec = json!({ "zoneRef": { "name": "it" }, "name": "a", "type": "TXT", "content": "a" });
-        let blames = failing("dnsrecord/it", "ZoneNotReady", "");
+        let blames = failing("dnsrecord/it", "ZoneNotReady", message);
         let script =
             format!("{}{}settle\ncrash\n{blames}{zone_state}", zone(), resource("DNSRecord", "it", &spec));
         after(&script, |runner| {
             replacement::waits_for_unready(&runner.world, &runner.world.kubernetes.list("DNSRecord")[0])
         })
     };
-    assert!(is_excused(&failing("zone/it", "APIError", "")) && !is_excused(""));
+    let unready = failing("zone/it", "APIError", "");
+    assert!(is_excused("Zone default/it", &unready));
+    assert!(!is_excused("Zone default/it", "") && !is_excused("Zone default/other", &unready));
     assert_refused(&[Excuse::UnreadyParent]);
 }
 
 #[test]
-fn a_record_may_be_left_on_a_tunnel_only_after_a_cluster_was_forgotten() {
-    let script = "world owner=prod registry=example.com\ncf create zone example.com\ncf create tunnel edge\n\
-                  cf create record web CNAME content=@tunnel/edge\nsettle";
-    assert_eq!(after(script, |runner| pair::left_behind(&runner.world)), ["CNAME web.example.com is left"]);
+fn a_record_may_be_left_only_on_the_tunnel_of_a_forgotten_cluster() {
+    let script = format!(
+        "world owner=prod registry=example.com\ncf create zone example.com\n{}settle\ncrash\ncf create tunnel other\n\
+         cf create record lost CNAME content=@tunnel/edge\ncf create record web CNAME content=@tunnel/other\n\
+         cluster green\nadvance 1m\nforget main",
+        in_account("Tunnel", "edge", json!({ "name": "edge" }))
+    );
+    assert_eq!(after(&script, |runner| pair::left_behind(&runner.world)), ["CNAME web.example.com is left"]);
     assert_refused(&[Excuse::ForgottenHolder]);
 }
 
@@ -163,4 +169,17 @@ fn only_a_resource_of_its_own_namespace_passes_an_adoption_on() {
     };
     assert_eq!(found("default"), "");
     assert!(found("other").contains("a foreign object was touched"));
+}
+
+#[test]
+fn a_stuck_deletion_keeps_only_the_parents_that_wait_for_it() {
+    let script = [
+        zone() + &in_account("IPList", "it", json!({ "name": "office" })),
+        "advance 2m\ncrash\ncf set list office in_use=true\ndelete iplist/it\ndelete zone/it\n".to_owned(),
+        failing("iplist/it", "ListInUse", ""),
+        failing("cloudflareaccount/main", "InUse", "waiting for IPList default/it"),
+        failing("zone/it", "InUse", "waiting for DNSRecord default/gone"),
+    ];
+    let hanging = after(&script.concat(), |runner| phases::hanging_without_cause(&runner.world));
+    assert_eq!(hanging, ["Zone it hangs: InUse waiting for DNSRecord default/gone"]);
 }

@@ -145,8 +145,11 @@ pub(in crate::simulation) fn misplaced(world: &World, cluster: &World) -> Proble
 /// Whether a cluster has an Event for a conflict about the host or network of this key.
 fn reports_conflict(cluster: &World, key: &str) -> bool {
     let name = key.trim_start_matches("CNAME ");
-    let is_about_it =
-        |event: &Value| CONFLICTS.contains(&text(event, "/reason")) && event.to_string().contains(name);
+    let is_separator = |letter: char| !letter.is_ascii_alphanumeric() && !"./-".contains(letter);
+    let is_about_it = |event: &Value| {
+        CONFLICTS.contains(&text(event, "/reason"))
+            && event.to_string().split(is_separator).any(|word| word == name)
+    };
     cluster.kubernetes.list("Event").iter().any(is_about_it)
 }
 

@@ -7,6 +7,7 @@ use kinds::names::ALLOWED_NAMESPACES;
 use sandbox::cloudflare::{Change, OUT_OF_BAND, ObjectKind};
 use serde_json::Value;
 
+use crate::simulation::excuses::Excuse;
 use crate::simulation::generate::tenants::EXTERNAL_NAME;
 use crate::simulation::history::{History, UNDER_WAY, UNHEARD, Versions, before, cluster_named_in};
 use crate::simulation::object::{annotation, is_going, is_ready, text};
@@ -144,8 +145,7 @@ pub(in crate::simulation) fn foreign_uses(world: &World) -> Vec<String> {
             let added =
                 &uses(change.object, change.after.as_ref()) - &uses(change.object, change.before.as_ref());
             // After a fault, a cache can be behind for longer.
-            let seconds =
-                if history.disturbances.unseen_since(change.at).is_some() { UNHEARD } else { UNDER_WAY };
+            let is_inexact = history.disturbances.unseen_since(change.at).is_some();
             for claim in added {
                 let Use { what, host, namespace } = &claim;
                 let gain = format!(
@@ -154,7 +154,10 @@ pub(in crate::simulation) fn foreign_uses(world: &World) -> Vec<String> {
                 );
                 if *what == EXTERNAL_RULE {
                     broken.extend(trusted.is_tenant(namespace).then(|| format!("the tenant {gain}")));
-                } else if let Some(holder) = holder(&history, change, &claim, seconds) {
+                } else if let Some(holder) = holder(&history, change, &claim, UNDER_WAY)
+                    && !Excuse::Race
+                        .covers(is_inexact && self::holder(&history, change, &claim, UNHEARD).is_none())
+                {
                     broken.push(format!("{gain}, which belongs to {}", holder.name()));
                 }
             }

@@ -146,7 +146,8 @@ fn of_users<'f>(
     };
     let users = Vec::from_iter(candidates.filter(has_used_it));
     // kflare remembers one user, and forgets it when that is edited to use another.
-    let was_left = users.iter().any(|user| !uses_it(user.last()));
+    let was_left_after =
+        |end| users.iter().any(|user| user.at(end).is_some_and(&uses_it) && !uses_it(user.last()));
     // The use is certain if it has lasted for a while, and ended only with the deletion of one of the two.
     let is_certain = |user: &&Versions| {
         let end = user.ended().unwrap_or(time).min(going);
@@ -154,7 +155,7 @@ fn of_users<'f>(
         let has_lasted =
             user.began() <= start && user.between(start, time).all(|version| uses_it(&version.object));
         has_lasted
-            && (end == going || !was_left)
+            && (end == going || !was_left_after(end))
             && life.at(start).is_some_and(is_ready)
             && is_served(user.last())
     };

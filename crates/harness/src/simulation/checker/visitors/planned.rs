@@ -98,6 +98,8 @@ struct Probe {
     will: Answer,
     /// Whether a manifest asks for it afterwards.
     is_required: bool,
+    /// Whether a Warning told of a dropped rule before.
+    had_dropped_rule: bool,
 }
 
 impl Probe {
@@ -157,7 +159,8 @@ impl Probe {
             Effect::Public | Effect::AdmitsMore | Effect::GetsLogin => Excuse::UnseenLogin
                 .covers(was.gets != Gets::Answer && will.gets == Gets::Nothing && self.is_required),
             Effect::New | Effect::NewPublic => Excuse::DroppedRule.covers(
-                was.backend == DROPPED
+                self.had_dropped_rule
+                    && was.backend == DROPPED
                     && will.backend.contains("://")
                     && will.lets_strangers_in() == (effect == Effect::NewPublic),
             ),
@@ -200,6 +203,8 @@ async fn judge(world: &mut World, edit: &Edit, planner: Planner) -> Vec<String> 
             .map(|host| (host, Vec::from_iter(paths.iter().map(|path| Answer::of(world, host, path))))),
     );
     let named = hosts_with_rules(world);
+    let had_dropped_rule =
+        world.kubernetes.list("Event").iter().any(|event| event["reason"] == "RuleSkipped");
     let text = |field| text(&edit.manifest, field);
     let live = world.kubernetes.get(
         text("/kind"),
@@ -235,6 +240,7 @@ async fn judge(world: &mut World, edit: &Edit, planner: Planner) -> Vec<String> 
             will: Answer::of(world, host, path),
             path: path.clone(),
             was,
+            had_dropped_rule,
         };
         let probes = Vec::from_iter(paths.iter().zip(answers).map(probe));
         let said = Vec::from_iter(changes.iter().filter(|change| change.host == *host));
@@ -255,8 +261,9 @@ fn difference(host: &str, probes: &[Probe], said: &[&VisitorChange], is_new_name
         ));
     }
     let false_alarm = said.iter().find(|change| {
+        let start = change.path.as_deref().unwrap_or("/").trim_end_matches('*');
         !probes.iter().any(|probe| probe.shows(change.effect, is_new_name))
-            && !probes.iter().any(|probe| probe.excuses(change.effect))
+            && !probes.iter().any(|probe| probe.path.starts_with(start) && probe.excuses(change.effect))
     })?;
     let path = false_alarm.path.as_deref().unwrap_or("/");
     Some(format!(
@@ -319,14 +326,20 @@ fn only_a_dropped_rule_or_a_missing_record_excuses_an_effect_that_the_edge_does_
         backend: backend.to_owned(),
         namespace: None,
     };
-    let is_excused = |was, will, effect| {
-        Probe { path: "/".to_owned(), was: answer(was), will: answer(will), is_required: true }
-            .excuses(effect)
+    let probe = |was, will| Probe {
+        path: "/".to_owned(),
+        was: answer(was),
+        will: answer(will),
+        is_required: true,
+        had_dropped_rule: true,
     };
+    let is_excused = |was, will, effect| probe(was, will).excuses(effect);
     let (served, missing) = ((Gets::Answer, "http://web"), (Gets::Nothing, ""));
     assert!(is_excused((Gets::Error, DROPPED), served, Effect::NewPublic));
     assert!(!is_excused((Gets::Error, DROPPED), served, Effect::New));
     assert!(!is_excused((Gets::Error, "http_status:503"), served, Effect::NewPublic));
+    let recovery = Probe { had_dropped_rule: false, ..probe((Gets::Error, DROPPED), served) };
+    assert!(!recovery.excuses(Effect::NewPublic));
     assert!(is_excused(missing, missing, Effect::Public));
     assert!(!is_excused(missing, missing, Effect::NewPublic) && !is_excused(served, served, Effect::Public));
     crate::simulation::excuses::assert_refused(&[Excuse::DroppedRule, Excuse::UnseenLogin]);
