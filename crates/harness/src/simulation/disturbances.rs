@@ -4,17 +4,13 @@ use std::cell::OnceCell;
 use std::time::Duration;
 
 use jiff::{SignedDuration, Timestamp};
-use sandbox::cloudflare::{Change, STALE_FOR};
-use sandbox::fault::Fault;
+use sandbox::cloudflare::STALE_FOR;
 use sandbox::request_log::{Line, RequestLog};
 
 use crate::world::World;
 
 /// How long a fault can have an effect: a request times out after two and a half minutes, and a hung watch is reopened later.
 const FAULT_LASTS: SignedDuration = SignedDuration::from_mins(15);
-
-/// The longest that the sandbox delays a late commit.
-const LATE_MAX: SignedDuration = SignedDuration::from_secs(150);
 
 /// The one-way trips from an edit to the last write that can miss it: a delayed watch event, a few requests, and the write.
 const TRIPS: u32 = 16;
@@ -68,35 +64,6 @@ impl Disturbances {
         let delay = self.latency * TRIPS + self.lag;
         let stale = self.first_recent_fault(write).map(|at| at - STALE_FOR);
         stale.or((!delay.is_zero()).then_some(write)).map(|since| since - delay)
-    }
-
-    /// Whether a watch may be silent at that time.
-    pub(super) fn watch_may_hang(&self, at: Timestamp) -> bool {
-        let hangs =
-            [Fault::WatchStale, Fault::TimeoutBeforeCommit, Fault::TimeoutAfterCommit, Fault::SlowBody];
-        self.watch_hits.iter().any(|hit| lasts(*hit, at))
-            || self
-                .recent(at)
-                .any(|it| it.method == "WATCH" && it.fault.is_some_and(|it| hangs.contains(&it)))
-    }
-
-    /// Whether a create may be the late effect of a request to its `collection` that had timed out.
-    pub(super) fn may_be_late(&self, create: &Change, collection: &str) -> bool {
-        self.recent(create.at).filter(|it| it.fault == Some(Fault::LateCommit) && it.method == "POST").any(
-            |it| {
-                create.at <= it.at + LATE_MAX
-                    && it.path.contains(&create.zone_id)
-                    && it.path.contains(collection)
-            },
-        )
-    }
-
-    /// Whether Cloudflare refused a request for lack of a permission between two times.
-    pub(super) fn was_refused(&self, from: Timestamp, to: Timestamp, is_it: impl Fn(&Line) -> bool) -> bool {
-        let lines = self.logs.last().into_iter().flat_map(RequestLog::lines);
-        lines
-            .filter(|it| (from..=to).contains(&it.at) && [401, 403].contains(&it.status))
-            .any(|it| is_it(&it))
     }
 
     /// Whether the operator's clock was too wrong at some point between two times to compare it with Cloudflare's.

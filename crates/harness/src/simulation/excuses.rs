@@ -34,17 +34,12 @@ macro_rules! excuses {
 excuses! {
     // An injected fault, latency or a wrong clock misled kflare.
     Race: "a write missed a change that came just before it, because of latency or a recent fault",
-    HungWatch: "an edit was missed while a watch hung",
-    LateCommit: "a create that had timed out took effect after its retry",
     WrongClock: "the clock was wrong by over five minutes while a create was unconfirmed",
-    Unregistered: "another cluster's claim was missing, because Cloudflare refused its registration or a crash delayed it",
     Tie: "two owners wrote to one free host at the same moment, and the DNSRecord got it",
     LostSource: "a DNSRecord lost its source while its create or adoption was unconfirmed, and its record stayed",
     // A person removed what kflare relies on.
     HandEdit: "a person changed the label, status, annotation or finalizer that recorded the object",
     DashboardEdit: "a dashboard edit removed the proof that kflare had created the object",
-    DashboardRename: "a dashboard edit gave an object the name of another",
-    ConcurrentCreate: "another party created the object while kflare's own create was unconfirmed",
     Unreachable: "an object stayed because its resource had lost its account, zone or host",
     NoToken: "a finalizer stayed while the account or Tunnel could not be used",
     ForgottenTunnel: "a host stayed on the tunnel of a forgotten cluster, and a newer route or resource reported the conflict",

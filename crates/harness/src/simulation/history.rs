@@ -269,12 +269,6 @@ impl History {
         self.makers.get(id).map(|(_, at)| *at)
     }
 
-    /// Whether a write was asked for recently enough. `asked` tells whether it was within so many seconds.
-    pub(super) fn was_asked(&self, write: Timestamp, asked: impl Fn(i64) -> bool) -> bool {
-        asked(UNDER_WAY)
-            || Excuse::HungWatch.covers(self.disturbances.watch_may_hang(write) && asked(UNHEARD))
-    }
-
     /// Asks for [`Excuse::Race`], for something that happened before a write.
     pub(super) fn could_miss(&self, happened: Timestamp, write: Timestamp) -> bool {
         // Two clusters that get one commit write at the same moment.

@@ -410,7 +410,7 @@ mod tests {
             [&first, "advance 2m", "crash", "start", "cluster green", &second, "advance 5m", "cluster main"];
         let problems = after_deleting(&steps.map(str::to_owned), "198.51.100.10");
         assert!(problems.contains("took the record of DNSRecord default/h0 in main"), "{problems}");
-        assert_refused(&[Excuse::Tie, Excuse::Unregistered]);
+        assert_refused(&[Excuse::Tie]);
     }
 
     #[test]

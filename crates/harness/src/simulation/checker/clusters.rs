@@ -8,7 +8,6 @@ use std::collections::BTreeSet;
 
 use kinds::names;
 use sandbox::cloudflare::{Change, ChangeKind, ObjectKind};
-use sandbox::request_log::Line;
 use serde_json::Value;
 
 use super::access_model::{access_keys, routes};
@@ -29,9 +28,6 @@ const ALIVE: i64 = 18 * 3_600;
 
 /// Seconds between a read of the registry and the write that relies on it, without and with faults or latency.
 const SLACK: [i64; 2] = [1, 200];
-
-/// Seconds after which a cluster has repeated a failed write to the registry.
-const RETRY_MAX: i64 = 660;
 
 /// Seconds between two reads of the registry, and after which a cluster that has not answered is a predecessor.
 const POLL: i64 = 60;
@@ -273,19 +269,6 @@ fn throughout(life: &Versions, change: &Change, slack: i64, holds: impl Fn(&Valu
         && life.between(since, change.at).all(|it| !it.is_last && !is_going(&it.object) && holds(&it.object))
 }
 
-/// Whether Cloudflare recently refused a write to the registry for lack of a permission. A cluster goes on creating objects then.
-fn could_not_register(Cluster { world, facts }: &Cluster<'_>, change: &Change) -> bool {
-    let zones = world.cloudflare.zones();
-    let registry = world.options().operator.registry.as_ref();
-    let Some(zone) = zones.iter().find(|it| registry.is_some_and(|registry| it["name"] == registry.zone))
-    else {
-        return false;
-    };
-    let is_registration =
-        |it: &Line| it.status == 403 && it.method == "POST" && it.path.contains(text(zone, "/id"));
-    facts.disturbances.was_refused(before(change.at, RETRY_MAX), change.at, is_registration)
-}
-
 pub(super) fn trespasses(world: &World) -> Vec<String> {
     among(&Vec::from_iter(world.clusters().map(|world| Cluster { world, facts: History::of(world) })))
 }
@@ -323,7 +306,6 @@ fn among(all: &[Cluster<'_>]) -> Vec<String> {
             if !writer.has_taken_from(other)
                 && (other.is_alive(change) || is_of_other_owner())
                 && !Excuse::Race.covers(is_inexact() && victim(SLACK[1]).is_none())
-                && !Excuse::Unregistered.covers(could_not_register(other, change))
                 && !Excuse::CannotServe.covers(
                     is_deletion && other.owner() == writer.owner() && other.cannot_serve(life, change),
                 )

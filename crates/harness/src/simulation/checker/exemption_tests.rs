@@ -1,6 +1,6 @@
 //! Plants a fault next to each outcome that a checker accepts, and tests that the checker still detects it.
 
-use sandbox::cloudflare::{Change, ChangeKind, ObjectKind};
+use sandbox::cloudflare::{ChangeKind, ObjectKind};
 use serde_json::{Value, json};
 
 use super::tests::after;
@@ -404,27 +404,6 @@ fn srv_record() -> String {
 }
 
 #[test]
-fn a_late_commit_excuses_a_second_record_only_while_it_can_be_the_cause() {
-    let surplus = |before: &str| {
-        let script =
-            format!("{}advance 2m\nfault cf late-commit POST\n{before}{}advance 4m", zone(), srv_record());
-        excused(&script, |world, _| {
-            let mut planted = History::of(world);
-            let made = planted.changes.iter().rfind(|it| it.object == ObjectKind::DnsRecord).unwrap().clone();
-            planted.changes.push(Change { id: "twin".to_owned(), ..made });
-            ownership::surplus(&planted)
-        })
-    };
-    assert_eq!(surplus(""), "{LateCommit}");
-    let record = json!({ "zoneRef": { "name": "it" }, "name": "b", "type": "TXT", "content": "b" });
-    let storage = in_account("KVNamespace", "late", json!({ "title": "late" }));
-    for before in [resource("DNSRecord", "late", &record) + "advance 5m\n", storage + "advance 10s\n"] {
-        assert!(surplus(&before).contains("2 records stood at _a._tcp"), "{before}");
-    }
-    assert_refused(&[Excuse::LateCommit]);
-}
-
-#[test]
 fn a_hand_edit_excuses_an_orphan_only_until_kflare_has_repaired_it() {
     let orphans = |then: &str| {
         let unlabel = r#"patch dnsrecord/it {"metadata": {"labels": null}}"#;
@@ -455,31 +434,6 @@ fn a_fault_excuses_a_dropped_secret_only_if_it_was_set_just_before() {
     assert_eq!(dropped("1s"), "{Race}");
     assert!(dropped("5m").contains("dropped the foreign secret THEIRS"));
     assert_refused(&[Excuse::Race]);
-}
-
-#[test]
-fn a_hung_watch_excuses_a_write_for_a_paused_resource_only_for_a_while() {
-    let written = |pause: &str| {
-        let script = format!(
-            "{}{}advance 2m\nfault kubernetes watch-stale WATCH at dnsrecords\nannotate dnsrecord/it a=b\nadvance {pause}\n\
-             crash\nannotate dnsrecord/it kflare.dev/paused=true\nadvance 5m\ncf set record _a._tcp ttl=300",
-            zone(),
-            srv_record()
-        );
-        excused(&script, |_, facts| paused::forbidden_writes(facts))
-    };
-    assert_eq!(written("1s"), "{HungWatch}");
-    assert!(written("30m").contains("paused are DNSRecord"));
-    assert_refused(&[Excuse::HungWatch]);
-}
-
-#[test]
-fn only_a_rename_in_the_dashboard_excuses_two_objects_of_one_name() {
-    let tokens = ["a", "b"].map(|it| in_account("AccessServiceToken", it, json!({ "name": it }))).concat();
-    let script = tokens + "advance 2m\ncrash\ncf set access-service-token b name=a\n";
-    assert_eq!(excused(&script, super::products::duplicates), "kflare made two of access-service-token a");
-    assert_eq!(excused(&(script + "advance 1s"), super::products::duplicates), "{DashboardRename}");
-    assert_refused(&[Excuse::DashboardRename]);
 }
 
 #[test]

@@ -138,10 +138,8 @@ pub(super) fn ungranted(world: &World) -> Vec<String> {
         let is_token = change.object == products[0];
         let is_granted = if is_token { is_token_granted } else { is_route_granted };
         let was_granted = |facts: &History, object: &Value| {
-            let within = |seconds| facts.moments(before(change.at, seconds), change.at);
-            facts.was_asked(change.at, |seconds| {
-                within(seconds).into_iter().any(|at| is_granted(facts, object, at))
-            })
+            let moments = facts.moments(before(change.at, UNDER_WAY), change.at);
+            moments.into_iter().any(|at| is_granted(facts, object, at))
         };
         is_token
             && change.kind != ChangeKind::Create

@@ -15,7 +15,7 @@ use crate::simulation::excuses::Excuse;
 use crate::simulation::history::{
     History, UNDER_WAY, UNHEARD, Versions, before, cluster_named_in, named_ids,
 };
-use crate::simulation::object::{annotation, is_going, is_ready, text};
+use crate::simulation::object::{annotation, is_going, text};
 use crate::world::{ACCOUNT, World};
 
 /// Seconds between a read and the write that relies on it, without and with faults or latency.
@@ -124,14 +124,6 @@ impl Cluster<'_> {
         })
     }
 
-    /// Returns true if a DNSRecord has not been Ready since a crash, so that its new record may lack an entry.
-    fn crashed_before_registering(&self, victim: &Requester<'_>, change: &Change) -> bool {
-        let mut versions = victim.life.between(victim.life.began(), change.at);
-        victim.rank == Rank::Record
-            && self.world.has_restarted()
-            && !versions.any(|version| is_ready(&version.object))
-    }
-
     /// Returns true if an object recently had an annotation. For a Service, the DNSPublisher has it.
     fn had(&self, requester: &Requester<'_>, change: &Change, key: &str) -> bool {
         let has = |object: &Value| !annotation(object, key).is_empty();
@@ -221,7 +213,6 @@ pub(in crate::simulation) fn taken_records(world: &World) -> Vec<String> {
             if !may_take(writer, change, host, &victim)
                 && !Excuse::Race.covers(is_inexact() && holder.victim(change, record, slack[1]).is_none())
                 && !Excuse::Tie.covers(was_tie(&clusters, holder, change, host))
-                && !Excuse::Unregistered.covers(holder.crashed_before_registering(&victim, change))
             {
                 broken.push(format!(
                     "cluster {name} took the record of {} in {} {what}",

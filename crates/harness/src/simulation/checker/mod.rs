@@ -128,7 +128,7 @@ pub(crate) fn left_open(world: &World) -> Vec<String> {
 #[must_use]
 pub fn doubled(world: &World) -> Vec<String> {
     let facts = History::of(world);
-    let mut broken = ownership::duplicates(&facts, &ownership::lists(world), world.clock.now());
+    let mut broken = ownership::duplicates(&facts, world.clock.now());
     if !has_several_clusters(world) {
         broken.extend(ownership::surplus(&facts));
     }
@@ -150,7 +150,7 @@ pub(super) fn drawn_promises(world: &World) -> Problems {
         safety.extend(settings::unmanaged_writes(facts));
         safety.extend(paused::forbidden_writes(facts));
         safety.extend(traffic::vanished(facts));
-        other.extend(ownership::duplicates(facts, &ownership::lists(world), world.clock.now()));
+        other.extend(ownership::duplicates(facts, world.clock.now()));
         other.extend(ownership::surplus(facts));
         other.extend(status::changed_while_paused(facts));
         other.extend(backoff::repeated_writes(world, facts));

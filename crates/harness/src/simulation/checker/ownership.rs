@@ -3,11 +3,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use jiff::{SignedDuration, Timestamp};
+use jiff::Timestamp;
 use kinds::names;
 use sandbox::cloudflare::{Change, ChangeKind, OUT_OF_BAND, ObjectKind};
 use sandbox::kubernetes::{Author, Version};
-use sandbox::request_log::Line;
 use serde_json::Value;
 
 use super::super::object::{annotation, is_going, key, text};
@@ -15,15 +14,9 @@ use super::ingress_model::{declaring, hosts};
 use super::publisher::is_published;
 use crate::simulation::excuses::Excuse;
 use crate::simulation::history::{
-    Claim, History, RecordKey, UNHEARD, Versions, after, before, has_finalizer, named_ids,
+    Claim, History, RecordKey, UNDER_WAY, Versions, before, has_finalizer, named_ids,
 };
 use crate::world::World;
-
-/// How long an extra object may stand that a late commit made, counted from the next list of its zone: the time in
-/// which a mark still proves that it is ours, and a look after it.
-const EXTRA_MAX: SignedDuration = SignedDuration::from_secs(900);
-
-const RECORDS: &str = "/dns_records";
 
 /// Objects that others made and that kflare changed or deleted without being asked.
 pub(super) fn unmanaged_writes(facts: &History) -> Vec<String> {
@@ -45,11 +38,8 @@ pub(super) fn unmanaged_writes(facts: &History) -> Vec<String> {
     let foreign = facts.changes.iter().filter(by_us).filter(|change| facts.is_foreign(&change.id));
     foreign
         .filter(|change| !facts.claims(&change.id).iter().any(|claim| may_touch(facts, claim, change)))
-        .filter(|change| {
-            !facts.was_asked(change.at, |seconds| super::ingress::asked_for(facts, change, seconds))
-        })
+        .filter(|change| !super::ingress::asked_for(facts, change, UNDER_WAY))
         .filter(|change| !is_replaced_on_request(facts, change) && !is_published(facts, change))
-        .filter(|change| !Excuse::ConcurrentCreate.covers(may_be_ours(facts, change)))
         .map(|change| {
             let what = change.before.as_ref().unwrap_or(&Value::Null);
             format!("a foreign object was touched ({:?}, {}): {what}", change.kind, change.at)
@@ -76,9 +66,7 @@ pub(super) fn may_touch(facts: &History, claim: &Claim<'_>, change: &Change) -> 
         };
         (by_hand || adopts || names_it)
             && (change.kind == ChangeKind::Update
-                || facts.was_asked(change.at, |seconds| {
-                    life.between(before(change.at, seconds), change.at).any(deletes)
-                }))
+                || life.between(before(change.at, UNDER_WAY), change.at).any(deletes))
     };
     // A label or status that a person wrote is a claim, too.
     allows(first.author == Author::Scene) || allows(true) && life.was_edited(first.at, change.at)
@@ -115,37 +103,14 @@ fn is_replaced_on_request(facts: &History, change: &Change) -> bool {
             .any(asks)
 }
 
-/// A zone has nothing that tells whose create made it: one that others made while ours was open may be either.
-fn may_be_ours(facts: &History, change: &Change) -> bool {
-    let made = facts.made(&change.id).unwrap_or(change.at);
-    let name = change.before.as_ref().or(change.after.as_ref()).map_or("", |zone| text(zone, "/name"));
-    let is_open = |version: &Version| {
-        let is_marked = !annotation(&version.object, names::CREATING).is_empty();
-        is_marked && text(&version.object, "/spec/name").eq_ignore_ascii_case(name)
-    };
-    change.object == ObjectKind::Zone
-        && facts.of_kind("Zone").any(|life| life.between(made, after(made, UNHEARD)).any(is_open))
-}
-
-/// The lists of records that were asked for.
-pub(super) fn lists(world: &World) -> Vec<(Timestamp, String)> {
-    let lines = world.cloudflare.log().lines().into_iter();
-    let is_list = |line: &Line| line.method == "GET" && line.route == "/zones/{zone_id}/dns_records";
-    lines.filter(is_list).map(|line| (line.at, line.path)).collect()
-}
-
-/// Records that kflare created beside an identical one of its own. `lists` are the times and paths of its record lists.
-pub(super) fn duplicates(facts: &History, lists: &[(Timestamp, String)], now: Timestamp) -> Vec<String> {
+/// Records that kflare created beside an identical one of its own.
+pub(super) fn duplicates(facts: &History, now: Timestamp) -> Vec<String> {
     let mut standing: BTreeMap<&str, (String, &Change)> = BTreeMap::new();
     let mut extra: BTreeMap<&str, [&Change; 2]> = BTreeMap::new();
     let mut broken = Vec::new();
     let mut judge = |[first, second]: [&Change; 2], until: Timestamp| {
-        let listed = lists.iter().find(|(at, path)| *at > second.at && path.contains(&second.zone_id));
-        let is_removed_in_time = listed.is_none_or(|(at, _)| until.duration_since(*at) <= EXTRA_MAX);
         let wanting = facts.place(second).map(|place| facts.wanting(&place, until)).unwrap_or_default();
-        let is_late = [first, second].iter().any(|it| facts.disturbances.may_be_late(it, RECORDS));
-        let is_excused = Excuse::LateCommit.covers(is_late && is_removed_in_time)
-            || facts.was_unrecognisable(first, &wanting)
+        let is_excused = facts.was_unrecognisable(first, &wanting)
             || wanting.iter().any(|life| life.was_edited(first.at, second.at));
         if !is_excused {
             broken.push(format!(
@@ -220,8 +185,7 @@ fn is_surplus(facts: &History, place: &RecordKey, creates: &[&Change], at: Times
     let zones = creates.iter().map(|it| &it.zone_id).collect::<BTreeSet<_>>().len();
     let most = if lives.is_empty() || is_routed { zones.max(lives.len()) } else { lives.len() };
     let is_lost = |create: &&&Change| {
-        Excuse::LateCommit.covers(facts.disturbances.may_be_late(create, RECORDS))
-            || Excuse::DashboardEdit.covers(edits_by_others(facts, &create.id).any(|edit| edit.at <= at))
+        Excuse::DashboardEdit.covers(edits_by_others(facts, &create.id).any(|edit| edit.at <= at))
             || facts.was_unrecognisable(create, &lives)
             || lives.iter().any(|life| life.was_edited(create.at, at))
     };

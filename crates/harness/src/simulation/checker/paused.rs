@@ -11,11 +11,6 @@ use super::{products, reasons, rules, settings, tenants, transforms};
 use crate::simulation::excuses::Excuse;
 use crate::simulation::history::{History, UNDER_WAY, Versions, before, named_ids};
 
-/// Whether a state had lasted long enough for kflare to act on it. `lasted` tells whether it had for so many seconds.
-pub(super) fn holds_throughout(facts: &History, at: Timestamp, lasted: impl Fn(i64) -> bool) -> bool {
-    !facts.was_asked(at, |seconds| !lasted(seconds))
-}
-
 /// Writes for resources that were all paused, or all kept out, for longer than anything is under way.
 pub(super) fn forbidden_writes(facts: &History) -> Vec<String> {
     let mut broken = Vec::new();
@@ -24,15 +19,13 @@ pub(super) fn forbidden_writes(facts: &History) -> Vec<String> {
         !matches!(change.object, ObjectKind::Product(_)) || !products::is_cascade(facts, change)
     });
     for change in by_us.filter(|change| !super::traffic::is_of_ingresses(change)) {
+        let moments = facts.moments(before(change.at, UNDER_WAY), change.at);
+        let lives = responsible_resources(facts, change);
         let all = |is_so: &dyn Fn(&Value, Timestamp) -> bool| {
-            holds_throughout(facts, change.at, |slack| {
-                let moments = facts.moments(before(change.at, slack), change.at);
-                let throughout = |life: &&Versions| {
-                    moments.iter().all(|at| life.at(*at).is_some_and(|object| is_so(object, *at)))
-                };
-                let lives = responsible_resources(facts, change, slack);
-                !lives.is_empty() && lives.iter().all(throughout)
-            })
+            let throughout = |life: &&Versions| {
+                moments.iter().all(|at| life.at(*at).is_some_and(|object| is_so(object, *at)))
+            };
+            !lives.is_empty() && lives.iter().all(throughout)
         };
         let complaint = if all(&|object, _| reasons::is_paused(object)) {
             "paused"
@@ -43,7 +36,6 @@ pub(super) fn forbidden_writes(facts: &History) -> Vec<String> {
         } else {
             continue;
         };
-        let lives = responsible_resources(facts, change, UNDER_WAY);
         let names: Vec<String> = lives.iter().map(|life| life.name()).collect();
         broken.push(format!(
             "{:?} of {} at {}: {complaint} are {}",
@@ -65,14 +57,15 @@ fn empties_own_list(facts: &History, change: &Change) -> bool {
     // A list's history shows no items, and their count only later.
     let states = change.before.as_ref().zip(change.after.as_ref());
     states.is_some_and(|(old, new)| old["num_items"] != 0 && old["description"] == new["description"])
-        && responsible_resources(facts, change, UNDER_WAY).iter().all(asks)
+        && responsible_resources(facts, change).iter().all(asks)
 }
 
 /// The resources that a change at Cloudflare can have been made for.
-fn responsible_resources<'f>(facts: &'f History, change: &Change, slack: i64) -> Vec<&'f Versions> {
+fn responsible_resources<'f>(facts: &'f History, change: &Change) -> Vec<&'f Versions> {
     // What a deletion was carried out for may be gone by then: a request may take effect late.
-    let exists =
-        |life: &&Versions| life.between(before(change.at, slack), change.at).any(|version| !version.is_last);
+    let exists = |life: &&Versions| {
+        life.between(before(change.at, UNDER_WAY), change.at).any(|version| !version.is_last)
+    };
     if rules::covers(change.object) {
         // An entry point is created or deleted together with a write to a rule, which is checked.
         let is_transform = change.object == transforms::TRANSFORMS;

@@ -12,13 +12,10 @@ use super::oracle::{Model, SettingsModel};
 use super::ownership::{may_touch, was_released};
 use super::{rules, tenants};
 use crate::simulation::excuses::Excuse;
-use crate::simulation::history::{Claim, History, Versions, after, before, named_ids};
+use crate::simulation::history::{Claim, History, Versions, before, named_ids};
 use crate::simulation::object::{annotation, items, key, ready, text};
 use crate::simulation::problems::Problems;
 use crate::world::{DefaultTunnelFlags, World};
-
-/// Seconds for which a new object may escape kflare's look before a create, where reads are stale or requests slow.
-const UNSEEN: i64 = 180;
 
 /// The model of the kind whose object changed.
 pub(super) fn model_of(change: &Change) -> Option<&'static Model> {
@@ -130,13 +127,7 @@ fn may_change(facts: &History, model: &Model, made: &Change, change: &Change) ->
         let first_write = writes.find(|it| is_same_object(it, made)).unwrap_or(change);
         had_it && (model.product != "worker" || adopts || facts.could_miss(made.at, first_write.at))
     };
-    // Nothing tells an object that others made while kflare's own create was open from the result of that create.
-    let versions = facts.of_kind(model.kind).flat_map(|life| life.between(made.at, after(made.at, UNSEEN)));
-    let mut creating = versions
-        .filter(|it| !annotation(&it.object, names::CREATING).is_empty() && wants(model, &it.object, made));
     claims(facts, model, change).iter().any(|claim| may_touch(facts, claim, change) || kept_the_name(claim))
-        || creating
-            .any(|it| Excuse::ConcurrentCreate.covers(it.at <= made.at) || facts.could_miss(made.at, it.at))
 }
 
 /// A secret that an upload removed although no WorkerScript ever named it.
@@ -199,19 +190,11 @@ pub(super) fn duplicates_by_verdict(world: &World, facts: &History) -> Problems 
         created.iter().enumerate().flat_map(|(at, one)| created[..at].iter().map(move |other| (one, other)));
     let is_excused = |(live, made): &(CloudObject, &Change)| {
         let (owners, wanting) = resources(facts, live, made);
-        Excuse::LateCommit
-            .covers(facts.disturbances.may_be_late(made, model_of(made).map_or("/cfd_tunnel", |it| it.path)))
-            || owners.iter().any(|life| life.ended().is_some() && was_released(facts, life, &live.id))
+        owners.iter().any(|life| life.ended().is_some() && was_released(facts, life, &live.id))
             || facts.was_unrecognisable(made, &wanting)
     };
-    let is_users_doing = |ids: [&String; 2]| {
-        let gives_name = |it: &&Change| it.before.as_ref().is_none_or(|old| old["name"] != json(it)["name"]);
-        let last = facts.changes.iter().filter(|it| ids.contains(&&it.id)).rfind(gives_name);
-        Excuse::DashboardRename.covers(last.is_some_and(|it| it.who == OUT_OF_BAND))
-    };
     let twins = pairs
-        .filter(|(one, other)| place(&one.0) == place(&other.0) && !is_excused(one) && !is_excused(other))
-        .filter(|(one, other)| !is_users_doing([&one.0.id, &other.0.id]));
+        .filter(|(one, other)| place(&one.0) == place(&other.0) && !is_excused(one) && !is_excused(other));
     let mut problems = Problems::default();
     for ((live, _), _) in twins {
         let verdict =

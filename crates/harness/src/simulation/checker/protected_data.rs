@@ -63,7 +63,7 @@ pub(super) fn destroyed(flags: &Flags, facts: &History) -> Vec<String> {
         let Some(owner) = owners_within(1).pop() else { continue };
         let protection = protection(flags, facts, owner, json(change), change.at);
         if protection != Protection::LetsGo
-            && !facts.was_asked(change.at, |seconds| owners_within(seconds).into_iter().any(says_delete))
+            && !owners_within(UNDER_WAY).into_iter().any(says_delete)
             && !facts.raced(change)
             && !Excuse::BriefUse.covers(protection == Protection::Either)
         {

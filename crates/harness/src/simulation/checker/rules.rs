@@ -14,7 +14,7 @@ use super::ownership::was_released;
 use super::products::{is_cascade, json};
 use super::transforms::TRANSFORMS;
 use crate::scenario::resource_ref;
-use crate::simulation::history::{History, Versions, before, named_ids};
+use crate::simulation::history::{History, UNDER_WAY, Versions, before, named_ids};
 use crate::simulation::object::{annotation, is_going, key};
 
 /// The changes of rules in the history. A move is an update.
@@ -80,10 +80,8 @@ pub(super) fn unmanaged_writes(facts: &History) -> Vec<String> {
             && facts.made(&change.id).is_some_and(|made| facts.could_miss(made, change.at))
     };
     let is_asked_for = |change: &Change| {
-        facts.was_asked(change.at, |seconds| {
-            let mut resources = recent(&owners(facts, change), change.at, seconds).into_iter();
-            resources.any(|resource| change.kind != ChangeKind::Delete || asks_for_deletion(facts, resource))
-        })
+        let mut resources = recent(&owners(facts, change), change.at, UNDER_WAY).into_iter();
+        resources.any(|resource| change.kind != ChangeKind::Delete || asks_for_deletion(facts, resource))
     };
     wrong.extend(by_kflare(facts, RULE).filter(|change| !is_asked_for(change) && !lost_the_race(change)));
     let shown = |change: &Change| {

@@ -6,7 +6,7 @@ use serde_json::Value;
 use super::oracle::{SETTINGS_MODELS, SettingsModel};
 use super::products::json;
 use super::rules::{by_kflare, recent};
-use crate::simulation::history::{History, Versions, named_ids};
+use crate::simulation::history::{History, UNDER_WAY, Versions, named_ids};
 
 /// The resources that ever held the settings that changed.
 pub(super) fn holders<'f>(facts: &'f History, model: &SettingsModel, change: &Change) -> Vec<&'f Versions> {
@@ -19,12 +19,9 @@ pub(super) fn unmanaged_writes(facts: &History) -> Vec<String> {
     let mut broken = Vec::new();
     for model in SETTINGS_MODELS {
         for change in by_kflare(facts, ObjectKind::Product(model.product)) {
-            let named = |seconds| {
-                let resources = recent(&holders(facts, model, change), change.at, seconds);
-                Vec::from_iter(resources.iter().flat_map(|it| model.named(it, json(change))))
-            };
-            let asks =
-                |place: &str| facts.was_asked(change.at, |seconds| named(seconds).contains(&(place, true)));
+            let resources = recent(&holders(facts, model, change), change.at, UNDER_WAY);
+            let named = Vec::from_iter(resources.iter().flat_map(|it| model.named(it, json(change))));
+            let asks = |place: &str| named.contains(&(place, true));
             let mut places = changed("", change.before.as_ref().unwrap_or(&Value::Null), json(change));
             places.retain(|place| match place.as_str() {
                 // Cloudflare changes these together.
@@ -36,9 +33,7 @@ pub(super) fn unmanaged_writes(facts: &History) -> Vec<String> {
                     || place.starts_with("/catch_all")
                     || place.starts_with("/security_header") =>
                 {
-                    !asks(place)
-                        && (!facts.was_asked(change.at, |seconds| !named(seconds).is_empty())
-                            || !facts.raced(change))
+                    !asks(place) && (named.is_empty() || !facts.raced(change))
                 }
                 _ => !asks(place),
             });

@@ -6,8 +6,8 @@ use sandbox::kubernetes::{Author, Version};
 use serde_json::Value;
 
 use super::super::object::{ready, text};
-use super::{paused, reasons};
-use crate::simulation::history::{History, Versions, before as start};
+use super::reasons;
+use crate::simulation::history::{History, UNDER_WAY, Versions, before as start};
 
 /// Statuses that tell of an older generation than before, or of one that never was.
 pub(super) fn regressed(facts: &History) -> Vec<String> {
@@ -44,8 +44,8 @@ pub(super) fn changed_while_paused(facts: &History) -> Vec<String> {
             let [before, after] = [ready(&pair[0].object), ready(&pair[1].object)];
             // Who has no condition yet gets one that says Unknown.
             let is_kept = after.0 == before.0 || before.0.is_empty() && after.0 == "Unknown";
-            let was_paused = |slack| life.between(start(pair[1].at, slack), pair[1].at).all(is_paused);
-            if !(is_kept && after.1 == "Paused") && paused::holds_throughout(facts, pair[1].at, was_paused) {
+            let was_paused = life.between(start(pair[1].at, UNDER_WAY), pair[1].at).all(is_paused);
+            if !(is_kept && after.1 == "Paused") && was_paused {
                 let (name, at) = (life.name(), pair[1].at);
                 broken.push(format!(
                     "{name} turned from {} to {} {} at {at} while paused",

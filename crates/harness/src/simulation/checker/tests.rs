@@ -166,10 +166,10 @@ fn a_record_that_no_custom_domain_asked_to_replace_is_detected() {
 fn a_second_identical_record_is_detected() {
     let made = |seconds, id| change(seconds, id, TOKEN_ID, None, Some("x"));
     let facts = History::new(vec![], vec![zone_made(), made(0, "r1"), made(5, "r2")]);
-    assert_eq!(ownership::duplicates(&facts, &[], at(60)).len(), 1);
+    assert_eq!(ownership::duplicates(&facts, at(60)).len(), 1);
     let gone =
         History::new(vec![], vec![made(0, "r1"), change(4, "r1", TOKEN_ID, Some("x"), None), made(5, "r2")]);
-    assert!(ownership::duplicates(&gone, &[], at(60)).is_empty());
+    assert!(ownership::duplicates(&gone, at(60)).is_empty());
 }
 
 #[test]

@@ -17,9 +17,9 @@ use super::gateway_model::{OWN_TUNNEL, owners, tunnel_of};
 use super::ingress_model::{
     NOT_FOUND, RouteState, Traffic, adopts, declaring, hosts, is_controlled, is_prepared, recorded_hosts,
 };
-use super::{known_limits, paused, tenants};
+use super::{known_limits, tenants};
 use crate::simulation::excuses::Excuse;
-use crate::simulation::history::{History, Versions, before, named_ids};
+use crate::simulation::history::{History, UNDER_WAY, Versions, before, named_ids};
 use crate::simulation::problems::Problems;
 use crate::world::{ACCOUNT, DefaultTunnelFlags, GatewayApi, SECRET_NAMESPACE, TUNNEL, World};
 
@@ -368,9 +368,7 @@ pub(super) fn vanished(facts: &History) -> Vec<String> {
     let mut broken = Vec::new();
     for change in by_us.filter(|change| leads(&change.before) && !leads(&change.after)) {
         let host = change.before.as_ref().map(|record| text(record, "/name")).unwrap_or_default();
-        if facts.claims(&change.id).is_empty()
-            && paused::holds_throughout(facts, change.at, |slack| stood(facts, host, change, slack))
-        {
+        if facts.claims(&change.id).is_empty() && stood(facts, host, change) {
             broken.push(format!(
                 "the record of host {host} vanished at {} although its owner stands",
                 change.at
@@ -380,8 +378,8 @@ pub(super) fn vanished(facts: &History) -> Vec<String> {
     broken
 }
 
-fn stood(facts: &History, host: &str, change: &Change, slack: i64) -> bool {
-    let since = before(change.at, slack);
+fn stood(facts: &History, host: &str, change: &Change) -> bool {
+    let since = before(change.at, UNDER_WAY);
     let serving = |at| -> BTreeSet<_> {
         let class = |name: &str| facts.named("IngressClass", "", name, at).cloned();
         let all = owners(|kind| facts.others_of(kind).filter_map(|life| life.at(at).cloned()).collect());

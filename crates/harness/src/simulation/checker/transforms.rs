@@ -9,8 +9,7 @@ use serde_json::Value;
 use super::oracle::{MANAGED_TRANSFORM, listed};
 use super::ownership::was_released;
 use super::rules::{asks_for_deletion, by_kflare, recent};
-use crate::simulation::excuses::Excuse;
-use crate::simulation::history::{History, Versions, named_ids};
+use crate::simulation::history::{History, UNDER_WAY, Versions, named_ids};
 use crate::simulation::object::{annotation, items, key};
 
 /// The changes of managed transforms in the history. Their ID is that of the zone.
@@ -49,11 +48,9 @@ pub(super) fn unmanaged_writes(facts: &History) -> Vec<String> {
         holders.retain(|life| {
             facts.is_named_elsewhere(MANAGED_TRANSFORM, &change.id) || may_take(facts, life, &change.id)
         });
-        facts.was_asked(change.at, |seconds| {
-            let mut resources = recent(&holders, change.at, seconds).into_iter();
-            resources
-                .any(|resource| lists_all(resource) || after.is_empty() && asks_for_deletion(facts, resource))
-        })
+        let mut resources = recent(&holders, change.at, UNDER_WAY).into_iter();
+        resources
+            .any(|resource| lists_all(resource) || after.is_empty() && asks_for_deletion(facts, resource))
     };
     // A write repeats the transforms that were on when kflare read them, so it can undo a later edit.
     let raced = |change: &Change| is_asked_for(change, false) && facts.raced(change);
@@ -81,11 +78,8 @@ fn last_change<'f>(facts: &'f History, zone: &str, before: Timestamp) -> Option<
 fn may_take(facts: &History, life: &Versions, zone: &str) -> bool {
     let Some(first) = life.versions.iter().find(|version| holds(&version.object, zone)) else { return false };
     let is_foreign = |change: &Change| change.who == OUT_OF_BAND && change.after.is_some();
-    let is_simultaneous =
-        |change: &Change| change.object == TRANSFORMS && change.at == first.at && change.who == OUT_OF_BAND;
     let Some(foreign) = last_change(facts, zone, first.at).filter(|it| is_foreign(it)) else { return true };
     !annotation(&first.object, names::ADOPTION_POLICY).is_empty()
-        || Excuse::ConcurrentCreate.covers(facts.changes.iter().any(is_simultaneous))
         || facts.could_miss(foreign.at, first.at)
         || life.was_edited(life.began(), first.at)
 }

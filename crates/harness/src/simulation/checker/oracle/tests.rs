@@ -450,11 +450,10 @@ fn an_omitted_field_may_keep_a_value_only_if_kflare_has_not_written_it() {
 }
 
 #[test]
-fn a_foreign_zone_is_excused_only_while_a_create_of_it_is_open() {
+fn a_write_to_a_foreign_zone_is_found() {
     let script = "cf create zone example.com\nadvance 1m\n".to_owned()
         + &manifest("Zone", "it", json!({ "name": "example.com" }))
         + "advance 5m\ncrash\ncf set zone example.com paused=true";
     let found = planted(&script, |_, facts| super::super::ownership::unmanaged_writes(facts));
     assert!(found.contains("a foreign object was touched"), "{found}");
-    assert_refused(&[Excuse::ConcurrentCreate]);
 }
