@@ -235,9 +235,11 @@ async fn update(
     registry.unread = (!has_read && !is_blip).then(|| unread.unwrap_or_else(|| NO_TOKEN.to_owned()));
 }
 
-/// Whether this cluster has been out of touch between two reads, so that a peer may have written in its place.
+/// Whether this cluster is back after it was out of touch, so that a peer may have written in its place.
 fn was_away(before: &Registry, registry: &Registry) -> bool {
-    before.own().is_some() && before.up != registry.up && registry.peers().next().is_some()
+    // While the renewal fails, every read moves `up`. Reporting each would wake the reconciles that read again.
+    let is_back = registry.unwritten.is_none() && before.up != registry.up;
+    is_back && before.own().is_some() && registry.peers().next().is_some()
 }
 
 /// Hashes what other units depend on.
