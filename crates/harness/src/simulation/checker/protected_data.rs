@@ -9,7 +9,7 @@ use serde_json::Value;
 use super::deletions::{kind_of, owns, says_delete};
 use super::products::json;
 use crate::simulation::excuses::Excuse;
-use crate::simulation::history::{History, UNDER_WAY, Versions, before};
+use crate::simulation::history::{History, UNDER_WAY, Versions, before, named_ids};
 use crate::simulation::object::{annotation, is_going, is_ready, items, key, label, text};
 use crate::world::{Flags, World};
 
@@ -43,8 +43,29 @@ pub(super) fn may_wait(world: &World, facts: &History, resource: &Value) -> bool
         && last_state.is_some_and(|object| {
             let protection =
                 protection(&world.options().operator, facts, resource, json(object), world.clock.now());
-            protection == Protection::Holds || Excuse::BriefUse.covers(protection == Protection::Either)
+            protection == Protection::Holds
+                || Excuse::BriefUse
+                    .covers(protection == Protection::Either || outlived_cloudflared(world, facts, resource))
         })
+}
+
+/// Whether a Tunnel was still connected between the removal of kflare's cloudflared and its own deletion. A drift check in that
+/// time concludes that someone else has its token.
+fn outlived_cloudflared(world: &World, facts: &History, resource: &Value) -> bool {
+    let time = |object: &Value, field: &str| text(object, field).parse::<Timestamp>().ok();
+    let own = facts.others_of("Deployment").filter(|life| is_owned_by(life.last(), resource));
+    let Some(removed) = own.map(|life| life.ended().unwrap_or(Timestamp::MAX)).max() else { return false };
+    let was_connected = |tunnel: &Value| {
+        named_ids("Tunnel", resource).contains(&text(tunnel, "/id"))
+            && (tunnel["status"] == "healthy" || time(tunnel, "/conns_inactive_at") > Some(removed))
+    };
+    time(resource, "/metadata/deletionTimestamp") > Some(removed)
+        && world.cloudflare.tunnels().iter().any(was_connected)
+}
+
+fn is_owned_by(object: &Value, owner: &Value) -> bool {
+    let mut references = items(object, "/metadata/ownerReferences").iter();
+    references.any(|reference| reference["uid"] == owner["metadata"]["uid"])
 }
 
 /// The deletions that destroyed a protected object without the deletion policy `delete`.
@@ -113,10 +134,7 @@ fn is_private(application: &Value) -> bool {
 
 /// kflare gives a new tunnel's token to the cloudflared that it runs.
 fn of_tunnel(facts: &History, tunnel: &Value, time: Timestamp) -> Protection {
-    let is_its_cloudflared = |deployment: &Value| {
-        let mut owners = items(deployment, "/metadata/ownerReferences").iter();
-        owners.any(|owner| owner["uid"] == tunnel["metadata"]["uid"])
-    };
+    let is_its_cloudflared = |deployment: &Value| is_owned_by(deployment, tunnel);
     of_users(facts, tunnel, facts.others_of("Deployment"), is_its_cloudflared, time)
 }
 
