@@ -278,25 +278,29 @@ fn check_table(set_ups: [SetUp; 3], expected: &expect_test::Expect) {
             serving(&manifests, name == "standby", async |world| {
                 assert_eq!(visit(world), Some(Entry::Login), "{name}");
                 let findings = plan_of(world, edit).await;
-                let effects = Vec::from_iter(
-                    findings.visitors.view.changes.iter().map(|change| (&*change.host, change.effect)),
-                );
+                let (changes, of_other_hosts): (Vec<_>, Vec<_>) =
+                    findings.visitors.view.changes.iter().partition(|change| change.host == HOST);
+                let effects = Vec::from_iter(changes.iter().map(|change| change.effect));
                 carry_out(world, edit).await;
+                // A misspelled host is published without the login.
+                for change in of_other_hosts {
+                    let entry = Edge::new(&world.kubernetes, &world.cloudflare).visit(&change.host, "/");
+                    assert_eq!(
+                        (change.effect, entry),
+                        (Effect::NewPublic, Some(Entry::Public)),
+                        "{name}, {edit_name}"
+                    );
+                }
                 let is_right = match (visit(world), effects.as_slice()) {
-                    (None, [(HOST, Effect::Down | Effect::Withdrawn)])
-                    | (Some(Entry::Public), [(HOST, Effect::Public)])
-                    | (Some(Entry::Anybody), [(HOST, Effect::AdmitsMore)])
+                    (None, [Effect::Down | Effect::Withdrawn])
+                    | (Some(Entry::Public), [Effect::Public])
+                    | (Some(Entry::Anybody), [Effect::AdmitsMore])
                     | (Some(Entry::Login), []) => findings.visitors.unread.is_empty(),
                     _ => false,
                 };
                 let text = text::render(&findings, Style::default());
                 assert!(is_right, "{name}, {edit_name}: the edge shows {:?} after\n{text}", visit(world));
-                let said = findings
-                    .visitors
-                    .view
-                    .changes
-                    .first()
-                    .map(|change| format!(" {:?}: {}", change.effect, change.message));
+                let said = changes.first().map(|change| format!(" {:?}: {}", change.effect, change.message));
                 writeln!(table, "{name}, {edit_name}:{}", said.unwrap_or_default()).unwrap();
             });
         }
