@@ -142,15 +142,16 @@ pub(in crate::simulation) fn misplaced(world: &World, cluster: &World) -> Proble
     problems
 }
 
-/// Whether a cluster has an Event for a conflict about the host or network of this key.
+/// Whether a route or resource that asks for this key has an Event for a conflict.
 fn reports_conflict(cluster: &World, key: &str) -> bool {
-    let name = key.trim_start_matches("CNAME ");
-    let is_separator = |letter: char| !letter.is_ascii_alphanumeric() && !"./-".contains(letter);
     let is_about_it = |event: &Value| {
-        CONFLICTS.contains(&text(event, "/reason"))
-            && event.to_string().split(is_separator).any(|word| word == name)
+        let [kind, namespace, name] =
+            ["/kind", "/namespace", "/name"].map(|field| text(&event["involvedObject"], field));
+        let object = cluster.kubernetes.get(kind, Some(namespace), name);
+        object.and_then(|object| key_and_host(kind, &object)).is_some_and(|(asked, _)| asked == key)
     };
-    cluster.kubernetes.list("Event").iter().any(is_about_it)
+    let events = cluster.kubernetes.list("Event");
+    events.iter().filter(|event| CONFLICTS.contains(&text(event, "/reason"))).any(is_about_it)
 }
 
 /// Returns the hosts and private routes that have not ended on the cluster with the higher priority. Call it once both have
@@ -210,29 +211,31 @@ pub(in crate::simulation) fn default_tunnels(cluster: &World) -> Vec<String> {
 fn wanted(cluster: &World) -> Vec<(String, String, String)> {
     let mut all = Vec::new();
     for ingress in cluster.kubernetes.list("Ingress").iter().filter(|ingress| !is_going(ingress)) {
-        let (host, address) =
-            (text(ingress, "/spec/rules/0/host"), text(ingress, "/status/loadBalancer/ingress/0/hostname"));
-        all.push((
-            format!("CNAME {host}"),
-            host.to_owned(),
-            address.trim_end_matches(".cfargotunnel.com").to_owned(),
-        ));
+        let Some((key, host)) = key_and_host("Ingress", ingress) else { continue };
+        let address = text(ingress, "/status/loadBalancer/ingress/0/hostname");
+        all.push((key, host, address.trim_end_matches(".cfargotunnel.com").to_owned()));
     }
     for (kind, resource) in cluster.resources().iter().filter(|(_, resource)| !is_going(resource)) {
         let (namespace, spec) = (text(resource, "/metadata/namespace"), &resource["spec"]);
         let tunnel = cluster.kubernetes.get("Tunnel", Some(namespace), text(spec, "/tunnelRef/name"));
         let Some(tunnel) = tunnel.filter(is_ready) else { continue };
-        let host = format!("{}.example.com", text(spec, "/name"));
-        let (key, host) = match *kind {
-            "DNSRecord" => (format!("CNAME {host}"), host),
-            "TunnelRoute" => (text(spec, "/network").to_owned(), String::new()),
-            "TunnelHostnameRoute" => (text(spec, "/hostname").to_owned(), String::new()),
-            _ => continue,
-        };
+        let Some((key, host)) = key_and_host(kind, resource) else { continue };
         all.push((key, host, text(&tunnel, "/status/tunnelID").to_owned()));
     }
     all.dedup();
     all
+}
+
+/// Returns the key of the object that a route or resource asks for, and its host. A private route has no host.
+fn key_and_host(kind: &str, object: &Value) -> Option<(String, String)> {
+    let host = match kind {
+        "Ingress" => text(object, "/spec/rules/0/host").to_owned(),
+        "DNSRecord" => format!("{}.example.com", text(object, "/spec/name")),
+        "TunnelRoute" => return Some((text(object, "/spec/network").to_owned(), String::new())),
+        "TunnelHostnameRoute" => return Some((text(object, "/spec/hostname").to_owned(), String::new())),
+        _ => return None,
+    };
+    Some((format!("CNAME {host}"), host))
 }
 
 #[cfg(test)]
