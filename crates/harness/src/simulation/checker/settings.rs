@@ -20,7 +20,8 @@ pub(super) fn unmanaged_writes(facts: &History) -> Vec<String> {
     for model in SETTINGS_MODELS {
         for change in by_kflare(facts, ObjectKind::Product(model.product)) {
             let resources = recent(&holders(facts, model, change), change.at, UNDER_WAY);
-            let named = Vec::from_iter(resources.iter().flat_map(|it| model.named(it, json(change))));
+            let named =
+                Vec::from_iter(resources.iter().flat_map(|resource| model.named(resource, json(change))));
             let asks = |place: &str| named.contains(&(place, true));
             let mut places = changed("", change.before.as_ref().unwrap_or(&Value::Null), json(change));
             places.retain(|place| match place.as_str() {
