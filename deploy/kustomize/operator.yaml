@@ -717,7 +717,7 @@ spec:
           - name: CLOUDFLARED_PROTOCOL
             value: auto
           - name: CLOUDFLARED_REPLICA_COUNT
-            value: "1"
+            value: "2"
           - name: CLOUDFLARE_RATE_LIMIT
             value: "900"
           - name: CLUSTER_DOMAIN
@@ -731,7 +731,7 @@ spec:
           - name: DEFAULT_DELETION_POLICY
             value: delete
           - name: DNS_COMMENT_TEMPLATE
-            value: managed by cloudflare-tunnel-ingress-controller, tunnel [{{.TunnelName}}]
+            value: managed by kflare, tunnel [{{.TunnelName}}]
           - name: DRIFT_CHECK_INTERVAL
             value: 1h
           - name: HEALTH_PROBE_BIND_ADDRESS
@@ -756,6 +756,8 @@ spec:
             valueFrom:
               fieldRef:
                 fieldPath: metadata.namespace
+          - name: PROTECT_DATA
+            value: "true"
           - name: RECONCILE_TIMEOUT
             value: 5m
           - name: RENAME_GRACE_PERIOD

@@ -167,16 +167,15 @@ scoped_operators_keep_to_their_namespaces() {
     holds "two operators run side by side with the chart's namespaced roles"
 }
 
-# environment_file NAME [LINE]: writes NAME.yaml, with the values that `kflare init` gives that environment.
+# environment_file NAME: writes NAME.yaml, with the values that `kflare init` gives that environment.
 environment_file() {
     cat >"$scratch/$1.yaml" <<VALUES
-cloudflare: {accountId: 0123456789abcdef0123456789abcdef, tunnelName: ${1%-*}, secretRef: {name: cloudflare-token}}
+cloudflare: {accountId: 0123456789abcdef0123456789abcdef, tunnelName: $1, secretRef: {name: cloudflare-token}}
 cloudflareAccount: {create: true, name: pinned}
-ownerID: ${1%-*}
+ownerID: $1
 registryZone: example.com
 crds: {enabled: false}
 ingressClass: {name: pinned}
-${2:-}
 VALUES
 }
 environment_is() { # OWNER TUNNEL
@@ -186,19 +185,13 @@ environment_is() { # OWNER TUNNEL
 
 pinned_release_keeps_its_environment() {
     local name upgrade=(upgrade pinned "$CHART" --namespace pinned) refusal="belong to another environment"
-    for name in production staging; do
-        environment_file "$name" "pinEnvironment: true"
-        environment_file "$name-unpinned"
-    done
-    helm_does install "${upgrade[@]:1}" --create-namespace -f "$scratch/staging-unpinned.yaml"
-    # Only the new values have the pin.
+    for name in production staging; do environment_file "$name"; done
+    helm_does install "${upgrade[@]:1}" --create-namespace -f "$scratch/staging.yaml"
     helm_refuses "$refusal" "${upgrade[@]}" --reset-then-reuse-values -f "$scratch/production.yaml"
     helm_said 'The release has: ownerID "staging", default tunnel "staging"'
     helm_said 'The values have: ownerID "production", default tunnel "production"'
     helm_refuses "$refusal" "${upgrade[@]}" -f "$scratch/production.yaml" --set fullnameOverride=other
     helm_does "${upgrade[@]}" -f "$scratch/staging.yaml"
-    # Only the release has the pin.
-    helm_refuses "$refusal" "${upgrade[@]}" -f "$scratch/production-unpinned.yaml"
     helm_refuses "$refusal" "${upgrade[@]}" --reuse-values --set cloudflare.tunnelName=green,clusterName=green
     # The tunnel's name stays, but the account is another.
     helm_refuses "account ffff" "${upgrade[@]}" --reuse-values --set ownerID=other,cloudflare.accountId=ffffffffffffffffffffffffffffffff
@@ -209,16 +202,12 @@ pinned_release_keeps_its_environment() {
     helm_does "${upgrade[@]}" -f "$scratch/production.yaml"
     environment_is production production
     helm_refuses "$refusal" "${upgrade[@]}" --reset-then-reuse-values -f "$scratch/staging.yaml"
-    # A rollback renders nothing, so it can undo both steps at once. It restores the pin of its revision.
+    # A rollback renders nothing, so it can undo both steps at once.
     helm_does rollback pinned 2 --namespace pinned
     environment_is staging staging
-    helm_refuses "the upgrade that turns it off" "${upgrade[@]}" -f "$scratch/production.yaml" --set pinEnvironment=false
-    helm_does "${upgrade[@]}" --reuse-values --set pinEnvironment=false
-    helm_does "${upgrade[@]}" -f "$scratch/production-unpinned.yaml"
-    environment_is production production
     helm_does uninstall pinned --namespace pinned
     quietly delete --wait=false cloudflareaccount/pinned
-    holds "pinEnvironment refuses another environment's values, and allows one change at a time and a rollback"
+    holds "the chart refuses another environment's values, and allows one change at a time and a rollback"
 }
 
 chart_is_admitted

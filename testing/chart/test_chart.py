@@ -16,6 +16,9 @@ CHART = HERE.parents[1] / "deploy/charts/kflare"
 STRRL = "cloudflare-tunnel-ingress-controller"
 FROM_STRRL = ("--set", "upgradeFrom=strrl")
 SHARED_LEASE = "a634e97e.kflare.dev"
+BUDGET = "PodDisruptionBudget/controlled-cloudflared-connector"
+COMMENT = "managed by kflare, tunnel [{{.TunnelName}}]"
+STRRL_COMMENT = COMMENT.replace("kflare", STRRL)
 READS = {"get", "list", "watch"}
 
 Object = dict[str, Any]
@@ -144,18 +147,90 @@ class Defaults(unittest.TestCase):
         rotated = Release(*values("tunnel"), "--set", "cloudflare.apiToken=another")
         self.assertNotEqual(rotated.deployment["spec"]["template"], release.deployment["spec"]["template"])
 
-    def test_a_switch_only_adds_its_variable(self) -> None:
-        before = quick()
-        cases = {"protectData=true": "PROTECT_DATA", "protectManagedIDs=false": "PROTECT_MANAGED_IDS", "shareZones=true": "SHARE_ZONES"}
-        for setting, variable in cases.items():
-            self.assertEqual(quick("--set", setting).env, {**before.env, variable: setting.partition("=")[2]})
-            self.assertNotIn(variable, before.text)
-        # With --reuse-values, a release from before these values has none of them.
-        self.assertEqual(quick("--set", "protectManagedIDs=null,shareZones=null,pinEnvironment=null").text, before.text)
+    def test_data_is_protected_unless_the_guards_are_off(self) -> None:
+        variable = "extraEnv[0].name=DELETION_GUARDS,extraEnv[0].value"
+        cases = {
+            "protectData=auto": "true",
+            "protectData=null": "true",
+            "protectData=false": "false",
+            "deletionGuards=false": "false",
+            "deletionGuards=false,protectData=true": "true",
+            "extraArgs={--deletion-guards=false}": "false",
+            "extraArgs={--deletion-guards,Off,--log-level=debug}": "false",
+            "extraArgs={--deletion-guards=false},protectData=true": "true",
+            "extraArgs={--deletion-guards,--failover},deletionGuards=false": "true",
+            f"{variable}=false": "false",
+            f"{variable}=true,deletionGuards=false": "true",
+            f"{variable}=false,extraArgs={{--deletion-guards}}": "true",
+            "extraEnv[0].name=PROTECT_DATA,extraEnv[0].value=no": "no",
+        }
+        for setting, expected in cases.items():
+            with self.subTest(setting):
+                self.assertEqual(quick("--set", setting).env["PROTECT_DATA"], expected)
+        hidden = quick("--set", f"{variable}From.configMapKeyRef.name=settings,{variable}From.configMapKeyRef.key=guards")
+        self.assertEqual(hidden.env["PROTECT_DATA"], hidden.env["DELETION_GUARDS"])
+        self.assertNotIn("protectData", notes("--set", "protectData=false"))
 
-    def test_the_host_check_can_be_turned_off(self) -> None:
-        self.assertNotIn("HOST_CHECK_INTERVAL", quick("--set", "hostCheckInterval=").env)
-        self.assertEqual(quick("--set", "hostCheckInterval=0").env["HOST_CHECK_INTERVAL"], "0")
+    def test_the_plain_manifests_have_the_same_defaults(self) -> None:
+        (deployment,) = (item for item in parse((CHART.parents[1] / "kustomize/operator.yaml").read_text()) if item["kind"] == "Deployment")
+        plain = {variable["name"]: variable.get("value") for variable in deployment["spec"]["template"]["spec"]["containers"][0]["env"]}
+        expected = {"PROTECT_DATA": "true", "CLOUDFLARED_REPLICA_COUNT": "2", "DNS_COMMENT_TEMPLATE": COMMENT}
+        for variables in (plain, quick().env):
+            self.assertEqual({name: variables[name] for name in expected}, expected)
+
+    def test_the_file_of_an_earlier_init_only_repeats_the_defaults(self) -> None:
+        old = values("init-d0983a5f")
+        switches = ("protectData", "protectManagedIDs", "shareZones", "pinEnvironment", "cloudflared.replicaCount")
+        self.assertEqual(quick(*old).objects, quick(*old, "--set", ",".join(f"{key}=null" for key in switches)).objects)
+        self.assertNotIn("WARNING", notes(*old))
+
+    def test_a_removed_switch_changes_nothing_and_warns_if_it_asks_for_the_old_behaviour(self) -> None:
+        settings = ["pinEnvironment=false", "protectManagedIDs=true", "shareZones=false"]
+        self.assertEqual(quick("--set", ",".join(settings)).text, quick().text)
+        self.assertEqual(re.findall(r"WARNING: (\S+)", notes("--set", ",".join(settings))), settings)
+
+    def test_cloudflared_gets_two_pods_and_a_budget_unless_a_number_is_set(self) -> None:
+        required = "cloudflared.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution[0].topologyKey=zone"
+        cases = {
+            "cloudflared.replicaCount=auto": ("2", True),
+            "cloudflared.replicaCount=1": ("1", False),
+            "cloudflared.replicaCount=0": ("0", False),
+            "cloudflared.replicaCount=external": ("external", True),
+            "upgradeFrom=strrl": ("1", False),
+            "upgradeFrom=strrl,cloudflared.replicaCount=2": ("2", False),
+            # A single node could not run the second Pod.
+            "cloudflared.podAntiAffinity=true": ("1", False),
+            required: ("1", False),
+            "cloudflared.podAntiAffinity=true,cloudflared.replicaCount=2": ("2", True),
+            required.replace("required", "preferred") + ",cloudflared.podAntiAffinity=true": ("2", True),
+        }
+        for setting, expected in cases.items():
+            with self.subTest(setting):
+                release = quick(*values("tunnel"), "--set", setting)
+                self.assertEqual((release.env["CLOUDFLARED_REPLICA_COUNT"], BUDGET in release.objects), expected)
+        self.assertIn("WARNING: cloudflared runs one Pod", notes("--set", "cloudflared.podAntiAffinity=true"))
+
+    def test_the_gitops_examples_get_the_defaults(self) -> None:
+        manual = (HERE.parents[1] / "docs/gitops.md").read_text()
+        manifests = parse("---\n".join(re.findall(r"(?ms)^```yaml\n(apiVersion:.*?)^```", manual)))
+        specs = {manifest["kind"]: manifest["spec"] for manifest in manifests if manifest.get("metadata", {}).get("name") == "kflare"}
+        for given in (specs["HelmRelease"]["values"], specs["Application"]["source"]["helm"]["valuesObject"]):
+            release = quick("--set-json", json.dumps(given))
+            self.assertEqual((release.env["PROTECT_DATA"], release.env["CLOUDFLARED_REPLICA_COUNT"]), ("true", "2"))
+            self.assertIn(BUDGET, release.objects)
+
+    def test_the_dns_comment_names_kflare_except_in_a_release_of_strrl(self) -> None:
+        for origin, default, other in (((), COMMENT, STRRL_COMMENT), (FROM_STRRL, STRRL_COMMENT, COMMENT)):
+            arguments = (*values("tunnel"), *origin)
+            self.assertEqual(quick(*arguments).env["DNS_COMMENT_TEMPLATE"], default)
+            self.assertEqual(quick(*arguments, "--set-literal", f"dnsCommentTemplate={other}").env["DNS_COMMENT_TEMPLATE"], other)
+            self.assertIn("--dns-comment-template=", quick(*arguments, "--set", "dnsCommentTemplate=").container["args"])
+
+    def test_the_checks_can_be_turned_off(self) -> None:
+        """Without its variable, kflare would run a check."""
+        for off in ("", "0"):
+            release = quick("--set", f"hostCheckInterval={off},driftCheckInterval={off}")
+            self.assertEqual((release.env["HOST_CHECK_INTERVAL"], release.env["DRIFT_CHECK_INTERVAL"]), ("0", "0"))
 
     def test_several_replicas_get_a_budget_and_are_spread(self) -> None:
         release = quick("--set", "replicaCount=2")
@@ -190,11 +265,11 @@ class Defaults(unittest.TestCase):
         self.assertEqual(release.deployment["spec"]["strategy"]["rollingUpdate"]["maxSurge"], 0)
 
     def test_the_notes_of_an_uninstall_say_what_waits_and_what_stays(self) -> None:
-        leaving = ("--set", "prepareUninstall=true,protectData=true")
+        leaving = ("--set", "prepareUninstall=true")
         with_tunnel = notes(*leaving, *values("tunnel"))
-        self.assertIn("Set protectManagedIDs=false", with_tunnel)
+        self.assertIn("Those that hold data wait", with_tunnel)
         self.assertIn('The default tunnel "home" stays', with_tunnel)
-        self.assertNotRegex(notes(*leaving, "--set", "protectManagedIDs=false"), "protectManagedIDs|default tunnel")
+        self.assertNotRegex(notes(*leaving, "--set", "protectData=false"), "hold data|default tunnel")
 
     def test_an_ingress_only_release_uninstalls_only_its_default_tunnel(self) -> None:
         ingress_only = (*values("tunnel"), "--set", "customResources=false")
@@ -304,11 +379,10 @@ class Registry(unittest.TestCase):
 class Pin(unittest.TestCase):
     """A copy of the chart reads the live Deployment from a file. api-server.bash runs real upgrades."""
 
-    PINNED = "pinEnvironment=true"
     PRODUCTION = "ownerID=production,registryZone=example.com,cloudflare.tunnelName=production"
     STAGING = "ownerID=staging,registryZone=example.com,cloudflare.tunnelName=staging"
 
-    def upgrade(self, old: str, new: str) -> str:
+    def upgrade(self, old: str, new: str, may_look_up: bool = True) -> str:
         """Returns Helm's error, which is empty if the upgrade is allowed."""
         with tempfile.TemporaryDirectory() as folder:
             chart = Path(shutil.copytree(CHART, f"{folder}/kflare", ignore=shutil.ignore_patterns("crds")))
@@ -317,20 +391,22 @@ class Pin(unittest.TestCase):
             text, count = re.subn(r'lookup "apps/v1" "Deployment" .* -}}', '$.Files.Get "live.json" | fromJson -}}', resolve.read_text())
             self.assertEqual(count, 1)
             resolve.write_text(text)
-            return template(chart, *values("tunnel"), "--set", f"crds.enabled=false,{new}").stderr
+            if not may_look_up:
+                pin = chart / "templates/_pin.tpl"
+                pin.write_text(re.sub(r'\(lookup [^|)]*', '(fail "forbidden" ', pin.read_text()))
+            return template(chart, *values("tunnel"), "--is-upgrade", "--set", f"crds.enabled=false,{new}").stderr
 
-    def test_it_only_annotates_the_deployment(self) -> None:
-        before, release = quick(), quick("--set", self.PINNED)
-        self.assertEqual(release.deployment["metadata"].pop("annotations"), {"kflare.dev/pin-environment": "true"})
-        self.assertEqual(release.objects, before.objects)
-
-    def test_either_side_turns_it_on(self) -> None:
-        self.assertEqual(self.upgrade(self.PRODUCTION, self.STAGING), "")
-        for old, new in ((f"{self.PRODUCTION},{self.PINNED}", self.STAGING), (self.PRODUCTION, f"{self.STAGING},{self.PINNED}")):
-            error = self.upgrade(old, new)
+    def test_it_needs_no_value_and_none_turns_it_off(self) -> None:
+        for new in (self.STAGING, f"{self.STAGING},pinEnvironment=false"):
+            error = self.upgrade(self.PRODUCTION, new)
             self.assertIn('release has: ownerID "production", default tunnel "production"\n', error)
             self.assertIn('values have: ownerID "staging", default tunnel "staging"\n', error)
-            self.assertEqual("the upgrade that turns it off" in error, self.PINNED not in new)
+
+    def test_it_reads_an_account_only_if_that_and_the_identity_may_both_change(self) -> None:
+        account = f"{self.PRODUCTION},cloudflare.accountId=,cloudflare.apiToken=,cloudflare.accountRef=main"
+        for change in ("image.tag=new", "cloudflare.accountRef=other", "ownerID=staging"):
+            self.assertEqual(self.upgrade(account, f"{account},{change}", may_look_up=False), "", change)
+        self.assertIn("forbidden", self.upgrade(account, f"{account},cloudflare.accountRef=other,ownerID=staging", may_look_up=False))
 
     def test_it_refuses_another_tunnel_with_another_identity(self) -> None:
         cases = {
@@ -342,7 +418,7 @@ class Pin(unittest.TestCase):
         }
         for change, described in cases.items():
             with self.subTest(change):
-                self.assertIn(f"values have: {described}\n", self.upgrade(self.PRODUCTION, f"{self.PRODUCTION},{self.PINNED},{change}"))
+                self.assertIn(f"values have: {described}\n", self.upgrade(self.PRODUCTION, f"{self.PRODUCTION},{change}"))
 
     def test_it_allows_one_change_at_a_time(self) -> None:
         cases = (
@@ -355,7 +431,7 @@ class Pin(unittest.TestCase):
         )
         for old, new in cases:
             with self.subTest(new):
-                self.assertEqual(self.upgrade(f"{old},{self.PINNED}", f"{new},{self.PINNED}"), "")
+                self.assertEqual(self.upgrade(old, new), "")
 
 
 class Predecessors(unittest.TestCase):
@@ -437,7 +513,7 @@ class Predecessors(unittest.TestCase):
         self.assertEqual(release.container["image"], "localhost/kflare:0.1.0")
         self.assertEqual((release.env["DEFAULT_DELETION_POLICY"], release.env["METRICS_SECURE"]), ("retain", "true"))
         self.assertEqual((release.env["RECONCILE_TIMEOUT"], release.env["MAX_CONCURRENT_RECONCILES"]), ("0s", "2"))
-        self.assertNotIn("DRIFT_CHECK_INTERVAL", release.env)
+        self.assertEqual(release.env["DRIFT_CHECK_INTERVAL"], "0")
         self.assertEqual(release.grants(), quick().grants())
 
     def test_the_go_kflares_defaults_and_zeros_are_passed(self) -> None:
@@ -463,6 +539,23 @@ class Predecessors(unittest.TestCase):
             chart = Path(shutil.copytree(CHART, f"{folder}/kflare", ignore=shutil.ignore_patterns("values.yaml")))
             for arguments in ((*values("strrl"), *FROM_STRRL), values("go-kflare"), values("tunnel")):
                 self.assertEqual(Release(*arguments, chart=chart).objects.keys(), Release(*arguments).objects.keys())
+
+    def test_reuse_values_keeps_the_defaults_of_an_earlier_chart(self) -> None:
+        earlier = {
+            "protectData": False,
+            "protectManagedIDs": True,
+            "shareZones": False,
+            "pinEnvironment": False,
+            "dnsCommentTemplate": STRRL_COMMENT,
+            "cloudflared": {"replicaCount": 1},
+        }
+        with tempfile.TemporaryDirectory() as folder:
+            chart = Path(shutil.copytree(CHART, f"{folder}/kflare", ignore=shutil.ignore_patterns("crds")))
+            (chart / "values.yaml").write_text(json.dumps(earlier))
+            release = Release(*values("tunnel"), "--set", "crds.enabled=false", chart=chart)
+        kept = {"PROTECT_DATA": "false", "CLOUDFLARED_REPLICA_COUNT": "1", "DNS_COMMENT_TEMPLATE": STRRL_COMMENT}
+        self.assertEqual(release.env, {**quick(*values("tunnel")).env, **kept})
+        self.assertNotIn(BUDGET, release.objects)
 
     def test_reuse_values_adds_the_host_check_and_its_alerts(self) -> None:
         """Helm then reads the values.yaml of the installed chart, which may have neither."""

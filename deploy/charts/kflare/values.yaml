@@ -49,8 +49,9 @@ ingressClass:
 
 # -- Routes of the chart's IngressClass and GatewayClass return 503 unless Access protects them.
 requireAccess: false
-# -- Comment on the DNS records of Ingresses and routes, as a Go template. Empty means no comment.
-dnsCommentTemplate: "managed by cloudflare-tunnel-ingress-controller, tunnel [{{.TunnelName}}]"
+# -- Comment on the DNS records of Ingresses and routes, as a Go template. Empty means no comment. `auto` is
+# `managed by kflare, tunnel [{{.TunnelName}}]`, except for a release of STRRL's chart, which keeps that chart's comment.
+dnsCommentTemplate: auto
 # -- DNS domain of the cluster's Services.
 clusterDomain: cluster.local
 # -- The administrators' namespaces, besides the release's. Every other is then a tenant, which gets only its own Services and free
@@ -60,16 +61,15 @@ trustedNamespaces: []
 # -- `namespace` gives each host to one namespace. `shared` lets any namespace add paths.
 # @schema {"enum": ["shared", "namespace"]}
 hostOwnership: shared
-# -- A namespace that may use an account needs no entry in `allowedReferences` of that account's Zones, because it could adopt
-# the zone itself. A tenant still needs one.
-shareZones: false
 # -- Serve only hosts in these domains. Empty means all.
 domainFilters: []
 
 ## Ownership registry
 
 # -- Name under which kflare records in Cloudflare what it holds, so that you can [rebuild or replace the cluster](../clusters.md).
-# Keep it across rebuilds, and give each environment its own. Needs `registryZone`.
+# Keep it across rebuilds, and give each environment its own. Needs `registryZone`. Helm then refuses an upgrade that changes the
+# default tunnel together with `ownerID` or `clusterName`, as another environment's values would. You can still change one at a time.
+# Argo CD and `helm template` cannot see the release, so they cannot check this, and `helm rollback` does not.
 # @schema {"pattern": "^([A-Za-z0-9][A-Za-z0-9._-]{0,47})?$"}
 ownerID: ""
 # -- Zone for the registry's TXT records, such as `example.com`. It must be the same in all clusters that use the account.
@@ -84,10 +84,6 @@ clusterName: ""
 clusterPriority: 0
 # -- Move hosts to this cluster's tunnel when that of another cluster with the same `ownerID` has been down for two minutes.
 failover: false
-# -- Refuse an upgrade of a release with an `ownerID` that changes the default tunnel together with `ownerID` or `clusterName`, as
-# another environment's values would. You can still change one at a time. The check runs if the release or the new values have this
-# set. Argo CD and `helm template` cannot see the release, so they cannot check this, and `helm rollback` does not.
-pinEnvironment: false
 
 ## Gateway API
 
@@ -136,10 +132,9 @@ defaultDeletionPolicy: delete
 # -- Make a deletion wait if it would destroy more than the resource's own object.
 deletionGuards: true
 # -- Make a deletion wait if it would destroy data, keys or an identity that applying the manifest again would not bring back.
-protectData: false
-# -- With `false`, `protectData` does not wait for an ID that kflare replaces by itself: that of a Tunnel whose cloudflared kflare
-# runs, or of an AccessApplication without private destinations that a route names in `kflare.dev/access`.
-protectManagedIDs: true
+# `auto` is true unless `deletionGuards` is off. `true` also turns the guards on.
+# @schema {"enum": ["auto", true, false]}
+protectData: auto
 # -- Adopt existing objects that already equal their spec. Set it while you rebuild a cluster that had no `ownerID`.
 adoptIdentical: false
 # -- Time limit for one reconcile. 0 means none.
@@ -455,8 +450,9 @@ cloudflared:
     # @schema {"enum": ["Always", "IfNotPresent", "Never"]}
     pullPolicy: IfNotPresent
   # -- Number of Pods for each tunnel, or `external` to leave it to an autoscaler. With one, a node drain interrupts the tunnel.
-  # @schema {"type": ["integer", "string"], "minimum": 0, "pattern": "^([0-9]+|external)$"}
-  replicaCount: 1
+  # `auto` is 2. It is 1 for a release of STRRL's chart, and under required anti-affinity, where a second Pod needs a second node.
+  # @schema {"type": ["integer", "string"], "minimum": 0, "pattern": "^([0-9]+|auto|external)$"}
+  replicaCount: auto
   # -- Protocol for connections to Cloudflare: `auto`, `quic` or `http2`.
   protocol: auto
   # -- Further arguments, inserted between `tunnel` and `run`.
@@ -490,7 +486,7 @@ cloudflared:
   tolerations: []
   # -- Affinity.
   affinity: {}
-  # -- Without `affinity`, require a different node for each Pod of the default tunnel.
+  # -- Without `affinity`, require a different node for each Pod of the default tunnel. Set `replicaCount` with it.
   podAntiAffinity: false
   # -- Strategy of the Deployment. By default `maxSurge` is 25% and `maxUnavailable` is 0, or 1 under required anti-affinity.
   strategy: {}

@@ -10,10 +10,7 @@ registryZone: example.com
 clusterName: blue
 clusterPriority: 1
 failover: true
-pinEnvironment: true
 protectData: true
-protectManagedIDs: false
-shareZones: true
 image: {repository: registry.example.com/kflare, digest: "sha256:0000000000000000000000000000000000000000000000000000000000000000"}
 imagePullSecrets: [{name: registry}]
 replicaCount: 2

@@ -20,18 +20,16 @@ ingressClass:
   controllerValue: strrl.dev/cloudflare-tunnel-ingress-controller
   isDefaultClass: false
 requireAccess: false
-dnsCommentTemplate: "managed by cloudflare-tunnel-ingress-controller, tunnel [{{.TunnelName}}]"
+dnsCommentTemplate: auto
 clusterDomain: cluster.local
 trustedNamespaces: []
 hostOwnership: shared
-shareZones: false
 domainFilters: []
 ownerID: ""
 registryZone: ""
 clusterName: ""
 clusterPriority: 0
 failover: false
-pinEnvironment: false
 gatewayAPI:
   enabled: false
   gatewayClassName: cloudflare-tunnel
@@ -45,8 +43,7 @@ driftCheckInterval: 1h
 hostCheckInterval: 5m
 defaultDeletionPolicy: delete
 deletionGuards: true
-protectData: false
-protectManagedIDs: true
+protectData: auto
 adoptIdentical: false
 reconcileTimeout: 5m
 renameGracePeriod: 30s
@@ -202,7 +199,7 @@ cloudflared:
     repository: ""
     tag: ""
     pullPolicy: IfNotPresent
-  replicaCount: 1
+  replicaCount: auto
   protocol: auto
   extraArgs: []
   env: []

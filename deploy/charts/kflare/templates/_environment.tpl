@@ -7,7 +7,7 @@ that a flag in extraArgs overrides a value instead of repeating a flag.
 {{- $controllers := ternary "resources,ingress,connector" "ingress,connector" $v.customResources -}}
 {{- if $v.gatewayAPI.enabled }}{{ $controllers = print $controllers ",gateway" }}{{ end -}}
 {{- if or $v.prepareUninstall (not $v.serveIngresses) }}{{ $controllers = ternary "resources" "none" $v.customResources }}{{ end -}}
-{{- /* Empty entries are left out, so a value that may be 0 is converted to text first. */ -}}
+{{- /* Empty entries are left out, so a value that may be 0 or false is converted to text first. An empty interval means off. */ -}}
 {{- $plain := dict
     "CONTROLLERS" $controllers
     "CONTROLLER_DEPLOYMENT_NAME" (include "kflare.fullname" .)
@@ -16,7 +16,6 @@ that a flag in extraArgs overrides a value instead of repeating a flag.
     "GATEWAY_CONTROLLER_NAME" (ternary $v.gatewayAPI.controllerName "" $v.gatewayAPI.enabled)
     "CLUSTER_DOMAIN" $v.clusterDomain
     "HOST_OWNERSHIP" $v.hostOwnership
-    "SHARE_ZONES" $v.shareZones
     "DOMAIN_FILTER" (join "," $v.domainFilters)
     "DNS_COMMENT_TEMPLATE" $v.dnsCommentTemplate
     "CLOUDFLARE_ACCOUNT" $v.cloudflare.accountRef
@@ -33,11 +32,10 @@ that a flag in extraArgs overrides a value instead of repeating a flag.
     "FAILOVER" $v.failover
     "DEFAULT_DELETION_POLICY" $v.defaultDeletionPolicy
     "DELETION_GUARDS" (ternary "" "false" $v.deletionGuards)
-    "PROTECT_DATA" $v.protectData
-    "PROTECT_MANAGED_IDS" (ternary "" "false" $v.protectManagedIDs)
+    "PROTECT_DATA" (toString $v.protectData)
     "ADOPT_IDENTICAL" $v.adoptIdentical
-    "DRIFT_CHECK_INTERVAL" (toString $v.driftCheckInterval)
-    "HOST_CHECK_INTERVAL" (toString $v.hostCheckInterval)
+    "DRIFT_CHECK_INTERVAL" (toString $v.driftCheckInterval | default "0")
+    "HOST_CHECK_INTERVAL" (toString $v.hostCheckInterval | default "0")
     "RECONCILE_TIMEOUT" (toString $v.reconcileTimeout)
     "RENAME_GRACE_PERIOD" (toString $v.renameGracePeriod)
     "PUBLIC_IPV4_URL" $v.publicIPv4URL
@@ -71,6 +69,7 @@ that a flag in extraArgs overrides a value instead of repeating a flag.
 {{- range $name, $value := $plain -}}
   {{- if $value }}{{ $_ := set $variables $name (dict "value" (toString $value)) }}{{ end -}}
 {{- end -}}
+{{- with $v.resolved.protectDataFrom }}{{ $_ := set $variables "PROTECT_DATA" (dict "valueFrom" .) }}{{ end -}}
 {{- if include "kflare.mountedToken" . }}{{ $_ := set $variables "TOKEN_RELOAD_FILE" (dict "value" "/etc/kflare/token/token") }}{{ end -}}
 {{- if $v.resolved.tunnel }}{{ $variables = merge $variables (include "kflare.tunnelVariables" . | fromYaml) }}{{ end -}}
 {{- range $v.extraEnv }}{{ $_ := unset $variables .name }}{{ end -}}

@@ -1,43 +1,43 @@
-{{/* pinEnvironment: refuses an upgrade that gives a release the values of another environment. */}}
+{{/* Refuses an upgrade that gives a release the values of another environment. */}}
 
 {{/*
-Takes (list ROOT VARIABLES), with the variables of the new container. The live Deployment's annotation turns the check on too,
-because the wrong values file may be one that lacks pinEnvironment.
+Takes (list ROOT VARIABLES), with the variables of the new container. A forbidden lookup fails the upgrade, so an ordinary upgrade
+makes none: only one that renames the Deployment, or changes ownerID or clusterName.
 */}}
 {{- define "kflare.checkPin" -}}
 {{- $root := first . -}}
 {{- $v := $root.Values -}}
 {{- $live := $v.resolved.live -}}
-{{- if and $v.pinEnvironment $root.Release.IsUpgrade (not $live) -}}
+{{- if and $root.Release.IsUpgrade (not $live) -}}
   {{- /* The other environment's values may also give the Deployment another name. */ -}}
   {{- range (lookup "apps/v1" "Deployment" $root.Release.Namespace "").items -}}
     {{- if eq (dig "metadata" "annotations" "meta.helm.sh/release-name" "" .) $root.Release.Name }}{{ $live = . }}{{ end -}}
   {{- end -}}
 {{- end -}}
-{{- $wasPinned := hasKey (dig "metadata" "annotations" dict $live) "kflare.dev/pin-environment" -}}
-{{- if and $live (or $v.pinEnvironment $wasPinned) -}}
+{{- if $live -}}
   {{- $container := dict -}}
   {{- range $live.spec.template.spec.containers }}{{ if eq .name "manager" }}{{ $container = . }}{{ end }}{{ end -}}
   {{- $old := include "kflare.readEnvironment" (list $container.env $container.args) | fromJson -}}
   {{- $new := include "kflare.readEnvironment" (list (last .) $v.extraArgs) | fromJson -}}
-  {{- if and $v.cloudflareAccount.create (eq $new.account $v.cloudflareAccount.name) -}}
+  {{- $changesIdentity := and $old.owner (or (ne $old.owner $new.owner) (ne $old.cluster $new.cluster)) -}}
+  {{- $writesAccount := and $v.cloudflareAccount.create (eq $new.account $v.cloudflareAccount.name) -}}
+  {{- if and $changesIdentity (or $writesAccount (ne $old.account $new.account)) -}}
+    {{- range list $old $new }}{{ include "kflare.readAccountID" . }}{{ end -}}
+  {{- end -}}
+  {{- if $writesAccount -}}
     {{- /* This upgrade would write that ID into the CloudflareAccount. */ -}}
     {{- $_ := set $new "accountID" (toString $v.cloudflare.accountId | trim | lower) -}}
   {{- end -}}
   {{- $changesAccount := and $old.accountID $new.accountID (ne $old.accountID $new.accountID) -}}
   {{- $changesTunnel := or (ne $old.tunnel $new.tunnel) (and $old.tunnel $changesAccount) -}}
-  {{- $changesIdentity := or (ne $old.owner $new.owner) (ne $old.cluster $new.cluster) -}}
-  {{- if and $old.owner $changesTunnel $changesIdentity -}}
+  {{- if and $changesTunnel $changesIdentity -}}
     {{- $lines := list
-        "These values seem to belong to another environment, so pinEnvironment refuses the upgrade. Nothing has changed."
+        "These values seem to belong to another environment, so the chart refuses the upgrade. Nothing has changed."
         (print "  The release has: " (include "kflare.describeEnvironment" (list $old $changesAccount)))
         (print "  The values have: " (include "kflare.describeEnvironment" (list $new $changesAccount)))
         "Check the values file and the Kubernetes context."
         "If you do want both changes, make them in two upgrades: first change the default tunnel, and then ownerID and clusterName."
         "After the first, each host of the old tunnel is down until you annotate its route with kflare.dev/adoption-policy=adopt." -}}
-    {{- if not $v.pinEnvironment -}}
-      {{- $lines = append $lines "The release has pinEnvironment=true, which also applies to the upgrade that turns it off." -}}
-    {{- end -}}
     {{- fail (join "\n" $lines) -}}
   {{- end -}}
 {{- end -}}
@@ -69,10 +69,14 @@ if it is unset. As in the operator, an argument overrides a variable.
   {{- range regexFindAll (printf "(?m)^--%s[=\n].*$" $flag) $arguments -1 }}{{ $text = regexReplaceAll "^--[a-z-]+[=\n]" . "" }}{{ end -}}
   {{- $_ := set $found $key (trim $text) -}}
 {{- end -}}
-{{- if and $found.account (lookup "apiextensions.k8s.io/v1" "CustomResourceDefinition" "" "cloudflareaccounts.kflare.dev") -}}
-  {{- $_ := set $found "accountID" (lookup "kflare.dev/v1alpha1" "CloudflareAccount" "" $found.account | dig "spec" "accountID" "") -}}
-{{- end -}}
 {{- set $found "accountID" (lower $found.accountID) | toJson -}}
+{{- end -}}
+
+{{/* Takes an environment. If it names a CloudflareAccount, sets its accountID to that account's. */}}
+{{- define "kflare.readAccountID" -}}
+{{- if and .account (lookup "apiextensions.k8s.io/v1" "CustomResourceDefinition" "" "cloudflareaccounts.kflare.dev") -}}
+  {{- $_ := set . "accountID" (lookup "kflare.dev/v1alpha1" "CloudflareAccount" "" .account | dig "spec" "accountID" "" | lower) -}}
+{{- end -}}
 {{- end -}}
 
 {{/* Takes (list ENVIRONMENT WITH_ACCOUNT). */}}

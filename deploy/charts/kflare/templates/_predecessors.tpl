@@ -20,7 +20,7 @@
 {{- $monitor := merge (dict) $v.serviceMonitor.cloudflared (omit $v.serviceMonitor "cloudflared") -}}
 {{- $_ := set $v.resolved "cloudflaredMonitor" (ternary $v.cloudflaredServiceMonitor $monitor (not (empty ($v.cloudflaredServiceMonitor).create))) -}}
 {{- include "kflare.dropPreviousImage" . -}}
-{{- /* An empty duration means the program's default, which for this one differs from the Go kflare's. */ -}}
+{{- /* An empty duration means the program's default, which for this one is 0 in older images. */ -}}
 {{- if eq (toString $v.renameGracePeriod) "" }}{{ $_ = set $v "renameGracePeriod" (.Files.Get "files/defaults.yaml" | fromYaml).renameGracePeriod }}{{ end -}}
 {{- if eq (toString $v.leaderElection) "false" -}}
   {{- include "kflare.note" (list . "leaderElection=false is ignored: leader election is always on.") -}}

@@ -7,6 +7,7 @@ Completes .Values in place, once. Every template includes this first. Afterwards
   replacing             whether that Deployment still runs a predecessor
   previousImage         the predecessor's image, now or before an earlier upgrade
   previousSecretLimit   whether the predecessor could use Secrets only in some namespaces
+  protectDataFrom       the `valueFrom` that decides protectData, if Helm cannot see whether the deletion guards are on
   tunnel                whether there is a default tunnel
   notes                 warnings for NOTES.txt
 */}}
@@ -14,10 +15,12 @@ Completes .Values in place, once. Every template includes this first. Afterwards
 {{- if not (hasKey .Values "resolved") -}}
   {{- $_ := set .Values "resolved" (dict "notes" list) -}}
   {{- $defaults := .Files.Get "files/defaults.yaml" | fromYaml -}}
+  {{- include "kflare.dropRemovedKeys" . -}}
   {{- include "kflare.noteUnknownKeys" (list . (omit .Values "resolved" "global") $defaults "") -}}
   {{- include "kflare.fillDefaults" (list .Values $defaults) -}}
   {{- include "kflare.findRelease" . -}}
   {{- include "kflare.resolveAuto" . -}}
+  {{- include "kflare.resolveProtectData" . -}}
   {{- include "kflare.checkFormats" . -}}
   {{- include "kflare.checkAccount" . -}}
   {{- include "kflare.checkRegistry" . -}}
@@ -66,6 +69,22 @@ values files for STRRL's chart carry keys for other tools. Maps that are in $ope
   {{- else if and (kindIs "map" $given) (kindIs "map" $default) $default (not (has $key $open)) -}}
     {{- include "kflare.noteUnknownKeys" (list $root $given $default (print $path ".")) -}}
   {{- end -}}
+{{- end -}}
+{{- end -}}
+
+{{/*
+Values files and --reuse-values still carry the switches of earlier charts. Each is listed with the value that kflare now always
+has, and only the other value gets a warning.
+*/}}
+{{- define "kflare.dropRemovedKeys" -}}
+{{- range $key, $now := dict
+    "pinEnvironment" (list true "Helm always refuses the values of another environment")
+    "protectManagedIDs" (list false "a deletion never waits only to keep the ID of a Tunnel or an AccessApplication")
+    "shareZones" (list true "a namespace that may use an account may also use its Zones") -}}
+  {{- if eq (toString (index $.Values $key)) (toString (not (first $now))) -}}
+    {{- include "kflare.note" (list $ (printf "%s=%v is ignored: %s. See CHANGELOG.md." $key (not (first $now)) (last $now))) -}}
+  {{- end -}}
+  {{- $_ := unset $.Values $key -}}
 {{- end -}}
 {{- end -}}
 
@@ -121,6 +140,9 @@ values files for STRRL's chart carry keys for other tools. Maps that are in $ope
 {{- include "kflare.ifAuto" (list $v.metrics "port" (ternary 9090 8080 $strrl)) -}}
 {{- include "kflare.ifAuto" (list $v.metrics.service "port" (ternary $v.metrics.port 8080 $strrl)) -}}
 {{- include "kflare.ifAuto" (list $v.cloudflared "productionDefaults" (not $strrl)) -}}
+{{- $program := ternary "cloudflare-tunnel-ingress-controller" "kflare" $strrl -}}
+{{- include "kflare.ifAuto" (list $v "dnsCommentTemplate" (print "managed by " $program ", tunnel [{{.TunnelName}}]")) -}}
+{{- include "kflare.resolveReplicaCount" . -}}
 {{- $several := not (has (toString $v.cloudflared.replicaCount) (list "0" "1")) -}}
 {{- include "kflare.ifAuto" (list $v.cloudflared.pdb "enabled" (and $v.cloudflared.productionDefaults $several)) -}}
 {{- /* An autoscaler that has scaled the Deployment owns its replicas field, so applying replicaCount would conflict. */ -}}
@@ -131,6 +153,39 @@ values files for STRRL's chart carry keys for other tools. Maps that are in $ope
 {{- $owner := dig "metadata" "annotations" "meta.helm.sh/release-name" "" $autoscaler -}}
 {{- include "kflare.ifAuto" (list $v.autoscaling "enabled" (eq $owner .Release.Name)) -}}
 {{- $_ := set $v.resolved "several" (gt (int (ternary $v.autoscaling.maxReplicas $v.replicaCount $v.autoscaling.enabled)) 1) -}}
+{{- end -}}
+
+{{/*
+On a single node, required anti-affinity would leave a second Pod pending, and the running one would then block every rollout.
+Counting the nodes needs a right that the user may lack, and would not work in Argo CD.
+*/}}
+{{- define "kflare.resolveReplicaCount" -}}
+{{- $given := .Values.cloudflared -}}
+{{- $needsNodes := $given.podAntiAffinity -}}
+{{- with $given.affinity }}{{ $needsNodes = (.podAntiAffinity).requiredDuringSchedulingIgnoredDuringExecution }}{{ end -}}
+{{- if ne (toString $given.replicaCount) "auto" -}}
+{{- else if .Values.resolved.strrl -}}
+  {{- $_ := set $given "replicaCount" 1 -}}
+{{- else if $needsNodes -}}
+  {{- $_ := set $given "replicaCount" 1 -}}
+  {{- include "kflare.note" (list . "cloudflared runs one Pod, because its anti-affinity needs a node for each. Set cloudflared.replicaCount to 2 so that a node drain interrupts no host, or to 1 on a single node.") -}}
+{{- else -}}
+  {{- $_ := set $given "replicaCount" 2 -}}
+{{- end -}}
+{{- end -}}
+
+{{/* PROTECT_DATA=true turns the deletion guards on, so `auto` must follow them wherever they are set. An argument overrides a variable. */}}
+{{- define "kflare.resolveProtectData" -}}
+{{- $v := .Values -}}
+{{- if eq (toString $v.protectData) "auto" -}}
+  {{- $guards := dict "value" $v.deletionGuards -}}
+  {{- range $v.extraEnv }}{{ if eq .name "DELETION_GUARDS" }}{{ $guards = . }}{{ end }}{{ end -}}
+  {{- range regexFindAll "(?m)^--deletion-guards(=.*|\n[^-].*)?$" (join "\n" $v.extraArgs) -1 -}}
+    {{- $guards = dict "value" (regexReplaceAll "^--[a-z-]+[=\n]?" . "") -}}
+  {{- end -}}
+  {{- $_ := set $v "protectData" (not (regexMatch "(?i)^(false|f|no|n|off|0)$" (toString $guards.value))) -}}
+  {{- $_ = set $v.resolved "protectDataFrom" $guards.valueFrom -}}
+{{- end -}}
 {{- end -}}
 
 {{- define "kflare.checkAccount" -}}

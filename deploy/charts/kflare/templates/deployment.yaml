@@ -33,13 +33,8 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   {{- include "kflare.metadata" (list . $name) | nindent 2 }}
-  {{- if or $v.resolved.previousImage $v.pinEnvironment }}
-  annotations:
-  {{- end }}
-  {{- if $v.pinEnvironment }}
-    kflare.dev/pin-environment: "true"
-  {{- end }}
   {{- with $v.resolved.previousImage }}
+  annotations:
     kflare.dev/previous-image: {{ quote . }}
     {{- if $v.resolved.previousSecretLimit }}
     kflare.dev/previous-secret-limit: "true"
