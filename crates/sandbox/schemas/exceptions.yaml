@@ -349,6 +349,12 @@
   flaw: type
   why: The document puts the list in an envelope whose result is an object.
   source: Cloudflare's SDK and OpenAPI document of 2026
+- operation: "POST */d1/database/{}/query"
+  side: answer
+  at: [/result]
+  flaw: type
+  why: The document puts the results of the statements in an envelope whose result is an object.
+  source: SDK, QueryResultsSinglePage
 - operation: "DELETE */d1/database/{}"
   side: answer
   at: [/result]
@@ -768,6 +774,12 @@
   flaw: type
   why: The SDK gives this flag the type of a list of rules.
   source: SDK, GroupCreateParams
+- operation: "*/access/service_tokens*"
+  side: answer
+  at: [/result/last_seen_at, /result/*/last_seen_at]
+  flaw: unknown
+  why: A token that has been used has this field, which the SDK omits.
+  source: Cloudflare's Go SDK, pull request 4235
 - operation: "PUT */access/service_tokens/{}"
   side: answer
   at: [/result/client_secret]

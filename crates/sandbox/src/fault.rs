@@ -177,7 +177,7 @@ pub struct Target {
 
 impl Target {
     fn hits(&self, method: &str, path: &str) -> bool {
-        let is_write = !matches!(method, "GET" | "HEAD" | "WATCH");
+        let is_write = crate::request_log::is_write(method, path);
         // Scenarios that are older than ZoneSettings name only Zones with `zones`.
         let is_in_path =
             |part: &str| path.contains(part) && !(part.ends_with("zones") && path.contains("/zonesettings"));

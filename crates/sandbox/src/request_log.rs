@@ -27,6 +27,15 @@ const PATH_MAX: usize = 16 * 1_024;
 /// Places of empty values that are kept. The kinds have a few dozen, and other clients can send any number.
 const EMPTY_VALUES_MAX: usize = 1_000;
 
+/// Returns true if a request counts as a write. `path` is a path without its query, or a route.
+///
+/// A query of a D1 database is a POST, but counts as a read whatever its statement is.
+#[must_use]
+pub fn is_write(method: &str, path: &str) -> bool {
+    let is_query = method == "POST" && path.contains("/d1/database/") && path.ends_with("/query");
+    !is_query && !matches!(method, "GET" | "HEAD" | "WATCH")
+}
+
 /// One answered (or unanswered) request.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Line {
@@ -49,6 +58,14 @@ pub struct Line {
     pub subject: String,
     /// What was armed for it, whether or not that means anything to such a request.
     pub fault: Option<Fault>,
+}
+
+impl Line {
+    /// Returns true if the request [counts as a write](is_write).
+    #[must_use]
+    pub fn is_write(&self) -> bool {
+        is_write(&self.method, &self.route)
+    }
 }
 
 #[derive(Debug, Default)]
@@ -122,16 +139,11 @@ impl RequestLog {
         self.lock().counts.clone()
     }
 
-    /// Requests so far whose method is a write.
+    /// Requests so far that [count as a write](is_write).
     #[must_use]
     pub fn writes(&self) -> u64 {
         let inner = self.lock();
-        inner
-            .counts
-            .iter()
-            .filter(|((method, _), _)| !matches!(method.as_str(), "GET" | "HEAD" | "WATCH"))
-            .map(|(_, n)| n)
-            .sum()
+        inner.counts.iter().filter(|((method, route), _)| is_write(method, route)).map(|(_, n)| n).sum()
     }
 
     /// Requests so far, reads and writes.

@@ -294,11 +294,14 @@ fn set_zone(api: &Cloudflare, id: &str, fields: &BTreeMap<String, Value>) -> Res
         );
     }
     match fields.get("status").and_then(Value::as_str) {
-        None | Some("pending") => {}
+        None => {}
+        Some("pending") => drop(api.deactivate_zone(id)),
         Some("active") => drop(api.activate_zone(id)),
         Some("moved") => drop(api.move_zone(id)),
         Some(other) => {
-            return Err(format!("cannot set the zone status to {other:?}; expected active or moved"));
+            return Err(format!(
+                "cannot set the zone status to {other:?}; expected active, moved or pending"
+            ));
         }
     }
     Ok(())

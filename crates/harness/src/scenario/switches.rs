@@ -15,7 +15,7 @@ const KNOWN: &str = "rate-limit, txt-quoted, lower-case-targets and \
     private-proxied=unproxied|accept, hang-record=NAME|off, zone-names=unicode|punycode, \
     rate-limit-header=counting|constant, unknown-zone=404|400, rate-limit-code=971, record-quota=N, \
     lag=SECONDSs, access-lag=SECONDSs, route-lag=SECONDSs, policy-lag=SECONDSs, stores=PRODUCT/POINTER:VALUE|off, \
-    worker-size=BYTES, list-quota=N, rule-quota=N, \
+    bucket-name-lag=SECONDSs, worker-size=BYTES, list-quota=N, rule-quota=N, \
     list-operation-fails=TEXT, list-operations-exclusive=on|off, upload-keeps-secrets=on|off, \
     workers-subdomain=on|off, tunnel-unconfigured=not-found|version-0|version-1, \
     hostless-rules=refused|accepted, zero-trust=on|off, team-name=NAME, access-needs-active-zone=on|off, \
@@ -69,6 +69,7 @@ fn set(switches: &mut Switches, name: &str, value: &str) -> Result<(), String> {
         ("rule-quota", most) => switches.rule_quota = Some(number_of(name, most)?),
         ("route-lag", seconds) => switches.route_after_upload = seconds_of(name, seconds)?,
         ("policy-lag", seconds) => switches.policy_after_create = seconds_of(name, seconds)?,
+        ("bucket-name-lag", seconds) => switches.bucket_name_after_delete = seconds_of(name, seconds)?,
         ("stores", "off") => switches.stored_forms.clear(),
         ("stores", form) if form.contains('/') && form.contains(':') => {
             let (place, value) = form.split_once(':').unwrap_or_default();

@@ -126,7 +126,7 @@ impl Call {
     }
 
     pub(super) fn is_write(&self) -> bool {
-        self.routed.row.method != "GET"
+        crate::request_log::is_write(self.routed.row.method, self.routed.row.template)
     }
 }
 

@@ -59,7 +59,7 @@ use self::account::Account;
 use self::call::Actor;
 use self::conformance::SchemaChecker;
 use self::state::World;
-use self::zone::Zone;
+use self::zone::{Lapse, Zone};
 use crate::clock::Clock;
 use crate::fault::Faults;
 use crate::request_log::RequestLog;
@@ -258,7 +258,7 @@ impl Cloudflare {
     pub fn activate_zone(&self, zone_id: &str) -> bool {
         let now = self.shared.clock.now();
         self.change_zone(zone_id, |zone| {
-            zone.is_moved = false;
+            zone.lapse = None;
             zone.activated_on.get_or_insert(now);
             zone.plan = zone.pending_plan.take().unwrap_or(zone.plan);
         })
@@ -266,7 +266,22 @@ impl Cloudflare {
 
     /// Makes a zone `moved`: its domain's name servers point elsewhere. False: no such zone.
     pub fn move_zone(&self, zone_id: &str) -> bool {
-        self.change_zone(zone_id, |zone| zone.is_moved = true)
+        let now = self.shared.clock.now();
+        self.change_zone(zone_id, |zone| {
+            zone.lapse = Some(Lapse::Moved);
+            // Only a zone that has been active can move.
+            zone.activated_on.get_or_insert(now);
+        })
+    }
+
+    /// Makes a zone that has been active `pending` again. It keeps its `activated_on`. False: no such zone.
+    pub fn deactivate_zone(&self, zone_id: &str) -> bool {
+        let has_been_active = self.world().zones.get(zone_id).map(|zone| zone.activated_on.is_some());
+        match has_been_active {
+            Some(true) => self.change_zone(zone_id, |zone| zone.lapse = Some(Lapse::Pending)),
+            Some(false) => true,
+            None => false,
+        }
     }
 
     /// Pauses a zone or resumes it. False: no such zone.

@@ -94,7 +94,8 @@ const CONFIGURATION: &str = "/accounts/{account_id}/cfd_tunnel/{tunnel_id}/confi
 const TUNNEL_TOKEN: &str = "/accounts/{account_id}/cfd_tunnel/{tunnel_id}/token";
 const TUNNEL_MANAGEMENT: &str = "/accounts/{account_id}/cfd_tunnel/{tunnel_id}/management";
 /// Placeholders of identifiers that are UUIDs.
-const UUIDS: [&str; 10] = [
+const UUIDS: [&str; 11] = [
+    "{database_id}",
     "{network_route_id}",
     "{hostname_route_id}",
     "{virtual_network_id}",

@@ -274,6 +274,9 @@ pub struct Switches {
     /// For this long after a policy is created, an application that names it is refused with "policy ID not found".
     #[serde(default)]
     pub policy_after_create: Duration,
+    /// For this long after a bucket is deleted, creating one with its name is refused with 10073. Users report a minute.
+    #[serde(default)]
+    pub bucket_name_after_delete: Duration,
     /// Values that a collection stores whatever a request says: the product, a JSON pointer, and JSON or a text.
     #[serde(default)]
     pub stored_forms: Vec<(String, String, String)>,
@@ -372,6 +375,7 @@ impl Default for Switches {
             email_needs_active_zone: false,
             email_address_cooldown: false,
             policy_after_create: Duration::ZERO,
+            bucket_name_after_delete: Duration::ZERO,
             stored_forms: Vec::new(),
             not_entitled: NotEntitled::default(),
             lag: Lag::default(),

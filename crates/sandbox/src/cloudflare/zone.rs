@@ -134,6 +134,15 @@ impl ZoneType {
     }
 }
 
+/// Why a zone that has been active no longer is.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Lapse {
+    /// The domain's name servers no longer point here.
+    Moved,
+    /// It waits to be activated again.
+    Pending,
+}
+
 /// A zone.
 #[derive(Debug)]
 pub(super) struct Zone {
@@ -152,8 +161,7 @@ pub(super) struct Zone {
     pub(super) modified_on: Timestamp,
     pub(super) initializing_until: Timestamp,
     pub(super) activated_on: Option<Timestamp>,
-    /// The domain's name servers no longer point here.
-    pub(super) is_moved: bool,
+    pub(super) lapse: Option<Lapse>,
     pub(super) checked_on: Option<Timestamp>,
     pub(super) hold: Option<Hold>,
     pub(super) records: Records,
@@ -182,7 +190,7 @@ impl Zone {
             modified_on: now,
             initializing_until: now,
             activated_on: None,
-            is_moved: false,
+            lapse: None,
             checked_on: None,
             hold: None,
             records: Records::default(),
@@ -190,11 +198,11 @@ impl Zone {
     }
 
     pub(super) fn status_at(&self, now: Timestamp) -> &'static str {
-        match self.activated_on {
-            _ if self.is_moved => "moved",
-            Some(_) => "active",
-            None if now < self.initializing_until => "initializing",
-            None => "pending",
+        match (self.lapse, self.activated_on) {
+            (Some(Lapse::Moved), _) => "moved",
+            (None, Some(_)) => "active",
+            (None, None) if now < self.initializing_until => "initializing",
+            (None, None) | (Some(Lapse::Pending), _) => "pending",
         }
     }
 

@@ -345,6 +345,7 @@ export interface Operations {
   };
   'DELETE /accounts/{}/workers/scripts/{}/secrets/{}': { answer: Single<Secrets.SecretDeleteResponse> };
   'GET /accounts/{}/workers/scripts/{}/subdomain': { answer: Single<Subdomain.SubdomainGetResponse> };
+  'GET /accounts/{}/queues/{}/metrics': { answer: Single<Queues.QueueGetMetricsResponse> };
   'GET /accounts/{}/queues/{}/consumers': { answer: Many<Consumers.Consumer> };
   'POST /accounts/{}/queues/{}/consumers': { body: ConsumerBody; answer: Single<Consumers.Consumer> };
   'GET /accounts/{}/queues/{}/consumers/{}': { answer: Single<Consumers.Consumer> };

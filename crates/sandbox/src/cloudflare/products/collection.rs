@@ -52,6 +52,8 @@ pub(in crate::cloudflare) struct Collection {
     pub(super) secret: Option<&'static str>,
     /// JSON pointers to what only the generic view has. Reads and the history omit it.
     pub(super) hidden: &'static [&'static str],
+    /// The members that describe the data in an object. Responses omit them, and the generic view and the history have them.
+    pub(super) contents: &'static [&'static str],
     /// Answers the requests, usually through [`Collection::serve`].
     pub(super) handler: fn(&Self, &mut World, &Context<'_>, &Call) -> Outcome,
     /// The content type that a write must have.
@@ -103,6 +105,7 @@ impl Collection {
         unlisted: &[],
         secret: None,
         hidden: &[],
+        contents: &[],
         handler: Self::serve,
         body: BodyKind::Json,
         listed: |reply| reply,

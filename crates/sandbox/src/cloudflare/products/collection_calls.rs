@@ -60,7 +60,7 @@ impl Collection {
     }
 
     pub(super) fn read(&self, world: &World, scope: &str, json: &Value) -> Value {
-        self.redacted(self.view(world, scope, json))
+        without(self.redacted(self.view(world, scope, json)), self.contents)
     }
 
     fn redacted(&self, mut json: Value) -> Value {
@@ -114,7 +114,7 @@ impl Collection {
                 (self.written)(self, world, context.scope, &stored)
             }
         };
-        Ok(Reply::value(&result))
+        Ok(Reply::value(&without(result, self.contents)))
     }
 
     fn list(&self, world: &World, context: &Context<'_>, call: &Call) -> Outcome {

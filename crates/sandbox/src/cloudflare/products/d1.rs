@@ -1,9 +1,10 @@
-//! D1 databases. Queries are not simulated.
+//! D1 databases. Of their data only the names of the tables are simulated.
 
 use serde_json::Value;
 
 use super::Outcome;
 use super::collection::{Collection, Error, Field, Use, Write};
+use super::contents::Names;
 use super::shape::Shape::{TextThat, Word};
 use crate::cloudflare::envelope::Reply;
 use crate::cloudflare::query::PageBounds;
@@ -11,8 +12,9 @@ use crate::cloudflare::state::World;
 use crate::cloudflare::token::PermissionGroup;
 use crate::cloudflare::tunnel::uuid_of;
 
-const INVALID: Error = Error(400, 7400, "Invalid property: {}");
+pub(super) const INVALID: Error = Error(400, 7400, "Invalid property: {}");
 const BAD_MODE: Error = Error(400, 7400, "Invalid property: read_replication.mode");
+pub(super) const TABLES: Names = Names { count: "tables", list: "table_names", prefix: "table" };
 const HINTS: &[&str] = &["wnam", "enam", "weur", "eeur", "apac", "oc"];
 
 /// The limits are from Cloudflare's API docs.
@@ -40,6 +42,7 @@ pub(super) const DATABASES: &Collection = &Collection {
     pages: Some(PageBounds { default: 100, min: 10, max: 10_000 }),
     bad_page: Some(Error(400, 7400, "Invalid property: page or per_page")),
     unlisted: &["read_replication", "running_in_region"],
+    contents: &[TABLES.count, TABLES.list],
     listed: Reply::without_total_pages,
     announced: |json| {
         json["created_in_region"] = json.as_object_mut().and_then(|it| it.remove("running_in_region")).into();
@@ -85,9 +88,11 @@ fn prepare(_: &mut World, write: &Write<'_>, json: &mut Value) -> Outcome<()> {
     } else if write.method.is_none() && ["name", "jurisdiction", "running_in_region"].iter().any(is_edited) {
         return Err(INVALID.about("only read_replication can be changed"));
     }
-    // A scenario sets the count in place of a query that creates tables.
-    if let Some(tables) = write.body["num_tables"].as_u64().filter(|_| write.method.is_none()) {
-        json["num_tables"] = tables.into();
+    // A scenario sets a count in place of a query that creates tables. `tables` leaves the reported count wrong.
+    let is_set = write.before.is_none_or(|before| before[TABLES.count] != write.body[TABLES.count]);
+    TABLES.resize(write, json, "num_tables", INVALID)?;
+    if is_set {
+        TABLES.resize(write, json, TABLES.count, INVALID)?;
     }
     Ok(())
 }

@@ -1,6 +1,7 @@
-//! Workers KV namespaces. Keys and values are not simulated. A namespace can be deleted even while a Worker binds it.
+//! Workers KV namespaces. A namespace can be deleted even while a Worker binds it.
 
 use super::collection::{Collection, Error, Field, Use};
+use super::contents::{COUNT, Names};
 use super::shape::Shape::{NonEmptyText, TextUpTo};
 use crate::cloudflare::envelope::Extra;
 use crate::cloudflare::query::PageBounds;
@@ -11,6 +12,12 @@ const BAD_QUERY: Error = Error(
     10008,
     "invalid list parameters: per_page is 1 to 1000, order is id or title, direction is asc or desc",
 );
+
+/// The code is assumed.
+pub(super) const INVALID: Error = Error(400, 10012, "invalid {}");
+pub(super) const KEYS: Names = Names { count: "keys", list: "key_names", prefix: "key" };
+/// The number of expired or deleted keys that the list still pages through.
+pub(super) const EXPIRED_KEYS: &str = "expired_keys";
 
 /// The limits are from Cloudflare's API docs.
 pub(super) const NAMESPACES: &Collection = &Collection {
@@ -45,6 +52,11 @@ pub(super) const NAMESPACES: &Collection = &Collection {
     listed: |reply| reply.with(Extra::NoRateLimitHeaders),
     lags: true,
     select: |query, rows| Ok(query.sort(rows, &["id", "title"]).ok_or(BAD_QUERY)?),
+    contents: &[KEYS.count, KEYS.list, EXPIRED_KEYS],
+    prepare: |_, write, json| {
+        write.report(json, EXPIRED_KEYS, &COUNT, INVALID)?;
+        KEYS.resize(write, json, KEYS.count, INVALID)
+    },
     example: r#"{"title": "倉庫"}"#,
     edit: r#"{"title": "renamed"}"#,
     ..Collection::PLAIN

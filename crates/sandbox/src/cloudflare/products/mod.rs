@@ -7,11 +7,14 @@ pub(super) mod access;
 pub(super) mod api_tokens;
 mod collection;
 mod collection_calls;
+mod contents;
 mod d1;
+mod d1_query;
 mod email;
 mod health_checks;
 mod hyperdrive;
 mod kv;
+mod kv_keys;
 mod lists;
 mod load_balancing;
 pub(super) mod logpush;
@@ -54,11 +57,11 @@ use super::token::{Permission, PermissionGroup};
 
 /// Every registered product.
 pub(super) const ALL: &[Product] = &[
-    product!(kv::NAMESPACES),
+    product!(kv::NAMESPACES, kv_keys::ROUTES),
     r2::PRODUCT,
     r2_domains::PRODUCT,
-    product!(d1::DATABASES),
-    product!(queues::QUEUES),
+    product!(d1::DATABASES, [d1_query::ROUTE]),
+    product!(queues::QUEUES, [queues::METRICS]),
     workers::PRODUCT,
     queue_consumers::PRODUCT,
     product!(worker_routes::ROUTES),
@@ -104,6 +107,8 @@ pub(super) struct Tables {
     /// By product name.
     collections: BTreeMap<&'static str, Table<collection_calls::Stored>>,
     buckets: Table<r2::Bucket>,
+    /// When a bucket was deleted, by account and key, while its name cannot be used again.
+    deleted_buckets: BTreeMap<(String, String), Timestamp>,
     bucket_domains: Table<r2_domains::Domain>,
     scripts: Table<workers::Script>,
     asset_sessions: Table<workers::assets::Session>,

@@ -53,7 +53,10 @@ pub(super) const PRODUCT: Product = Product {
         }),
     ],
     objects: table::objects::<Project>,
-    put: |world, context, json| create(world, context, &merged(json!({ "production_branch": "main" }), json)),
+    put: |world, context, json| {
+        let body = merged(json!({ "production_branch": "main" }), json);
+        create(world, context, &body, json["deployments"].as_u64())
+    },
     set: |world, context, object| {
         store(world, context, &merged(object.json.clone(), &json!({ "name": object.id })))
     },
@@ -87,6 +90,7 @@ impl Object for Project {
         let mut json = merged(self.view(), &json!({ "deployments": null }));
         if self.0["deployments"].as_u64() > Some(0) {
             json["latest_deployment"] = deployment(&self.0);
+            json["canonical_deployment"] = deployment(&self.0);
         }
         for environment in ENVIRONMENTS {
             let variables =
@@ -128,7 +132,8 @@ fn list(world: &mut World, context: &Context<'_>, call: &Call) -> Outcome {
 
 fn serve(world: &mut World, context: &Context<'_>, call: &Call) -> Outcome {
     let method = call.routed.row.method;
-    let name = if method == "POST" { create(world, context, &call.json()?)? } else { call.id(1).to_owned() };
+    let name =
+        if method == "POST" { create(world, context, &call.json()?, None)? } else { call.id(1).to_owned() };
     if method == "PATCH" {
         let old = world.tables.projects.get(context.scope, &name).ok_or(NOT_FOUND)?.view();
         let patch = writable(&call.json()?);
@@ -141,7 +146,12 @@ fn serve(world: &mut World, context: &Context<'_>, call: &Call) -> Outcome {
     Ok(Reply::value(&read(world, context.scope, project)))
 }
 
-fn create(world: &mut World, context: &Context<'_>, body: &Value) -> Outcome<String> {
+fn create(
+    world: &mut World,
+    context: &Context<'_>,
+    body: &Value,
+    deployments: Option<u64>,
+) -> Outcome<String> {
     let name = body["name"].as_str().filter(|it| is_dns_label(it)).ok_or_else(|| INVALID.about("name"))?;
     if world.tables.projects.get(context.scope, name).is_some() {
         return Err(EXISTS.into());
@@ -155,6 +165,7 @@ fn create(world: &mut World, context: &Context<'_>, body: &Value) -> Outcome<Str
         "preview_script_name": format!("pages-worker--{name}-preview"),
         "production_script_name": format!("pages-worker--{name}-production"),
     });
+    let project = merged(project, &json!({ "deployments": deployments }));
     store(world, context, &merged(project, &writable(body))).map(|()| name.to_owned())
 }
 

@@ -1,14 +1,15 @@
-//! Queues and their settings. Producers are the Workers that bind a queue. Messages are not simulated.
+//! Queues and their settings. Producers are the Workers that bind a queue. Of the messages only the number is simulated.
 
 use serde_json::{Value, json};
 
 use super::collection::{Collection, Error, Field, Use, Write};
 use super::shape::Shape::{Bool, Integer, TextThat, Word};
-use super::{Outcome, is_dns_label, queue_consumers, workers};
-use crate::cloudflare::envelope::Extra;
+use super::{Context, Outcome, is_dns_label, queue_consumers, route, workers};
+use crate::cloudflare::call::Call;
+use crate::cloudflare::envelope::{Extra, Reply};
 use crate::cloudflare::plan::Plan;
 use crate::cloudflare::query::PageBounds;
-use crate::cloudflare::route::BodyKind;
+use crate::cloudflare::route::{BodyKind, Row};
 use crate::cloudflare::state::World;
 use crate::cloudflare::token::PermissionGroup;
 
@@ -18,6 +19,13 @@ const BAD_SETTING: Error = Error(400, 100_128, "Invalid queue settings: {} is no
 const BOUND: Error =
     Error(400, 11005, "Cannot delete queue '{}' that is still referenced by a binding in a Worker");
 const DAY: i64 = 86_400;
+/// The number of messages that no consumer has acknowledged.
+const BACKLOG: &str = "backlog";
+/// The size that each of those messages is given.
+const MESSAGE_BYTES: u64 = 100;
+
+pub(super) const METRICS: Row =
+    route(&QUEUES.permission, "GET", "/accounts/{account_id}/queues/{queue_id}/metrics", metrics);
 
 pub(super) const QUEUES: &Collection = &Collection {
     name: "queue",
@@ -50,6 +58,7 @@ pub(super) const QUEUES: &Collection = &Collection {
     // Wrangler sends its JSON as `text/plain`.
     body: BodyKind::Any,
     listed: |reply| reply.with(Extra::NullMessages),
+    contents: &[BACKLOG],
     prepare,
     updated: |world, account, old, new| {
         workers::rename_queue(world, account, old, new);
@@ -82,6 +91,7 @@ fn prepare(world: &mut World, write: &Write<'_>, json: &mut Value) -> Outcome<()
     if !matches!(write.body["settings"], Value::Null | Value::Object(_)) && write.method != Some("POST") {
         return Err(BAD_SETTING.about("settings"));
     }
+    write.report(json, BACKLOG, &Integer(0, i32::MAX.into()), BAD_SETTING)?;
     let retention = &mut json["settings"]["message_retention_period"];
     if retention.is_null() {
         let is_free =
@@ -89,6 +99,14 @@ fn prepare(world: &mut World, write: &Write<'_>, json: &mut Value) -> Outcome<()
         *retention = json!(if is_free { DAY } else { 4 * DAY });
     }
     Ok(())
+}
+
+/// The time of the oldest message is 0, which means that it is unknown.
+fn metrics(world: &mut World, context: &Context<'_>, call: &Call) -> Outcome {
+    let count = QUEUES.find(world, context.scope, call.id(1))?.json[BACKLOG].as_u64().unwrap_or_default();
+    Ok(Reply::value(&json!({
+        "backlog_count": count, "backlog_bytes": count * MESSAGE_BYTES, "oldest_message_timestamp_ms": 0,
+    })))
 }
 
 fn producers(world: &World, account: &str, queue: &Value) -> Vec<Value> {

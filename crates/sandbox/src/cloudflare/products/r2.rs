@@ -12,6 +12,7 @@ use crate::cloudflare::envelope::{Coded, Extra, Reply};
 use crate::cloudflare::objects::CloudObject;
 use crate::cloudflare::query::{Page, PageBounds};
 use crate::cloudflare::state::World;
+use crate::cloudflare::switches::Switches;
 use crate::cloudflare::token::PermissionGroup;
 
 pub(super) const GROUP: &PermissionGroup =
@@ -91,6 +92,8 @@ enum R2Error {
     Forbidden,
     #[error("The bucket you tried to create already exists, and you own it.")]
     Exists,
+    #[error("Bucket was deleted at {deleted:.3}; same-name recreation is blocked until {until:.3}")]
+    RecentlyDeleted { deleted: Timestamp, until: Timestamp },
     #[error("The specified bucket name is not valid.")]
     Name,
     #[error("The specified bucket does not exist.")]
@@ -120,6 +123,7 @@ impl Coded for R2Error {
             Self::Hint => 10044,
             Self::NoCors => 10059,
             Self::StorageClass => 10062,
+            Self::RecentlyDeleted { .. } => 10073,
             Self::Invalid(_) | Self::Immutable => 10040,
         }
     }
@@ -128,7 +132,7 @@ impl Coded for R2Error {
         match self {
             Self::Forbidden => 403,
             Self::NotFound | Self::NoCors => 404,
-            Self::Exists | Self::NotEmpty => 409,
+            Self::Exists | Self::NotEmpty | Self::RecentlyDeleted { .. } => 409,
             _ => 400,
         }
     }
@@ -309,6 +313,13 @@ fn new_bucket(
     if find(world, context, &key(jurisdiction, &name)).is_ok() {
         return Err(R2Error::Exists.into());
     }
+    let slot = (context.scope.to_owned(), key(jurisdiction, &name));
+    if let Some(&deleted) = world.tables.deleted_buckets.get(&slot) {
+        let until = name_is_free_at(deleted, &world.switches);
+        if context.now < until {
+            return Err(R2Error::RecentlyDeleted { deleted, until }.into());
+        }
+    }
     // The jurisdiction wins over the hint.
     let location = match (jurisdiction, hint) {
         ("eu", _) => "eeur",
@@ -342,7 +353,14 @@ fn delete(world: &mut World, context: &Context<'_>, key: &str) -> Outcome<()> {
     }
     r2_domains::remove_of_bucket(world, context, key);
     table::remove::<Bucket>(world, context, key);
+    let deletions = &mut world.tables.deleted_buckets;
+    deletions.insert((context.scope.to_owned(), key.to_owned()), context.now);
+    deletions.retain(|_, deleted| context.now < name_is_free_at(*deleted, &world.switches));
     Ok(())
+}
+
+fn name_is_free_at(deleted: Timestamp, switches: &Switches) -> Timestamp {
+    deleted.checked_add(switches.bucket_name_after_delete).unwrap_or(Timestamp::MAX)
 }
 
 /// Accepts the field names of a read as well as those of a create request, and a key as the name.

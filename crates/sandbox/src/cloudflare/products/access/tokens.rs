@@ -25,6 +25,8 @@ const TOKENS_MAX: usize = 50;
 const FOREVER: SignedDuration = SignedDuration::from_hours(100 * 8760);
 const VERSION: &str = "client_secret_version";
 const OVERLAP_END: &str = "previous_client_secret_expires_at";
+/// When a client last authenticated with the token. It is absent until then, and a dashboard edit stands for that use.
+const LAST_SEEN: &str = "last_seen_at";
 const IN_USE: Error = Error(400, 12139, "access.api.error.service_token_in_use");
 /// What Cloudflare adds when it disables a token whose secret it has found in public. A rotation is assumed to remove it.
 const LEAK: [&str; 3] = ["leak_reported_at", "leak_reporter", "leak_report_url"];
@@ -108,11 +110,15 @@ fn prepare(world: &mut World, write: &Write<'_>, json: &mut Value) -> Outcome<()
             .for_each(|it| json[it] = write.body[it].clone());
     }
     set_overlap(json, write.body)?;
+    write.report(json, LAST_SEEN, &TextThat(|text| text.parse::<Timestamp>().is_ok()), INVALID)?;
+    let is_use = json[LAST_SEEN] != before[LAST_SEEN] && json["duration"] == before["duration"];
     // In recorded responses, the lifetime starts again at an update.
     match time(&write.body["expires_at"]) {
         Some(at) if write.method.is_none() && Some(at) != time(&before["expires_at"]) => {
             json["expires_at"] = whole_seconds(at);
         }
+        // Using a token does not extend it.
+        _ if is_use => {}
         _ => refresh(json, now)?,
     }
     set_times(json, now);

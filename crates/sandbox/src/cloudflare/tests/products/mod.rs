@@ -1,6 +1,7 @@
 //! Tests of the registered products and of the generic object view, with the helpers that they share.
 
 mod access;
+mod contents;
 mod lists;
 mod managed_transforms;
 mod objects;

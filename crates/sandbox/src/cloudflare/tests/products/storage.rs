@@ -1,5 +1,7 @@
 //! Tests of KV namespaces, R2 buckets, D1 databases and queues.
 
+use std::time::Duration;
+
 use super::*;
 use crate::fault::{Fault, Target};
 
@@ -38,6 +40,27 @@ async fn a_bucket_exists_only_in_its_jurisdiction() {
     assert_eq!(scene.ask_with("DELETE", &one, EU, "").await.refusal(), (409, 10008));
     scene.delete(&one).await.ok();
     assert_eq!(scene.view("r2", "eu/media")["objects"], 1);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_switch_blocks_the_name_of_a_deleted_bucket() {
+    let (scene, path, one) = (Scene::new(Plan::Free), account("r2/buckets"), account("r2/buckets/media"));
+    let body = json!({ "name": "media" });
+    for lag in [0, 60] {
+        scene.switch(|switches| switches.bucket_name_after_delete = Duration::from_secs(lag));
+        scene.ask("POST", &path, body.clone()).await.ok();
+        scene.delete(&one).await.ok();
+    }
+    tokio::time::advance(Duration::from_secs(59)).await;
+    let refused = scene.ask("POST", &path, body.clone()).await;
+    assert_eq!(refused.refusal(), (409, 10073));
+    assert_eq!(
+        refused.json["errors"][0]["message"],
+        "Bucket was deleted at 2026-01-01T00:00:00.000Z; same-name recreation is blocked until 2026-01-01T00:01:00.000Z"
+    );
+    scene.ask_with("POST", &path, EU, &body.to_string()).await.ok();
+    tokio::time::advance(Duration::from_secs(1)).await;
+    scene.ask("POST", &path, body).await.ok();
 }
 
 #[tokio::test(start_paused = true)]

@@ -35,6 +35,7 @@ pub(in crate::cloudflare::tests) async fn as_kflare(scene: &Scene) {
     storage::public_bucket(scene).await;
     access::applications(scene).await;
     access::tokens(scene).await;
+    contents::tour(scene).await;
     token_expiry(scene).await;
     settings::tour(scene).await;
     private_networks(scene).await;
