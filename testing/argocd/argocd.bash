@@ -51,7 +51,7 @@ start_argocd() {
 
 commit() {
     git -C "$repository" add --all
-    git -C "$repository" -c user.name=test -c user.email=test@example.com commit --quiet --message change
+    git -C "$repository" -c user.name=test -c user.email=test@example.com commit --quiet --allow-empty --message change
 }
 
 # push APPLICATION: commits, and tells Argo CD as a webhook would.

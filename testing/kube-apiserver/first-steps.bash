@@ -195,7 +195,7 @@ change_values() {
 
 blog_points_at() { product_has record "{\"name\": \"blog.example.com\", \"content\": \"$(id_of tunnel "$1")\"}"; } # TUNNEL
 
-# Follows the advice in the error of pinEnvironment.
+# Follows the advice with which Helm refuses the values of another environment.
 environment_is_renamed_in_two_upgrades() {
     change_values 'cloudflare: {tunnelName: live}'
     eventually "the new tunnel exists" id_of tunnel live

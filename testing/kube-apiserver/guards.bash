@@ -25,6 +25,7 @@ zone_survives_rename_and_namespace() {
     field_is "$path" "$zone" -n team zone/prod-shop || fail "the renamed Zone has another zone"
     holds "a renamed Zone keeps its zone"
     control POST "zones/$zone/dns_records" --data '{"type": "MX", "name": "@", "content": "mx.example.org", "priority": 1}' >/dev/null
+    # The steps below take less than the two minutes after which kflare would keep the zone and let the Zone go.
     quietly delete --wait=false namespace/team
     eventually "the Zone waits for the record" says 'InUse.*MX example.net' -n team zone/prod-shop
     has_record example.net >/dev/null || fail "the unmanaged record was deleted"
@@ -40,6 +41,7 @@ database_survives_move_and_crd() {
     apply_named D1Database default users users
     ready d1databases --all
     database=$(k get d1database/orders -o "jsonpath=$path")
+    control PATCH objects/d1/orders --data '{"tables": 1}' >/dev/null
     apply_named D1Database team orders orders
     eventually "the new resource advises retain" says 'NameConflict.*retain.*adopt' -n team d1database/orders
     quietly delete --wait=false d1database/orders

@@ -98,6 +98,8 @@ resources_move_with_their_policies() {
     FROM=released TO=moved follow docs/operations.md '^## Move resources' '^## '
     # One upload for each Worker.
     cloudflare_writes_are 2
+    # The zone has been active, so its deletion would wait.
+    quietly annotate -n moved zones --all kflare.dev/deletion-policy=delete
     quietly delete --wait=false -n moved -f "$scratch/moved.json"
     eventually "the moved resources are deleted" is_gone -n moved -f "$scratch/moved.json"
     control DELETE objects/d1/orders >/dev/null || fail "the retained database was deleted"

@@ -148,10 +148,12 @@ pruned_data_is_recovered() {
     resource KVNamespace pruned "$store" | quietly apply -f -
     ready kvnamespace/pruned
     id=$(id_of kv pruned)
+    control PATCH objects/kv/pruned --data '{"keys": 1}' >/dev/null
     quietly delete --wait=false kvnamespace/pruned
     eventually "the deletion waits" reason_is InUse kvnamespace/pruned
     follow docs/gitops.md '^## Recover from a prune' '^## '
-    resource KVNamespace pruned "$store" 'kflare.dev/adoption-policy: adopt' | quietly apply -f -
+    eventually "the resource is deleted" is_gone kvnamespace/pruned
+    resource KVNamespace pruned "$store" | quietly apply -f -
     ready kvnamespace/pruned
     [ "$(id_of kv pruned)" = "$id" ] || fail "the KV namespace was replaced"
     holds "the steps after a prune keep a KV namespace"
@@ -221,7 +223,7 @@ tunnel_is_removed() {
 
 everything_is_uninstalled() {
     local DEADLINE=$((DEADLINE * 2))
-    # Many of these resources hold data, so this takes the page's advice for `protectData`.
+    # A KV namespace has keys, so this takes the page's advice for `protectData`.
     with_kubelet helm_runs upgrade kflare deploy/charts/kflare --reuse-values --set prepareUninstall=true,protectData=false
     follow_uninstall
     eventually "only the default tunnel and what was adopted or retained are left" only_objects_are "zone example.com" \

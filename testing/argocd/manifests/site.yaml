@@ -1,4 +1,4 @@
-# --protect-data holds the first three. Applying the others again brings back all that they had.
+# Data protection holds the first two, once the zone is active and the database has tables. Applying the others again brings back all that they had.
 apiVersion: kflare.dev/v1alpha1
 kind: Zone
 metadata: {name: site}
